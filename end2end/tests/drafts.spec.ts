@@ -10,11 +10,8 @@ const card = (page: Page, words: string) => page.locator('.thread').filter({ has
 
 /** Keeps a comment on a passage for one's review. */
 async function keep (page: Page, passage: string, words: string): Promise<void> {
-  // The reader takes the text over a moment after the page is alive.
-  await expect(async () => {
-    await selectPassage(page, passage)
-    await expect(page.getByRole('button', { name: 'Comment', exact: true })).toBeVisible({ timeout: 1000 })
-  }).toPass()
+  await selectPassage(page, passage)
+  await expect(page.getByRole('button', { name: 'Comment', exact: true })).toBeVisible()
   await page.getByRole('button', { name: 'Comment', exact: true }).click()
   const composer = page.getByRole('form', { name: 'New thread' })
   await composer.getByLabel('Your comment').fill(words)

@@ -20,10 +20,8 @@ test('the button for a link is at the passage wherever a text is shown, and with
     for (const [path, passage] of [[design, 'The passage'], [`${design}/decisions/1`, 'The passage'], [`${design}/proposals/1/history?at=1`, 'The passage'], ['/help/architecture', 'A component is']] as const) {
       await page.goto(path)
       await hydrated(page)
-      await expect(async () => {
-        await selectPassage(page, passage)
-        await expect(button).toBeVisible({ timeout: 2_000 })
-      }).toPass()
+      await selectPassage(page, passage)
+      await expect(button).toBeVisible()
       const selected = await page.evaluate(() => getSelection()!.getRangeAt(0).getBoundingClientRect().top)
       expect(Math.abs((await button.boundingBox())!.y - selected)).toBeLessThan(40)
       expect(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth)).toBe(true)

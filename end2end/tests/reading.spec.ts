@@ -1,6 +1,6 @@
 // What a rendered text does for whoever reads it: formulas, notes where they are referred to, terms, diagrams that open large.
 import type { Page } from '@playwright/test'
-import { audit, expect, test } from '../fixtures/quorum.ts'
+import { audit, expect, holdBack, test } from '../fixtures/quorum.ts'
 import { hydrated } from '../fixtures/proposal.ts'
 import { DRAWN, reading } from '../fixtures/reading.ts'
 
@@ -55,12 +55,8 @@ test('a note is shown where it is referred to, by pointer and by keyboard', asyn
   const note = page.getByRole('tooltip')
   // Drawn, the formula before it is wider, and moves it away from a pointer that rests.
   await expect(page.locator('.prose p .katex').first()).toBeVisible()
-  // Until what shows it has come.
-  await expect(async () => {
-    await page.mouse.move(0, 0)
-    await reference.hover()
-    await expect(note).toContainText('Because of accountants, and', { timeout: 2_000 })
-  }).toPass()
+  await reference.hover()
+  await expect(note).toContainText('Because of accountants, and')
   await expect(note.locator('.katex')).toBeVisible()
   await audit(page)
   await note.hover()
@@ -79,6 +75,18 @@ test('a note is shown where it is referred to, by pointer and by keyboard', asyn
   await expect(note).toBeHidden()
 })
 
+for (const way of ['hover', 'focus'] as const) {
+  test(`a note that is asked for by ${way} before its script is there is shown once it is`, async ({ stage }) => {
+    const { page } = await reading(stage, 'Twice[^1].\n\n[^1]: Because of accountants.\n')
+    const letGo = await holdBack(page, '**/pkg/reader-*.js')
+    await page.reload()
+    await hydrated(page)
+    await page.locator('.prose sup > a')[way]()
+    letGo()
+    await expect(page.getByRole('tooltip')).toContainText('Because of accountants.')
+  })
+}
+
 test('a term shows what the glossary says of it: by pointer, by keyboard, and to a finger before it goes there', async ({ stage, browser }) => {
   const ann = await stage.enter('Ann')
   await stage.program(ann.email).design('Ledger', 'Every hold[^1] is in the ledger.\n\n[^1]: on paper too\n\n## Glossary\n\n- **Ledger**: every movement of *money*\n\n| Term | Meaning |\n|---|---|\n| Hold | money set apart |\n')
@@ -88,11 +96,8 @@ test('a term shows what the glossary says of it: by pointer, by keyboard, and to
   await hydrated(page)
   const [ledger, hold] = ['ledger', 'hold'].map((name) => page.locator('.prose a.term', { hasText: name }))
   const meaning = page.getByRole('tooltip')
-  await expect(async () => {
-    await page.mouse.move(0, 0)
-    await ledger!.hover()
-    await expect(meaning).toHaveText('Ledger: every movement of moneyTap again to go there.', { timeout: 2_000 })
-  }).toPass()
+  await ledger!.hover()
+  await expect(meaning).toHaveText('Ledger: every movement of moneyTap again to go there.')
   await audit(page)
   await page.keyboard.press('Escape')
   await page.mouse.move(0, 0)
@@ -178,10 +183,8 @@ test('a text says how long it takes to read', async ({ stage }) => {
 test('whoever leaves the text by a link finds the next page alive', async ({ stage }) => {
   const { page } = await reading(stage, TEXT)
   // Until the text is alive too, there is nothing that could go wrong with it.
-  await expect(async () => {
-    await select(page, 'p')
-    await expect(page.getByRole('button', { name: 'Comment', exact: true })).toBeVisible({ timeout: 2_000 })
-  }).toPass()
+  await select(page, 'p')
+  await expect(page.getByRole('button', { name: 'Comment', exact: true })).toBeVisible()
   await page.getByRole('link', { name: 'Settings' }).click()
   await expect(page.getByRole('heading', { name: 'Settings' })).toBeVisible()
   await page.getByLabel('Name', { exact: true }).fill('Ann Other')

@@ -91,11 +91,8 @@ test('every line of the source can be stepped to and commented on, what is gone 
 
 /** Selects words of a text and starts a thread on them. */
 async function commentOn (page: Page, passage: string, comment: string): Promise<void> {
-  // The reader takes the text over a moment after the page is alive.
-  await expect(async () => {
-    await selectPassage(page, passage)
-    await expect(page.getByRole('button', { name: 'Comment', exact: true })).toBeVisible({ timeout: 1000 })
-  }).toPass()
+  await selectPassage(page, passage)
+  await expect(page.getByRole('button', { name: 'Comment', exact: true })).toBeVisible()
   await page.getByRole('button', { name: 'Comment', exact: true }).click()
   const form = page.getByRole('form', { name: 'New thread' })
   await expect(form.locator('blockquote')).toHaveText(passage)

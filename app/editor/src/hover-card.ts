@@ -39,8 +39,10 @@ export class HoverCard {
     this.element.popover = "manual";
     this.element.setAttribute("role", "tooltip");
     this.#listen(area);
-    // Whoever already points at something does not enter it again.
+    // No event comes for what is pointed at or has the focus already.
     if (matchMedia("(hover: hover)").matches) this.#point([...area.querySelectorAll(":hover")].at(-1) ?? null);
+    const focused = area.querySelector(":focus-visible");
+    if (focused && subject.find(focused)) this.#focus(focused, 0);
   }
 
   /** Shows what an element refers to, or nothing, after a while. */
