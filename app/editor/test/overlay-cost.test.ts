@@ -1,4 +1,5 @@
 import { EditorState } from "@codemirror/state";
+import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { newId, overlayField, stepSpec } from "../src/suggesting/field.ts";
@@ -22,6 +23,7 @@ test("what a key costs with 400 suggestions in a megabyte", (t) => {
     state = state.update({ changes: { from, insert: "x" } }).state;
     times.push(performance.now() - begun);
   }
+  assert.equal(state.field(overlayField).drafts.length, 400);
   const sorted = times.sort((a, b) => a - b);
   t.diagnostic(`${state.field(overlayField).drafts.length} suggestions; median ${sorted[150]!.toFixed(2)} ms, 95 in 100 under ${sorted[285]!.toFixed(2)} ms`);
 });

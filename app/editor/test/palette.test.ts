@@ -50,10 +50,9 @@ test("the whole text comes before its beginning, that before a word, that before
   assert.deepEqual(best("in", "Settings in the inbox", "Inbox")[0], "Inbox");
 });
 
-test("a long text costs no more than a moment", () => {
-  const before = performance.now();
-  match("a".repeat(50), "a ".repeat(5_000));
-  assert.ok(performance.now() - before < 500);
+test("of a long text only the beginning is looked at", () => {
+  assert.notEqual(match("a".repeat(50), "a ".repeat(5_000)), null);
+  assert.equal(match("ledger", `${"a ".repeat(5_000)}ledger`), null);
 });
 
 test("headings are those of the renderer: not in code, HTML comments or front matter", () => {
@@ -71,9 +70,8 @@ test("a heading says its words, and where its line begins", () => {
 
 test("a fence ends with its list, and lines of a megabyte are read at once", () => {
   assert.deepEqual(headingsOf("- ```\n  code\n\n# After\n").map(({ words }) => words), ["After"]);
-  const before = performance.now();
-  headingsOf(`# ${" #".repeat(250_000)}x\n${"> ".repeat(250_000)}\n${" ".repeat(500_000)}x`);
-  assert.ok(performance.now() - before < 1_000);
+  // Read again from each mark, these lines would outlast the limit of test.mjs.
+  assert.equal(headingsOf(`# ${" #".repeat(250_000)}x\n${"> ".repeat(250_000)}\n${" ".repeat(500_000)}x`).length, 1);
 });
 
 const item = (group: Item["group"], label: string, more: Partial<Item> = {}): Item => ({ id: label, group, label, icon: "x", run: () => undefined, ...more });

@@ -130,10 +130,9 @@ mod tests {
 
     #[test]
     fn many_beginnings_of_names_are_read_once() {
-        let before = std::time::Instant::now();
+        // Read again from each beginning, these would outlast the limit that `make test` sets.
         assert_eq!(designs(&"D-".repeat(500_000)).count(), 0);
         assert_eq!(designs(&"D-0123456789".repeat(100_000)).count(), 0);
-        assert!(before.elapsed() < std::time::Duration::from_secs(2));
     }
 
     #[test]

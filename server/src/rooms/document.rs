@@ -141,6 +141,11 @@ impl Document {
         Ok((doc, text))
     }
 
+    /// Whether it keeps the encoded bytes only.
+    pub fn is_resting(&self) -> bool {
+        self.doc.is_none()
+    }
+
     /// Keeps the encoded bytes only.
     pub fn rest(&mut self) -> Result<(), Damaged> {
         if self.doc.is_some() {

@@ -34,6 +34,8 @@ pub struct Metrics {
     pub shown: Histogram,
     /// Peers closed because they did not read fast enough.
     pub slow: Counter,
+    /// Times that a room without edits was reduced to its encoded bytes.
+    pub rested: Counter,
     /// Rooms opened anew because their document could not be used any more.
     pub reopened: Counter,
     /// Rows and snapshots found damaged when a document was opened or compacted. They are kept, passed over, and need somebody to look.
@@ -58,6 +60,7 @@ impl Default for Metrics {
             acknowledged: seconds(&mut registry, "acknowledge_seconds", "From an update's arrival to its acknowledgement"),
             shown: seconds(&mut registry, "fanout_seconds", "From an update's arrival to its being queued to everybody else"),
             slow: counter(&mut registry, "slow_peers_closed", "Peers closed because they did not read fast enough"),
+            rested: counter(&mut registry, "rooms_rested", "Times that a room without edits was reduced to its encoded bytes"),
             reopened: counter(&mut registry, "rooms_reopened", "Rooms opened anew from the log because their document was not usable"),
             damaged: counter(&mut registry, "damaged", "Rows and snapshots of the log found damaged; they are kept and passed over"),
             diverged: counter(&mut registry, "rooms_diverged", "Rooms whose text was not the log's; they were opened anew from it"),

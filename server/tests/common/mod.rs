@@ -4,6 +4,7 @@
 
 pub mod browser;
 pub mod mail;
+pub mod port;
 
 use std::sync::Arc;
 use std::sync::OnceLock;

@@ -15,9 +15,7 @@ pub fn cases(name: &str, usual: u64) -> (u64, u64) {
 
 /// Prints the command that plays the same once more, for whoever reads why it failed.
 pub fn say_again(name: &str, cases: u64, seed: u64) {
-    let (binary, thread) = (std::env::current_exe().expect("a test is a file"), std::thread::current());
-    // Cargo puts a hash behind the name of a test's file; the thread is called as the test.
-    let (file, _) = binary.file_stem().and_then(|stem| stem.to_str()?.rsplit_once('-')).expect("a name and a hash");
-    let test = thread.name().unwrap_or_default();
-    println!("to play it again: {name}={cases} QUORUM_SEED={seed} cargo test -p server --test {file} {test} -- --nocapture");
+    // A test's thread has the test's name.
+    let thread = std::thread::current();
+    println!("to play it again: {name}={cases} QUORUM_SEED={seed} make test ONLY={}", thread.name().unwrap_or_default());
 }

@@ -4,6 +4,7 @@ use app::model::diff::View;
 use server::render;
 
 use super::html;
+use crate::growth::assert_linear;
 
 /// Written as in Rust: `\n` and `\x01` are those characters.
 const ATTEMPTS: &[&str] = &[
@@ -201,12 +202,11 @@ fn endless_nesting_neither_overflows_nor_takes_long() {
     ];
     let wide = ["*a **b ", "<kbd>", "~~a *", "<", "`a``b", "[a](", "xhttps://", "D-1 ", "# a\n"].map(|piece| (piece, 20_000));
     for (piece, count) in deep.into_iter().chain(wide) {
-        let text = piece.repeat(count);
-        let start = std::time::Instant::now();
-        let html = render::document(&text).html;
-        assert_eq!(render::sections(&text).iter().map(|section| section.text.len()).sum::<usize>(), text.len());
-        // Unoptimised and beside other tests; optimised it is some 0.1 s.
-        assert!(start.elapsed().as_secs() < 20, "{piece:?}: {:?}", start.elapsed());
+        let html = assert_linear(piece, count, |count| {
+            let text = piece.repeat(count);
+            assert_eq!(render::sections(&text).iter().map(|section| section.text.len()).sum::<usize>(), text.len());
+            render::document(&text).html
+        });
         check(piece, &html);
     }
 }

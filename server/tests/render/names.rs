@@ -1,12 +1,12 @@
 //! Designs and people that texts name: what leads where, and what does not.
 
 use std::collections::BTreeSet;
-use std::time::{Duration, Instant};
 
 use app::model::diff::View;
 use app::model::request::Party;
 use server::render::{self, Known};
 
+use crate::growth::assert_linear;
 use crate::html;
 
 /// A person's address.
@@ -132,11 +132,11 @@ fn hostile_names_are_harmless_and_take_no_time() {
         html::check_harmless(&html).unwrap_or_else(|error| panic!("{text:?} became {html}: {error}"));
     }
     for (piece, count) in [("D-", 50_000), ("D-1 ", 20_000), ("D-1/", 50_000), ("*D-1* ", 20_000), (&*format!("[@a]({ADA}) "), 5_000)] {
-        let text = piece.repeat(count);
-        let start = Instant::now();
-        html::check_harmless(&render::document_among(&text, &everywhere).html).unwrap();
-        render::names(&text);
-        // Unoptimised and beside other tests.
-        assert!(start.elapsed() < Duration::from_secs(20), "{piece}: {:?}", start.elapsed());
+        let html = assert_linear(piece, count, |count| {
+            let text = piece.repeat(count);
+            render::names(&text);
+            render::document_among(&text, &everywhere).html
+        });
+        html::check_harmless(&html).unwrap();
     }
 }

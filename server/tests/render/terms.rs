@@ -1,8 +1,8 @@
 //! Terms that a text defines: which entries define one, and where the text leads to them.
 
-use std::time::{Duration, Instant};
-
 use server::render;
+
+use crate::growth::assert_linear;
 
 /// What is linked to a definition, with its number.
 fn led(markdown: &str) -> Vec<(String, String)> {
@@ -76,9 +76,9 @@ fn a_link_keeps_its_place_in_the_source() {
 
 #[test]
 fn a_long_text_with_a_long_glossary_takes_no_time() {
-    let entries: Vec<String> = (0..2_000).map(|n| format!("- Term {n} of many that begin alike: words")).collect();
-    let text = with_glossary(&"The term 7 of many that begin alike, the term 7 of many.\n\n".repeat(15_000), &entries.join("\n"));
-    let before = Instant::now();
-    assert_eq!(led(&text).len(), 1);
-    assert!(before.elapsed() < Duration::from_secs(10), "{:?}", before.elapsed());
+    assert_linear("a glossary", 2_000, |terms| {
+        let entries: Vec<String> = (0..terms).map(|n| format!("- Term {n} of many that begin alike: words")).collect();
+        let text = with_glossary(&"The term 7 of many that begin alike, the term 7 of many.\n\n".repeat(terms * 8), &entries.join("\n"));
+        assert_eq!(led(&text).len(), 1);
+    });
 }

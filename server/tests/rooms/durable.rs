@@ -186,10 +186,14 @@ async fn rooms_that_nobody_needs_are_dropped_and_open_again(db: PgPool) {
     let world = World::with(&db, limits).await;
     let server = Server::start(&world).await;
     let mut ada = Client::synced(&server, &world, &world.ada).await;
+    let rests = || world.rooms.metrics().lines().find(|line| line.starts_with("quorum_rooms_rested_total")).unwrap().to_owned();
+    let before = rests();
     ada.insert(0, "rests").await;
     ada.saved().await;
     // At rest it keeps bytes only, and wakes up for readers and writers.
-    tokio::time::sleep(Duration::from_millis(60)).await;
+    while rests() == before {
+        tokio::task::yield_now().await;
+    }
     let mut ben = Client::synced(&server, &world, &world.ben).await;
     assert_eq!(ben.text(), "rests");
     ben.insert(5, " well").await;

@@ -2,6 +2,8 @@
 
 #[path = "../common/outlet.rs"]
 mod outlet;
+#[path = "../common/port.rs"]
+mod port;
 #[path = "../common/random.rs"]
 mod random;
 #[path = "../common/yjs.rs"]

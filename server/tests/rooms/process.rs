@@ -8,6 +8,7 @@ use app::model::account::Caller;
 use app::model::ids::ProposalId;
 use sqlx::{ConnectOptions, PgPool};
 
+use crate::port::free_port;
 use crate::support::World;
 
 /// The command, on the test's database.
@@ -25,11 +26,6 @@ pub async fn token(world: &World, who: &Caller) -> String {
     let made = tokio::task::spawn_blocking(move || command.output().unwrap()).await.unwrap();
     assert!(made.status.success(), "{}", String::from_utf8_lossy(&made.stderr));
     String::from_utf8(made.stdout).unwrap().trim().to_owned()
-}
-
-/// A port that nobody listens on.
-pub fn free_port() -> u16 {
-    std::net::TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().port()
 }
 
 /// Sends a signal, by its name, to processes; to those of them that are still there.

@@ -34,7 +34,10 @@ impl Page {
         while page.told(Duration::from_millis(50)).await.is_none() {
             world.service.bus().tell(Hint::Inbox { account: who.account });
         }
-        while page.told(Duration::from_millis(50)).await.is_some() {}
+        // Hints keep their order, so none of those comes after this one.
+        let last = Hint::Proposal { team: world.team, id: ProposalId(fresh_id()) };
+        world.service.bus().tell(last.clone());
+        while page.hint().await != last {}
         page
     }
 

@@ -3,7 +3,6 @@
 use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
-use std::time::Instant;
 
 use app::backend::{Designs, Import, Proposals, Reviews, Step};
 use app::model::design::DesignState;
@@ -11,6 +10,8 @@ use app::model::review::Verdict;
 use app::model::role::Role;
 use app::model::token::Scope;
 use sqlx::{ConnectOptions, PgPool};
+
+use crate::common::port::free_port;
 
 /// `quorum` on the test's database.
 fn quorum(db: &PgPool, arguments: &[&str]) -> Command {
@@ -161,16 +162,12 @@ async fn an_empty_database_is_migrated(db: PgPool) {
     assert_eq!(accounts, 0);
 }
 
-/// A port that nobody listens on.
-fn free_port() -> u16 {
-    std::net::TcpListener::bind("127.0.0.1:0").expect("a port").local_addr().expect("an address").port()
-}
-
 #[sqlx::test(migrations = false)]
 async fn serve_prints_its_address_and_code_and_stops_when_told(db: PgPool) {
     let port = free_port();
     let (at, metrics) = (format!("127.0.0.1:{port}"), format!("127.0.0.1:{}", free_port()));
-    let mut command = quorum(&db, &["serve", "--listen", &at, "--metrics-listen", &metrics]);
+    // With a day of grace it ends only if it waits for nothing.
+    let mut command = quorum(&db, &["serve", "--listen", &at, "--metrics-listen", &metrics, "--shutdown-grace", "86400"]);
     let mut child = command.stdout(Stdio::piped()).stderr(Stdio::null()).spawn().expect("it starts");
     let out = child.stdout.take().expect("its output");
     let (first, second) = tokio::task::spawn_blocking(move || {
@@ -190,10 +187,9 @@ async fn serve_prints_its_address_and_code_and_stops_when_told(db: PgPool) {
     let form = [("code", code.as_str()), ("name", "Ada"), ("email", "ada@example.org"), ("password", "tulip anchor basil"), ("team", "T")];
     browser.rpc("accounts/set_up", &form).await.ok();
 
-    let start = Instant::now();
     Command::new("kill").args(["-TERM", &child.id().to_string()]).status().expect("a signal");
     let ended = tokio::task::spawn_blocking(move || child.wait().expect("it ends")).await.expect("it ends");
-    assert!(ended.success() && start.elapsed().as_secs() < 5, "{ended} after {:?}", start.elapsed());
+    assert!(ended.success(), "{ended}");
 }
 
 /// A server with the accepted design payments/D-1, and a token that may read it.

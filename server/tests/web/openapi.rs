@@ -10,7 +10,7 @@ use sqlx::PgPool;
 const ACCEPTED: &str = include_str!("openapi.json");
 
 /// How to accept another one.
-const ACCEPT: &str = "SQLX_OFFLINE=true cargo test -p server --features app/ssr --test openapi -- --ignored accept";
+const ACCEPT: &str = "SQLX_OFFLINE=true cargo test -p server --features app/ssr --test web -- --ignored openapi::accept";
 
 /// The description as it is now.
 fn description() -> Value {

@@ -42,7 +42,10 @@ impl Room {
         if unused {
             return true;
         }
-        self.reload |= self.document.rest().is_err();
+        if !self.document.is_resting() {
+            self.reload |= self.document.rest().is_err();
+            self.shared.metrics.rested.inc();
+        }
         false
     }
 

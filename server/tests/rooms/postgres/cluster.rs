@@ -9,7 +9,8 @@ use std::time::{Duration, Instant};
 use server::clock::fresh_id;
 use sqlx::PgPool;
 
-use crate::process::{free_port, signal};
+use crate::port::free_port;
+use crate::process::signal;
 
 /// Long enough for a machine under load; reached only by a test that fails.
 const PATIENCE: Duration = Duration::from_mins(1);

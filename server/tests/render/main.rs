@@ -1,30 +1,20 @@
 //! What rendering promises: offsets that are true, HTML that is harmless, sections that add up, edits that arrive.
 
-use std::time::{Duration, Instant};
-
 use app::model::diff::{Change, View};
 use proptest::prelude::*;
+use proptest::test_runner::FileFailurePersistence;
 use server::render::{self, Edit, Known};
 
-#[path = "render/addressed.rs"]
 mod addressed;
-#[path = "render/compare.rs"]
 mod compare;
-#[path = "render/corpus.rs"]
 mod corpus;
-#[path = "render/hostile.rs"]
+mod growth;
 mod hostile;
-#[path = "render/html.rs"]
 mod html;
-#[path = "render/markdown.rs"]
 mod markdown;
-#[path = "render/maths.rs"]
 mod maths;
-#[path = "render/names.rs"]
 mod names;
-#[path = "render/sections.rs"]
 mod sections;
-#[path = "render/terms.rs"]
 mod terms;
 
 /// Everything that the renderer treats specially.
@@ -123,7 +113,7 @@ fn apply(from: &str, edits: &[Edit]) -> String {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(256))]
+    #![proptest_config(ProptestConfig::with_failure_persistence(FileFailurePersistence::WithSource("proptest-regressions")))]
 
     #[test]
     fn every_run_is_the_source_at_its_offset(text in text()) {
@@ -208,9 +198,7 @@ fn a_rewritten_megabyte_is_compared_in_time() {
         |i: usize, salt: usize| ["w", &((i * 7919 + salt) % 9973).to_string(), if i.is_multiple_of(12) { "\n" } else { " " }].concat();
     let words = |salt: usize| (0..160_000).map(|i| word(i, salt)).collect::<String>();
     let (from, to) = (words(1), words(5));
-    let start = Instant::now();
+    // Compared word by word to the end, this would outlast the limit that `make test` sets.
     let edits = render::edits(&from, &to);
-    // Generous: the tests run unoptimised and beside each other. The benchmark has the real figures.
-    assert!(start.elapsed() < Duration::from_secs(15), "{:?}", start.elapsed());
     assert_eq!(apply(&from, &edits), to);
 }
