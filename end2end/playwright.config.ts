@@ -7,12 +7,12 @@ if (process.getuid?.() === 0) args.unshift('--no-sandbox')
 
 export default defineConfig({
   testDir: 'tests',
-  // One server and database per worker; two cores carry two browsers, one server and PostgreSQL.
-  workers: 2,
+  // One server and database per worker; a third worker fills the time that two spend waiting.
+  workers: 3,
   fullyParallel: false,
   forbidOnly: true,
-  // A second try is reported as flaky, by name; it keeps one stall of a busy machine from hiding every other result.
-  retries: process.env.CI ? 1 : 0,
+  // When this many fail the product is broken, and each further one only waits out its time.
+  maxFailures: 10,
   timeout: 120_000,
   expect: { timeout: 30_000 },
   reporter: [['list']],
@@ -21,7 +21,7 @@ export default defineConfig({
     viewport: { width: 1280, height: 800 },
     // What a worker asks for does not come by the routes of tests; the tests of the worker itself allow it.
     serviceWorkers: 'block',
-    // Filming takes time from the tests beside it: only what failed is filmed, when it is tried again.
-    trace: 'on-first-retry',
+    // What never appears fails at its own line, long before the test's limit.
+    actionTimeout: 30_000,
   },
 })

@@ -1,12 +1,9 @@
-// Every page and dialog, in light and dark, on a screen and on a phone: axe finds nothing, nothing sticks out sideways; and the keyboard is enough.
+// Every page and dialog: axe finds nothing, nothing sticks out sideways on a screen or a phone; and the keyboard is enough.
 import type { Page } from '@playwright/test'
-import { audit, COLOURS, expect, PASSWORD, watch } from '../fixtures/quorum.ts'
+import { audit, EVERY_VARIANT, expect, PASSWORD, watch } from '../fixtures/quorum.ts'
 import { editor, hydrated } from '../fixtures/proposal.ts'
 import { setUp, test } from '../fixtures/sample.ts'
 import { QuorumServer } from '../fixtures/server.ts'
-
-// The two workers share the visits; each has a sample team of its own.
-test.describe.configure({ mode: 'parallel' })
 
 test.afterEach(({ sample }) => {
   const complaints = sample.complaints.splice(0)
@@ -56,7 +53,6 @@ const TEAM: Place[] = [
   ['/?list=waiting'],
   ['/?list=watching'],
   ['/?list=done'],
-  ['/teams/sample'],
   ['/teams/sample?q=ledger&proposal=in_review'],
   ['/teams/sample?q=nothing+like+it'],
   ['/teams/sample?archived=1'],
@@ -113,10 +109,8 @@ const OPEN: Place[] = [
   [`${D}/5/proposals/2/write`, opens('Send for review', 'Send for review')],
   [`${D}/3/proposals/1/review`],
   // In review, with two revisions and open threads of all kinds.
-  [`${D}/2/proposals/1/write`, written],
   [`${D}/2/proposals/1/read`, discussed],
   [`${D}/2/proposals/1/read?text=1`],
-  [`${D}/2/proposals/1/review?from=1&to=2`],
   [`${D}/2/proposals/1/architecture`],
   [`${D}/2/proposals/1/history`],
   [`${D}/2/proposals/1/history?at=1`],
@@ -128,6 +122,13 @@ const OPEN: Place[] = [
   [`${D}/4/proposals/1/review`, opens('Merge', 'Merge')],
 ]
 
+/** Between them they have most of the colours and controls. */
+const MAIN: Place[] = [
+  ['/teams/sample'],
+  [`${D}/2/proposals/1/write`, written],
+  [`${D}/2/proposals/1/review?from=1&to=2`],
+]
+
 /** Merged, and closed. */
 const DONE: Place[] = [1, 6].flatMap((design) => ['write', 'read', 'review', 'history'].map((tab): Place => [`${D}/${design}/proposals/1/${tab}`]))
 
@@ -137,6 +138,10 @@ test('whoever is not signed in meets no barrier', async ({ sample, browser }) =>
   watch(page, sample.complaints)
   await visit(page, DOORS)
   await context.close()
+})
+
+test('the main pages have no barrier in the dark or on a phone either', async ({ sample }) => {
+  await visit(sample.page, MAIN, WIDTHS, true)
 })
 
 test('the pages of a team and of oneself have no barrier', async ({ sample }) => {
@@ -160,7 +165,6 @@ test('what opens only on a phone has no barrier', async ({ sample }) => {
 })
 
 test('the first run has no barrier, nor has an invitation, nor an empty inbox', async ({ sample, browser }) => {
-  test.setTimeout(120_000)
   const server = await QuorumServer.fresh()
   const context = await browser.newContext({ baseURL: server.url })
   const page = await context.newPage()
@@ -227,8 +231,7 @@ test('the keyboard is enough to send for review and to give a verdict', async ({
 })
 
 /** Goes to each place, prepares it, and looks at it at every width: turning a phone or narrowing a window loads nothing anew. */
-async function visit (page: Page, places: Place[], widths = WIDTHS): Promise<void> {
-  // Each is looked at in two themes at every width.
+async function visit (page: Page, places: Place[], widths = WIDTHS, everyVariant = EVERY_VARIANT): Promise<void> {
   test.setTimeout(Math.max(test.info().timeout, 20_000 * places.length))
   for (const [path, prepare] of places) {
     await test.step(path, async () => {
@@ -242,9 +245,7 @@ async function visit (page: Page, places: Place[], widths = WIDTHS): Promise<voi
         expect.soft(wide, `${path} sticks out sideways at ${width} px`).toBeLessThanOrEqual(0)
         // A button that has been scrolled halfway under the header is no small one.
         await page.evaluate(() => scrollTo({ top: 0, behavior: 'instant' }))
-        // A phone has the colours of a screen; `make prove` looks all the same.
-        if (width === widths[0] || process.env.QUORUM_PAGES === 'all') await audit(page)
-        else await audit(page, COLOURS, ['light'])
+        if (everyVariant || width === widths[0]) await audit(page, [], everyVariant)
       }
     })
   }

@@ -1,6 +1,6 @@
 // An architecture while somebody writes it: the picture grows, names complete, findings are marked, and a component is renamed everywhere.
 import { audit, expect, test } from '../fixtures/quorum.ts'
-import { createDesign, editor, exported, hydrated, saved } from '../fixtures/proposal.ts'
+import { createDesign, editor, exported, hydrated, saved, typeForMenu } from '../fixtures/proposal.ts'
 
 test('an architecture is drawn, completed, examined and renamed while it is written', async ({ stage }) => {
   const { page } = await stage.enter('Ann')
@@ -12,7 +12,7 @@ test('an architecture is drawn, completed, examined and renamed while it is writ
   const picture = editor(page).getByRole('group', { name: 'Architecture of Shop' })
   await expect(picture.locator('a[href="#web"]')).toBeVisible()
 
-  await page.keyboard.type('database ledger postgres\nweb -> led')
+  await typeForMenu(page, 'database ledger postgres\nweb -> led')
   await expect(page.getByRole('option', { name: 'ledger' })).toBeVisible()
   await page.keyboard.press('Enter')
   await expect(picture.locator('a[href="#ledger"]')).toBeVisible()

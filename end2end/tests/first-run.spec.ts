@@ -14,7 +14,6 @@ const test = base.extend<{ empty: QuorumServer }>({
 })
 
 test('the first account is made with the code from the log and may load the sample team', async ({ empty, browser }) => {
-  test.setTimeout(120_000)
   const context = await browser.newContext({ baseURL: empty.url })
   const page = await context.newPage()
   const complaints: string[] = []

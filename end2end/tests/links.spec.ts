@@ -2,7 +2,7 @@
 import type { Locator, Page } from '@playwright/test'
 import { audit, expect, test } from '../fixtures/quorum.ts'
 import { makeGroup } from '../fixtures/groups.ts'
-import { createDesign, editor, exported, hydrated, saved, sendForReview, typeAtEnd } from '../fixtures/proposal.ts'
+import { createDesign, editor, exported, hydrated, saved, sendForReview, typeAtEnd, MENU } from '../fixtures/proposal.ts'
 
 test('a person is chosen behind an at sign, reads as a mention, and is told once the text is sent', async ({ stage }) => {
   const ann = await stage.enter('Ann')
@@ -212,7 +212,7 @@ test('a design lists the designs whose texts name it', async ({ stage }) => {
 
 /** What is offered to whoever types. */
 function offered (page: Page): Locator {
-  return page.locator('.cm-tooltip-autocomplete').getByRole('option')
+  return page.locator(MENU).getByRole('option')
 }
 
 /** Moves on by Tab until something has the focus. */

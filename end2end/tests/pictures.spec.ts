@@ -2,7 +2,7 @@
 import type { Locator, Page } from '@playwright/test'
 import { audit, expect, test, type Stage } from '../fixtures/quorum.ts'
 import { bring, holdPictures } from '../fixtures/picture.ts'
-import { createDesign, editor, exported, hydrated, openTab, saved, typeAtEnd } from '../fixtures/proposal.ts'
+import { createDesign, editor, exported, hydrated, openTab, saved, typeAtEnd, typeForMenu } from '../fixtures/proposal.ts'
 
 const ADDRESS = /\/pictures\/[0-9a-f]{64}-900x400\.png/
 
@@ -100,7 +100,7 @@ test('the menu behind / asks for a picture', async ({ stage }) => {
   const page = await writing(stage)
   // Before the key that opens it: the browser must know by then that somebody listens.
   const asked = page.waitForEvent('filechooser')
-  await page.keyboard.type('See /photo')
+  await typeForMenu(page, 'See /photo')
   await expect(page.getByRole('option', { name: /Picture…/ })).toBeVisible()
   await page.keyboard.press('Enter')
   const dot = 'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNkYPhfDwAChwGA60e6kgAAAABJRU5ErkJggg=='

@@ -1,7 +1,7 @@
 // What the editor does with Markdown beyond taking it down: menus, tables, pasting, and the preview of maths and notes.
 import type { Page } from '@playwright/test'
 import { audit, expect, holdBack, test, type Stage } from '../fixtures/quorum.ts'
-import { createDesign, editor, exported, hydrated, openTab, saved, status } from '../fixtures/proposal.ts'
+import { createDesign, editor, exported, hydrated, openTab, saved, status, typeForMenu } from '../fixtures/proposal.ts'
 
 test('what stands behind / is found by its name, inserted, and ready to be written in', async ({ stage }) => {
   const page = await writing(stage)
@@ -10,7 +10,7 @@ test('what stands behind / is found by its name, inserted, and ready to be writt
   await expect(menu.getByRole('option', { name: /Heading 2/ })).toBeVisible()
   // The list scrolls by the arrow keys, which stay with the text.
   await audit(page, ['scrollable-region-focusable'])
-  await page.keyboard.type('todo', { delay: 25 })
+  await typeForMenu(page, 'todo')
   await expect(menu.getByRole('option')).toHaveText([/Task list/])
   await page.keyboard.press('Enter')
   await page.keyboard.type('first')
@@ -18,7 +18,7 @@ test('what stands behind / is found by its name, inserted, and ready to be writt
   await page.keyboard.type('second, at /r/ or 1/2')
   await expect(menu).toBeHidden()
   await leaveList(page)
-  await page.keyboard.type('/what fails', { delay: 25 })
+  await typeForMenu(page, '/what fails')
   await expect(menu.getByRole('option')).toHaveText([/What fails, and what then/])
   await page.keyboard.press('Enter')
   expect(await written(page)).toMatch(/^- \[ \] first\n- \[ \] second, at \/r\/ or 1\/2\n\n## What fails, and what then\n\n\*Take each/)
@@ -68,8 +68,7 @@ test('a slash in code is a slash', async ({ stage }) => {
 
 test('a table is filled by Tab and Enter and changed by its bar, from the keyboard', async ({ stage }) => {
   const page = await writing(stage)
-  // CodeMirror takes Enter for a choice once its menu has been there for a moment, as it is when fingers typed this.
-  await page.keyboard.type('/table', { delay: 25 })
+  await typeForMenu(page, '/table')
   await expect(page.getByRole('option', { name: 'Table', exact: true })).toBeVisible()
   await page.keyboard.press('Enter')
   for (const cell of ['Service', 'Owner', 'ledger', 'ann']) {
@@ -100,7 +99,7 @@ test('Tab chooses from a menu, in a table too; Escape closes that, and Escape an
   const page = await writing(stage)
   const menu = page.getByRole('listbox')
   const choose = async (typed: string): Promise<void> => {
-    await page.keyboard.type(typed, { delay: 25 })
+    await typeForMenu(page, typed)
     await expect(menu).toBeVisible()
     await page.keyboard.press('Tab')
     await expect(menu).toBeHidden()
@@ -108,7 +107,7 @@ test('Tab chooses from a menu, in a table too; Escape closes that, and Escape an
   await choose('/table')
   await choose('/formula')
   expect(await written(page)).toMatch(/^\| \$x\$ /)
-  await page.keyboard.type(' /', { delay: 25 })
+  await typeForMenu(page, ' /')
   await expect(menu).toBeVisible()
   await page.keyboard.press('Escape')
   await expect(menu).toBeHidden()
