@@ -3,10 +3,10 @@
 .PHONY: run test check prove browser release dev cluster queries bench fuzz looks
 
 run:      ; @PORT=$(PORT) bash make/run.sh
-test:     ; @bash make/test.sh
+test:     ; @ONLY=$(ONLY) bash make/test.sh
 check:    ; @bash make/check.sh
 prove:    ; @TIMES=$(TIMES) ONLY=$(ONLY) bash make/prove.sh
-browser:  ; @TIMES=$(TIMES) LOAD=$(LOAD) bash make/browser.sh
+browser:  ; @TIMES=$(TIMES) ONLY=$(ONLY) LOAD=$(LOAD) bash make/browser.sh
 release:  ; @bash make/release.sh
 dev:      ; @PORT=$(PORT) node make/dev.mjs
 cluster:  ; @PORT=$(PORT) bash make/cluster.sh

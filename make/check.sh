@@ -2,7 +2,6 @@
 # Formatting, lints and the guards of the house, the quick ones first: `make check`.
 source "$(dirname "$0")/lib.sh"
 
-stage "tools and packages"
 bash make/tools.sh test
 stage "formatting, TypeScript, guards"
 cargo fmt --all --check
@@ -23,20 +22,14 @@ done
 features=$(grep -rn 'cfg(feature' app/src | wc -l)
 [ "$features" -le 2 ] || fail "$features cfg(feature) lines in app; two at most"
 
-# The site meanwhile: most of its time is a linker's that knows one processor only.
-stage "Clippy, queries, site"
-mkdir -p target
-setsid node make/site.mjs --strict >target/site.log 2>&1 &
-site=$!
-trap 'kill -- -$site 2>/dev/null || true' EXIT
-queries=$(git ls-files -z server migrations .sqlx Cargo.lock | xargs -0 sha256sum 2>&1 | sha256sum) || true
+stage "Clippy, queries, building the tests"
+# As a test, so that the program stays in place for a site that is being built.
+linted test --quiet --no-run --package wasm-parts
+# Asking a database about the queries compiles the server anew, so it is done only when something has changed.
+queries=$(git ls-files -z --cached --others --exclude-standard server migrations .sqlx Cargo.lock | xargs -0 sha256sum 2>&1 | sha256sum) || true
 if [ "$queries" != "$(cat target/queries 2>/dev/null)" ]; then
     bash make/queries.sh target/sqlx-fresh
     diff -rq .sqlx target/sqlx-fresh || fail "Run 'make queries' and commit .sqlx."
     echo "$queries" >target/queries
 fi
-SQLX_OFFLINE=true rust_tests --no-run --all-targets
-wait $site || fail "$(cat target/site.log)"
-
-say "sizes"
-node make/budget.mjs
+build_tests --quiet --all-targets

@@ -13,10 +13,36 @@ stage() {
     [ -z "${STAGES:-}" ] || printf '%s %s\n' "$(date +%s)" "$*" >>"$STAGES"
 }
 
-# The Rust tests, for `make check` to compile and `make test` to run. Clippy's driver compiles as rustc does and lints on the way; cargo takes what is
-# there only when it is asked in the same way.
-rust_tests() {
-    CLIPPY_ARGS=-Dwarnings__CLIPPY_HACKERY__ RUSTC_WORKSPACE_WRAPPER=clippy-driver cargo test --workspace --no-default-features --features app/ssr "$@"
+# Cargo with Clippy's driver, which compiles as rustc does and lints on the way: nothing is compiled once for lints and again for tests.
+linted() { CLIPPY_ARGS=-Dwarnings__CLIPPY_HACKERY__ RUSTC_WORKSPACE_WRAPPER=clippy-driver cargo "$@"; }
+
+# Builds the Rust tests and target/debug/quorum. Every script asks in this one way, because other packages or features mean another build.
+build_tests() {
+    SQLX_OFFLINE=${SQLX_OFFLINE:-true} linted test --no-run --workspace --exclude wasm-parts --no-default-features --features app/ssr "$@"
+}
+
+# Begins to build the site as a release has it, after whoever is building it already; $site is the job. Most of the time it needs one processor only.
+start_site() {
+    setsid flock target/site.lock node make/site.mjs --strict &
+    site=$!
+}
+
+# Ends such a job with all that it started.
+stop_job() { kill -- "-$1" 2>/dev/null || true; }
+
+# Starts an empty PostgreSQL and sets DATABASE_URL. Each test's database is a copy of template1, so the tables are made once.
+start_test_database() {
+    bash make/database.sh drop "$1"
+    DATABASE_URL=$(bash make/database.sh start "$1" fast)
+    export DATABASE_URL
+    DATABASE_URL=${DATABASE_URL%/*}/template1 target/debug/quorum migrate
+}
+
+# Playwright, on the binary of the Rust tests: an optimised build takes longer than its speed gives back.
+browser_tests() {
+    # A browser's storage waits for the disk, so what the builds wrote goes there first.
+    sync
+    (cd end2end && QUORUM_BINARY=$root/target/debug/quorum npx playwright test "$@")
 }
 
 # Runs a command as root: directly, or through sudo.

@@ -23,6 +23,7 @@ prove() {
     else
         failed=$((failed + 1))
         tail -n 60 "$logs/$name"
+        grep 'to play it again' "$logs/$name" | tail -n 1 || echo "to play it again: $*"
     fi
 }
 
@@ -40,11 +41,12 @@ prove frames random QUORUM_FRAMES 2000000 rooms malformed_frames_at
 prove histories random QUORUM_HISTORIES 10000 rooms random_history
 prove threads random QUORUM_TEXTS 2000 service whatever_is_done_to_a_text
 prove yjs random QUORUM_CASES 100000 rooms what_yjs_wrote
-prove properties env PROPTEST_CASES="$((5000 * times))" cargo test --release --workspace --exclude wasm-parts --lib --test render
+prove properties env PROPTEST_CASES="$((5000 * times))" PROPTEST_RNG_SEED="$RANDOM" cargo test --release --workspace --exclude wasm-parts --lib --test render
 prove fuzz bash make/fuzz.sh "$((60 * times))"
 prove traces env QUORUM_TRACES=4 cargo test --release -p server --test rooms traces:: -- --nocapture
-prove pages env QUORUM_PAGES=all bash make/browser.sh accessible
-prove browser env TIMES="$((3 * times))" bash make/browser.sh
+prove pages env QUORUM_PAGES=all make browser ONLY= TIMES=1
+prove browser make browser ONLY= TIMES="$times" LOAD=1
 
+[ $((passed + failed)) -gt 0 ] || fail "Nothing is called '$only': CONTRIBUTING.md lists the names."
 echo "$passed passed, $failed failed"
 [ "$failed" = 0 ]

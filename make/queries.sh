@@ -10,4 +10,4 @@ for file in migrations/*.sql; do "$bin/psql" -q -v ON_ERROR_STOP=1 "$DATABASE_UR
 rm -rf "$folder" && mkdir -p "$folder"
 touch server/src/lib.rs
 # The compiler writes it while it checks the queries.
-SQLX_OFFLINE=false SQLX_OFFLINE_DIR=$root/$folder rust_tests --no-run --all-targets
+SQLX_OFFLINE=false SQLX_OFFLINE_DIR=$root/$folder build_tests --all-targets

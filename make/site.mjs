@@ -50,19 +50,21 @@ function compress (file) {
 }
 
 fs.mkdirSync(pkg, { recursive: true })
-const packing = ['make/wasm.mjs', 'make/names.mjs', 'make/shrink.mjs', ...files('make/wasm-parts')]
-const rust = [...files('app/src'), 'app/Cargo.toml', 'Cargo.toml', 'Cargo.lock', ...packing, 'make/parts.js']
-const wasm = part('the browser half (wasm)', rust, () => pack(compile(mode, strict), pkg, mode))
-const architecture = part('what architectures mean (wasm)', [...files('architecture'), 'Cargo.toml', 'Cargo.lock', ...packing],
-  () => packArchitecture(compileArchitecture(mode, strict), pkg, mode))
-const script = part('the editor (TypeScript)', [...architecture, ...files('app/editor/src'), ...files('server/templates'), 'app/editor/build.mjs', 'app/editor/gathered.mjs', 'app/editor/package-lock.json'], () => {
+const packing = ['make/wasm.mjs', 'make/names.mjs', 'make/shrink.mjs', ...files('make/wasm-parts'), 'Cargo.lock', 'app/editor/package-lock.json']
+// Cargo is always asked: it alone knows all that a module is made of.
+const appModule = compile(mode, strict)
+const wasm = part('the browser half (wasm)', [appModule, ...packing, 'make/parts.js'], () => pack(appModule, pkg, mode))
+const architectureModule = compileArchitecture(mode, strict)
+const architecture = part('what architectures mean (wasm)', [architectureModule, ...packing, 'architecture/browser/worker.js'],
+  () => packArchitecture(architectureModule, pkg, mode))
+const script = part('the editor (TypeScript)', [...architecture, ...files('app/editor/src'), ...files('server/templates'), 'app/editor/build.mjs', 'app/editor/gathered.mjs', 'app/editor/tsconfig.json', 'app/editor/package-lock.json'], () => {
   // What an earlier build left, under whatever names.
   for (const file of files(pkg)) if (/\.(js|js\.map|html)(\.br)?$/.test(file) && !/^(app|architecture|parts)\./.test(path.basename(file))) fs.rmSync(file)
   const before = new Set(files(pkg))
   run('node', ['app/editor/build.mjs', pkg, ...(dev ? ['--dev'] : [])])
   return files(pkg).filter((file) => !before.has(file) && !/\.(br|map)$/.test(file))
 })
-const style = part('the style sheet', [...files('style'), ...files('public')], () => {
+const style = part('the style sheet', [...files('style'), ...files('public'), 'app/editor/package-lock.json'], () => {
   const out = 'target/site-style'
   fs.rmSync(out, { recursive: true, force: true })
   run('app/editor/node_modules/.bin/esbuild', ['style/index.css', '--bundle', '--minify', `--outdir=${out}`, '--entry-names=style-[hash]', '--asset-names=[name]-[hash]', '--loader:.woff2=file', '--loader:.svg=file', '--log-level=warning', '--target=chrome120,firefox121,safari17.5'])

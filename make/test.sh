@@ -1,39 +1,35 @@
 #!/usr/bin/env bash
 # The whole suite: `make test`. Rust (unit, property, services on a real PostgreSQL), TypeScript, then the product in a browser.
-# Ends with one line "N passed, N failed" over everything it ran.
+# `make test ONLY=name` runs the Rust tests that have it in their name. Ends with one line "N passed, N failed" over everything it ran.
 source "$(dirname "$0")/lib.sh"
-
-stage "tools and packages"
-bash make/tools.sh test
-DATABASE_URL=$(bash make/database.sh start test fast)
-export DATABASE_URL
-trap 'bash make/database.sh drop test' EXIT
-logs=target/test-logs
-rm -rf "$logs" && mkdir -p "$logs"
-broken=0
-
-stage "tests are built"
-node make/site.mjs
-SQLX_OFFLINE=true rust_tests --no-run --message-format json-render-diagnostics >target/tests.json
-# Every test gets a database of its own, which PostgreSQL copies from this one: with its tables, they need not be made nine hundred times.
-DATABASE_URL=${DATABASE_URL%/*}/template1 target/debug/quorum migrate
+only=${ONLY:-} site='' broken=0
 
 stage "Rust tests"
-# Half of their time they wait for something. No more at a time: sqlx has twenty connections for all, and a test may take five.
+bash make/tools.sh test
+logs=target/test-logs
+rm -rf "$logs" && mkdir -p "$logs"
+trap '[ -z "$site" ] || stop_job "$site"; bash make/database.sh drop test' EXIT
+[ -n "$only" ] || start_site >target/site.log 2>&1
+build_tests --message-format json-render-diagnostics >target/tests.json
+start_test_database test
+
+# Tests wait for half of their time. No more at once: sqlx has twenty connections for all, and a test may take five.
 export RUST_TEST_THREADS=${RUST_TEST_THREADS:-3}
-# proptest's, as the seeds of our own random tests are (server/tests/common/random.rs): the same cases every time.
+# The same cases every time, as in our own random tests (server/tests/common/random.rs).
 export PROPTEST_RNG_SEED=${PROPTEST_RNG_SEED:-1}
-node make/rust-tests.mjs target/tests.json 2>&1 | tee "$logs/rust" || broken=1
+node make/rust-tests.mjs target/tests.json "$only" 2>&1 | tee "$logs/rust" || broken=1
 
-stage "TypeScript tests"
-(cd app/editor && npm test --silent 2>&1) | tee "$logs/editor" || broken=1
+if [ -z "$only" ]; then
+    stage "TypeScript tests"
+    (cd app/editor && npm test --silent 2>&1) | tee "$logs/editor" || broken=1
 
-stage "browser tests"
-# The binary that the Rust tests ran against: another build would take longer than its speed gives back.
-export QUORUM_BINARY=$root/target/debug/quorum
-# A browser's storage waits for the disk: what the builds wrote must be there first.
-sync
-(cd end2end && npx playwright test 2>&1) | tee "$logs/browser" || broken=1
+    stage "the rest of the site's build, sizes"
+    wait "$site" || fail "$(cat target/site.log)"
+    node make/budget.mjs || broken=1
+
+    stage "browser tests"
+    browser_tests 2>&1 | tee "$logs/browser" || broken=1
+fi
 
 # cargo: "test result: ok. 12 passed; 0 failed; …"   node: "# pass 12"   Playwright: "  12 passed (3.4s)"
 count() {
@@ -46,5 +42,6 @@ count() {
 passed=$(count passed) failed=$(count failed)
 # A suite that broke without counting a failure (it did not compile, say) is a failure.
 [ "$broken" = 1 ] && [ "$failed" = 0 ] && failed=1
+[ $((passed + failed)) -gt 0 ] || fail "No Rust test has '$only' in its name."
 echo "$passed passed, $failed failed"
 [ "$failed" = 0 ]

@@ -1,19 +1,27 @@
-// Gives every tracked file the time at which its content was first seen, so that cargo finds unchanged what is unchanged, though the checkout is new:
-// times.mjs MEMORY, a file that stays beside what was built.
+// Cargo tells a changed file by its time, and in a new checkout every file is new. `times.mjs save FILE` notes each file's content and time beside
+// what was built; `times.mjs restore FILE` gives unchanged files their time back and marks all others as changed.
 import { execFileSync } from 'node:child_process'
 import fs from 'node:fs'
+import path from 'node:path'
+import { digest } from './lib.mjs'
 
-const memory = process.argv[2]
-const seen = fs.existsSync(memory) ? JSON.parse(fs.readFileSync(memory, 'utf8')) : {}
-const now = Date.now() / 1000
-const times = {}
-// "100644 <blob> 0\t<path>"
-for (const entry of execFileSync('git', ['ls-files', '--stage', '-z'], { encoding: 'utf8', maxBuffer: 2 ** 28 }).split('\0').filter(Boolean)) {
-  const [, blob] = entry.split(' ')
-  const file = entry.slice(entry.indexOf('\t') + 1)
-  const time = seen[file]?.[0] === blob ? seen[file][1] : now
-  times[file] = [blob, time]
-  fs.utimesSync(file, time, time)
+const [verb, notes] = process.argv.slice(2)
+const listed = execFileSync('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], { encoding: 'utf8', maxBuffer: Infinity })
+const files = listed.split('\0').filter((file) => fs.existsSync(file))
+// Cargo watches this folder as a whole, its own time included.
+const watched = [...files, 'migrations']
+
+/** The checkout's place is part of it, because tests and the debug server have it compiled in. */
+const keyOf = (file) => digest(path.resolve(file), fs.statSync(file).isDirectory() ? fs.readdirSync(file).join('/') : fs.readFileSync(file))
+
+if (verb === 'save') {
+  fs.writeFileSync(notes, JSON.stringify(Object.fromEntries(watched.map((file) => [keyOf(file), fs.statSync(file).mtimeMs]))))
+} else {
+  const times = fs.existsSync(notes) ? JSON.parse(fs.readFileSync(notes, 'utf8')) : {}
+  // A run that is killed must leave no notes: it may have built other contents.
+  fs.rmSync(notes, { force: true })
+  for (const file of watched) {
+    const seconds = (times[keyOf(file)] ?? Date.now()) / 1000
+    fs.utimesSync(file, seconds, seconds)
+  }
 }
-// Before anything is built: a build that is broken off leaves files that are newer than what it made.
-fs.writeFileSync(memory, JSON.stringify(times))

@@ -21,6 +21,7 @@ static ALLOCATOR: tikv_jemallocator::Jemalloc = tikv_jemallocator::Jemalloc;
 struct Built;
 
 /// Written anew whenever assets are packed: cargo sees it change and embeds them again, files with new names too.
+#[cfg(not(debug_assertions))]
 const _: &[u8] = include_bytes!("../../target/site.stamp");
 
 #[tokio::main]
