@@ -23,7 +23,8 @@ test("what a key costs with 400 suggestions in a megabyte", (t) => {
     state = state.update({ changes: { from, insert: "x" } }).state;
     times.push(performance.now() - begun);
   }
-  assert.equal(state.field(overlayField).drafts.length, 400);
+  const left = new Set(state.field(overlayField).drafts.map(({ id }) => id));
+  assert.deepEqual(drafts.filter(({ id }) => !left.has(id)), [], "typing elsewhere takes no suggestion away");
   const sorted = times.sort((a, b) => a - b);
   t.diagnostic(`${state.field(overlayField).drafts.length} suggestions; median ${sorted[150]!.toFixed(2)} ms, 95 in 100 under ${sorted[285]!.toFixed(2)} ms`);
 });

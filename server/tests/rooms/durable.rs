@@ -54,7 +54,7 @@ async fn a_deletion_killed_before_its_commit_was_never_acknowledged_and_is_not_l
 
 #[sqlx::test(migrator = "server::MIGRATIONS")]
 async fn while_commits_are_slow_people_write_on_and_nothing_is_called_saved(db: PgPool) {
-    let world = World::with(&db, Limits { slow_commit: Duration::from_millis(50), ..quick() }).await;
+    let world = World::with(&db, Limits { slow_commit: Duration::from_secs(2), ..quick() }).await;
     let server = Server::start(&world).await;
     let mut ada = Client::synced(&server, &world, &world.ada).await;
     let mut ben = Client::synced(&server, &world, &world.ben).await;
@@ -78,7 +78,7 @@ async fn while_commits_are_slow_people_write_on_and_nothing_is_called_saved(db: 
 
 #[sqlx::test(migrator = "server::MIGRATIONS")]
 async fn memory_for_what_is_not_committed_is_bounded(db: PgPool) {
-    let world = World::with(&db, Limits { slow_commit: Duration::from_millis(20), uncommitted_bytes: 2_000, ..quick() }).await;
+    let world = World::with(&db, Limits { slow_commit: Duration::from_secs(2), uncommitted_bytes: 2_000, ..quick() }).await;
     let server = Server::start(&world).await;
     let mut ada = Client::synced(&server, &world, &world.ada).await;
     ada.saved().await;

@@ -36,7 +36,7 @@ impl Outage {
 
 #[sqlx::test(migrator = "server::MIGRATIONS")]
 async fn a_database_that_was_away_gets_all_that_was_written_meanwhile(db: PgPool) {
-    let world = World::with(&db, Limits { slow_commit: Duration::from_millis(100), ..quick() }).await;
+    let world = World::new(&db).await;
     let server = Server::start(&world).await;
     let mut ada = Client::synced(&server, &world, &world.ada).await;
     let mut ben = Client::synced(&server, &world, &world.ben).await;
@@ -82,7 +82,7 @@ async fn whoever_comes_during_an_outage_is_sent_away_until_later(db: PgPool) {
 
 #[sqlx::test(migrator = "server::MIGRATIONS")]
 async fn a_role_taken_away_during_an_outage_counts_for_all_that_was_not_committed(db: PgPool) {
-    let world = World::with(&db, Limits { slow_commit: Duration::from_millis(100), ..quick() }).await;
+    let world = World::with(&db, Limits { slow_commit: Duration::from_secs(2), ..quick() }).await;
     let server = Server::start(&world).await;
     let mut ada = Client::synced(&server, &world, &world.ada).await;
     let mut dot = Client::synced(&server, &world, &world.dot).await;

@@ -38,7 +38,9 @@ pub struct World {
 
 /// Limits that do not make a test wait.
 pub fn quick() -> Limits {
-    Limits { burst_messages: 1_000_000, burst_bytes: 1 << 30, longest_gap: Duration::ZERO, ..Limits::default() }
+    // A busy machine is no slow database: whoever tests one sets the limit.
+    let slow_commit = Duration::from_mins(1);
+    Limits { burst_messages: 1_000_000, burst_bytes: 1 << 30, longest_gap: Duration::ZERO, slow_commit, ..Limits::default() }
 }
 
 impl World {

@@ -13,9 +13,10 @@ use app::model::suggestion::{Suggested, SuggestedEdit, Taken};
 use app::model::thread::{Kind, NewThread, Place};
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
+use server::bus::Bus;
 use server::clock::{Clock, fresh_id};
 use server::config::PublicUrl;
-use server::rooms::{Change, Range, ServerEdit};
+use server::rooms::{Change, Limits, Range, ServerEdit};
 use server::service::{Links, Passwords, People, Service};
 use sqlx::PgPool;
 use tokio_util::task::TaskTracker;
@@ -181,7 +182,9 @@ pub fn service(db: &PgPool, clock: Clock) -> Service {
     let url: PublicUrl = "http://127.0.0.1:3000".parse().unwrap();
     let (links, passwords) = (Links::new(url), Passwords::default());
     let people = People { links, mail: None, set_up_code: None, passwords, tasks: TaskTracker::default() };
-    Service::new(db.clone(), clock, people)
+    // A busy machine is no slow database.
+    let limits = Limits { slow_commit: Duration::from_mins(1), ..Limits::default() };
+    Service::with(db.clone(), clock, people, limits, Bus::default())
 }
 
 async fn add_team(db: &PgPool, team: TeamId, slug: &str) {

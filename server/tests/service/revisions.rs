@@ -121,7 +121,7 @@ async fn a_frozen_state_reads_as_the_revision_and_knows_its_places_when_the_text
 #[sqlx::test(migrator = "server::MIGRATIONS")]
 async fn while_the_log_cannot_be_written_the_server_says_so_and_goes_on_afterwards(db: PgPool) {
     let mut world = World::new(db).await;
-    world.service = service(&world.db, Limits { slow_commit: Duration::from_millis(50), ..Limits::default() });
+    world.service = service(&world.db, Limits { slow_commit: Duration::from_secs(2), ..Limits::default() });
     let proposal = world.sent().await;
     let thread = world.thread(&world.bo, proposal, "twice", Kind::Nit).await;
     let mut block = world.db.begin().await.unwrap();

@@ -198,7 +198,8 @@ impl Play<'_> {
 
 async fn play(world: &World, before: Vec<Step>, passages: Vec<(Index, usize)>, after: Vec<Step>) {
     let proposal = world.draft().await;
-    let writers = [&world.ada, &world.cy].map(|who| Writer::new(who.account));
+    // Yjs orders edits at one place by client id: the least and the greatest keep their order to the server's random ones.
+    let writers = [Writer::new(world.ada.account, 1), Writer::new(world.cy.account, u32::MAX)];
     let mut play = Play { world, proposal, writers, texts: vec![world.text(proposal).await], known: Vec::new() };
     let both = [Step::Hear { by: 0 }, Step::Hear { by: 1 }];
     for step in both.into_iter().chain(before) {

@@ -19,8 +19,8 @@ pub struct Writer {
 
 impl Writer {
     /// Somebody who has heard of nothing yet.
-    pub fn new(account: AccountId) -> Self {
-        let doc = server::rooms::document::blank(u64::from(rand::random::<u32>()));
+    pub fn new(account: AccountId, client: u32) -> Self {
+        let doc = server::rooms::document::blank(u64::from(client));
         let text = doc.get_or_insert_text("content");
         // Every edit is taken back by itself.
         let options = Options { capture_timeout_millis: 0, ..Options::default() };
