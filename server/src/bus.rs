@@ -3,7 +3,7 @@
 
 use std::collections::VecDeque;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
-use std::time::{Duration, Instant};
+use std::time::Instant;
 
 use app::model::ids::{AccountId, ProposalId, TeamId};
 use futures::StreamExt;
@@ -118,10 +118,10 @@ impl Bus {
         let _ = self.here.send(hint);
     }
 
-    /// What was told within this time, each once; `All` where that is longer than is remembered.
-    pub fn told_within(&self, time: Duration) -> Vec<Hint> {
+    /// What was told since then, each once; `All` where that is longer ago than is remembered.
+    pub fn told_since(&self, since: Instant) -> Vec<Hint> {
         let lately = self.lately();
-        let first = lately.partition_point(|(at, _)| at.elapsed() > time);
+        let first = lately.partition_point(|(at, _)| *at < since);
         if first == 0 && lately.len() == BACKLOG {
             return vec![Hint::All];
         }

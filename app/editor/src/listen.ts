@@ -3,9 +3,15 @@ import { cameBack, wentAway } from "./away.ts";
 import type { Closable } from "./contract.ts";
 import { Socket } from "./socket.ts";
 
-/** What is told after a reconnect: hints may have been missed. */
+/** What is told after a reconnect or a slow start: hints may have been missed. */
 const ALL = '{"noun":"all"}';
+/** How long a socket usually takes to open at most, in ms. */
+const OPENING = 500;
+/** How long a hint is kept for a page that is still loading, in ms. */
+const KEPT = 30_000;
 
+/** The latest hints, and when each was last heard. */
+const recent = new Map<string, number>();
 const listeners = new Set<(hint: string) => void>();
 let socket: Socket | null = null;
 
@@ -13,6 +19,9 @@ let socket: Socket | null = null;
 export function listen(onHint: (hint: string) => void): Closable {
   listeners.add(onHint);
   socket ??= connect();
+  // What the listener shows may have been read before these came.
+  forgetOld();
+  for (const hint of recent.keys()) queueMicrotask(() => listeners.has(onHint) && onHint(hint));
   return {
     close: () => {
       listeners.delete(onHint);
@@ -26,16 +35,18 @@ export function listen(onHint: (hint: string) => void): Closable {
 
 function connect(): Socket {
   let wasLost = false;
+  // The server counts back from when the request reaches it, so this is the page's age by then.
+  const age = Math.ceil(performance.now()) + OPENING;
   return new Socket({
     url: () => {
       const url = new URL("/events", location.href);
       url.protocol = url.protocol === "https:" ? "wss:" : "ws:";
       // What changed while the page was on its way is told first; after a reconnect everything is fetched anyway.
-      if (!wasLost) url.searchParams.set("age", String(Math.ceil(performance.now())));
+      if (!wasLost) url.searchParams.set("age", String(age));
       return url.href;
     },
     opened: () => {
-      if (wasLost) tell(ALL);
+      if (wasLost || performance.now() > age) tell(ALL);
       wasLost = false;
       cameBack();
     },
@@ -55,5 +66,11 @@ function connect(): Socket {
 }
 
 function tell(hint: string): void {
+  forgetOld();
+  recent.set(hint, performance.now());
   for (const listener of [...listeners]) listener(hint);
+}
+
+function forgetOld(): void {
+  for (const [hint, at] of recent) if (performance.now() - at > KEPT) recent.delete(hint);
 }

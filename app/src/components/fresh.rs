@@ -57,6 +57,15 @@ impl<T: Clone + PartialEq + Send + Sync + 'static> Fresh<T> {
         self.problem.get()
     }
 
+    /// Fetches it anew whenever `changed` is set, and at once if it is set already.
+    pub fn again_when(self, changed: RwSignal<bool>) {
+        Effect::new(move || {
+            if changed.get() {
+                self.again();
+            }
+        });
+    }
+
     /// Fetches it anew. In the browser only.
     pub fn again(self) {
         let asked = self.fetch.try_update_value(|(turn, fetch)| {

@@ -63,7 +63,12 @@ fn Opened(first: First, tab: Memo<String>) -> impl IntoView {
             editor::see(&untrack(|| options(&desk)));
         }
     });
-    let body = move || match tab.get().as_str() {
+    let chosen = move || {
+        // A tab begins by fetching what it shows.
+        desk.judged.update_untracked(|judged| *judged = false);
+        tab.get()
+    };
+    let body = move || match chosen().as_str() {
         "write" => view! { <Write/> }.into_any(),
         // Links to a proposal as a whole lead to what most people come for.
         "read" | "" => view! { <Later view=parts::read/> }.into_any(),

@@ -3,7 +3,7 @@
 //! Frames are the bus's hints as JSON. They carry no content: pages fetch what they show. The route
 //! establishes the caller and checks the origin before it hands the socket over.
 
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use app::error::{AppError, Result};
 use app::model::account::Caller;
@@ -11,7 +11,7 @@ use futures::future::BoxFuture;
 use futures::{SinkExt, StreamExt};
 use tokio::net::TcpStream;
 use tokio::sync::broadcast::error::RecvError;
-use tokio::time::{Instant, MissedTickBehavior, interval_at, timeout};
+use tokio::time::{MissedTickBehavior, interval_at, timeout};
 use tokio_tungstenite::WebSocketStream;
 use tokio_tungstenite::tungstenite::Message;
 use tokio_tungstenite::tungstenite::protocol::{CloseFrame, WebSocketConfig};
@@ -41,10 +41,10 @@ const FAULT: (u16, &str) = (1011, "try again");
 /// Establishes the caller anew, by the cookie or token that the socket was opened with.
 pub type Again = Box<dyn Fn() -> BoxFuture<'static, Result<Caller>> + Send + Sync>;
 
-/// Tells a page what changes until it leaves, its caller is signed out, or the server stops; first, what has changed since it was asked for, `age` ago.
-pub async fn tell(connection: Upgraded, service: Service, again: Again, age: Duration, stop: CancellationToken) {
+/// Tells a page what changes until it leaves, its caller is signed out, or the server stops; first, what has changed `since` it was asked for.
+pub async fn tell(connection: Upgraded, service: Service, again: Again, since: Instant, stop: CancellationToken) {
     let mut socket = messages(connection).await;
-    if let Some(end) = told(&mut socket, &service, &again, age, &stop).await {
+    if let Some(end) = told(&mut socket, &service, &again, since, &stop).await {
         goodbye(socket, end).await;
     }
 }
@@ -70,7 +70,7 @@ async fn told(
     socket: &mut WebSocketStream<TcpStream>,
     service: &Service,
     again: &Again,
-    age: Duration,
+    since: Instant,
     stop: &CancellationToken,
 ) -> Option<(u16, &'static str)> {
     // Before the first look, so that nothing falls between looking and listening.
@@ -79,10 +79,10 @@ async fn told(
         Ok(hearing) => hearing,
         Err(end) => return Some(end),
     };
-    for hint in service.bus().told_within(age).iter().filter(|hint| hearing.hears(hint)) {
+    for hint in service.bus().told_since(since).iter().filter(|hint| hearing.hears(hint)) {
         timeout(SEND, socket.send(text(hint))).await.ok()?.ok()?;
     }
-    let mut ping = interval_at(Instant::now() + PING, PING);
+    let mut ping = interval_at(tokio::time::Instant::now() + PING, PING);
     ping.set_missed_tick_behavior(MissedTickBehavior::Delay);
     let mut answered = true;
     loop {

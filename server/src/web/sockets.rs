@@ -1,6 +1,6 @@
 //! The two sockets: `/sync/{proposal}` carries a live text, `/events` tells a tab what changed.
 
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use app::error::AppError;
 use app::model::ids::ProposalId;
@@ -53,8 +53,10 @@ async fn open_events(State(doors): State<Doors>, Query(page): Query<Page>, askin
     };
     let (service, stop) = (doors.service.clone(), doors.stop.clone());
     let again = again(service.clone(), credential);
-    let age = Duration::from_millis(page.age.into());
-    upgrade.then(move |connection| doors.connections.track_future(events::tell(connection, service, again, age, stop)))
+    // Counted before the answer: once the page sees its socket open, it relies on hearing everything.
+    let now = Instant::now();
+    let since = now.checked_sub(Duration::from_millis(page.age.into())).unwrap_or(now);
+    upgrade.then(move |connection| doors.connections.track_future(events::tell(connection, service, again, since, stop)))
 }
 
 /// Tells a browser that it is signed out by a close code: scripts never see the status of a refused upgrade, and would try for ever.

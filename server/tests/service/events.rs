@@ -1,7 +1,7 @@
 //! `/events`: who hears of what, and when the socket ends.
 
 use std::sync::{Arc, Mutex};
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use crate::reviewing::World;
 use app::error::{AppError, Result};
@@ -29,7 +29,7 @@ struct Page {
 
 impl Page {
     async fn open(world: &World, who: &Caller) -> Self {
-        let mut page = Self::asked(world, who, Duration::ZERO).await;
+        let mut page = Self::asked(world, who, Instant::now()).await;
         // It listens once its own hint comes back.
         while page.told(Duration::from_millis(50)).await.is_none() {
             world.service.bus().tell(Hint::Inbox { account: who.account });
@@ -41,8 +41,8 @@ impl Page {
         page
     }
 
-    /// One that was asked for so long ago.
-    async fn asked(world: &World, who: &Caller, age: Duration) -> Self {
+    /// One that was asked for then.
+    async fn asked(world: &World, who: &Caller, since: Instant) -> Self {
         let (caller, stop) = (Arc::new(Mutex::new(Ok(who.clone()))), CancellationToken::new());
         let route = {
             let (service, caller, stop) = (world.service.clone(), caller.clone(), stop.clone());
@@ -51,7 +51,7 @@ impl Page {
                     let caller = caller.lock().unwrap().clone();
                     async move { caller }.boxed()
                 });
-                upgrade.then(move |connection| events::tell(connection, service, again, age, stop))
+                upgrade.then(move |connection| events::tell(connection, service, again, since, stop))
             })
         };
         let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
@@ -121,10 +121,11 @@ async fn a_page_hears_of_its_own_teams_and_its_own_account_only(db: PgPool) {
 async fn a_page_hears_what_changed_while_it_was_on_its_way(db: PgPool) {
     let world = World::new(db).await;
     let (theirs, mine) = (Hint::Inbox { account: world.bo.account }, Hint::Threads { team: world.team, id: ProposalId(fresh_id()) });
+    let asked = Instant::now();
     for hint in [&theirs, &mine, &mine] {
         world.service.bus().tell(hint.clone());
     }
-    let mut page = Page::asked(&world, &world.vi, Duration::from_mins(10)).await;
+    let mut page = Page::asked(&world, &world.vi, asked).await;
     while page.hint().await != mine {}
     world.service.bus().tell(Hint::Designs { team: world.team });
     assert_eq!(page.hint().await, Hint::Designs { team: world.team }, "each once");

@@ -54,8 +54,8 @@ pub(super) struct Desk {
     pub agreed: RwSignal<bool>,
     /// Whether they want what they type to be suggested; none: they have not said.
     pub suggesting: RwSignal<Option<bool>>,
-    /// Reviews or the gate changed.
-    pub judged: Trigger,
+    /// Reviews or the gate changed since the tab was chosen, perhaps while it was loading. Set again with every change.
+    pub judged: RwSignal<bool>,
     given: StoredValue<Given>,
 }
 
@@ -83,7 +83,7 @@ impl Desk {
             saving: RwSignal::new(None),
             agreed,
             suggesting: RwSignal::new(Mode::wanted(query)),
-            judged: Trigger::new(),
+            judged: RwSignal::new(false),
             given: StoredValue::new(given),
         }
     }
@@ -130,7 +130,7 @@ impl Desk {
     /// The frame or the judgement of it changed: threads count too, because the gate does.
     pub fn changed(self) {
         self.page.again();
-        self.judged.notify();
+        self.judged.try_set(true);
     }
 
     /// One of its texts, rendered.

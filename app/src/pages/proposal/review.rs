@@ -76,7 +76,7 @@ fn Judged(board: ReviewBoard) -> impl IntoView {
     let proposal = desk.margin.proposal;
     let mine = desk.me.with_value(|me| board.last_reviewed(me.account));
     let board = Fresh::new(board, move || get_review_board(proposal));
-    Effect::watch(move || desk.judged.track(), move |(), _, _| board.again(), false);
+    board.again_when(desk.judged);
     // What is read and judged does not change under somebody's hands when another revision is sent.
     let known = untrack(|| desk.newest());
     let query = use_query_map();

@@ -21,7 +21,7 @@ pub(super) fn Timeline(page: Page<Line>, shown: Memo<Shown>) -> impl IntoView {
     let pair = Choice::of(&page, shown.get_untracked());
     rows.show("", page.clone(), same);
     let first = Fresh::new(page, move || get_timeline(proposal, None));
-    Effect::watch(move || desk.judged.track(), move |(), _, _| first.again(), false);
+    first.again_when(desk.judged);
     Effect::watch(move || first.get(), move |page, _, _| rows.show("", page.clone(), same), false);
     Effect::watch(
         move || shown.get(),

@@ -1,0 +1,73 @@
+// What changes while a page is on its way is shown without a reload.
+import type { Page } from '@playwright/test'
+import { expect, test, type Stage } from '../fixtures/quorum.ts'
+import { hydrated, openTab } from '../fixtures/proposal.ts'
+
+/** Ann's proposal in review, and Rita, who is about to approve it. */
+async function inReview (stage: Stage): Promise<{ page: Page, address: string, approve: () => Promise<void> }> {
+  const { page, email } = await stage.enter('Ann')
+  const [ann, rita] = [stage.program(email), stage.program(stage.join('Rita'))]
+  const { proposal } = await ann.design('Ledger', '# Ledger\n')
+  await ann.send(proposal)
+  return { page, address: `/teams/${stage.slug}/designs/1/proposals/1`, approve: async () => await rita.review(proposal, 1, 'approve') }
+}
+
+/** Lets something happen after the server has answered the next such request, and before the page has the answer. */
+async function meanwhile (page: Page, addresses: string, happen: () => Promise<unknown>): Promise<void> {
+  let happened = false
+  await page.route(addresses, async (route) => {
+    if (happened) return await route.continue()
+    happened = true
+    const response = await route.fetch()
+    await happen()
+    await route.fulfill({ response })
+  })
+}
+
+/** Opens a page; answers how to wait until it is next told that something of a kind has changed. */
+async function listening (page: Page, address: string): Promise<(noun: string) => Promise<unknown>> {
+  const [socket] = await Promise.all([page.waitForEvent('websocket', (socket) => socket.url().includes('/events')), page.goto(address)])
+  await hydrated(page)
+  return async (noun) => await socket.waitForEvent('framereceived', ({ payload }) => payload.includes(`"${noun}"`))
+}
+
+test('a verdict given while the page connects slowly is shown', async ({ stage }) => {
+  const { page, address, approve } = await inReview(stage)
+  await page.routeWebSocket(/\/events/, async (socket) => {
+    await approve()
+    // Until the verdict is older than what the page has asked to be told.
+    const age = Number(new URL(socket.url()).searchParams.get('age'))
+    await page.waitForFunction((then) => performance.now() > then, age + await page.evaluate(() => performance.now()))
+    socket.connectToServer()
+  })
+  await page.goto(`${address}/review`)
+  await expect(page.getByRole('region', { name: 'Gate' })).toContainText('Everything is met')
+})
+
+test('a verdict given while the tab Review loads is shown', async ({ stage }) => {
+  const { page, address, approve } = await inReview(stage)
+  const told = await listening(page, `${address}/read`)
+  await meanwhile(page, '**/rpc/reviews/board', async () => await Promise.all([told('proposal'), approve()]))
+  await openTab(page, 'Review')
+  await expect(page.getByRole('region', { name: 'Gate' })).toContainText('Everything is met')
+})
+
+test('a revision sent while the tab History loads is shown', async ({ stage }) => {
+  const { page, email } = await stage.enter('Ann')
+  const ann = stage.program(email)
+  const { proposal } = await ann.design('Ledger', '# Ledger\n')
+  const told = await listening(page, `/teams/${stage.slug}/designs/1/proposals/1/read`)
+  await meanwhile(page, '**/rpc/timeline/list', async () => await Promise.all([told('proposal'), ann.send(proposal)]))
+  await openTab(page, 'History')
+  await expect(page.getByRole('region', { name: 'Timeline' })).toContainText('Ann sent revision 1')
+})
+
+test('a request for review made while the inbox loads is shown', async ({ stage }) => {
+  const { page, email } = await stage.enter('Rita')
+  const ann = stage.program(stage.join('Ann'))
+  const { proposal } = await ann.design('Ledger', '# Ledger\n')
+  const told = await listening(page, `/teams/${stage.slug}`)
+  await meanwhile(page, '**/rpc/inboxes/get', async () => await Promise.all([told('inbox'), ann.send(proposal, email)]))
+  await page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name: /^Inbox/ }).click()
+  await expect(page.getByRole('link', { name: /asked you to review revision 1/ })).toBeVisible()
+})
