@@ -38,9 +38,17 @@ pub struct World {
 
 /// Limits that do not make a test wait.
 pub fn quick() -> Limits {
-    // A busy machine is no slow database: whoever tests one sets the limit.
-    let slow_commit = Duration::from_mins(1);
-    Limits { burst_messages: 1_000_000, burst_bytes: 1 << 30, longest_gap: Duration::ZERO, slow_commit, ..Limits::default() }
+    // A busy machine is no slow database and no dead peer: whoever tests one sets the limit.
+    let (slow_commit, stall, silence) = (Duration::from_mins(1), Duration::from_mins(10), Duration::from_mins(10));
+    Limits {
+        burst_messages: 1_000_000,
+        burst_bytes: 1 << 30,
+        longest_gap: Duration::ZERO,
+        slow_commit,
+        stall,
+        silence,
+        ..Limits::default()
+    }
 }
 
 impl World {
