@@ -76,7 +76,7 @@ impl Crew {
     /// As [`Self::write`], but it must come soon.
     pub async fn soon(&mut self, what: &str, holds: impl FnMut(&[Writer]) -> bool) {
         let written = timeout(PATIENCE, self.write(holds)).await;
-        assert!(written.is_ok(), "{what}: waited too long");
+        assert!(written.is_ok(), "{what}: waited too long; closed with {:?}", self.close_codes());
     }
 
     /// Everybody reads until something holds, and writes nothing.
@@ -88,7 +88,11 @@ impl Crew {
                 self.writers.iter_mut().for_each(Writer::listen);
             }
         };
-        assert!(timeout(PATIENCE, listening).await.is_ok(), "{what}: waited too long");
+        assert!(timeout(PATIENCE, listening).await.is_ok(), "{what}: waited too long; closed with {:?}", self.close_codes());
+    }
+
+    fn close_codes(&self) -> Vec<u16> {
+        self.writers.iter().filter_map(Writer::close_code).collect()
     }
 
     /// Everybody in one text, for each text.

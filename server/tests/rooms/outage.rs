@@ -81,6 +81,17 @@ async fn whoever_comes_during_an_outage_is_sent_away_until_later(db: PgPool) {
 }
 
 #[sqlx::test(migrator = "server::MIGRATIONS")]
+async fn whoever_may_have_lost_access_during_an_outage_is_sent_away(db: PgPool) {
+    let world = World::new(&db).await;
+    let server = Server::start(&world).await;
+    let mut ada = Client::synced(&server, &world, &world.ada).await;
+    let outage = Outage::begin(&db).await;
+    world.rooms.access_changed(world.ada.account).await;
+    assert_eq!(ada.until_closed().await, 4509);
+    outage.end().await;
+}
+
+#[sqlx::test(migrator = "server::MIGRATIONS")]
 async fn a_role_taken_away_during_an_outage_counts_for_all_that_was_not_committed(db: PgPool) {
     let world = World::with(&db, Limits { slow_commit: Duration::from_secs(2), ..quick() }).await;
     let server = Server::start(&world).await;

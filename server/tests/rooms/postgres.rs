@@ -3,14 +3,16 @@
 
 use std::time::Duration;
 
+use app::model::ids::AccountId;
 use rand::rngs::StdRng;
 use rand::seq::SliceRandom;
 use rand::{Rng, SeedableRng};
 use server::rooms::log::text_at_head;
 use tokio::time::{Instant, sleep, timeout};
 
+use crate::client::{Client, document};
 use crate::crew::{Crew, promised};
-use crate::process::Process;
+use crate::process::{Process, token};
 use crate::random::cases;
 use crate::support::World;
 use crate::writer::Writer;
@@ -73,6 +75,21 @@ async fn readiness(process: &Process, is: bool) {
     assert!(timeout(Duration::from_mins(1), waiting).await.is_ok(), "ready never became {is}");
 }
 
+/// Waits until the server has checked everybody's access, as it does after each start of the database: an outage meanwhile rightly sends them away.
+async fn access_checked(cluster: &Cluster, bystander: AccountId, address: &str) {
+    let db = cluster.connect().await;
+    let update = async |sql: &'static str| sqlx::query(sql).bind(bystander.0).execute(&db).await.unwrap();
+    // That check may be what notices the first suspension; the second is noticed only after it.
+    for _ in 0..2 {
+        update("update accounts set suspended_at = null where id = $1").await;
+        let mut client = Client::connect(address, document()).await;
+        client.until(|client| client.synced > 0 || client.closed.is_some()).await;
+        update("update accounts set suspended_at = now() where id = $1").await;
+        client.until_closed().await;
+    }
+    db.close().await;
+}
+
 /// Everybody was told this last.
 fn told(writers: &[Writer], mode: u64) -> bool {
     writers.iter().all(|writer| writer.client().modes.last() == Some(&mode))
@@ -115,11 +132,13 @@ async fn what_was_acknowledged_or_seen_survives_every_outage_of_the_database() {
     server::MIGRATIONS.run(&db).await.unwrap();
     let world = World::new(&db).await;
     let mut crew = Crew::new(&world, &[&world.ada, &world.ben], TEXTS, WRITERS, &mut chance).await;
+    let token = token(&world, &world.dot).await;
     world.rooms.shutdown().await;
     db.close().await;
 
     let mut process = Process::start(&db).await;
     crew.connect(&[process.address()]).await;
+    let address = format!("{}/sync/{}?token={token}", process.address(), world.document);
     let mut kinds = Vec::new();
     for number in 1..=outages {
         if kinds.is_empty() {
@@ -128,6 +147,7 @@ async fn what_was_acknowledged_or_seen_survives_every_outage_of_the_database() {
         }
         let (outage, writing) = (kinds.pop().unwrap(), Duration::from_millis(chance.random_range(200..1_200)));
         println!("outage {number}: {outage:?}");
+        access_checked(&cluster, world.dot.account, &address).await;
         survive(outage, writing, &mut cluster, &mut crew, &process).await;
     }
     assert!(process.lives());

@@ -76,6 +76,11 @@ impl Writer {
         self.client().closed.is_some()
     }
 
+    /// What its connection was closed with, if it was.
+    pub fn close_code(&self) -> Option<u16> {
+        self.client.as_ref()?.closed
+    }
+
     /// How many edits it has made.
     pub fn done(&self) -> usize {
         self.edits.len()
