@@ -5,7 +5,7 @@ import { Socket } from "./socket.ts";
 
 /** What is told after a reconnect or a slow start: hints may have been missed. */
 const ALL = '{"noun":"all"}';
-/** How long a socket usually takes to open at most, in ms. */
+/** The time allowed for the socket to open, in ms; after a slower start everything is fetched again. */
 const OPENING = 500;
 /** How long a hint is kept for a page that is still loading, in ms. */
 const KEPT = 30_000;
