@@ -116,7 +116,9 @@ async fn whoever_has_the_page_open_hears_of_a_sign(db: PgPool) {
     let (proposal, comment) = asked(&world).await;
     let mut heard = world.service.bus().listen();
     world.service.react(&world.ada, comment, Reaction::ThumbsUp, true).await.unwrap();
-    assert_eq!(heard.recv().await.unwrap(), Hint::Threads { team: world.team, id: proposal });
+    // The database may still be telling of those who joined the team.
+    let told: Vec<_> = std::iter::from_fn(|| heard.try_recv().ok()).filter(|hint| !matches!(hint, Hint::Access { .. })).collect();
+    assert_eq!(told, [Hint::Threads { team: world.team, id: proposal }]);
 }
 
 #[sqlx::test(migrator = "server::MIGRATIONS")]
