@@ -80,6 +80,13 @@ test('signing out leaves nothing of the account on the device', async ({ stage }
   await typeAtEnd(page, 'Nobody else may read this.\n')
   await saved(page)
   await expect.poll(() => copies(page)).not.toEqual([])
+  // Background work looks at the copies between their removal and the next page, which is kept from cleaning up after it.
+  await page.evaluate(() => {
+    const { quorum } = window as unknown as { quorum: Record<'unsent' | 'wipe', (account: string) => Promise<unknown>> }
+    const { wipe } = quorum
+    quorum.wipe = async (account) => await wipe(account).then(async () => await quorum.unsent(account))
+  })
+  await page.route('**/sign-in', async (route) => await route.fulfill({ contentType: 'text/html', body: '' }), { times: 1 })
   await page.getByRole('button', { name: 'Sign out' }).click()
   await page.waitForURL(/\/sign-in$/)
   expect(await copies(page)).toEqual([])

@@ -9,7 +9,7 @@ import { Early } from "./early.ts";
 import { rescueFocus } from "./focus-rescue.ts";
 import { listen } from "./listen.ts";
 // Not lazily: signing out must know about unsent changes without a network too.
-import { unsent, wipe } from "./offline-store.ts";
+import { unsent, wipeOnSignOut } from "./offline-store.ts";
 import { followPages } from "./page-change.ts";
 import { awaits, followLinks } from "./page-wait.ts";
 import { isMac } from "./platform.ts";
@@ -104,7 +104,7 @@ const quorum = {
   async wipe(account: string): Promise<void> {
     forgetChoices(account);
     forgetHere();
-    await wipe(account);
+    await wipeOnSignOut(account);
   },
 };
 

@@ -67,12 +67,16 @@ export interface Kept {
 /** What a page learns of a proposal while it is open. */
 export type Seen = Partial<Pick<LabelRow, "mode" | "threads">>;
 
+/** The accounts that have signed out on this page. */
+const signedOut = new Set<string>();
+
 /** The copies of one account. */
 export class OfflineStore {
   private constructor(private readonly db: IDBDatabase) {}
 
-  /** Opens (and first makes) an account's copies. Rejects where the browser allows no storage. */
+  /** Opens (and first makes) an account's copies. Rejects where the browser allows no storage, and after signing out. */
   static async open(account: string): Promise<OfflineStore> {
+    if (signedOut.has(account)) throw new Error("signed out");
     const request = indexedDB.open(databaseName(account), VERSION);
     request.onupgradeneeded = ({ oldVersion }) => {
       const db = request.result;
@@ -274,6 +278,12 @@ export async function unsent(account: string): Promise<number> {
 /** Removes an account's copies from this device, unsent changes included. Ask `unsent` first. */
 export async function wipe(account: string): Promise<void> {
   await result(indexedDB.deleteDatabase(databaseName(account)));
+}
+
+/** Wipes, and keeps what this page still does in the background from making the database again. */
+export async function wipeOnSignOut(account: string): Promise<void> {
+  signedOut.add(account);
+  await wipe(account);
 }
 
 /** The accounts that have something on this device. */
