@@ -45,7 +45,7 @@ test('a proposal that was opened before opens without a network, and what is wri
   await saved(tunnel)
   await expect(editor(tunnel)).toContainText('In the train.')
   expect(await exported(tunnel)).toBe(`${TEXT}In the train.\n`)
-  expect(await listedIn(tunnel)).toEqual(['Ledger: 0'])
+  await expect.poll(() => listedIn(tunnel)).toEqual(['Ledger: 0'])
 })
 
 test('whoever writes when the network comes back is not interrupted, and goes over when they want', async ({ stage }) => {

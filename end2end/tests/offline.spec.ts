@@ -83,7 +83,7 @@ test('two tabs of one document are both offline, and what both kept arrives', as
     await expect(editor(tab)).toContainText(/Start\..*Middle\..*End\./)
   }
   expect(await exported(one)).toBe('Start.\nMiddle.\nEnd.\n')
-  expect(await unsent(one)).toBe(0)
+  await expect.poll(() => unsent(one)).toBe(0)
 })
 
 test('changes to a text that was merged meanwhile become a new proposal', async ({ stage }) => {
@@ -109,7 +109,7 @@ test('changes to a text that was merged meanwhile become a new proposal', async 
   await page.waitForURL(/\/proposals\/2\/write$/)
   await expect(editor(page)).toContainText('Mine.')
   await saved(page)
-  expect(await unsent(page)).toBe(0)
+  await expect.poll(() => unsent(page)).toBe(0)
   expect(await exported(page)).toBe(`${TEXT}Mine.\n`)
   await typeAtEnd(page, 'And on.\n')
   await saved(page)
@@ -146,7 +146,7 @@ test('changes to a proposal that was closed meanwhile become a new one without i
   await saved(page)
   // "Mine." was given up with the proposal that it is in.
   expect(await exported(page)).toBe(`Later.\n${TEXT}`)
-  expect(await unsent(page)).toBe(0)
+  await expect.poll(() => unsent(page)).toBe(0)
 })
 
 test('what was suggested for a text that was merged meanwhile becomes a new proposal', async ({ stage }) => {
@@ -172,7 +172,7 @@ test('what was suggested for a text that was merged meanwhile becomes a new prop
   await page.waitForURL(/\/proposals\/2\/write$/)
   await saved(page)
   expect(await exported(page)).toBe(TEXT.replace('twice', 'once'))
-  expect(await unsent(page)).toBe(0)
+  await expect.poll(() => unsent(page)).toBe(0)
 })
 
 test('what was suggested for a proposal that was closed meanwhile is kept, and sent when it is reopened', async ({ stage }) => {
@@ -226,7 +226,7 @@ test('changes of somebody who may no longer write become suggestions', async ({ 
   await expect(editor(page)).toContainText('written twice')
   await expect(editor(page).locator('.cm-suggest-added, .cm-suggest-ins')).toContainText('Mine.')
   await saved(page)
-  expect(await unsent(page)).toBe(0)
+  await expect.poll(() => unsent(page)).toBe(0)
   expect(await exported(page)).toBe(TEXT)
 })
 
@@ -257,7 +257,7 @@ test('refused changes can be taken along as a file, and are discarded only after
   await expect(panel).toHaveCount(0)
   await expect(editor(page)).not.toContainText('Mine.')
   await expect(editor(page)).toContainText('written twice')
-  expect(await unsent(page)).toBe(0)
+  await expect.poll(() => unsent(page)).toBe(0)
 })
 
 test('whoever signs out is told first what is only on this device', async ({ stage }) => {

@@ -117,7 +117,7 @@ test('what is not taken says why, and goes when it is dismissed', async ({ stage
   const [large, drawing] = ['large.png', 'drawing.svg'].map((name) => editor(page).locator('.cm-upload', { hasText: name })) as [Locator, Locator]
   await expect(large).toContainText('This picture is larger than 5 MB. Make it smaller, or save it as a JPEG, and try again.')
   await expect(drawing).toContainText('This is no PNG, JPEG, GIF or WebP. Save it as one of them and try again.')
-  expect(await heard()).toContainEqual(expect.stringMatching(/drawing\.svg: This is no PNG/))
+  await expect.poll(heard).toContainEqual(expect.stringMatching(/drawing\.svg: This is no PNG/))
   await audit(page)
   await expect(large.getByRole('button')).toHaveText(['Dismiss'])
   await large.getByRole('button', { name: 'Dismiss' }).click()
