@@ -3,7 +3,7 @@
 source "$(dirname "$0")/lib.sh"
 port=${PORT:-3000}
 
-[ -e target/debug/quorum ] || say "The first build can take about twenty minutes on two processors, later ones seconds."
+[ -e target/debug/quorum ] || say "The first build can take 15 to 20 minutes on two processors, later ones seconds."
 bash make/tools.sh
 # Side by side: each has long stretches that keep one processor only.
 node make/site.mjs --quick &
