@@ -65,7 +65,7 @@ pub use icon::Icon;
 pub use keys::send_on_enter;
 pub use kind_choice::KindChoice;
 pub use later::Later;
-pub use loaded::{Loaded, Read, read};
+pub use loaded::{Loaded, Read, read, read_live};
 pub use menu::Menu;
 pub use moment::{Moment, Span, plain};
 pub use more::{Pages, ShowMore};

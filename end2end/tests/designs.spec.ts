@@ -64,6 +64,23 @@ test('what could not be fetched says so, and is loaded again by one click', asyn
   await expect(page).toHaveURL(/\/designs\/1\//)
 })
 
+test('a list stays when it cannot be refreshed, but does not stand in for another', async ({ stage }) => {
+  const { page, email } = await stage.enter('Ann')
+  const program = stage.program(email)
+  await program.design('Ledger', '# Ledger\n')
+  await page.route('**/rpc/**', (route) => route.abort('internetdisconnected'))
+  await page.goto(`/teams/${stage.slug}`)
+  await hydrated(page)
+  // Twice: by the second failure the page has dealt with the first.
+  for (const title of ['Second', 'Third']) {
+    await Promise.all([page.waitForEvent('requestfailed', (request) => request.url().includes('/designs/list')), program.design(title, 'Words.\n')])
+  }
+  await expect(rows(page)).toHaveCount(1)
+  await page.getByRole('link', { name: 'Archived' }).click()
+  await expect(page.getByRole('alert')).toContainText('Quorum could not be reached.')
+  await expect(rows(page)).toHaveCount(0)
+})
+
 test('a long list comes in pages and goes on where it ended', async ({ stage }) => {
   const ann = await stage.enter('Ann')
   const program = stage.program(ann.email)

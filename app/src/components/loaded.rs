@@ -24,6 +24,31 @@ where
     Resource::new_with_options(source, fetch, true)
 }
 
+/// Like [`read`], for what is fetched again in the background: while the server is away, its last answer for the same `source` stays.
+pub fn read_live<S, T, F>(source: impl Fn() -> S + Send + Sync + 'static, fetch: impl Fn(S) -> F + Send + Sync + 'static) -> Read<T>
+where
+    S: PartialEq + Clone + Send + Sync + 'static,
+    T: Clone + Serialize + DeserializeOwned + Send + Sync + 'static,
+    F: Future<Output = Result<T, AppError>> + Send + 'static,
+{
+    let last = ArcStoredValue::new((untrack(&source), None::<T>));
+    let first = last.clone();
+    let resource = read(source, move |asked| {
+        let (answer, last) = (fetch(asked.clone()), last.clone());
+        async move {
+            let answer = answer.await.or_else(|error| {
+                let (before, known) = last.get_value();
+                known.filter(|_| before == asked && error.status() >= 500).ok_or(error)
+            });
+            last.set_value((asked, answer.as_ref().ok().cloned()));
+            answer
+        }
+    });
+    // The first answer comes with the page, without a fetch.
+    Effect::new(move || first.update_value(|(_, known)| *known = resource.get_untracked().and_then(Result::ok)));
+    resource
+}
+
 /// JSON by way of bytes, as the answers of server functions are read: otherwise the wasm would hold a second reader of every type.
 #[derive(Clone, Copy, Debug)]
 pub struct Json;

@@ -13,7 +13,7 @@ use self::navigation::Navigation;
 use self::sign_out::{Leave, SignOutWarning};
 pub use self::team_crumb::TeamCrumb;
 use crate::api::accounts::{get_me, is_empty};
-use crate::components::{Failure, Read, read};
+use crate::components::{Failure, Read, read_live};
 use crate::error::AppError;
 use crate::live::{Hint, on_hint};
 use crate::model::account::Me;
@@ -53,7 +53,7 @@ impl Waiting {
 /// The frame.
 #[component]
 pub fn Frame() -> impl IntoView {
-    let me = read(|| (), |()| get_me());
+    let me = read_live(|| (), |()| get_me());
     let leaving = RwSignal::new(false);
     let session = Session { me, leaving };
     provide_context(session);
@@ -64,16 +64,10 @@ pub fn Frame() -> impl IntoView {
             me.refetch();
         }
     });
-    let known = ArcStoredValue::new(None);
     let around = move || {
-        let (waiting, known) = (waiting.clone(), known.clone());
+        let waiting = waiting.clone();
         Suspend::new(async move {
-            // What there was stays while the server cannot say it anew.
-            let answer = me.await.or_else(|error| known.get_value().filter(|_| error.status() >= 500).ok_or(error));
-            if let Ok(me) = &answer {
-                known.set_value(Some(me.clone()));
-            }
-            match answer {
+            match me.await {
                 Ok(Some(me)) => {
                     waiting.0.set(me.waiting);
                     view! { <Navigation me/> }.into_any()
