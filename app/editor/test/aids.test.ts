@@ -1,5 +1,4 @@
 import { CompletionContext, completionStatus } from "@codemirror/autocomplete";
-import { ensureSyntaxTree } from "@codemirror/language";
 import { EditorState, type TransactionSpec } from "@codemirror/state";
 import { EditorView } from "@codemirror/view";
 import assert from "node:assert/strict";
@@ -10,11 +9,11 @@ import { atLineStart, laidOut } from "../src/aids/inserts.ts";
 import { menus } from "../src/aids/menus.ts";
 import { wrapSelected } from "../src/aids/wrap.ts";
 import { markdownLanguage } from "../src/markdown-language.ts";
+import "./stopped-clock.ts";
 
 /** The entries that are offered at the end of a text; none: no menu. */
 function offered(text: string): string[] | null {
   const state = EditorState.create({ doc: text, extensions: markdownLanguage() });
-  ensureSyntaxTree(state, text.length, 5000);
   return insertMenu(new CompletionContext(state, text.length, false))?.options.map(({ label }) => label) ?? null;
 }
 

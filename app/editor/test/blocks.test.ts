@@ -1,4 +1,3 @@
-import { ensureSyntaxTree } from "@codemirror/language";
 import { EditorState } from "@codemirror/state";
 import { EditorView } from "@codemirror/view";
 import assert from "node:assert/strict";
@@ -7,6 +6,7 @@ import { test } from "node:test";
 import { markdownLanguage } from "../src/markdown-language.ts";
 import { setFocused } from "../src/preview/focus.ts";
 import { PreviewSwitch } from "../src/preview/index.ts";
+import "./stopped-clock.ts";
 
 /** A text that somebody writes in; `^` is the caret. */
 function writing(marked: string): EditorState {
@@ -16,7 +16,6 @@ function writing(marked: string): EditorState {
     selection: { anchor: marked.indexOf("^") },
     extensions: [EditorState.lineSeparator.of("\n"), markdownLanguage(), new PreviewSwitch().extension],
   });
-  ensureSyntaxTree(state, doc.length, 5000);
   return state.update({ effects: setFocused.of(true) }).state;
 }
 

@@ -4,6 +4,7 @@ import { test } from "node:test";
 
 import { toggleAround } from "../src/formatting.ts";
 import { markdownLanguage } from "../src/markdown-language.ts";
+import "./stopped-clock.ts";
 
 type Mark = Parameters<typeof toggleAround>[0];
 

@@ -1,5 +1,5 @@
 import { CompletionContext, type CompletionResult } from "@codemirror/autocomplete";
-import { ensureSyntaxTree, syntaxTree } from "@codemirror/language";
+import { syntaxTree } from "@codemirror/language";
 import { EditorState } from "@codemirror/state";
 import assert from "node:assert/strict";
 import { beforeEach, test } from "node:test";
@@ -12,6 +12,7 @@ import { initials, type Member } from "../src/members.ts";
 import { Cards } from "../src/naming/cards.ts";
 import { designOf, isMention, mentionOf } from "../src/naming/names.ts";
 import cases from "./named.json";
+import "./stopped-clock.ts";
 
 const ID = "018f2b6e-0000-7000-8000-000000000001";
 
@@ -33,7 +34,6 @@ beforeEach(() => {
 /** A text with its tree. */
 function read(text: string): EditorState {
   const state = EditorState.create({ doc: text, extensions: markdownLanguage() });
-  ensureSyntaxTree(state, text.length, 5000);
   return state;
 }
 

@@ -1,17 +1,16 @@
-import { ensureSyntaxTree } from "@codemirror/language";
 import { EditorState } from "@codemirror/state";
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { markdownLanguage } from "../src/markdown-language.ts";
 import { addressAt } from "../src/preview/open-link.ts";
+import "./stopped-clock.ts";
 
 Object.assign(globalThis, { location: new URL("http://quorum.example/") });
 
 /** Where a click between the two halves of a text leads. */
 function led(before: string, behind: string): string | null {
   const state = EditorState.create({ doc: before + behind, extensions: markdownLanguage() });
-  ensureSyntaxTree(state, state.doc.length, 5000);
   return addressAt(state, before.length);
 }
 

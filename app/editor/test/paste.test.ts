@@ -1,4 +1,3 @@
-import { ensureSyntaxTree } from "@codemirror/language";
 import { EditorState } from "@codemirror/state";
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -11,6 +10,7 @@ import { overCells } from "../src/aids/into-table.ts";
 import { plainStyles } from "../src/aids/paste.ts";
 import { markdownLanguage } from "../src/markdown-language.ts";
 import { gridHere } from "../src/table/grid.ts";
+import "./stopped-clock.ts";
 
 Object.assign(globalThis, { location: new URL("http://quorum.example/teams/pay/designs/1") });
 
@@ -20,7 +20,6 @@ const pasted = (html: string) => markdownOf(plainStyles(html));
 function stateOf(marked: string): EditorState {
   const doc = marked.replace("^", "");
   const state = EditorState.create({ doc, selection: { anchor: marked.indexOf("^") }, extensions: markdownLanguage() });
-  ensureSyntaxTree(state, doc.length, 5000);
   return state;
 }
 

@@ -1,4 +1,3 @@
-import { ensureSyntaxTree } from "@codemirror/language";
 import { EditorState } from "@codemirror/state";
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -6,13 +5,13 @@ import { test } from "node:test";
 import { markdownLanguage } from "../src/markdown-language.ts";
 import type { Piece } from "../src/preview/piece.ts";
 import { scan } from "../src/preview/scan.ts";
+import "./stopped-clock.ts";
 
 /** What is found in a text; `|` is the caret. */
 function pieces(marked: string): { text: string; found: Piece[] } {
   const caret = marked.indexOf("|");
   const text = marked.replace("|", "");
   const state = EditorState.create({ doc: text, extensions: [EditorState.lineSeparator.of("\n"), markdownLanguage()] });
-  ensureSyntaxTree(state, text.length, 5000);
   const found = scan(state, 0, text.length, (from, to) => caret >= from && caret <= to);
   return { text, found };
 }

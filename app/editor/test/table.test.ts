@@ -1,4 +1,3 @@
-import { ensureSyntaxTree } from "@codemirror/language";
 import { ChangeSet, EditorState, type Extension, type StateCommand } from "@codemirror/state";
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -8,12 +7,12 @@ import { markdownLanguage } from "../src/markdown-language.ts";
 import * as acts from "../src/table/acts.ts";
 import { gridAt, write } from "../src/table/grid.ts";
 import { inTable, lastTyped, tableKeys } from "../src/table/keys.ts";
+import "./stopped-clock.ts";
 
 function stateOf(marked: string, more: (text: string) => Extension = () => []): EditorState {
   const at = marked.indexOf("^");
   const doc = marked.replace("^", "");
   const state = EditorState.create({ doc, selection: { anchor: at }, extensions: [EditorState.lineSeparator.of("\n"), markdownLanguage(), lastTyped, more(doc)] });
-  ensureSyntaxTree(state, doc.length, 5000);
   return state;
 }
 
@@ -27,7 +26,6 @@ function after(marked: string, ...commands: StateCommand[]): string {
 
 function afterIn(state: EditorState, ...commands: StateCommand[]): string {
   for (const command of commands) {
-    ensureSyntaxTree(state, state.doc.length, 5000);
     assert.ok(command({ state, dispatch: (tr) => (state = tr.state) }), "the command is none of the table's");
   }
   const { from, to } = state.selection.main;
@@ -126,7 +124,6 @@ test("no words are ever lost, whatever the table is like", () => {
         if (!inTable(act)({ state, dispatch: (tr) => (result = tr.state) })) continue;
         const text = result.doc.toString();
         assert.equal(words(text), words(source), JSON.stringify({ source, at, text }));
-        ensureSyntaxTree(result, text.length, 5000);
         assert.ok(gridAt(result, 1), JSON.stringify({ source, at, text }));
       }
     }

@@ -12,6 +12,7 @@ import { peopleOf, type Presence } from "../src/people.ts";
 import * as protocol from "../src/protocol.ts";
 import { decodePosition, encodePosition } from "../src/relative.ts";
 import { ago } from "../src/relative-time.ts";
+import "./stopped-clock.ts";
 
 function run(command: typeof link, doc: string, from: number, to = from): string {
   const state = EditorState.create({ doc, selection: EditorSelection.single(from, to), extensions: markdownLanguage() });
