@@ -4,7 +4,7 @@
 source "$(dirname "$0")/lib.sh"
 only=${ONLY:-} site='' broken=0
 
-stage "Rust tests"
+stage "Rust and TypeScript tests"
 bash make/tools.sh test
 logs=target/test-logs
 rm -rf "$logs" && mkdir -p "$logs"
@@ -17,11 +17,13 @@ start_test_database test
 export RUST_TEST_THREADS=${RUST_TEST_THREADS:-3}
 # The same cases every time, as in our own random tests (server/tests/common/random.rs).
 export PROPTEST_RNG_SEED=${PROPTEST_RNG_SEED:-1}
+# Side by side: each leaves a processor idle now and then.
+[ -n "$only" ] || { (cd app/editor && npm test --silent) >"$logs/editor" 2>&1 & editor=$!; }
 node make/rust-tests.mjs target/tests.json "$only" 2>&1 | tee "$logs/rust" || broken=1
 
 if [ -z "$only" ]; then
-    stage "TypeScript tests"
-    (cd app/editor && npm test --silent 2>&1) | tee "$logs/editor" || broken=1
+    wait "$editor" || broken=1
+    cat "$logs/editor"
 
     stage "the rest of the site's build, sizes"
     wait "$site" || fail "$(cat target/site.log)"

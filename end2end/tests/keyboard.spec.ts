@@ -7,7 +7,7 @@ import { editor, exported, hydrated, saved, status } from '../fixtures/proposal.
 /** Somebody at a keyboard. */
 interface Typist { page: Page, keyboard: Keyboard }
 
-test('from signing in to the decision without a mouse', async ({ stage }) => {
+test('from signing in to the decision without a mouse', { tag: '@prove' }, async ({ stage }) => {
   test.setTimeout(420_000)
   const author = await signIn(stage, 'Ann')
   const reviewer = await signIn(stage, 'Rita', 'commenter')
