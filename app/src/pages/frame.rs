@@ -36,7 +36,7 @@ impl Session {
 
 /// How many things wait for the signed-in person: the number in the title of every page.
 ///
-/// Not in the arena: the server writes the title when the page is whole, and what the page was made with is gone by then.
+/// Not in the arena: the server writes the title when the page is whole, and the thread's arena may be another request's by then.
 #[derive(Clone, Debug, Default)]
 pub struct Waiting(ArcRwSignal<u32>);
 

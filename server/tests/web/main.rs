@@ -10,6 +10,7 @@ mod limits;
 mod mailing;
 mod offline;
 mod openapi;
+mod pages;
 mod pictures;
 mod security;
 mod sessions;

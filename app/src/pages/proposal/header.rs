@@ -16,8 +16,12 @@ pub(super) fn ProposalHeader() -> impl IntoView {
     let page = desk.page;
     let (design, number) = page.peek(|page| (page.design_number, page.number));
     let title = move || page.with(|page| page.title.clone());
+    // Not in the arena: the server writes the title when the page is whole, and the thread's arena may be another request's by then.
+    let window_title = ArcRwSignal::new(untrack(title));
+    let renamed = window_title.clone();
+    Effect::new(move || renamed.set(title()));
     view! {
-        <Title text=move || format!("{} · D-{design} P-{number}", title())/>
+        <Title text=move || format!("{} · D-{design} P-{number}", window_title.get())/>
         <header class="proposal-head">
             <Crumbs/>
             <div class="head-row">
