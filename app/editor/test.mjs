@@ -1,4 +1,5 @@
 // Runs the tests: bundles each file of test/ for node (TypeScript, one copy of every package) and hands them to node's own runner.
+// `npm test -- undo` runs the files that have it in their name.
 import { build } from "esbuild";
 import { spawnSync } from "node:child_process";
 import { mkdtemp, readdir, rm } from "node:fs/promises";
@@ -9,7 +10,7 @@ const here = dirname(fileURLToPath(import.meta.url));
 // Inside the package, so that what is not bundled resolves.
 const out = await mkdtemp(join(here, "node_modules/.test-"));
 try {
-  const files = (await readdir(join(here, "test"))).filter((file) => file.endsWith(".test.ts"));
+  const files = (await readdir(join(here, "test"))).filter((file) => file.endsWith(".test.ts") && file.includes(process.argv[2] ?? ""));
   await build({
     entryPoints: files.map((file) => join(here, "test", file)),
     outdir: out,

@@ -9,6 +9,7 @@ import { persist } from "./persist.ts";
 import type { SharedText } from "./shared-text.ts";
 import type { Suggested } from "./suggested.ts";
 import type { Suggesting } from "./suggesting/index.ts";
+import { undoSteps } from "./undo-steps.ts";
 import { undoing } from "./undo.ts";
 
 /** Whoever stops in the middle of a composition sees what others write after so long, in ms. */
@@ -48,7 +49,7 @@ export class Binding {
     this.undo = new Y.UndoManager(shared.text);
     // No awareness here: carets are ours.
     this.#writing = [undoing(shared.text, this.undo), yCollab(shared.text, null, { undoManager: false })];
-    this.extension = [this.#place.of(this.#writing), composing(shared)];
+    this.extension = [undoSteps, this.#place.of(this.#writing), composing(shared)];
   }
 
   /** Whether typing does what the mode says; else nothing may be typed. */

@@ -180,8 +180,7 @@ class Editor implements EditorHandle {
 
   async #addAids(): Promise<void> {
     const { aids } = await import("./aids/index.ts");
-    const undoneAlone = () => this.#binding.undo.stopCapturing();
-    if (!this.#destroyed) this.#view.dispatch({ effects: this.#aids.reconfigure(aids(undoneAlone, { proposal: this.#proposal, text: this.#shared.text })) });
+    if (!this.#destroyed) this.#view.dispatch({ effects: this.#aids.reconfigure(aids({ proposal: this.#proposal, text: this.#shared.text })) });
     // One may want to suggest without a network too.
     await this.#binding.prepare();
   }

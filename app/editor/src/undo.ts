@@ -9,6 +9,8 @@ import { EditorView, keymap, ViewPlugin, type ViewUpdate } from "@codemirror/vie
 import { ySyncAnnotation, ySyncFacet } from "y-codemirror.next";
 import * as Y from "yjs";
 
+import { beginsStep } from "./undo-steps.ts";
+
 /** A selection, in the shared text. */
 interface Selected {
   anchor: number;
@@ -92,6 +94,7 @@ export function undoing(text: Y.Text, undo: Y.UndoManager): Extension {
       turn: (direction: "undo" | "redo") => kept.turn(direction, view.state.selection.main),
       update({ docChanged, startState, transactions }: ViewUpdate) {
         const isByHand = docChanged && !transactions.some((tr) => tr.annotation(ySyncAnnotation) === binding);
+        if (transactions.some(beginsStep)) undo.stopCapturing();
         if (isByHand) kept.typing(startState.selection.main);
       },
       destroy() {

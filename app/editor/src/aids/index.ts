@@ -15,15 +15,15 @@ import { whoWroteBar, whoWroteButton, type Asked } from "./who-wrote.ts";
 
 /**
  * The menus behind `/`, `@` and `D-`, pasting that understands what comes, pictures, keys and bars for tables, keys for the edges of lines, bars on the selection, who
- * wrote what is selected, names that are links. After `undoneAlone` what comes next is undone by itself.
+ * wrote what is selected, names that are links.
  */
-export function aids(undoneAlone: () => void, asked: Asked): Extension {
+export function aids(asked: Asked): Extension {
   const whoWrote = whoWroteButton(asked);
   return [
     menus,
     menuStyle,
     // Before what is pasted is taken for text.
-    pictures(undoneAlone),
+    pictures,
     pasting,
     selectionBar(whoWrote),
     tableBar(whoWrote),

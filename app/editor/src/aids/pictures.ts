@@ -2,7 +2,6 @@
 import type { Extension } from "@codemirror/state";
 import { EditorView } from "@codemirror/view";
 
-import { aloneInUndo } from "../alone.ts";
 import { uploader } from "./uploader.ts";
 import { uploadPlaces } from "./upload-places.ts";
 import { isVerbatim } from "./verbatim.ts";
@@ -56,6 +55,4 @@ export function choosePictures(view: EditorView): void {
 }
 
 /** Taking pictures to the server and into the text. */
-export function pictures(undoneAlone: () => void): Extension {
-  return [aloneInUndo.of(undoneAlone), uploader, uploadPlaces, handlers];
-}
+export const pictures: Extension = [uploader, uploadPlaces, handlers];

@@ -2,7 +2,6 @@
 import type { StateEffect } from "@codemirror/state";
 import { EditorView, ViewPlugin } from "@codemirror/view";
 
-import { changeAlone } from "../alone.ts";
 import { NotTaken, send } from "./send-picture.ts";
 import { begun, ended, laidInto, uploads, went, wordsOf, type Stage } from "./uploads.ts";
 
@@ -67,7 +66,7 @@ class Uploader {
     const insert = laidInto(state, upload.at, `![${wordsOf(name)}](${address})`);
     const { main } = state.selection;
     const waits = main.empty && main.head === upload.at;
-    changeAlone(this.#view, {
+    this.#view.dispatch({
       changes: { from: upload.at, insert },
       // Whoever has waited there writes on behind it.
       ...(waits ? { selection: { anchor: upload.at + insert.length } } : {}),

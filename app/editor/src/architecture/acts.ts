@@ -1,7 +1,6 @@
 /** What can be done to an architecture without writing it by hand: each act is one step for whoever undoes it. */
 import { EditorView, type Command } from "@codemirror/view";
 
-import { changeAlone } from "../alone.ts";
 import { askNow } from "./ask.ts";
 import { fill } from "./form.ts";
 import { blockAt, known } from "./known.ts";
@@ -30,7 +29,7 @@ export async function connect(view: EditorView): Promise<void> {
 
 function write(view: EditorView, line: string): void {
   const [first] = view.state.field(known).blocks;
-  if (first && !view.state.readOnly) changeAlone(view, lineInto(view.state, first, line));
+  if (first && !view.state.readOnly) view.dispatch(lineInto(view.state, first, line));
   view.focus();
 }
 
@@ -47,14 +46,14 @@ export async function rename(view: EditorView): Promise<void> {
   const word = wordOf(answer?.["name"] ?? "");
   if (word === "") return;
   const changes = renamed(await askNow(view, "names"), answer!["old"]!, word);
-  if (!view.state.readOnly) changeAlone(view, { changes, effects: EditorView.announce.of(`Renamed in ${changes.length} places`) });
+  if (!view.state.readOnly) view.dispatch({ changes, effects: EditorView.announce.of(`Renamed in ${changes.length} places`) });
 }
 
 /** Puts the blocks in order: one blank between words, and the like. */
 export async function tidy(view: EditorView): Promise<void> {
   const tidy = await askNow(view, "tidy");
   const changes = tidied(view.state.doc.toString(), tidy);
-  if (!view.state.readOnly) changeAlone(view, { changes, effects: EditorView.announce.of(changes.length === 0 ? "It was tidy already" : "It is tidy now") });
+  if (!view.state.readOnly) view.dispatch({ changes, effects: EditorView.announce.of(changes.length === 0 ? "It was tidy already" : "It is tidy now") });
 }
 
 /** The key for renaming, in a block. */

@@ -2,7 +2,6 @@
 import type { Action, Diagnostic } from "@codemirror/lint";
 import type { EditorView } from "@codemirror/view";
 
-import { changeAlone } from "../alone.ts";
 import type { Mark } from "./ask.ts";
 
 const SEVERITIES = { error: "error", warning: "warning", note: "hint" } as const;
@@ -22,7 +21,7 @@ export function diagnostics(marks: readonly Mark[], writes: boolean): Diagnostic
 function actions({ instead, acceptable, rule }: Mark): Action[] {
   const mend = {
     name: `Write “${instead}”`,
-    apply: (view: EditorView, from: number, to: number) => changeAlone(view, { changes: { from, to, insert: instead! } }),
+    apply: (view: EditorView, from: number, to: number) => view.dispatch({ changes: { from, to, insert: instead! } }),
   };
   const accept = { name: "Accept with a reason", apply: (view: EditorView, from: number) => acceptAt(view, from, rule!) };
   return [...(instead === null ? [] : [mend]), ...(acceptable ? [accept] : [])];
@@ -32,6 +31,6 @@ function actions({ instead, acceptable, rule }: Mark): Action[] {
 function acceptAt(view: EditorView, at: number, rule: string): void {
   const { from, text } = view.state.doc.lineAt(at);
   const remark = `${/^\s*/.exec(text)![0]}# accept ${rule}: `;
-  changeAlone(view, { changes: { from, insert: `${remark}\n` }, selection: { anchor: from + remark.length }, scrollIntoView: true });
+  view.dispatch({ changes: { from, insert: `${remark}\n` }, selection: { anchor: from + remark.length }, scrollIntoView: true });
   view.focus();
 }

@@ -1,0 +1,49 @@
+/**
+ * Where one step of undo ends and the next begins. Letters typed in a row are one step, and so are letters deleted in a row; any other edit is a
+ * step of its own. Otherwise what was typed and deleted within one step could not be brought back.
+ */
+import { isolateHistory } from "@codemirror/commands";
+import { EditorState, StateField, Transaction, type Extension } from "@codemirror/state";
+import { ySyncAnnotation } from "y-codemirror.next";
+
+type Kind = "typing" | "deleting";
+
+/** The last edit made here, if the next may join it, and where it left the caret. */
+const lastEdit = StateField.define<{ kind: Kind; caret: number } | null>({
+  create: () => null,
+  update(last, tr) {
+    if (!tr.docChanged) return last;
+    if (!isLocal(tr)) return last && { ...last, caret: tr.changes.mapPos(last.caret) };
+    const kind = kindOf(tr);
+    return kind && { kind, caret: tr.newSelection.main.head };
+  },
+});
+
+/** To be part of the state. It also tells CodeMirror's history, which undoes suggestions. */
+export const undoSteps: Extension = [
+  lastEdit,
+  EditorState.transactionExtender.of((tr) => (beginsStep(tr) ? { annotations: isolateHistory.of("before") } : null)),
+];
+
+/** Whether an edit is undone apart from the one before it, however soon it follows. */
+export function beginsStep(tr: Transaction): boolean {
+  if (!tr.docChanged || !isLocal(tr)) return false;
+  const last = tr.startState.field(lastEdit, false);
+  if (!last || last.kind !== kindOf(tr)) return true;
+  // An input method selects and replaces its own letters.
+  if (tr.isUserEvent("input.type.compose") && !tr.isUserEvent("input.type.compose.start")) return false;
+  const { empty, head } = tr.startState.selection.main;
+  return !empty || head !== last.caret;
+}
+
+function isLocal(tr: Transaction): boolean {
+  return !tr.annotation(ySyncAnnotation) && !tr.annotation(Transaction.remote);
+}
+
+function kindOf(tr: Transaction): Kind | null {
+  if (tr.isUserEvent("input.type")) return "typing";
+  const isKey = tr.isUserEvent("delete.backward") || tr.isUserEvent("delete.forward");
+  let deleted = "";
+  if (isKey) tr.changes.iterChangedRanges((from, to) => (deleted += tr.startState.sliceDoc(from, to)));
+  return /^.$/su.test(deleted) ? "deleting" : null;
+}
