@@ -81,7 +81,7 @@ export class Connection {
   sendUpdate(id: string, update: Uint8Array): void {
     if (!this.#sending) return;
     this.#options.ledger.sent([id]);
-    this.#socket.send(protocol.update(update));
+    this.#socket.ask(protocol.update(update));
   }
 
   /** The person may write again (a hold released, a role given). What was refused goes out when the server asks for it. */

@@ -7,6 +7,8 @@ import type { Refusal } from "./contract.ts";
 const QUIET = 30_000;
 /** No answer for so long after asking, or no connection for so long after trying: the line is dead. In ms. */
 const PATIENCE = 10_000;
+/** What is answered at once has had no answer for so long: the line is dead. In ms. */
+const ANSWER = 4_000;
 /** How often the silence is measured, in ms. */
 const CHECK = 5_000;
 /** A connection that lived this long was a good one: the next failure starts with short waits again. In ms. */
@@ -38,6 +40,7 @@ export class Socket {
   #askedAt: number | null = null;
   #retry: ReturnType<typeof setTimeout> | undefined;
   #connectTimeout: ReturnType<typeof setTimeout> | undefined;
+  #answerTimeout: ReturnType<typeof setTimeout> | undefined;
   readonly #watch: ReturnType<typeof setInterval>;
   #ended = false;
 
@@ -58,6 +61,16 @@ export class Socket {
   /** Sends a frame; silently nothing while not connected (what matters is sent again after connecting). */
   send(bytes: Uint8Array): void {
     if (this.open) this.#socket?.send(bytes as Uint8Array<ArrayBuffer>);
+  }
+
+  /** Sends a frame that the other side answers at once. If nothing at all is heard then, the line is renewed. */
+  ask(bytes: Uint8Array): void {
+    this.send(bytes);
+    this.#answerTimeout ??= setTimeout(() => {
+      this.#answerTimeout = undefined;
+      // Something large may still be leaving by a slow line.
+      if (this.#socket?.bufferedAmount === 0) this.#drop(0, 0);
+    }, ANSWER);
   }
 
   /** Cuts the line and connects again: what was sent on it is of unknown fate. */
@@ -92,6 +105,7 @@ export class Socket {
     socket.onmessage = (event: MessageEvent<ArrayBuffer | string>) => {
       this.#heardAt = Date.now();
       this.#askedAt = null;
+      this.#expectNoAnswer();
       this.#options.received(event.data);
     };
     socket.onclose = (event) => this.#closed(event.code);
@@ -119,7 +133,13 @@ export class Socket {
     this.#retry = setTimeout(() => this.#connect(), wait);
   }
 
+  #expectNoAnswer(): void {
+    clearTimeout(this.#answerTimeout);
+    this.#answerTimeout = undefined;
+  }
+
   #forget(): void {
+    this.#expectNoAnswer();
     clearTimeout(this.#retry);
     clearTimeout(this.#connectTimeout);
     const socket = this.#socket;

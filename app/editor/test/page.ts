@@ -7,6 +7,7 @@ export class Line extends EventTarget {
   /** The one opened last. */
   static last: Line;
   readyState = 0;
+  bufferedAmount = 0;
   readonly sent: Uint8Array[] = [];
   onopen: (() => void) | null = null;
   onmessage: ((event: { data: ArrayBuffer }) => void) | null = null;
