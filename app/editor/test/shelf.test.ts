@@ -96,6 +96,7 @@ test("without a network one page stands in for all", async () => {
   browser.online = false;
   assert.match(await body(shelf.page(get("/teams/payments"))), /frame-111/);
   assert.match(await body(shelf.page(get("/teams/payments"), Promise.reject(new TypeError("no network")))), /frame-111/);
+  assert.match(await body(shelf.page(get("/teams/payments"), Promise.resolve(Response.error()))), /frame-111/, "as Firefox says it");
   browser.online = true;
   browser.asked = [];
   assert.match(await body(shelf.page(get("/offline"))), /frame-111/);

@@ -91,6 +91,8 @@ export class Shelf {
     if (asked) return asked;
     try {
       const answer = (await preloaded) ?? (await this.#around.fetch(request));
+      // Firefox does not reject what it began to ask without a network.
+      if (answer.type === "error") throw new TypeError("the network cannot be reached");
       const isOurs = !GATEWAY.has(answer.status) || answer.headers.has(OURS);
       return isOurs ? answer : ((await this.#shell()) ?? answer);
     } catch (lost) {
