@@ -3,6 +3,7 @@ import { EditorSelection, type ChangeSpec, type EditorState, type SelectionRange
 import type { KeyBinding } from "@codemirror/view";
 import type { SyntaxNode, Tree } from "@lezer/common";
 
+import { closingShift, openingShift } from "./flanking.ts";
 import { SHORTCUTS } from "./shortcuts/registry.ts";
 import { readSelected, WORDS, wordsOf, type Stretch } from "./words.ts";
 
@@ -54,7 +55,7 @@ class Format {
     const { state, mark } = this;
     const made = this.#made({ from: at, to: at }).at(-1);
     // What was to have the mark is written: what comes next is without.
-    if (made && inside(made).to === at) return { range: EditorSelection.cursor(made.to) };
+    if (made && inside(made).to === at) return this.#leave(made);
     const word = made?.from === at || made?.to === at ? made : state.wordAt(at);
     if (word) return this.toggle(EditorSelection.cursor(at), word);
     const width = mark.length;
@@ -79,6 +80,24 @@ class Format {
     return { changes, range: selected.anchor < selected.head ? EditorSelection.range(from, to) : EditorSelection.range(to, from) };
   }
 
+  /** No blank follows the wide punctuation of Chinese and Japanese, so the mark closes before it. */
+  #leave(made: SyntaxNode): Changed {
+    const { from, to } = inside(made);
+    const range = EditorSelection.cursor(made.to);
+    const isWide = this.mark !== "`" && /[^\s\\](?=\p{P})[\u3000-\u303f\uff00-\uffef]$/u.test(this.state.sliceDoc(Math.max(from, to - 2), to));
+    return isWide ? { changes: [{ from: to - 1, insert: this.state.sliceDoc(to, made.to) }, { from: to, to: made.to }], range } : { range };
+  }
+
+  /** Where a mark that is to open at a place is read as one; `to` is the end of its words. */
+  #opening(at: number, to: number): number {
+    return this.mark === "`" ? at : at + openingShift(this.state.sliceDoc(Math.max(0, at - 2), at), this.state.sliceDoc(at, to));
+  }
+
+  /** The same for one that closes. */
+  #closing(from: number, at: number): number {
+    return this.mark === "`" ? at : at + closingShift(this.state.sliceDoc(from, at), this.state.sliceDoc(at, at + 2));
+  }
+
   /** What has the mark in a part of the text or right beside it. */
   #made({ from, to }: Stretch): SyntaxNode[] {
     const found: SyntaxNode[] = [];
@@ -86,10 +105,11 @@ class Format {
     return found;
   }
 
-  /** Whether every word of a line is in one of these. */
+  /** Whether every word of a line is in one of these. Punctuation at its ends may have had to stay outside. */
   #isAllIn(made: readonly SyntaxNode[], { from, to }: Stretch): boolean {
     const words = [...this.state.sliceDoc(from, to).matchAll(/[^\s*_~`]+/g)];
-    return words.every(({ 0: word, index }) => made.some((node) => isWithin({ from: from + index, to: from + index + word.length }, node)));
+    const isEdge = (word: string, index: number) => this.mark !== "`" && words.length > 1 && /^[\p{P}\p{S}]$/u.test(word) && (index === 0 || from + index + word.length === to);
+    return words.every(({ 0: word, index }) => isEdge(word, index) || made.some((node) => isWithin({ from: from + index, to: from + index + word.length }, node)));
   }
 
   /** Marks a stretch, and with it what beside it has the mark already. */
@@ -101,8 +121,8 @@ class Format {
     }
     const all = this.#whole(node, stretch, true);
     const old = this.#made(all).filter((node) => isWithin(node, all)).flatMap(marksOf);
-    const first = old[0]?.from === all.from ? old.shift()! : { from: all.from, to: all.from };
-    const last = old.at(-1)?.to === all.to ? old.pop()! : { from: all.to, to: all.to };
+    const first = old[0]?.from === all.from ? old.shift()! : point(this.#opening(all.from, all.to));
+    const last = old.at(-1)?.to === all.to ? old.pop()! : point(this.#closing(first.to, all.to));
     return [{ ...first, insert: this.mark }, ...old.map((mark) => ({ ...mark, insert: "" })), { ...last, insert: this.mark }];
   }
 
@@ -114,8 +134,8 @@ class Format {
     const before = this.state.sliceDoc(from, off.from).replace(/[\s>]+$/, "").length;
     const behind = this.state.sliceDoc(off.to, to).replace(/^[\s>]+/, "").length;
     return [
-      before > 0 ? { from: from + before, to: from + before, insert: mark } : { from: node.from, to: from, insert: "" },
-      behind > 0 ? { from: to - behind, to: to - behind, insert: mark } : { from: to, to: node.to, insert: "" },
+      before > 0 ? { ...point(this.#closing(from, from + before)), insert: mark } : { from: node.from, to: from, insert: "" },
+      behind > 0 ? { ...point(this.#opening(to - behind, to)), insert: mark } : { from: to, to: node.to, insert: "" },
     ];
   }
 
@@ -130,6 +150,10 @@ class Format {
     }
     return stretch;
   }
+}
+
+function point(at: number): Stretch {
+  return { from: at, to: at };
 }
 
 function overlap(a: Stretch, b: Stretch): boolean {

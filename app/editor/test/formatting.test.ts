@@ -98,3 +98,18 @@ test("without a selection it is the word at the caret, or what is written next",
   assert.equal(toggled("**", "**all of it^**"), "**all of it**^");
   assert.equal(toggled("**", "```\nco^de\n```"), "```\nco^de\n```");
 });
+
+test("a mark between punctuation and a letter moves by a character, because Markdown would not read it", () => {
+  check("**", [
+    ["«Note:»this", "**«Note**:»this"],
+    ["«Note:» this", "**«Note:»** this"],
+    ["«注意：»这里", "**«注意**：»这里"],
+    ["见«「设计」»一节", "见«「**设计**」»一节"],
+    ["«`id`»s", "**«`id`»s**", "«`id`»**s**"],
+    ["**注意：«这里»**", "**注意**：«这里»", "**注意**：**«这里»**"],
+  ]);
+  check("~~", [["«gone!»now", "~~«gone~~!»now"]]);
+  check("`", [["«a:»b", "`«a:»`b"]]);
+  assert.equal(toggled("**", "**注意：^**"), "**注意**：^");
+  assert.equal(toggled("**", "**Note:^**"), "**Note:**^");
+});

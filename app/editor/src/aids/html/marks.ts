@@ -1,6 +1,7 @@
 /** Bold, slanted and struck words, whether an element or a style makes them so. */
 import type TurndownService from "turndown";
 
+import { closingShift, openingShift } from "../../flanking.ts";
 import { isBlock, styled } from "./element.ts";
 
 /** From the inside out. */
@@ -24,10 +25,20 @@ export const marks: TurndownService.Plugin = (service) => {
 
 /** Puts the signs in. Word and Google Docs cut what is bold into pieces: only now is it known which ends where the next begins. */
 export function signed(markdown: string): string {
-  return MARKS.reduce((text, { sign }, at) => {
-    const whole = text.replace(new RegExp(`${end(at)}( *)${begin(at)}`, "g"), "$1");
-    return whole.replace(new RegExp(`[${begin(at)}${end(at)}]`, "g"), sign);
-  }, markdown);
+  const joined = MARKS.reduce((text, _, at) => text.replace(new RegExp(`${end(at)}( *)${begin(at)}`, "g"), "$1"), markdown);
+  return MARKS.reduce((text, { sign }, at) => text.replace(new RegExp(`[${begin(at)}${end(at)}]`, "g"), sign), flanked(joined));
+}
+
+/** Moves signs that Markdown would not read where they stand. */
+function flanked(markdown: string): string {
+  // Words and runs of signs in turn.
+  const parts = markdown.split(/([\ufdd0-\ufdd2]+|[\ufde0-\ufde2]+)/);
+  for (let at = 1; at < parts.length; at += 2) {
+    const [left, right] = [parts[at - 1]!, parts[at + 1]!];
+    const cut = left.length + (parts[at]! < end(0) ? openingShift(left, right) : closingShift(left, right));
+    [parts[at - 1], parts[at + 1]] = [(left + right).slice(0, cut), (left + right).slice(cut)];
+  }
+  return parts.join("");
 }
 
 /** Google Docs wraps everything in a `b` that is not bold: a style says more than an element. */
