@@ -5,9 +5,9 @@ import { test } from "node:test";
 import { cellsOf, flat, inCell, rowsOfTable, table } from "../src/aids/cells.ts";
 import { apart } from "../src/aids/embedded.ts";
 import { markdownOf } from "../src/aids/from-html.ts";
-import { inPlace } from "../src/aids/in-place.ts";
+import { inPlace, startOf } from "../src/aids/in-place.ts";
 import { overCells } from "../src/aids/into-table.ts";
-import { plainStyles } from "../src/aids/paste.ts";
+import { otherAddress, plainStyles } from "../src/aids/paste.ts";
 import { markdownLanguage } from "../src/markdown-language.ts";
 import { gridHere } from "../src/table/grid.ts";
 import "./stopped-clock.ts";
@@ -56,14 +56,16 @@ test("cells are laid over those of a table, which grows with them", () => {
 });
 
 test("a block has lines of its own, within the quote or item that it is pasted into", () => {
-  const after = (marked: string, markdown: string) => marked.replace("^", inPlace(stateOf(marked), markdown));
+  const after = (marked: string, markdown: string) => marked.slice(0, startOf(stateOf(marked), markdown)) + inPlace(stateOf(marked), markdown) + marked.split("^")[1];
   const code = "```\na\n\nb\n```";
   assert.equal(after("Like ^this", code), `Like \n\n${code}\n\nthis`);
   assert.equal(after("- one^", code), "- one\n\n  ```\n  a\n\n  b\n  ```\n  ");
   assert.equal(after("1. ^", code), "1. ```\n   a\n\n   b\n   ```\n   ");
   assert.equal(after("> [!NOTE]\n> ^", "- a\n- b"), "> [!NOTE]\n> - a\n> - b");
   assert.equal(after("- x\n  - ^", "- a\n  1. b\n- c"), "- x\n  - a\n    1. b\n  - c");
-  assert.equal(after("- ^", "1. a\n2. c"), "- 1. a\n  2. c");
+  assert.equal(after("- ^", "1. a\n2. c"), "1. a\n2. c");
+  assert.equal(after("- [ ] x\n- [ ] ^", "- [x] a\n- [ ] b"), "- [ ] x\n- [x] a\n- [ ] b");
+  assert.equal(after("> - ^", "- a"), "> - a");
   assert.equal(after("Some ^words", "**bold**\n\nand"), "Some **bold**\n\nandwords");
   assert.equal(after("Some ^", "## words"), "Some words");
   assert.equal(after("^ words", "- Some"), "Some words");
@@ -155,4 +157,22 @@ test("lines are broken where they are, and paragraphs where there are two breaks
   assert.equal(pasted("<p>a<br>b</p><br><p>c<br><br>d<br></p><br class='Apple-interchange-newline'>"), "a  \nb\n\nc  \n\nd");
   assert.equal(pasted('<div>a<span data-stringify-type="paragraph-break"></span>b</div>'), "a\n\nb");
   assert.equal(pasted("<p><span>a</span><span><br></span><span>b</span></p>"), "a  \nb");
+});
+
+test("bold that ends or begins with punctuation is written so that Markdown reads it", () => {
+  assert.equal(pasted("<b>注意：</b>这里"), "**注意**：这里");
+  assert.equal(pasted("<b><i>Note:</i></b>this, <b>Note:</b> that"), "***Note***:this, **Note:** that");
+  assert.equal(pasted("见<b>「设计」</b>一节"), "见「**设计**」一节");
+  assert.equal(pasted("<b><code>id</code></b>s"), "**`id`s**");
+});
+
+test("an address that is pasted on words of a link becomes that link's", () => {
+  const after = (doc: string, words: string) => {
+    const state = EditorState.create({ doc, selection: { anchor: doc.indexOf(words), head: doc.indexOf(words) + words.length }, extensions: markdownLanguage() });
+    const changes = otherAddress(state, "https://example.org/new ");
+    return changes && state.update({ changes }).newDoc.toString();
+  };
+  const old = 'See [the **plan**](https://example.org/old "Plan") first';
+  for (const words of ["the **plan**", "plan", old.slice(4, -6)]) assert.equal(after(old, words), old.replace("old", "new"), words);
+  for (const words of ["See", "See [the", "first"]) assert.equal(after(old, words), null, words);
 });

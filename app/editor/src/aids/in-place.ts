@@ -6,9 +6,20 @@ import { flat } from "./cells.ts";
 const ITEM = /^(?:[-+*]|\d+[.)])\s+/;
 const BLOCK = /^(?:`{3,}|\$\$\n|[|>]|---$|#{1,6}\s|[-+*]\s|\d+[.)]\s)/;
 
-/** What comes in place of the selection. */
-export function inPlace(state: EditorState, markdown: string): string {
+/** A line that has no words yet, and the marker of the item that is begun in it. */
+const BEGUN = /^[\s>]*((?:[-+*]|\d+[.)])\s+(?:\[[ x]\]\s+)?)$/i;
+
+/** Where pasted Markdown begins: a list takes the place of the item that is begun for it. */
+export function startOf(state: EditorState, markdown: string): number {
   const { from, to } = state.selection.main;
+  const isAlone = markdown.includes("\n") || state.sliceDoc(to, state.doc.lineAt(to).to).trim() === "";
+  const marker = isAlone && ITEM.test(markdown) ? BEGUN.exec(state.sliceDoc(state.doc.lineAt(from).from, from))?.[1] : "";
+  return from - (marker?.length ?? 0);
+}
+
+/** What comes in place of the text from `startOf` to the end of the selection. */
+export function inPlace(state: EditorState, markdown: string): string {
+  const [from, to] = [startOf(state, markdown), state.selection.main.to];
   const [first, last] = [state.doc.lineAt(from), state.doc.lineAt(to)];
   const [before, after] = [first.text.slice(0, from - first.from), last.text.slice(to - last.from)];
   const quote = /^[\s>]*/.exec(before)![0];
@@ -16,12 +27,9 @@ export function inPlace(state: EditorState, markdown: string): string {
   const isFree = before === quote + item;
   // Browsers copy some words of a heading as a heading.
   if (!markdown.includes("\n") && !(isFree && after.trim() === "")) return flat(markdown);
-  // A list goes on in the item that is begun for it.
-  const goesOn = isFree && item !== "" && ITEM.test(markdown) && /^\d/.test(item) === /^\d/.test(markdown);
-  const margin = quote + (goesOn ? "" : " ".repeat(item.length));
+  const margin = quote + " ".repeat(item.length);
   const apart = `\n${margin.trimEnd()}\n${margin}`;
-  const lines = (goesOn ? markdown.replace(ITEM, "") : markdown).split("\n");
-  const text = lines.map((line, at) => (at === 0 ? line : line === "" ? margin.trimEnd() : margin + line)).join("\n");
+  const text = markdown.split("\n").map((line, at) => (at === 0 ? line : line === "" ? margin.trimEnd() : margin + line)).join("\n");
   const front = isFree || !BLOCK.test(markdown) ? "" : apart;
   const endsInFence = /\n(?:`{3,}|\$\$)$/.test(markdown);
   const endsInBlock = endsInFence || BLOCK.test(markdown.slice(markdown.lastIndexOf("\n\n") + 1).trimStart());

@@ -2,27 +2,38 @@
  * Pasting that understands what comes: an address on selected words makes them a link, cells of a spreadsheet a table, formatted text Markdown.
  * Pasted without formatting (Shift), into code, or as plain text, it stays as it is, but for a cell of a table, which has one line.
  */
-import type { EditorState } from "@codemirror/state";
+import { syntaxTree } from "@codemirror/language";
+import type { ChangeSpec, EditorState, Extension } from "@codemirror/state";
 import { EditorView } from "@codemirror/view";
+import type { SyntaxNode } from "@lezer/common";
 
 import { cleanText } from "../clean-text.ts";
 import { gridHere } from "../table/grid.ts";
 import { cellsOf, flat, inCell, rowsOfTable, table, type Rows } from "./cells.ts";
 import { apart } from "./embedded.ts";
 import { fenced } from "./fence.ts";
-import { inPlace } from "./in-place.ts";
+import { inPlace, startOf } from "./in-place.ts";
 import { overCells } from "./into-table.ts";
-import { link } from "./link.ts";
+import { latePlaces } from "./late.ts";
+import { destination, link } from "./link.ts";
 import { uploader } from "./uploader.ts";
 import { isVerbatim } from "./verbatim.ts";
 
+const PASTED = { scrollIntoView: true, userEvent: "input.paste" };
 const ADDRESS = /^https?:\/\/\S+$/;
 /** What formatted text has that plain text has not. Editors of code copy coloured text, which is none. */
 const FORMATTED =
   "a[href], strong, b, em, i, h1, h2, h3, h4, h5, h6, ul, ol, table, pre, code, blockquote, del, s, sub, sup, hr, img, [data-style*=mso-list]";
 
-/** The handler. */
-export const pasting = EditorView.domEventHandlers({
+/** What is pasted, as it goes into the text and as the cells that it is in a table. */
+interface Pasted {
+  text: string;
+  cells?: Rows;
+  /** Where it begins, if not where the selection does. */
+  from?: number;
+}
+
+const handler = EditorView.domEventHandlers({
   paste(event, view) {
     const data = event.clipboardData;
     if (!data || view.state.readOnly) return false;
@@ -35,40 +46,66 @@ export const pasting = EditorView.domEventHandlers({
   },
 });
 
+/** The extension. */
+export const pasting: Extension = [latePlaces, handler];
+
 function take(view: EditorView, plain: string, html: string, origin: string): boolean {
-  const ready = linked(view.state, plain) ?? codeOf(plain, origin);
+  const { state } = view;
+  const address = otherAddress(state, plain);
+  const ready = linked(state, plain) ?? codeOf(plain, origin);
   const cells = cellsOf(plain);
-  if (ready !== null) insertMarkdown(view, ready);
-  else if (isFormatted(html, plain)) void convert(html).then((markdown) => (markdown === null ? insert(view, plain) : insertMarkdown(view, markdown)));
-  else if (plain !== "" && gridHere(view.state)) insert(view, plain, cells ?? [[plain]]);
-  else if (html === "" && cells && cells.length > 1) insert(view, `${inPlace(view.state, table(cells))}\n`);
+  if (address) view.dispatch({ changes: address, ...PASTED });
+  else if (ready !== null) insert(view, asMarkdown(state, ready));
+  else if (isFormatted(html, plain)) takeFormatted(view, html, plain);
+  else if (plain !== "" && gridHere(state)) insert(view, { text: plain, cells: cells ?? [[plain]] });
+  else if (html === "" && cells && cells.length > 1) insert(view, { text: `${inPlace(state, table(cells))}\n` });
+  else if (startOf(state, plain) < state.selection.main.from) insert(view, asMarkdown(state, plain));
   else return false;
   return true;
+}
+
+function takeFormatted(view: EditorView, html: string, plain: string): void {
+  void view.plugin(latePlaces)?.keep(convert(html), (markdown, range) => {
+    // What converts had to be loaded first; meanwhile the text may have become one that nobody may write in.
+    const { state } = view.state.update({ selection: range });
+    if (!state.readOnly) insert(view, markdown === null ? { text: plain } : asMarkdown(state, markdown), state);
+  });
 }
 
 /** Code in a cell has one line too, and no markup that would break it. */
 function takeCode(view: EditorView, plain: string): boolean {
   if (plain === "" || !gridHere(view.state)) return false;
-  insert(view, plain.trim().replace(/\s*\n\s*/g, " "));
+  insert(view, { text: plain.trim().replace(/\s*\n\s*/g, " ") });
   return true;
 }
 
-function insertMarkdown(view: EditorView, markdown: string): void {
-  insert(view, inPlace(view.state, markdown), rowsOfTable(markdown) ?? [[flat(markdown)]]);
+function asMarkdown(state: EditorState, markdown: string): Pasted {
+  return { text: inPlace(state, markdown), cells: rowsOfTable(markdown) ?? [[flat(markdown)]], from: startOf(state, markdown) };
 }
 
-/** Puts a text in, or in a table the cells that it is there. */
-function insert(view: EditorView, text: string, cells: Rows = [[text]]): void {
-  const { state } = view;
-  // What converts had to be loaded first; meanwhile the text may have become one that nobody may write in.
-  if (state.readOnly) return;
-  const pasted = { scrollIntoView: true, userEvent: "input.paste" };
+/** Puts it in place of the selection of `state`, which has the view's text. The caret follows, unless it has gone on meanwhile. */
+function insert(view: EditorView, pasted: Pasted, state = view.state): void {
+  const range = state.selection.main;
+  const { text, cells = [[text]], from = range.from } = pasted;
   const grid = gridHere(state);
-  if (grid && cells.flat().length > 1) return view.dispatch(...overCells(state, grid, cells), pasted);
   const { text: words, pictures } = apart(grid ? inCell(cells[0]![0]!) : text);
-  view.dispatch(state.replaceSelection(words), pasted);
-  const from = view.state.selection.main.head - words.length;
-  for (const { at, file } of pictures) view.plugin(uploader)?.bring([file], from + at);
+  const isMany = grid !== null && cells.flat().length > 1;
+  const edits = isMany ? overCells(state, grid, cells) : [{ changes: { from, to: range.to, insert: words }, selection: { anchor: from + words.length } }];
+  const { changes, newSelection } = state.update(...edits, { filter: false });
+  const waits = view.state.selection.main.to === range.to;
+  const tr = view.state.update({ changes, ...(waits && { selection: newSelection }), ...PASTED });
+  view.dispatch(tr);
+  if (!isMany) for (const { at, file } of pictures) view.plugin(uploader)?.bring([file], tr.changes.mapPos(from, -1) + at);
+}
+
+/** The edit that gives a link the pasted address, where words of that link are selected. */
+export function otherAddress(state: EditorState, plain: string): ChangeSpec | null {
+  const { from, to, empty } = state.selection.main;
+  if (empty || !ADDRESS.test(plain.trim())) return null;
+  let node: SyntaxNode | null = syntaxTree(state).resolveInner(from, 1);
+  while (node && node.name !== "Link") node = node.parent;
+  const old = node && to <= node.to ? node.getChild("URL") : null;
+  return old && { from: old.from, to: old.to, insert: destination(plain.trim()) };
 }
 
 /** Selected words as a link to what is pasted. */
