@@ -172,6 +172,30 @@ test('code and the colours of an editor of code are pasted as they are', async (
   expect(await written(page)).toBe('let a = 1;\n```\na\tb\nc\td\n```\n```rust\nlet a;\nlet b;\n```\n# A\n- b')
 })
 
+test('lists and tables that are typed with their markers are what Read shows, and undo loses no word', async ({ stage }) => {
+  const page = await writing(stage)
+  await page.keyboard.type('| Zone | Nodes |\n| --- | --- |\n| eu-1 | 3 |\n\n1. Stop the writer\n2. Take a backup')
+  await page.keyboard.press('Tab')
+  await page.keyboard.type('\nVerify it')
+  for (const key of ['Control+Backspace', 'Control+z']) await page.keyboard.press(key)
+  expect(await written(page)).toMatch(/\|\n\n1\. Stop the writer\n {3}1\. Take a backup\n {3}2\. Verify it$/)
+  await openTab(page, 'Read')
+  await expect(page.locator('.prose td')).toHaveText(['eu-1', '3'])
+  await expect(page.locator('.prose ol ol > li')).toHaveText(['Take a backup', 'Verify it'])
+})
+
+test('formatted text lands where it was pasted, whatever is typed before it is ready', async ({ stage }) => {
+  const page = await writing(stage)
+  const letGo = await holdBack(page, '**/pkg/from-html-*.js')
+  await page.keyboard.type('See ')
+  for (const word of ['one', 'two']) await paste(page, { 'text/plain': word, 'text/html': word === 'one' ? '<b>one</b>' : '<code>two</code>' })
+  await page.keyboard.type(' an')
+  letGo()
+  await expect(editor(page)).toContainText('two')
+  await page.keyboard.type('d more')
+  expect(await written(page)).toBe('See **one**`two` and more')
+})
+
 test('a table stays one, whatever is pasted into its cells', async ({ stage }) => {
   const page = await writing(stage)
   await paste(page, { 'text/plain': '| a | b |\n| --- | --- |\n| c: ' })

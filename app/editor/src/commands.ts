@@ -1,4 +1,4 @@
-/** Keys for Markdown: links, lists, line breaks, and Tab that indents only where indentation means something. */
+/** Keys for Markdown: links, Enter in lists and quotations, line breaks, and Tab in code. */
 import { indentLess, indentMore, insertNewlineKeepIndent } from "@codemirror/commands";
 import { deleteMarkupBackward, insertNewlineContinueMarkupCommand } from "@codemirror/lang-markdown";
 import { syntaxTree } from "@codemirror/language";
@@ -11,9 +11,9 @@ import { SHORTCUTS } from "./shortcuts/registry.ts";
 /** The keys for Markdown, in what is written. */
 export const markdownKeys: readonly KeyBinding[] = [
   { key: SHORTCUTS.link.keys[0], run: linkSelected },
-  // Elsewhere Tab moves the focus, as on every page; Esc, then Tab leaves from here too.
-  { key: SHORTCUTS.indent.keys[0], run: whereIndentMatters(indentMore) },
-  { key: SHORTCUTS.outdent.keys[0], run: whereIndentMatters(indentLess) },
+  // Outside code, lists and tables Tab moves the focus, as on every page; Esc, then Tab leaves from there too.
+  { key: SHORTCUTS.indent.keys[0], run: inCode(indentMore) },
+  { key: SHORTCUTS.outdent.keys[0], run: inCode(indentLess) },
   { key: "Enter", run: continueMarkup },
   { key: "Enter", run: breakLine, shift: breakLine },
   { key: "Backspace", run: deleteMarkupBackward },
@@ -31,7 +31,7 @@ export function continueMarkup({ state, dispatch }: Parameters<StateCommand>[0])
       const isOut = tr.newDoc.length < state.doc.length && !/[^\s>]/.test(text) && number > 1 && /[^\s>]/.test(tr.newDoc.line(number - 1).text);
       const blank = text + state.lineBreak;
       const more = { changes: { from, insert: blank }, selection: { anchor: head + blank.length }, sequential: true };
-      dispatch(isOut ? state.update({ changes: tr.changes, scrollIntoView: true, userEvent: "input" }, more) : tr);
+      dispatch(state.update({ changes: tr.changes, selection: tr.newSelection, scrollIntoView: true, userEvent: "input.continue" }, isOut ? more : {}));
     },
   });
 }
@@ -66,13 +66,15 @@ export function linkSelected(target: Parameters<StateCommand>[0]): boolean {
 }
 
 const CODE: ReadonlySet<string> = new Set(["FencedCode", "CodeBlock"]);
-const INDENTED: ReadonlySet<string> = new Set(["ListItem", ...CODE]);
+const ITEM: ReadonlySet<string> = new Set(["ListItem"]);
 
-function whereIndentMatters(command: StateCommand): Command {
+function inCode(command: StateCommand): Command {
   return (view) => {
     if (view.state.readOnly) return false;
     const line = view.state.doc.lineAt(view.state.selection.main.head);
-    return isWithin(view.state, line.from + /^\s*/.exec(line.text)![0].length, INDENTED) && command(view);
+    const start = line.from + /^\s*/.exec(line.text)![0].length;
+    // Levels of lists load a moment later (`lists/levels.ts`); until then the key must not take the focus away there.
+    return isWithin(view.state, start, CODE) ? command(view) : isWithin(view.state, start, ITEM);
   };
 }
 

@@ -16,9 +16,14 @@ export interface Stretch {
   to: number;
 }
 
+/** The syntax tree up to a place. */
+export function readUpTo(state: EditorState, at: number): Tree {
+  return ensureSyntaxTree(state, Math.min(at, state.doc.length), WAIT) ?? syntaxTree(state);
+}
+
 /** The syntax tree up to the end of the selection. */
 export function readSelected(state: EditorState): Tree {
-  return ensureSyntaxTree(state, state.selection.ranges.at(-1)!.to, WAIT) ?? syntaxTree(state);
+  return readUpTo(state, state.selection.ranges.at(-1)!.to);
 }
 
 /** The words of each line in a part of a text: no signs of lists, headings and quotations, no blanks around them, no code. */

@@ -121,3 +121,8 @@ test("a mention does not look like a link, and other links do not look like ment
   assert.deepEqual(looks(`[@Ada](/teams/payments/people#person-${ID})\n`), ["cm-mention", "cm-link"]);
   assert.deepEqual(looks("[@Ada](/teams/payments/people)\n"), ["cm-link", "cm-link"]);
 });
+
+test("a list below words that does not count from 1 is more of those words, as it is read", () => {
+  assert.deepEqual(lines("1. a\n    2. b"), ["cm-li cm-li-1 cm-li-first", "cm-li cm-li-1"]);
+  for (const text of ["1. a\n   1. b", "1. a\n\n   2. b"]) assert.equal(lines(text).at(-1), "cm-li cm-li-2 cm-li-first", text);
+});

@@ -2,8 +2,12 @@
 import { Prec, type Extension } from "@codemirror/state";
 import { keymap } from "@codemirror/view";
 
+import { levelKeys } from "../lists/levels.ts";
+import { keepCounting } from "../lists/numbers.ts";
+import { markersTypedOver } from "../lists/typed-over.ts";
 import { lineEdgeKeys } from "../preview/line-edge.ts";
 import { lastTyped, tableKeys } from "../table/keys.ts";
+import { rowsTypedOver } from "../table/typed-over.ts";
 import { linkedNames } from "./linked-names.ts";
 import { menuStyle } from "./menu-style.ts";
 import { menus } from "./menus.ts";
@@ -14,7 +18,7 @@ import { table, tableBar } from "./table-bar.ts";
 import { whoWroteBar, whoWroteButton, type Asked } from "./who-wrote.ts";
 
 /**
- * The menus behind `/`, `@` and `D-`, pasting that understands what comes, pictures, keys and bars for tables, keys for the edges of lines, bars on the selection, who
+ * The menus behind `/`, `@` and `D-`, pasting that understands what comes, pictures, keys and bars for tables, levels and numbers of lists, keys for the edges of lines, bars on the selection, who
  * wrote what is selected, names that are links.
  */
 export function aids(asked: Asked): Extension {
@@ -30,7 +34,10 @@ export function aids(asked: Asked): Extension {
     whoWroteBar(whoWrote, (state) => words(state) !== null || table(state) !== null),
     linkedNames,
     lastTyped,
+    rowsTypedOver,
+    markersTypedOver,
+    keepCounting,
     // Before what Enter does in other blocks.
-    Prec.highest(keymap.of([...tableKeys, ...lineEdgeKeys])),
+    Prec.highest(keymap.of([...tableKeys, ...levelKeys, ...lineEdgeKeys])),
   ];
 }

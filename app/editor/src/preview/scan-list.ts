@@ -28,7 +28,7 @@ export class ListLines {
 
   /** Returns whether the node is the lists' business alone. */
   enter(node: SyntaxNodeRef): boolean {
-    if (node.name === "ListItem") {
+    if (node.name === "ListItem" && !this.#isWords(node.node.parent!)) {
       this.#depth += 1;
       this.#item(node.node);
       return true;
@@ -38,7 +38,7 @@ export class ListLines {
 
   /** The walk is through with a node. */
   leave(node: SyntaxNodeRef): void {
-    if (node.name === "ListItem") this.#depth -= 1;
+    if (node.name === "ListItem" && !this.#isWords(node.node.parent!)) this.#depth -= 1;
   }
 
   /** The walk is over. */
@@ -52,6 +52,16 @@ export class ListLines {
       const indentation = item.first ? spaces : Math.min(spaces, item.content);
       if (indentation > 0) pieces.push({ kind: "hide", from: start, to: start + indentation, atomic: true });
     }
+  }
+
+  /** Only a list that counts from 1 can begin right below words; the editor's parser overlooks that within another numbered list. */
+  #isWords(list: SyntaxNode): boolean {
+    if (list.name !== "OrderedList") return false;
+    const { doc } = this.#scan.state;
+    let before = list.prevSibling;
+    while (before?.name === "QuoteMark") before = before.prevSibling;
+    if (!before || !/^(Paragraph|Task)$/.test(before.name) || doc.lineAt(before.to).number + 1 !== doc.lineAt(list.from).number) return false;
+    return parseInt(doc.sliceString(list.from, doc.lineAt(list.from).to)) !== 1;
   }
 
   #item(item: SyntaxNode): void {

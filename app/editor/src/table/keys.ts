@@ -62,14 +62,16 @@ function walk(by: 1 | -1): StateCommand {
   });
 }
 
-/** The cell below; below the last row a new one, and from an empty last row out of the table, as Enter leaves a list. */
+/** The cell below; below the last row, or from behind a row's last bar, a new one; and from an empty last row out of the table, as Enter leaves a list. */
 function down(target: Parameters<StateCommand>[0]): boolean {
   const { state } = target;
   const grid = writableGrid(state);
   if (!grid) return false;
   const place = placeIn(grid, state.selection.main.head);
   if (place.row === grid.rows.length - 1 && place.row > 0 && isEmpty(grid, place)) return leave(grid, place, target);
-  return inTable((here, { row, column }) => (row + 1 < here.rows.length ? keep(here, { row: row + 1, column }) : rowBelow(here, { row, column: 0 })))(target);
+  const { head } = state.selection.main;
+  const isBehindRow = head === state.doc.lineAt(head).to && state.sliceDoc(head - 1, head) === "|";
+  return inTable((here, { row, column }) => (row + 1 < here.rows.length && !isBehindRow ? keep(here, { row: row + 1, column }) : rowBelow(here, { row, column: 0 })))(target);
 }
 
 function leave(grid: Grid, place: Place, { state, dispatch }: Parameters<StateCommand>[0]): boolean {
