@@ -81,6 +81,20 @@ test('a list stays when it cannot be refreshed, but does not stand in for anothe
   await expect(rows(page)).toHaveCount(0)
 })
 
+test('a row keeps the focus while others come into the list', async ({ stage }) => {
+  const { page, email } = await stage.enter('Ann')
+  const program = stage.program(email)
+  await program.design('Ledger', '# Ledger\n')
+  await page.goto(`/teams/${stage.slug}`)
+  await hydrated(page)
+  const link = await page.getByRole('link', { name: 'Ledger' }).elementHandle()
+  await link!.focus()
+  await program.design('Second', 'Words.\n')
+  await expect(rows(page)).toHaveCount(2)
+  // The same element: a key or a click that falls between two would be lost.
+  expect(await link!.evaluate((element) => element === document.activeElement)).toBe(true)
+})
+
 test('a long list comes in pages and goes on where it ended', async ({ stage }) => {
   const ann = await stage.enter('Ann')
   const program = stage.program(ann.email)

@@ -8,17 +8,18 @@ use leptos::prelude::*;
 use leptos_meta::Title;
 use leptos_router::hooks::use_query_map;
 
-use self::filter::{from_query, to_query};
+use self::filter::from_query;
 use self::filters::Filters;
 use self::row::Row;
 use super::frame::Session;
 use super::links;
 use super::params::text_param;
 use crate::api::designs::list_designs;
-use crate::components::{Empty, Icon, Loaded, Rows, ShowMore, read_live};
+use crate::components::{Empty, Fresh, Icon, Loaded, Rows, ShowMore, read};
 use crate::live::{Hint, on_hint};
 use crate::model::account::{Me, Membership};
 use crate::model::design::{DesignFilter, DesignLine};
+use crate::model::page::Page;
 use crate::model::role::Act;
 
 /// The page.
@@ -27,29 +28,14 @@ pub fn Team() -> impl IntoView {
     let slug = text_param("team");
     let query = use_query_map();
     let filter = Memo::new(move |_| query.with(from_query));
-    let first = read_live(move || (slug.get(), filter.get()), |(slug, filter)| list_designs(slug, filter));
-    let session = expect_context::<Session>();
+    let first = read(move || (slug.get(), filter.get()), |(slug, filter)| list_designs(slug, filter));
+    // A list that could not be fetched is tried again when the connection is back.
     on_hint(move |hint| {
-        let me = session.me.get_untracked().and_then(Result::ok).flatten();
-        let ours = |id| me.and_then(|me| here(me, &slug.get_untracked())).is_some_and(|here| here.team.0 == id);
-        if matches!(hint, Hint::All) || matches!(hint, Hint::Designs { team } if ours(team)) {
+        if matches!(hint, Hint::All) && matches!(first.get_untracked(), Some(Err(_))) {
             first.refetch();
         }
     });
-    let rows = Rows::default();
-    let fetch = move |after| {
-        let filter = DesignFilter { after: Some(after), ..filter.get_untracked() };
-        Box::pin(list_designs(slug.get_untracked(), filter)) as _
-    };
-    let then = move |page| {
-        let question = format!("{}{}", slug.get_untracked(), to_query(&filter.get_untracked()));
-        rows.show(&question, page, |a: &DesignLine, b| a.id == b.id);
-        view! {
-            <List slug filter rows/>
-            <ShowMore pages=rows.pages fetch/>
-        }
-        .into_any()
-    };
+    let then = move |page| view! { <List slug filter=filter.get_untracked() page/> }.into_any();
     view! {
         <Title text="Designs"/>
         <main class="page">
@@ -113,19 +99,37 @@ fn Head(slug: Memo<String>) -> impl IntoView {
     view! { <Transition>{show}</Transition> }
 }
 
+/// The designs that a filter finds. Rows stay the same elements while the list changes, so that they keep the focus and lose no click.
 #[component]
-fn List(slug: Memo<String>, filter: Memo<DesignFilter>, rows: Rows<DesignLine>) -> impl IntoView {
-    move || {
-        let lines = rows.get();
-        if lines.is_empty() {
-            return view! { <NothingHere slug filter=filter.get()/> }.into_any();
+fn List(slug: Memo<String>, filter: DesignFilter, page: Page<DesignLine>) -> impl IntoView {
+    let same = |a: &DesignLine, b: &DesignLine| a.id == b.id;
+    let rows = Rows::default();
+    rows.show("", page.clone(), same);
+    let filter = StoredValue::new(filter);
+    let list = move |after| list_designs(slug.get_untracked(), DesignFilter { after, ..filter.get_value() });
+    let first = Fresh::new(page, move || list(None));
+    Effect::watch(move || first.get(), move |page, _, _| rows.show("", page.clone(), same), false);
+    let session = expect_context::<Session>();
+    on_hint(move |hint| {
+        let me = session.me.get_untracked().and_then(Result::ok).flatten();
+        let ours = |id| me.and_then(|me| here(me, &slug.get_untracked())).is_some_and(|here| here.team.0 == id);
+        if matches!(hint, Hint::All) || matches!(hint, Hint::Designs { team } if ours(team)) {
+            first.again();
         }
-        view! {
+    });
+    let lines = Memo::new(move |_| rows.get());
+    let row = move |known: DesignLine| {
+        let line = Memo::new(move |_| lines.with(|lines| lines.iter().find(|line| same(line, &known)).unwrap_or(&known).clone()));
+        move || view! { <Row team=slug.get_untracked() line=line.get()/> }
+    };
+    let fetch = move |after| Box::pin(list(Some(after))) as _;
+    view! {
+        <Show when=move || lines.with(|lines| !lines.is_empty()) fallback=move || view! { <NothingHere slug filter=filter.get_value()/> }>
             <ul class="rows linked card designs">
-                {lines.into_iter().map(|line| view! { <Row team=slug.get() line/> }).collect_view()}
+                <For each=move || lines.get() key=|line| line.id children=row/>
             </ul>
-        }
-        .into_any()
+        </Show>
+        <ShowMore pages=rows.pages fetch/>
     }
 }
 
