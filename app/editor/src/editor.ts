@@ -68,7 +68,7 @@ class Editor implements EditorHandle {
     this.#shared = new SharedText(options, (event) => this.#passOn(event));
     const { text, awareness } = this.#shared;
     this.#threads = new Threads(text);
-    this.#suggested = new Suggested(text, () => this.#shared.suggestions.latest);
+    this.#suggested = new Suggested(text, this.#shared.suggestions);
     this.#binding = new Binding(this.#shared, this.#suggested);
     this.#presence = new PresenceKeeper(options, awareness, (people) => this.#tellPeople(people));
     this.#view = new EditorView({

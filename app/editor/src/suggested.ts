@@ -8,6 +8,7 @@ import type * as Y from "yjs";
 
 import type { LiveThread, SuggestedEdit } from "./contract.ts";
 import { wordDifference } from "./difference.ts";
+import type { Keeper } from "./keeper.ts";
 import { between, mainOf, toView } from "./main-text.ts";
 import { activeThread, places, type Place } from "./places.ts";
 import { placesOf, stillReads, type PlacedEdit } from "./placed.ts";
@@ -92,12 +93,12 @@ export class Suggested {
   #threads: LiveThread[] = [];
   #timer: ReturnType<typeof setTimeout> | undefined;
   readonly #text: Y.Text;
-  readonly #latest: () => ReadonlyMap<string, SuggestedEdit[]>;
+  readonly #keeper: Keeper;
 
-  /** `latest` has what this device knows of one's own better than the list. */
-  constructor(text: Y.Text, latest: () => ReadonlyMap<string, SuggestedEdit[]>) {
+  /** The keeper knows one's own better than the list does. */
+  constructor(text: Y.Text, keeper: Keeper) {
     this.#text = text;
-    this.#latest = latest;
+    this.#keeper = keeper;
     this.extension = [
       suggested,
       places.of(placesIn),
@@ -119,7 +120,9 @@ export class Suggested {
   resolve(view: EditorView): void {
     clearTimeout(this.#timer);
     this.#timer = undefined;
-    const open = openOf(this.#threads, this.#latest());
+    // Else a suggestion that was typed away a moment ago would be taken up again.
+    this.#keeper.flush();
+    const open = openOf(this.#threads, this.#keeper.latest);
     const own = open.filter(({ mine }) => mine);
     this.takeUp?.(own, this.#threads);
     const typed = new Set(view.state.facet(between)?.drafts.map(({ id }) => id));
@@ -132,7 +135,7 @@ export class Suggested {
 
   #updated(update: ViewUpdate): void {
     const { state, startState } = update;
-    if (!update.docChanged || (this.#threads.length === 0 && this.#latest().size === 0)) return;
+    if (!update.docChanged || (this.#threads.length === 0 && this.#keeper.latest.size === 0)) return;
     const look = () => setTimeout(() => this.resolve(update.view), LOOK);
     if (mainOf(startState) !== mainOf(state)) {
       // Not after rest: while others write on, what they do to a suggestion must show.

@@ -18,16 +18,19 @@ import { changesOfDelta } from "../src/suggesting/follow.ts";
 import { Suggesting } from "../src/suggesting/index.ts";
 import { moved } from "../src/suggesting/moved.ts";
 import { Threads } from "../src/threads.ts";
+import { bench } from "./keeper-bench.ts";
 
 /** As much of an editor as there is without a browser: its state, and what is shown of it. */
-function editor(words: string, suggests = false) {
+function editor(words: string, suggests = false, real?: Keeper) {
   const text = new Y.Doc().getText("content");
   if (words !== "") text.insert(0, words);
   const latest = new Map<string, SuggestedEdit[]>();
   const typed: string[] = [];
   const adopted: string[] = [];
   const had = new Map<string, SuggestedEdit[]>();
-  const keeper = {
+  const keeper = real ?? {
+    latest,
+    flush: () => undefined,
     attach: () => undefined,
     detach: () => undefined,
     typed: () => typed.push("typed"),
@@ -35,7 +38,7 @@ function editor(words: string, suggests = false) {
     had: (id: string) => had.get(id),
     adopted: ({ thread }: { thread: string }, same: boolean) => adopted.push(`${thread} ${same}`),
   } as unknown as Keeper;
-  const suggested = new Suggested(text, () => latest);
+  const suggested = new Suggested(text, keeper);
   const suggesting = new Suggesting(text, keeper);
   const threads = new Threads(text);
   let state = EditorState.create({
@@ -267,4 +270,18 @@ test("a suggestion for an empty text has its place there and nowhere else", () =
   const full = editor("full", true);
   full.show(thread("s", [nowhere], { mine: true }));
   assert.equal(full.view.state.doc.toString(), "full");
+});
+
+test("a suggestion that was just typed away does not come back with the page's list", async (t) => {
+  const { keeper, pass } = bench(t);
+  const { view, show } = editor("Plain two", true, keeper);
+  view.dispatch({ changes: { from: 4, to: 5 } });
+  keeper.typed();
+  await pass(100);
+  assert.equal(keeper.latest.size, 1);
+  view.dispatch({ changes: { from: 4, insert: "n" } });
+  keeper.typed();
+  show();
+  assert.equal(view.state.doc.toString(), "Plain two");
+  assert.deepEqual(view.state.field(overlayField).drafts, []);
 });
