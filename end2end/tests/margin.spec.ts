@@ -32,6 +32,29 @@ test('a card and its passage point at each other', async ({ stage }) => {
   }
 })
 
+test('a button that glides away under the pointer is pressed all the same, and one that the pointer is drawn from is not', async ({ stage }) => {
+  const { page } = await reading(stage, `# Ledger\n\n${'Far down.\n\n'.repeat(8)}Every payment is written twice.\n`)
+  await discuss(page, 'Every payment', 'Why twice?')
+  await discuss(page, 'written twice', 'Refunds too?')
+  // The first card has made room for the second, and returns to its passage when it gets the focus.
+  const edit = card(page, 'Why twice?').getByRole('button', { name: 'Edit' })
+  const aboveItsPassage = async () => await edit.evaluate(button => button.getBoundingClientRect().bottom) < (await boxOf(page, 'Every payment')).y
+  await expect.poll(aboveItsPassage).toBe(true)
+  await edit.hover()
+  await page.mouse.down()
+  await expect.poll(aboveItsPassage).toBe(false)
+  await page.mouse.up()
+  await expect(page.getByLabel('Your comment')).toHaveValue('Why twice?')
+
+  await page.getByRole('button', { name: 'Cancel' }).hover()
+  await page.mouse.down()
+  await page.mouse.move(5, 5, { steps: 3 })
+  await page.mouse.up()
+  await page.getByLabel('Your comment').fill('Why not once?')
+  await page.getByRole('button', { name: 'Save' }).click()
+  await expect(card(page, 'Why not once?').getByRole('button', { name: 'edited' })).toBeVisible()
+})
+
 test('the passage that is written on stays marked until one is done, and is selected again when one gives up', async ({ stage }) => {
   const { page } = await reading(stage, TEXT)
   const marked = () => page.evaluate(() => [...(CSS.highlights.get('thread-draft') ?? [])].map(String).join())

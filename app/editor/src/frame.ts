@@ -7,6 +7,7 @@ import { holdRelease } from "./device/hold-release.ts";
 import { forgetHere, rememberHere } from "./device/last-here.ts";
 import { Early } from "./early.ts";
 import { rescueFocus } from "./focus-rescue.ts";
+import { holdPresses } from "./held-press.ts";
 import { listen } from "./listen.ts";
 // Not lazily: signing out must know about unsent changes without a network too.
 import { unsent, wipeOnSignOut } from "./offline-store.ts";
@@ -119,6 +120,7 @@ window.quorum = quorum;
 followOtherTabs();
 localiseTimes();
 rescueFocus();
+holdPresses();
 followPages();
 followLinks();
 followDrawn();
