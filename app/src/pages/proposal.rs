@@ -3,6 +3,7 @@
 mod architecture;
 mod author_notice;
 mod close_dialog;
+mod compared;
 mod desk;
 mod dialogs;
 mod given;

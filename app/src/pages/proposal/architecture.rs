@@ -14,7 +14,7 @@ use web_sys::Element;
 use self::beside::{About, Rehearsed};
 use self::entries::Listed;
 use super::desk::Desk;
-use super::given::read_side;
+use super::given::{Given, read_side};
 use crate::api::architectures::get_architecture;
 use crate::components::{Composer, Empty, Fetched};
 use crate::error::Result;
@@ -39,9 +39,9 @@ fn asked(query: &ParamsMap) -> Asked {
 }
 
 /// Asks for what the tab is made with at first; as JSON, so that the rest of the page need not know its types.
-pub(super) async fn given(proposal: ProposalId, query: ParamsMap) -> String {
+pub(super) async fn given(proposal: ProposalId, query: ParamsMap) -> Given {
     let (text, component, without) = asked(&query);
-    serde_json::to_string(&get_architecture(proposal, text, component, without).await).unwrap_or_default()
+    Given { beside: serde_json::to_string(&get_architecture(proposal, text, component, without).await).ok(), ..Given::default() }
 }
 
 /// As it came with the page, else as it is.

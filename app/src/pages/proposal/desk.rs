@@ -98,7 +98,9 @@ impl Desk {
         if self.page.peek(|page| page.wrote) {
             return;
         }
-        if let Some(toasts) = toasts {
+        // Whoever opened it knows.
+        let opened = self.page.peek(|page| page.by.id) == Some(self.me.with_value(|me| me.account));
+        if let Some(toasts) = toasts.filter(|_| !opened) {
             toasts.say("You are now an author of this proposal: your approval of it will not count.");
         }
         self.page.again();
@@ -143,9 +145,9 @@ impl Desk {
 
     /// Two of its texts, compared.
     pub async fn compared(self, from: Side, to: Side, view: View) -> Result<Comparison> {
-        match self.given.with_value(|given| given.comparison.clone()) {
-            Some((asked, comparison)) if asked == (from, to, view) => comparison,
-            _ => compare_sides(self.margin.proposal, from, to, view).await,
+        match self.given.with_value(|given| given.comparison.as_ref()?.answer((from, to, view))) {
+            Some(comparison) => comparison,
+            None => compare_sides(self.margin.proposal, from, to, view).await,
         }
     }
 

@@ -8,12 +8,16 @@ mod shown;
 
 use leptos::prelude::*;
 use leptos_router::hooks::use_query_map;
+use leptos_router::params::ParamsMap;
 use serde::{Deserialize, Serialize};
 
 use self::content::Content;
 use self::list::Timeline;
-pub(super) use self::shown::Shown;
+use self::shown::Shown;
+use super::compared::Compared;
 use super::desk::Desk;
+use super::given::Given;
+use crate::api::proposals::read_proposal;
 use crate::api::timelines::{get_point, get_timeline};
 use crate::components::{Failure, Skeleton};
 use crate::error::Result;
@@ -29,14 +33,21 @@ struct Beside {
     points: Vec<(Side, Result<Point>)>,
 }
 
-/// Asks for it; as JSON, so that the rest of the page need not know its types.
-pub(super) async fn given(proposal: ProposalId, sides: Vec<Side>) -> String {
+/// Asks for what the address shows; all but the texts as JSON, so that the rest of the page need not know its types.
+pub(super) async fn given(proposal: ProposalId, query: ParamsMap) -> Given {
+    let (shown, mut given) = (Shown::of(&query), Given::default());
+    match shown {
+        Shown::All => {}
+        Shown::One(side) => given.text = Some((side, read_proposal(proposal, side).await)),
+        Shown::Two(from, to, view) => given.comparison = Some(Compared::of(proposal, (from, to, view)).await),
+    }
     let timeline = get_timeline(proposal, None).await;
     let mut points = Vec::new();
-    for side in sides {
+    for side in shown.points() {
         points.push((side, get_point(proposal, side).await));
     }
-    serde_json::to_string(&Beside { timeline, points }).unwrap_or_default()
+    given.beside = serde_json::to_string(&Beside { timeline, points }).ok();
+    given
 }
 
 /// The same, as it came with the page.

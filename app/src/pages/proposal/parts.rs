@@ -13,7 +13,7 @@ use leptos_router::params::ParamsMap;
 use super::architecture::{self, Architecture};
 use super::author_notice::AuthorNotice;
 use super::close_dialog::CloseDialog;
-use super::given::Asked;
+use super::given::Given;
 use super::history::{self, History};
 use super::kept::Kept;
 use super::merge_dialog::MergeDialog;
@@ -22,10 +22,9 @@ use super::review::{self, Review};
 use super::send_dialog::SendDialog;
 use crate::error::Result;
 use crate::model::ids::{AccountId, ProposalId};
-use crate::model::revision::Side;
 
-/// What a tab is made with at first, on its way: JSON that only the tab reads.
-pub(super) type Beside = Pin<Box<dyn Future<Output = String> + Send>>;
+/// What a tab is made with at first, on its way.
+type Coming = Pin<Box<dyn Future<Output = Given> + Send>>;
 
 /// The tab Read.
 #[wasm_split(read, wasm_split_path = leptos::wasm_split, preload(preload_read), fallible)]
@@ -39,17 +38,9 @@ pub fn review() -> Result<AnyView> {
     Ok(view! { <Review/> }.into_any())
 }
 
-/// The board of the tab Review, as it reads it, and the two texts that it compares.
-type Judged = (String, Option<Asked>);
-
 /// What the tab Review is made with at first.
 #[wasm_split(review, wasm_split_path = leptos::wasm_split, fallible)]
-pub fn review_given(
-    proposal: ProposalId,
-    query: ParamsMap,
-    newest: Option<i32>,
-    me: AccountId,
-) -> Result<Pin<Box<dyn Future<Output = Judged> + Send>>> {
+pub(super) fn review_given(proposal: ProposalId, query: ParamsMap, newest: Option<i32>, me: AccountId) -> Result<Coming> {
     Ok(Box::pin(review::given(proposal, query, newest, me)))
 }
 
@@ -59,9 +50,9 @@ pub fn architecture() -> Result<AnyView> {
     Ok(view! { <Architecture/> }.into_any())
 }
 
-/// What the tab Architecture is made with at first, as it reads it.
+/// What the tab Architecture is made with at first.
 #[wasm_split(architecture, wasm_split_path = leptos::wasm_split, fallible)]
-pub fn architecture_given(proposal: ProposalId, query: ParamsMap) -> Result<Beside> {
+pub(super) fn architecture_given(proposal: ProposalId, query: ParamsMap) -> Result<Coming> {
     Ok(Box::pin(architecture::given(proposal, query)))
 }
 
@@ -71,10 +62,10 @@ pub fn history_tab() -> Result<AnyView> {
     Ok(view! { <History/> }.into_any())
 }
 
-/// What the tab History is made with at first, as it reads it: nothing else of the page has to know its types.
+/// What the tab History is made with at first.
 #[wasm_split(history, wasm_split_path = leptos::wasm_split, fallible)]
-pub fn history_given(proposal: ProposalId, points: Vec<Side>) -> Result<Beside> {
-    Ok(Box::pin(history::given(proposal, points)))
+pub(super) fn history_given(proposal: ProposalId, query: ParamsMap) -> Result<Coming> {
+    Ok(Box::pin(history::given(proposal, query)))
 }
 
 /// The dialogs of the header.

@@ -17,15 +17,16 @@ use leptos_router::params::ParamsMap;
 
 use self::arrived::ArrivedNotice;
 use self::carrying::Carrying;
-use self::comparison::Compared;
+use self::comparison::Changes;
 use self::declining::Declining;
 use self::excusing::Excusing;
 use self::overriding::Overriding;
 use self::practices::Practices;
 use self::sides::Sides;
 use self::way::way;
+use super::compared::Compared;
 use super::desk::Desk;
-use super::given::Asked;
+use super::given::Given;
 use crate::api::reviews::get_review_board;
 use crate::components::{
     Composer, Failure, Fresh, GatePanel, Notice, OwedList, ReviewList, ReviewerList, Skeleton, Tone, VerdictForm, WatchButton,
@@ -39,10 +40,14 @@ use crate::model::role::{Act, Role};
 use crate::model::thread::with_drafts;
 
 /// Asks for what the tab is made with at first: its board, as JSON, so that the rest of the page need not know its types, and what is compared.
-pub(super) async fn given(proposal: ProposalId, query: ParamsMap, newest: Option<i32>, me: AccountId) -> (String, Option<Asked>) {
+pub(super) async fn given(proposal: ProposalId, query: ParamsMap, newest: Option<i32>, me: AccountId) -> Given {
     let board = get_review_board(proposal).await;
     let sides = board.as_ref().ok().map(|board| Sides::of(&query, newest, board.last_reviewed(me)));
-    (serde_json::to_string(&board).unwrap_or_default(), sides.map(|Sides { from, to, view }| (from, to, view)))
+    let mut given = Given { beside: serde_json::to_string(&board).ok(), ..Given::default() };
+    if let Some(Sides { from, to, view }) = sides {
+        given.comparison = Some(Compared::of(proposal, (from, to, view)).await);
+    }
+    given
 }
 
 /// Reviews, reviewers and gate: as they came with the page, else as they are.
@@ -86,7 +91,7 @@ fn Judged(board: ReviewBoard) -> impl IntoView {
         <Newer revision/>
         <div class="desk two review-desk">
             <div class="desk-text">
-                <Compared sides mine/>
+                <Changes sides mine/>
                 <p class="to-judgement"><a class="button drawer-only" href="#judgement">"Verdict and gate"</a></p>
             </div>
             <div class="desk-facts" id="judgement"><Judgement board revision/></div>

@@ -13,7 +13,7 @@ use crate::pages::proposal::desk::Desk;
 
 /// The left-hand column. `mine` is the newest revision that the person has judged.
 #[component]
-pub(super) fn Compared(sides: Memo<Sides>, mine: Option<i32>) -> impl IntoView {
+pub(super) fn Changes(sides: Memo<Sides>, mine: Option<i32>) -> impl IntoView {
     let desk = expect_context::<Desk>();
     let show = move || {
         let Sides { from, to, view } = sides.get();
