@@ -5,8 +5,10 @@ import type { Parser } from "@lezer/common";
 import { GFM, parseCode, type MarkdownConfig, type MarkdownParser } from "@lezer/markdown";
 
 import { codeLanguage } from "./code-languages.ts";
+import { asCommonMark } from "./commonmark.ts";
 import { footnotes } from "./footnote-syntax.ts";
 import { frontMatter } from "./front-matter.ts";
+import { inPieces } from "./large-blocks.ts";
 import { maths } from "./maths-syntax.ts";
 import { designNames } from "./naming/syntax.ts";
 import { ResumedParser } from "./resumed-parser.ts";
@@ -28,6 +30,9 @@ const shallow: MarkdownConfig = {
   }],
 };
 
+/** Reads each block whole, and no code in fences. */
+export const markdown = asCommonMark((commonmarkLanguage.parser as MarkdownParser).configure([GFM, footnotes, maths, frontMatter, shallow, designNames]));
+
 /** The grammar of the language that a fence names. While it is being loaded, the code is left out and read later. */
 function codeParser(info: string): Parser | null {
   const language = codeLanguage(info);
@@ -40,7 +45,6 @@ function codeParser(info: string): Parser | null {
  * Not `markdown()` of @codemirror/lang-markdown: it brings the grammars of HTML, JavaScript and CSS for raw HTML, 53 KB that documents hardly use.
  */
 export function markdownLanguage(): LanguageSupport {
-  const parser = commonmarkLanguage.parser as MarkdownParser;
-  const extended = parser.configure([GFM, footnotes, maths, frontMatter, shallow, designNames, parseCode({ codeParser })]);
+  const extended = markdown.configure([inPieces(markdown), parseCode({ codeParser })]);
   return new LanguageSupport(new Language(commonmarkLanguage.data, new ResumedParser(extended), [], "markdown"), pasteURLAsLink);
 }

@@ -11,6 +11,9 @@ const WORTHWHILE = 10_000;
 /** A heading further behind the change than this is not looked for, in UTF-16 units. */
 const FAR = 50_000;
 
+/** The start of a line is looked for in steps of so many units. */
+const STRIDE = 1_000;
+
 /** So many blocks are a subtree, and so many of those subtrees one again. */
 const FAN = 32;
 
@@ -132,9 +135,12 @@ function keepEnd({ from, to, offset, tree }: TreeFragment, kept: Kept, input: In
 
 /** Where the line of a position begins. */
 function startOfLine(input: Input, position: number): number {
-  let at = position;
-  while (at > 0 && input.read(at - 1, at) !== "\n") at--;
-  return at;
+  for (let end = position; end > 0; end -= STRIDE) {
+    const start = Math.max(0, end - STRIDE);
+    const found = input.read(start, end).lastIndexOf("\n");
+    if (found >= 0) return start + found + 1;
+  }
+  return 0;
 }
 
 /** Takes what of a subtree begins and ends within a range, as few pieces as there are. Returns whether there may be more. */

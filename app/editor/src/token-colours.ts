@@ -5,6 +5,8 @@ import { Decoration, ViewPlugin, type DecorationSet, type EditorView, type ViewU
 import type { Tree } from "@lezer/common";
 import { classHighlighter, highlightTree } from "@lezer/highlight";
 
+import { isStyled } from "./long-lines.ts";
+
 const marks = new Map<string, Decoration>();
 
 function mark(classes: string): Decoration {
@@ -40,7 +42,7 @@ class TokenColours {
     }
   }
 
-  #build({ visibleRanges }: EditorView): DecorationSet {
+  #build({ visibleRanges, state }: EditorView): DecorationSet {
     const builder = new RangeSetBuilder<Decoration>();
     for (const { from, to } of visibleRanges) {
       this.#tree.iterate({
@@ -48,7 +50,7 @@ class TokenColours {
         to,
         enter: ({ type, tree, from: start, to: end }) => {
           if (type.isTop) return true;
-          const put = (a: number, b: number, classes: string) => builder.add(start + a, start + b, mark(classes));
+          const put = (a: number, b: number, classes: string) => isStyled(state.doc, start + a) && builder.add(start + a, start + b, mark(classes));
           if (tree) highlightTree(tree, classHighlighter, put, Math.max(0, from - start), Math.min(to, end) - start);
           return false;
         },

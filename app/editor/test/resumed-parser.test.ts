@@ -8,6 +8,7 @@ import { test } from "node:test";
 
 import { markdownLanguage } from "../src/markdown-language.ts";
 import { ResumedParser } from "../src/resumed-parser.ts";
+import { random } from "./random.ts";
 
 const BLOCKS = [
   "## A heading\n\nA paragraph with *words*, `code` and [a link](https://example.org).\n\n",
@@ -24,15 +25,6 @@ const TYPED = ["x", " ", "\n", "\n\n", "# ", "```\n", "- ", "    ", "> ", "| a |
 
 /** More of them: `SEEDS=200 npm test`. */
 const SEEDS = Number(process.env["SEEDS"] ?? 6);
-
-/** Numbers in [0, below), the same for each seed. */
-function random(seed: number): (below: number) => number {
-  let state = seed;
-  return (below) => {
-    state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
-    return Math.floor((state / 2 ** 32) * below);
-  };
-}
 
 const resumed = markdownLanguage();
 const alone = new Language(resumed.language.data, (resumed.language.parser as ResumedParser).markdown, [], "markdown");

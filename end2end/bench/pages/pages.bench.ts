@@ -31,6 +31,24 @@ test('from a key to its letter', async ({ stage }) => {
   for (const other of writers) other.kill()
 })
 
+test('from a key to its letter, in one large block', async ({ stage }) => {
+  const ann = await stage.enter('Ann')
+  const rows = Array.from({ length: 3000 }, (_, n) => `| host-${n} | eu-${n % 3} | **${n}** | \`ok\` |\n`).join('')
+  const blocks = {
+    'a table of 3,000 rows': `# Hosts\n\n| Host | Zone | Cores | State |\n|---|---|---|---|\n${rows}`,
+    'a paragraph of 400 KB': `# Words\n\n${'The ledger writes every entry **twice** and reads it once, by its `key`, as they say. '.repeat(4700)}`,
+    'the same in lines': `# Words\n\n${'The ledger writes every entry **twice** and reads it once, by its `key`, as they say.\n'.repeat(4700)}`,
+  }
+  for (const [name, text] of Object.entries(blocks)) {
+    const { number } = await stage.program(ann.email).design(name, text)
+    await ann.page.goto(`/teams/${stage.slug}/designs/${number}/proposals/1/write`)
+    await ann.page.locator('.cm-content[contenteditable="true"]').waitFor()
+    const { dispatched, painted } = await typing(ann.page, 'middle')
+    row(`a key, ${name}: to its letter`, painted)
+    row('  of that the editor', dispatched)
+  }
+})
+
 // What the machine and the browser allow: the aims were set where this took 5.9 and 11.5 ms.
 test('from a key to its letter, in CodeMirror alone', async ({ stage }) => {
   const { page } = await stage.visit()

@@ -1,7 +1,7 @@
 /** Lists: indentation by depth instead of by spaces, bullets, numbers, boxes for tasks. */
 import type { SyntaxNode, SyntaxNodeRef } from "@lezer/common";
 
-import type { Scan } from "./piece.ts";
+import { eachLine, type Scan } from "./piece.ts";
 
 /** Deeper levels look like this one. */
 const DEEPEST = 6;
@@ -28,7 +28,7 @@ export class ListLines {
 
   /** Returns whether the node is the lists' business alone. */
   enter(node: SyntaxNodeRef): boolean {
-    if (node.name === "ListItem" && !this.#isWords(node.node.parent!)) {
+    if (node.name === "ListItem") {
       this.#depth += 1;
       this.#item(node.node);
       return true;
@@ -38,7 +38,7 @@ export class ListLines {
 
   /** The walk is through with a node. */
   leave(node: SyntaxNodeRef): void {
-    if (node.name === "ListItem" && !this.#isWords(node.node.parent!)) this.#depth -= 1;
+    if (node.name === "ListItem") this.#depth -= 1;
   }
 
   /** The walk is over. */
@@ -54,14 +54,16 @@ export class ListLines {
     }
   }
 
-  /** Only a list that counts from 1 can begin right below words; the editor's parser overlooks that within another numbered list. */
-  #isWords(list: SyntaxNode): boolean {
-    if (list.name !== "OrderedList") return false;
+  /** A dash that is left alone right below words makes them a heading in Read; so it does here, once the caret has left it. */
+  #underlines(item: SyntaxNode, mark: SyntaxNode): boolean {
     const { doc } = this.#scan.state;
-    let before = list.prevSibling;
-    while (before?.name === "QuoteMark") before = before.prevSibling;
-    if (!before || !/^(Paragraph|Task)$/.test(before.name) || doc.lineAt(before.to).number + 1 !== doc.lineAt(list.from).number) return false;
-    return parseInt(doc.sliceString(list.from, doc.lineAt(list.from).to)) !== 1;
+    const line = doc.lineAt(mark.from);
+    if (item.prevSibling || !/^[\s>]*-\s*$/.test(line.text) || this.#scan.touched(line.from, line.to)) return false;
+    let words = item.parent!.prevSibling;
+    while (words?.name === "QuoteMark") words = words.prevSibling;
+    if (!words || !/^(Paragraph|Task)$/.test(words.name) || words.to !== line.from - 1) return false;
+    eachLine(this.#scan, words.from, words.to, () => "cm-h cm-h2");
+    return true;
   }
 
   #item(item: SyntaxNode): void {
@@ -78,7 +80,7 @@ export class ListLines {
       const { from: start } = state.doc.line(number);
       this.#lines.set(start, { depth: this.#depth, content, first: number === first.number });
     }
-    this.#mark(item, mark, afterMark, task);
+    if (!this.#underlines(item, mark)) this.#mark(item, mark, afterMark, task);
   }
 
   #mark(item: SyntaxNode, mark: SyntaxNode, afterMark: number, task: SyntaxNode | null): void {
