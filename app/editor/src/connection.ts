@@ -67,6 +67,11 @@ export class Connection {
     for (const act of waiting) act();
   }
 
+  /** The document has more than the server was told of: a new line has it ask again. */
+  repeat(): void {
+    if (this.#answered) this.#socket.reconnect();
+  }
+
   #onceBegun(act: () => void): void {
     if (this.#waiting) this.#waiting.push(act);
     else act();

@@ -5,6 +5,7 @@
  * not come back in pieces. Plain storage, without Yjs: the sign-out page loads it alone.
  */
 import type { CopyLabel, Mode, SuggestedEdit } from "./contract.ts";
+import { Database } from "./database.ts";
 
 /** Bytes per update row are small; so many rows are merged into one before the next load gets slow. */
 export const COMPACT_AT = 200;
@@ -72,37 +73,30 @@ const signedOut = new Set<string>();
 
 /** The copies of one account. */
 export class OfflineStore {
-  private constructor(private readonly db: IDBDatabase) {}
+  readonly #db: Database;
 
-  /** Opens (and first makes) an account's copies. Rejects where the browser allows no storage, and after signing out. */
+  /** Begins to open (and first make) an account's copies. Where the browser allows no storage, and after signing out, all that is asked rejects. */
+  constructor(account: string) {
+    this.#db = new Database((isAgain) => connect(account, isAgain));
+  }
+
+  /** The same, once it is open. */
   static async open(account: string): Promise<OfflineStore> {
-    if (signedOut.has(account)) throw new Error("signed out");
-    const request = indexedDB.open(databaseName(account), VERSION);
-    request.onupgradeneeded = ({ oldVersion }) => {
-      const db = request.result;
-      if (oldVersion < 1) {
-        db.createObjectStore(KNOWN, { autoIncrement: true }).createIndex(BY_PROPOSAL, "proposal");
-        db.createObjectStore(UNSENT, { keyPath: ["proposal", "id"] }).createIndex(BY_PROPOSAL, "proposal");
-      }
-      if (oldVersion < 2) db.createObjectStore(SUGGESTIONS, { keyPath: ["proposal", "id"] }).createIndex(BY_PROPOSAL, "proposal");
-      if (oldVersion < 3) db.createObjectStore(LABELS, { keyPath: "proposal" });
-    };
-    const db = await result(request);
-    // Another tab signs out: letting go lets it delete.
-    db.onversionchange = () => db.close();
-    return new OfflineStore(db);
+    const store = new OfflineStore(account);
+    await store.#db.ready();
+    return store;
   }
 
   /** Everything kept of a document. */
   async load(proposal: string): Promise<Kept> {
-    const tx = this.db.transaction([KNOWN, UNSENT, LABELS], "readonly");
+    const tx = await this.#db.begin([KNOWN, UNSENT, LABELS], "readonly");
     const label = result<LabelRow | undefined>(tx.objectStore(LABELS).get(proposal));
     return { ...(await rowsOf(tx, proposal)), label: (await label) ?? null };
   }
 
   /** What the copies are of. */
   async labels(): Promise<LabelRow[]> {
-    return result<LabelRow[]>(this.db.transaction(LABELS, "readonly").objectStore(LABELS).getAll());
+    return result<LabelRow[]>((await this.#db.begin(LABELS, "readonly")).objectStore(LABELS).getAll());
   }
 
   /**
@@ -113,7 +107,7 @@ export class OfflineStore {
     // By name: what else comes along, as with the row of a label, is of another moment.
     const { team, teamName, design, number, title } = label;
     const row = { proposal, team, teamName, design, number, title, ...seen };
-    const tx = this.db.transaction([KNOWN, UNSENT, LABELS], "readwrite");
+    const tx = await this.#db.begin([KNOWN, UNSENT, LABELS], "readwrite");
     const written = done(tx);
     // Refused rows say it too, and then nobody is given this.
     written.catch(() => undefined);
@@ -133,7 +127,7 @@ export class OfflineStore {
 
   /** Changes the label of a copy, where there is one. */
   async relabel(proposal: string, change: Partial<Omit<LabelRow, "proposal">>): Promise<void> {
-    const tx = this.db.transaction(LABELS, "readwrite");
+    const tx = await this.#db.begin(LABELS, "readwrite");
     changeLabel(tx, proposal, (before) => before && { ...before, ...change });
     await done(tx);
   }
@@ -144,16 +138,18 @@ export class OfflineStore {
    */
   async addUnsent(row: UnsentRow): Promise<boolean> {
     // "strict" flushes to the disk: this copy may be the only one there is.
-    const tx = this.db.transaction([UNSENT, LABELS], "readwrite", { durability: "strict" });
+    const tx = await this.#db.begin([UNSENT, LABELS], "readwrite", { durability: "strict" });
     tx.objectStore(UNSENT).put(row);
     const label = tx.objectStore(LABELS).getKey(row.proposal);
+    // At once, so that it does not need the page any more.
+    tx.commit();
     await done(tx);
     return label.result !== undefined;
   }
 
   /** Keeps content that came from the server, where the copy is kept; `synced`: with it the copy has all that the server has. */
   async addKnown(proposal: string, updates: Uint8Array[], synced: number | null): Promise<void> {
-    const tx = this.db.transaction([KNOWN, LABELS], "readwrite");
+    const tx = await this.#db.begin([KNOWN, LABELS], "readwrite");
     changeLabel(tx, proposal, (label) => {
       if (!label) return undefined;
       for (const update of updates) tx.objectStore(KNOWN).add({ proposal, update } satisfies KnownRow);
@@ -164,7 +160,7 @@ export class OfflineStore {
 
   /** These changes are on the server: from now on they are known, where the copy is kept. */
   async committed(proposal: string, ids: string[]): Promise<void> {
-    const tx = this.db.transaction([KNOWN, UNSENT, LABELS], "readwrite");
+    const tx = await this.#db.begin([KNOWN, UNSENT, LABELS], "readwrite");
     const unsent = tx.objectStore(UNSENT);
     let kept = false;
     const label = tx.objectStore(LABELS).getKey(proposal);
@@ -183,20 +179,20 @@ export class OfflineStore {
 
   /** How many rows of known content a document has. */
   async knownRows(proposal: string): Promise<number> {
-    const tx = this.db.transaction(KNOWN, "readonly");
+    const tx = await this.#db.begin(KNOWN, "readonly");
     return result(tx.objectStore(KNOWN).index(BY_PROPOSAL).count(proposal));
   }
 
   /** Replaces all known content by one update that holds it. */
   async compact(proposal: string, merged: Uint8Array): Promise<void> {
-    const tx = this.db.transaction(KNOWN, "readwrite");
+    const tx = await this.#db.begin(KNOWN, "readwrite");
     deleteOf(tx, KNOWN, proposal, () => tx.objectStore(KNOWN).add({ proposal, update: merged } satisfies KnownRow));
     await done(tx);
   }
 
   /** Removes the copy of a document, unless it has changes or suggestions that no server has acknowledged. Answers whether it is gone. */
   async forget(proposal: string): Promise<boolean> {
-    const tx = this.db.transaction([KNOWN, UNSENT, SUGGESTIONS, LABELS], "readwrite");
+    const tx = await this.#db.begin([KNOWN, UNSENT, SUGGESTIONS, LABELS], "readwrite");
     let gone = false;
     const [unsent, suggestions] = [UNSENT, SUGGESTIONS].map((name) => tx.objectStore(name).index(BY_PROPOSAL).count(proposal));
     // Requests of a transaction are answered in order: with the second, both are known.
@@ -210,7 +206,7 @@ export class OfflineStore {
 
   /** How large the copy of a document is, in bytes, and how many changes and suggestions of it no server has acknowledged. */
   async measure(proposal: string): Promise<{ bytes: number; unsent: number }> {
-    const tx = this.db.transaction([KNOWN, UNSENT, SUGGESTIONS], "readonly");
+    const tx = await this.#db.begin([KNOWN, UNSENT, SUGGESTIONS], "readonly");
     const of = <Row>(name: string) => result<Row[]>(tx.objectStore(name).index(BY_PROPOSAL).getAll(proposal));
     const [known, unsent, suggestions] = await Promise.all([of<KnownRow>(KNOWN), of<UnsentRow>(UNSENT), of<SuggestionRow>(SUGGESTIONS)]);
     const bytes = [...known, ...unsent].reduce((sum, { update }) => sum + update.byteLength, 0);
@@ -219,47 +215,48 @@ export class OfflineStore {
 
   /** Forgets unsent changes. Not by document: another tab may have kept some since. */
   async discard(proposal: string, ids: string[]): Promise<void> {
-    const tx = this.db.transaction(UNSENT, "readwrite", { durability: "strict" });
+    const tx = await this.#db.begin(UNSENT, "readwrite", { durability: "strict" });
     for (const id of ids) tx.objectStore(UNSENT).delete([proposal, id]);
     await done(tx);
   }
 
   /** The suggestions kept of a document. */
   async loadSuggestions(proposal: string): Promise<SuggestionRow[]> {
-    return result(this.db.transaction(SUGGESTIONS, "readonly").objectStore(SUGGESTIONS).index(BY_PROPOSAL).getAll(proposal));
+    return result((await this.#db.begin(SUGGESTIONS, "readonly")).objectStore(SUGGESTIONS).index(BY_PROPOSAL).getAll(proposal));
   }
 
   /** Keeps a suggestion as it is now. Resolves when it would survive the page. */
   async putSuggestion(row: SuggestionRow): Promise<void> {
-    const tx = this.db.transaction(SUGGESTIONS, "readwrite", { durability: "strict" });
+    const tx = await this.#db.begin(SUGGESTIONS, "readwrite", { durability: "strict" });
     tx.objectStore(SUGGESTIONS).put(row);
+    tx.commit();
     await done(tx);
   }
 
   /** Forgets suggestions: the server has them. */
   async removeSuggestions(proposal: string, ids: string[]): Promise<void> {
-    const tx = this.db.transaction(SUGGESTIONS, "readwrite");
+    const tx = await this.#db.begin(SUGGESTIONS, "readwrite");
     for (const id of ids) tx.objectStore(SUGGESTIONS).delete([proposal, id]);
     await done(tx);
   }
 
   /** How many changes and suggestions of the account no server has acknowledged. */
   async countUnsent(): Promise<number> {
-    const tx = this.db.transaction([UNSENT, SUGGESTIONS], "readonly");
+    const tx = await this.#db.begin([UNSENT, SUGGESTIONS], "readonly");
     const counts = await Promise.all([UNSENT, SUGGESTIONS].map((name) => result(tx.objectStore(name).count())));
     return counts.reduce((sum, count) => sum + count, 0);
   }
 
   /** The documents of the account with changes or suggestions that no server has acknowledged. */
   async unsentProposals(): Promise<string[]> {
-    const tx = this.db.transaction([UNSENT, SUGGESTIONS], "readonly");
+    const tx = await this.#db.begin([UNSENT, SUGGESTIONS], "readonly");
     const keys = await Promise.all([UNSENT, SUGGESTIONS].map((name) => result(tx.objectStore(name).getAllKeys())));
     return [...new Set(keys.flat().map((key) => String((key as IDBValidKey[])[0])))];
   }
 
   /** Closes the database; what was begun is finished. */
   close(): void {
-    this.db.close();
+    this.#db.close();
   }
 }
 
@@ -290,6 +287,23 @@ export async function wipeOnSignOut(account: string): Promise<void> {
 export async function accounts(): Promise<string[]> {
   const names = (await indexedDB.databases()).map(({ name = "" }) => name);
   return names.filter((name) => name.startsWith(databaseName(""))).map((name) => name.slice(databaseName("").length));
+}
+
+/** `isAgain`: it was open before; if it is gone by now, somebody has signed out, and it is not made again. */
+async function connect(account: string, isAgain: boolean): Promise<IDBDatabase> {
+  if (signedOut.has(account)) throw new Error("signed out");
+  const request = indexedDB.open(databaseName(account), VERSION);
+  request.onupgradeneeded = ({ oldVersion }) => {
+    if (isAgain) return request.transaction!.abort();
+    const db = request.result;
+    if (oldVersion < 1) {
+      db.createObjectStore(KNOWN, { autoIncrement: true }).createIndex(BY_PROPOSAL, "proposal");
+      db.createObjectStore(UNSENT, { keyPath: ["proposal", "id"] }).createIndex(BY_PROPOSAL, "proposal");
+    }
+    if (oldVersion < 2) db.createObjectStore(SUGGESTIONS, { keyPath: ["proposal", "id"] }).createIndex(BY_PROPOSAL, "proposal");
+    if (oldVersion < 3) db.createObjectStore(LABELS, { keyPath: "proposal" });
+  };
+  return result(request);
 }
 
 function databaseName(account: string): string {

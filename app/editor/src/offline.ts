@@ -61,13 +61,14 @@ export class OfflineCopy {
   /** Brings the copy into the document (origin: this). Returns the changes without acknowledgement, and whether there was a text to show. */
   async load(): Promise<{ unsent: string[]; found: boolean }> {
     try {
-      this.#store = await OfflineStore.open(this.#account);
+      // Without waiting: what is typed or received before the storage answers gets in line behind this.
+      const store = (this.#store = new OfflineStore(this.#account));
       const { label, mode } = this.#options;
       if (!label) {
-        await this.#store.forget(this.#proposal);
-        return this.#bringIn(await this.#store.load(this.#proposal));
+        await store.forget(this.#proposal);
+        return this.#bringIn(await store.load(this.#proposal));
       }
-      const kept = await this.#store.label(this.#proposal, label, { mode, ...this.#seen });
+      const kept = await store.label(this.#proposal, label, { mode, ...this.#seen });
       kept.written.catch(this.#failed);
       return this.#bringIn(kept);
     } catch {

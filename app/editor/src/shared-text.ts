@@ -22,6 +22,8 @@ const REST = 400;
 const PAINTED = 16;
 /** How often lateness is looked at while something waits, and the copy tidied, in ms. */
 const TICK = 1_000;
+/** The server's text waits for the device's copy so long at most, in ms: storage that another page holds up may never answer. */
+const COPY = 1_500;
 
 const REFUSED: ReadonlySet<Status> = new Set(["refused", "too-large"]);
 
@@ -93,7 +95,7 @@ export class SharedText {
     this.doc.on("update", this.#changedHere);
     this.#tick = setInterval(this.#look, TICK);
     addEventListener("beforeunload", this.#guard);
-    addEventListener("pagehide", this.#leave);
+    addEventListener("pagehide", this.#leave, { capture: true });
     this.#say();
     void this.#start();
   }
@@ -176,7 +178,7 @@ export class SharedText {
     clearInterval(this.#tick);
     clearTimeout(this.#rest);
     removeEventListener("beforeunload", this.#guard);
-    removeEventListener("pagehide", this.#leave);
+    removeEventListener("pagehide", this.#leave, { capture: true });
     this.doc.off("update", this.#changedHere);
     this.#connection?.close();
     void this.#copy.close();
@@ -203,10 +205,13 @@ export class SharedText {
       },
       changed: this.#say,
     });
+    const patience = setTimeout(() => this.#destroyed || this.#connection?.begin(), COPY);
     const [{ unsent, found }] = await Promise.all([this.#copy.load(), this.suggestions.load()]);
+    clearTimeout(patience);
     if (this.#destroyed) return;
     this.#addFound(unsent);
     if (found) this.#isReady();
+    if (unsent.length > 0) this.#connection.repeat();
     this.#connection.begin();
     this.#say();
   }
@@ -303,9 +308,10 @@ export class SharedText {
     if (this.#pending > 0 && !isSafe) event.preventDefault();
   };
 
-  readonly #leave = (): void => {
+  readonly #leave = ({ persisted }: PageTransitionEvent): void => {
     this.#depart();
-    void this.#copy.flush();
+    // A page that is kept could not finish it, and does it when it is back.
+    if (!persisted) void this.#copy.flush();
     this.suggestions.flush();
   };
 }

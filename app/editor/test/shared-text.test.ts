@@ -135,3 +135,39 @@ test("a suggestion for words that the server did not have yet is sent again once
   shared.destroy();
   globalThis.fetch = fetch;
 });
+
+test("storage that another page holds up does not hold up the server's text", { timeout: 20_000 }, async () => {
+  const account = newAccount();
+  (await OfflineStore.open(account)).close();
+  const opening = indexedDB.open(`quorum ${account}`);
+  await new Promise((resolve) => (opening.onsuccess = resolve));
+  const labels = opening.result.transaction("labels", "readwrite").objectStore("labels");
+  let isHeld = true;
+  const hold = () => void (isHeld && (labels.count().onsuccess = hold));
+  hold();
+  const server = new Y.Doc();
+  server.getText("content").insert(0, "the cat sat");
+  const shared = new SharedText({ proposal: "p", account, name: "Ann", mode: "writing", copy: LABEL }, () => undefined);
+  Line.last.open();
+  Line.last.say(protocol.step2(Y.encodeStateAsUpdate(server)));
+  await shared.ready;
+  assert.equal(shared.text.toString(), "the cat sat");
+  isHeld = false;
+  shared.destroy();
+});
+
+test("a page that is kept for the Back button lets go of its storage, and has it again when it is back", async () => {
+  const { account, shared } = await opened();
+  const store = await OfflineStore.open(account);
+  shared.text.insert(0, "a");
+  page.dispatchEvent(new Event("pagehide"));
+  assert.equal(await unsent(account), 1);
+  page.dispatchEvent(Object.assign(new Event("pagehide"), { persisted: true }));
+  let isAnswered = false;
+  const counted = store.countUnsent().finally(() => (isAnswered = true));
+  assert.deepEqual([await unsent(account), isAnswered], [1, false]);
+  page.dispatchEvent(new Event("pageshow"));
+  assert.equal(await counted, 1);
+  store.close();
+  shared.destroy();
+});
