@@ -9,6 +9,7 @@ pub mod clock;
 pub mod compose;
 pub mod config;
 pub mod db;
+pub mod fold;
 pub mod mail;
 pub mod pictures;
 pub mod render;

@@ -18,7 +18,7 @@ pub const LARGEST: usize = 5 << 20;
 /// Bytes of what is kept: without loss a picture may become larger than its file, which may not hold twice what a file may.
 const LARGEST_ANEW: usize = 10 << 20;
 /// Pixels of a picture: photographs of 24 megapixels, screens of 5K. Decoded they take 100 MB, however few bytes a file says it with.
-const PIXELS: u64 = 25_000_000;
+pub(crate) const PIXELS: u64 = 25_000_000;
 
 /// A picture as it is kept.
 #[derive(Clone, PartialEq, Eq)]

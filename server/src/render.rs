@@ -16,8 +16,10 @@ mod compare;
 mod diff;
 mod drawing;
 mod edits;
+mod embedded;
 pub(crate) mod escape;
 mod front_matter;
+mod heading_id;
 mod links;
 mod markdown;
 mod model_difference;
@@ -33,7 +35,7 @@ mod units;
 mod words;
 mod write;
 
-pub use addressed::addressed;
+pub use addressed::{addressed, unaddressed};
 pub use carry::Carried;
 pub use diff::Hunk;
 pub use model_difference::ModelDifference;
@@ -109,7 +111,7 @@ pub fn heading_at(markdown: &str, at: usize) -> Option<(String, String)> {
     sections::heading_at(markdown, at)
 }
 
-/// The title that a text proposes: front matter's `title`, else the first heading.
+/// The title that a text proposes: front matter's `title`, else the first heading that names it.
 pub fn proposed_title(markdown: &str) -> Option<String> {
     title::proposed(markdown)
 }

@@ -1,11 +1,11 @@
 /**
  * Maths for the Markdown parser: `$…$` within a line, `$$…$$` displayed. What is maths is what the server's renderer takes for it
- * (`server/src/render`), so that sums of money stay sums of money: "$5 and $10", "$5/$10".
+ * (`server/src/render`), so that sums of money stay sums of money: "$5 and $10", "$5/$10", and variables variables: "$HOME/$USER".
  */
 import { tags } from "@lezer/highlight";
 import type { InlineContext, MarkdownConfig } from "@lezer/markdown";
 
-const [DOLLAR, BACKSLASH, OPEN, CLOSE, ZERO, NINE] = [36, 92, 123, 125, 48, 57];
+const [DOLLAR, BACKSLASH, OPEN, CLOSE] = [36, 92, 123, 125];
 /** What a text has where it has no character. */
 const NONE = -1;
 
@@ -30,8 +30,14 @@ export const maths: MarkdownConfig = {
 /** Where maths that begins with a dollar at `open` ends: at the next dollar in the same braces, or nowhere, because maths has no dollars. */
 function closing(cx: InlineContext, open: number, width: number): number {
   const at = nextDollars(cx).get(open) ?? NONE;
-  const ends = width === 2 ? cx.char(at + 1) === DOLLAR : !isSpace(cx.char(at - 1)) && !isDigit(cx.char(at + 1));
+  const ends = width === 2 ? cx.char(at + 1) === DOLLAR : !isSpace(cx.char(at - 1)) && !goesOn(cx, open, at);
   return ends && at > open + 1 ? at : NONE;
+}
+
+/** Whether the dollar at `at` begins a sum or a variable instead of ending what began at `open`. */
+function goesOn(cx: InlineContext, open: number, at: number): boolean {
+  const [first, last, next] = [open + 1, at - 1, at + 1].map((place) => String.fromCharCode(cx.char(place))) as [string, string, string];
+  return /\d/.test(next) || (/[/:._,=@;-]/.test(last) && /[a-z]/i.test(next)) || /^[A-Z{]{2}$/.test(first + next);
 }
 
 const known = new WeakMap<InlineContext, Map<number, number>>();
@@ -62,8 +68,4 @@ function nextDollars(cx: InlineContext): Map<number, number> {
 
 function isSpace(letter: number): boolean {
   return letter === NONE || letter === 32 || (letter >= 9 && letter <= 13);
-}
-
-function isDigit(letter: number): boolean {
-  return letter >= ZERO! && letter <= NINE!;
 }

@@ -1,14 +1,19 @@
 //! People and groups that a comment calls by their names become mentions.
 
 use std::ops::Range;
+use std::sync::LazyLock;
 
 use app::model::named::Called;
+use regex::Regex;
 
 use super::autolink::free;
 use super::tree::{self, Block, Kind, Text, What};
 
 /// The text with `@Ada Lovelace` as the mention that the editor would write, wherever a link may stand.
 pub fn addressed(text: &str, called: &[Called]) -> String {
+    if called.is_empty() {
+        return text.to_owned();
+    }
     let mut longest_first: Vec<&Called> = called.iter().collect();
     longest_first.sort_by_key(|called| std::cmp::Reverse(called.name.len()));
     let mut found = Vec::new();
@@ -22,6 +27,13 @@ pub fn addressed(text: &str, called: &[Called]) -> String {
         from = at.end;
     }
     out + &text[from..]
+}
+
+/// The text with each mention as the name alone, for where Markdown is not rendered.
+pub fn unaddressed(text: &str) -> String {
+    static MENTION: LazyLock<Regex> =
+        LazyLock::new(|| Regex::new(r"\[(@(?:\\.|[^\]\\])*)\]\(/teams/[^/)]+/people#(?:person|group)-[0-9a-f-]{36}\)").expect("a pattern"));
+    MENTION.replace_all(text, |mention: &regex::Captures<'_>| mention[1].replace('\\', "")).into_owned()
 }
 
 /// Where in a block somebody is called, in the order of the text.

@@ -35,7 +35,7 @@ pub fn scan(text: &str) -> FrontMatter {
             return if entries.is_empty() { FrontMatter::default() } else { FrontMatter { end: at, entries } };
         }
         if let Some(length) = key(content) {
-            let value = trimmed(text, start + length + 1..start + content.len());
+            let value = trimmed(text, start + length + 1..start + content.len()).filter(|value| !announces_lines(&text[value.clone()]));
             entries.push(Entry { key: start..start + length, value: value.into_iter().collect() });
         } else if let Some(entry) = entries.last_mut() {
             entry.value.extend(trimmed(text, start..start + content.len()));
@@ -47,17 +47,26 @@ pub fn scan(text: &str) -> FrontMatter {
     FrontMatter::default()
 }
 
-/// The value of a key, without quotation marks; none when missing or empty.
-pub fn value<'a>(text: &'a str, wanted: &str) -> Option<&'a str> {
+/// The value of a key on one line, without quotation marks; none when missing or empty.
+pub fn value(text: &str, wanted: &str) -> Option<String> {
     let matter = scan(text);
     let entry = matter.entries.iter().find(|entry| text[entry.key.clone()].eq_ignore_ascii_case(wanted))?;
-    let line = &text[entry.value.first()?.clone()];
-    let bare = ['"', '\''].into_iter().find_map(|quote| line.strip_prefix(quote)?.strip_suffix(quote)).unwrap_or(line);
-    Some(bare.trim()).filter(|value| !value.is_empty())
+    // Lines at the margin, such as remarks, do not go on with a value.
+    let own = entry.value.iter().take_while(|line| !text[..line.start].ends_with('\n'));
+    let line = own.map(|line| &text[line.clone()]).collect::<Vec<_>>().join(" ");
+    let within = |quote: char| line.strip_prefix(quote)?.strip_suffix(quote);
+    let double = within('"').map(|inside| inside.replace("\\\"", "\""));
+    let bare = double.or_else(|| within('\'').map(|inside| inside.replace("''", "'"))).unwrap_or_else(|| line.clone());
+    Some(bare.trim().to_owned()).filter(|value| !value.is_empty())
+}
+
+/// Whether it is YAML's sign for a value in the lines below: `|`, `>-`, `|2+`.
+fn announces_lines(value: &str) -> bool {
+    value.strip_prefix(['|', '>']).is_some_and(|how| how.len() <= 2 && how.chars().all(|sign| matches!(sign, '+' | '-' | '1'..='9')))
 }
 
 /// The length of the top-level key that a line begins with.
-fn key(line: &str) -> Option<usize> {
+pub fn key(line: &str) -> Option<usize> {
     let length = line.find(':')?;
     let word = line[..length].chars().all(|c| c.is_alphanumeric() || matches!(c, '-' | '_' | '.' | ' '));
     let separated = line[length + 1..].is_empty() || line[length + 1..].starts_with([' ', '\t']);
@@ -83,7 +92,7 @@ mod tests {
         let lines: Vec<Vec<&str>> =
             matter.entries.iter().map(|entry| entry.value.iter().map(|line| &text[line.clone()]).collect()).collect();
         assert_eq!(lines, [vec!["\"A: b\""], vec!["- ann", "- ben"]]);
-        assert_eq!(value(text, "title"), Some("A: b"));
+        assert_eq!(value(text, "title"), Some("A: b".into()));
         assert_eq!(value(text, "missing"), None);
     }
 

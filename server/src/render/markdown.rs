@@ -2,9 +2,10 @@
 
 use std::ops::Range;
 
-use pulldown_cmark::{DefaultBrokenLinkCallback, Event, OffsetIter, Options, Parser};
+use pulldown_cmark::{DefaultBrokenLinkCallback, Event, OffsetIter, Options, Parser, Tag, TagEnd};
 
 use super::front_matter::{self, FrontMatter};
+use super::heading_id;
 
 /// What the parser sees, event by event.
 pub struct Events<'a> {
@@ -12,6 +13,8 @@ pub struct Events<'a> {
     pub front_matter: FrontMatter,
     text: &'a str,
     inner: OffsetIter<'a, DefaultBrokenLinkCallback>,
+    /// Where the words of the open heading end, when it names its anchor behind them.
+    words_end: Option<usize>,
 }
 
 impl<'a> Events<'a> {
@@ -19,7 +22,7 @@ impl<'a> Events<'a> {
     pub fn of(text: &'a str) -> Self {
         let front_matter = front_matter::scan(text);
         let inner = Parser::new_ext(&text[front_matter.end..], options()).into_offset_iter();
-        Self { front_matter, text, inner }
+        Self { front_matter, text, inner, words_end: None }
     }
 
     /// Where the definition `[label]: …` is.
@@ -33,17 +36,35 @@ impl<'a> Iterator for Events<'a> {
     type Item = (Event<'a>, Range<usize>);
 
     fn next(&mut self) -> Option<Self::Item> {
-        let (event, range) = self.inner.next()?;
-        let range = shift(range, self.front_matter.end);
-        match event {
-            // "$5/$10" are sums of money.
-            Event::InlineMath(tex) if self.text[range.end..].starts_with(|next: char| next.is_ascii_digit()) => {
+        let (offset, end) = (self.front_matter.end, self.words_end);
+        let mut events = self.inner.by_ref().map(|(event, range)| (event, shift(range, offset)));
+        let (event, range) = events.find(|(_, range)| end.is_none_or(|end| range.start < end))?;
+        match (event, end) {
+            (Event::Start(Tag::Heading { level, classes, attrs, .. }), _) => {
+                let (id, end) = heading_id::of(self.text, &range).unzip();
+                self.words_end = end;
+                Some((Event::Start(Tag::Heading { level, id: id.map(Into::into), classes, attrs }), range))
+            }
+            (event @ Event::End(TagEnd::Heading(_)), _) => {
+                self.words_end = None;
+                Some((event, range))
+            }
+            (Event::Text(_), Some(end)) if range.end > end => Some((Event::Text(self.text[range.start..end].into()), range.start..end)),
+            (Event::InlineMath(tex), _) if !is_maths(&tex, &self.text[range.end..]) => {
                 Some((Event::Text(format!("${tex}$").into()), range))
             }
-            Event::DisplayMath(tex) if tex.is_empty() => Some((Event::Text("$$$$".into()), range)),
-            event => Some((event, range)),
+            (Event::DisplayMath(tex), _) if tex.is_empty() => Some((Event::Text("$$$$".into()), range)),
+            (event, _) => Some((event, range)),
         }
     }
+}
+
+/// Whether what stands between two dollars is a formula, by what follows: `$5/$10` are sums of money, `$HOME/$USER` and `$A$B` variables of a shell.
+fn is_maths(tex: &str, behind: &str) -> bool {
+    let variable = |text: &str| text.starts_with(|first: char| first.is_ascii_uppercase() || first == '{');
+    let joined =
+        tex.ends_with(['/', ':', '.', '-', '_', ',', '=', '@', ';']) && behind.starts_with(|next: char| next.is_ascii_alphabetic());
+    !(behind.starts_with(|next: char| next.is_ascii_digit()) || joined || variable(tex) && variable(behind))
 }
 
 /// GitHub's Markdown, as design documents are written in it; no smart punctuation, because what is shown must be what is in the source.

@@ -6,6 +6,8 @@ use std::sync::LazyLock;
 use ammonia::{Builder, UrlRelative};
 use app::model::picture::PictureName;
 
+use super::{embedded, links};
+
 mod plain;
 
 /// Every element that the writer writes, sorted.
@@ -49,7 +51,7 @@ const TAGS: [&str; 36] = [
 ];
 
 /// Attributes that do nothing by themselves, sorted. No `style`: the content policy forbids it.
-const ATTRIBUTES: [&str; 10] = ["aria-label", "class", "data-b", "data-e", "data-s", "id", "role", "scope", "tabindex", "title"];
+const ATTRIBUTES: [&str; 11] = ["aria-label", "class", "data-b", "data-e", "data-s", "dir", "id", "role", "scope", "tabindex", "title"];
 
 static FENCE: LazyLock<Builder<'static>> = LazyLock::new(|| {
     let mut fence = Builder::empty();
@@ -65,18 +67,27 @@ static FENCE: LazyLock<Builder<'static>> = LazyLock::new(|| {
             ("details", HashSet::from(["open"])),
         ]))
         .tag_attribute_values(HashMap::from([("input", HashMap::from([("type", HashSet::from(["checkbox"]))]))]))
-        .url_schemes(HashSet::from(["http", "https", "mailto"]))
+        .url_schemes(HashSet::from(["http", "https", "mailto", "data"]))
         .url_relative(UrlRelative::PassThrough)
-        // Pictures of ours, and whatever else is shown loads nothing.
+        // Nothing is loaded from elsewhere, and `data:` is for pictures alone.
         .attribute_filter(|element, attribute, value| {
-            let ours = (element, attribute) != ("img", "src") || PictureName::of_address(value).is_some();
-            ours.then(|| value.into())
+            let harmless = match (element, attribute) {
+                ("img", "src") => is_picture(value),
+                (_, "href") => links::href(value).is_some(),
+                _ => true,
+            };
+            harmless.then(|| value.into())
         })
         // The writer says it where it belongs: not on links inside the page.
         .link_rel(None)
         .strip_comments(true);
     fence
 });
+
+/// Whether an address is that of a picture of ours, or holds a picture itself.
+fn is_picture(address: &str) -> bool {
+    PictureName::of_address(address).is_some() || embedded::parts(address).is_some()
+}
 
 /// The HTML without anything that is not allowed.
 pub fn clean(html: String) -> String {

@@ -16,14 +16,17 @@ mod uses;
 
 /// The sections of a text, in order; the first is what precedes the first heading, empty or not.
 pub fn of(text: &str) -> Vec<SectionText<'_>> {
-    let scan = uses::scan(text);
+    scanned(text, &uses::scan(text))
+}
+
+fn scanned<'a>(text: &'a str, scan: &Scan) -> Vec<SectionText<'a>> {
     let mut places = outline::Places::default();
     let mut occurrences: HashMap<Vec<String>, u32> = HashMap::new();
     let mut sections: Vec<SectionText<'_>> = Vec::with_capacity(scan.headings.len() + 1);
     let first = scan.headings.first().map_or(text.len(), |heading| heading.start);
     let mut add = |place: Place, heading: String, span: Range<usize>| {
         let occurrence = occurrences.entry(place.path.clone()).or_default();
-        let hash = hash(text, &place, &span, &scan);
+        let hash = hash(text, &place, &span, scan);
         let order = u32::try_from(sections.len()).unwrap_or(u32::MAX);
         let section = Section { path: place.path, occurrence: *occurrence, order, hash };
         *occurrence += 1;
@@ -39,15 +42,9 @@ pub fn of(text: &str) -> Vec<SectionText<'_>> {
 
 /// The same, each with the `id` that the renderer gives its heading; the first has no heading.
 pub fn anchored(text: &str) -> Vec<(SectionText<'_>, Option<String>)> {
-    let mut slugs = Slugs::default();
-    of(text)
-        .into_iter()
-        .enumerate()
-        .map(|(place, section)| {
-            let anchor = (place > 0).then(|| slugs.next(&section.heading));
-            (section, anchor)
-        })
-        .collect()
+    let (scan, mut slugs) = (uses::scan(text), Slugs::default());
+    let anchors = scan.headings.iter().map(|heading| Some(slugs.next(&heading.text, heading.id.as_deref())));
+    scanned(text, &scan).into_iter().zip(std::iter::once(None).chain(anchors)).collect()
 }
 
 /// The heading under which a byte of a text stands, with its `id`; none above the first.

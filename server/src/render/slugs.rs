@@ -10,9 +10,9 @@ const PREFIX: &str = "s-";
 pub struct Slugs(HashMap<String, u32>);
 
 impl Slugs {
-    /// The anchor of the next heading with this text: unique, and the same as long as the headings before it are.
-    pub fn next(&mut self, heading: &str) -> String {
-        let plain = format!("{PREFIX}{}", slug(heading));
+    /// The anchor of the next heading with this text, or with an `id` of its own: unique, and the same as long as the headings before it are.
+    pub fn next(&mut self, heading: &str, id: Option<&str>) -> String {
+        let plain = format!("{PREFIX}{}", id.map_or_else(|| slug(heading), str::to_owned));
         let mut number = self.0.get(&plain).copied().unwrap_or(0);
         let mut anchor = plain.clone();
         while number > 0 && {
@@ -45,7 +45,7 @@ mod tests {
     #[test]
     fn equal_headings_get_numbers_and_never_an_anchor_twice() {
         let mut slugs = Slugs::default();
-        let anchors = ["Goals", "Goals", "Goals 1", "Non-goals & risks!", "Überblick", ""].map(|heading| slugs.next(heading));
+        let anchors = ["Goals", "Goals", "Goals 1", "Non-goals & risks!", "Überblick", ""].map(|heading| slugs.next(heading, None));
         assert_eq!(anchors, ["s-goals", "s-goals-1", "s-goals-1-1", "s-non-goals--risks", "s-überblick", "s-"]);
     }
 }

@@ -5,7 +5,6 @@ use std::ops::Range;
 use std::rc::Rc;
 use std::sync::LazyLock;
 
-use app::model::picture::PictureName;
 use app::model::section::Heading;
 use pulldown_cmark::Alignment;
 
@@ -140,15 +139,17 @@ pub enum What<'a> {
     Task(bool),
     /// A reference to a footnote: label and number.
     Note(Cow<'a, str>, usize),
-    /// A picture of ours, which the page shows.
+    /// A picture that the page shows.
     Picture(Picture),
 }
 
-/// A picture of ours.
+/// A picture of ours, or one that the text holds itself.
 #[derive(Clone)]
 pub struct Picture {
-    /// Which.
-    pub name: PictureName,
+    /// Where it is; nothing in it needs escaping.
+    pub address: Rc<str>,
+    /// Width and height, in pixels.
+    pub size: (u32, u32),
     /// What it shows, in words.
     pub alt: String,
     /// Its tooltip.

@@ -6,6 +6,7 @@ use super::escape;
 use super::tree::{Anchor, Block, Kind, Mark, Run, Text, What};
 use super::units::Units;
 
+mod direction;
 mod inline;
 mod table;
 
@@ -45,12 +46,14 @@ pub struct Writer<'o, 'a> {
     pub headings: Headings,
     /// The next tag's element is itself the run that it holds.
     is_run: bool,
+    /// For each open block, whether it runs from right to left.
+    rtl: Vec<bool>,
 }
 
 impl<'o, 'a> Writer<'o, 'a> {
     /// Nothing written yet.
     pub fn new(units: Option<&'o Units<'a>>, headings: Headings) -> Self {
-        Self { out: String::new(), units, headings, is_run: false }
+        Self { out: String::new(), units, headings, is_run: false, rtl: Vec::new() }
     }
 
     /// Whole blocks.
@@ -84,6 +87,10 @@ impl<'o, 'a> Writer<'o, 'a> {
 
     /// The tags before what a block holds.
     pub fn open(&mut self, block: &Block<'_>) {
+        let around = self.rtl.last() == Some(&true);
+        // A table's columns stand in one order in all its rows.
+        let own = if matches!(block.kind, Kind::Root | Kind::Row(_)) { None } else { direction::is_rtl(block) };
+        self.rtl.push(own.unwrap_or(around));
         match &block.kind {
             Kind::Root | Kind::Plain => {}
             Kind::Paragraph => self.tag("p", "", block),
@@ -110,6 +117,7 @@ impl<'o, 'a> Writer<'o, 'a> {
 
     /// The tags behind what a block holds.
     pub fn close(&mut self, block: &Block<'_>) {
+        self.rtl.pop();
         let tags = match &block.kind {
             Kind::Root | Kind::Plain | Kind::Rule => "",
             Kind::Paragraph => "</p>",
@@ -133,7 +141,7 @@ impl<'o, 'a> Writer<'o, 'a> {
 
     /// `<name attributes data-b="…">`.
     pub fn tag(&mut self, name: &str, attributes: &str, block: &Block<'_>) {
-        let _ = write!(self.out, "<{name}{attributes}");
+        let _ = write!(self.out, "<{name}{attributes}{}", self.dir());
         if let Anchor::Term(number) = block.anchor {
             let _ = write!(self.out, " id=\"t-{number}\"");
         }
@@ -146,9 +154,20 @@ impl<'o, 'a> Writer<'o, 'a> {
         self.out.push('>');
     }
 
+    /// The attribute of the innermost open block, where it runs otherwise than what it stands in.
+    fn dir(&self) -> &'static str {
+        match self.rtl[..] {
+            [true] | [.., false, true] => " dir=\"rtl\"",
+            [.., true, false] => " dir=\"ltr\"",
+            _ => "",
+        }
+    }
+
     fn open_heading(&mut self, level: u8, block: &Block<'_>) {
         match (&block.anchor, self.headings) {
-            (_, Headings::Bold) => self.out.push_str("<p><strong>"),
+            (_, Headings::Bold) => {
+                let _ = write!(self.out, "<p{}><strong>", self.dir());
+            }
             (Anchor::Section(anchor), Headings::Linked) => {
                 let mut id = String::from(" id=\"");
                 escape::into(&mut id, anchor);

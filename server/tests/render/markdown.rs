@@ -168,3 +168,39 @@ fn the_title_comes_from_front_matter_or_the_first_heading() {
     assert_eq!(proposed_title("```\n# no\n```"), None);
     assert_eq!(proposed_title(&format!("# {}", "x".repeat(300))).map(|title| title.len()), Some(200));
 }
+
+#[test]
+fn a_title_is_what_names_the_text_however_it_begins() {
+    for text in [
+        "---\ntitle: >-\n  Ledger of\n  payments\nstatus: draft\n---\n# Other",
+        "---\ntitle: |\n  Ledger of payments\n---\n",
+        "## Contents\n\n- [Why](#why)\n\n# Ledger of payments\n",
+        "tags: [billing]\n---\n\n# Ledger of payments\n",
+        "title: Ledger of payments\ntags: [billing]\n---\n",
+        "# **Ledger of payments** {#ledger}\n",
+    ] {
+        assert_eq!(proposed_title(text).as_deref(), Some("Ledger of payments"), "{text}");
+    }
+    assert_eq!(proposed_title("RFC: Ledger\n---\n\n## Why\n").as_deref(), Some("RFC: Ledger"));
+}
+
+#[test]
+fn an_export_of_google_docs_has_its_anchors_and_its_pictures() {
+    let png = "data:image/png;base64,iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==";
+    let shown = html(&format!("[Why](#h.1)\n\n## **Context** {{#h.1}}\n\n![][image1]\n\n[image1]: <{png}>\n"));
+    for part in ["href=\"#s-h.1\"", "id=\"s-h.1\"", &format!("<img src=\"{png}\" width=\"1\" height=\"1\"")] {
+        assert!(shown.contains(part), "{part}: {shown}");
+    }
+    assert!(!shown.contains("{#"), "{shown}");
+    assert!(html("## GET /users/{id}").contains("GET /users/{id}"));
+    for other in ["data:image/svg+xml;base64,PHN2Zy8+", "data:image/png;base64,AAAA"] {
+        assert!(!html(&format!("![]({other})")).contains("base64"), "{other}");
+    }
+}
+
+#[test]
+fn a_block_runs_from_the_side_of_its_first_letter() {
+    assert_eq!(html("1 שלום world\n\nHello עולם"), "<p dir=\"rtl\">1 שלום world</p><p>Hello עולם</p>");
+    assert_eq!(html("- مرحبا\n- Hello"), "<ul dir=\"rtl\"><li>مرحبا</li><li dir=\"ltr\">Hello</li></ul>");
+    assert!(comment("مرحبا").starts_with("<p dir=\"rtl\">"));
+}

@@ -61,13 +61,18 @@ function isStale(update: ViewUpdate): boolean {
 
 const hidden = Decoration.replace({});
 
+/** Code is not words: Firefox would underline all of it. */
+function spelling(look: string): Record<string, string> {
+  return /\bcm-(code|inline-code|maths-source|html|front-matter)\b/.test(look) ? { spellcheck: "false" } : {};
+}
+
 function decorate(piece: Piece, view: EditorView): Range<Decoration> | null {
-  if (piece.kind === "line") return Decoration.line({ class: piece.class }).range(piece.from);
+  if (piece.kind === "line") return Decoration.line({ class: piece.class, attributes: spelling(piece.class) }).range(piece.from);
   if (piece.from >= piece.to) return null;
   switch (piece.kind) {
     case "mark": {
-      const attributes = piece.title === undefined ? {} : { attributes: { title: piece.title } };
-      return Decoration.mark({ class: piece.class, ...attributes }).range(piece.from, piece.to);
+      const attributes = { ...spelling(piece.class), ...(piece.title !== undefined && { title: piece.title }) };
+      return Decoration.mark({ class: piece.class, attributes }).range(piece.from, piece.to);
     }
     case "hide":
       return hidden.range(piece.from, piece.to);

@@ -3,8 +3,11 @@ import { syntaxTree } from "@codemirror/language";
 import type { EditorState } from "@codemirror/state";
 import type { SyntaxNode, SyntaxNodeRef } from "@lezer/common";
 
+import { HEADING_ID } from "../heading-id.ts";
+import { isStyled } from "../long-lines.ts";
 import { isMention } from "../naming/names.ts";
 import { scanCode } from "./scan-code.ts";
+import { scanDirection } from "./scan-direction.ts";
 import { scanHtmlBlock, scanHtmlTag } from "./scan-html.ts";
 import { ListLines } from "./scan-list.ts";
 import { scanDisplayMaths, scanInlineMaths, scanParagraph } from "./scan-maths.ts";
@@ -21,13 +24,14 @@ export function scan(state: EditorState, from: number, to: number, touched: Scan
     from,
     to,
     enter: (node) => {
+      scanDirection(found, node);
       if (lists.enter(node)) return undefined;
       return RULES[node.name]?.(found, node);
     },
     leave: (node) => lists.leave(node),
   });
   lists.finish();
-  return found.pieces;
+  return found.pieces.filter(({ kind, from }) => (kind !== "mark" && kind !== "hide") || isStyled(state.doc, from));
 }
 
 /** What to do at a node; false: its inside is of no interest. */
@@ -72,6 +76,11 @@ const RULES: Readonly<Record<string, Rule>> = {
   },
   URL: (scan, node) => {
     const title = scan.state.sliceDoc(node.from, node.to);
+    // A picture that the text holds itself is pages of letters, which nobody edits.
+    if (/^<?data:image\//.test(title)) {
+      scan.pieces.push({ kind: "label", from: node.from, to: node.to, text: "embedded picture", class: "cm-image" });
+      return false;
+    }
     scan.pieces.push({ kind: "mark", from: node.from, to: node.to, class: "cm-link", title });
     return false;
   },
@@ -115,6 +124,9 @@ function hideMarks(scan: Scan, node: SyntaxNode): void {
 
 /** `## ` in front with its space, `##` behind with the space before it; the line under a setext heading stays, faded. */
 function hideHeadingMarks(scan: Scan, node: SyntaxNode): void {
+  const first = scan.state.doc.lineAt(node.from);
+  const id = HEADING_ID.exec(first.text);
+  if (id) hide(scan, first.from + id.index, first.to);
   for (const mark of node.getChildren("HeaderMark")) {
     const { doc } = scan.state;
     if (node.name.startsWith("Setext")) {

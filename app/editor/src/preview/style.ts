@@ -23,6 +23,7 @@ const text = EditorView.theme({
   // A heading belongs to what follows. With letters in it, the line is one like others, even while they are composed.
   ".cm-below-h:has(> br)": { lineHeight: "0.8" },
   ".cm-line.cm-setext-mark": { color: BORDER, fontSize: "0.6em", fontWeight: "400", lineHeight: "1", paddingBlock: "0", overflow: "hidden" },
+  ".cm-rtl": { direction: "rtl" },
   ".cm-em": { fontStyle: "italic" },
   ".cm-strong": { fontWeight: "650" },
   ".cm-strike": { textDecoration: "line-through", color: MUTED },

@@ -12,6 +12,7 @@ import { alignsOf, cellsOf, type Align } from "../table/cells.ts";
 import { inline } from "./cell.ts";
 import { DrawnBlock } from "./enter.ts";
 import { Heights } from "./heights.ts";
+import { isRtl } from "./scan-direction.ts";
 
 const markdown = parser.configure([GFM, footnotes, maths, designNames]);
 const heights = new Heights();
@@ -40,6 +41,7 @@ export class TableWidget extends DrawnBlock {
     box.tabIndex = 0;
     box.setAttribute("role", "group");
     box.setAttribute("aria-label", "Table");
+    box.dir = isRtl(this.source) ? "rtl" : "ltr";
     box.append(tableOf(this.source));
     const measure = () => heights.watch(view, box, this.source);
     for (const tex of box.querySelectorAll<HTMLElement>(".cm-maths")) drawMaths(tex, tex.textContent ?? "", false, measure);
@@ -71,6 +73,7 @@ function rowOf(source: string, row: SyntaxNode, aligns: Align[], tag: "th" | "td
     if (cell) element.dataset["at"] = String(cell.from);
     const node = words.find(({ from }) => from === cell?.from);
     if (node) inline(source, node, element);
+    if (/\p{L}/u.test(element.textContent)) element.dir = "auto";
     line.append(named(element));
   });
   return line;

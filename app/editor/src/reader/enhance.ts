@@ -3,6 +3,7 @@ import { isDark } from "../color-scheme.ts";
 import { diagramElement } from "../diagram-element.ts";
 import { enlargeable } from "./enlarge.ts";
 import { drawFormula } from "./formula.ts";
+import { fitToPaper } from "./paper.ts";
 import { whileResting } from "./resting.ts";
 
 /** Work ahead of the reader by so many pixels. */
@@ -33,6 +34,7 @@ export function enhance(root: HTMLElement, changed: () => void): () => void {
   // Nobody scrolls on paper. What has to be loaded first comes too late for it; after one formula KaTeX is there.
   const onPaper = () => {
     waiting.forEach(improveOnce);
+    fitToPaper(root);
     // Paper has addresses behind the words of links, but for those that are their own words.
     for (const link of root.querySelectorAll("a[href]")) link.toggleAttribute("data-bare", link.textContent === link.getAttribute("href"));
   };

@@ -1,6 +1,7 @@
 /** Makes a rendered text, readable as it is, into one that can be discussed: selection, threads' passages, code, diagrams, outline. */
 import type { Emit, ReaderHandle, ReadThread } from "../contract.ts";
 import { showDesignCards } from "../naming/design-cards.ts";
+import { copyLists } from "./copy-lists.ts";
 import { enhance } from "./enhance.ts";
 import { enlargePictures } from "./enlarge.ts";
 import { followHovers } from "./hover.ts";
@@ -39,6 +40,7 @@ class Reader implements ReaderHandle {
     this.#stops = [
       enhance(root, () => this.#improved()),
       enlargePictures(root),
+      copyLists(root),
       previewNotes(root),
       showDesignCards(),
       followHeadings(root, emit),

@@ -112,7 +112,7 @@ fn tokens<'t, 'a>(runs: &'t [Run<'a>]) -> Vec<Token<'t, 'a>> {
             What::Break => add(0..0, "\u{2028}"),
             What::Task(done) => add(0..0, if *done { "[x]" } else { "[ ]" }),
             What::Note(label, _) => add(0..0, label),
-            What::Picture(picture) => add(0..0, &format!("{} {} {}", picture.name, picture.alt, picture.title)),
+            What::Picture(picture) => add(0..0, &format!("{} {} {}", picture.address, picture.alt, picture.title)),
         }
     }
     tokens

@@ -3,9 +3,7 @@
 //! Strict instead of clever: tags as the writer spells them, closed in order, every attribute quoted. None of the elements changes how a browser
 //! reads what is in it, as `script`, `style` or `svg` would, so the tags seen here are the tags that it sees.
 
-use app::model::picture::PictureName;
-
-use super::{ATTRIBUTES, TAGS};
+use super::{ATTRIBUTES, TAGS, is_picture};
 
 /// Elements without an end.
 const VOID: [&str; 4] = ["br", "hr", "img", "input"];
@@ -63,7 +61,7 @@ fn may_stay(element: &str, key: &str, value: &str) -> bool {
         | ("ol", "start")
         | ("td", "colspan")
         | ("details", "open") => true,
-        ("img", "src") => PictureName::of_address(value).is_some(),
+        ("img", "src") => is_picture(value),
         ("input", "type") => value == "checkbox",
         _ => false,
     }
@@ -123,10 +121,13 @@ mod tests {
             "<a href=\"data:text/html,x\"></a>",
             "<div href=\"https://example.org\"></div>",
             "<img src=\"https://example.org/a.png\">",
+            "<img src=\"data:image/svg+xml;base64,AAAA\">",
+            "<a href=\"data:image/png;base64,AAAA\"></a>",
             "<input type=\"text\">",
             "<svg></svg>",
         ] {
             assert!(!passes(html), "{html}");
+            assert!(!FENCE.clean(html).to_string().contains("data:"), "{html}");
         }
     }
 

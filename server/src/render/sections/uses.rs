@@ -29,6 +29,8 @@ pub struct Heading {
     pub level: u8,
     /// Its name.
     pub text: String,
+    /// The anchor that it names.
+    pub id: Option<String>,
     /// The start of its line.
     pub start: usize,
 }
@@ -60,8 +62,9 @@ pub fn scan(text: &str) -> Scan {
     let mut events = Events::of(text);
     while let Some((event, span)) = events.next() {
         match &event {
-            Event::Start(Tag::Heading { level, .. }) => {
-                heading = Some(Heading { level: *level as u8, text: String::new(), start: line_start(text, span.start) });
+            Event::Start(Tag::Heading { level, id, .. }) => {
+                let id = id.as_deref().map(str::to_owned);
+                heading = Some(Heading { level: *level as u8, text: String::new(), id, start: line_start(text, span.start) });
             }
             Event::End(TagEnd::Heading(_)) => seen.headings.extend(heading.take().map(Heading::finished)),
             Event::Start(Tag::Link { link_type, id, .. } | Tag::Image { link_type, id, .. }) if refers(*link_type) => {

@@ -30,6 +30,8 @@ pub(super) struct Builder<'a> {
     headings: Vec<Heading>,
     /// The text of the heading that is open.
     heading: Option<String>,
+    /// The anchor that it names.
+    id: Option<String>,
     /// The alignments of the table that is open, and the column that comes next.
     columns: (Vec<Align>, usize),
 }
@@ -76,6 +78,7 @@ impl<'a> Builder<'a> {
             notes: HashMap::new(),
             headings: Vec::new(),
             heading: None,
+            id: None,
             columns: (Vec::new(), 0),
         }
     }
@@ -102,8 +105,8 @@ impl<'a> Builder<'a> {
     fn start(&mut self, tag: Tag<'a>, span: Range<usize>) {
         let opened = match tag {
             Tag::Paragraph => self.open(Kind::Paragraph, span),
-            Tag::Heading { level, .. } => {
-                self.heading = Some(String::new());
+            Tag::Heading { level, id, .. } => {
+                (self.heading, self.id) = (Some(String::new()), id.map(|id| id.to_string()));
                 self.open(Kind::Heading(level as u8), span)
             }
             Tag::BlockQuote(kind) => self.container(Kind::Quote(kind.map(alert)), span),
@@ -199,7 +202,7 @@ impl<'a> Builder<'a> {
     }
 
     fn name_heading(&mut self, level: u8, text: String) {
-        let anchor = self.slugs.next(&text);
+        let anchor = self.slugs.next(&text, self.id.as_deref());
         self.frame().block.anchor = Anchor::Section(anchor.clone());
         self.headings.push(Heading { level, text, anchor });
     }

@@ -9,7 +9,7 @@ use pulldown_cmark::{CowStr, Event, Tag};
 
 use super::builder::{Builder, Opened};
 use super::{Block, Kind, Mark, Picture, Run, Text, What};
-use crate::render::links;
+use crate::render::{embedded, links};
 
 impl<'a> Builder<'a> {
     pub(super) fn inline(&mut self, event: Event<'a>, span: Range<usize>) {
@@ -54,10 +54,13 @@ impl<'a> Builder<'a> {
 
     /// Images of other hosts are not loaded, because they would tell their owners who reads what. They are shown as links.
     fn start_image(&mut self, address: &str, title: &str, span: Range<usize>) -> Opened {
-        if let Some(name) = PictureName::of_address(address) {
+        let ours = PictureName::of_address(address).map(|name| (name.address().into(), (name.width, name.height)));
+        if let Some((address, size)) = ours.or_else(|| embedded::size(address).map(|size| (address.into(), size))) {
             let runs = self.leaf(|| Kind::Plain, span.start).runs.len();
-            return Opened::Picture(runs, Box::new(Picture { name, alt: String::new(), title: title.to_owned(), span }));
+            return Opened::Picture(runs, Box::new(Picture { address, size, alt: String::new(), title: title.to_owned(), span }));
         }
+        // Its letters would say nothing, at great length.
+        let address = if address.starts_with("data:") { "Embedded picture that cannot be shown" } else { address };
         let mark = match links::href(address) {
             Some(href) if links::remote(&href) && !self.marks.linked() => {
                 Mark::Link { href: href.into(), title: title.into(), image: true }

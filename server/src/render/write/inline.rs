@@ -86,8 +86,8 @@ impl Writer<'_, '_> {
 
     /// With its size, so that what is below does not move when it comes.
     fn picture(&mut self, picture: &Picture) {
-        let Picture { name, alt, title, span } = picture;
-        let _ = write!(self.out, "<img src=\"{}\" width=\"{}\" height=\"{}\" alt=\"", name.address(), name.width, name.height);
+        let Picture { address, size: (width, height), alt, title, span } = picture;
+        let _ = write!(self.out, "<img src=\"{address}\" width=\"{width}\" height=\"{height}\" alt=\"");
         escape::into(&mut self.out, alt);
         self.out.push_str("\" loading=\"lazy\" decoding=\"async\"");
         if !title.is_empty() {

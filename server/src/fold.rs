@@ -1,0 +1,34 @@
+//! Words as they are looked up: in lower case and without accents, so that `lodz` finds “Łódź” and `strasse` “Straße”.
+//!
+//! PostgreSQL's `fold` (`migrations/0033_accents.sql`) and the palette (`app/editor/src/fold.ts`) do the same; all are tested with the same cases.
+
+use unicode_normalization::UnicodeNormalization;
+
+/// The text as it is compared.
+pub fn fold(text: &str) -> String {
+    if text.is_ascii() {
+        return text.to_ascii_lowercase();
+    }
+    let mut folded = String::with_capacity(text.len());
+    for letter in text.nfd().filter(|letter| !is_accent(*letter)).flat_map(char::to_lowercase) {
+        match letter {
+            'ł' => folded.push('l'),
+            'ø' => folded.push('o'),
+            'đ' | 'ð' => folded.push('d'),
+            'ħ' => folded.push('h'),
+            'ı' => folded.push('i'),
+            'ς' => folded.push('σ'),
+            'ß' => folded.push_str("ss"),
+            'æ' => folded.push_str("ae"),
+            'œ' => folded.push_str("oe"),
+            'þ' => folded.push_str("th"),
+            letter => folded.push(letter),
+        }
+    }
+    folded.nfc().collect()
+}
+
+/// A mark that people leave out when they search: accents, and the vowels of Hebrew and Arabic. Others, as those of Japanese, make another letter.
+pub fn is_accent(letter: char) -> bool {
+    matches!(letter, '\u{300}'..='\u{36f}' | '\u{5b0}'..='\u{5bd}' | '\u{64b}'..='\u{652}')
+}
