@@ -1,5 +1,6 @@
 //! The `architecture` blocks of a Markdown text, line by line.
 
+use super::meant::meant;
 use super::place::Place;
 use super::token::{Token, tokens};
 
@@ -44,6 +45,26 @@ pub fn blocks(markdown: &str) -> Vec<Block<'_>> {
         at = next;
     }
     found.extend(open.and_then(|(_, start)| start).map(|start| Block { start, text: &markdown[start.from..] }));
+    found
+}
+
+/// Fences whose language is nearly `architecture`: the line of each, and the word.
+pub fn misspelt(markdown: &str) -> Vec<(usize, &str)> {
+    let mut found = Vec::new();
+    let mut open: Option<Fence> = None;
+    for (index, line) in markdown.lines().enumerate() {
+        if let Some(fence) = &open {
+            if fence.is_closed_by(line) {
+                open = None;
+            }
+        } else if let Some((fence, language)) = Fence::opened_by(line) {
+            let lower = language.to_lowercase();
+            if language != "architecture" && (lower == "architecture" || meant(&lower, ["architecture"]).is_some()) {
+                found.push((index + 1, language));
+            }
+            open = Some(fence);
+        }
+    }
     found
 }
 

@@ -9,6 +9,7 @@ mod account;
 mod audit;
 mod database;
 mod gate;
+pub mod io;
 mod log;
 mod model;
 mod serve;

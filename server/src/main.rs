@@ -6,7 +6,7 @@ use std::process::ExitCode;
 
 use clap::Parser;
 use rust_embed::RustEmbed;
-use server::cli::{Cli, run};
+use server::cli::{Cli, io, run};
 use server::web::assets::Site;
 
 /// Gives back what rooms and connections that have ended held; the C library keeps it. Its settings: `.cargo/config.toml`.
@@ -31,7 +31,7 @@ async fn main() -> ExitCode {
         // A question was answered with no.
         Ok(false) => ExitCode::FAILURE,
         Err(reason) => {
-            eprintln!("quorum: {reason}");
+            io::warn(&reason.to_string());
             // As for arguments that cannot be read.
             ExitCode::from(2)
         }

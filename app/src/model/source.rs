@@ -48,11 +48,13 @@ pub enum Refusal {
     /// Over [`MAX_BYTES`].
     #[error("The file is {} MB; the limit is {} MB. Split it into several designs.", megabytes(*.0), megabytes(MAX_BYTES))]
     TooLarge(usize),
-    /// Begins with the byte order mark of UTF-16.
+    /// Begins with the byte order mark of UTF-16, or has its zero bytes.
     #[error("The file is written in UTF-16. Save it as UTF-8 and import it again.")]
     Utf16,
     /// Not UTF-8, from this byte on.
-    #[error("The file is not UTF-8 text: byte {0} does not belong to any character. Save it as UTF-8 and import it again.")]
+    #[error(
+        "The file is not UTF-8 text: byte {0} does not belong to any character. It may be in Windows-1252. Save it as UTF-8 and import it again."
+    )]
     NotUtf8(usize),
     /// Holds U+0000.
     #[error("Line {line}, column {column} holds the character U+0000, which text cannot hold. Remove it and import the file again.")]
@@ -75,16 +77,33 @@ pub fn parse(bytes: &[u8]) -> Result<Imported, Refusal> {
     if bytes.len() > MAX_BYTES {
         return Err(Refusal::TooLarge(bytes.len()));
     }
-    if bytes.starts_with(&[0xff, 0xfe]) || bytes.starts_with(&[0xfe, 0xff]) {
-        return Err(Refusal::Utf16);
-    }
-    let all = std::str::from_utf8(bytes).map_err(|error| Refusal::NotUtf8(error.valid_up_to()))?;
+    let all = utf8(bytes)?;
     let body = all.strip_prefix('\u{feff}').unwrap_or(all);
     let (text, endings) = to_lf(body);
     if let Some(place) = text.find('\0') {
         return Err(nul_at(&text[..place]));
     }
     Ok(Imported { text, form: Form { bom: body.len() < all.len(), endings } })
+}
+
+/// The bytes as text, or what they seem to be instead.
+pub fn utf8(bytes: &[u8]) -> Result<&str, Refusal> {
+    // A tool that took the file for UTF-8 has left two replacement characters of the mark.
+    let marks: [&[u8]; 2] = [b"\xff\xfe", b"\xfe\xff"];
+    let start = bytes.strip_prefix("\u{fffd}\u{fffd}".as_bytes()).unwrap_or(bytes);
+    if marks.iter().any(|mark| bytes.starts_with(mark)) || matches!(start, [1..=255, 0, 1..=255, 0, ..] | [0, 1..=255, 0, 1..=255, ..]) {
+        return Err(Refusal::Utf16);
+    }
+    std::str::from_utf8(bytes).map_err(|error| Refusal::NotUtf8(error.valid_up_to()))
+}
+
+/// What to tell whoever brings a text in which another program has replaced letters that it could not read.
+pub fn damage(text: &str) -> Option<String> {
+    let line = text[..text.find('\u{fffd}')?].matches('\n').count() + 1;
+    Some(format!(
+        "The text has damaged letters (\u{fffd}), the first in line {line}. A program may have read a file in Windows-1252 as UTF-8. \
+         Save the original as UTF-8 and import that."
+    ))
 }
 
 /// The refusal of a U+0000 that follows `before`.

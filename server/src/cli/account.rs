@@ -1,11 +1,11 @@
 //! `quorum account`: make accounts and set passwords, on the database, with the server running or not.
 
-use std::fs::read_to_string;
 use std::path::{Path, PathBuf};
 
 use app::error::AppError;
 use clap::{Args, Subcommand};
 
+use super::io::{print, read};
 use super::{Failed, database};
 use crate::config::{Database, Reach};
 use crate::service::Links;
@@ -60,7 +60,7 @@ async fn create(settings: &Database, person: Create) -> Result<(), Failed> {
     let password = password(&person.password_file)?;
     let service = database::service(settings, Links::default()).await?;
     let made = service.ensure_account(&person.name, &person.email, &password).await?;
-    println!("{} {}", person.email, if made { "has an account now." } else { "had this account already; nothing was changed." });
+    print(&format!("{} {}", person.email, if made { "has an account now." } else { "had this account already; nothing was changed." }))?;
     Ok(())
 }
 
@@ -71,16 +71,16 @@ async fn set_anew(settings: &Database, reset: Reset) -> Result<(), Failed> {
     match reset.password_file {
         Some(file) => {
             service.set_password(account, &password(&file)?, None).await?;
-            println!("{} has the new password now; all its sessions ended.", reset.email);
+            print(&format!("{} has the new password now; all its sessions ended.", reset.email))?;
         }
-        None => println!("{}", service.make_reset_link(account).await?),
+        None => print(&service.make_reset_link(account).await?)?,
     }
     Ok(())
 }
 
 /// The password in a file: all of it but one line break at its end.
 fn password(file: &Path) -> Result<String, Failed> {
-    let text = if file == Path::new("-") { std::io::read_to_string(std::io::stdin()) } else { read_to_string(file) };
+    let text = read(file).and_then(|bytes| std::io::read_to_string(&bytes[..]));
     let text = text.map_err(|error| Failed::Machine(format!("The password file {} cannot be read: {error}.", file.display())))?;
     let line = text.strip_suffix('\n').map_or(text.as_str(), |line| line.strip_suffix('\r').unwrap_or(line));
     if line.contains('\n') {

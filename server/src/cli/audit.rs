@@ -2,6 +2,7 @@
 
 use clap::{Args, Subcommand};
 
+use super::io::print;
 use super::{Failed, database};
 use crate::config::Database;
 use crate::service::{Checked, Links};
@@ -23,7 +24,7 @@ pub struct Verify {
     /// Only this team's, by its name in links
     #[arg(long, value_name = "SLUG")]
     team: Option<String>,
-    /// A hash that “quorum audit head” printed once: it must still be in a record
+    /// A hash that “quorum audit head” printed once, all 64 digits: it must still be in a record
     #[arg(long, value_name = "HASH")]
     head: Option<String>,
 }
@@ -43,13 +44,13 @@ pub async fn run(settings: &Database, command: Audit) -> Result<bool, Failed> {
         Audit::Verify(Verify { team, head }) => {
             let found = service.audit_verify(team.as_deref(), head.as_deref()).await?;
             for checked in &found {
-                println!("{}", said(checked));
+                print(&said(checked))?;
             }
-            Ok(found.iter().all(|checked| checked.wrong.is_none()) && head.is_none_or(|_| kept(&found)))
+            Ok(found.iter().all(|checked| checked.wrong.is_none()) && (head.is_none() || kept(&found)?))
         }
         Audit::Head(Head { team }) => {
             for head in service.audit_heads(team.as_deref()).await? {
-                println!("{} {} {}", head.team, head.nth, head.hash);
+                print(&format!("{} {} {}", head.team, head.nth, head.hash))?;
             }
             Ok(true)
         }
@@ -64,11 +65,12 @@ fn said(Checked { team, right, wrong, .. }: &Checked) -> String {
 }
 
 /// Whether the hash that was kept elsewhere is in one of the records; says where.
-fn kept(found: &[Checked]) -> bool {
+fn kept(found: &[Checked]) -> Result<bool, Failed> {
     let entry = found.iter().find_map(|checked| Some((&checked.team, checked.kept?)));
-    match entry {
-        Some((team, nth)) => println!("The hash is that of entry {nth} of {team}"),
-        None => println!("The hash is in no record: the entries up to it were rewritten or removed"),
-    }
-    entry.is_some()
+    print(&match entry {
+        Some((_, 0)) => "The hash is that of a record without entries".into(),
+        Some((team, nth)) => format!("The hash is that of entry {nth} of {team}"),
+        None => "The hash is in no record: the entries up to it were rewritten or removed".into(),
+    })?;
+    Ok(entry.is_some())
 }

@@ -14,6 +14,7 @@ use hyper_util::rt::TokioExecutor;
 use serde::Deserialize;
 use tokio::time::timeout;
 
+use super::io::print;
 use super::{Failed, database};
 use crate::config::{Database, PublicUrl};
 use crate::service::Links;
@@ -103,9 +104,9 @@ pub async fn run(settings: &Database, gate: Gate) -> Result<bool, Failed> {
     let answer: Answer =
         serde_json::from_str(&text).map_err(|_| Failed::Machine("This is no answer of a Quorum that knows gates.".into()))?;
     if json {
-        println!("{text}");
+        print(&text)?;
     } else {
-        print!("{}", said(&design, &answer));
+        print(&said(&design, &answer))?;
     }
     Ok(answer.passes)
 }

@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 
 use app::model::source;
 use architecture::analysis::Analysis;
+use architecture::block::{blocks, misspelt};
 use architecture::compare::Comparison;
 use architecture::diagram::svg;
 use architecture::finding::Finding;
@@ -12,8 +13,10 @@ use architecture::parse::{self, Reading};
 use architecture::report::Report;
 use clap::{Args, Subcommand, ValueEnum};
 use serde::Serialize;
+use serde_json::json;
 
 use super::Failed;
+use super::io::{self, print, warn};
 use crate::compose;
 
 mod said;
@@ -24,7 +27,7 @@ pub enum Model {
     /// Say what fails when something fails, and what reviewers should know
     ///
     /// Ends with 0 when nothing stands against the design; with 1 when a line cannot be understood, or an error is neither mended nor accepted; with 2
-    /// when the file cannot be read.
+    /// when a file cannot be read.
     Check(Check),
     /// Say what a change does to the architecture
     Diff(Diff),
@@ -40,19 +43,23 @@ pub enum Model {
 /// What to check.
 #[derive(Args, Debug)]
 pub struct Check {
-    /// A design in Markdown, with `architecture` blocks
-    file: PathBuf,
-    /// Print all that is known, for programs
+    /// Designs in Markdown, with `architecture` blocks, each checked by itself. `-`: standard input
+    #[arg(required = true, value_name = "FILE")]
+    files: Vec<PathBuf>,
+    /// Print all that is known, for programs; of several files a list of `file` and `report`
     #[arg(long)]
     json: bool,
+    /// Fail where a file has no `architecture` block, or a fence with that word misspelt
+    #[arg(long)]
+    require: bool,
 }
 
 /// What to compare.
 #[derive(Args, Debug)]
 pub struct Diff {
-    /// The design as it was
+    /// The design as it was. `-`: standard input
     before: PathBuf,
-    /// The design as it is
+    /// The design as it is. `-`: standard input
     after: PathBuf,
     /// Print the differences for programs
     #[arg(long)]
@@ -65,14 +72,14 @@ pub struct Export {
     /// How
     #[arg(long, value_enum)]
     to: Form,
-    /// A design in Markdown, with `architecture` blocks
+    /// A design in Markdown, with `architecture` blocks. `-`: standard input
     file: PathBuf,
 }
 
 /// What to begin with.
 #[derive(Args, Debug)]
 pub struct Import {
-    /// A Compose file, such as `compose.yaml`
+    /// A Compose file, such as `compose.yaml`. `-`: standard input
     file: PathBuf,
 }
 
@@ -90,22 +97,11 @@ enum Form {
 /// Runs the command; false: the design should not be accepted like this.
 pub fn run(command: Model) -> Result<bool, Failed> {
     match command {
-        Model::Check(Check { file, json }) => {
-            let reading = read(&file)?;
-            let analysis = Analysis::of(&reading.model);
-            print!(
-                "{}",
-                if json {
-                    written(&Report::of(&reading, &analysis))?
-                } else {
-                    said::checked(&file.display().to_string(), &reading, &analysis)
-                }
-            );
-            Ok(reading.problems.is_empty() && !analysis.findings.iter().any(Finding::is_open_error))
-        }
+        Model::Check(what) => check(&what),
         Model::Diff(Diff { before, after, json }) => {
+            input_once([&before, &after])?;
             let comparison = Comparison::of(&read(&before)?.model, &read(&after)?.model);
-            print!("{}", if json { written(&comparison)? } else { said::compared(&comparison) });
+            print(&if json { written(&comparison)? } else { said::compared(&comparison) })?;
             Ok(true)
         }
         Model::Export(Export { to, file }) => {
@@ -116,23 +112,72 @@ pub fn run(command: Model) -> Result<bool, Failed> {
                 Form::Json => written(&Report::of(&reading, &analysis))?,
                 Form::Svg => svg(&reading.model, &analysis),
             };
-            print!("{text}");
+            print(&text)?;
             Ok(true)
         }
         Model::Import(Import { file }) => {
-            print!("{}", compose::block(&text(&file)?)?);
+            print(&compose::block(&text(&file)?)?)?;
             Ok(true)
         }
     }
 }
 
+/// All files are read before anything is printed: a result is whole, or there is none.
+fn check(Check { files, json, require }: &Check) -> Result<bool, Failed> {
+    input_once(files)?;
+    let texts = files.iter().map(|file| text(file)).collect::<Result<Vec<_>, _>>()?;
+    let readings: Vec<Reading> = texts.iter().map(|text| parse::read(text)).collect();
+    let analyses: Vec<Analysis> = readings.iter().map(|reading| Analysis::of(&reading.model)).collect();
+    let (mut passes, mut reports) = (true, Vec::new());
+    for ((file, text), (reading, analysis)) in files.iter().zip(&texts).zip(readings.iter().zip(&analyses)) {
+        let name = file.display().to_string();
+        let (slips, none) = (said::misspelt(&name, &misspelt(text)), blocks(text).is_empty());
+        passes &= reading.problems.is_empty() && !analysis.findings.iter().any(Finding::is_open_error);
+        passes &= !*require || !none && slips.is_empty();
+        if *json {
+            doubt(file, text);
+            reports.push((name, Report::of(reading, analysis)));
+            continue;
+        }
+        let heading = if files.len() > 1 && !none { format!("{name}\n") } else { String::new() };
+        print(&format!("{heading}{}{}", said::checked(&name, reading, analysis), slips.join("\n")))?;
+    }
+    match &reports[..] {
+        [] => {}
+        [(_, report)] => print(&written(report)?)?,
+        all => print(&written(&all.iter().map(|(file, report)| json!({ "file": file, "report": report })).collect::<Vec<_>>())?)?,
+    }
+    Ok(passes)
+}
+
+/// Standard input has nothing left for a second reading.
+fn input_once<'a>(files: impl IntoIterator<Item = &'a PathBuf>) -> Result<(), Failed> {
+    if files.into_iter().filter(|file| file.as_path() == Path::new("-")).count() > 1 {
+        return Err(Failed::Machine("Only one of the files can be “-”, standard input. Name the others.".into()));
+    }
+    Ok(())
+}
+
 fn read(file: &Path) -> Result<Reading, Failed> {
-    Ok(parse::read(&text(file)?))
+    let text = text(file)?;
+    doubt(file, &text);
+    Ok(parse::read(&text))
+}
+
+/// Says beside a result for programs that it may be empty for the wrong reason.
+fn doubt(file: &Path, text: &str) {
+    let name = file.display().to_string();
+    if blocks(text).is_empty() {
+        warn(&format!("{name} has no architecture block."));
+    }
+    for slip in said::misspelt(&name, &misspelt(text)) {
+        warn(&slip);
+    }
 }
 
 fn text(file: &Path) -> Result<String, Failed> {
     let failed = |reason: String| Failed::Machine(format!("{} cannot be read: {reason}", file.display()));
-    let bytes = std::fs::read(file).map_err(|error| failed(error.to_string()))?;
+    let bytes = io::read(file).map_err(|error| failed(error.to_string()))?;
     let imported = source::parse(&bytes).map_err(|refusal| failed(refusal.to_string()))?;
     Ok(imported.text)
 }

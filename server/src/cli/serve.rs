@@ -12,6 +12,7 @@ use tokio::time::{interval, timeout};
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 
+use super::io::print;
 use super::{Failed, database};
 use crate::bus::{Bus, Link, Prefix};
 use crate::clock::Clock;
@@ -54,7 +55,7 @@ pub async fn run(database: &Database, settings: Serve, site: Site) -> Result<(),
         tokio::spawn(axum::serve(listener, metrics::router(doors.service.rooms().clone())).into_future());
     }
     doors.service.warm_up().await;
-    announce(&url, code.as_deref());
+    announce(&url, code.as_deref())?;
     serve(doors, listener, notice, grace).await
 }
 
@@ -78,11 +79,12 @@ async fn listen(address: SocketAddr, flag: &str) -> Result<TcpListener, Failed> 
 }
 
 /// What whoever started it must know. On standard output: it is the result of the command, not its log.
-fn announce(url: &PublicUrl, code: Option<&str>) {
-    println!("Quorum is at {url}");
+fn announce(url: &PublicUrl, code: Option<&str>) -> Result<(), Failed> {
+    print(&format!("Quorum is at {url}"))?;
     if let Some(code) = code {
-        println!("Nobody has an account yet. Open {url}/set-up and enter this one-time code: {code}");
+        print(&format!("Nobody has an account yet. Open {url}/set-up and enter this one-time code: {code}"))?;
     }
+    Ok(())
 }
 
 /// Serves until a signal comes, then ends in an order in which nobody is cut off half-way: readiness, requests, sockets.

@@ -3,6 +3,7 @@
 use app::model::role::Role;
 use clap::{Args, Subcommand};
 
+use super::io::print;
 use super::{Failed, database};
 use crate::config::Database;
 use crate::service::Links;
@@ -50,11 +51,11 @@ pub async fn run(settings: &Database, command: Team) -> Result<(), Failed> {
     match command {
         Team::Create(team) => {
             let made = service.ensure_team(&team.slug, &team.name, &team.admin).await?;
-            println!("Team {} {}", team.slug, if made { "is made." } else { "was there already; nothing was changed." });
+            print(&format!("Team {} {}", team.slug, if made { "is made." } else { "was there already; nothing was changed." }))?;
         }
         Team::Add(member) => {
             service.ensure_member(&member.team, &member.account, member.role).await?;
-            println!("{} is {} in {}.", member.account, member.role, member.team);
+            print(&format!("{} is {} in {}.", member.account, member.role, member.team))?;
         }
     }
     Ok(())

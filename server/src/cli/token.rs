@@ -3,6 +3,7 @@
 use app::model::token::Scope;
 use clap::{Args, Subcommand};
 
+use super::io::print;
 use super::{Failed, database};
 use crate::config::Database;
 use crate::service::Links;
@@ -39,6 +40,6 @@ pub async fn run(settings: &Database, command: Token) -> Result<(), Failed> {
     let Token::Create(token) = command;
     let service = database::service(settings, Links::default()).await?;
     let secret = service.token_for(&token.account, &token.team, &token.name, token.scope, token.days).await?;
-    println!("{secret}");
+    print(&secret)?;
     Ok(())
 }

@@ -249,7 +249,9 @@ async fn the_record_is_checked_and_its_newest_hash_found_again(db: PgPool) {
         (code, said.as_str()),
         (Some(0), "payments: 1 entries, all as they were recorded\nThe hash is that of entry 1 of payments\n")
     );
-    assert_eq!(ended(&run(&db, &["audit", "verify", "--head", &"0".repeat(64)]).await).0, Some(1));
+    assert_eq!(ended(&run(&db, &["audit", "verify", "--head", &"1".repeat(64)]).await).0, Some(1));
+    let shortened = run(&db, &["audit", "verify", "--head", &hash[..12]]).await;
+    assert!(shortened.status.code() == Some(2) && complaint(&shortened).contains("64"), "{shortened:?}");
     sqlx::query("update versions set text = 'Nothing is written.'").execute(&db).await.expect("a change");
     let (code, said) = ended(&run(&db, &["audit", "verify"]).await);
     assert_eq!(code, Some(1));

@@ -8,6 +8,7 @@ mod cli;
 mod invitations;
 mod limits;
 mod mailing;
+mod model_cli;
 mod offline;
 mod openapi;
 mod pages;

@@ -24,6 +24,11 @@ pub fn checked(file: &str, Reading { model, problems }: &Reading, analysis: &Ana
     lines.join("\n") + "\n"
 }
 
+/// A line for each fence that was probably meant to open an architecture.
+pub fn misspelt(file: &str, fences: &[(usize, &str)]) -> Vec<String> {
+    fences.iter().map(|(line, word)| format!("{file}:{line}: The block “{word}” is not read. Did you mean “architecture”?")).collect()
+}
+
 fn flow_line(model: &Model, analysis: &Analysis, flow: usize) -> String {
     let availability = &analysis.flows[flow];
     let (least, most) = (percent(availability.at_least), percent(availability.at_most));

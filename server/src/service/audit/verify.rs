@@ -58,8 +58,10 @@ impl Service {
 
     /// Checks a team's record, or every team's, from the first entry to the first that is wrong; `kept` is a hash that is looked for on the way, hex.
     pub async fn audit_verify(&self, slug: Option<&str>, kept: Option<&str>) -> Result<Vec<Checked>> {
-        let no_hash = |_| AppError::invalid("head", "This is no hash of an entry. “quorum audit head” prints them: 64 digits.");
-        let kept = kept.map(|kept| HEXLOWER_PERMISSIVE.decode(kept.trim().as_bytes()).map_err(no_hash)).transpose()?;
+        let no_hash = || AppError::invalid("head", "This is no hash of an entry. Give all 64 digits, as “quorum audit head” prints them.");
+        let whole =
+            |kept: &str| HEXLOWER_PERMISSIVE.decode(kept.trim().as_bytes()).ok().filter(|hash| hash.len() == 32).ok_or_else(no_hash);
+        let kept = kept.map(whole).transpose()?;
         let mut found = Vec::new();
         for team in self.recorded_teams(slug).await? {
             let mut checked = Checked { team: team.slug, ..Checked::default() };
@@ -79,6 +81,7 @@ impl Service {
 
     async fn check(&self, team: TeamId, kept: Option<&[u8]>, found: &mut Checked) -> Result<()> {
         let mut chain = Chain::after(team, None);
+        found.kept = (kept == Some(chain.hash())).then_some(0);
         loop {
             let links = db::audit::list(&self.db, team, found.right, BATCH).await.shown()?;
             if links.is_empty() {

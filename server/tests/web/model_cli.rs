@@ -1,0 +1,47 @@
+//! `quorum model` in a shell: pipes, several files, and texts without an architecture.
+
+use std::io::Write;
+use std::path::Path;
+use std::process::{Command, Stdio};
+
+const GOOD: &str = "```architecture\nclient web\n```\n";
+const MISSPELT: &str = "# Shop\n\n```architecure\nservice web\n```\n";
+
+/// Runs it with this on standard input; answers its exit code and all that it said.
+fn model(arguments: &[&str], input: &str, output: Stdio) -> (Option<i32>, String) {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_quorum"));
+    let mut child = command.arg("model").args(arguments).stdin(Stdio::piped()).stdout(output).stderr(Stdio::piped()).spawn().unwrap();
+    // It may refuse its arguments without reading.
+    let _ = child.stdin.take().unwrap().write_all(input.as_bytes());
+    let ended = child.wait_with_output().unwrap();
+    (ended.status.code(), String::from_utf8([ended.stdout, ended.stderr].concat()).unwrap())
+}
+
+#[test]
+fn a_reader_that_has_gone_changes_nothing() {
+    let (reader, writer) = std::io::pipe().unwrap();
+    drop(reader);
+    assert_eq!(model(&["check", "-"], GOOD, writer.into()), (Some(0), String::new()));
+}
+
+#[test]
+fn a_missing_or_misspelt_block_is_named_and_fails_where_one_is_required() {
+    for (text, hint) in [(MISSPELT, "-:3: The block “architecure” is not read."), ("# Shop\n", "no architecture block")] {
+        let (code, said) = model(&["check", "-"], text, Stdio::piped());
+        assert!(code == Some(0) && said.contains(hint), "{said}");
+        assert_eq!(model(&["check", "--require", "-"], text, Stdio::piped()).0, Some(1));
+    }
+    assert_eq!(model(&["check", "--require", "-"], GOOD, Stdio::piped()).0, Some(0));
+}
+
+#[test]
+fn several_files_are_checked_each_by_itself_and_one_may_be_standard_input() {
+    let file = Path::new(env!("CARGO_TARGET_TMPDIR")).join("good.md");
+    std::fs::write(&file, GOOD).unwrap();
+    let file = file.to_str().unwrap();
+    let (code, said) = model(&["check", "--json", file, "-"], "```architecture\n???\n```\n", Stdio::piped());
+    let reports: serde_json::Value = serde_json::from_str(&said).unwrap();
+    assert_eq!((code, &reports[0]["file"], &reports[1]["file"]), (Some(1), &file.into(), &"-".into()));
+    assert_eq!(model(&["diff", file, "-"], GOOD, Stdio::piped()).0, Some(0));
+    assert_eq!(model(&["diff", "-", "-"], GOOD, Stdio::piped()).0, Some(2));
+}
