@@ -7,6 +7,7 @@ use super::varint::{Malformed, Reader, put, put_bytes};
 
 const SYNC: u8 = 0;
 const AWARENESS: u8 = 1;
+const AUTH: u8 = 2;
 /// "Every frame of yours up to n is committed."
 const COMMITTED: u8 = 100;
 /// 1: degraded, the server cannot keep what it shows; 0: it can again.
@@ -86,6 +87,17 @@ pub fn mode(degraded: bool) -> Bytes {
 /// "A write of yours was refused."
 pub fn refused(reason: &str) -> Bytes {
     framed(&[REFUSED], reason.as_bytes())
+}
+
+/// The same for stock providers: "permission denied" of y-protocols' `auth.js`, with the reason as a sentence.
+pub fn permission_denied(reason: &str) -> Bytes {
+    let why = match reason {
+        "role" => "This token or role may only read.",
+        "held" => "The text is held for review.",
+        "closed" => "The proposal is merged, closed or archived.",
+        _ => "The client id belongs to another account.",
+    };
+    framed(&[AUTH, 0], format!("{why} The edit was not saved.").as_bytes())
 }
 
 /// A head and bytes with their length.

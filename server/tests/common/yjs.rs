@@ -33,6 +33,8 @@ pub struct Client {
     pub modes: Vec<u64>,
     /// Message 102, as it came.
     pub refused: Vec<String>,
+    /// "Permission denied", as it came.
+    pub denied: Vec<String>,
     /// Sync step 1s received.
     pub asked: u32,
     /// Sync step 2s received.
@@ -68,6 +70,7 @@ impl Client {
             acked: 0,
             modes: vec![],
             refused: vec![],
+            denied: vec![],
             asked: 0,
             synced: 0,
             updates: 0,
@@ -208,6 +211,7 @@ impl Client {
             wire::Message::Unknown => {
                 let mut reader = Reader::new(frame);
                 match reader.number().unwrap() {
+                    2 if reader.number().unwrap() == 0 => self.denied.push(reader.text().unwrap().into()),
                     100 => self.acked = reader.number().unwrap(),
                     101 => self.modes.push(reader.number().unwrap()),
                     102 => self.refused.push(reader.text().unwrap().into()),

@@ -236,6 +236,11 @@ async fn a_token_opens_what_its_scope_and_team_allow_until_it_is_revoked(db: PgP
     reader.until(|reader| reader.synced > 0).await;
     reader.insert(0, "no ").await;
     reader.until(|reader| reader.refused == ["role"]).await;
+    let address = format!("{}/sync/{}?token={read}", stage.server.url.replace("http", "ws"), stage.proposal);
+    let mut stock = Client::connect(address, document()).await;
+    stock.until(|stock| stock.synced > 0).await;
+    stock.insert(0, "no ").await;
+    stock.until(|stock| stock.denied == ["This token or role may only read. The edit was not saved."]).await;
     assert_eq!(stage.text().await, TEXT);
 
     let write = stage.server.token(&stage.ada, stage.team, Scope::Write).await;

@@ -151,9 +151,8 @@ impl Room {
     pub(super) fn refuse(&mut self, peer: u64, reason: &'static str) {
         let Some(seat) = self.seats.get_mut(&peer) else { return };
         seat.pass_over();
-        if seat.acks {
-            self.tell(peer, wire::refused(reason));
-        }
+        let refusal = if seat.acks { wire::refused(reason) } else { wire::permission_denied(reason) };
+        self.tell(peer, refusal);
     }
 
     /// An edit behind one that was not applied. What that deleted is still here, and nothing in this one says so: words that were taken back would be
