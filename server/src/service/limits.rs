@@ -23,8 +23,10 @@ const ACCOUNT: Bucket = per_hour(100.0, 100.0);
 const FORM: Bucket = per_hour(20.0, 60.0);
 /// Mails with a link, to one address: enough for somebody who lost the first two, no nuisance.
 const MAIL: Bucket = per_hour(3.0, 6.0);
-/// Pictures that one account brings: twenty dropped at once, then one every 15 seconds. Each may cost a second of work.
-const PICTURES: Bucket = per_hour(20.0, 240.0);
+/// Pictures that one account brings: those of a whole wiki in one go, then one every four seconds. Each may cost a second of work.
+const PICTURES: Bucket = per_hour(1_000.0, 900.0);
+/// Those of them that are under way, each with its bytes in memory. A picture gives its token back; only one that was cut off does not.
+const PICTURES_AT_ONCE: Bucket = per_hour(20.0, 240.0);
 
 const fn per_hour(capacity: f64, refill: f64) -> Bucket {
     Bucket { capacity, refill: refill / 3600.0 }
@@ -63,9 +65,12 @@ impl Service {
         self.take(&mut Taken::default(), format!("mail {}", email.trim().to_lowercase()), MAIL).await
     }
 
-    /// Takes what one picture costs.
-    pub(crate) async fn limit_pictures(&self, account: AccountId) -> Result<()> {
-        self.take(&mut Taken::default(), format!("picture {account}"), PICTURES).await
+    /// Takes what one picture costs; answers what is given back once it is read.
+    pub(crate) async fn limit_pictures(&self, account: AccountId) -> Result<Taken> {
+        let mut taken = Taken::default();
+        self.take(&mut Taken::default(), format!("pictures {account}"), PICTURES).await?;
+        self.take(&mut taken, format!("picture {account}"), PICTURES_AT_ONCE).await?;
+        Ok(taken)
     }
 
     /// The attempt was right: it does not count.

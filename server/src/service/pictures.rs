@@ -50,8 +50,10 @@ impl Default for Keeping {
 impl Pictures for Service {
     async fn add_picture(&self, caller: &Caller, team: &str, bytes: Vec<u8>) -> Result<PictureName> {
         let team = self.in_team(caller, team, Act::Discuss).await?.team;
-        self.limit_pictures(caller.account).await?;
-        let Encoded { format, width, height, bytes } = self.written_anew(bytes).await?;
+        let taken = self.limit_pictures(caller.account).await?;
+        let written = self.written_anew(bytes).await;
+        self.give_back(taken).await?;
+        let Encoded { format, width, height, bytes } = written?;
         let name = PictureName { hash: Sha256::digest(&bytes).into(), width, height, format };
         if !db::pictures::has(&self.db, team, &name).await.shown()? {
             self.keep_picture(caller, team, &name, bytes).await?;
