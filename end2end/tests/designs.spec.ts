@@ -1,7 +1,7 @@
 // A team's designs: found, begun, imported, renamed, archived, deleted; changes proposed and given up; what is kept of a merge.
 import type { Locator, Page } from '@playwright/test'
 import { expect, test } from '../fixtures/quorum.ts'
-import { editor, hydrated, importDesign, saved, status, typeAtEnd } from '../fixtures/proposal.ts'
+import { editor, exported, hydrated, importDesign, saved, status, typeAtEnd } from '../fixtures/proposal.ts'
 import type { Design, Program } from '../fixtures/program.ts'
 
 /** What the server refuses is an error to the console. */
@@ -140,6 +140,13 @@ test('a design begins from a template under its own title', async ({ stage }) =>
   await page.waitForURL(/\/designs\/1\/proposals\/1\/write$/)
   await expect(editor(page)).toContainText('One queue less')
   await expect(editor(page)).toContainText('Context')
+  await expect(editor(page)).toBeFocused()
+  await page.keyboard.type('In short.')
+  const hint = page.locator('[data-hint^="What is there today"]')
+  await hint.locator('..').click()
+  await page.keyboard.type('Two queues.')
+  await expect(hint).toHaveCount(0)
+  await expect.poll(() => exported(page)).toContain('In short.\n\n## Context\n\nTwo queues.\n\n## Options')
   await expect(page.getByRole('heading', { level: 1, name: 'One queue less' })).toBeVisible()
   await expect(status(page)).toContainText('Saved')
 })

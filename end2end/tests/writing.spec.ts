@@ -21,7 +21,9 @@ test('what stands behind / is found by its name, inserted, and ready to be writt
   await typeForMenu(page, '/what fails')
   await expect(menu.getByRole('option')).toHaveText([/What fails, and what then/])
   await page.keyboard.press('Enter')
-  expect(await written(page)).toMatch(/^- \[ \] first\n- \[ \] second, at \/r\/ or 1\/2\n\n## What fails, and what then\n\n\*Take each/)
+  await expect(page.locator('[data-hint^="Take each"]')).toBeVisible()
+  await page.keyboard.type('Little.')
+  expect(await written(page)).toBe('- [ ] first\n- [ ] second, at /r/ or 1/2\n\n## What fails, and what then\n\nLittle.\n')
 })
 
 test('one can write before the application is there, which takes over what was written', async ({ stage }) => {

@@ -42,5 +42,11 @@ fn templates_have_names_of_their_own_and_are_found_by_them() {
         assert_eq!(templates::find(template.key), Some(template));
     }
     assert!(templates::find("nothing").is_none());
-    assert!(templates::all().iter().any(|template| template.text.contains("```architecture")));
+}
+
+#[test]
+fn templates_hold_no_hints_that_would_have_to_be_deleted() {
+    for template in templates::all() {
+        assert!(template.text.lines().all(|line| line.is_empty() || line.starts_with('#')), "{}", template.key);
+    }
 }

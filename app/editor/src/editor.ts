@@ -12,6 +12,7 @@ import { othersCarets } from "./carets.ts";
 import { cleanInput } from "./clean-text.ts";
 import { markdownKeys } from "./commands.ts";
 import type { EditorHandle, EditorOptions, Emit, LiveThread, Mode, PageEvent, Person } from "./contract.ts";
+import { placeFirstCaret } from "./first-caret.ts";
 import type { PeopleBar } from "./here/index.ts";
 import { markdownLanguage } from "./markdown-language.ts";
 import { activate, scrollToThread, threadEvents } from "./places.ts";
@@ -19,6 +20,7 @@ import { ownCaret, PresenceKeeper } from "./presence.ts";
 import { PreviewSwitch } from "./preview/index.ts";
 import { selectionEvents } from "./selection.ts";
 import { SharedText } from "./shared-text.ts";
+import { steady } from "./steady.ts";
 import { Suggested } from "./suggested.ts";
 import { theme } from "./theme.ts";
 import { Threads } from "./threads.ts";
@@ -73,6 +75,7 @@ class Editor implements EditorHandle {
     this.#presence = new PresenceKeeper(options, awareness, (people) => this.#tellPeople(people));
     this.#view = new EditorView({
       parent: root,
+      dispatchTransactions: steady(MARGINS.top),
       state: EditorState.create({ doc: text.toString(), extensions: this.#extensions(root) }),
     });
     // Deleted text that comes back is other text to Yjs: only a fresh look finds the threads on it.
@@ -161,6 +164,7 @@ class Editor implements EditorHandle {
       indentUnit.of("    "),
       EditorState.tabSize.of(4),
       EditorView.lineWrapping,
+      EditorView.perLineTextDirection.of(true),
       EditorView.coveredMargins.of(({ dom }) => ({ elt: dom, top: MARGINS.top, bottom: innerHeight - MARGINS.bottom })),
       search({ top: true }),
       dropCursor(),
@@ -212,6 +216,7 @@ class Editor implements EditorHandle {
     const show = () => {
       this.#updateAccess();
       this.#resolve();
+      placeFirstCaret(this.#view);
     };
     // What cannot be loaded leaves a text that can be read.
     void bound.then(() => this.#destroyed || show()).catch(() => undefined);

@@ -8,6 +8,7 @@ import { markersTypedOver } from "../lists/typed-over.ts";
 import { lineEdgeKeys } from "../preview/line-edge.ts";
 import { lastTyped, tableKeys } from "../table/keys.ts";
 import { rowsTypedOver } from "../table/typed-over.ts";
+import { hints } from "./hints.ts";
 import { linkedNames } from "./linked-names.ts";
 import { menuStyle } from "./menu-style.ts";
 import { menus } from "./menus.ts";
@@ -19,7 +20,7 @@ import { whoWroteBar, whoWroteButton, type Asked } from "./who-wrote.ts";
 
 /**
  * The menus behind `/`, `@` and `D-`, pasting that understands what comes, pictures, keys and bars for tables, levels and numbers of lists, keys for the edges of lines, bars on the selection, who
- * wrote what is selected, names that are links.
+ * wrote what is selected, names that are links, hints under the headings of templates.
  */
 export function aids(asked: Asked): Extension {
   const whoWrote = whoWroteButton(asked);
@@ -33,6 +34,7 @@ export function aids(asked: Asked): Extension {
     tableBar(whoWrote),
     whoWroteBar(whoWrote, (state) => words(state) !== null || table(state) !== null),
     linkedNames,
+    hints,
     lastTyped,
     rowsTypedOver,
     markersTypedOver,

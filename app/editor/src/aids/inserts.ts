@@ -25,10 +25,22 @@ export interface Insert {
   then?: (view: EditorView) => void;
 }
 
-/** The example that the design template has for a language. */
-function example(language: string): string {
-  return new RegExp(`^\`\`\`${language}\\n([^]*?)\\n\`\`\`$`, "m").exec(template)?.[1] ?? "";
-}
+const SEQUENCE = `sequenceDiagram
+    participant C as Client
+    participant S as Service
+    participant D as Database
+    C->>S: request
+    S->>D: one transaction
+    D-->>S: committed
+    S-->>C: answer`;
+
+const ARCHITECTURE = `system Example
+  slo 99.9%
+zone eu-1, eu-2
+service  api   "API"       replicas 2 in eu-1 eu-2  owner @team  metrics latency errors
+database store "Database"  postgres  consistency strong  replicas 2 in eu-1 eu-2  backup daily
+api -> store  sql  timeout 500ms
+flow "Answer a request" api -> store  within 1s`;
 
 const blocks: Insert[] = [
   { name: "Heading 1", hint: "#", also: "title h1", group: "Basic", text: "# «»" },
@@ -40,8 +52,8 @@ const blocks: Insert[] = [
   { name: "Quotation", hint: ">", also: "blockquote", group: "Basic", text: "> «»" },
   { name: "Table", also: "grid columns rows", group: "Blocks", text: "| «Column» | Column |\n| ------ | ------ |\n|        |        |\n" },
   { name: "Code", hint: "```", also: "block fence source", group: "Blocks", text: "```\n«»\n```\n" },
-  { name: "Mermaid diagram", also: "picture flowchart sequence", group: "Blocks", text: `\`\`\`mermaid\n«${example("mermaid")}»\n\`\`\`\n` },
-  { name: "Architecture", also: "components dependencies model", group: "Blocks", text: `\`\`\`architecture\n«${example("architecture")}»\n\`\`\`\n` },
+  { name: "Mermaid diagram", also: "picture flowchart sequence", group: "Blocks", text: `\`\`\`mermaid\n«${SEQUENCE}»\n\`\`\`\n` },
+  { name: "Architecture", also: "components dependencies model", group: "Blocks", text: `\`\`\`architecture\n«${ARCHITECTURE}»\n\`\`\`\n` },
   { name: "Maths", hint: "$$", also: "formula equation tex latex math", group: "Blocks", text: "$$\n«»\n$$\n" },
   { name: "Details that fold", hint: "<details>", also: "collapse toggle spoiler", group: "Blocks", text: "<details>\n<summary>«Summary»</summary>\n\n\n\n</details>\n" },
   { name: "Glossary", also: "terms definitions abbreviations words", group: "Blocks", text: "## Glossary\n\n- **«Term»**: what it means here" },
@@ -60,11 +72,13 @@ const inLine: Insert[] = [
   { name: "Picture…", hint: "![](…)", also: "image photo screenshot upload file", group: "In a line", text: "«»", then: choosePictures },
 ];
 
-/** The template's sections, each with what it asks for. */
-const sections: Insert[] = template
-  .split(/^(?=## )/m)
-  .slice(1)
-  .map((text) => ({ name: text.slice(3, text.indexOf("\n")), also: "section template", group: "Sections of a design" as const, text: `${text.trim()}\n«»` }));
+/** The template's sections, each with the room in which its hint shows. */
+const sections: Insert[] = [...template.matchAll(/^## (.*)/gm)].map(([heading, name = ""]) => ({
+  name,
+  also: "section template",
+  group: "Sections of a design",
+  text: `${heading}\n\n«»\n`,
+}));
 
 /** What may begin a line. */
 export const atLineStart: readonly Insert[] = [...blocks, ...inLine, ...sections];

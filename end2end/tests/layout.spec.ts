@@ -1,0 +1,47 @@
+// Where a text stands: still while others write above, from the right in Arabic and Hebrew, within the paper, and with its numbers when copied.
+import { expect, test } from '../fixtures/quorum.ts'
+import { boxOf, editor, exported, openedByTwo, openTab, replaceWords } from '../fixtures/proposal.ts'
+import { reading } from '../fixtures/reading.ts'
+
+test('what one looks at stays where it is while somebody writes above, with and without a caret in it', async ({ stage }) => {
+  const paragraphs = Array.from({ length: 80 }, (_, n) => `Paragraph ${n}.`)
+  const { ann, bo } = await openedByTwo(stage, `# Ledger\n\nTop.\n\n${paragraphs.join('\n\n')}\n`, 'editor')
+  await replaceWords(ann.page, 'Paragraph 40.', 'Here.')
+  await expect(editor(ann.page).getByText('Here.')).toBeInViewport()
+  for (const [round, hasCaret] of [true, false].entries()) {
+    if (!hasCaret) await editor(ann.page).blur()
+    const before = (await boxOf(ann.page, 'Here.')).y
+    await replaceWords(bo.page, 'Top.', 'One.\nTwo.\nThree.\nTop.')
+    // Behind what is above: when this is seen, that has come.
+    await replaceWords(bo.page, `Paragraph ${41 + round}.`, `Round ${round}.`)
+    await expect(editor(ann.page)).toContainText(`Round ${round}.`)
+    await expect.poll(async () => Math.abs((await boxOf(ann.page, 'Here.')).y - before)).toBeLessThan(3)
+  }
+  expect(await exported(ann.page)).toContain('Three.')
+})
+
+test('Hebrew begins at the right and English at the left, in Read and in Write', async ({ stage }) => {
+  const { page } = await reading(stage, '# Ledger\n\nשלום עולם\n\nHello world\n\n- مرحبا\n')
+  for (const tab of ['Read', 'Write'] as const) {
+    await openTab(page, tab)
+    await expect(page.locator(tab === 'Read' ? '.prose' : '.cm-content')).toContainText('مرحبا')
+    const left = (await boxOf(page, 'Hello')).x
+    for (const words of ['שלום', 'مرحبا']) await expect.poll(async () => (await boxOf(page, words)).x - left).toBeGreaterThan(400)
+  }
+})
+
+test('a wide table fits on paper, and a list is copied with its numbers and bullets', async ({ stage }) => {
+  const cells = (cell: string) => `|${` ${cell} |`.repeat(14)}\n`
+  const { page, context } = await reading(stage, `3. Stop\n4. Copy\n   - rows\n\n${cells('Unbreakable')}${cells('-')}${cells('1')}`)
+  await context.grantPermissions(['clipboard-read'])
+  await page.locator('.prose ol').evaluate((list) => getSelection()?.selectAllChildren(list))
+  await page.getByRole('button', { name: 'Comment', exact: true }).waitFor()
+  await page.keyboard.press('Control+c')
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toBe('3. Stop\n4. Copy\n    - rows')
+
+  await page.evaluate(() => dispatchEvent(new Event('beforeprint')))
+  await page.emulateMedia({ media: 'print' })
+  // A4 between its margins.
+  await page.setViewportSize({ width: 680, height: 800 })
+  await expect(page.getByRole('columnheader').last()).toBeInViewport({ ratio: 1 })
+})
