@@ -36,6 +36,11 @@ pub fn App() -> impl IntoView {
                     <Route path=at(path!("/help/:page")) view=parts::HELP ssr=Async/>
                     <Route path=at(path!("/teams/:team")) view=parts::TEAM ssr=Async/>
                     <Route path=at(path!("/teams/:team/people")) view=parts::PEOPLE ssr=Async/>
+                    <Route path=at(path!("/teams/:team/people/groups")) view=parts::GROUPS ssr=Async/>
+                    <Route path=at(path!("/teams/:team/settings")) view=parts::MERGING ssr=Async/>
+                    <Route path=at(path!("/teams/:team/settings/labels")) view=parts::LABELS ssr=Async/>
+                    <Route path=at(path!("/teams/:team/settings/practices")) view=parts::PRACTICES ssr=Async/>
+                    <Route path=at(path!("/teams/:team/settings/devices")) view=parts::DEVICES ssr=Async/>
                     <Route path=at(path!("/teams/:team/map")) view=parts::MAP ssr=Async/>
                     <Route path=at(path!("/teams/:team/designs/new")) view=parts::NEW_DESIGN ssr=Async/>
                     <Route path=at(path!("/teams/:team/designs/:number")) view=parts::DESIGN ssr=Async/>

@@ -71,6 +71,8 @@ const TEAM: Place[] = [
     await page.getByText('What each role may do').click()
   }],
   ['/teams/sample/people', chooses('More about Fay First', 'Leave the team')],
+  ['/teams/sample/people/groups'],
+  ['/teams/sample/settings/practices'],
   ['/settings', async (page) => {
     await page.getByLabel('What is it for?').fill('Trying it')
     await page.getByRole('button', { name: 'Make a token' }).click()

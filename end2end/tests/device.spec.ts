@@ -204,7 +204,7 @@ test('a team may want nothing on devices: copies go, nothing is kept, and nothin
   const design = await stage.program(email).design('Ledger', TEXT)
   await seen(page, stage, design)
 
-  await admin.page.goto(`/teams/${stage.slug}/people`)
+  await admin.page.goto(`/teams/${stage.slug}/settings/devices`)
   await hydrated(admin.page)
   const devices = admin.page.getByRole('region', { name: 'Copies on devices' })
   await expect(devices).toContainText('Browsers keep a copy of each proposal')
@@ -223,7 +223,7 @@ test('a team may want nothing on devices: copies go, nothing is kept, and nothin
   await expect(page.getByText('This team keeps nothing on devices.')).toBeVisible()
   await audit(page)
   // Left for another page of the application, they are still there until the server has them.
-  await page.getByRole('link', { name: 'Settings' }).click()
+  await page.getByRole('link', { name: 'Settings', exact: true }).click()
   await expect(editor(page)).toHaveCount(0)
   const address = new URL(writing(stage, design), stage.url).href
   const text = async (): Promise<string> => await (await admin.page.request.get(address.replace(/write$/, 'export'))).text()

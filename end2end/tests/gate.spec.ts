@@ -6,7 +6,7 @@ import { hydrated, judge } from '../fixtures/proposal.ts'
 test('an admin says what a merge needs, for the team and for one design', async ({ stage }) => {
   const { page } = await stage.enter('Ada Admin', 'admin')
   await stage.program(stage.join('Ed')).design('Ledger', '# Ledger\n')
-  await open(page, `/teams/${stage.slug}/people`)
+  await open(page, `/teams/${stage.slug}/settings`)
   const merging = page.getByRole('region', { name: 'Merging' })
   await expect(merging).toContainText('A merge needs 1 approval of the whole revision')
   await merging.getByText('Change what a merge needs').click()

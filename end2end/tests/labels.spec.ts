@@ -20,7 +20,7 @@ test('a label sorts designs and brings the rules that an admin gave it', async (
   await ed.page.getByRole('group', { name: 'Filters' }).getByRole('link', { name: '#billing' }).click()
   await expect(ed.page.getByRole('link', { name: 'Cache' })).toBeVisible()
 
-  await ada.page.goto(`/teams/${stage.slug}/people`)
+  await ada.page.goto(`/teams/${stage.slug}/settings/labels`)
   await hydrated(ada.page)
   const rules = ada.page.getByRole('region', { name: 'Labels' })
   await rules.getByText('Change what a merge needs with a label').click()

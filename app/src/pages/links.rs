@@ -54,3 +54,21 @@ pub fn map(team: &str) -> String {
 pub fn new_design(team: &str) -> String {
     format!("/teams/{team}/designs/new")
 }
+
+/// A team's members.
+pub fn people(team: &str) -> String {
+    format!("/teams/{team}/people")
+}
+
+/// Its groups.
+pub fn groups(team: &str) -> String {
+    format!("/teams/{team}/people/groups")
+}
+
+/// One subject of its settings: `merging`, `labels`, `practices` or `devices`.
+pub fn team_settings(team: &str, subject: &str) -> String {
+    match subject {
+        "merging" => format!("/teams/{team}/settings"),
+        _ => format!("/teams/{team}/settings/{subject}"),
+    }
+}

@@ -1,40 +1,30 @@
-//! The people of a team: members, what they may do, and how others get in.
+//! The people of a team: its members and how others get in, and its groups.
 
-mod devices;
 mod groups;
 mod invitations;
 mod invite;
-mod labels;
 mod member;
-mod merging;
-mod practices;
 
 use leptos::prelude::*;
 use leptos_meta::Title;
+use leptos_router::NavigateOptions;
+use leptos_router::hooks::{use_location, use_navigate};
 
-use self::devices::Devices;
 use self::groups::{GroupActs, Groups};
 use self::invitations::Invitations;
 use self::invite::Invite;
-use self::labels::{LabelActs, Labels};
 use self::member::MemberRow;
-use self::merging::Merging;
-use self::practices::{PracticeActs, Practices};
 use super::door::{arrive, load};
+use super::links;
 use super::params::text_param;
 use crate::api::accounts::get_me;
 use crate::api::groups::list_groups;
-use crate::api::labels::list_labels;
-use crate::api::practices::list_questions;
-use crate::api::teams::{
-    ChangeRole, Invite as InviteAction, MakeResetLink, RemoveMember, RevokeInvitation, SetDeviceCopies, SetPolicy, Suspend as SuspendAction,
-};
+use crate::api::teams::{ChangeRole, Invite as InviteAction, MakeResetLink, RemoveMember, RevokeInvitation, Suspend as SuspendAction};
 use crate::api::teams::{get_team, list_members};
-use crate::components::{Call, Icon, Loaded, Problem, Rows, Secret, ShowMore, problem_in, read};
+use crate::components::{Call, Icon, Loaded, Problem, Rows, Secret, ShowMore, Tab, Tabs, problem_in, read};
 use crate::error::AppError;
 use crate::model::account::Me;
 use crate::model::group::Group;
-use crate::model::label::Label;
 use crate::model::page::Page;
 use crate::model::role::{Act, Role};
 use crate::model::team::{Member, Team};
@@ -50,11 +40,6 @@ struct Acts {
     reset: Call<MakeResetLink>,
     invite: Call<InviteAction>,
     revoke: Call<RevokeInvitation>,
-    devices: Call<SetDeviceCopies>,
-    policy: Call<SetPolicy>,
-    groups: GroupActs,
-    labels: LabelActs,
-    practices: PracticeActs,
 }
 
 impl Acts {
@@ -67,19 +52,12 @@ impl Acts {
             reset: Call::new(),
             invite: Call::new(),
             revoke: Call::new(),
-            devices: Call::new(),
-            policy: Call::new(),
-            groups: GroupActs::new(),
-            labels: LabelActs::new(),
-            practices: PracticeActs::new(),
         }
     }
 
-    /// Grows with everything that changes the team or the list of its members.
+    /// Grows with everything that changes the list of members.
     fn changes(self) -> usize {
-        let members = self.change_role.version().get() + self.remove.version().get() + self.suspend.version().get();
-        let team = self.devices.version().get() + self.policy.version().get() + self.practices.changes();
-        members + team + self.groups.changes() + self.labels.changes()
+        self.change_role.version().get() + self.remove.version().get() + self.suspend.version().get()
     }
 
     /// What the last act on a member met with.
@@ -95,30 +73,27 @@ impl Acts {
     }
 }
 
-/// Whom a revision can ask beside single people, groups and the owners of labels, and what a design is asked.
-type Asked = (Vec<Group>, Vec<Label>, Vec<practices::Asked>);
-
-/// The page.
+/// The page of the members.
 #[component]
 pub fn People() -> impl IntoView {
     let slug = text_param("team");
     let acts = Acts::new();
+    lead_on(slug);
     let first = read(
         move || (slug.get(), acts.changes()),
         |(slug, _)| async move {
             let me = get_me().await?.ok_or(AppError::SignedOut)?;
-            let asked = (list_groups(slug.clone()).await?, list_labels(slug.clone()).await?, list_questions(slug.clone()).await?);
-            Ok((me, get_team(slug.clone()).await?, asked, list_members(slug, None).await?))
+            Ok((me, get_team(slug.clone()).await?, list_members(slug, None).await?))
         },
     );
     // One who left has nothing more to see here.
     arrive(acts.leave.value().into(), |()| load("/"));
     let rows = Rows::default();
     let fetch = move |after| Box::pin(list_members(slug.get_untracked(), Some(after))) as _;
-    let then = move |(me, team, asked, page): (Me, Team, Asked, Page<Member>)| {
+    let then = move |(me, team, page): (Me, Team, Page<Member>)| {
         rows.show(&format!("{}{}", team.slug, acts.changes()), page, |a: &Member, b| a.account == b.account);
         view! {
-            <Everybody me team asked rows acts/>
+            <Everybody me team rows acts/>
             <ShowMore pages=rows.pages fetch/>
         }
         .into_any()
@@ -132,8 +107,7 @@ pub fn People() -> impl IntoView {
 }
 
 #[component]
-fn Everybody(me: Me, team: Team, asked: Asked, rows: Rows<Member>, acts: Acts) -> impl IntoView {
-    let (groups, labels, questions) = asked;
+fn Everybody(me: Me, team: Team, rows: Rows<Member>, acts: Acts) -> impl IntoView {
     // Not stored: while the list is fetched anew this runs once more for rows whose owner is gone already.
     let slug = team.slug.clone();
     let administers = team.role.may(Act::Administer);
@@ -146,17 +120,60 @@ fn Everybody(me: Me, team: Team, asked: Asked, rows: Rows<Member>, acts: Acts) -
             <h1>{format!("People in {}", team.name)}</h1>
             {administers.then(|| view! { <a class="button primary" href="#invite"><Icon name="plus"/>"Invite somebody"</a> })}
         </header>
+        <PeopleTabs team=team.slug.clone()/>
         <RolesExplained/>
         <Problem problem=acts.problem()/>
         <ResetLink acts/>
         <ul class="rows card people">{members}</ul>
         {administers.then(|| view! { <Invite team=team.slug.clone() acts/> <Invitations team=team.slug.clone() acts/> })}
-        <Groups team=team.slug.clone() groups administers acts=acts.groups/>
-        <Merging team=team.slug.clone() policy=team.policy administers act=acts.policy/>
-        <Labels team=team.slug.clone() labels administers acts=acts.labels/>
-        <Practices team=team.slug.clone() questions administers acts=acts.practices/>
-        <Devices team=team.slug allowed=team.device_copies administers act=acts.devices/>
     }
+}
+
+/// The page of the groups.
+#[component]
+pub fn TeamGroups() -> impl IntoView {
+    let (slug, acts) = (text_param("team"), GroupActs::new());
+    let first = read(
+        move || (slug.get(), acts.changes()),
+        |(slug, _)| async move { Ok((get_team(slug.clone()).await?, list_groups(slug).await?)) },
+    );
+    let then = move |(team, groups): (Team, Vec<Group>)| {
+        view! {
+            <header class="head"><h1>{format!("People in {}", team.name)}</h1></header>
+            <PeopleTabs team=team.slug.clone()/>
+            <Groups team=team.slug groups administers=team.role.may(Act::Administer) acts/>
+        }
+        .into_any()
+    };
+    view! {
+        <Title text="Groups"/>
+        <main class="page narrow stack"><Loaded page=true from=first then/></main>
+    }
+}
+
+#[component]
+fn PeopleTabs(team: String) -> impl IntoView {
+    let (members, groups) = (links::people(&team), links::groups(&team));
+    view! {
+        <Tabs label="People">
+            <Tab href=members>"Members"</Tab>
+            <Tab href=groups>"Groups"</Tab>
+        </Tabs>
+    }
+}
+
+/// Mentions of groups, and links to the team's settings, name a place on the page of the members. Only a browser sees that part of an address.
+fn lead_on(team: Memo<String>) {
+    let (hash, go) = (use_location().hash, use_navigate());
+    Effect::new(move |_| {
+        let (team, hash) = (team.get_untracked(), hash.get());
+        let to = match hash.trim_start_matches('#') {
+            subject @ ("merging" | "labels" | "practices" | "devices") => links::team_settings(&team, subject),
+            place if place.starts_with("group") => format!("{}#{place}", links::groups(&team)),
+            _ => return,
+        };
+        go(&to, NavigateOptions { replace: true, ..NavigateOptions::default() });
+    });
 }
 
 #[component]

@@ -23,6 +23,11 @@ pub fn rows() -> Vec<Row> {
         page("/help/{page}", Account, "shows The architecture in a design", |_| "/help/architecture".into()),
         page("/teams/{team}", Read, "shows Kestrel ledger", |things| format!("/teams/{}", things.slug)),
         page("/teams/{team}/people", Read, "shows ada@example.org", |things| format!("/teams/{}/people", things.slug)),
+        page("/teams/{team}/people/groups", Read, "shows Groups", |things| format!("/teams/{}/people/groups", things.slug)),
+        page("/teams/{team}/settings", Read, "shows Settings of", |things| format!("/teams/{}/settings", things.slug)),
+        page("/teams/{team}/settings/labels", Read, "shows Settings of", |things| format!("/teams/{}/settings/labels", things.slug)),
+        page("/teams/{team}/settings/practices", Read, "shows Settings of", |things| format!("/teams/{}/settings/practices", things.slug)),
+        page("/teams/{team}/settings/devices", Read, "shows Settings of", |things| format!("/teams/{}/settings/devices", things.slug)),
         page("/teams/{team}/map", Read, "shows No architecture is accepted yet", |things| format!("/teams/{}/map", things.slug)),
         // A form that shows nothing of the team; what it sends is refused to whoever may not write there.
         page("/teams/{team}/designs/new", Account, "shows New design", |things| format!("/teams/{}/designs/new", things.slug)),

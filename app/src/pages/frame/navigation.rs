@@ -111,13 +111,14 @@ fn Count(waiting: u32) -> impl IntoView {
 #[component]
 fn TeamPlaces(team: Membership) -> impl IntoView {
     let designs = format!("/teams/{}", team.slug);
-    let people = format!("{designs}/people");
+    let (people, settings) = (format!("{designs}/people"), format!("{designs}/settings"));
     let name = team.name.clone();
     view! {
         <div class="places" role="group" aria-label=team.name>
             <p class="name">{name}</p>
             <Place href=designs icon="layers">"Designs"</Place>
             <Place href=people icon="users">"People"</Place>
+            <Place href=settings icon="scale">"Team settings"</Place>
         </div>
     }
 }
@@ -126,11 +127,11 @@ fn TeamPlaces(team: Membership) -> impl IntoView {
 fn Place(href: String, icon: &'static str, children: Children) -> impl IntoView {
     let here = use_location().pathname;
     let path = href.clone();
-    // A team's designs are where one is on each page of one of them, too.
+    // One is in a place on each page below it, too; but people and settings are places of their own, not among the designs.
     let current = move || {
         here.with(|here| match here.strip_prefix(path.as_str())? {
             "" => Some("page"),
-            below => (below.starts_with("/designs/") || below == "/map").then_some("true"),
+            below => (below.starts_with('/') && !below.starts_with("/people") && !below.starts_with("/settings")).then_some("true"),
         })
     };
     view! {
