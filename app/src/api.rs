@@ -12,6 +12,7 @@ use crate::error::{AppError, Result};
 pub mod accounts;
 pub mod architectures;
 pub mod designs;
+pub mod fields;
 pub mod groups;
 pub mod help;
 pub mod inboxes;

@@ -6,6 +6,7 @@
 mod accounts;
 mod architectures;
 mod designs;
+mod fields;
 mod groups;
 mod help;
 mod inboxes;
@@ -26,6 +27,7 @@ mod visit;
 pub use accounts::{Accounts, SetUp, SignUp};
 pub use architectures::Architectures;
 pub use designs::{Designs, Import, Step};
+pub use fields::Fields;
 pub use groups::Groups;
 pub use help::Help;
 pub use inboxes::Inboxes;
@@ -59,6 +61,7 @@ pub trait Backend:
     + Suggestions
     + Timelines
     + Unsent
+    + Fields
     + Inboxes
     + Pictures
     + Maps
@@ -81,6 +84,7 @@ impl<T> Backend for T where
         + Suggestions
         + Timelines
         + Unsent
+        + Fields
         + Inboxes
         + Pictures
         + Maps

@@ -109,6 +109,13 @@ extern "C" {
     #[wasm_bindgen(js_namespace = ["window", "quorum"])]
     pub fn awaits(more: bool);
 
+    /// Keeps what a field holds beyond this page; an empty text forgets it.
+    #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = keepField)]
+    pub fn keep_field(field: &str, text: &str);
+
+    #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = keptField)]
+    fn find_kept_field(field: &str) -> Promise;
+
     #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = showDevice)]
     fn begin_show_device(place: &web_sys::Element, account: &str) -> Promise;
 
@@ -134,6 +141,11 @@ pub async fn copy(text: &str) -> bool {
         Ok(promise) => JsFuture::from(promise).await.is_ok(),
         Err(_) => false,
     }
+}
+
+/// What a field held when it was left without being sent.
+pub async fn kept_field(field: &str) -> Option<String> {
+    JsFuture::from(find_kept_field(field)).await.ok()?.as_string()
 }
 
 /// Once the editor that the page came with has its text, or takes long.

@@ -1,6 +1,6 @@
 // A revision that changes only wording: who approved the one before carries the approval forward, with what changed before them.
 import { audit, expect, test } from '../fixtures/quorum.ts'
-import { hydrated, judge, saved, typeAtEnd } from '../fixtures/proposal.ts'
+import { hydrated, judge, replaceWords, saved, typeAtEnd } from '../fixtures/proposal.ts'
 
 test('an approval is carried forward over new wording, and the record says so', async ({ stage }) => {
   const [ed, rita] = [await stage.enter('Ed'), await stage.enter('Rita Reviewer', 'commenter')]
@@ -17,7 +17,7 @@ test('an approval is carried forward over new wording, and the record says so', 
   await hydrated(ed.page)
   await typeAtEnd(ed.page, 'That is, two times.')
   await saved(ed.page)
-  await ed.page.getByRole('button', { name: 'Send for review' }).click()
+  await ed.page.getByRole('button', { name: 'Send a revision' }).click()
   const dialog = ed.page.getByRole('dialog', { name: 'Send for review' })
   await dialog.getByRole('checkbox', { name: /^Only wording changed/ }).check()
   await audit(ed.page)
@@ -37,4 +37,30 @@ test('an approval is carried forward over new wording, and the record says so', 
   await program.merge(proposal, 2)
   await rita.page.goto(`/teams/${stage.slug}/designs/1/decisions/1`)
   await expect(rita.page.getByRole('region', { name: 'Votes', exact: true })).toContainText('carried forward from revision 1')
+})
+
+test('the dialog says who is asked already, and Merge leads only once it can be done', async ({ stage }) => {
+  const [{ page, email }, rita] = [await stage.enter('Ann'), stage.join('Rita', 'commenter')]
+  const program = stage.program(email)
+  const { proposal } = await program.design('Ledger', '# Ledger\n\nTwice.\n')
+  await program.send(proposal, rita)
+  await page.goto(`/teams/${stage.slug}/designs/1/proposals/1/write`)
+  await hydrated(page)
+  const merge = page.getByRole('button', { name: 'Merge', exact: true })
+  await expect(merge).not.toHaveClass(/primary/)
+  await stage.program(rita).review(proposal, 1, 'approve')
+  await expect(merge).toHaveClass(/primary/)
+  await replaceWords(page, 'Twice', 'Once')
+  await page.getByRole('button', { name: 'Send a revision' }).click()
+  await expect(page.getByRole('dialog', { name: 'Send for review' })).toContainText('Asked already, and again with each revision: Rita.')
+})
+
+test('whoever is alone in a team is told where reviewers come from', async ({ stage }) => {
+  const { page, email } = await stage.enter('Ada Admin', 'admin')
+  await stage.program(email).design('Ledger', '# Ledger\n')
+  await page.goto(`/teams/${stage.slug}/designs/1/proposals/1/read`)
+  await hydrated(page)
+  await page.getByRole('button', { name: 'Send for review' }).click()
+  await page.getByRole('dialog', { name: 'Send for review' }).getByRole('link', { name: 'People' }).click()
+  await expect(page.getByRole('button', { name: 'Make an invitation link' })).toBeVisible()
 })

@@ -100,7 +100,7 @@ test('a file that cannot be taken is refused with its reason, and nothing that w
   await choose('large.md', Buffer.alloc(5 * 1024 * 1024 + 1, 'a'))
   await expect(alert).toHaveText('large.md is larger than 5 MB. Split it into several designs.')
   await choose('latin.md', Buffer.from('# Caf\xe9\n', 'latin1'))
-  await expect(alert).toContainText('latin.md is not UTF-8 text: byte 6 belongs to no character.')
+  await expect(alert).toContainText('latin.md: The file is not UTF-8 text: byte 5 does not belong to any character. It may be in Windows-1252.')
   await expect(page.getByLabel('Or paste the text')).toHaveValue('# Pasted before\n')
 
   // What only the server sees, it says; the file stays chosen.

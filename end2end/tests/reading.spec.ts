@@ -185,7 +185,7 @@ test('whoever leaves the text by a link finds the next page alive', async ({ sta
   // Until the text is alive too, there is nothing that could go wrong with it.
   await select(page, 'p')
   await expect(page.getByRole('button', { name: 'Comment', exact: true })).toBeVisible()
-  await page.getByRole('link', { name: 'Settings' }).click()
+  await page.getByRole('link', { name: 'Settings', exact: true }).click()
   await expect(page.getByRole('heading', { name: 'Settings' })).toBeVisible()
   await page.getByLabel('Name', { exact: true }).fill('Ann Other')
   await page.getByRole('button', { name: 'Change name' }).click()

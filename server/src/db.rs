@@ -14,6 +14,7 @@ pub mod decisions;
 pub mod designs;
 pub mod documents;
 pub mod drafts;
+pub mod fields;
 pub mod ground;
 pub mod groups;
 pub mod history;

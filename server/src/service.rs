@@ -21,6 +21,7 @@ mod decisions;
 mod designs;
 mod facts;
 pub mod fault;
+mod fields;
 mod forms;
 mod groups;
 pub mod hearing;

@@ -18,13 +18,13 @@ export interface Page<T> {
   next: string | null;
 }
 
-/** Calls a function. A form's fields go as a form, an object as JSON: each function reads one of the two. */
-export async function ask<T>(name: string, what: URLSearchParams | object, signal?: AbortSignal): Promise<T> {
+/** Calls a function. A form's fields go as a form, an object as JSON: each function reads one of the two. `keepalive`: it may outlive its page. */
+export async function ask<T>(name: string, what: URLSearchParams | object, signal?: AbortSignal, keepalive = false): Promise<T> {
   const form = what instanceof URLSearchParams;
   const headers = { accept: "application/json", "content-type": form ? "application/x-www-form-urlencoded" : "application/json" };
   let answer: Response;
   try {
-    answer = await fetch(`/rpc/${name}`, { method: "POST", headers, body: form ? what : JSON.stringify(what), signal: signal ?? null });
+    answer = await fetch(`/rpc/${name}`, { method: "POST", headers, body: form ? what : JSON.stringify(what), signal: signal ?? null, keepalive });
     if (answer.ok) return (await answer.json()) as T;
   } catch (error) {
     if (signal?.aborted) throw error;

@@ -6,6 +6,7 @@ import type { Arrival } from "./device/arrive.ts";
 import { holdRelease } from "./device/hold-release.ts";
 import { forgetHere, rememberHere } from "./device/last-here.ts";
 import { Early } from "./early.ts";
+import { FieldDrafts } from "./field-drafts.ts";
 import { rescueFocus } from "./focus-rescue.ts";
 import { holdPresses } from "./held-press.ts";
 import { listen } from "./listen.ts";
@@ -13,9 +14,11 @@ import { listen } from "./listen.ts";
 import { unsent, wipeOnSignOut } from "./offline-store.ts";
 import { followPages } from "./page-change.ts";
 import { awaits, followLinks } from "./page-wait.ts";
+import { teamHere } from "./palette/teams.ts";
 import { isMac } from "./platform.ts";
 import { followDrawn } from "./reader/drawn.ts";
 import { forgetChoices } from "./recent-choices.ts";
+import { leaveWithOtherTabs, tellOtherTabs } from "./session-ended.ts";
 import { listenForShortcuts } from "./shortcuts/listen.ts";
 import { localiseTimes } from "./times.ts";
 import { countUnkept } from "./unkept.ts";
@@ -29,6 +32,7 @@ let arrived = "";
 let hasSettled: () => void = () => undefined;
 /** Resolves when what may not be kept for them is gone. */
 const settled = new Promise<void>((resolve) => (hasSettled = resolve));
+const drafts = new FieldDrafts();
 
 function mount(element: HTMLElement, options: string, onEvent: OnEvent): EditorHandle {
   const parsed = JSON.parse(options) as EditorOptions;
@@ -71,6 +75,7 @@ const quorum = {
     arrived = arrival;
     const parsed = JSON.parse(arrival) as Arrival;
     rememberHere(parsed);
+    drafts.arrive(parsed);
     // Without it, pages need the network; the next page tries again.
     void import("./device/arrive.ts").then(({ settle }) => settle(parsed)).then(hasSettled, hasSettled);
   },
@@ -85,6 +90,14 @@ const quorum = {
     const parsed = JSON.parse(options) as EditorOptions;
     if (parsed.copy) void import("./device/arrive.ts").then(({ keepSeen }) => keepSeen(parsed)).catch(() => undefined);
   },
+  /** Keeps what a field of the team whose page this is holds; an empty text forgets it. */
+  keepField(field: string, text: string): void {
+    drafts.keep({ team: teamHere() ?? "", field, text });
+  },
+  /** What was left in such a field; null: nothing. */
+  keptField(field: string): Promise<string | null> {
+    return drafts.find(teamHere() ?? "", field);
+  },
   /** Something more is fetched for the page, or has arrived. */
   awaits,
   /** Shows in an empty element what of an account is on this device. */
@@ -95,15 +108,17 @@ const quorum = {
   },
   /** How many changes of an account are only on this device, or only in this page. */
   async unsent(account: string): Promise<number> {
-    return (await unsent(account)) + countUnkept();
+    return (await unsent(account)) + countUnkept() + drafts.onlyHere(account).length;
   },
   /** Hands the person every text with such changes, as files. */
   async download(account: string): Promise<void> {
-    await (await import("./rescue.ts")).download(account);
+    await (await import("./rescue.ts")).download(account, drafts.onlyHere(account));
   },
   /** Removes an account's copies from this device, and what it chose last. Ask `unsent` first. */
   async wipe(account: string): Promise<void> {
     forgetChoices(account);
+    drafts.wipe(account);
+    tellOtherTabs();
     forgetHere();
     await wipeOnSignOut(account);
   },
@@ -118,6 +133,7 @@ declare global {
 
 window.quorum = quorum;
 followOtherTabs();
+leaveWithOtherTabs(() => arrived && drafts.wipe((JSON.parse(arrived) as Arrival).account));
 localiseTimes();
 rescueFocus();
 holdPresses();
@@ -129,7 +145,7 @@ editor = early?.handle ?? null;
 if (document.documentElement.hasAttribute("data-offline")) void import("./device/offline-page.ts").then(({ showOfflinePage }) => showOfflinePage());
 else listenForShortcuts(() => editor);
 addEventListener("input", ({ target }) => {
-  if (!(target instanceof HTMLTextAreaElement && target.closest(".thread-form") && target.value.includes("@"))) return;
+  if (!(target instanceof HTMLTextAreaElement && target.closest(".thread-form, .verdict-form") && target.value.includes("@"))) return;
   void import("./aids/addressing.ts").then(({ offerPeople }) => offerPeople(target));
 });
 if (isMac) document.documentElement.dataset["mac"] = "";

@@ -1,6 +1,7 @@
 /** Hints from the server that something changed: one `/events` socket for the tab, however many parts of the page listen. */
 import { cameBack, wentAway } from "./away.ts";
 import type { Closable } from "./contract.ts";
+import { isTyping, offerSignIn } from "./session-ended.ts";
 import { Socket } from "./socket.ts";
 
 /** What is told after a reconnect or a slow start: hints may have been missed. */
@@ -60,7 +61,12 @@ function connect(): Socket {
     // Signed out or suspended: the pages find out by what they fetch next.
     ended: () => {
       cameBack();
-      tell(ALL);
+      if (!isTyping()) return tell(ALL);
+      offerSignIn(() => {
+        socket?.close();
+        socket = listeners.size > 0 ? connect() : null;
+        tell(ALL);
+      });
     },
   });
 }

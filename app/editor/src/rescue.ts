@@ -2,6 +2,7 @@
 import * as Y from "yjs";
 
 import type { SuggestedEdit } from "./contract.ts";
+import type { Draft } from "./field-drafts.ts";
 import { OfflineStore } from "./offline-store.ts";
 import { makeIn } from "./suggested-changes.ts";
 import { unkept, type Unkept } from "./unkept.ts";
@@ -67,14 +68,17 @@ function together(parts: readonly Part[]): string {
   return text;
 }
 
-/** Hands them to the person, a file each. */
-export async function download(account: string): Promise<void> {
-  for (const { proposal, text } of await keptTexts(account)) {
-    const anchor = document.createElement("a");
-    anchor.href = URL.createObjectURL(new Blob([text], { type: "text/markdown" }));
-    anchor.download = `unsent-${proposal}.md`;
-    anchor.click();
-    // The browser holds the text until told otherwise; a minute is enough for it to have begun.
-    setTimeout(() => URL.revokeObjectURL(anchor.href), 60_000);
-  }
+/** Hands them to the person, a file each, and what they typed into fields in one more. */
+export async function download(account: string, drafts: readonly Draft[] = []): Promise<void> {
+  if (drafts.length > 0) save("unsent-comments.md", drafts.map(({ text }) => text).join("\n\n---\n\n"));
+  for (const { proposal, text } of await keptTexts(account)) save(`unsent-${proposal}.md`, text);
+}
+
+function save(name: string, text: string): void {
+  const anchor = document.createElement("a");
+  anchor.href = URL.createObjectURL(new Blob([text], { type: "text/markdown" }));
+  anchor.download = name;
+  anchor.click();
+  // The browser holds the text until told otherwise; a minute is enough for it to have begun.
+  setTimeout(() => URL.revokeObjectURL(anchor.href), 60_000);
 }

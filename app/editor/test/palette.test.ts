@@ -1,10 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
+import { fold } from "../src/fold.ts";
 import { headingsOf } from "../src/palette/headings.ts";
 import type { Item } from "../src/palette/item.ts";
 import { match } from "../src/palette/match.ts";
 import { question, rank } from "../src/palette/rank.ts";
+import folded from "./folded.json";
 
 /** A text with what was found in brackets. */
 function marked(typed: string, text: string): string | null {
@@ -119,4 +121,11 @@ test("a sign keeps to one kind, and shows all of it", () => {
 test("what the server found stays, below what says so itself", () => {
   const found = item("Designs", "Retries", { passage: [{ text: "merge", marked: true }] });
   assert.deepEqual(shown("merge", [], [found, ...ITEMS]), ["Here: Merge", "Designs: Retries"]);
+});
+
+test("words are found and marked without their accents, as the server finds them", () => {
+  for (const [words = "", plain] of folded) assert.equal(fold(words).text, plain);
+  assert.equal(marked("lodz", "In Łódź"), "In [Łódź]");
+  assert.equal(marked("strasse", "Straße 1"), "[Straße] 1");
+  assert.equal(marked("café", "Cafe\u0301s"), "[Cafe\u0301]s");
 });

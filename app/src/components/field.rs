@@ -121,6 +121,26 @@ pub fn Password(
     }
 }
 
+/// A day, or none.
+#[component]
+pub fn DateInput(
+    /// The name in the form.
+    name: &'static str,
+    /// As `2027-01-31`; empty: none.
+    day: RwSignal<String>,
+) -> impl IntoView {
+    view! {
+        <input
+            class=move || if day.with(String::is_empty) { "input no-day" } else { "input" }
+            name=name
+            type="date"
+            value=day.get_untracked()
+            prop:value=day
+            on:change=move |event| day.set(event_target_value(&event))
+        />
+    }
+}
+
 /// The hint and the problem below an input, under the id that its `aria-describedby` names.
 #[component]
 fn About(id: String, hint: String, problem: Signal<Option<String>>) -> impl IntoView {

@@ -8,7 +8,7 @@ use leptos::wasm_split::wasm_split;
 
 use super::Call;
 use super::thread::{CardActs, EditForm, Fold, ReplyForm, SignsView, SuggestionView, WordingsDialog};
-use super::thread_margin::{AcceptAllForm, AttachButton, ComposerForm, NewsAloud};
+use super::thread_margin::{AcceptAllForm, AttachButton, ComposerForm, Margin, NewsAloud, restore};
 use crate::api::threads::StartThread;
 use crate::error::Result;
 use crate::model::ids::CommentId;
@@ -21,6 +21,13 @@ pub fn composer(start: Call<StartThread>) -> Result<AnyView> {
     Ok(view! { <ComposerForm start/> }.into_any())
 }
 
+/// Opens it with what was left in it.
+#[wasm_split(review, wasm_split_path = leptos::wasm_split, fallible)]
+pub fn restore_composer(margin: Margin, kept: String) -> Result<()> {
+    restore(&margin, &kept);
+    Ok(())
+}
+
 /// The form of a reply.
 #[wasm_split(review, wasm_split_path = leptos::wasm_split, fallible)]
 pub fn reply(thread: Memo<Thread>, fold: Fold) -> Result<AnyView> {
@@ -29,8 +36,8 @@ pub fn reply(thread: Memo<Thread>, fold: Fold) -> Result<AnyView> {
 
 /// The form that replaces a comment while its writer changes it.
 #[wasm_split(review, wasm_split_path = leptos::wasm_split, fallible)]
-pub fn edit(id: CommentId, body: String, editing: RwSignal<bool>) -> Result<AnyView> {
-    Ok(view! { <EditForm id body editing/> }.into_any())
+pub fn edit(id: CommentId, body: String, editing: RwSignal<bool>, pressed: bool) -> Result<AnyView> {
+    Ok(view! { <EditForm id body editing pressed/> }.into_any())
 }
 
 /// What a thread suggests.

@@ -15,8 +15,19 @@ pub fn Refusal<T>(
 where
     T: Clone + Send + Sync + 'static,
 {
-    move || {
-        let words = of.with(|answer| answer.as_ref()?.as_ref().err().map(ToString::to_string));
-        words.map(|words| view! { <Notice tone=Tone::Danger>{words}</Notice> })
+    move || of.with(|answer| answer.as_ref()?.as_ref().err().map(said))
+}
+
+/// Without the answer's type, so that it is compiled once.
+fn said(error: &AppError) -> AnyView {
+    if *error != AppError::SignedOut {
+        let words = error.to_string();
+        return view! { <Notice tone=Tone::Danger>{words}</Notice> }.into_any();
     }
+    view! {
+        <Notice tone=Tone::Danger>
+            "You have been signed out. " <a href="/sign-in" target="_blank">"Sign in (opens a new tab)"</a> ", then send this again."
+        </Notice>
+    }
+    .into_any()
 }

@@ -75,5 +75,6 @@ fn became(review: &Review) -> Option<String> {
         Standing::Withdrawn => Some("Withdrawn.".into()),
         Standing::Dismissed { by, reason } => Some(format!("Dismissed by {}: {reason}", by.name)),
         Standing::Lapsed => Some("Lapsed: its giver left the team.".into()),
+        Standing::Barred(why) => Some(format!("Does not count: {} is {} now.", review.by.name, why.words())),
     }
 }

@@ -16,7 +16,7 @@ pub fn ReviewerList(
     /// What can be done about somebody who is waited for, below their name.
     acts: Callback<AccountId, AnyView>,
 ) -> impl IntoView {
-    let row = move |Reviewer { person, why, awaited, since, verdict }: Reviewer| {
+    let row = move |Reviewer { person, why, awaited, since, verdict, .. }: Reviewer| {
         let since = since.map(|at| view! { " · " <Moment at/> });
         let acts = person.id.filter(|_| awaited).map(|account| acts.run(account));
         view! {

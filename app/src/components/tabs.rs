@@ -12,7 +12,8 @@ pub fn Tabs(
     children: Children,
 ) -> impl IntoView {
     view! {
-        <nav class="tabs" aria-label=label>
+        // Firefox makes a stop of whatever can scroll.
+        <nav class="tabs" aria-label=label tabindex="-1">
             {children()}
         </nav>
     }

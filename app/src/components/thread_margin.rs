@@ -12,6 +12,7 @@ mod news;
 mod place;
 mod shown;
 mod stack;
+mod unsent;
 
 use leptos::html::Div;
 use leptos::prelude::*;
@@ -31,6 +32,7 @@ pub(super) use self::news::NewsAloud;
 use self::place::place_cards;
 pub use self::shown::Shown;
 use self::shown::ShownChoice;
+pub use self::unsent::restore;
 use super::Icon;
 use super::thread::ThreadCard;
 use crate::model::thread::{Anchor, Thread};

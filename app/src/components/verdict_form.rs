@@ -3,7 +3,7 @@
 use leptos::prelude::*;
 
 use super::keys::send_on_enter;
-use super::{Call, CallForm, Notice, Refusal, Submit, Tone};
+use super::{Call, CallForm, FieldDraft, Notice, Refusal, Submit, Toasts, Tone};
 use crate::api::reviews::SubmitReview;
 use crate::model::ids::ProposalId;
 use crate::model::review::Verdict;
@@ -30,13 +30,14 @@ pub fn VerdictForm(
     /// Called when the verdict was published.
     changed: Callback<()>,
 ) -> impl IntoView {
-    let submit = Call::<SubmitReview>::new();
-    let summary = RwSignal::new(String::new());
+    let (submit, toasts) = (Call::<SubmitReview>::new(), expect_context::<Toasts>());
+    let summary = FieldDraft::new(format!("review {proposal}"), String::new());
     // Nothing is chosen beforehand: an approval is said, never left standing.
     let verdict = RwSignal::new(None);
     Effect::new(move |_| {
         if matches!(submit.value().get(), Some(Ok(_))) {
-            summary.set(String::new());
+            toasts.say("Your review is submitted.");
+            summary.discard();
             verdict.set(None);
             changed.run(());
         }
@@ -65,8 +66,8 @@ pub fn VerdictForm(
                         name="summary"
                         placeholder="In Markdown"
                         required=needs_words
-                        prop:value=summary
-                        on:input=move |event| summary.set(event_target_value(&event))
+                        prop:value=summary.text
+                        on:input=move |event| summary.typed(event)
                         on:keydown=send_on_enter
                     ></textarea>
                 </label>
@@ -85,7 +86,7 @@ fn choice(each: Verdict, verdict: RwSignal<Option<Verdict>>) -> impl IntoView {
     let (name, about) = match each {
         Verdict::Approve => ("Approve", "Good to merge as far as I am concerned."),
         Verdict::RequestChanges => ("Request changes", "Must not be merged before I say otherwise."),
-        Verdict::Comment => ("Comment", "Remarks only, no verdict."),
+        Verdict::Comment => ("Comment", "Remarks only. If you were asked to review, you still are."),
     };
     view! {
         <label class="choice">

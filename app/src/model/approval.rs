@@ -2,6 +2,8 @@
 //!
 //! There is no policy under which an approval counts for text its giver could not have seen, or for an author's own text.
 
+use serde::{Deserialize, Serialize};
+
 use super::account::Person;
 use super::ids::AccountId;
 use super::review::Verdict;
@@ -46,6 +48,40 @@ pub enum Fate {
     Dismissed,
     /// Its giver left the team.
     Lapsed,
+    /// It is an approval, and its giver cannot review at present.
+    Barred(Barred),
+}
+
+/// Why a member of a team cannot review.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Barred {
+    /// Their role does not allow it.
+    Viewer,
+    /// Their account is suspended.
+    Suspended,
+}
+
+impl Barred {
+    /// What they are, behind "is" or "was".
+    pub fn words(self) -> &'static str {
+        match self {
+            Self::Viewer => "a viewer",
+            Self::Suspended => "suspended",
+        }
+    }
+}
+
+impl std::str::FromStr for Barred {
+    type Err = String;
+
+    fn from_str(word: &str) -> Result<Self, String> {
+        match word {
+            "viewer" => Ok(Self::Viewer),
+            "suspended" => Ok(Self::Suspended),
+            _ => Err(format!("“{word}” keeps nobody from reviewing")),
+        }
+    }
 }
 
 /// A verdict that was given.

@@ -10,6 +10,7 @@ use super::ids::ThreadId;
 use super::lifecycle::Life;
 use super::practice::Asked;
 use super::review::{Standing, Verdict};
+use super::suggestion::{Edit, State};
 use super::thread::Kind;
 
 /// A decision in a design's list.
@@ -126,6 +127,9 @@ pub struct Risk {
     pub quote: String,
     /// Who began it.
     pub by: String,
+    /// What it suggested to change. Not stored with the record.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub edits: Vec<Edit>,
 }
 
 /// A thread that was resolved before the merge; names are those of the day.
@@ -141,8 +145,14 @@ pub struct Settled {
     pub by: Person,
     /// Who resolved it.
     pub resolver: Person,
-    /// What was said last.
+    /// What was said last; empty: nobody said anything to a suggestion.
     pub last: Word,
+    /// What it suggested to change. Not stored with the record.
+    #[serde(default)]
+    pub edits: Vec<Edit>,
+    /// What became of that.
+    #[serde(default)]
+    pub outcome: Option<State>,
 }
 
 /// What somebody said, as Markdown, cut after 1,000 characters: the thread has the rest.

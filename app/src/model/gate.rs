@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 
 use super::account::Person;
-use super::approval::{Accepted, Covered, Editorial, Frozen, Given, Held, carried_from, covered};
+use super::approval::{Accepted, Covered, Editorial, Fate, Frozen, Given, Held, carried_from, covered, replaced};
 use super::ids::AccountId;
 use super::owner::Owner;
 use super::policy::{Cover, Policy};
@@ -169,7 +169,7 @@ pub struct Facts {
     pub given: Vec<Given>,
     /// Who has written in the newest revision.
     pub authors: Vec<AccountId>,
-    /// Who was asked to review.
+    /// Whom the newest revision waits for.
     pub asked: Vec<Person>,
     /// Who began open blocking threads, and how many each.
     pub blocking: Vec<(Person, usize)>,
@@ -218,6 +218,19 @@ impl Facts {
             }
         }
         sections
+    }
+
+    /// Whose approval would stand if they could review, as sentences with a space before each.
+    fn barred(&self) -> String {
+        let mut sentences = Vec::new();
+        for (index, given) in self.given.iter().enumerate() {
+            if let Fate::Barred(why) = given.fate
+                && !replaced(&self.given, index)
+            {
+                sentences.push(format!(" {} is {} now, so their approval does not count.", given.by.name, why.words()));
+            }
+        }
+        sentences.concat()
     }
 
     fn covered_by(&self, cover: Cover) -> Vec<Covered<'_>> {

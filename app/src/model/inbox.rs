@@ -2,23 +2,22 @@
 //!
 //! | what happens in a proposal | whose turn it becomes | whose it is no longer |
 //! |---|---|---|
-//! | a revision is sent | whoever is asked, was asked before, owns what it changes, or gave a verdict that stands; whoever its text names first, alone or as one of a group | everybody's who was told a verdict on the one before |
-//! | a verdict on the newest revision, with what was kept for it | its authors': whoever opened it and whoever wrote in it; everybody's in the discussions that replies in it answer | its giver's, who was asked or named, and theirs who were asked only as one of the same group |
-//! | a verdict on an older one | its authors' | its giver's, who was named |
-//! | a verdict is taken back or dismissed | its giver's again, if they were asked, and their group's | its authors' who were told of it |
-//! | somebody who judged the newest revision leaves a group, or the team | theirs who were asked as one of that group, if nobody else of it has judged it | |
-//! | somebody who is asked declines | whoever's who asked them, or theirs who do it instead | theirs |
-//! | an editor does not wait for somebody who is asked | | theirs |
+//! | it begins to wait for somebody's review (the view `awaited`): a revision is sent, a verdict ends, somebody joins a group or becomes an owner | theirs | |
+//! | it waits for them no longer: they or one of their group approved or requested changes, they declined, were excused, or cannot review any more | | theirs |
+//! | a revision is sent | whoever its text names first, alone or as one of a group | everybody's who was told a verdict on the one before |
+//! | a verdict, with what was kept for it | its authors': whoever opened it and whoever wrote in it; everybody's in the discussions that replies in it answer | its giver's, who was named; its authors' in the giver's comments and suggestions, for which it stands |
+//! | a verdict is taken back or dismissed | | its authors' who were told of it |
+//! | somebody who is asked declines | whoever's who asked them, or theirs who do it instead | |
 //! | the day by which it is to be judged comes near, or has passed | everybody's again for whom it waits | |
 //! | a discussion begins, changes are suggested | its authors' | |
-//! | a comment that mentions somebody | theirs | |
+//! | a comment, a summary or a reason that mentions somebody for the first time | theirs | |
 //! | a reply | everybody's in that discussion, and whoever opened the proposal | whose reply it is, in that discussion |
 //! | a discussion is assigned, answered, or not answered after all | whose it is then (`thread/turn.rs`) | everybody else's, in that discussion |
 //! | a discussion is settled or reopened, a suggestion decided | | whoever does it, in that discussion |
 //! | a merge | | everybody's |
 //! | closed, or its design archived | everybody's again once that is undone | everybody's |
 //!
-//! Nobody's turn comes by what they do themselves. An entry can be put away and brought back by hand. Whoever watches a proposal is told what
+//! Nobody gets mail of what they do themselves. An entry can be put away and brought back by hand. Whoever watches a proposal is told what
 //! happened last in it, which makes it nobody's turn.
 
 mod list;
@@ -136,6 +135,20 @@ pub enum Handed {
     Reopened,
 }
 
+/// Where somebody was mentioned, when it was neither in a revision nor in a comment.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Within {
+    /// A verdict's summary.
+    Review,
+    /// The reason for something in an open proposal.
+    Reason,
+    /// The reason for closing it.
+    Closing,
+    /// The reason for a design's new state.
+    State,
+}
+
 /// What the sentence of an entry needs beyond its reason; stored with it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Detail {
@@ -166,7 +179,10 @@ pub struct Detail {
     /// How many suggestions did.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub suggestions: Option<usize>,
-    /// The passage the thread is on.
+    /// Where they were mentioned.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub within: Option<Within>,
+    /// The passage the thread is on, or the words that mention them.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub quote: Option<String>,
     /// The thread was started, not replied in.
@@ -184,6 +200,11 @@ pub struct Detail {
 }
 
 impl Detail {
+    /// Of a mention in these words.
+    pub fn mention(within: Within, words: &str) -> Self {
+        Self { within: Some(within), quote: Some(shortened(words, QUOTE)), ..Self::default() }
+    }
+
     /// The sentence after the actor's name.
     pub fn sentence(&self, reason: Reason) -> String {
         let revision = self.revision.map_or_else(|| "it".into(), |number| format!("revision {number}"));
@@ -240,12 +261,15 @@ impl Detail {
         format!("{} {what}", actor.name)
     }
 
-    /// That somebody was mentioned, or a group of theirs: in a revision, else in a discussion.
+    /// That somebody was mentioned, or a group of theirs: in a summary, a reason, a revision, else in a discussion.
     fn mentioned(&self, who: &str) -> String {
         let who = self.group.as_ref().map_or_else(|| who.to_owned(), |group| format!("@{group}"));
-        match self.revision {
-            Some(revision) => format!("mentioned {who} in revision {revision}"),
-            None => format!("mentioned {who} {}", self.place()),
+        let words = self.quote.as_deref().unwrap_or_default();
+        match (self.within, self.revision) {
+            (Some(Within::Review), _) => format!("mentioned {who} in a review: “{words}”"),
+            (Some(_), _) => format!("mentioned {who}: “{words}”"),
+            (None, Some(revision)) => format!("mentioned {who} in revision {revision}"),
+            (None, None) => format!("mentioned {who} {}", self.place()),
         }
     }
 

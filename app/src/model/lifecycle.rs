@@ -75,6 +75,8 @@ pub struct Clearance {
 /// An open proposal.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Waiting {
+    /// Its id.
+    pub id: super::ids::ProposalId,
     /// P-2 of the design.
     pub number: i32,
     /// What it would change.

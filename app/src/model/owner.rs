@@ -37,8 +37,14 @@ impl Owner {
     }
 }
 
+/// An anchor behind the words, `{#storage}`, is not part of them.
 fn lower(heading: &str) -> impl Iterator<Item = char> {
-    heading.chars().flat_map(char::to_lowercase)
+    heading
+        .strip_suffix('}')
+        .and_then(|rest| rest.rsplit_once(" {#"))
+        .map_or(heading, |(words, _)| words)
+        .chars()
+        .flat_map(char::to_lowercase)
 }
 
 /// Those of whose sections the newest revision changes something, one that would go included.

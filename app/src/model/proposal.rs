@@ -76,6 +76,7 @@ pub struct ProposalLine {
 
 /// The frame of a proposal's page, the same on all its tabs.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[expect(clippy::struct_excessive_bools, reason = "each is a fact of its own, and any may go with any other")]
 pub struct ProposalPage {
     /// Its id; also the name of its socket.
     pub id: ProposalId,
@@ -113,6 +114,8 @@ pub struct ProposalPage {
     pub wrote: bool,
     /// The asking account was asked to review it.
     pub asked: bool,
+    /// The asking account may merge, and the newest revision has all that the gate asks of it.
+    pub mergeable: bool,
     /// Its revisions, newest first.
     pub revisions: Vec<RevisionLine>,
     /// Open threads, detached ones included.

@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 
 use super::account::Person;
+use super::approval::Barred;
 use super::ids::{AccountId, GroupId};
 use super::sentence::and_others;
 
@@ -91,6 +92,8 @@ pub struct Request {
     pub awaited: bool,
     /// Since when.
     pub since: Option<OffsetDateTime>,
+    /// Why they cannot review at present.
+    pub barred: Option<Barred>,
 }
 
 impl Request {
@@ -121,6 +124,7 @@ pub fn why(requests: &[&Request], due: Option<&str>) -> String {
     }
     match requests.first() {
         Some(Request { awaited: true, .. }) => reasons.extend(due.map(|due| format!("due on {due}"))),
+        Some(Request { barred: Some(why), .. }) => reasons.push(format!("{} now, so not waited for", why.words())),
         Some(Request { excused: true, .. }) => reasons.push("excused".into()),
         Some(Request { declined: Some(reason), .. }) if reason.is_empty() => reasons.push("handed it on".into()),
         Some(Request { declined: Some(reason), .. }) => reasons.push(format!("declined: {reason}")),
@@ -154,6 +158,7 @@ mod tests {
                 excused: false,
                 awaited: false,
                 since: None,
+                barred: None,
             }
         };
         let (asked, storage, rollout) = (request(None, None), request(None, Some("Storage")), request(None, Some("Rollout")));

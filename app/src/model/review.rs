@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 
 use super::account::Person;
+use super::approval::Barred;
 use super::ids::ReviewId;
 
 /// What a reviewer says of a revision.
@@ -62,6 +63,8 @@ pub enum Standing {
     },
     /// Its giver left the team.
     Lapsed,
+    /// It is an approval that does not count while its giver cannot review.
+    Barred(Barred),
 }
 
 /// One published review.
@@ -108,6 +111,8 @@ pub struct Reviewer {
     pub person: Person,
     /// Why they are: "Asked by Ada; in @security".
     pub why: String,
+    /// The next revision will ask them.
+    pub asked: bool,
     /// The newest revision waits for them.
     pub awaited: bool,
     /// Since when.

@@ -76,6 +76,7 @@ pub(crate) mod tests {
             role,
             wrote: true,
             asked: false,
+            mergeable: false,
             revisions: Vec::new(),
             open_threads: 0,
         }

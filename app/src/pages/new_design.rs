@@ -16,15 +16,15 @@ use super::door::arrive;
 use super::frame::TeamCrumb;
 use super::links;
 use super::params::text_param;
-use crate::components::Icon;
+use crate::components::{FieldDraft, Icon};
 use crate::error::AppError;
 use crate::model::design::Created;
 
 /// What was typed so far: it outlives the change from one form to the other.
-#[derive(Clone, Copy, Default)]
+#[derive(Clone, Copy)]
 struct Kept {
     title: RwSignal<String>,
-    pasted: RwSignal<String>,
+    pasted: FieldDraft,
     chosen: RwSignal<Option<Chosen>>,
 }
 
@@ -42,7 +42,7 @@ pub fn NewDesign() -> impl IntoView {
             </a>
         }
     };
-    let kept = Kept::default();
+    let kept = Kept { title: RwSignal::default(), pasted: FieldDraft::new("import".into(), String::new()), chosen: RwSignal::default() };
     let form =
         move || if import.get() { view! { <ImportForm team kept/> }.into_any() } else { view! { <TemplateForm team kept/> }.into_any() };
     view! {

@@ -131,17 +131,8 @@ pub async fn merged(db: &mut PgConnection, ground: &Ground, version: i32) -> sql
 /// Of these accounts, those that are in the team, may sign in and may at least comment.
 pub async fn able_to_review(db: impl PgExecutor<'_>, team: TeamId, accounts: &[AccountId]) -> sqlx::Result<Vec<AccountId>> {
     let ids: Vec<_> = accounts.iter().map(|account| account.0).collect();
-    let found = sqlx::query_scalar!(
-        "
-        select members.account
-        from members
-        join accounts on accounts.id = members.account and accounts.suspended_at is null
-        where members.team = $1 and members.account = any($2) and members.role <> 'viewer'
-        ",
-        team.0,
-        &ids,
-    )
-    .fetch_all(db)
-    .await?;
+    let found = sqlx::query_scalar!(r#"select account as "account!" from eligible where team = $1 and account = any($2)"#, team.0, &ids,)
+        .fetch_all(db)
+        .await?;
     Ok(found.into_iter().map(AccountId).collect())
 }

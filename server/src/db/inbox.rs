@@ -11,17 +11,19 @@ use uuid::Uuid;
 use super::{DbError, OnConstraint};
 use crate::clock::fresh_id;
 
-mod answered;
+mod awaited;
 mod lines;
 mod lists;
 mod others;
+mod round;
 mod waiting;
 mod watching;
 
-pub use answered::{answered, owed_again, passed_by, unanswered};
+pub use awaited::follow_awaited;
 pub use lines::{Line, lines};
 pub use lists::{Listed, dealt_with, turns, watched};
 pub use others::{Owed, owed};
+pub use round::{Remarks, fold_remarks};
 pub use waiting::{Awaited, waiting};
 pub use watching::{Happened, tell, unwatch, watch, watches};
 
@@ -137,7 +139,10 @@ pub async fn put_away(
     at: OffsetDateTime,
 ) -> sqlx::Result<bool> {
     let done = sqlx::query!(
-        "update inbox set done_at = coalesce(done_at, $4) where id = $1 and account = $2 and ($3::uuid is null or team = $3)",
+        "
+        update inbox set done_at = coalesce(done_at, $4), put_away = put_away or done_at is null
+        where id = $1 and account = $2 and ($3::uuid is null or team = $3)
+        ",
         item.0,
         account.0,
         team.map(|team| team.0),
@@ -157,7 +162,10 @@ pub async fn bring_back(
     waits: impl FnOnce() -> AppError,
 ) -> Result<bool, DbError> {
     let done = sqlx::query!(
-        "update inbox set done_at = null, untold_since = null where id = $1 and account = $2 and ($3::uuid is null or team = $3)",
+        "
+        update inbox set done_at = null, put_away = false, untold_since = null
+        where id = $1 and account = $2 and ($3::uuid is null or team = $3)
+        ",
         item.0,
         account.0,
         team.map(|team| team.0),

@@ -10,17 +10,17 @@ use uuid::Uuid;
 
 use super::{DbError, OnConstraint};
 
-/// A design's owners, and those of its labels, by heading and name. Only who is in the team can speak for one.
+/// A design's owners, and those of its labels, by heading and name. Only who can review in the team can speak for one.
 pub async fn of_design(db: impl PgExecutor<'_>, design: DesignId) -> sqlx::Result<Vec<Owner>> {
     let rows = sqlx::query!(
         r#"
         select owners.id, coalesce(owners.heading, '#' || owners.label) as "heading!", owners.label is not null as "label!",
             coalesce(accounts.name, '@' || groups.name) as "name!",
             array(
-                select members.account
-                from members
-                where members.team = designs.team and (members.account = owners.account or exists (
-                    select from group_members where group_members."group" = owners."group" and group_members.account = members.account
+                select eligible.account
+                from eligible
+                where eligible.team = designs.team and (eligible.account = owners.account or exists (
+                    select from group_members where group_members."group" = owners."group" and group_members.account = eligible.account
                 ))
             ) as "accounts!"
         from designs
@@ -92,7 +92,9 @@ pub async fn remove(db: impl PgExecutor<'_>, owner: OwnerId) -> sqlx::Result<()>
 /// Asks these owners to review a proposal, and no others. Who was asked already stays asked as of then.
 pub async fn request(db: &mut PgConnection, proposal: ProposalId, owners: &[OwnerId], at: OffsetDateTime) -> sqlx::Result<()> {
     let ids: Vec<Uuid> = owners.iter().map(|owner| owner.0).collect();
-    sqlx::query!("delete from review_requests where proposal = $1 and owner <> all($2)", proposal.0, &ids).execute(&mut *db).await?;
+    sqlx::query!("delete from review_requests where proposal = $1 and owner is not null and owner <> all($2)", proposal.0, &ids)
+        .execute(&mut *db)
+        .await?;
     sqlx::query!(
         r#"
         insert into review_requests (proposal, owner, requested_at)

@@ -79,10 +79,41 @@ pub async fn excuse(db: impl PgExecutor<'_>, proposal: ProposalId, account: Acco
     Ok(())
 }
 
-/// Who declined.
-pub async fn declined(db: impl PgExecutor<'_>, proposal: ProposalId) -> sqlx::Result<Vec<AccountId>> {
-    let accounts = sqlx::query_scalar!("select account from declined where proposal = $1", proposal.0);
-    Ok(accounts.fetch_all(db).await?.into_iter().map(AccountId).collect())
+/// A team's proposals that are in review.
+pub async fn in_review(db: impl PgExecutor<'_>, team: TeamId) -> sqlx::Result<Vec<ProposalId>> {
+    let ids = sqlx::query_scalar!(
+        "
+        select proposals.id from proposals join designs on designs.id = proposals.design
+        where designs.team = $1 and proposals.state = 'in_review'
+        ",
+        team.0,
+    );
+    Ok(ids.fetch_all(db).await?.into_iter().map(ProposalId).collect())
+}
+
+/// Asks these people by name, unless they are asked so already.
+pub async fn keep_asking(
+    db: impl PgExecutor<'_>,
+    proposal: ProposalId,
+    people: &[AccountId],
+    by: AccountId,
+    at: OffsetDateTime,
+) -> sqlx::Result<()> {
+    let people: Vec<Uuid> = people.iter().map(|account| account.0).collect();
+    sqlx::query!(
+        "
+        insert into review_requests (proposal, account, requested_by, requested_at)
+        select $1, person, $3, $4 from unnest($2::uuid[]) as person
+        on conflict do nothing
+        ",
+        proposal.0,
+        &people,
+        by.0,
+        at,
+    )
+    .execute(db)
+    .await?;
+    Ok(())
 }
 
 /// These are asked: that one of them declined counts no longer. A group's members have their reasons all the same.

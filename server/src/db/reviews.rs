@@ -1,7 +1,7 @@
 //! Reviews and who was asked for them. A review's row is never changed but for what happened to its verdict afterwards.
 
 use app::model::account::Person;
-use app::model::approval::{Fate, Given};
+use app::model::approval::{Barred, Fate, Given};
 use app::model::ids::{AccountId, ProposalId, ReviewId};
 use app::model::request::{Party, Request};
 use app::model::review::Verdict;
@@ -75,8 +75,12 @@ pub async fn all(db: impl PgExecutor<'_>, proposal: ProposalId) -> sqlx::Result<
         select reviews.id, reviews.revision, reviews.verdict, reviews.summary, reviews.carried_from, reviews.at,
             reviews.withdrawn_at is not null as "withdrawn!", reviews.lapsed_at is not null as "lapsed!",
             reviews.dismissed_at is not null as "dismissed!", coalesce(reviews.dismiss_reason, '') as "dismiss_reason!",
-            givers.id as "by?", givers.name as "by_name?", admins.id as "admin?", admins.name as "admin_name?"
+            givers.id as "by?", givers.name as "by_name?", admins.id as "admin?", admins.name as "admin_name?",
+            -- what counted in a merged proposal is in its decision
+            case when reviews.verdict = 'approve' and proposals.state <> 'merged' then barred(designs.team, reviews.account) end as barred
         from reviews
+        join proposals on proposals.id = reviews.proposal
+        join designs on designs.id = proposals.design
         left join accounts as givers on givers.id = reviews.account
         left join accounts as admins on admins.id = reviews.dismissed_by
         where reviews.proposal = $1
@@ -92,7 +96,7 @@ pub async fn all(db: impl PgExecutor<'_>, proposal: ProposalId) -> sqlx::Result<
                 (true, ..) => Fate::Withdrawn,
                 (_, true, _) => Fate::Dismissed,
                 (_, _, true) => Fate::Lapsed,
-                _ => Fate::Kept,
+                _ => row.barred.as_deref().map(word::<Barred>).transpose()?.map_or(Fate::Kept, Fate::Barred),
             };
             let given = Given { by: person(row.by, row.by_name), revision: row.revision, verdict: word(&row.verdict)?, fate };
             let dismissed = row.dismissed.then(|| (person(row.admin, row.admin_name), row.dismiss_reason));
@@ -158,14 +162,15 @@ pub async fn request(
     Ok(())
 }
 
-/// Everybody who is asked, each once, in the order of asking.
-pub async fn reviewers(db: impl PgExecutor<'_>, proposal: ProposalId) -> sqlx::Result<Vec<Person>> {
+/// Whom the newest revision waits for, in the order of asking.
+pub async fn awaited(db: impl PgExecutor<'_>, proposal: ProposalId) -> sqlx::Result<Vec<Person>> {
     let rows = sqlx::query!(
         "
         select people.id, people.name
-        from (select account, min(requested_at) as first from asked where proposal = $1 group by account) as asked
-        join accounts as people on people.id = asked.account
-        order by asked.first, people.id
+        from awaited
+        join accounts as people on people.id = awaited.account
+        where awaited.proposal = $1
+        order by awaited.since, people.id
         ",
         proposal.0,
     )
@@ -180,8 +185,10 @@ pub async fn requested(db: impl PgExecutor<'_>, proposal: ProposalId) -> sqlx::R
         r#"
         select people.id, people.name, askers.id as "by?", askers.name as "by_name?", groups.name as "group?",
             asked.heading, asked.components, asked.delegated as "delegated!", declined.reason as "declined?", coalesce(declined.excused, false) as "excused!",
-            awaited.account is not null as "awaited!", awaited.since as "since?"
+            awaited.account is not null as "awaited!", awaited.since as "since?", barred(designs.team, people.id)
         from asked
+        join proposals on proposals.id = $1
+        join designs on designs.id = proposals.design
         join accounts as people on people.id = asked.account
         left join accounts as askers on askers.id = asked.requested_by
         left join groups on groups.id = asked."group"
@@ -194,27 +201,30 @@ pub async fn requested(db: impl PgExecutor<'_>, proposal: ProposalId) -> sqlx::R
     )
     .fetch_all(db)
     .await?;
-    let requests = rows.into_iter().map(|row| Request {
-        person: person(Some(row.id), Some(row.name)),
-        group: row.group,
-        owns: row.heading,
-        components: row.components.unwrap_or_default(),
-        by: person(row.by, row.by_name),
-        delegated: row.delegated,
-        declined: row.declined,
-        excused: row.excused,
-        awaited: row.awaited,
-        since: row.since,
+    let requests = rows.into_iter().map(|row| {
+        Ok(Request {
+            person: person(Some(row.id), Some(row.name)),
+            group: row.group,
+            owns: row.heading,
+            components: row.components.unwrap_or_default(),
+            by: person(row.by, row.by_name),
+            delegated: row.delegated,
+            declined: row.declined,
+            excused: row.excused,
+            awaited: row.awaited,
+            since: row.since,
+            barred: row.barred.as_deref().map(word).transpose()?,
+        })
     });
-    Ok(requests.collect())
+    requests.collect()
 }
 
-/// Who is asked; only by what was asked `at` that moment, when given.
-pub async fn asked(db: impl PgExecutor<'_>, proposal: ProposalId, at: Option<OffsetDateTime>) -> sqlx::Result<Vec<AccountId>> {
+/// Who was asked `at` that moment.
+pub async fn asked(db: impl PgExecutor<'_>, proposal: ProposalId, at: OffsetDateTime) -> sqlx::Result<Vec<AccountId>> {
     let accounts = sqlx::query_scalar!(
-        r#"select distinct account as "account!" from asked where proposal = $1 and ($2::timestamptz is null or requested_at = $2)"#,
+        r#"select distinct account as "account!" from asked where proposal = $1 and requested_at = $2"#,
         proposal.0,
-        at,
+        at
     );
     Ok(accounts.fetch_all(db).await?.into_iter().map(AccountId).collect())
 }

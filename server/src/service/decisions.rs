@@ -8,6 +8,8 @@ use app::model::ids::{AccountId, ThreadId};
 use app::model::page::Page;
 use app::model::review::Standing;
 use app::model::role::Act;
+use app::model::suggestion::Edit;
+use app::model::thread::Anchor;
 
 use super::Service;
 use super::blocking::heavy;
@@ -38,6 +40,10 @@ impl Service {
         let found = db::decisions::find(&self.db, design, version).await.shown()?;
         let mut row = found.ok_or_else(|| AppError::NotFound(format!("There is no version {version} of D-{number}.")))?;
         self.forget_the_removed(&mut row).await.shown()?;
+        self.add_suggestions(&mut row).await.shown()?;
+        for thread in &mut row.settled {
+            thread.last.body = render::unaddressed(&thread.last.body);
+        }
         let before = if version > 1 { db::versions::numbered(&self.db, design, version - 1).await.shown()? } else { None };
         let texts = before.iter().map(|before| before.text.as_str()).chain([row.text.as_str()]);
         let known = self.known(in_team.team, numbers(texts)).await?;
@@ -74,6 +80,29 @@ impl Service {
             by: row.by,
             at: row.at,
         })
+    }
+
+    /// What its threads suggested. The record does not hold that, and need not: nobody can change it after the merge.
+    async fn add_suggestions(&self, row: &mut db::decisions::Row) -> sqlx::Result<()> {
+        let threads: Vec<ThreadId> = row.settled.iter().map(|one| one.thread).chain(row.risks.iter().map(|one| one.thread)).collect();
+        let (states, edits) = (db::suggestions::of(&self.db, &threads).await?, db::suggestions::edits(&self.db, &threads).await?);
+        let edits = |thread: ThreadId| {
+            let own = edits.iter().filter(|(of, _)| *of == thread);
+            let edit = |edit: &db::suggestions::Edit| Edit {
+                anchor: Anchor::Detached,
+                original: edit.passage.quote.clone(),
+                replacement: edit.replacement.clone(),
+            };
+            own.map(|(_, one)| edit(one)).collect()
+        };
+        for settled in &mut row.settled {
+            settled.edits = edits(settled.thread);
+            settled.outcome = states.iter().find(|suggestion| suggestion.thread == settled.thread).map(|suggestion| suggestion.state);
+        }
+        for risk in &mut row.risks {
+            risk.edits = edits(risk.thread);
+        }
+        Ok(())
     }
 
     /// The record's names are those of the day, but a removed account's name is removed from it too. The votes themselves stay.

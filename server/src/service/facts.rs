@@ -66,7 +66,7 @@ pub(super) async fn case(
         revisions,
         given: reviews.iter().map(|review| review.given.clone()).collect::<Vec<Given>>(),
         authors: authors.iter().filter_map(|author| author.id).collect::<Vec<AccountId>>(),
-        asked: db::reviews::reviewers(&mut *db, proposal).await?,
+        asked: db::reviews::awaited(&mut *db, proposal).await?,
         blocking: db::threads::blocking(&mut *db, proposal).await?,
         practices,
         architecture_errors: newest.and_then(|newest| newest.architecture_errors.clone()),
@@ -76,6 +76,12 @@ pub(super) async fn case(
         version: ground.version,
     };
     Ok(Case { facts, reviews, due: ground.due.map(|due| due.to_string()) })
+}
+
+/// The case of a proposal whose text is taken to be its newest revision's: what people think of it, without a look at the live text.
+pub(super) async fn case_as_revised(db: &mut PgConnection, ground: &Ground, newest: &Revision) -> Result<Case> {
+    let practices = asked(db, ground, &newest.text).await?;
+    case(db, ground, Some(newest), true, practices).await.shown()
 }
 
 /// The accepted texts that revisions are held against.

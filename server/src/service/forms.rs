@@ -32,7 +32,7 @@ pub fn slug(text: &str) -> Result<&str> {
 /// A name in links made of a name: `Payments & Billing` is `payments-billing`.
 pub fn slug_of(name: &str) -> String {
     let mut slug = String::new();
-    for letter in name.to_lowercase().chars() {
+    for letter in crate::fold::fold(name).chars() {
         if letter.is_ascii_alphanumeric() {
             slug.push(letter);
         } else if !slug.is_empty() && !slug.ends_with('-') {

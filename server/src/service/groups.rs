@@ -74,16 +74,8 @@ impl Service {
         // As it is now, so that each entry says who could answer for it from then on; null: it is gone.
         let what = json!({ "id": id, "group": after.into_iter().find(|group| group.id == id) });
         let event = audit::Event { team, by: Some(caller.account), did: "group_changed", what };
-        let at = self.clock.now();
-        let turns = if let Change::TakeOut(account) = change {
-            db::inbox::unanswered(&mut *tx, account, &[id], Some(caller.account), at).await.shown()?
-        } else {
-            Vec::new()
-        };
-        audit::append(&mut tx, event, at).await.shown()?;
-        tx.commit().await.shown()?;
-        self.tell_inboxes(turns);
-        Ok(())
+        audit::append(&mut tx, event, self.clock.now()).await.shown()?;
+        tx.commit().await.shown()
     }
 }
 

@@ -4,7 +4,7 @@ use app::backend::Inboxes;
 use app::error::{AppError, Result};
 use app::model::account::{Caller, Person};
 use app::model::ids::{InboxId, ProposalId};
-use app::model::inbox::{InboxItem, InboxList, awaited};
+use app::model::inbox::{InboxItem, InboxList, Within, awaited};
 use app::model::mailing::Mailing;
 use app::model::page::Page;
 use app::model::role::Act;
@@ -104,7 +104,12 @@ fn changes(caller: &Caller) -> Result<()> {
 
 /// An entry as a page shows it; links go by numbers, which no renaming changes.
 pub(super) fn item(entry: Line) -> InboxItem {
-    let page = format!("/teams/{}/designs/{}/proposals/{}/{}", entry.slug, entry.design, entry.proposal, entry.reason.tab());
+    let design = format!("/teams/{}/designs/{}", entry.slug, entry.design);
+    let page = match entry.detail.within {
+        Some(Within::State) => format!("{design}/history"),
+        Some(_) => format!("{design}/proposals/{}/review", entry.proposal),
+        None => format!("{design}/proposals/{}/{}", entry.proposal, entry.reason.tab()),
+    };
     let link = entry.thread.map_or_else(|| page.clone(), |thread| format!("{page}?thread={thread}"));
     InboxItem {
         id: Some(entry.id),

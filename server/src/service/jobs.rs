@@ -1,7 +1,7 @@
 //! Work that follows a transaction: asked for in it, done after it, tried again until it is done. Survives a restart.
 
 use app::error::{AppError, Result};
-use app::model::ids::DesignId;
+use app::model::ids::{DesignId, TeamId};
 use serde::{Deserialize, Serialize};
 use time::{Duration, OffsetDateTime};
 use tokio_util::sync::CancellationToken;
@@ -11,6 +11,7 @@ use super::fault::Shown;
 use crate::db;
 
 mod arrive;
+mod ask;
 mod remind;
 
 pub(crate) use remind::Remind;
@@ -101,15 +102,17 @@ impl Service {
 
     async fn run(&self, due: &db::jobs::Due) -> Result<()> {
         let design = due.payload.get("design").and_then(|id| serde_json::from_value::<DesignId>(id.clone()).ok());
-        match (due.kind.as_str(), design) {
-            ("arrive", Some(design)) => {
+        let team = due.payload.get("team").and_then(|id| serde_json::from_value::<TeamId>(id.clone()).ok());
+        match (due.kind.as_str(), design, team) {
+            ("arrive", Some(design), _) => {
                 self.bring_versions(design).await?;
                 self.index_design(design).await
             }
-            ("index", Some(design)) => self.index_design(design).await,
-            ("remind", _) => self.remind(&due.payload).await,
+            ("index", Some(design), _) => self.index_design(design).await,
+            ("ask", _, Some(team)) => self.ask_awaited(team).await,
+            ("remind", ..) => self.remind(&due.payload).await,
             // Of a newer Quorum, which will do it: during an update both run.
-            (kind, _) => Err(AppError::Unavailable(format!("This version does not know the job “{kind}”."))),
+            (kind, ..) => Err(AppError::Unavailable(format!("This version does not know the job “{kind}”."))),
         }
     }
 }

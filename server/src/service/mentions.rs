@@ -1,12 +1,18 @@
-//! Who is mentioned by a text or a comment that names people and groups.
+//! Who is mentioned by words that name people and groups, and telling them.
 
 use std::collections::BTreeSet;
 
-use app::model::ids::{AccountId, TeamId};
+use app::model::account::Caller;
+use app::model::ids::{AccountId, ProposalId, TeamId};
+use app::model::inbox::{Detail, Reason, Within};
+use app::model::named::Called;
 use app::model::request::Party;
-use sqlx::PgExecutor;
+use sqlx::{PgConnection, PgExecutor};
+use time::OffsetDateTime;
 
 use crate::db;
+use crate::db::inbox::Turn;
+use crate::render;
 
 /// So many people are told at once; a text that names more is a list of people.
 const MOST: usize = 100;
@@ -35,4 +41,42 @@ pub(super) async fn mentioned(db: impl PgExecutor<'_>, team: TeamId, parties: &B
     }
     mentioned.retain(|mentioned| !mentioned.people.is_empty());
     Ok(mentioned)
+}
+
+/// Those of a team whose name stands behind an `@` in these words.
+pub(super) async fn called(db: impl PgExecutor<'_>, team: TeamId, words: &str) -> sqlx::Result<Vec<Called>> {
+    if words.contains('@') { db::mentions::called(db, team, words).await } else { Ok(Vec::new()) }
+}
+
+/// A summary or a reason, which is kept as it was written.
+pub(super) struct Words<'a> {
+    pub team: TeamId,
+    pub proposal: ProposalId,
+    pub within: Within,
+    pub text: &'a str,
+}
+
+/// Tells whom they call by name, but for those who are `told_anyway`; answers whose inboxes changed.
+pub(super) async fn tell_named(
+    tx: &mut PgConnection,
+    caller: &Caller,
+    Words { team, proposal, within, text }: Words<'_>,
+    told_anyway: &[AccountId],
+    at: OffsetDateTime,
+) -> sqlx::Result<Vec<AccountId>> {
+    let addressed = render::addressed(text, &called(&mut *tx, team, text).await?);
+    let detail = Detail::mention(within, &render::unaddressed(text));
+    let turn = Turn { reason: Reason::Mentioned, team, proposal, thread: None, actor: caller.account, detail: &detail, at };
+    tell(tx, &addressed, told_anyway, turn).await
+}
+
+/// Makes it the turn of whom a Markdown text mentions, but not its writer's and not theirs who are `told_anyway`; answers whose it is.
+pub(super) async fn tell(tx: &mut PgConnection, markdown: &str, told_anyway: &[AccountId], turn: Turn<'_>) -> sqlx::Result<Vec<AccountId>> {
+    let mut told = Vec::new();
+    for Mentioned { group, mut people } in mentioned(&mut *tx, turn.team, &render::names(markdown).mentioned).await? {
+        people.retain(|account| *account != turn.actor && !told_anyway.contains(account));
+        let detail = Detail { group, ..turn.detail.clone() };
+        told.extend(db::inbox::put(&mut *tx, &people, Turn { detail: &detail, ..turn }).await?);
+    }
+    Ok(told)
 }

@@ -53,7 +53,5 @@ impl Service {
 /// The group that is called so, or what is wrong.
 fn in_team(groups: &[Group], name: &str) -> std::result::Result<Party, String> {
     let found = groups.iter().find(|group| name.strip_prefix('@') == Some(&group.name));
-    found
-        .map(|group| Party::Group(group.id))
-        .ok_or_else(|| format!("This team has no group “{name}”. An admin can make it on the page People."))
+    found.map(|group| Party::Group(group.id)).ok_or_else(|| format!("This team has no group “{name}”. An admin can make it under People."))
 }

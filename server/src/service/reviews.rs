@@ -5,7 +5,7 @@ use app::error::{AppError, Result};
 use app::model::account::Caller;
 use app::model::gate::{Gate, RequirementName};
 use app::model::ids::{AccountId, ProposalId, ReviewId};
-use app::model::inbox::{Detail, Reason};
+use app::model::inbox::{Detail, Reason, Within};
 use app::model::proposal::ProposalState;
 use app::model::review::{ReviewBoard, Verdict};
 use app::model::role::Act;
@@ -13,6 +13,7 @@ use async_trait::async_trait;
 use sqlx::{PgConnection, PgExecutor};
 
 use super::fault::Shown;
+use super::mentions::{Words, called, tell_named};
 use super::naming::numbers;
 use super::threads::drafts::publish_drafts;
 use super::told::Told;
@@ -40,12 +41,13 @@ impl Reviews for Service {
     async fn review_board(&self, caller: &Caller, proposal: ProposalId) -> Result<ReviewBoard> {
         let team = self.in_proposal(caller, proposal, Act::Read).await?.team;
         let case = self.case_now(proposal).await?;
-        let known = self.known(team, numbers(case.reviews.iter().map(|review| review.summary.as_str()))).await?;
+        let summaries: String = case.reviews.iter().flat_map(|review| [review.summary.as_str(), "\n"]).collect();
+        let names = (self.known(team, numbers([summaries.as_str()])).await?, called(&self.db, team, &summaries).await.shown()?);
         let arrived = self.arrived(proposal, &case).await?;
         let requested = db::reviews::requested(&self.db, proposal).await.shown()?;
         let commented = db::threads::commented(&self.db, proposal, caller.account).await.shown()?;
         let owed = db::inbox::owed(&self.db, proposal).await.shown()?.into_iter().map(board::owed).collect();
-        Ok(ReviewBoard { owed, arrived, commented, ..board::of(case, requested, known, caller).await? })
+        Ok(ReviewBoard { owed, arrived, commented, ..board::of(case, requested, names, caller).await? })
     }
 
     async fn gate(&self, caller: &Caller, proposal: ProposalId) -> Result<Gate> {
@@ -131,18 +133,20 @@ impl Service {
         }
         let authors = concerned(&mut tx, &ground, newest.seq, caller.account).await.shown()?;
         let mut told = Told::of(ground.team, proposal);
+        let open = db::inbox::fold_remarks(&mut *tx, proposal, caller.account, &authors, at).await.shown()?;
         let kept = publish_drafts(&mut tx, caller, proposal, &authors, &mut told, at).await?;
-        if kept != Detail::default() {
+        if kept.comments + kept.suggestions > 0 {
             told = told.with_threads();
         }
-        let mine = |reason| Done { account: Some(caller.account), reason: Some(reason), proposal: Some(proposal), ..Done::default() };
-        told.inboxes(db::inbox::done(&mut *tx, mine(Reason::Mentioned), at).await.shown()?);
-        if revision == newest.number {
-            told.inboxes(db::inbox::done(&mut *tx, mine(Reason::ReviewRequested), at).await.shown()?);
-            told.inboxes(db::inbox::answered(&mut *tx, proposal, at).await.shown()?);
-        }
+        let named = Done { account: Some(caller.account), reason: Some(Reason::Mentioned), proposal: Some(proposal), ..Done::default() };
+        told.inboxes(db::inbox::done(&mut *tx, named, at).await.shown()?);
+        told.inboxes(db::inbox::follow_awaited(&mut tx, proposal, Some(caller.account), at).await.shown()?);
+        let words = Words { team: ground.team, proposal, within: Within::Review, text: summary };
+        told.inboxes(tell_named(&mut tx, caller, words, &authors, at).await.shown()?);
         // The turn of whoever made the proposal and of everybody who wrote in it.
-        let detail = Detail { revision: Some(revision), verdict: Some(verdict), ..kept };
+        let some = |count: usize| Some(count).filter(|count| *count > 0);
+        let (comments, suggestions) = (some(open.comments + kept.comments), some(open.suggestions + kept.suggestions));
+        let detail = Detail { revision: Some(revision), verdict: Some(verdict), comments, suggestions, ..Detail::default() };
         let turn = Turn { reason: Reason::Verdict, team: ground.team, proposal, thread: None, actor: caller.account, detail: &detail, at };
         told.inboxes(db::inbox::put(&mut tx, &authors, turn).await.shown()?);
         tx.commit().await.shown()?;

@@ -95,7 +95,10 @@ impl Service {
             let groups = db::groups::of_team(&self.db, team).await.shown()?;
             let able = |group| groups.iter().any(|known| known.id == group && !known.members.is_empty());
             if !named.iter().filter_map(|party| party.group()).all(able) {
-                return Err(AppError::invalid("reviewers", "Nobody is in one of these groups. An admin can fill it on the page People."));
+                return Err(AppError::invalid(
+                    "reviewers",
+                    "Nobody is in one of these groups. An admin can add people to it under People.",
+                ));
             }
         }
         Ok(named)
@@ -148,15 +151,14 @@ impl Service {
                 told.inboxes(turn_to(&mut tx, caller, &ground, (Reason::Mentioned, &detail), people, now).await.shown()?);
             }
         }
-        ask_owners(&mut tx, &ground, &draft.architecture.touched, now).await.shown()?;
-        let asked = concerned(&mut tx, caller, &ground, (!fresh).then_some(now)).await.shown()?;
+        db::owners::request_for_components(&mut tx, (ground.team, proposal), &draft.architecture.touched, now).await.shown()?;
+        ask_owners(&mut tx, &ground, now).await.shown()?;
+        let asked = concerned(&mut tx, caller, proposal, fresh, now).await.shown()?;
         told.inboxes(turn_to(&mut tx, caller, &ground, (Reason::ReviewRequested, &detail), asked, now).await.shown()?);
         // Who sends it again knows who declined.
         let declined = Done { account: Some(caller.account), reason: Some(Reason::Declined), proposal: Some(proposal), ..Done::default() };
         told.inboxes(db::inbox::done(&mut *tx, declined, now).await.shown()?);
-        if fresh {
-            told.inboxes(db::inbox::passed_by(&mut *tx, proposal, caller.account, now).await.shown()?);
-        }
+        told.inboxes(db::inbox::follow_awaited(&mut tx, proposal, Some(caller.account), now).await.shown()?);
         tx.commit().await.shown()?;
         self.tell(told);
         Ok(Some(number))
@@ -208,25 +210,30 @@ async fn insert_or_find(
     Ok((number, true))
 }
 
-/// Whose turn a revision is: everybody's who is asked, and whose verdict on an older one stands; of one that was there, theirs who are asked again `at`
-/// this moment.
-async fn concerned(tx: &mut PgConnection, caller: &Caller, ground: &Ground, at: Option<OffsetDateTime>) -> sqlx::Result<Vec<AccountId>> {
-    let mut people = db::reviews::asked(&mut *tx, ground.proposal, at).await?;
-    if at.is_none() {
-        let given: Vec<_> = db::reviews::all(&mut *tx, ground.proposal).await?.into_iter().map(|review| review.given).collect();
-        people.extend(approval::standing(&given).filter_map(|given| given.by.id));
+/// Who is told of a revision. Of a fresh one everybody it waits for, and it asks again whose verdict on an older one stands; of one that was there,
+/// those who are asked again `at` this moment.
+async fn concerned(
+    tx: &mut PgConnection,
+    caller: &Caller,
+    proposal: ProposalId,
+    fresh: bool,
+    at: OffsetDateTime,
+) -> sqlx::Result<Vec<AccountId>> {
+    if !fresh {
+        let again = db::reviews::asked(&mut *tx, proposal, at).await?;
+        return Ok(db::requests::awaited(tx, proposal).await?.into_iter().filter(|account| again.contains(account)).collect());
     }
-    let declined = db::requests::declined(&mut *tx, ground.proposal).await?;
-    people.retain(|account| *account != caller.account && !declined.contains(account));
-    db::ground::able_to_review(tx, ground.team, &people).await
+    let given: Vec<_> = db::reviews::all(&mut *tx, proposal).await?.into_iter().map(|review| review.given).collect();
+    let givers: Vec<AccountId> = approval::standing(&given).filter_map(|given| given.by.id).filter(|by| *by != caller.account).collect();
+    db::requests::keep_asking(&mut *tx, proposal, &givers, caller.account, at).await?;
+    db::requests::awaited(tx, proposal).await
 }
 
-/// Asks whoever owns something that the newest revision changes: sections, the design's labels, or these components.
-async fn ask_owners(tx: &mut PgConnection, ground: &Ground, components: &[(String, String)], at: OffsetDateTime) -> sqlx::Result<()> {
-    db::owners::request_for_components(&mut *tx, (ground.team, ground.proposal), components, at).await?;
+/// Asks whoever owns a section that the newest revision changes, or one of the design's labels, and no other owner.
+pub(super) async fn ask_owners(tx: &mut PgConnection, ground: &Ground, at: OffsetDateTime) -> sqlx::Result<()> {
     let owners = db::owners::of_design(&mut *tx, ground.design).await?;
     if owners.is_empty() {
-        return Ok(());
+        return db::owners::request(tx, ground.proposal, &[], at).await;
     }
     let revisions = db::revisions::judged(&mut *tx, ground.proposal, false).await?;
     let accepted = db::versions::outlines(&mut *tx, ground.design, &[ground.base]).await?;

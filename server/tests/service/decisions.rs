@@ -1,10 +1,11 @@
 //! Decision records: what they keep, for ever.
 
 use crate::reviewing::{SLUG, World};
-use app::backend::Designs;
+use app::backend::{Designs, Suggestions};
 use app::error::AppError;
 use app::model::gate::RequirementName;
 use app::model::review::Verdict;
+use app::model::suggestion::State;
 use app::model::thread::Kind;
 use sqlx::PgPool;
 
@@ -68,4 +69,18 @@ async fn a_design_with_a_decision_cannot_be_deleted(db: PgPool) {
     world.service.merge_revision(&world.ada, proposal, 1).await.unwrap();
     assert!(world.service.delete_design(&world.di, SLUG, 1, "Ledger").await.is_err());
     assert!(world.service.decision_record(&world.di, SLUG, 1, 1).await.is_ok());
+}
+
+#[sqlx::test(migrator = "server::MIGRATIONS")]
+async fn a_decision_shows_what_was_suggested_and_what_became_of_it(db: PgPool) {
+    let world = World::new(db).await;
+    let proposal = world.draft().await;
+    world.service.accept_suggestion(&world.ada, world.suggested(proposal, "twice", "once").await, 1).await.unwrap();
+    world.service.reject_suggestion(&world.ada, world.suggested(proposal, "entries", "rows").await, 1).await.unwrap();
+    world.send(proposal).await.unwrap();
+    world.review(&world.bo, proposal, 1, Verdict::Approve).await.unwrap();
+    world.service.merge_revision(&world.ada, proposal, 1).await.unwrap();
+    let settled = world.service.decision_record(&world.vi, SLUG, 1, 1).await.unwrap().settled;
+    let shown: Vec<_> = settled.iter().map(|one| (one.by.name.as_str(), one.edits[0].replacement.as_str(), one.outcome)).collect();
+    assert_eq!(shown, [("Bo", "once", Some(State::Accepted)), ("Bo", "rows", Some(State::Rejected))]);
 }

@@ -83,7 +83,7 @@ async fn any_member_answers_for_a_group_that_was_asked(db: PgPool) {
     let asked = ["Bo: In @security, awaited", "Cy: In @security, awaited", "Di: Asked by Ada; in @security, awaited"];
     assert_eq!(world.reviewers(proposal).await, asked, "an author does not answer for a group");
 
-    let review = world.review(&world.bo, proposal, 1, Verdict::Comment).await.unwrap();
+    let review = world.review(&world.bo, proposal, 1, Verdict::RequestChanges).await.unwrap();
     assert_eq!(world.waiting(&world.cy).await, NOTHING);
     assert_eq!(world.waiting(&world.di).await, ASKED, "she was asked for herself, too");
     assert_eq!(world.reviewers(proposal).await, ["Bo: In @security", "Cy: In @security", "Di: Asked by Ada; in @security, awaited"]);
@@ -103,13 +103,15 @@ async fn the_others_owe_an_answer_once_whoever_gave_it_has_left(db: PgPool) {
     world.review(&world.bo, proposal, 1, Verdict::Approve).await.unwrap();
     assert_eq!(world.waiting(&world.cy).await, NOTHING);
     world.service.take_out_of_group(&world.di, SLUG, security, world.bo.account).await.unwrap();
+    world.service.run_due_jobs().await.unwrap();
     for (who, waits) in [(&world.bo, &NOTHING[..]), (&world.cy, &ASKED[..]), (&world.di, &ASKED[..])] {
         assert_eq!(world.waiting(who).await, waits, "{}", who.name);
     }
 
-    world.review(&world.cy, proposal, 1, Verdict::Comment).await.unwrap();
+    world.review(&world.cy, proposal, 1, Verdict::RequestChanges).await.unwrap();
     assert_eq!(world.waiting(&world.di).await, NOTHING);
     world.service.remove_member(&world.cy, SLUG, world.cy.account).await.unwrap();
+    world.service.run_due_jobs().await.unwrap();
     assert_eq!(world.waiting(&world.di).await, ASKED);
 }
 

@@ -21,7 +21,7 @@ async fn a_request_waits_until_the_newest_revision_is_reviewed(db: PgPool) {
     assert_eq!(world.waiting(&world.bo).await, ["Ada asked you to review revision 2"]);
     world.review(&world.bo, proposal, 1, Verdict::Approve).await.unwrap();
     assert_eq!(world.waiting(&world.bo).await.len(), 1, "revision 1 is not what they were asked for");
-    world.review(&world.bo, proposal, 2, Verdict::Comment).await.unwrap();
+    world.review(&world.bo, proposal, 2, Verdict::RequestChanges).await.unwrap();
     assert_eq!(world.waiting(&world.bo).await, [] as [String; 0]);
 }
 

@@ -176,3 +176,26 @@ async fn a_section_is_indexed_as_far_as_a_hundred_kilobytes_and_the_next_from_it
     let rows: i64 = sqlx::query_scalar("select count(*) from search_sections").fetch_one(&world.db).await.unwrap();
     assert_eq!(rows, 3, "the title and one row a section");
 }
+
+#[sqlx::test(migrator = "server::MIGRATIONS")]
+async fn words_are_found_and_marked_with_or_without_their_accents(db: PgPool) {
+    let world = World::new(db).await;
+    import(&world, "Łódź", "A naïve café in the Straße.\n").await;
+    for (words, marked) in [("cafe", "café"), ("CAFÉ", "café"), ("naive", "naïve"), ("strasse", "Straße")] {
+        let snippet = search(&world, words).await.items.remove(0).snippet.unwrap();
+        assert!(snippet.contains(&format!("<mark>{marked}</mark>")), "{snippet}");
+    }
+    assert_eq!(found(&world, "lodz").await, [1]);
+    assert_eq!(world.service.find_designs(&world.vi, SLUG, "lodz").await.unwrap().len(), 1);
+    crate::reviewing::member(&world.db, world.team, "Søren", "editor").await;
+    assert_eq!(world.service.candidates(&world.ada, world.draft().await, "soren").await.unwrap()[0].name, "Søren");
+}
+
+#[sqlx::test(migrator = "server::MIGRATIONS")]
+async fn database_and_server_fold_words_as_the_palette_does(db: PgPool) {
+    let cases: Vec<(String, String)> = serde_json::from_str(include_str!("../../../app/editor/test/folded.json")).unwrap();
+    for (words, folded) in cases {
+        let stored: String = sqlx::query_scalar("select fold($1)").bind(&words).fetch_one(&db).await.unwrap();
+        assert_eq!((&server::fold::fold(&words), &stored), (&folded, &folded), "{words}");
+    }
+}

@@ -1,4 +1,5 @@
 /** Headings of a Markdown text, found line by line: the editor's own parser has seen only what was on the screen. */
+import { HEADING_ID } from "../heading-id.ts";
 
 /** One heading. */
 export interface Heading {
@@ -89,7 +90,7 @@ class Scan {
   }
 
   #add(level: number, source: string, at: number): void {
-    const words = plain(source.slice(0, LONGEST));
+    const words = plain(source.slice(0, LONGEST).replace(HEADING_ID, ""));
     if (words !== "") this.headings.push({ level, words, at });
   }
 }

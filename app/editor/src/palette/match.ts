@@ -3,6 +3,8 @@
  * or later in the same word, or begin a later word. So `sfr` finds “Send for review” and `ldgr` “Ledger”, but `set` does not find “Ask them to”.
  */
 
+import { fold } from "../fold.ts";
+
 /** A stretch of a text, from and to. */
 export type Span = readonly [from: number, to: number];
 
@@ -27,8 +29,8 @@ const BEGINNING = 4;
 
 /** Finds what was typed in a text; null when a word of it is not there. Nothing typed is found everywhere. `within`: also in the middle of words. */
 export function match(typed: string, text: string, within = true): Match | null {
-  const wanted = fold(typed).split(/\s+/).filter(Boolean);
-  const folded = fold(text.slice(0, LONGEST));
+  const wanted = fold(typed).text.split(/\s+/).filter(Boolean);
+  const { text: folded, sources } = fold(text.slice(0, LONGEST));
   const starts = startsOf(folded);
   let score = -folded.length / LONGEST;
   const letters = new Set<number>();
@@ -36,19 +38,11 @@ export function match(typed: string, text: string, within = true): Match | null 
     const found = findWord(word, folded, starts, within);
     if (!found) return null;
     score += found.score;
-    for (const at of found.letters) letters.add(at);
+    for (const [from, to] of found.letters.map((at) => sources[at]!)) for (let at = from; at < to; at++) letters.add(at);
   }
   const whole = wanted.join(" ");
   if (whole !== "" && folded.startsWith(whole)) score += folded.length === whole.length ? WHOLE : BEGINNING;
   return { score, marks: spans(letters) };
-}
-
-/** In lower case, without accents, unit for unit: places in the one are places in the other. */
-function fold(text: string): string {
-  return text.replace(/[^\0-\x7f]/g, (unit) => unit.normalize("NFD").charAt(0)).replace(/[^]/g, (unit) => {
-    const lower = unit.toLowerCase();
-    return lower.length === 1 ? lower : unit;
-  });
 }
 
 interface Found {
@@ -60,7 +54,7 @@ function findWord(word: string, text: string, starts: readonly number[], within:
   const apart = findApart(word, text, starts);
   const inner = within ? text.indexOf(word) : -1;
   if (inner < 0) return apart;
-  const together = { score: INNER + word.length * WORTH.adjacent, letters: [...word].map((_, index) => inner + index) };
+  const together = { score: INNER + word.length * WORTH.adjacent, letters: Array.from({ length: word.length }, (_, index) => inner + index) };
   return apart && apart.score >= together.score ? apart : together;
 }
 

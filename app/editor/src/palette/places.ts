@@ -17,7 +17,7 @@ export async function teamsToWriteIn(signal: AbortSignal): Promise<Team[]> {
   return (me?.teams ?? []).filter(({ role }) => role === "editor" || role === "admin");
 }
 
-/** Inbox, teams with their maps and people, settings. */
+/** Inbox, teams with their maps, people and settings, and one's own settings. */
 export function places(teams: readonly Team[]): Item[] {
   const of = (team: Team) => (teams.length > 1 ? { detail: team.name } : { also: team.name });
   return [
@@ -26,6 +26,7 @@ export function places(teams: readonly Team[]): Item[] {
       place({ label: "Designs", href: `/teams/${team.slug}`, icon: "layers", ...of(team), ...(index === 0 ? { keys: SHORTCUTS.designs.keys[0] } : {}) }),
       place({ label: "Map", href: `/teams/${team.slug}/map`, icon: "network", ...of(team), also: `architecture components ${team.name}` }),
       place({ label: "People", href: `/teams/${team.slug}/people`, icon: "users", ...of(team) }),
+      place({ label: "Team settings", href: `/teams/${team.slug}/settings`, icon: "scale", ...of(team), also: `merging labels practices devices ${team.name}` }),
     ]),
     place({ label: "Settings", href: "/settings", icon: "settings", also: "profile password tokens sessions account" }),
   ];

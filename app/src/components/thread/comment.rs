@@ -7,10 +7,11 @@ use crate::api::threads::EditComment;
 use crate::components::Avatar;
 use crate::components::Moment;
 use crate::components::Refusal;
+use crate::components::field_draft::when_drafted;
 use crate::components::focus::focus_next;
 use crate::components::keys::send_on_enter;
 use crate::components::thread_margin::Margin;
-use crate::components::{Call, CallForm, Icon, Later, hydrated, parts};
+use crate::components::{Call, CallForm, FieldDraft, Icon, Later, hydrated, parts};
 use crate::model::ids::CommentId;
 use crate::model::thread::{Comment, Thread};
 
@@ -19,6 +20,14 @@ pub(super) fn CommentView(comment: Comment, thread: Memo<Thread>) -> impl IntoVi
     let margin = expect_context::<Margin>();
     let editing = RwSignal::new(false);
     let Comment { id, by, at, mine, .. } = comment.clone();
+    let pressed = StoredValue::new(false);
+    if mine {
+        when_drafted(field(id), Box::new(move |_| _ = editing.try_set(true)));
+    }
+    let edit = move |_| {
+        pressed.set_value(true);
+        editing.set(true);
+    };
     let now = Memo::new(move |before: Option<&Comment>| {
         let now = thread.with(|thread| thread.comments.iter().find(|comment| comment.id == id).cloned());
         now.or_else(|| before.cloned()).unwrap_or_else(|| comment.clone())
@@ -39,14 +48,14 @@ pub(super) fn CommentView(comment: Comment, thread: Memo<Thread>) -> impl IntoVi
                     <Show when=move || edited.get()>" · " <Edited id/></Show>
                 </span>
                 <Show when=move || mine && margin.may_discuss.get() && !editing.get()>
-                    <button type="button" class="button quiet compact comment-edit" on:click=move |_| editing.set(true)>
+                    <button type="button" class="button quiet compact comment-edit" on:click=edit>
                         "Edit"
                     </button>
                 </Show>
             </div>
             {move || {
                 if editing.get() {
-                    view! { <Later view=move || parts::edit(id, body(), editing)/> }.into_any()
+                    view! { <Later view=move || parts::edit(id, body(), editing, pressed.get_value())/> }.into_any()
                 } else {
                     view! { <div class="prose comment" inner_html=html></div> }.into_any()
                 }
@@ -97,22 +106,31 @@ fn Signs(id: CommentId, now: Memo<Comment>) -> impl IntoView {
     .into_any()
 }
 
-/// The form that replaces a comment while its writer changes it.
+/// The name of a comment's new words among the drafts.
+fn field(id: CommentId) -> String {
+    format!("comment {id}")
+}
+
+/// The form that replaces a comment while its writer changes it. It takes the focus when it was `pressed` for, not when it opens with words that were
+/// left in it.
 #[component]
-pub fn EditForm(id: CommentId, body: String, editing: RwSignal<bool>) -> impl IntoView {
+pub fn EditForm(id: CommentId, body: String, editing: RwSignal<bool>, pressed: bool) -> impl IntoView {
     let margin = expect_context::<Margin>();
     let edit = Call::<EditComment>::new();
     let is_draft = |comment: &Comment| comment.draft && comment.id == id;
     let draft = margin.threads.peek(|all| all.iter().flat_map(|thread| &thread.comments).any(is_draft));
-    let words = NodeRef::<Textarea>::new();
+    let (words, typed) = (NodeRef::<Textarea>::new(), FieldDraft::new(field(id), body));
     // Loaded just now it is not in the page before the next frame.
-    words.on_load(|words| {
+    words.on_load(move |words| {
         request_animation_frame(move || {
-            let _ = words.focus();
+            if pressed {
+                let _ = words.focus();
+            }
         });
     });
     // The focus goes back to what opened it.
     let close = move || {
+        typed.discard();
         editing.set(false);
         focus_next(move || document().query_selector(&format!("[id='comment-{id}'] .comment-edit")).ok().flatten());
     };
@@ -125,9 +143,16 @@ pub fn EditForm(id: CommentId, body: String, editing: RwSignal<bool>) -> impl In
     view! {
         <CallForm to=edit class="thread-form">
             <input type="hidden" name="comment" value=id.to_string()/>
-            <textarea class="input" name="body" aria-label="Your comment" required node_ref=words on:keydown=send_on_enter>
-                {body}
-            </textarea>
+            <textarea
+                class="input"
+                name="body"
+                aria-label="Your comment"
+                required
+                node_ref=words
+                prop:value=typed.text
+                on:input=move |event| typed.typed(event)
+                on:keydown=send_on_enter
+            ></textarea>
             <Refusal of=edit.value()/>
             {(!draft).then(|| view! { <p class="muted small">"What it said before stays to be read under “edited”."</p> })}
             <div class="line">

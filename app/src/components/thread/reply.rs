@@ -5,10 +5,11 @@ use leptos::prelude::*;
 use leptos::web_sys::Element;
 
 use crate::api::threads;
+use crate::components::field_draft::when_drafted;
 use crate::components::focus::focus;
 use crate::components::keys::send_on_enter;
 use crate::components::thread_margin::Margin;
-use crate::components::{Call, CallForm, Later, Refusal, hydrated, parts};
+use crate::components::{Call, CallForm, FieldDraft, Later, Refusal, hydrated, parts};
 use crate::model::thread::Thread;
 
 /// The fold of a reply box.
@@ -16,6 +17,8 @@ use crate::model::thread::Thread;
 pub struct Fold {
     element: NodeRef<Details>,
     open: RwSignal<bool>,
+    /// It opened by itself, with words that were left in it: the focus stays where it is.
+    restored: StoredValue<bool>,
 }
 
 impl Fold {
@@ -32,7 +35,15 @@ impl Fold {
 #[component]
 pub(super) fn Reply(thread: Memo<Thread>) -> impl IntoView {
     let (margin, ready) = (expect_context::<Margin>(), hydrated());
-    let fold = Fold { element: NodeRef::new(), open: RwSignal::new(false) };
+    let fold = Fold { element: NodeRef::new(), open: RwSignal::new(false), restored: StoredValue::new(false) };
+    let drafted = RwSignal::new(false);
+    when_drafted(field(thread), Box::new(move |_| _ = drafted.try_set(true)));
+    Effect::new(move |_| {
+        if let Some(element) = fold.element.get().filter(|element| drafted.get() && !element.open()) {
+            fold.restored.set_value(true);
+            element.set_open(true);
+        }
+    });
     // Stays once it was wanted: what was written into it is still there.
     let wanted = Memo::new(move |before| before == Some(&true) || fold.open.get());
     let toggled = move |_| {
@@ -51,20 +62,23 @@ pub(super) fn Reply(thread: Memo<Thread>) -> impl IntoView {
     .into_any()
 }
 
+/// The name of a thread's reply among the drafts.
+fn field(thread: Memo<Thread>) -> String {
+    thread.with_untracked(|thread| format!("reply {}", thread.id))
+}
+
 /// What is written into.
 #[component]
 pub fn ReplyForm(thread: Memo<Thread>, fold: Fold) -> impl IntoView {
     let margin = expect_context::<Margin>();
     let (reply, keep) = (Call::<threads::Reply>::new(), Call::<threads::KeepReply>::new());
-    let words = NodeRef::<Textarea>::new();
+    let (words, draft) = (NodeRef::<Textarea>::new(), FieldDraft::new(field(thread), String::new()));
     // Only what arrived is taken out of the box: after an error the words are still there.
     for answer in [reply.value(), keep.value()] {
         Effect::new(move |_| {
             if matches!(answer.get(), Some(Ok(_))) {
                 margin.threads.again();
-                if let Some(words) = words.get_untracked() {
-                    words.set_value("");
-                }
+                draft.discard();
                 fold.close();
             }
         });
@@ -77,10 +91,14 @@ pub fn ReplyForm(thread: Memo<Thread>, fold: Fold) -> impl IntoView {
     let busy = move || reply.pending().get() || keep.pending().get();
     Effect::new(move |_| {
         let Some(words) = words.get().filter(|_| fold.open.get()) else { return };
+        let restored = fold.restored.get_value();
+        fold.restored.set_value(false);
         // Loaded just now it is not in the page before the next frame.
         request_animation_frame(move || {
             margin.nudge.notify();
-            let _ = words.focus();
+            if !restored {
+                let _ = words.focus();
+            }
         });
     });
     view! {
@@ -93,6 +111,8 @@ pub fn ReplyForm(thread: Memo<Thread>, fold: Fold) -> impl IntoView {
                 placeholder="Reply in Markdown"
                 required
                 node_ref=words
+                prop:value=draft.text
+                on:input=move |event| draft.typed(event)
                 on:keydown=send_on_enter
             ></textarea>
             <Refusal of=reply.value()/>

@@ -4,8 +4,8 @@ use leptos::prelude::*;
 
 use crate::api::suggestions::{AcceptSuggestion, KeepSuggestion, RejectSuggestion};
 use crate::components::thread_margin::Margin;
-use crate::components::{Call, CallForm, Refusal};
-use crate::model::suggestion::{Edit, State, Suggestion};
+use crate::components::{Call, CallForm, Refusal, suggested_edit};
+use crate::model::suggestion::{State, Suggestion};
 use crate::model::thread::Thread;
 
 /// The card's part between its head and its comments.
@@ -21,8 +21,9 @@ pub fn SuggestionView(thread: Memo<Thread>) -> impl IntoView {
     let fits = move || suggestion.with(|suggestion| suggestion.as_ref().is_some_and(Suggestion::fits));
     let note = move || suggestion.with(|suggestion| suggestion.as_ref().map(note));
     let by = move || suggestion.with(|suggestion| suggestion.as_ref().map(|suggestion| suggestion.by.name.clone()));
-    let edits =
-        move || suggestion.with(|suggestion| suggestion.as_ref().map(|suggestion| suggestion.edits.iter().map(changed).collect_view()));
+    let edits = move || {
+        suggestion.with(|suggestion| suggestion.as_ref().map(|suggestion| suggestion.edits.iter().map(suggested_edit).collect_view()))
+    };
     let show = move |_| margin.wanted.set(Some(thread.with_untracked(|thread| thread.id)));
     view! {
         <button type="button" class="thread-quote" title="Show in the text" disabled=move || !fits() on:click=show>
@@ -32,18 +33,6 @@ pub fn SuggestionView(thread: Memo<Thread>) -> impl IntoView {
         <Decide thread suggestion fits=Signal::derive(fits)/>
     }
     .into_any()
-}
-
-/// One place, told in words for whoever does not see the strokes.
-fn changed(edit: &Edit) -> impl IntoView + use<> {
-    let (old, new) = edit.core();
-    let (old, new) = (old.to_owned(), new.to_owned());
-    view! {
-        <span class="suggested-edit">
-            {(!old.is_empty()).then(|| view! { <span class="aside">"Take out: "</span> <del>{old}</del> })}
-            {(!new.is_empty()).then(|| view! { <span class="aside">" put in: "</span> <ins>{new}</ins> })}
-        </span>
-    }
 }
 
 /// Behind the name of whoever made it.

@@ -2,9 +2,12 @@
 
 use leptos::html::Textarea;
 use leptos::prelude::*;
+use leptos::task::spawn_local;
 
 use super::context::Margin;
+use super::unsent;
 use crate::api::threads::StartThread;
+use crate::components::field_draft::when_drafted;
 use crate::components::focus::{focus_first, focus_id};
 use crate::components::keys::send_on_enter;
 use crate::components::kind_name;
@@ -23,9 +26,14 @@ pub fn Composer(
     let toasts = expect_context::<Toasts>();
     let start = Call::<StartThread>::new();
     let awaited = RwSignal::new(None);
+    // What cannot be loaded now stays kept for the next page.
+    when_drafted(
+        unsent::field(&margin),
+        Box::new(move |kept| spawn_local(async move { drop(parts::restore_composer(margin, kept).await) })),
+    );
     Effect::new(move |_| {
         if let Some(Ok(id)) = start.value().get() {
-            margin.draft.set(None);
+            unsent::discard(&margin);
             margin.words.set(String::new());
             margin.threads.again();
             if elsewhere {
@@ -58,6 +66,7 @@ pub fn Composer(
 pub fn ComposerForm(start: Call<StartThread>) -> impl IntoView {
     let margin = expect_context::<Margin>();
     let words = NodeRef::<Textarea>::new();
+    Effect::new(move |_| unsent::keep(&margin));
     // Loaded just now it is not in the page before the next frame.
     words.on_load(|words| {
         request_animation_frame(move || {
@@ -73,7 +82,7 @@ pub fn ComposerForm(start: Call<StartThread>) -> impl IntoView {
         start.send(&StartThread { thread: NewThread { proposal: margin.proposal, place, quote, kind, body, draft } });
     };
     let cancel = move |_| {
-        margin.draft.set(None);
+        unsent::discard(&margin);
         // Back to where it was begun.
         focus_first(".comment-button, .margin .whole, .keep-exhibit");
     };

@@ -6,6 +6,7 @@ use leptos::html::Article;
 use leptos::prelude::*;
 use leptos::wasm_bindgen::JsCast;
 use leptos::web_sys::HtmlElement;
+use serde::{Deserialize, Serialize};
 
 use super::shown::Shown;
 use crate::components::Fresh;
@@ -15,7 +16,7 @@ use crate::model::role::Act;
 use crate::model::thread::{Anchor, Kind, Place, Thread};
 
 /// A piece of the text that somebody has selected.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Selection {
     /// Where a thread on it would go.
     pub place: Place,

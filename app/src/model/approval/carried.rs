@@ -17,12 +17,12 @@ pub struct Editorial {
 
 /// The revision from which somebody can carry their approval forward to the newest one.
 ///
-/// `editorial` are the newest revisions, oldest first, back to the last that changed more. Whatever somebody said of one after their approval is
+/// `editorial` are the newest revisions, oldest first, back to the last that changed more. Any verdict but a comment on one after their approval is
 /// their answer to it. `authors` wrote in the newest: their approval would not count.
 pub fn carried_from(given: &[Given], editorial: &[Editorial], authors: &[AccountId], account: AccountId) -> Option<i32> {
     let (first, newest) = (editorial.first()?.number, editorial.last()?.number);
     let (verdict, from) = verdict_of(given, account)?;
-    let answered = given.iter().any(|given| given.by.id == Some(account) && given.revision > from);
+    let answered = given.iter().any(|given| given.by.id == Some(account) && given.revision > from && given.verdict != Verdict::Comment);
     let able = verdict == Verdict::Approve && !answered && !authors.contains(&account);
     (able && (first - 1..newest).contains(&from)).then_some(from)
 }

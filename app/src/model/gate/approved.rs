@@ -28,7 +28,7 @@ pub(super) fn approved(facts: &Facts) -> Requirement {
     if lacking.is_empty() {
         return met(name, format!("{} approved {}.", names(approvers(facts, &covered)), which(facts, &covered, newest)));
     }
-    unmet(name, why_not(facts, &covered, &lacking, newest), who_can_approve(facts, &lacking))
+    unmet(name, why_not(facts, &covered, &lacking, newest) + &facts.barred(), who_can_approve(facts, &lacking))
 }
 
 /// Who gave these verdicts, each once.
@@ -95,7 +95,9 @@ fn why_not(facts: &Facts, covered: &[Covered<'_>], lacking: &[&Covered<'_>], new
 fn nobody(facts: &Facts, newest: i32) -> String {
     let approvals = standing(&facts.given).filter(|given| given.verdict == Verdict::Approve);
     let authors: Vec<&Person> = approvals.map(|given| &given.by).filter(|by| facts.wrote(by.id)).collect();
-    if authors.is_empty() {
+    if authors.is_empty() && !facts.barred().is_empty() {
+        format!("Revision {newest} is not approved.")
+    } else if authors.is_empty() {
         format!("Nobody has approved revision {newest} yet.")
     } else {
         format!("Approved only by {}, who wrote in it: an author's approval does not count.", names(authors))

@@ -27,7 +27,7 @@ pub(super) fn owners_approved(facts: &Facts) -> Requirement {
         return met(name, format!("{} approved what changes in their sections.", names(&concerned)));
     }
     let sections = listed(lacking.iter().map(|owner| format!("“{}” by {}", owner.heading, owner.name)));
-    unmet(name, format!("Not approved yet: {sections}."), who_can_approve(facts, &lacking))
+    unmet(name, format!("Not approved yet: {sections}.{}", facts.barred()), who_can_approve(facts, &lacking))
 }
 
 /// Whether somebody who can speak for the owner approved it. That authors cannot is seen to where approvals are counted.

@@ -2,19 +2,20 @@
 
 use leptos::prelude::*;
 
-use crate::components::kind_name;
+use crate::components::{kind_name, suggested_edit};
 use crate::model::decision::{Risk, Settled};
+use crate::model::suggestion::{Edit, State};
 
 /// What was open when it was merged all the same.
 #[component]
 pub(super) fn Risks(risks: Vec<Risk>) -> impl IntoView {
-    let line = |Risk { kind, quote, by, .. }: Risk| {
+    let line = |Risk { kind, quote, by, edits, .. }: Risk| {
         view! {
             <li>
                 <strong>{kind_name(kind)}</strong>
                 " by "
                 {by}
-                {quoted(quote)}
+                {quoted(quote, &edits)}
             </li>
         }
     };
@@ -31,13 +32,20 @@ pub(super) fn Risks(risks: Vec<Risk>) -> impl IntoView {
 /// What was resolved before, by whom, and the last word in it.
 #[component]
 pub(super) fn Threads(threads: Vec<Settled>, discussion: String) -> impl IntoView {
-    let line = |Settled { kind, quote, by, resolver, last, .. }: Settled| {
+    let line = |Settled { kind, quote, by, resolver, last, edits, outcome, .. }: Settled| {
+        let ended = match outcome {
+            Some(State::Accepted) => "accepted",
+            Some(State::Rejected) => "rejected",
+            Some(State::Withdrawn) => "taken back",
+            Some(State::Open) | None => "resolved",
+        };
+        let said = !last.body.is_empty();
         view! {
             <li>
                 <strong>{kind_name(kind)}</strong>
-                {format!(" by {}, resolved by {}", by.name, resolver.name)}
-                {quoted(quote)}
-                <p class="last-word"><span class="muted">{last.by.name} ": "</span>{last.body}</p>
+                {format!(" by {}, {ended} by {}", by.name, resolver.name)}
+                {quoted(quote, &edits)}
+                {said.then(|| view! { <p class="last-word"><span class="muted">{last.by.name} ": "</span>{last.body}</p> })}
             </li>
         }
     };
@@ -52,7 +60,10 @@ pub(super) fn Threads(threads: Vec<Settled>, discussion: String) -> impl IntoVie
     })
 }
 
-/// The passage that a thread is on.
-fn quoted(quote: String) -> impl IntoView {
-    (!quote.is_empty()).then(|| view! { <blockquote class="quote">{quote}</blockquote> })
+/// What a thread suggests, else the passage that it is on.
+fn quoted(quote: String, edits: &[Edit]) -> AnyView {
+    if !edits.is_empty() {
+        return view! { <div class="last-word">{edits.iter().map(suggested_edit).collect_view()}</div> }.into_any();
+    }
+    (!quote.is_empty()).then(|| view! { <blockquote class="quote">{quote}</blockquote> }).into_any()
 }

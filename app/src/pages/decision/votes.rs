@@ -55,5 +55,6 @@ pub(super) fn fate(standing: Standing) -> String {
         Standing::Withdrawn => "; taken back".into(),
         Standing::Dismissed { by, reason } => format!("; dismissed by {}: {reason}", by.name),
         Standing::Lapsed => "; lapsed when they left the team".into(),
+        Standing::Barred(why) => format!("; did not count: they were {} by then", why.words()),
     }
 }

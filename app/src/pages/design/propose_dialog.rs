@@ -5,7 +5,7 @@ use leptos_router::NavigateOptions;
 use leptos_router::hooks::use_navigate;
 
 use crate::api::designs::Propose;
-use crate::components::{Call, CallForm, Dialog, Refusal, Submit};
+use crate::components::{Call, CallForm, Dialog, FieldDraft, Refusal, Submit};
 use crate::pages::links;
 
 /// The dialog; when done it leads to the new proposal's Write tab.
@@ -14,8 +14,10 @@ pub(super) fn ProposeDialog(open: RwSignal<bool>, team: String, number: i32) -> 
     let propose = Call::<Propose>::new();
     let go = use_navigate();
     let slug = team.clone();
+    let why = FieldDraft::new(format!("propose {number}"), String::new());
     Effect::new(move |_| {
         if let Some(Ok((_, proposal))) = propose.value().get() {
+            why.discard();
             go(&links::proposal(&slug, number, proposal, "write"), NavigateOptions::default());
         }
     });
@@ -31,7 +33,7 @@ pub(super) fn ProposeDialog(open: RwSignal<bool>, team: String, number: i32) -> 
                 </label>
                 <label class="field">
                     <span class="label">"Why"</span>
-                    <textarea class="input" name="why" maxlength="10000"></textarea>
+                    <textarea class="input" name="why" maxlength="10000" prop:value=why.text on:input=move |event| why.typed(event)></textarea>
                     <span class="hint">"Reviewers read this first; it becomes part of the decision."</span>
                 </label>
                 <Refusal of=propose.value()/>

@@ -3,7 +3,7 @@
 use leptos::prelude::*;
 
 use crate::api::designs::SetReviewBy;
-use crate::components::{Call, CallForm, Dialog, Refusal, Submit};
+use crate::components::{Call, CallForm, DateInput, Dialog, Refusal, Submit};
 
 /// The dialog.
 #[component]
@@ -22,7 +22,7 @@ pub(super) fn ReviewDialog(open: RwSignal<bool>, team: String, number: i32, date
                 <input type="hidden" name="number" value=number.to_string()/>
                 <label class="field">
                     <span class="label">"Look at it again by"</span>
-                    <input class="input" name="date" type="date" value=date.unwrap_or_default()/>
+                    <DateInput name="date" day=RwSignal::new(date.unwrap_or_default())/>
                     <span class="hint">
                         "After that day it is listed as overdue, and pipelines that wait for it stop. Leave it empty if it need not be looked at again."
                     </span>

@@ -3,7 +3,7 @@
 use leptos::prelude::*;
 
 use crate::api::designs::ChangeDesignState;
-use crate::components::{Call, CallForm, Dialog, Refusal, Submit};
+use crate::components::{Call, CallForm, Dialog, FieldDraft, Refusal, Submit};
 use crate::model::design::{DesignPage, DesignState};
 use crate::model::lifecycle::steps;
 
@@ -23,8 +23,10 @@ pub(super) fn StateDialog(
     changed: Callback<()>,
 ) -> impl IntoView {
     let change = Call::<ChangeDesignState>::new();
+    let reason = FieldDraft::new(format!("state {number}"), String::new());
     Effect::new(move |_| {
         if matches!(change.value().get(), Some(Ok(()))) {
+            reason.discard();
             open.set(false);
             changed.run(());
         }
@@ -52,7 +54,14 @@ pub(super) fn StateDialog(
                 </Show>
                 <label class="field">
                     <span class="label">"Why?" {move || built().then(|| view! { <span class="muted">" (optional)"</span> })}</span>
-                    <textarea class="input" name="reason" required=move || !built() maxlength="10000"></textarea>
+                    <textarea
+                        class="input"
+                        name="reason"
+                        required=move || !built()
+                        maxlength="10000"
+                        prop:value=reason.text
+                        on:input=move |event| reason.typed(event)
+                    ></textarea>
                     <span class="hint">"Kept in its history. Pipelines that wait for this design follow its state."</span>
                 </label>
                 <Refusal of=change.value()/>

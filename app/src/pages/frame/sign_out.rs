@@ -104,7 +104,7 @@ pub fn SignOutWarning() -> impl IntoView {
                         1 => "One change is only on this device. If you sign out now, it is lost.".to_owned(),
                         count => format!("{count} changes are only on this device. If you sign out now, they are lost."),
                     }}
-                    " To keep them, open their proposal while you are online: wait there for “Saved”, or choose what becomes of what can no longer be saved."
+                    " To keep them, open their proposal while you are online: wait there for “Saved”, or choose what becomes of what can no longer be saved. A comment that you began and did not send counts as one, too."
                 </p>
                 <div class="actions">
                     <button type="button" class="button" on:click=move |_| asking.set(false)>"Stay signed in"</button>

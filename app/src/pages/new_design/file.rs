@@ -6,6 +6,7 @@ use leptos::web_sys::Blob;
 use wasm_bindgen_futures::JsFuture;
 
 use crate::error::AppError;
+use crate::model::source;
 
 /// The server's limit, in bytes; said before anything is sent.
 const LIMIT: f64 = 5.0 * 1024.0 * 1024.0;
@@ -38,12 +39,7 @@ pub async fn read(file: Blob) -> Result<Chosen, AppError> {
     }
     let gone = |_| AppError::invalid("file", format!("{name} could not be read. Choose it again."));
     let buffer = JsFuture::from(file.array_buffer()).await.map_err(gone)?;
-    let text = String::from_utf8(Uint8Array::new(&buffer).to_vec()).map_err(|error| {
-        let place = error.utf8_error().valid_up_to() + 1;
-        AppError::invalid(
-            "file",
-            format!("{name} is not UTF-8 text: byte {place} belongs to no character. Save it as UTF-8 and choose it again."),
-        )
-    })?;
+    let bytes = Uint8Array::new(&buffer).to_vec();
+    let text = source::utf8(&bytes).map_err(|refusal| AppError::invalid("file", format!("{name}: {refusal}")))?.to_owned();
     Ok(Chosen { name, text })
 }

@@ -8,15 +8,21 @@ use leptos::web_sys::{Blob, HtmlInputElement};
 use super::file::{Chosen, dropped_file, first_file, read};
 use super::{Kept, open_when_made};
 use crate::api::designs::ImportDesign;
-use crate::components::{Call, Field, Icon, Problem, Submit, problem_in};
+use crate::components::{Call, Field, FieldDraft, Icon, Notice, Problem, Submit, Tone, problem_in};
 use crate::error::AppError;
+use crate::model::source;
 
 /// The form.
 #[component]
 pub(super) fn ImportForm(team: Memo<String>, kept: Kept) -> impl IntoView {
     let action = Call::<ImportDesign>::new();
-    open_when_made(team, action.value().into());
     let Kept { title, pasted, chosen } = kept;
+    Effect::new(move |_| {
+        if matches!(action.value().get(), Some(Ok(_))) && chosen.with_untracked(Option::is_none) {
+            pasted.discard();
+        }
+    });
+    open_when_made(team, action.value().into());
     let refused = RwSignal::new(None::<AppError>);
     let over = RwSignal::new(false);
     let take = move |file: Option<Blob>| {
@@ -33,7 +39,7 @@ pub(super) fn ImportForm(team: Memo<String>, kept: Kept) -> impl IntoView {
     };
     let send = move |event: SubmitEvent| {
         event.prevent_default();
-        let markdown = chosen.get_untracked().map_or_else(|| pasted.get_untracked(), |file| file.text);
+        let markdown = chosen.get_untracked().map_or_else(|| pasted.text.get_untracked(), |file| file.text);
         refused.set(None);
         action.send(&ImportDesign { team: team.get_untracked(), title: title.get_untracked(), markdown });
     };
@@ -47,11 +53,15 @@ pub(super) fn ImportForm(team: Memo<String>, kept: Kept) -> impl IntoView {
         event.prevent_default();
         over.set(true);
     };
+    let damage = Memo::new(move |_| {
+        chosen.with(|file| file.as_ref().map_or_else(|| pasted.text.with(|text| source::damage(text)), |file| source::damage(&file.text)))
+    });
     let problem = problem_in(move || refused.get().map(Err).or_else(|| action.value().get()), &["title"]);
     view! {
         <form class="stack" on:submit=send on:drop=drop on:dragover=hover on:dragleave=move |_| over.set(false)>
             <Problem problem=problem("")/>
             <Source chosen pasted over take/>
+            {move || damage.get().map(|damage| view! { <Notice tone=Tone::Warning>{damage}</Notice> })}
             <Field
                 name="title"
                 label="Title"
@@ -71,7 +81,7 @@ pub(super) fn ImportForm(team: Memo<String>, kept: Kept) -> impl IntoView {
 #[component]
 fn Source(
     chosen: RwSignal<Option<Chosen>>,
-    pasted: RwSignal<String>,
+    pasted: FieldDraft,
     over: RwSignal<bool>,
     take: impl Fn(Option<Blob>) + Copy + Send + Sync + 'static,
 ) -> impl IntoView {
@@ -99,8 +109,8 @@ fn Source(
                 rows="12"
                 spellcheck="false"
                 placeholder="# Title"
-                prop:value=pasted.get_untracked()
-                on:input:target=move |event| pasted.set(event.target().value())
+                prop:value=pasted.text
+                on:input=move |event| pasted.typed(event)
             ></textarea>
         </div>
     }

@@ -5,7 +5,7 @@ use leptos::prelude::*;
 use super::desk::Desk;
 use super::dialogs::Dialogs;
 use crate::api::proposals::CloseProposal;
-use crate::components::{Call, CallForm, Dialog, Refusal, Submit};
+use crate::components::{Call, CallForm, Dialog, FieldDraft, Refusal, Submit};
 
 /// The dialog.
 #[component]
@@ -13,8 +13,10 @@ pub(super) fn CloseDialog() -> impl IntoView {
     let desk = expect_context::<Desk>();
     let open = expect_context::<Dialogs>().closing;
     let close = Call::<CloseProposal>::new();
+    let reason = FieldDraft::new(format!("close {}", desk.margin.proposal), String::new());
     Effect::new(move |_| {
         if matches!(close.value().get(), Some(Ok(()))) {
+            reason.discard();
             open.set(false);
             desk.changed();
         }
@@ -26,7 +28,14 @@ pub(super) fn CloseDialog() -> impl IntoView {
                 <p>"The text becomes read-only. Nothing is deleted, and it can be reopened."</p>
                 <label class="field">
                     <span class="label">"Why?"</span>
-                    <textarea class="input" name="reason" required=true maxlength="2000"></textarea>
+                    <textarea
+                        class="input"
+                        name="reason"
+                        required=true
+                        maxlength="2000"
+                        prop:value=reason.text
+                        on:input=move |event| reason.typed(event)
+                    ></textarea>
                 </label>
                 <Refusal of=close.value()/>
                 <div class="actions">

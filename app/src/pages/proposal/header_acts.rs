@@ -4,7 +4,6 @@ use leptos::prelude::*;
 
 use super::desk::Desk;
 use super::dialogs::Dialogs;
-use super::mode::reviewer;
 use crate::api::proposals::{Hold, ReopenProposal};
 use crate::components::{Call, CallForm, Icon, Menu, Refusal};
 use crate::model::proposal::ProposalState;
@@ -21,13 +20,12 @@ pub(super) fn HeaderActs() -> impl IntoView {
     let may = Memo::new(move |_| desk.page.with(|page| page.role.may(Act::Write) && !page.archived));
     let in_review = move || may.get() && state.get() == ProposalState::InReview;
     let send_class = move || if state.get() == ProposalState::Draft { "button primary" } else { "button" };
-    // Whoever was asked to judge came for that.
-    let merge_class = move || if desk.page.with(reviewer) { "button" } else { "button primary" };
+    let merge_class = move || if desk.page.with(|page| page.mergeable) { "button primary" } else { "button" };
     view! {
         <div class="line acts" on:pointerenter=move |_| Dialogs::fetch() on:focusin=move |_| Dialogs::fetch()>
             <Show when=move || may.get() && state.get().open()>
                 <button type="button" class=send_class on:click=move |_| dialogs.sending.set(true)>
-                    "Send for review"
+                    {move || if state.get() == ProposalState::Draft { "Send for review" } else { "Send a revision" }}
                 </button>
             </Show>
             <Show when=in_review>

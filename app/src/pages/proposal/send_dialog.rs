@@ -5,9 +5,12 @@ use leptos::prelude::*;
 use super::desk::Desk;
 use super::dialogs::Dialogs;
 use crate::api::proposals::{FindCandidates, SendForReview};
-use crate::components::{Avatar, Dialog, Icon, Refusal, Submit, Toasts};
+use crate::api::reviews::GetReviewBoard;
+use crate::components::{Avatar, DateInput, Dialog, Icon, Refusal, Submit, Toasts};
 use crate::model::account::Person;
 use crate::model::request::{Candidate, Party};
+use crate::model::sentence::names;
+use crate::pages::links;
 
 /// The dialog.
 #[component]
@@ -45,15 +48,13 @@ pub(super) fn SendDialog() -> impl IntoView {
                     ". Reviewers judge exactly that text; you can go on writing meanwhile. "
                     {move || (desk.newest() > 0).then_some("If nothing has changed since the last revision, that one is used.")}
                 </p>
+                <AskedAlready open/>
                 <Chooser chosen open/>
                 <Terms due editorial/>
                 <Show when=waiting>
                     <p class="muted" role="status">"Waiting until your last changes are on the server…"</p>
                 </Show>
                 <Refusal of=send.value()/>
-                <Show when=move || chosen.with(Vec::is_empty)>
-                    <p class="small muted">"Nobody is asked yet: choose reviewers, or send it without."</p>
-                </Show>
                 <div class="actions">
                     <Submit pending=send.pending() blocked=Signal::derive(waiting)>"Send for review"</Submit>
                 </div>
@@ -63,6 +64,26 @@ pub(super) fn SendDialog() -> impl IntoView {
     .into_any()
 }
 
+/// Who need not be chosen.
+#[component]
+fn AskedAlready(open: RwSignal<bool>) -> impl IntoView {
+    let desk = expect_context::<Desk>();
+    let board = ServerAction::<GetReviewBoard>::new();
+    Effect::new(move |_| {
+        if open.get() && untrack(|| desk.newest()) > 0 {
+            board.dispatch(GetReviewBoard { proposal: desk.margin.proposal });
+        }
+    });
+    let words = move || {
+        let reviewers = board.value().get().and_then(Result::ok).map(|board| board.reviewers).unwrap_or_default();
+        match names(reviewers.iter().filter(|reviewer| reviewer.asked).map(|reviewer| &reviewer.person)) {
+            asked if asked.is_empty() => "Owners of what changes are asked automatically.".to_owned(),
+            asked => format!("Asked already, and again with each revision: {asked}."),
+        }
+    };
+    view! { <p class="small muted">{words}</p> }.into_any()
+}
+
 /// By when, and whether it is a matter of wording.
 #[component]
 fn Terms(due: RwSignal<String>, editorial: RwSignal<bool>) -> impl IntoView {
@@ -70,7 +91,7 @@ fn Terms(due: RwSignal<String>, editorial: RwSignal<bool>) -> impl IntoView {
     view! {
         <label class="field">
             <span class="label">"By when " <span class="muted">"(optional)"</span></span>
-            <input class="input" type="date" prop:value=due on:input=move |event| due.set(event_target_value(&event))/>
+            <DateInput name="due" day=due/>
             <span class="hint">"They are reminded the day before, and when it has passed."</span>
         </label>
         <Show when=move || { desk.newest() > 0 }>
@@ -108,7 +129,21 @@ fn Chooser(chosen: RwSignal<Vec<Candidate>>, open: RwSignal<bool>) -> impl IntoV
         let free = |one: &Candidate| one.who != me && already.iter().all(|other| other.who != one.who);
         found.into_iter().filter(free).collect::<Vec<_>>()
     });
-    let nobody = move || matches!(find.value().get(), Some(Ok(_))) && found.with(Vec::is_empty);
+    let nobody = move || {
+        if !matches!(find.value().get(), Some(Ok(_))) || !found.with(Vec::is_empty) {
+            return None;
+        }
+        let words = if like.with_untracked(|like| !like.trim().is_empty()) {
+            "Nobody of that name can review. Viewers cannot.".into_any()
+        } else if chosen.with(Vec::is_empty) {
+            let people = desk.team.with_value(|team| links::people(team));
+            view! { "Nobody else in this team can review yet. An admin invites others on the page " <a href=people>"People"</a> "." }
+                .into_any()
+        } else {
+            return None;
+        };
+        Some(view! { <p class="small muted" role="status">{words}</p> })
+    };
     let choose = move |candidate: Candidate| {
         chosen.update(|chosen| chosen.push(candidate));
         like.set(String::new());
@@ -141,9 +176,7 @@ fn Chooser(chosen: RwSignal<Vec<Candidate>>, open: RwSignal<bool>) -> impl IntoV
                 </For>
             </ul>
             <Refusal of=find.value()/>
-            <Show when=nobody>
-                <p class="small muted" role="status">"Nobody else who can review is called like that. Viewers cannot."</p>
-            </Show>
+            {nobody}
         </div>
     }
     .into_any()

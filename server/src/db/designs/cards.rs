@@ -83,7 +83,7 @@ pub async fn like(
             where team = $1 and archived_at is null
                 and (
                     starts_with(number::text, $2)
-                    or not exists (select from unnest($3::text[]) as word where position(word in lower(title)) = 0)
+                    or not exists (select from unnest($3::text[]) as word where position(word in fold(title)) = 0)
                 )
             order by number::text is not distinct from $2 desc, starts_with(number::text, $2) is true desc, changed_at desc, id desc
             limit $4

@@ -68,7 +68,9 @@ pub async fn waiting(
         where ($2::uuid is null or designs.team = $2)
             and ($3::timestamptz is null or (newest.created_at, proposals.id) < ($3, $4::uuid))
             and (others.people is not null or not exists (
-                select from reviews where reviews.proposal = proposals.id and reviews.revision = newest.number
+                select from reviews
+                where reviews.proposal = proposals.id and reviews.revision = newest.number and reviews.verdict <> 'comment'
+                    and reviews.withdrawn_at is null and reviews.dismissed_at is null and reviews.lapsed_at is null
             ))
         order by newest.created_at desc, proposals.id desc
         limit $5

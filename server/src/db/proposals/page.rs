@@ -9,7 +9,7 @@ use sqlx::PgExecutor;
 use crate::db::person::{person, word};
 use crate::db::versions::Version;
 
-/// The page's frame as `asking` sees it, without its revisions.
+/// The page's frame as `asking` sees it, without its revisions and its gate.
 pub async fn frame(db: impl PgExecutor<'_>, proposal: ProposalId, asking: AccountId, role: Role) -> sqlx::Result<Option<ProposalPage>> {
     let row = sqlx::query!(
         r#"
@@ -52,6 +52,7 @@ pub async fn frame(db: impl PgExecutor<'_>, proposal: ProposalId, asking: Accoun
             role,
             wrote: row.wrote,
             asked: row.asked,
+            mergeable: false,
             revisions: Vec::new(),
             open_threads: u32::try_from(row.open_threads).unwrap_or(u32::MAX),
         })

@@ -7,16 +7,16 @@ use sqlx::PgExecutor;
 
 use crate::db::access::role;
 
-/// Members who may review a proposal and whose name or address contains `like` (already escaped for `like`), by name; its authors last.
+/// Members who may review a proposal and whose name or address contains `like` (folded), by name; its authors last.
 pub async fn matching(db: impl PgExecutor<'_>, team: TeamId, proposal: ProposalId, like: &str, limit: i64) -> sqlx::Result<Vec<Candidate>> {
     let rows = sqlx::query!(
         r#"
         select accounts.id, accounts.name, accounts.email,
             exists (select from contributions where contributions.document = $4 and contributions.account = accounts.id) as "wrote!"
-        from members
-        join accounts on accounts.id = members.account and accounts.suspended_at is null
-        where members.team = $1 and members.role <> 'viewer'
-            and (accounts.name ilike '%' || $2::text || '%' or accounts.email ilike '%' || $2::text || '%')
+        from eligible
+        join accounts on accounts.id = eligible.account
+        where eligible.team = $1
+            and (position($2 in fold(accounts.name)) > 0 or position($2 in fold(accounts.email)) > 0)
         order by 4, lower(accounts.name), accounts.id
         limit $3
         "#,

@@ -21,7 +21,7 @@ impl Service {
         for line in db::proposals::list(&self.db, design, None, PROPOSALS).await.shown()? {
             if line.state.open() {
                 let gate = self.case_now(line.id).await?.gate();
-                proposals.push(Waiting { number: line.number, title: line.title, state: line.state, gate });
+                proposals.push(Waiting { id: line.id, number: line.number, title: line.title, state: line.state, gate });
             }
         }
         let db::designs::Found { title, state, version, archived, .. } = found;

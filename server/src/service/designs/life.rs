@@ -5,6 +5,7 @@ use app::error::{AppError, Result};
 use app::model::account::Caller;
 use app::model::design::DesignState;
 use app::model::ids::{DesignId, TeamId};
+use app::model::inbox::Within;
 use app::model::lifecycle::{holds, over, steps};
 use app::model::role::Act;
 use serde_json::json;
@@ -16,6 +17,7 @@ use crate::db;
 use crate::db::designs::Standing;
 use crate::service::fault::Shown;
 use crate::service::history::{self, Event, Verb};
+use crate::service::mentions::{Words, tell_named};
 use crate::service::{Service, access, audit, wording};
 
 /// Nothing is proposed to a design that is over, and nothing merged into it.
@@ -46,11 +48,18 @@ impl Service {
         let successor = successor.map(|successor| successor.number);
         let verb = Verb::Became { state: to, successor, reason };
         history::record(&mut *tx, Event { team, design: design.id, proposal: None, by: Some(caller), verb }, at).await.shown()?;
+        let mut named = Vec::new();
+        // Every entry of an inbox is about a proposal.
+        if let Some(newest) = db::proposals::list(&mut *tx, design.id, None, 1).await.shown()?.pop() {
+            let words = Words { team, proposal: newest.id, within: Within::State, text: reason };
+            named = tell_named(&mut tx, caller, words, &[], at).await.shown()?;
+        }
         let what = json!({
             "design": design.id, "number": number, "title": design.title, "from": design.state, "to": to, "successor": successor, "reason": reason,
         });
         audit::append(&mut tx, audit::Event { team, by: Some(caller.account), did: "state_changed", what }, at).await.shown()?;
         tx.commit().await.shown()?;
+        self.tell_inboxes(named);
         self.bus.tell(Hint::Designs { team });
         Ok(())
     }

@@ -7,6 +7,7 @@ use app::model::page::Page;
 use app::model::role::Act;
 
 use crate::db;
+use crate::fold::fold;
 use crate::service::Service;
 use crate::service::fault::Shown;
 use crate::service::keyset;
@@ -36,7 +37,7 @@ impl Service {
     /// What may be meant by the beginning of a number or by words.
     pub(super) async fn like(&self, caller: &Caller, team: &str, like: &str) -> Result<Vec<DesignCard>> {
         let in_team = self.in_team(caller, team, Act::Read).await?;
-        let typed: String = like.chars().take(TYPED).flat_map(char::to_lowercase).collect();
+        let typed = fold(&like.chars().take(TYPED).collect::<String>());
         let words: Vec<String> = typed.split_whitespace().map(str::to_owned).collect();
         let number = typed.trim();
         let number = (!number.is_empty() && number.bytes().all(|byte| byte.is_ascii_digit())).then_some(number);

@@ -3,6 +3,7 @@
 use app::error::{AppError, Result};
 use app::model::account::Caller;
 use app::model::ids::{DesignId, ProposalId, TeamId};
+use app::model::inbox::Within;
 use app::model::role::Act;
 
 use super::archive::not_archived;
@@ -20,6 +21,7 @@ use crate::service::blocking::heavy;
 use crate::service::fault::{Shown, internal};
 use crate::service::history::{self, Event, Verb};
 use crate::service::jobs::{self, Job};
+use crate::service::mentions::{Words, tell_named};
 use crate::service::wording;
 
 /// A proposal about to be opened.
@@ -101,8 +103,11 @@ impl Service {
         jobs::ask(&mut *tx, Job::Index { design }, at).await.shown()?;
         let verb = Verb::Proposed { title };
         history::record(&mut *tx, Event { team, design, proposal: Some(id), by: Some(caller), verb }, at).await.shown()?;
+        let words = Words { team, proposal: id, within: Within::Reason, text: opening.why };
+        let named = tell_named(&mut tx, caller, words, &[], at).await.shown()?;
         tx.commit().await.shown()?;
         self.bus.tell(Hint::Designs { team });
+        self.tell_inboxes(named);
         Ok(Opened { id, number, clashes })
     }
 }

@@ -12,6 +12,8 @@ use architecture::joined::Joined;
 use architecture::loss::{Impact, Network, State};
 use architecture::{Element, Model};
 
+use crate::fold::fold;
+
 mod component;
 mod proposals;
 
@@ -105,8 +107,8 @@ impl Drawn {
 
 /// The components whose name or label has these letters.
 fn matching(whole: &Model, like: &str) -> Vec<usize> {
-    let like = like.to_lowercase();
-    let has = |text: &str| text.to_lowercase().contains(&like);
+    let like = fold(like);
+    let has = |text: &str| fold(text).contains(&like);
     let components = whole.components.iter().enumerate();
     components.filter(|(_, component)| has(&component.name) || has(component.title())).map(|(one, _)| one).collect()
 }

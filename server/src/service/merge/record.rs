@@ -56,5 +56,5 @@ fn votes(merge: &Merge<'_>) -> Vec<Vote> {
 }
 
 fn risk(thread: &Row) -> Risk {
-    Risk { thread: thread.id, kind: thread.kind, quote: thread.passage.quote.clone(), by: thread.by.name.clone() }
+    Risk { thread: thread.id, kind: thread.kind, quote: thread.passage.quote.clone(), by: thread.by.name.clone(), edits: Vec::new() }
 }

@@ -4,6 +4,7 @@ use app::error::{AppError, Result};
 use app::model::account::Caller;
 use app::model::gate::RequirementName;
 use app::model::ids::ProposalId;
+use app::model::inbox::Within;
 use app::model::practice::Choice;
 use app::model::role::Act;
 use sqlx::PgConnection;
@@ -14,6 +15,7 @@ use crate::db::ground::Ground;
 use crate::db::practices::NewAnswer;
 use crate::service::blocking::heavy;
 use crate::service::fault::Shown;
+use crate::service::mentions::{Words, tell_named};
 use crate::service::told::Told;
 use crate::service::{Service, access, standing, wording};
 
@@ -48,8 +50,11 @@ impl Service {
             // Whoever overrode what was answered before has not heard this.
             db::overrides::end(&mut *tx, proposal, RequirementName::PracticesMet).await.shown()?;
         }
+        let mut told = Told::of(ground.team, proposal);
+        let words = Words { team: ground.team, proposal, within: Within::Reason, text: reason };
+        told.inboxes(tell_named(&mut tx, caller, words, &[], at).await.shown()?);
         tx.commit().await.shown()?;
-        self.tell(Told::of(ground.team, proposal));
+        self.tell(told);
         Ok(())
     }
 }

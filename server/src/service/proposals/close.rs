@@ -3,7 +3,7 @@
 use app::error::{AppError, Result};
 use app::model::account::Caller;
 use app::model::ids::{AccountId, ProposalId};
-use app::model::inbox::{Detail, News};
+use app::model::inbox::{Detail, News, Within};
 use app::model::proposal::ProposalState;
 use app::model::role::Act;
 use sqlx::PgConnection;
@@ -16,6 +16,7 @@ use crate::service::Service;
 use crate::service::fault::Shown;
 use crate::service::history::{self, Event, Verb};
 use crate::service::jobs::{self, Job};
+use crate::service::mentions::{Words, tell_named};
 use crate::service::told::Told;
 use crate::service::wording;
 
@@ -38,6 +39,8 @@ impl Service {
         db::designs::touch(&mut *tx, design, at).await.shown()?;
         let mut told = Told::of(team, proposal);
         told.inboxes(tell_all(&mut tx, caller, proposal, News::Closed, at).await.shown()?);
+        let words = Words { team, proposal, within: Within::Closing, text: reason };
+        told.inboxes(tell_named(&mut tx, caller, words, &[], at).await.shown()?);
         tx.commit().await.shown()?;
         self.rooms.refresh(proposal).await;
         self.tell(told);

@@ -9,6 +9,7 @@ use app::model::role::Act;
 use app::model::sentence::names;
 
 use crate::db;
+use crate::fold::fold;
 use crate::service::Service;
 use crate::service::fault::Shown;
 
@@ -18,13 +19,17 @@ const SHOWN: i64 = 20;
 /// How many groups it shows above them.
 const GROUPS: usize = 5;
 
+/// Characters of what is typed that count; no name has more.
+const TYPED: usize = 100;
+
 impl Service {
     /// Groups with somebody in them whose name contains `like`, then members who may review and whose name or address does; those whose approval
     /// would not count last.
     pub(super) async fn possible_reviewers(&self, caller: &Caller, proposal: ProposalId, like: &str) -> Result<Vec<Candidate>> {
         let team = self.in_proposal(caller, proposal, Act::Write).await?.team;
+        let like = &fold(&like.trim().chars().filter(|&char| char != '\0').take(TYPED).collect::<String>());
         let groups = db::groups::of_team(&self.db, team).await.shown()?;
-        let people = db::proposals::matching(&self.db, team, proposal, &literally(like), SHOWN).await.shown()?;
+        let people = db::proposals::matching(&self.db, team, proposal, like, SHOWN).await.shown()?;
         Ok(groups.iter().filter_map(|group| candidate(group, like)).take(GROUPS).chain(people).collect())
     }
 }
@@ -32,28 +37,6 @@ impl Service {
 /// A group that can be asked, when it is called like that.
 fn candidate(group: &Group, like: &str) -> Option<Candidate> {
     let name = format!("@{}", group.name);
-    let offered = !group.members.is_empty() && name.contains(&like.trim().to_lowercase());
+    let offered = !group.members.is_empty() && name.contains(like);
     offered.then(|| Candidate { who: Party::Group(group.id), name, about: names(&group.members), wrote: false })
-}
-
-/// What was typed as a pattern that matches just that.
-fn literally(like: &str) -> String {
-    let mut pattern = String::with_capacity(like.len());
-    for char in like.trim().chars().filter(|&char| char != '\0').take(100) {
-        if matches!(char, '%' | '_' | '\\') {
-            pattern.push('\\');
-        }
-        pattern.push(char);
-    }
-    pattern
-}
-
-#[cfg(test)]
-mod tests {
-    use super::literally;
-
-    #[test]
-    fn signs_of_patterns_stand_for_themselves() {
-        assert_eq!(literally(r" 100%_\ "), r"100\%\_\\");
-    }
 }

@@ -3,6 +3,7 @@
 use app::error::Result;
 use app::model::account::Caller;
 use app::model::approval::{Fate, replaced, verdict_of};
+use app::model::named::Called;
 use app::model::practice::summary;
 use app::model::request::{Request, why};
 use app::model::review::{Owed, Review, ReviewBoard, Reviewer, Standing};
@@ -13,14 +14,14 @@ use crate::render::{self, Known};
 use crate::service::blocking::heavy;
 use crate::service::facts::Case;
 
-/// The board of a case as the caller sees it; who was asked is in `requested`, once for each reason; the designs that summaries name are `known`.
-pub(super) async fn of(case: Case, requested: Vec<Request>, known: Known, caller: &Caller) -> Result<ReviewBoard> {
+/// The board of a case as the caller sees it; who was asked is in `requested`, once for each reason; the designs and people that summaries name are `named`.
+pub(super) async fn of(case: Case, requested: Vec<Request>, named: (Known, Vec<Called>), caller: &Caller) -> Result<ReviewBoard> {
     let length = case.reviews.iter().map(|review| review.summary.len()).sum();
     let carriable = carriable(&case, caller);
     let board = move || ReviewBoard {
         reviewers: reviewers(&case, &requested),
         owed: Vec::new(),
-        reviews: reviews(&case, &known),
+        reviews: reviews(&case, &named),
         commented: None,
         carriable,
         gate: case.gate(),
@@ -40,7 +41,8 @@ fn reviewers(case: &Case, requested: &[Request]) -> Vec<Reviewer> {
             let requests: Vec<&Request> = requested.iter().filter(|request| request.person == *person).collect();
             let (awaited, since) = requests.first().map_or((false, None), |request| (request.awaited, request.since));
             let verdict = verdict_of(&case.facts.given, account);
-            listed.push(Reviewer { person: person.clone(), why: why(&requests, case.due.as_deref()), awaited, since, verdict });
+            let asked = requests.first().map_or(verdict.is_some(), |request| request.declined.is_none() && request.barred.is_none());
+            listed.push(Reviewer { person: person.clone(), why: why(&requests, case.due.as_deref()), asked, awaited, since, verdict });
         }
     }
     listed
@@ -52,13 +54,13 @@ pub(super) fn owed(db::inbox::Owed { person, reason, actor, detail, since }: db:
 }
 
 /// All reviews, newest first.
-fn reviews(case: &Case, known: &Known) -> Vec<Review> {
+fn reviews(case: &Case, (known, called): &(Known, Vec<Called>)) -> Vec<Review> {
     let reviews = case.reviews.iter().enumerate().map(|(index, review)| Review {
         id: review.id,
         by: review.given.by.clone(),
         revision: review.given.revision,
         verdict: review.given.verdict,
-        summary_html: render::comment_among(&review.summary, known),
+        summary_html: render::comment_among(&render::addressed(&review.summary, called), known),
         summary: review.summary.clone(),
         at: review.at,
         standing: standing(case, index),
@@ -75,7 +77,8 @@ pub(in crate::service) fn standing(case: &Case, index: usize) -> Standing {
         (Fate::Withdrawn, _) => Standing::Withdrawn,
         (Fate::Dismissed, Some((by, reason))) => Standing::Dismissed { by: by.clone(), reason: reason.clone() },
         (Fate::Lapsed | Fate::Dismissed, _) => Standing::Lapsed,
-        (Fate::Kept, _) if replaced(&case.facts.given, index) => Standing::Replaced,
+        _ if replaced(&case.facts.given, index) => Standing::Replaced,
+        (Fate::Barred(why), _) => Standing::Barred(why),
         (Fate::Kept, _) => Standing::Stands,
     }
 }

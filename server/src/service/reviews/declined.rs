@@ -3,16 +3,17 @@
 use app::error::{AppError, Result};
 use app::model::account::Caller;
 use app::model::ids::{AccountId, ProposalId, TeamId};
-use app::model::inbox::{Detail, Reason};
+use app::model::inbox::{Detail, Reason, Within};
 use app::model::role::Act;
 use sqlx::PgConnection;
 use time::OffsetDateTime;
 
 use crate::db;
 use crate::db::ground::Ground;
-use crate::db::inbox::{Done, Turn};
+use crate::db::inbox::Turn;
 use crate::db::revisions::Revision;
 use crate::service::fault::Shown;
+use crate::service::mentions::{Words, tell_named};
 use crate::service::told::Told;
 use crate::service::{Service, access, standing, wording};
 
@@ -40,14 +41,14 @@ impl Service {
             None => (askers(&mut tx, &ground, &newest, caller.account).await.shown()?, Reason::Declined),
         };
         db::requests::decline(&mut *tx, proposal, caller.account, reason, at).await.shown()?;
-        let mine =
-            Done { account: Some(caller.account), reason: Some(Reason::ReviewRequested), proposal: Some(proposal), ..Done::default() };
-        told.inboxes(db::inbox::done(&mut *tx, mine, at).await.shown()?);
         let due = ground.due.filter(|_| why == Reason::ReviewRequested).map(|due| due.to_string());
         let declined = (why == Reason::Declined).then(|| reason.to_owned());
         let detail = Detail { revision: Some(newest.number), due, declined, ..Detail::default() };
         let turn = Turn { reason: why, team: ground.team, proposal, thread: None, actor: caller.account, detail: &detail, at };
         told.inboxes(db::inbox::put(&mut tx, &next, turn).await.shown()?);
+        told.inboxes(db::inbox::follow_awaited(&mut tx, proposal, Some(caller.account), at).await.shown()?);
+        let words = Words { team, proposal, within: Within::Reason, text: reason };
+        told.inboxes(tell_named(&mut tx, caller, words, &next, at).await.shown()?);
         tx.commit().await.shown()?;
         self.tell(told);
         Ok(())
@@ -65,9 +66,8 @@ impl Service {
             return Err(AppError::conflict("not-awaited", "Nobody waits for their review any more."));
         }
         db::requests::excuse(&mut *tx, proposal, account, at).await.shown()?;
-        let theirs = Done { account: Some(account), reason: Some(Reason::ReviewRequested), proposal: Some(proposal), ..Done::default() };
         let mut told = Told::of(ground.team, proposal);
-        told.inboxes(db::inbox::done(&mut *tx, theirs, at).await.shown()?);
+        told.inboxes(db::inbox::follow_awaited(&mut tx, proposal, Some(caller.account), at).await.shown()?);
         tx.commit().await.shown()?;
         self.tell(told);
         Ok(())
@@ -99,7 +99,7 @@ async fn hand_on(
     if to == caller.account || !db::requests::delegate(&mut *tx, ground.proposal, (caller.account, to), at).await.shown()? {
         return Err(AppError::invalid("instead", "They are asked already. Name somebody else, or nobody."));
     }
-    Ok(())
+    db::requests::ask_again(tx, ground.proposal, &[to.into()]).await.shown()
 }
 
 /// Who asked somebody; whoever sent the revision, where it asked them by itself.

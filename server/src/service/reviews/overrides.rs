@@ -4,6 +4,7 @@ use app::error::{AppError, Result};
 use app::model::account::Caller;
 use app::model::gate::{RequirementName, State};
 use app::model::ids::ProposalId;
+use app::model::inbox::Within;
 use app::model::proposal::ProposalState;
 use app::model::role::Act;
 use sqlx::PgTransaction;
@@ -11,10 +12,10 @@ use time::OffsetDateTime;
 
 use crate::db;
 use crate::db::ground::Ground;
-use crate::service::facts::case;
+use crate::service::facts::case_as_revised;
 use crate::service::fault::Shown;
 use crate::service::history::{Event, Verb};
-use crate::service::practices::asked;
+use crate::service::mentions::{Words, tell_named};
 use crate::service::told::Told;
 use crate::service::{Service, access, audit, prose, standing};
 
@@ -41,14 +42,17 @@ impl Service {
             AppError::conflict("not-newest-revision", "Only the newest revision in review can pass. Look at it, then decide again.")
         })?;
         // Whether the text is still the revision's has no say in what people think of it.
-        let practices = asked(&mut tx, &ground, &newest.text).await?;
-        let gate = case(&mut tx, &ground, Some(&newest), true, practices).await.shown()?.gate();
+        let gate = case_as_revised(&mut tx, &ground, &newest).await?.gate();
         if !gate.requirements.iter().any(|line| line.name == requirement && line.state == State::Unmet) {
             return Err(AppError::conflict("nothing-to-override", "This does not stand in the way any more."));
         }
         db::overrides::end(&mut *tx, proposal, requirement).await.shown()?;
         db::overrides::insert(&mut *tx, (proposal, revision, requirement), caller.account, reason, at).await.shown()?;
-        self.overseen_to(tx, caller, &ground, Verb::Overrode { revision, requirement, reason }, at).await
+        let words = Words { team: ground.team, proposal, within: Within::Reason, text: reason };
+        let named = tell_named(&mut tx, caller, words, &[], at).await.shown()?;
+        self.overseen_to(tx, caller, &ground, Verb::Overrode { revision, requirement, reason }, at).await?;
+        self.tell_inboxes(named);
+        Ok(())
     }
 
     /// Ends an override.

@@ -4,7 +4,7 @@ use app::error::{AppError, Result};
 use app::model::account::Caller;
 use app::model::approval::stands;
 use app::model::ids::{AccountId, ProposalId, ReviewId, TeamId};
-use app::model::inbox::Reason;
+use app::model::inbox::{Reason, Within};
 use app::model::role::Act;
 use serde_json::json;
 use sqlx::{PgConnection, PgTransaction};
@@ -13,6 +13,7 @@ use time::OffsetDateTime;
 use crate::db;
 use crate::db::inbox::Done;
 use crate::service::fault::Shown;
+use crate::service::mentions::{Words, tell_named};
 use crate::service::told::Told;
 use crate::service::{Service, audit, prose, standing};
 
@@ -40,6 +41,8 @@ impl Service {
         let (mut tx, mut told, row) = self.standing_review(proposal, review, at).await?;
         db::reviews::dismiss(&mut *tx, review, caller.account, reason, at).await.shown()?;
         told.inboxes(turn_back(&mut tx, caller, proposal, row.given.by.id, at).await.shown()?);
+        let words = Words { team, proposal, within: Within::Reason, text: reason };
+        told.inboxes(tell_named(&mut tx, caller, words, &[], at).await.shown()?);
         let (verdict, revision) = (row.given.verdict, row.given.revision);
         let what = json!({ "proposal": proposal, "revision": revision, "of": row.given.by, "verdict": verdict, "reason": reason });
         let event = audit::Event { team, by: Some(caller.account), did: "verdict_dismissed", what };
@@ -85,7 +88,7 @@ async fn turn_back(
     let Some(giver) = giver else { return Ok(Vec::new()) };
     let void = Done { reason: Some(Reason::Verdict), proposal: Some(proposal), actor: Some(giver), ..Done::default() };
     let mut changed = db::inbox::done(&mut *tx, void, at).await?;
-    changed.extend(db::inbox::owed_again(tx, proposal, giver, caller.account, at).await?);
+    changed.extend(db::inbox::follow_awaited(tx, proposal, Some(caller.account), at).await?);
     Ok(changed)
 }
 

@@ -6,6 +6,7 @@
 use std::ops::Range;
 
 use super::Words;
+use crate::fold::is_accent;
 
 /// How much is shown before the first word found, and all in all, in characters.
 const BEFORE: usize = 60;
@@ -42,7 +43,7 @@ fn text_words(text: &str) -> impl Iterator<Item = Range<usize>> {
         let (start, _) = rest.by_ref().find(|(_, char)| char.is_alphanumeric())?;
         let mut end = text.len();
         while let Some(&(at, char)) = rest.peek() {
-            if !char.is_alphanumeric() {
+            if !char.is_alphanumeric() && !is_accent(char) {
                 end = at;
                 break;
             }
@@ -96,6 +97,12 @@ mod tests {
             passage("See src/rooms.rs\nfor ROOM tasks.", &words("room")),
             "See src/<mark>rooms</mark>.rs for <mark>ROOM</mark> tasks."
         );
+    }
+
+    #[test]
+    fn words_are_marked_without_their_accents() {
+        let html = passage("Łódź, Straße, nai\u{308}ve", &words("lodz strasse naive"));
+        assert_eq!(html, "<mark>Łódź</mark>, <mark>Straße</mark>, <mark>nai\u{308}ve</mark>");
     }
 
     #[test]

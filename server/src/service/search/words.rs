@@ -1,30 +1,32 @@
 //! What somebody typed, as words to find. Pure.
 
+use crate::fold::fold;
+
 /// More words than this say nothing more, and each costs the database a look-up.
 const MOST_WORDS: usize = 10;
 
 /// Longer words are cut: nobody types them, and prefixes match all the same.
 const LONGEST_WORD: usize = 60;
 
-/// Words in lower case, letters and digits only, never empty.
+/// Words as they are looked up, letters and digits only, never empty.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Words(Vec<String>);
 
 impl Words {
     /// The words of a search; none when there is nothing to look for.
     pub fn of(typed: &str) -> Option<Self> {
-        let words: Vec<String> = typed
+        let words: Vec<String> = fold(typed)
             .split(|char: char| !char.is_alphanumeric())
             .filter(|word| !word.is_empty())
             .take(MOST_WORDS)
-            .map(|word| word.chars().take(LONGEST_WORD).collect::<String>().to_lowercase())
+            .map(|word| word.chars().take(LONGEST_WORD).collect())
             .collect();
         (!words.is_empty()).then_some(Self(words))
     }
 
     /// Whether a word of a text is what one of these may become when it is finished.
     pub fn begin(&self, word: &str) -> bool {
-        let word = word.to_lowercase();
+        let word = fold(word);
         self.0.iter().any(|begun| word.starts_with(begun))
     }
 

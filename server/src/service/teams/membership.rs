@@ -2,7 +2,7 @@
 
 use app::error::{AppError, Result};
 use app::model::account::Caller;
-use app::model::ids::{AccountId, GroupId, TeamId};
+use app::model::ids::{AccountId, TeamId};
 use app::model::role::{Act, Role};
 use serde_json::json;
 use sqlx::PgConnection;
@@ -51,25 +51,19 @@ impl Service {
         Ok(())
     }
 
-    /// Takes a member out: their standing verdicts lapse, the others of their groups owe what they had answered, their tokens and links for the team stop
-    /// working.
+    /// Takes a member out: their standing verdicts lapse, their tokens and links for the team stop working.
     pub(super) async fn take_out(&self, who: Member) -> Result<()> {
         let (Member { team, account, .. }, now) = (who, self.clock.now());
         let mut tx = crate::db::begin(&self.db).await.shown()?;
         let role = locked_role(&mut tx, team, account).await?;
         keep_an_admin(&mut tx, team, account, role).await?;
-        let mut groups = db::groups::of_team(&mut *tx, team).await.shown()?;
-        groups.retain(|group| group.members.iter().any(|member| member.id == Some(account)));
-        let groups: Vec<GroupId> = groups.into_iter().map(|group| group.id).collect();
         let proposals = db::teams::lapse_reviews(&mut *tx, team, account, now).await.shown()?;
         db::tokens::revoke_in_team(&mut *tx, team, account, now).await.shown()?;
         db::invitations::revoke_made_by(&mut *tx, team, account, now).await.shown()?;
         db::teams::remove_member(&mut *tx, team, account).await.shown()?;
-        let turns = db::inbox::unanswered(&mut *tx, account, &groups, who.by, now).await.shown()?;
         audit::member(&mut tx, who, "left", json!({ "role": role }), now).await.shown()?;
         tx.commit().await.shown()?;
         self.access_changed(account).await;
-        self.tell_inboxes(turns);
         for id in proposals {
             self.bus.tell(Hint::Proposal { team, id });
         }

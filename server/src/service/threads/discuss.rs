@@ -33,7 +33,7 @@ impl Service {
         room_for_comment(&mut *tx, thread).await?;
         db::comments::insert(&mut *tx, NewComment { id, thread, by: caller.account, body, at }).await.shown()?;
         told.inboxes(answered(&mut tx, caller, thread, at).await.shown()?);
-        let mentioned = tell_mentioned(&mut tx, caller, thread, at).await.shown()?;
+        let mentioned = tell_mentioned(&mut tx, caller, thread, &[], at).await.shown()?;
         told.inboxes(tell_participants(&mut tx, caller, thread, &mentioned, at).await.shown()?);
         told.inboxes(mentioned);
         tx.commit().await.shown()?;

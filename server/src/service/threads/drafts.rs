@@ -21,6 +21,7 @@ use crate::db;
 use crate::db::comments::NewComment;
 use crate::db::drafts::Published;
 use crate::db::ground::Ground;
+use crate::db::inbox::Remarks;
 use crate::service::fault::Shown;
 use crate::service::told::Told;
 use crate::service::{Service, standing};
@@ -109,7 +110,7 @@ fn no_draft() -> AppError {
     AppError::not_found("draft")
 }
 
-/// Publishes what somebody kept for the verdict that they give, of which `authors` are told; answers what these are told of it. A program gives a
+/// Publishes what somebody kept for the verdict that they give, of which `authors` are told; answers how much it was. A program gives a
 /// verdict of its own: what its person is still writing stays theirs.
 pub(in crate::service) async fn publish_drafts(
     tx: &mut PgConnection,
@@ -118,14 +119,13 @@ pub(in crate::service) async fn publish_drafts(
     authors: &[AccountId],
     told: &mut Told,
     at: OffsetDateTime,
-) -> Result<Detail> {
+) -> Result<Remarks> {
     if caller.token.is_some() {
-        return Ok(Detail::default());
+        return Ok(Remarks { comments: 0, suggestions: 0 });
     }
     let published = publish(tx, caller, (proposal, None), authors, told, at).await?;
     let suggestions = published.iter().filter(|one| one.suggests).count();
-    let some = |count: usize| Some(count).filter(|count| *count > 0);
-    Ok(Detail { comments: some(published.len() - suggestions), suggestions: some(suggestions), ..Detail::default() })
+    Ok(Remarks { comments: published.len() - suggestions, suggestions })
 }
 
 /// Publishes all that somebody keeps, or one of it. A reply is the turn of whoever takes part in its thread, but not of those who are `told_anyway`.
@@ -143,7 +143,7 @@ async fn publish(
         objected(tx, Some(proposal), Kind::Blocking).await.shown()?;
     }
     for Published { thread, begins, .. } in &published {
-        let mentioned = tell_mentioned(tx, caller, *thread, at).await.shown()?;
+        let mentioned = tell_mentioned(tx, caller, *thread, told_anyway, at).await.shown()?;
         if begins.is_none() {
             told.inboxes(answered(tx, caller, *thread, at).await.shown()?);
             let told_anyway = [told_anyway, &mentioned].concat();

@@ -40,7 +40,7 @@ impl Service {
         objected(&mut tx, Some(new.proposal), new.kind).await.shown()?;
         let detail = Detail { quote: Some(located.passage.quote), started: true, ..Detail::default() };
         let mut told = Told::of(ground.team, new.proposal).with_threads();
-        let mentioned = tell_mentioned(&mut tx, caller, id, at).await.shown()?;
+        let mentioned = tell_mentioned(&mut tx, caller, id, &[], at).await.shown()?;
         told.inboxes(begun(&mut tx, caller, &ground, (id, &detail), &mentioned, at).await.shown()?);
         told.inboxes(mentioned);
         tx.commit().await.shown()?;

@@ -6,6 +6,7 @@ use app::model::ids::{AccountId, CommentId, TeamId, ThreadId};
 use app::model::role::Act;
 use app::model::thread::Wording;
 
+use super::mentions::tell_newly_mentioned;
 use crate::db;
 use crate::db::wordings::Row;
 use crate::render::{self, Known};
@@ -26,10 +27,11 @@ impl Service {
         }
         let body = &self.worded(team, body).await?;
         let at = self.clock.now();
-        let (mut tx, told, _) = self.discussed(thread, at).await?;
+        let (mut tx, mut told, _) = self.discussed(thread, at).await?;
         if db::wordings::count(&mut *tx, comment).await.shown()? >= WORDINGS {
             return Err(AppError::conflict("too-many-edits", "This comment was changed 100 times. Reply instead."));
         }
+        told.inboxes(tell_newly_mentioned(&mut tx, caller, (team, thread, comment), body, at).await.shown()?);
         db::wordings::replace(&mut *tx, comment, body, at).await.shown()?;
         tx.commit().await.shown()?;
         self.tell(told);

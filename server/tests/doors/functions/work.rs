@@ -228,5 +228,7 @@ fn unsent() -> Vec<Row> {
         function("unsent/compare", Read, "shows places", changes),
         function("unsent/propose", Write, "conflict nothing-new", changes),
         function("unsent/suggest", Discuss, "conflict nothing-new", changes),
+        function("fields/list", Read, "done", |things| Body::Json(json!({ "team": things.slug }))),
+        function("fields/keep", Read, "done", |things| Body::Json(json!({ "team": things.slug, "field": "why", "text": "" }))),
     ]
 }

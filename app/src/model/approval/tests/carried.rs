@@ -23,7 +23,7 @@ fn an_approval_is_carried_over_wording_only_and_only_by_who_has_not_answered() {
         (vec![gave(1, Comment, 3)], 1, None),
         (vec![gave(1, Approve, 3), gave(1, RequestChanges, 3)], 1, None),
         (vec![gave(1, Approve, 3), gave(1, Comment, 3)], 1, Some(3)),
-        (vec![gave(1, Approve, 3), gave(1, Comment, 4)], 1, None),
+        (vec![gave(1, Approve, 3), gave(1, Comment, 4)], 1, Some(3)),
         (vec![gave(1, Approve, 3), withdrawn(gave(1, RequestChanges, 4))], 1, None),
         (vec![gave(1, Approve, 3), withdrawn(gave(1, Approve, 4))], 1, None),
         (vec![withdrawn(gave(1, Approve, 3))], 1, None),

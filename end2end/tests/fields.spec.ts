@@ -1,0 +1,84 @@
+// What is typed into a field outlives its page, on the device or on the server, until it is sent, thrown away or signed out of.
+import type { Page } from '@playwright/test'
+import { expect, signIn, test, type Person, type Stage } from '../fixtures/quorum.ts'
+import { hydrated, openTab, selectPassage } from '../fixtures/proposal.ts'
+
+const TEXT = '# Ledger\n\nEvery payment is written twice.\n'
+
+const summary = (page: Page) => page.getByRole('region', { name: 'Your verdict' }).getByLabel(/^Summary/)
+const onDevice = (page: Page) => page.evaluate(() => Object.keys(localStorage).filter((key) => key.startsWith('draft ')))
+
+/** Rita, who was asked to review, on a tab of the proposal. */
+async function reviewing (stage: Stage, tab: string): Promise<Person> {
+  const [program, rita] = [stage.program(stage.join('Ann')), await stage.enter('Rita', 'commenter')]
+  await program.send((await program.design('Ledger', TEXT)).proposal, rita.email)
+  await rita.page.goto(`/teams/${stage.slug}/designs/1/proposals/1/${tab}`)
+  await hydrated(rita.page)
+  return rita
+}
+
+test('a thread, a reply and a summary are there again after a reload and another tab, until they are sent', async ({ stage }) => {
+  const { page } = await reviewing(stage, 'read')
+  await selectPassage(page, 'written twice')
+  await page.getByRole('button', { name: 'Comment', exact: true }).click()
+  const composer = page.getByRole('form', { name: 'New thread' })
+  await composer.getByLabel('Your comment').fill('Why twice?')
+  await expect.poll(() => onDevice(page)).toHaveLength(1)
+  await page.reload()
+  await expect(composer.getByLabel('Your comment')).toHaveValue('Why twice?')
+  await composer.getByRole('button', { name: 'Comment now' }).click()
+  const card = page.getByRole('article', { name: 'Question by Rita' })
+  await expect(card.getByRole('button', { name: 'Show in the text: written twice' })).toBeVisible()
+
+  await card.getByText('Reply', { exact: true }).click()
+  await card.getByRole('textbox').fill('Or is it')
+  await openTab(page, 'Review')
+  await summary(page).fill('Nearly.')
+  await page.reload()
+  await expect(summary(page)).toHaveValue('Nearly.')
+  await page.getByRole('radio', { name: /^Comment/ }).check()
+  await page.getByRole('button', { name: 'Submit review' }).click()
+  await expect(page.getByText('Your review is submitted.')).toBeVisible()
+  await expect(summary(page)).toHaveValue('')
+  await openTab(page, 'Read')
+  await expect(card.getByRole('textbox')).toHaveValue('Or is it')
+  expect(await onDevice(page)).toHaveLength(1)
+
+  await page.getByRole('button', { name: 'Sign out' }).click()
+  const warning = page.getByRole('dialog').filter({ hasText: 'only on this device' })
+  await warning.getByRole('button', { name: /sign out/i }).click()
+  await page.waitForURL(/\/sign-in/)
+  expect(await onDevice(page)).toEqual([])
+})
+
+test('where the team allows no copies on devices, the server keeps what is typed', async ({ stage }) => {
+  const admin = await stage.enter('Ada Admin', 'admin')
+  await admin.page.goto(`/teams/${stage.slug}/people#devices`)
+  await admin.page.waitForURL('**/settings/devices')
+  await admin.page.getByRole('button', { name: 'Stop keeping copies' }).click()
+  await expect(admin.page.getByText('Browsers keep no copies of this team’s texts.')).toBeVisible()
+  const { page } = await reviewing(stage, 'review')
+  const kept = page.waitForResponse('**/rpc/fields/keep')
+  await summary(page).fill('Nearly.')
+  await kept
+  await page.reload()
+  await expect(summary(page)).toHaveValue('Nearly.')
+  expect(await onDevice(page)).toEqual([])
+})
+
+test('a session that ends while one types is begun again beside the page', async ({ stage }) => {
+  stage.expectComplaints(/status of 401/)
+  const { page, context, email } = await reviewing(stage, 'review')
+  await summary(page).fill('Nearly.')
+  await page.getByRole('radio', { name: /^Comment/ }).check()
+  await context.request.post('/rpc/accounts/sign_out', { form: {}, headers: { origin: stage.url } })
+  const notice = page.getByRole('alert').filter({ hasText: 'What you typed is still here.' })
+  const opened = context.waitForEvent('page')
+  await notice.getByRole('link', { name: /^Sign in/ }).click()
+  const beside = await opened
+  await hydrated(beside)
+  await signIn(beside, email)
+  await expect(notice).toHaveCount(0)
+  await page.getByRole('button', { name: 'Submit review' }).click()
+  await expect(page.locator('.prose', { hasText: 'Nearly.' })).toBeVisible()
+})

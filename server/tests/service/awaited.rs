@@ -1,0 +1,144 @@
+//! Whom a revision waits for: inbox, reviewers and gate say the same, whatever changes.
+
+use crate::reviewing::{SLUG, World};
+use app::backend::{Designs, Groups, Inboxes, Proposals, Reviews, Teams};
+use app::model::account::Caller;
+use app::model::approval::Barred;
+use app::model::gate::RequirementName::Approved;
+use app::model::ids::ProposalId;
+use app::model::inbox::InboxList::Turn;
+use app::model::request::Party;
+use app::model::review::{Standing, Verdict};
+use app::model::role::Role;
+use app::model::thread::Kind;
+use sqlx::PgPool;
+
+/// Who is waited for, once it is checked that their inboxes, the list of reviewers and the gate agree on it.
+async fn awaited(world: &World, proposal: ProposalId) -> Vec<String> {
+    world.service.run_due_jobs().await.unwrap();
+    let board = world.service.review_board(&world.vi, proposal).await.unwrap();
+    let mut names: Vec<String> = board.reviewers.into_iter().filter(|one| one.awaited).map(|one| one.person.name).collect();
+    names.sort();
+    let gate = approval(world, proposal).await;
+    for who in [&world.bo, &world.cy, &world.di] {
+        let asked = world.waiting(who).await.iter().any(|line| line.contains("asked you to review"));
+        assert_eq!(asked, names.contains(&who.name), "the inbox of {}", who.name);
+        assert!(asked || !gate.1.contains(&who.name), "{gate:?}");
+    }
+    names
+}
+
+/// What the gate says of approvals, and what it advises.
+async fn approval(world: &World, proposal: ProposalId) -> (String, String) {
+    let gate = world.service.gate(&world.vi, proposal).await.unwrap();
+    let line = gate.requirements.into_iter().find(|line| line.name == Approved).unwrap();
+    (line.why, line.who)
+}
+
+/// Revision 1, sent to @security, which is Bo and Cy.
+async fn sent_to_group(world: &World) -> (ProposalId, app::model::ids::GroupId) {
+    let security = world.group("security", &["bo@example.org", "cy@example.org"]).await;
+    let proposal = world.draft().await;
+    world.service.freeze_revision(&world.ada, proposal, vec![Party::Group(security)]).await.unwrap();
+    (proposal, security)
+}
+
+#[sqlx::test(migrator = "server::MIGRATIONS")]
+async fn a_remark_leaves_its_giver_and_their_group_asked(db: PgPool) {
+    let world = World::new(db).await;
+    let (proposal, _) = sent_to_group(&world).await;
+    world.review(&world.bo, proposal, 1, Verdict::Comment).await.unwrap();
+    assert_eq!(awaited(&world, proposal).await, ["Bo", "Cy"]);
+    world.service.decline_review(&world.bo, proposal, "Away.", "").await.unwrap();
+    assert_eq!(awaited(&world, proposal).await, ["Cy"]);
+    world.review(&world.cy, proposal, 1, Verdict::Approve).await.unwrap();
+    assert_eq!(awaited(&world, proposal).await, [""; 0]);
+}
+
+#[sqlx::test(migrator = "server::MIGRATIONS")]
+async fn whoever_joins_a_group_that_was_asked_is_asked_and_whoever_leaves_it_is_not(db: PgPool) {
+    let world = World::new(db).await;
+    let (proposal, security) = sent_to_group(&world).await;
+    world.service.put_in_group(&world.di, SLUG, security, "di@example.org").await.unwrap();
+    assert_eq!(awaited(&world, proposal).await, ["Bo", "Cy", "Di"]);
+    world.service.take_out_of_group(&world.di, SLUG, security, world.bo.account).await.unwrap();
+    assert_eq!(awaited(&world, proposal).await, ["Cy", "Di"]);
+    world.service.remove_group(&world.di, SLUG, security).await.unwrap();
+    assert_eq!(awaited(&world, proposal).await, [""; 0]);
+}
+
+#[sqlx::test(migrator = "server::MIGRATIONS")]
+async fn a_viewer_is_not_waited_for_until_they_can_review_again(db: PgPool) {
+    let world = World::new(db).await;
+    let proposal = world.sent().await;
+    world.service.change_role(&world.di, SLUG, world.bo.account, Role::Viewer).await.unwrap();
+    assert_eq!(awaited(&world, proposal).await, [""; 0]);
+    assert_eq!(world.reviewers(proposal).await, ["Bo: Asked by Ada; a viewer now, so not waited for"]);
+    world.service.change_role(&world.di, SLUG, world.bo.account, Role::Commenter).await.unwrap();
+    assert_eq!(awaited(&world, proposal).await, ["Bo"]);
+}
+
+#[sqlx::test(migrator = "server::MIGRATIONS")]
+async fn the_approval_of_a_viewer_or_of_somebody_suspended_is_kept_and_does_not_count(db: PgPool) {
+    let world = World::new(db).await;
+    let (proposal, operator) = (world.approved().await, Caller { operator: true, ..world.di.clone() });
+    let bar = async |why: Barred, on: bool| match why {
+        Barred::Viewer => world.service.change_role(&world.di, SLUG, world.bo.account, if on { Role::Viewer } else { Role::Editor }).await,
+        Barred::Suspended => world.service.suspend(&operator, world.bo.account, on).await,
+    };
+    for why in [Barred::Viewer, Barred::Suspended] {
+        bar(why, true).await.unwrap();
+        let said = format!("Revision 1 is not approved. Bo is {} now, so their approval does not count.", why.words());
+        assert_eq!(approval(&world, proposal).await.0, said);
+        assert_eq!(world.service.review_board(&world.vi, proposal).await.unwrap().reviews[0].standing, Standing::Barred(why));
+        assert!(world.service.merge_revision(&world.ada, proposal, 1).await.is_err());
+        bar(why, false).await.unwrap();
+        assert!(!world.missing(proposal).await.contains(&Approved));
+    }
+}
+
+#[sqlx::test(migrator = "server::MIGRATIONS")]
+async fn a_request_that_was_put_away_comes_back_with_the_next_revision_and_not_before(db: PgPool) {
+    let world = World::new(db).await;
+    let (proposal, security) = sent_to_group(&world).await;
+    let item = world.service.inbox(&world.bo, Turn, None).await.unwrap().items.remove(0).id.unwrap();
+    Inboxes::put_away(&world.service, &world.bo, item).await.unwrap();
+    world.service.put_in_group(&world.di, SLUG, security, "di@example.org").await.unwrap();
+    world.service.run_due_jobs().await.unwrap();
+    assert_eq!(world.waiting(&world.bo).await, [""; 0]);
+    world.write(&world.ada, proposal, "# Ledger\n\nNew.\n").await;
+    world.service.freeze_revision(&world.ada, proposal, vec![]).await.unwrap();
+    assert_eq!(awaited(&world, proposal).await, ["Bo", "Cy", "Di"]);
+}
+
+#[sqlx::test(migrator = "server::MIGRATIONS")]
+async fn a_round_of_review_is_one_line_for_the_author(db: PgPool) {
+    let world = World::new(db).await;
+    let proposal = world.sent().await;
+    world.thread(&world.bo, proposal, "twice", Kind::Question).await;
+    world.thread(&world.bo, proposal, "One table", Kind::Nit).await;
+    world.suggested(proposal, "entries", "rows").await;
+    world.thread(&world.cy, proposal, "payment", Kind::Question).await;
+    world.review(&world.bo, proposal, 1, Verdict::RequestChanges).await.unwrap();
+    let lines = ["Bo requested changes on revision 1 with 2 comments and 1 suggestion", "Cy started a discussion on “payment”"];
+    assert_eq!(world.waiting(&world.ada).await, lines);
+}
+
+#[sqlx::test(migrator = "server::MIGRATIONS")]
+async fn the_page_offers_the_merge_first_only_once_nothing_is_missing(db: PgPool) {
+    let world = World::new(db).await;
+    let proposal = world.sent().await;
+    let mergeable = async |who| world.service.proposal(who, SLUG, 1, 1).await.unwrap().mergeable;
+    assert!(!mergeable(&world.ada).await);
+    world.review(&world.bo, proposal, 1, Verdict::Approve).await.unwrap();
+    assert!(mergeable(&world.ada).await && !mergeable(&world.bo).await);
+}
+
+#[sqlx::test(migrator = "server::MIGRATIONS")]
+async fn whoever_is_asked_by_name_stays_asked_where_no_owner_is_concerned(db: PgPool) {
+    let world = World::new(db).await;
+    let proposal = world.draft().await;
+    world.service.add_owner(&world.di, SLUG, 1, "Costs", "cy@example.org").await.unwrap();
+    world.send(proposal).await.unwrap();
+    assert_eq!(awaited(&world, proposal).await, ["Bo"]);
+}

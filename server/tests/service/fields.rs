@@ -1,0 +1,30 @@
+//! Drafts of fields that the server keeps.
+
+use crate::reviewing::{SLUG, World};
+use app::backend::{Fields, Teams};
+use app::error::AppError;
+use sqlx::PgPool;
+
+#[sqlx::test(migrator = "server::MIGRATIONS")]
+async fn a_draft_is_its_writers_alone_until_it_is_emptied_or_they_leave(db: PgPool) {
+    let world = World::new(db).await;
+    let service = &world.service;
+    for (field, text) in [("why", "Bec"), ("why", "Because."), ("summary", "Good."), ("summary", "")] {
+        service.keep_field(&world.bo, SLUG, field, text).await.unwrap();
+    }
+    assert_eq!(service.field_drafts(&world.bo, SLUG).await.unwrap(), [("why".to_owned(), "Because.".to_owned())]);
+    assert_eq!(service.field_drafts(&world.di, SLUG).await.unwrap(), []);
+    service.remove_member(&world.di, SLUG, world.bo.account).await.unwrap();
+    assert_eq!(server::db::fields::of(&world.db, world.team, world.bo.account).await.unwrap(), []);
+}
+
+#[sqlx::test(migrator = "server::MIGRATIONS")]
+async fn past_six_megabytes_a_draft_is_refused_and_the_others_stay(db: PgPool) {
+    let world = World::new(db).await;
+    let long = "a".repeat(4 << 20);
+    for _ in 0..2 {
+        world.service.keep_field(&world.bo, SLUG, "one", &long).await.unwrap();
+    }
+    assert!(matches!(world.service.keep_field(&world.bo, SLUG, "two", &long).await, Err(AppError::TooLarge(_))));
+    assert_eq!(world.service.field_drafts(&world.bo, SLUG).await.unwrap().len(), 1);
+}

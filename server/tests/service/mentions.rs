@@ -1,0 +1,52 @@
+//! Mentions tell people wherever they are written, and once.
+
+use crate::reviewing::World;
+use app::backend::{Inboxes, Proposals, Reviews, Threads};
+use app::model::gate::RequirementName;
+use app::model::inbox::InboxList::Turn;
+use app::model::review::Verdict;
+use app::model::thread::Kind;
+use sqlx::PgPool;
+
+#[sqlx::test(migrator = "server::MIGRATIONS")]
+async fn an_edited_comment_tells_whom_it_names_for_the_first_time(db: PgPool) {
+    let world = World::new(db).await;
+    let proposal = world.draft().await;
+    let thread = world.thread(&world.bo, proposal, "twice", Kind::Question).await;
+    let comment = world.service.reply(&world.bo, thread, "Who knows?").await.unwrap();
+    world.service.edit_comment(&world.bo, comment, "@Cy knows.").await.unwrap();
+    assert_eq!(world.waiting(&world.cy).await, ["Bo mentioned you on “twice”"]);
+    let item = world.service.inbox(&world.cy, Turn, None).await.unwrap().items.remove(0).id.unwrap();
+    Inboxes::put_away(&world.service, &world.cy, item).await.unwrap();
+    for words in ["Nobody knows.", "@Cy or @Di knows."] {
+        world.service.edit_comment(&world.bo, comment, words).await.unwrap();
+    }
+    assert_eq!((world.waiting(&world.cy).await.len(), world.waiting(&world.di).await.len()), (0, 1));
+}
+
+#[sqlx::test(migrator = "server::MIGRATIONS")]
+async fn a_summary_tells_whom_it_names_and_links_to_them(db: PgPool) {
+    let world = World::new(db).await;
+    let proposal = world.sent().await;
+    world.group("security", &["di@example.org"]).await;
+    world.service.submit_review(&world.bo, proposal, 1, Verdict::Comment, "Ask @Cy, @security.").await.unwrap();
+    assert_eq!(world.waiting(&world.cy).await, ["Bo mentioned you in a review: “Ask @Cy, @security.”"]);
+    assert_eq!(world.waiting(&world.di).await, ["Bo mentioned @security in a review: “Ask @Cy, @security.”"]);
+    let html = world.service.review_board(&world.vi, proposal).await.unwrap().reviews.remove(0).summary_html;
+    assert!(html.contains(&format!("#person-{}", world.cy.account)), "{html}");
+}
+
+#[sqlx::test(migrator = "server::MIGRATIONS")]
+async fn every_reason_tells_whom_it_names(db: PgPool) {
+    let world = World::new(db).await;
+    let (service, reason) = (&world.service, "See @Cy.");
+    let proposal = world.sent().await;
+    service.decline_review(&world.bo, proposal, reason, "").await.unwrap();
+    let proposal = world.sent().await;
+    let review = world.review(&world.bo, proposal, 1, Verdict::RequestChanges).await.unwrap();
+    service.dismiss_review(&world.di, review, reason).await.unwrap();
+    service.override_requirement(&world.di, world.sent().await, 1, RequirementName::Approved, reason).await.unwrap();
+    service.close_proposal(&world.ada, world.sent().await, reason).await.unwrap();
+    let told = ["Ada", "Di", "Di", "Bo"].map(|who| format!("{who} mentioned you: “{reason}”"));
+    assert_eq!(world.waiting(&world.cy).await, told);
+}

@@ -1,0 +1,44 @@
+//! What an earlier release stored works in this one.
+
+use crate::reviewing::{SLUG, World};
+use app::backend::Designs;
+use app::model::design::DesignFilter;
+use sqlx::PgPool;
+
+/// A revision in review in format 0031. Bo has commented, which ended the request; Cy has put it away; Di is asked again, for a verdict that stands.
+const IN_REVIEW: &str = "
+    insert into designs (id, team, number, title, created_at, changed_at)
+    select gen_random_uuid(), id, 1, 'Łódź', now(), now() from teams where slug = 'payments';
+    insert into search_sections (design, ordinal, team, heading, body) select id, 0, team, title, '' from designs;
+    insert into proposals (id, design, number, title, base, state, created_at)
+    select gen_random_uuid(), id, 1, title, 0, 'in_review', now() from designs;
+    insert into revisions (proposal, number, title, text, content_hash, sections, state, seq, base, created_by, created_at)
+    select proposals.id, revision, title, '', '', '[]', '', 0, 0, accounts.id, now()
+    from proposals, accounts, generate_series(1, 2) as revision where name = 'Ada';
+    insert into review_requests (proposal, account, requested_at)
+    select proposals.id, accounts.id, now() from proposals, accounts where name in ('Bo', 'Cy');
+    insert into reviews (id, proposal, revision, account, verdict, at)
+    select gen_random_uuid(), proposals.id, revision, accounts.id, verdict, now()
+    from proposals, accounts join (values ('Bo', 2, 'comment'), ('Di', 1, 'request_changes')) as given (name, revision, verdict) using (name);
+    insert into inbox (id, account, team, proposal, reason, actor, detail, at, done_at)
+    select gen_random_uuid(), accounts.id, team, proposal, 'review_requested', created_by, '{\"revision\": 2}', now(),
+        case when name <> 'Di' then now() end
+    from designs, revisions, accounts where revisions.number = 2 and name in ('Bo', 'Cy', 'Di');
+";
+
+#[sqlx::test(migrations = false)]
+async fn format_0031_keeps_who_is_asked_and_is_searched_without_accents(db: PgPool) {
+    sqlx::raw_sql("drop schema public cascade; create schema public").execute(&db).await.unwrap();
+    server::MIGRATIONS.run_to(31, &db).await.unwrap();
+    let world = World::new(db).await;
+    sqlx::raw_sql(IN_REVIEW).execute(&world.db).await.unwrap();
+
+    server::MIGRATIONS.run(&world.db).await.unwrap();
+    world.service.run_due_jobs().await.unwrap();
+    let asked = ["Ada asked you to review revision 2"];
+    for (who, waits) in [(&world.bo, &asked[..]), (&world.cy, &[]), (&world.di, &asked[..])] {
+        assert_eq!(world.waiting(who).await, waits, "{}", who.name);
+    }
+    let filter = DesignFilter { search: "lodz".into(), ..DesignFilter::default() };
+    assert_eq!(world.service.list_designs(&world.vi, SLUG, filter).await.unwrap().items.len(), 1);
+}
