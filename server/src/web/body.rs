@@ -1,6 +1,7 @@
 //! How large a request may be: small, but for a document that is imported, changes that were kept, and pictures.
 
 use app::error::AppError;
+use app::model::source::MAX_BYTES;
 use axum::body::Body;
 use axum::extract::{DefaultBodyLimit, Request};
 use axum::middleware::Next;
@@ -14,10 +15,10 @@ use crate::pictures::LARGEST as PICTURE;
 
 /// Forms, comments, reviews: far above what people type.
 const FORM: usize = 64 << 10;
-/// A Markdown file of 5 MB, and what JSON's escapes add to ordinary text.
-const IMPORT: usize = 6 << 20;
-/// The same file in base64 in a form: four letters for three bytes, some of them escaped. Also changes that a device kept, in base64.
-const ENCODED_IMPORT: usize = 8 << 20;
+/// A Markdown file of 5 MB in any program's JSON, which may write six letters for a byte. It is read only once the token is known.
+const IMPORT: usize = 6 * MAX_BYTES + FORM;
+/// The same file in a browser's JSON, which writes two letters for a quote or a line break. Also changes that a device kept, in base64.
+const ENCODED_IMPORT: usize = 2 * MAX_BYTES + FORM;
 
 /// Middleware: refuses larger bodies, by their announced length before they are read, else while they are.
 pub async fn limit(request: Request, next: Next) -> Response {
@@ -39,7 +40,9 @@ fn limit_of(method: &Method, path: &str) -> usize {
     let of_team = method == Method::POST && path.strip_prefix("/api/v1").unwrap_or(path).starts_with("/teams/");
     let rest_import = of_team && path.starts_with("/api/v1/") && path.ends_with("/designs");
     match path {
-        "/rpc/designs/import" | "/rpc/unsent/compare" | "/rpc/unsent/propose" | "/rpc/unsent/suggest" => ENCODED_IMPORT,
+        "/rpc/designs/import" | "/rpc/fields/keep" | "/rpc/unsent/compare" | "/rpc/unsent/propose" | "/rpc/unsent/suggest" => {
+            ENCODED_IMPORT
+        }
         _ if rest_import => IMPORT,
         _ if of_team && path.ends_with("/pictures") => PICTURE,
         _ => FORM,

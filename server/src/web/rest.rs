@@ -17,11 +17,13 @@ use problem::Problem;
 
 mod designs;
 pub mod extract;
+mod ignored;
 mod lifecycle;
 mod me;
 mod pictures;
 pub mod problem;
 mod proposals;
+mod proposing;
 mod refusals;
 mod reviews;
 mod text;
@@ -30,7 +32,11 @@ mod word;
 /// What is said about the whole.
 #[derive(OpenApi)]
 #[openapi(
-    info(title = "Quorum", description = "Design documents, reviewed. Errors are RFC 9457 problem details with a stable `code`."),
+    info(
+        title = "Quorum",
+        description = "Design documents, reviewed. Errors are RFC 9457 problem details with a stable `code`. Fields and query parameters that an \
+            address does not know, and does not refuse, are named in the answer's header `Quorum-Ignored`.",
+    ),
     components(schemas(problem::ProblemDetails)),
     modifiers(&Tokens),
     security(("token" = [])),
@@ -53,6 +59,7 @@ fn nouns() -> OpenApiRouter<Doors> {
         .merge(me::routes())
         .merge(designs::routes())
         .merge(lifecycle::routes())
+        .merge(proposing::routes())
         .merge(proposals::routes())
         .merge(reviews::routes())
         .merge(pictures::routes())
@@ -76,6 +83,7 @@ pub fn routes() -> Router<Doors> {
         .route("/api/v1/openapi.json", get(move || async move { Json(description.as_ref().clone()) }))
         .route("/api/{*unknown}", axum::routing::any(not_found))
         .method_not_allowed_fallback(wrong_method)
+        .layer(axum::middleware::from_fn(ignored::name))
 }
 
 /// The address exists, but not for this method.

@@ -26,6 +26,7 @@ pub fn rows() -> Vec<Row> {
             (things.slug.clone(), json!({ "state": "superseded", "reason": "Kestrels." }))
         }),
         post("/teams/{slug}/designs/2/review-by", Write, "invalid review_by", |things| (things.slug.clone(), json!({ "date": "soon" }))),
+        get("/teams/{slug}/designs/1/proposals", Read, "shows in_review", |things| things.slug.clone()),
         post("/teams/{slug}/designs/2/proposals", Write, "invalid title", |things| (things.slug.clone(), json!({ "title": "" }))),
         post("/teams/{slug}/pictures", Discuss, "invalid picture", |things| (things.slug.clone(), json!({}))),
         get("/pictures/{name}", Read, "done", |things| things.picture.clone()),

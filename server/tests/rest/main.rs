@@ -4,6 +4,7 @@
 mod common;
 
 mod codes;
+mod input;
 mod lists;
 mod problems;
 mod program;

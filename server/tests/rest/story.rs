@@ -38,7 +38,7 @@ async fn a_design_goes_from_a_file_to_an_accepted_text_through_rest_alone(db: Pg
     assert_eq!(made.status, 201);
     let made: Value = made.json();
     let id = made["proposal"]["id"].as_str().expect("an id").to_owned();
-    assert_eq!(made, json!({ "number": 1, "proposal": { "id": id, "number": 1 } }));
+    assert_eq!(made, json!({ "number": 1, "proposal": { "id": id, "number": 1 }, "warnings": [] }));
     exactly(&world.bo.get(&format!("/proposals/{id}/text")).await, KEPT);
     let early = world.bo.get("/teams/payments/designs/1/text").await;
     assert_eq!((early.status, early.problem().as_str()), (404, "not-accepted-yet"));

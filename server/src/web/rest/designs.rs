@@ -4,7 +4,9 @@ use app::backend::{Designs, Import};
 use app::error::AppError;
 use app::model::design::{DesignFilter, DesignLine};
 use app::model::page::Page;
-use axum::extract::State;
+use app::model::source;
+use axum::body::Bytes;
+use axum::extract::{FromRequest, FromRequestParts, Request, State};
 use axum::http::StatusCode;
 use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
@@ -13,19 +15,18 @@ use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 use uuid::Uuid;
 
-use super::extract::{Json, Path, Query};
+use super::extract::{Json, Path, Query, media_type};
 use super::problem::{Problem, ProblemDetails};
-use super::proposals::NewProposal;
 use super::refusals::{OfChanging, OfListing, OfReading};
-use super::text::Markdown;
-use super::word::word;
+use super::text::{Markdown, decoded};
+use super::word::{self, word};
 use crate::service::Service;
 use crate::web::credential::Bearer;
 use crate::web::state::Doors;
 
 /// This noun's addresses.
 pub fn routes() -> OpenApiRouter<Doors> {
-    OpenApiRouter::new().routes(routes!(list_designs, create_design)).routes(routes!(accepted_text)).routes(routes!(propose))
+    OpenApiRouter::new().routes(routes!(list_designs, create_design)).routes(routes!(accepted_text))
 }
 
 /// A design to make.
@@ -38,6 +39,34 @@ struct NewDesign {
     markdown: String,
 }
 
+/// What a file that is the whole body cannot say.
+#[derive(Deserialize, IntoParams)]
+#[into_params(parameter_in = Query)]
+struct OfFile {
+    /// With a `text/markdown` body: as `title` of the JSON.
+    #[serde(default)]
+    title: String,
+}
+
+/// A text to import: in JSON, or as the whole body.
+struct Imported(Import);
+
+impl<S: Send + Sync> FromRequest<S> for Imported {
+    type Rejection = Problem;
+
+    async fn from_request(request: Request, state: &S) -> Result<Self, Problem> {
+        let Some(kind) = media_type(request.headers()).filter(|kind| kind.essence_str() == "text/markdown") else {
+            let Json(NewDesign { title, markdown }) = Json::from_request(request, state).await?;
+            return Ok(Self(Import { title, markdown: markdown.into_bytes() }));
+        };
+        let (mut parts, body) = request.into_parts();
+        let Query(OfFile { title }) = Query::from_request_parts(&mut parts, state).await?;
+        let bytes = Bytes::from_request(Request::from_parts(parts, body), state).await?;
+        let charset = kind.get_param("charset").map(|name| name.as_str());
+        Ok(Self(Import { title, markdown: decoded(&bytes, charset)? }))
+    }
+}
+
 /// A design just made.
 #[derive(Serialize, ToSchema)]
 struct CreatedDesign {
@@ -45,6 +74,8 @@ struct CreatedDesign {
     number: i32,
     /// Its first proposal, where the text is live.
     proposal: ProposalRef,
+    /// What looks wrong in the text, in sentences; it was imported all the same.
+    warnings: Vec<String>,
 }
 
 /// A proposal, by id and by number.
@@ -63,9 +94,11 @@ struct ListQuery {
     /// Words to find in titles and texts; the last may be unfinished.
     #[serde(default)]
     search: String,
-    /// proposed, accepted, implemented, superseded or withdrawn.
+    /// Only those in this state.
+    #[param(value_type = word::DesignStates, inline, required = false)]
     state: Option<String>,
     /// State of the newest open proposal: `draft` or `in_review`.
+    #[param(value_type = word::ProposalStates, inline, required = false)]
     proposal: Option<String>,
     /// Only those with this label.
     label: Option<String>,
@@ -98,7 +131,7 @@ struct DesignItem {
     number: i32,
     /// Its title.
     title: String,
-    /// proposed, accepted, implemented, superseded or withdrawn.
+    #[schema(value_type = word::DesignStates, inline)]
     state: &'static str,
     /// Its owner's name.
     owner: String,
@@ -163,8 +196,11 @@ async fn list_designs(
 /// Make a design of a Markdown text. It starts as a proposal.
 #[utoipa::path(
     post, path = "/teams/{slug}/designs", tag = "designs",
-    params(("slug" = String, Path, description = "The team's name in links")),
-    request_body = NewDesign,
+    params(("slug" = String, Path, description = "The team's name in links"), OfFile),
+    request_body(
+        description = "JSON; or the file as it is, with its `charset` where that is not UTF-8",
+        content((NewDesign = "application/json"), (String = "text/markdown")),
+    ),
     responses(
         (status = 201, description = "The design and its first proposal", body = CreatedDesign),
         OfChanging,
@@ -174,12 +210,12 @@ async fn create_design(
     State(service): State<Service>,
     Bearer(caller): Bearer,
     Path(slug): Path<String>,
-    Json(new): Json<NewDesign>,
+    Imported(import): Imported,
 ) -> Result<(StatusCode, Json<CreatedDesign>), Problem> {
-    let import = Import { title: new.title, markdown: new.markdown.into_bytes() };
+    let warnings = source::utf8(&import.markdown).ok().and_then(source::damage).into_iter().collect();
     let made = service.import_design(&caller, &slug, import).await?;
     let proposal = ProposalRef { id: made.proposal.0, number: made.proposal_number };
-    Ok((StatusCode::CREATED, Json(CreatedDesign { number: made.number, proposal })))
+    Ok((StatusCode::CREATED, Json(CreatedDesign { number: made.number, proposal, warnings })))
 }
 
 /// The accepted text, byte for byte.
@@ -203,26 +239,4 @@ async fn accepted_text(
         return Err(Problem::coded(error, "not-accepted-yet"));
     }
     Ok(Markdown(service.accepted_text(&caller, &slug, number, false).await?))
-}
-
-/// Open a proposal to change an accepted design.
-#[utoipa::path(
-    post, path = "/teams/{slug}/designs/{number}/proposals", tag = "designs",
-    params(("slug" = String, Path, description = "The team's name in links"), ("number" = i32, Path, description = "D-12 is 12")),
-    request_body = NewProposal,
-    responses(
-        (status = 201, description = "The proposal, forked from the accepted text", body = ProposalRef),
-        (status = 409, description = "`not-accepted-yet`: its first proposal is the one to write in; `design-over`; `archived`",
-            body = ProblemDetails, content_type = "application/problem+json"),
-        OfChanging,
-    ),
-)]
-async fn propose(
-    State(service): State<Service>,
-    Bearer(caller): Bearer,
-    Path((slug, number)): Path<(String, i32)>,
-    Json(new): Json<NewProposal>,
-) -> Result<(StatusCode, Json<ProposalRef>), Problem> {
-    let (id, number) = service.propose(&caller, &slug, number, &new.title, &new.why).await?;
-    Ok((StatusCode::CREATED, Json(ProposalRef { id: id.0, number })))
 }

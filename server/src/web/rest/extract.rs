@@ -1,12 +1,21 @@
-//! Extractors whose refusals are problem details too.
+//! Extractors whose refusals are problem details too, and which note what they did not know.
 
-use axum::extract::{FromRequest, FromRequestParts};
+use app::error::AppError;
+use app::model::source::{self, Refusal};
+use axum::body::Bytes;
+use axum::extract::{FromRequest, FromRequestParts, Request};
+use http::header::CONTENT_TYPE;
+use http::request::Parts;
+use http::{HeaderMap, StatusCode};
+use mime_guess::Mime;
+use serde::de::DeserializeOwned;
+use url::form_urlencoded;
 
+use super::ignored::Ignored;
 use super::problem::Problem;
 
 /// A JSON body.
-#[derive(Clone, Copy, Debug, FromRequest)]
-#[from_request(via(axum::Json), rejection(Problem))]
+#[derive(Clone, Copy, Debug)]
 pub struct Json<T>(pub T);
 
 /// Parts of the path.
@@ -15,9 +24,70 @@ pub struct Json<T>(pub T);
 pub struct Path<T>(pub T);
 
 /// The query string.
-#[derive(Clone, Copy, Debug, FromRequestParts)]
-#[from_request(via(axum::extract::Query), rejection(Problem))]
+#[derive(Clone, Copy, Debug)]
 pub struct Query<T>(pub T);
+
+/// What a body is declared as.
+pub(super) fn media_type(headers: &HeaderMap) -> Option<Mime> {
+    headers.get(CONTENT_TYPE)?.to_str().ok()?.parse().ok()
+}
+
+impl<T: DeserializeOwned, S: Send + Sync> FromRequest<S> for Json<T> {
+    type Rejection = Problem;
+
+    async fn from_request(request: Request, state: &S) -> Result<Self, Problem> {
+        let json =
+            |kind: Mime| kind.type_() == "application" && (kind.subtype() == "json" || kind.suffix().is_some_and(|end| end == "json"));
+        if !media_type(request.headers()).is_some_and(json) {
+            return Err(Problem::of_media_type("This address takes JSON: send “Content-Type: application/json”."));
+        }
+        let ignored = request.extensions().get::<Ignored>().cloned().unwrap_or_default();
+        let bytes = Bytes::from_request(request, state).await?;
+        let text = source::utf8(&bytes).map_err(|refusal| not_utf8(&refusal))?;
+        // PowerShell and Notepad write a byte order mark, which RFC 8259 lets a reader pass over.
+        let mut reader = serde_json::Deserializer::from_str(text.strip_prefix('\u{feff}').unwrap_or(text));
+        let mut unknown = Vec::new();
+        let mut note = |path: serde_ignored::Path<'_>| unknown.push(path.to_string());
+        let read = serde_path_to_error::deserialize(serde_ignored::Deserializer::new(&mut reader, &mut note));
+        ignored.fields(unknown);
+        let value = read.map_err(|error| {
+            if error.inner().is_data() {
+                AppError::invalid("", format!("The body cannot be used: {error}.")).into()
+            } else {
+                no_json(error.inner())
+            }
+        })?;
+        reader.end().map_err(|error| no_json(&error))?;
+        Ok(Self(value))
+    }
+}
+
+fn no_json(error: &serde_json::Error) -> Problem {
+    Problem::of_http(StatusCode::BAD_REQUEST, "malformed", format!("The body is not JSON: {error}."))
+}
+
+fn not_utf8(refusal: &Refusal) -> Problem {
+    let cause = match refusal {
+        Refusal::NotUtf8(byte) => format!("Byte {byte} of the body belongs to no character of UTF-8: it may be in Windows-1252."),
+        _ => "The body is in UTF-16.".to_owned(),
+    };
+    let cure = "JSON must be in UTF-8. A file in another encoding can be sent as it is, with “Content-Type: text/markdown; charset=…”.";
+    Problem::of_http(StatusCode::BAD_REQUEST, "malformed", format!("{cause} {cure}"))
+}
+
+impl<T: DeserializeOwned, S: Send + Sync> FromRequestParts<S> for Query<T> {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, Problem> {
+        let pairs = form_urlencoded::parse(parts.uri.query().unwrap_or_default().as_bytes());
+        let mut unknown = Vec::new();
+        let mut note = |path: serde_ignored::Path<'_>| unknown.push(path.to_string());
+        let read =
+            serde_path_to_error::deserialize(serde_ignored::Deserializer::new(serde_urlencoded::Deserializer::new(pairs), &mut note));
+        parts.extensions.get::<Ignored>().cloned().unwrap_or_default().parameters(unknown);
+        read.map(Self).map_err(|error| AppError::invalid("", format!("The query string cannot be used: {error}.")).into())
+    }
+}
 
 impl<T: serde::Serialize> axum::response::IntoResponse for Json<T> {
     fn into_response(self) -> axum::response::Response {

@@ -10,11 +10,13 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
+use uuid::Uuid;
 
 use super::extract::{Json, Path};
 use super::problem::{Problem, ProblemDetails};
 use super::refusals::{OfChanging, OfReading};
 use super::reviews::GateState;
+use super::word;
 use crate::service::Service;
 use crate::web::credential::Bearer;
 use crate::web::state::Doors;
@@ -35,7 +37,7 @@ pub struct DesignGate {
     passes: bool,
     /// Why, in a sentence.
     why: String,
-    /// proposed, accepted, implemented, superseded or withdrawn.
+    #[schema(value_type = word::DesignStates, inline)]
     state: &'static str,
     /// Its newest accepted version, the one that counts; 0: none.
     version: i32,
@@ -50,11 +52,13 @@ pub struct DesignGate {
 /// A proposal that is not merged yet.
 #[derive(Serialize, ToSchema)]
 struct OpenProposal {
+    /// What `/proposals/{id}` and `/sync/{id}` take.
+    id: Uuid,
     /// P-2 of the design.
     number: i32,
     /// What it would change.
     title: String,
-    /// `draft` or `in_review`.
+    #[schema(value_type = word::ProposalStates, inline)]
     state: &'static str,
     /// What it must meet to merge.
     gate: GateState,
@@ -64,8 +68,13 @@ impl From<Clearance> for DesignGate {
     fn from(design: Clearance) -> Self {
         let obstacle = design.obstacle();
         let Clearance { number, title, state, life, version, proposals, .. } = design;
-        let open =
-            |Waiting { number, title, state, gate }: Waiting| OpenProposal { number, title, state: state.as_str(), gate: gate.into() };
+        let open = |Waiting { id, number, title, state, gate }: Waiting| OpenProposal {
+            id: id.0,
+            number,
+            title,
+            state: state.as_str(),
+            gate: gate.into(),
+        };
         Self {
             passes: obstacle.is_none(),
             why: obstacle.unwrap_or_else(|| format!("Version {version} is accepted and current.")),
@@ -83,7 +92,7 @@ impl From<Clearance> for DesignGate {
 /// A step in a design's life.
 #[derive(Deserialize, ToSchema)]
 struct NewState {
-    /// implemented, superseded, withdrawn; accepted or proposed to bring it back.
+    #[schema(value_type = word::DesignStates, inline)]
     state: String,
     /// For superseded: the number of the design that replaces it.
     successor: Option<i32>,

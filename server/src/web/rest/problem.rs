@@ -2,7 +2,7 @@
 
 use app::error::AppError;
 use axum::Json;
-use axum::extract::rejection::{JsonRejection, PathRejection, QueryRejection};
+use axum::extract::rejection::{BytesRejection, PathRejection};
 use axum::response::{IntoResponse, Response};
 use http::header::{CONTENT_TYPE, WWW_AUTHENTICATE};
 use http::{HeaderValue, StatusCode};
@@ -51,6 +51,11 @@ impl Problem {
     /// What only HTTP knows of and no use case ever answers: a body that is no JSON, a method that an address does not take.
     pub fn of_http(status: StatusCode, code: &'static str, detail: impl Into<String>) -> Self {
         Self { error: AppError::invalid("", detail), code: Some(code), status: Some(status) }
+    }
+
+    /// A body of a kind that the address does not take.
+    pub fn of_media_type(detail: impl Into<String>) -> Self {
+        Self::of_http(StatusCode::UNSUPPORTED_MEDIA_TYPE, "unsupported-media-type", detail)
     }
 
     /// Whether it is this error.
@@ -110,31 +115,18 @@ impl From<AppError> for Problem {
     }
 }
 
-impl From<JsonRejection> for Problem {
-    fn from(rejection: JsonRejection) -> Self {
-        match rejection {
-            JsonRejection::JsonDataError(_) => AppError::invalid("", rejection.body_text()).into(),
-            JsonRejection::MissingJsonContentType(_) => {
-                let detail = "This address takes JSON: send “Content-Type: application/json”.";
-                Self::of_http(StatusCode::UNSUPPORTED_MEDIA_TYPE, "unsupported-media-type", detail)
-            }
-            _ if rejection.status() == StatusCode::PAYLOAD_TOO_LARGE => {
-                AppError::TooLarge("The request is larger than this address takes. Nothing was changed.".into()).into()
-            }
-            _ => Self::of_http(StatusCode::BAD_REQUEST, "malformed", rejection.body_text()),
+impl From<BytesRejection> for Problem {
+    fn from(rejection: BytesRejection) -> Self {
+        if rejection.status() == StatusCode::PAYLOAD_TOO_LARGE {
+            return AppError::TooLarge("The request is larger than this address takes. Nothing was changed.".into()).into();
         }
+        Self::of_http(StatusCode::BAD_REQUEST, "malformed", rejection.body_text())
     }
 }
 
 impl From<PathRejection> for Problem {
     fn from(_: PathRejection) -> Self {
         AppError::NotFound("There is nothing at this address.".into()).into()
-    }
-}
-
-impl From<QueryRejection> for Problem {
-    fn from(rejection: QueryRejection) -> Self {
-        AppError::invalid("", rejection.body_text()).into()
     }
 }
 

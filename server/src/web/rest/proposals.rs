@@ -24,16 +24,6 @@ pub fn routes() -> OpenApiRouter<Doors> {
     OpenApiRouter::new().routes(routes!(live_text)).routes(routes!(close_proposal)).routes(routes!(send_for_review)).routes(routes!(merge))
 }
 
-/// A change to propose.
-#[derive(Deserialize, ToSchema)]
-pub(super) struct NewProposal {
-    /// What it would change.
-    pub title: String,
-    /// Why.
-    #[serde(default)]
-    pub why: String,
-}
-
 /// Why a proposal is given up.
 #[derive(Deserialize, ToSchema)]
 struct Closing {

@@ -16,6 +16,7 @@ use uuid::Uuid;
 use super::extract::{Json, Path};
 use super::problem::{Problem, ProblemDetails};
 use super::refusals::{OfChanging, OfReading};
+use super::word;
 use crate::service::Service;
 use crate::web::credential::Bearer;
 use crate::web::state::Doors;
@@ -30,7 +31,7 @@ pub fn routes() -> OpenApiRouter<Doors> {
 struct NewReview {
     /// On which revision.
     revision: i32,
-    /// `approve`, `request_changes` or `comment`.
+    #[schema(value_type = word::Verdicts, inline)]
     verdict: String,
     /// Markdown, at most 20,000 characters.
     #[serde(default)]

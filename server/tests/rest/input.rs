@@ -1,0 +1,80 @@
+//! What programs send as they happen to have it: other encodings, whole files, fields that nobody knows.
+
+use reqwest::Method;
+use serde_json::{Value, json};
+use sqlx::PgPool;
+
+use crate::common::Answer;
+use crate::program::World;
+
+const DESIGNS: &str = "/teams/payments/designs";
+const WINDOWS_1252: &[u8] = b"# Caf\xe9\n";
+
+async fn import(world: &World, kind: &str, body: impl Into<reqwest::Body>) -> Answer {
+    Answer::of(world.ada.request(Method::POST, DESIGNS).header("content-type", kind).body(body)).await
+}
+
+fn utf16(text: &str) -> Vec<u8> {
+    format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect()
+}
+
+#[sqlx::test(migrator = "server::MIGRATIONS")]
+async fn a_file_is_read_in_the_encoding_that_it_has_or_names(db: PgPool) {
+    let world = World::new(db).await;
+    for (kind, body) in [
+        ("text/markdown", "# Café\n".into()),
+        ("text/markdown; charset=windows-1252", WINDOWS_1252.to_vec()),
+        ("text/markdown", utf16("# Café\n")),
+        ("application/json", "\u{feff}{\"markdown\": \"# Café\\n\"}".into()),
+    ] {
+        let made: Value = import(&world, kind, body).await.json();
+        let text = world.ada.get(&format!("/proposals/{}/text", made["proposal"]["id"].as_str().unwrap())).await.text;
+        assert_eq!((text.as_str(), &made["warnings"]), ("# Café\n", &json!([])), "{kind}");
+    }
+}
+
+#[sqlx::test(migrator = "server::MIGRATIONS")]
+async fn an_encoding_that_cannot_be_read_is_named_and_so_are_damaged_letters(db: PgPool) {
+    let world = World::new(db).await;
+    for (kind, body, cause) in [
+        ("text/markdown", WINDOWS_1252.to_vec(), "Windows-1252"),
+        ("text/markdown; charset=klingon", WINDOWS_1252.to_vec(), "klingon"),
+        ("application/json", b"{\"markdown\": \"Caf\xe9\"}".to_vec(), "Windows-1252"),
+        ("application/json", utf16("{\"markdown\": \"Café\"}"), "UTF-16"),
+    ] {
+        let answer = import(&world, kind, body).await;
+        assert!((400..500).contains(&answer.status) && answer.text.contains(cause), "{kind}: {}", answer.text);
+    }
+    let made: Value = world.ada.post(DESIGNS, json!({ "markdown": "# Ledger\n\nCaf\u{fffd}\n" })).await.json();
+    assert!(made["warnings"][0].as_str().unwrap().contains("line 3"), "{made}");
+}
+
+#[sqlx::test(migrator = "server::MIGRATIONS")]
+async fn a_text_is_measured_and_not_its_json(db: PgPool) {
+    let world = World::new(db).await;
+    let body = format!("{{\"markdown\": \"{}\"}}", "\\u00e9".repeat(1 << 20));
+    assert_eq!(import(&world, "application/json", body).await.status, 201);
+}
+
+#[sqlx::test(migrator = "server::MIGRATIONS")]
+async fn what_an_address_does_not_know_is_named_and_a_new_address_refuses_it(db: PgPool) {
+    let world = World::new(db).await;
+    let made = world.ada.post(&format!("{DESIGNS}?dry"), json!({ "markdown": "# Ledger\n", "titel": "Books", "a\r\nb": 1 })).await;
+    let mut named: Vec<&str> = made.header("quorum-ignored").split(", ").collect();
+    named.sort_unstable();
+    assert_eq!((made.status, named), (201, vec!["a%0D%0Ab", "dry", "titel"]));
+    assert_eq!(world.ada.get(&format!("{DESIGNS}?stat=accepted&search=a")).await.header("quorum-ignored"), "stat");
+    assert_eq!(world.ada.get(&format!("{DESIGNS}?search=a")).await.header("quorum-ignored"), "");
+    assert_eq!(world.ada.get(&format!("{DESIGNS}/1/proposals?stat=draft")).await.problem(), "invalid");
+}
+
+#[sqlx::test(migrator = "server::MIGRATIONS")]
+async fn a_script_finds_the_id_of_a_proposal_that_somebody_else_made(db: PgPool) {
+    let world = World::new(db).await;
+    let (_, id) = world.design("# Ledger\n").await;
+    world.send(&id).await;
+    let listed: Value = world.reader.get(&format!("{DESIGNS}/1/proposals")).await.json();
+    let item = &listed["items"][0];
+    assert_eq!((&item["id"], &item["state"], &item["revision"]), (&json!(id), &json!("in_review"), &json!(1)));
+    assert_eq!(world.reader.get(&format!("{DESIGNS}/1/gate")).await.json::<Value>()["proposals"][0]["id"], id);
+}
