@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs what building needs and is not there yet. `tools.sh test` also installs what the browser tests need.
+# Installs what building needs and is not there yet. `tools.sh test` also installs what the browser tests need, `tools.sh engines` Firefox and WebKit.
 source "$(dirname "$0")/lib.sh"
 
 command -v cargo >/dev/null || fail "Rust is missing. Install it from https://rustup.rs, then run this again."
@@ -19,6 +19,12 @@ if [ -z "${DATABASE_URL:-}" ] || [ "${1:-}" = test ]; then
 fi
 [ "${1:-}" = test ] && { command -v chromium-headless-shell >/dev/null || packages chromium-headless-shell; }
 [ "${1:-}" = test ] && { command -v nats-server >/dev/null || packages nats-server; }
+if [ "${1:-}" = engines ]; then
+    packages firefox-esr webkit2gtk-driver xvfb
+    # Debian has no geckodriver.
+    [ -e target/gecko/bin/geckodriver ] || micromamba create --quiet --yes --prefix "$root/target/gecko" --channel conda-forge geckodriver ||
+        fail "Install micromamba, or put Mozilla's geckodriver at target/gecko/bin/geckodriver."
+fi
 command -v cc >/dev/null || packages gcc libc6-dev
 
 # What the browser's half is compiled with: rustup's source of the standard library where it can be fetched, else Debian's compiler with its own.

@@ -1,0 +1,77 @@
+// Firefox and WebKit as Debian ships them. Playwright drives only its own builds of them, so these go through WebDriver.
+import { spawn, type ChildProcess } from 'node:child_process'
+import { once } from 'node:events'
+import fs from 'node:fs'
+import path from 'node:path'
+import type { Readable } from 'node:stream'
+import { Builder, By, Key, until, type WebDriver, type WebElement } from 'selenium-webdriver'
+import firefox from 'selenium-webdriver/firefox.js'
+import { freePort } from '../fixtures/port.ts'
+import { expect, PASSWORD, test as base, type Stage } from '../fixtures/quorum.ts'
+
+const PATIENCE = 30_000
+
+export const test = base.extend<{ firefox: WebDriver, webkit: WebDriver }>({
+  firefox: async ({}, use) => {
+    const options = new firefox.Options()
+    options.addArguments('-headless', '--width=1280', '--height=860')
+    options.setBinary('/usr/bin/firefox-esr')
+    const service = new firefox.ServiceBuilder(path.resolve(import.meta.dirname, '../../target/gecko/bin/geckodriver'))
+    const driver = await new Builder().forBrowser('firefox').setFirefoxOptions(options).setFirefoxService(service).build()
+    await use(driver)
+    await driver.quit()
+  },
+
+  webkit: async ({}, use) => {
+    // It chooses a free display, and writes its number.
+    const screen = spawn('Xvfb', ['-displayfd', '3', '-screen', '0', '1400x1000x24', '-nolisten', 'tcp'], { stdio: ['ignore', 'ignore', 'ignore', 'pipe'] })
+    const [display] = await once(screen.stdio[3] as Readable, 'data') as [Buffer]
+    const port = await freePort()
+    const env = { ...process.env, DISPLAY: `:${display.toString().trim()}`, GDK_BACKEND: 'x11', LIBGL_ALWAYS_SOFTWARE: '1' }
+    const server = spawn('WebKitWebDriver', ['--host=127.0.0.1', `--port=${port}`], { env, stdio: 'ignore' })
+    try {
+      await expect.poll(() => fetch(`http://127.0.0.1:${port}/status`).then(({ ok }) => ok, () => false)).toBe(true)
+      const binary = fs.readdirSync('/usr/lib').flatMap((system) => ['4.1', '4.0'].map((api) => `/usr/lib/${system}/webkit2gtk-${api}/MiniBrowser`)).find(fs.existsSync)
+      const capabilities = { browserName: 'MiniBrowser', 'webkitgtk:browserOptions': { binary, args: ['--automation'] } }
+      const driver = await new Builder().usingServer(`http://127.0.0.1:${port}`).withCapabilities(capabilities).build()
+      await driver.manage().window().setRect({ x: 0, y: 0, width: 1280, height: 860 })
+      await use(driver)
+      await driver.quit()
+    } finally {
+      for (const child of [server, screen]) await end(child)
+    }
+  },
+})
+
+async function end (child: ChildProcess): Promise<void> {
+  if (child.kill()) await once(child, 'exit')
+}
+
+/** Signs in as Ann, who has a design of each text; answers the addresses of their proposals. */
+export async function enter (driver: WebDriver, stage: Stage, ...texts: string[]): Promise<string[]> {
+  const email = stage.join('Ann')
+  const program = stage.program(email)
+  for (const text of texts) await program.design('Ledger', text)
+  await open(driver, `${stage.url}/sign-in`)
+  await (await find(driver, '[name=email]')).sendKeys(email)
+  await (await find(driver, '[name=password]')).sendKeys(PASSWORD, Key.ENTER)
+  await find(driver, 'html[data-hydrated] .places')
+  return texts.map((_, index) => `${stage.url}/teams/${stage.slug}/designs/${index + 1}/proposals/1`)
+}
+
+/** Opens a page, and waits until scripts have taken it over. */
+export async function open (driver: WebDriver, address: string): Promise<void> {
+  await driver.get(address)
+  await find(driver, 'html[data-hydrated]')
+}
+
+/** An element, once it is there. */
+export function find (driver: WebDriver, selector: string): Promise<WebElement> {
+  return driver.wait(until.elementLocated(By.css(selector)), PATIENCE)
+}
+
+/** Waits until an element holds some words. */
+export async function shows (driver: WebDriver, selector: string, words: string): Promise<void> {
+  const text = () => driver.executeScript<string>('return document.querySelector(arguments[0])?.textContent ?? ""', selector)
+  await expect.poll(text, { intervals: [20] }).toContain(words)
+}

@@ -1,0 +1,43 @@
+// What Firefox does differently from Chromium.
+import { Key } from 'selenium-webdriver'
+import { expect } from '../fixtures/quorum.ts'
+import { enter, find, open, shows, test } from './drivers.ts'
+
+test('a proposal opens without a connection', async ({ firefox, stage, quorum }) => {
+  const [proposal] = await enter(firefox, stage, '# Ledger\n\nEvery payment is written twice.\n')
+  await firefox.executeScript('return navigator.serviceWorker.ready.then(() => true)')
+  await open(firefox, `${proposal}/write`)
+  await (await find(firefox, '.cm-content[contenteditable="true"]')).sendKeys(Key.chord(Key.CONTROL, Key.END), 'Kept.')
+  await shows(firefox, '.status-line [aria-hidden]', 'Saved')
+  await quorum.stop()
+  try {
+    // Not the driver's reload, which goes past the service worker.
+    await firefox.get(`${proposal}/write`)
+    await shows(firefox, '.cm-content', 'written twice')
+  } finally {
+    await quorum.start()
+  }
+})
+
+test('the spelling of prose is checked, and that of code is not', async ({ firefox, stage }) => {
+  const [proposal] = await enter(firefox, stage, '# Ledger\n\nProse and `inlne`.\n\n```\nfencd\n```\n')
+  await open(firefox, `${proposal}/write`)
+  await shows(firefox, '.cm-content', 'fencd')
+  const checked = (word: string) => firefox.executeScript<boolean>((word: string) => {
+    const found = document.evaluate(`.//*[text()[contains(., "${word}")]]`, document.querySelector('.cm-content')!, null, XPathResult.FIRST_ORDERED_NODE_TYPE)
+    return (found.singleNodeValue as HTMLElement).spellcheck
+  }, word)
+  await expect.poll(() => Promise.all(['Prose', 'inlne', 'fencd'].map(checked))).toEqual([true, false, false])
+})
+
+test('the row of tabs is no stop of its own, even where it scrolls', async ({ firefox, stage }) => {
+  const [proposal] = await enter(firefox, stage, '# Ledger\n')
+  await open(firefox, `${proposal}/read`)
+  await firefox.executeScript(() => {
+    const tabs = document.querySelector<HTMLElement>('nav.tabs')!
+    tabs.style.maxWidth = '200px'
+    tabs.querySelector('a')!.focus()
+  })
+  await firefox.actions().keyDown(Key.SHIFT).sendKeys(Key.TAB).keyUp(Key.SHIFT).perform()
+  expect(await firefox.executeScript('return document.activeElement.closest("nav.tabs") === null')).toBe(true)
+})

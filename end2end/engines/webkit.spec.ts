@@ -1,0 +1,52 @@
+// What WebKit, the engine of Safari, does differently from Chromium.
+import { By, Key, type WebDriver } from 'selenium-webdriver'
+import { expect } from '../fixtures/quorum.ts'
+import { enter, find, open, shows, test } from './drivers.ts'
+
+const SAVED = ['.status-line [aria-hidden]', 'Saved'] as const
+
+test('Write has its text each time one comes back, also by the Back button', async ({ webkit, stage }) => {
+  const proposals = await enter(webkit, stage, 'Text 0.\n', 'Text 1.\n')
+  for (const visit of [0, 1, 0, 1, 0, 1]) {
+    await webkit.get(`${proposals[visit]}/write`)
+    await shows(webkit, '.cm-content', `Text ${visit}.`)
+    await shows(webkit, ...SAVED)
+  }
+  await webkit.navigate().back()
+  await shows(webkit, '.cm-content', 'Text 0.')
+  await (await find(webkit, '.cm-content[contenteditable="true"]')).click()
+  await webkit.actions().sendKeys('back').perform()
+  await shows(webkit, '.cm-content', 'back')
+  await shows(webkit, ...SAVED)
+  await open(webkit, `${proposals[0]}/read`)
+  await shows(webkit, 'article', 'back')
+})
+
+test('the palette shows what it finds', async ({ webkit, stage }) => {
+  await enter(webkit, stage, '# Ledger\n')
+  await webkit.actions().keyDown(Key.CONTROL).sendKeys('k').keyUp(Key.CONTROL).perform()
+  await (await find(webkit, 'dialog[open] [role=combobox]')).sendKeys('ledger')
+  await shows(webkit, '.palette-list', 'D-1')
+  const [list, option] = [await find(webkit, '.palette-list'), await find(webkit, '.palette-list [role=option]')]
+  expect((await list.getRect()).height).toBeGreaterThan((await option.getRect()).height)
+})
+
+test('an empty date field shows no date', async ({ webkit, stage }) => {
+  const [proposal] = await enter(webkit, stage, '# Ledger\n')
+  await open(webkit, `${proposal}/read`)
+  await webkit.findElement(By.xpath('//button[normalize-space() = "Send for review"]')).click()
+  const field = await find(webkit, 'dialog[open] input[type=date]')
+  // WebKit takes a picture only when something is painted.
+  await webkit.executeScript('document.querySelector("h1").animate({ color: ["red", "blue"] }, { duration: 100, iterations: Infinity })')
+  await expect.poll(async () => coloursIn(webkit, await field.takeScreenshot())).toBe(1)
+})
+
+/** How many colours the left half of a picture has, within its border. */
+function coloursIn (driver: WebDriver, png: string): Promise<number> {
+  return driver.executeScript(async (png: string) => {
+    const picture = await createImageBitmap(new Blob([Uint8Array.from(atob(png), (byte) => byte.charCodeAt(0))]))
+    const canvas = new OffscreenCanvas(picture.width, picture.height).getContext('2d')!
+    canvas.drawImage(picture, 0, 0)
+    return new Set(new Uint32Array(canvas.getImageData(8, 8, picture.width / 2, picture.height - 16).data.buffer)).size
+  }, png)
+}

@@ -1,0 +1,119 @@
+// Two people press keys at random: Write and Read show the same outline, and undo and redo keep to one's own edits.
+import type { Page } from '@playwright/test'
+import { expect, test } from '../fixtures/quorum.ts'
+import { editor, exported, openedByTwo } from '../fixtures/proposal.ts'
+
+const MINUTES = Number(process.env.QUORUM_TYPIST_MINUTES ?? 1)
+const SEED = Number(process.env.QUORUM_SEED ?? 1)
+
+const MARKERS = ['- ', '1. ', '3. ', '- [ ] ', '> ', '## ']
+const KEYS = ['Enter', 'Enter', 'Enter', 'Tab', 'Tab', 'Shift+Tab', 'Backspace', 'Control+Backspace', 'ArrowUp', 'ArrowDown', 'Home', 'End', 'Control+z', 'Control+y']
+
+/** Somebody whose letters are nobody else's. */
+interface Typist { page: Page, letters: string }
+type Pair = [Typist, Typist]
+
+test('whatever two people type, Write and Read agree, and undo takes back only their own', { tag: '@prove' }, async ({ stage }) => {
+  test.setTimeout((MINUTES + 2) * 60_000)
+  const { ann, bo } = await openedByTwo(stage, 'a', 'editor')
+  const typists: Pair = [{ page: ann.page, letters: 'abcde' }, { page: bo.page, letters: 'PQRST' }]
+  // All of a text is drawn.
+  for (const { page } of typists) await page.setViewportSize({ width: 1280, height: 2400 })
+  const end = Date.now() + MINUTES * 60_000
+  let seed = SEED
+  for (; Date.now() < end; seed++) await test.step(`to play it again: QUORUM_SEED=${seed} QUORUM_PAGES=all make browser ONLY=typist`, () => round(typists, seed))
+  console.log(`${seed - SEED} texts`)
+})
+
+/** One text, from an empty page. */
+async function round (typists: Pair, seed: number): Promise<void> {
+  const pick = picker(seed)
+  for (const { page } of typists) await page.reload()
+  await agreed(typists)
+  await editor(typists[0].page).focus()
+  for (const key of ['Control+a', 'Backspace', 'a']) await typists[0].page.keyboard.press(key)
+  for (let turn = 0; turn < 10; turn++) {
+    await agreed(typists)
+    const typist = pick(typists)
+    await editor(typist.page).focus()
+    for (let key = 0; key < 6; key++) {
+      await act(typist, pick)
+      // Outside of lists Tab leaves the text.
+      await editor(typist.page).focus()
+    }
+    const text = await agreed(typists)
+    await expect.poll(() => exported(typist.page)).toBe(text)
+    const read = await outline(typist.page, 'read')
+    // Under the caret an item that was just begun is one already.
+    await editor(typist.page).blur()
+    await expect.poll(() => outline(typist.page, 'write'), { message: JSON.stringify(text), timeout: 5_000 }).toEqual(read)
+    await editor(typist.page).focus()
+    await undoAndRedo(typist, text)
+  }
+}
+
+async function act ({ page, letters }: Typist, pick: <T>(some: T[]) => T): Promise<void> {
+  const word = (): string => pick([...letters]) + pick([...letters])
+  const paste = (text: string) => editor(page).evaluate((content, text) => {
+    const clipboardData = new DataTransfer()
+    clipboardData.setData('text/plain', text)
+    content.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }))
+  }, text)
+  await pick([
+    () => page.keyboard.type(word()),
+    () => page.keyboard.type(`\n${pick(MARKERS)}${word()}`),
+    () => page.keyboard.press(pick(KEYS)),
+    () => page.keyboard.press(pick(KEYS)),
+    () => paste(pick([`${word()} ${word()}`, `- ${word()}\n- ${word()}`, `1. ${word()}\n2. ${word()}`])),
+  ])()
+}
+
+async function undoAndRedo ({ page, letters }: Typist, text: string): Promise<void> {
+  const others = (text: string): number => [...text].filter((letter) => /[a-eP-T]/.test(letter) && !letters.includes(letter)).length
+  await page.keyboard.press('Control+z')
+  const undone = await textIn(page)
+  expect(others(undone), JSON.stringify([text, undone])).toBeGreaterThanOrEqual(others(text))
+  if (undone === text) return
+  await page.keyboard.press('Control+y')
+  expect(await textIn(page), `undone: ${JSON.stringify(undone)}`).toBe(text)
+}
+
+/** The text, once both have the same. */
+async function agreed ([one, other]: Pair): Promise<string> {
+  await expect.poll(async () => await textIn(one.page) === await textIn(other.page), { intervals: [20] }).toBe(true)
+  return await textIn(one.page)
+}
+
+function textIn (page: Page): Promise<string> {
+  return page.locator('.cm-content[contenteditable="true"]').evaluate((content) => {
+    return (content as unknown as { cmTile: { root: { view: { state: { doc: object } } } } }).cmTile.root.view.state.doc.toString()
+  })
+}
+
+/** The letters, by what they stand in: how deep in lists, in which heading, in code or not. */
+function outline (page: Page, tab: 'write' | 'read'): Promise<string[]> {
+  return page.evaluate(async (tab) => {
+    const html = tab === 'read' ? await (await fetch(location.href.replace(/write$/, 'read'))).text() : ''
+    const root = tab === 'read' ? new DOMParser().parseFromString(html, 'text/html').querySelector('article .prose, article.prose') : document.querySelector('.cm-content')
+    const inWrite = ({ className }: Element) => [/cm-li-(\d)/.exec(className)?.[1] ?? 0, /cm-h(\d)/.exec(className)?.[1] ?? 0, /\bcm-code\b/.test(className)]
+    const depth = (element: Element | null | undefined): number => element ? 1 + depth(element.parentElement?.closest('li')) : 0
+    const inRead = (at: Element) => [Math.min(6, depth(at.closest('li'))), at.closest('h1, h2, h3, h4, h5, h6')?.tagName[1] ?? 0, at.closest('pre') !== null]
+    const found: [string, string][] = []
+    const walker = root && document.createTreeWalker(root, NodeFilter.SHOW_TEXT)
+    for (let node = walker?.nextNode(); node; node = walker?.nextNode()) {
+      const [at, letters] = [node.parentElement, node.textContent?.replace(/[^a-eP-T]/g, '')]
+      if (!at || !letters || at.closest('.cm-widgetBuffer, .cm-line [contenteditable="false"]')) continue
+      const [list, heading, code] = tab === 'read' ? inRead(at) : inWrite(at.closest('.cm-line') ?? at)
+      const [place, last] = [`list ${list}, heading ${heading}, code ${code}`, found.at(-1)]
+      if (last?.[0] === place) last[1] += letters
+      else found.push([place, letters])
+    }
+    return found.map((run) => run.join(': '))
+  }, tab)
+}
+
+/** Choices that are the same for the same seed (Park and Miller's generator). */
+function picker (seed: number): <T>(some: T[]) => T {
+  let state = (seed * 7919) % 2147483646 + 1
+  return (some) => some[(state = state * 48271 % 2147483647) % some.length]!
+}
