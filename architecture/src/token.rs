@@ -4,6 +4,9 @@ use std::fmt;
 
 use super::place::Place;
 
+/// `->`, and what word processors and Mermaid have in its place.
+const CALLS: [&str; 3] = ["->", "→", "-->"];
+
 /// One part; printed, it is read as the same part again.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Token<'a> {
@@ -60,6 +63,13 @@ pub fn tokens(line: &str, start: Place) -> Vec<(Token<'_>, Place)> {
 
 /// What a text without white space before it begins with, and how many bytes that takes.
 fn first(text: &str) -> Option<(Token<'_>, usize)> {
+    if let Some(arrow) = CALLS.iter().find(|arrow| text.starts_with(**arrow)) {
+        return Some((Token::Call, arrow.len()));
+    }
+    // Word processors make these of straight quotes.
+    if let Some(quoted) = text.strip_prefix('“').and_then(closed) {
+        return Some((Token::Text(quoted), quoted.len() + "“”".len()));
+    }
     Some(match text.chars().next()? {
         '(' => (Token::Open, 1),
         ')' => (Token::Close, 1),
@@ -69,15 +79,20 @@ fn first(text: &str) -> Option<(Token<'_>, usize)> {
             Some(length) => (Token::Text(&text[1..=length]), length + 2),
             None => (Token::Unclosed(text[1..].trim_end()), text.trim_end().len()),
         },
-        _ if text.starts_with("->") => (Token::Call, 2),
         _ if text.starts_with("~>") => (Token::Send, 2),
         _ => {
             let ends = |(at, letter): &(usize, char)| {
-                let arrow = matches!(letter, '-' | '~') && text[at + 1..].starts_with('>');
+                let arrow = CALLS.iter().chain(&["~>"]).any(|arrow| text[*at..].starts_with(arrow));
                 arrow || letter.is_whitespace() || matches!(letter, '"' | ',' | '(' | ')')
             };
             let length = text.char_indices().find(ends).map_or(text.len(), |(at, _)| at);
             (Token::Word(&text[..length]), length)
         }
     })
+}
+
+/// What stands before the closing `”`, unless another quote comes first.
+fn closed(text: &str) -> Option<&str> {
+    let end = text.find(['”', '“', '"'])?;
+    text[end..].starts_with('”').then(|| &text[..end])
 }

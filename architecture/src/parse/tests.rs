@@ -211,3 +211,10 @@ proptest! {
         prop_assert_eq!(format(&tidy), tidy);
     }
 }
+
+#[test]
+fn quotes_and_arrows_of_a_word_processor_are_understood() {
+    let model = understood("```architecture\nservice web “Web shop”\ndatabase db\ncache hot\nweb → db\nweb-->hot\n```");
+    assert_eq!(model.components[0].label.as_deref(), Some("Web shop"));
+    assert_eq!(model.dependencies.iter().map(|arrow| (arrow.from, arrow.to[0])).collect::<Vec<_>>(), [(0, 1), (0, 2)]);
+}

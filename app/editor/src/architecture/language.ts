@@ -29,10 +29,10 @@ export const architectureColours: StreamParser<Line> = {
     if (stream.sol() && stream.match(/^\S/, false)) Object.assign(line, { words: 0, declares: false });
     if (stream.eatSpace()) return null;
     if (stream.match(/^#.*/)) return "comment";
-    if (stream.match(/^"[^"]*"?/)) return "string";
-    if (stream.match(/^[-~]>/)) return "keyword";
+    if (stream.match(/^("[^"]*"?|“[^"“”]*”)/)) return "string";
+    if (stream.match(/^(--?>|~>|→)/)) return "keyword";
     if (stream.match(/^[,()]/)) return "punctuation";
-    const word = (stream.match(/^.[^\s",()]*?(?=[-~]>|[\s",()]|$)/) as RegExpMatchArray)[0];
+    const word = (stream.match(/^.[^\s",()]*?(?=--?>|~>|[\s",()→]|$)/) as RegExpMatchArray)[0];
     line.words += 1;
     if (line.words === 1 && BEGINNINGS.has(word)) {
       line.declares = true;
