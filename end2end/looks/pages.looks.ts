@@ -31,6 +31,8 @@ const MEMBER: Look[] = [
   ['team-nothing-found', '/teams/sample?q=nothing+like+it'],
   ['new-design', `${D}/new`],
   ['people', '/teams/sample/people'],
+  ['groups', '/teams/sample/people/groups'],
+  ['team-settings', '/teams/sample/settings'],
   ['settings', '/settings'],
   ['design', `${D}/1`],
   ['design-proposed', `${D}/3`],

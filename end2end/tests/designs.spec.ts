@@ -147,6 +147,7 @@ test('a design begins from a template under its own title', async ({ stage }) =>
   await page.keyboard.type('Two queues.')
   await expect(hint).toHaveCount(0)
   await expect.poll(() => exported(page)).toContain('In short.\n\n## Context\n\nTwo queues.\n\n## Options')
+  expect(await page.getByText('your approval of it will not count').count()).toBe(0)
   await expect(page.getByRole('heading', { level: 1, name: 'One queue less' })).toBeVisible()
   await expect(status(page)).toContainText('Saved')
 })

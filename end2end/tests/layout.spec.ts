@@ -30,9 +30,11 @@ test('Hebrew begins at the right and English at the left, in Read and in Write',
   }
 })
 
-test('a wide table fits on paper, and a list is copied with its numbers and bullets', async ({ stage }) => {
+test('a wide table and a long formula fit on paper, and a list is copied with its numbers and bullets', async ({ stage }) => {
   const cells = (cell: string) => `|${` ${cell} |`.repeat(14)}\n`
-  const { page, context } = await reading(stage, `3. Stop\n4. Copy\n   - rows\n\n${cells('Unbreakable')}${cells('-')}${cells('1')}`)
+  const { page, context } = await reading(stage, `3. Stop\n4. Copy\n   - rows\n\n${cells('Unbreakable')}${cells('-')}${cells('1')}\n$$\n${'x + '.repeat(60)}z\n$$\n`)
+  const lastTerm = page.locator('.katex-html .mord').last()
+  await lastTerm.waitFor()
   await context.grantPermissions(['clipboard-read'])
   await page.locator('.prose ol').evaluate((list) => getSelection()?.selectAllChildren(list))
   await page.getByRole('button', { name: 'Comment', exact: true }).waitFor()
@@ -44,4 +46,5 @@ test('a wide table fits on paper, and a list is copied with its numbers and bull
   // A4 between its margins.
   await page.setViewportSize({ width: 680, height: 800 })
   await expect(page.getByRole('columnheader').last()).toBeInViewport({ ratio: 1 })
+  await expect(lastTerm).toBeInViewport({ ratio: 1 })
 })

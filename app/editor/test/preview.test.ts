@@ -126,3 +126,8 @@ test("a list below words that does not count from 1 is more of those words, as i
   assert.deepEqual(lines("1. a\n    2. b"), ["cm-li cm-li-1 cm-li-first", "cm-li cm-li-1"]);
   for (const text of ["1. a\n   1. b", "1. a\n\n   2. b"]) assert.equal(lines(text).at(-1), "cm-li cm-li-2 cm-li-first", text);
 });
+
+test("a very long line is shown as it is typed, and the next one as any other", () => {
+  const long = "**a** ".repeat(4_000);
+  assert.equal(shown(`${long}\n**b**`), `${long}\nb`);
+});

@@ -92,3 +92,24 @@ pub(super) fn SideChoice(name: &'static str, label: &'static str, choices: Vec<(
     }
     .into_any()
 }
+
+#[cfg(test)]
+mod tests {
+    use time::OffsetDateTime;
+
+    use super::*;
+    use crate::model::proposal::ProposalState;
+    use crate::model::revision::RevisionLine;
+    use crate::model::role::Role;
+    use crate::model::unsent::tests::page;
+
+    #[test]
+    fn a_usual_comparison_has_one_name() {
+        let mut page = page(ProposalState::InReview, Role::Editor);
+        let revision = |number| RevisionLine { number, title: String::new(), by: page.by.clone(), at: OffsetDateTime::UNIX_EPOCH };
+        page.revisions = vec![revision(2), revision(1)];
+        let names = |last_reviewed| usual(&page, last_reviewed).into_iter().map(|(name, _)| name).collect::<Vec<_>>();
+        assert_eq!(names(Some(1)), ["Since your review", "All changes", "Since revision 2"]);
+        assert_eq!(names(None), ["All changes", "Revision 1 to 2", "Since revision 2"]);
+    }
+}
