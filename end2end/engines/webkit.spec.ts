@@ -1,5 +1,5 @@
 // What WebKit, the engine of Safari, does differently from Chromium.
-import { By, Key, type WebDriver } from 'selenium-webdriver'
+import { By, Key, type WebElement } from 'selenium-webdriver'
 import { expect } from '../fixtures/quorum.ts'
 import { enter, find, open, shows, test } from './drivers.ts'
 
@@ -25,7 +25,8 @@ test('Write has its text each time one comes back, also by the Back button', asy
 test('the palette shows what it finds', async ({ webkit, stage }) => {
   await enter(webkit, stage, '# Ledger\n')
   await webkit.actions().keyDown(Key.CONTROL).sendKeys('k').keyUp(Key.CONTROL).perform()
-  await (await find(webkit, 'dialog[open] [role=combobox]')).sendKeys('ledger')
+  await find(webkit, 'dialog[open] [role=combobox]:focus')
+  await webkit.actions().sendKeys('ledger').perform()
   await shows(webkit, '.palette-list', 'D-1')
   const [list, option] = [await find(webkit, '.palette-list'), await find(webkit, '.palette-list [role=option]')]
   expect((await list.getRect()).height).toBeGreaterThan((await option.getRect()).height)
@@ -38,15 +39,21 @@ test('an empty date field shows no date', async ({ webkit, stage }) => {
   const field = await find(webkit, 'dialog[open] input[type=date]')
   // WebKit takes a picture only when something is painted.
   await webkit.executeScript('document.querySelector("h1").animate({ color: ["red", "blue"] }, { duration: 100, iterations: Infinity })')
-  await expect.poll(async () => coloursIn(webkit, await field.takeScreenshot())).toBe(1)
+  const showsDate = async () => await coloursIn(field) > 1
+  for (const day of ['2027-01-31', '']) {
+    await webkit.executeScript('arguments[0].value = arguments[1]; arguments[0].dispatchEvent(new Event("change", { bubbles: true }))', field, day)
+    await expect.poll(showsDate).toBe(day !== '')
+  }
 })
 
-/** How many colours the left half of a picture has, within its border. */
-function coloursIn (driver: WebDriver, png: string): Promise<number> {
-  return driver.executeScript(async (png: string) => {
+/** How many colours the left half of an element has, within its border. */
+async function coloursIn (element: WebElement): Promise<number> {
+  const driver = element.getDriver()
+  return await driver.executeScript(async (element: Element, png: string) => {
     const picture = await createImageBitmap(new Blob([Uint8Array.from(atob(png), (byte) => byte.charCodeAt(0))]))
     const canvas = new OffscreenCanvas(picture.width, picture.height).getContext('2d')!
     canvas.drawImage(picture, 0, 0)
-    return new Set(new Uint32Array(canvas.getImageData(8, 8, picture.width / 2, picture.height - 16).data.buffer)).size
-  }, png)
+    const { x, y, width, height } = element.getBoundingClientRect()
+    return new Set(new Uint32Array(canvas.getImageData(x + 8, y + 8, width / 2, height - 16).data.buffer)).size
+  }, element, await driver.takeScreenshot())
 }
