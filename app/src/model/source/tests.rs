@@ -30,7 +30,9 @@ fn a_byte_order_mark_inside_the_text_is_text() {
 #[test]
 fn bytes_that_are_not_utf8_are_refused_with_their_place() {
     assert_eq!(parse(b"good\xffbad"), Err(Refusal::NotUtf8(4)));
-    assert_eq!(parse(b"\xff\xfeh\0i\0"), Err(Refusal::Utf16));
+    for file in [&b"\xff\xfeh\0i\0"[..], b"h\0i\0", b"\0h\0i"] {
+        assert_eq!(parse(file), Err(Refusal::Utf16));
+    }
 }
 
 #[test]
@@ -101,7 +103,8 @@ proptest! {
 
     #[test]
     fn a_file_with_u0000_is_refused_at_the_first_one(before in text(), after in "[a\0\n]{0,8}") {
-        let file = format!("{before}\0{after}");
+        // Zeros that alternate with letters from the start are UTF-16.
+        let file = format!("{before}\0aa{after}");
         // Between CR and LF no line ends.
         let line = before.matches(['\n', '\r']).count() - before.matches("\r\n").count() + 1;
         let last = before.rsplit(['\n', '\r']).next().unwrap_or_default();
