@@ -246,8 +246,10 @@ export class Keeper {
   /** An older state of another tab's must not overtake a newer one. */
   async #lookAgain(): Promise<void> {
     if (!this.#options.copy.works) return;
+    // One that gets its name meanwhile is not in the answer.
+    const names = this.#ledger.foundNames;
     const kept = await this.#options.copy.load();
-    if (this.#options.copy.works) this.#ledger.foundAgain(kept);
+    if (this.#options.copy.works) this.#ledger.foundAgain(names, kept);
     this.#options.changed();
   }
 

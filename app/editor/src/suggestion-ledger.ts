@@ -87,10 +87,15 @@ export class SuggestionLedger {
     return this.#found.size > 0;
   }
 
-  /** What of those is kept now: the tab that made them may have typed on, or have brought them to the server. */
-  foundAgain(kept: readonly Suggestion[]): void {
+  /** Their names. */
+  get foundNames(): string[] {
+    return [...this.#found];
+  }
+
+  /** What is kept now of those that had these names when the copy was asked: the tab that made them may have typed on, or have brought them to the server. */
+  foundAgain(names: readonly string[], kept: readonly Suggestion[]): void {
     const now = new Map(kept.map(({ thread, edits }) => [thread, edits]));
-    for (const thread of this.#found) {
+    for (const thread of names.filter((name) => this.#found.has(name))) {
       const edits = now.get(thread);
       const waiting = this.#waiting.get(thread);
       if (!edits) this.#waiting.delete(thread);

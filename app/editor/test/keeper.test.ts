@@ -251,3 +251,15 @@ test("whoever leaves at once has still sent it", async (t) => {
   await closed;
   assert.equal(disk.size, 0);
 });
+
+test("what was typed since a decision is sent, though the disk was being read while it got its new name", async (t) => {
+  const { keeper, requests, pass } = bench(t, [suggestion("a", "one more")]);
+  await keeper.load();
+  keeper.heard([record("a", "rejected", "one")]);
+  // The second reading begins before the new name is given, and ends after it.
+  await Promise.resolve();
+  keeper.heard([record("a", "rejected", "one")]);
+  await settle();
+  await pass(500);
+  assert.deepEqual(requests.flat().map(({ edits }) => edits), [[edit("one more")]]);
+});
