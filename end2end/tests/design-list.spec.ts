@@ -1,0 +1,127 @@
+// The list of a team's designs: searched, filtered, refreshed, in pages, and empty.
+import { expect, test } from '../fixtures/quorum.ts'
+import { rows } from '../fixtures/design-list.ts'
+import { hydrated } from '../fixtures/proposal.ts'
+
+test('search follows the typing, marks what it found, and stays in the address with the filters', async ({ stage }) => {
+  const ann = await stage.enter('Ann')
+  const program = stage.program(ann.email)
+  await program.design('Ledger', '# Ledger\n\nEvery payment is written twice.\n')
+  await program.design('Cache', '# Cache\n\nA ledger of <b>hits</b> is kept in memory.\n')
+  const sent = await program.design('Webhooks', '# Webhooks\n\nRetries with a growing pause.\n')
+  await program.send(sent.proposal)
+  const { page } = ann
+  await page.goto(`/teams/${stage.slug}`)
+  await hydrated(page)
+  await expect(rows(page)).toHaveCount(3)
+
+  const search = page.getByRole('searchbox', { name: 'Search designs' })
+  await search.pressSequentially('ledg')
+  await expect(rows(page)).toHaveCount(2)
+  await expect(page).toHaveURL(/\?q=ledg$/)
+  await expect(search).toBeFocused()
+  await expect(rows(page).filter({ hasText: 'Cache' }).locator('mark')).toHaveText(['ledger'])
+  // The passage shows the text as text.
+  await expect(rows(page).filter({ hasText: 'Cache' })).toContainText('hits')
+  await expect(rows(page).locator('b')).toHaveCount(0)
+
+  await search.fill('growing')
+  await expect(rows(page)).toHaveCount(1)
+  const filters = page.getByRole('group', { name: 'Filters' })
+  await filters.getByRole('link', { name: 'In review' }).click()
+  await expect(page).toHaveURL(/\?q=growing&proposal=in_review$/)
+  await page.reload()
+  await hydrated(page)
+  await expect(search).toHaveValue('growing')
+  await expect(filters.getByRole('link', { name: 'In review' })).toHaveAttribute('aria-current', 'true')
+  await expect(rows(page)).toHaveText([/Webhooks/])
+  await search.fill('payment')
+  await expect(page.getByRole('heading', { name: 'No such design' })).toBeVisible()
+  await page.getByRole('link', { name: 'Show all designs' }).click()
+  await expect(rows(page)).toHaveCount(3)
+  await expect(search).toHaveValue('')
+  await filters.getByRole('link', { name: 'Draft' }).click()
+  await expect(rows(page)).toHaveCount(2)
+  await page.goBack()
+  await expect(rows(page)).toHaveCount(3)
+})
+
+test('what could not be fetched says so, and is loaded again by one click', async ({ stage }) => {
+  const { page, email } = await stage.enter('Ann')
+  await stage.program(email).design('Ledger', '# Ledger\n')
+  await page.goto(`/teams/${stage.slug}`)
+  await hydrated(page)
+  await page.route('**/rpc/**', (route) => route.abort('internetdisconnected'))
+  await rows(page).getByRole('link').first().click()
+  await expect(page.getByRole('alert')).toContainText('Quorum could not be reached.')
+  await page.unroute('**/rpc/**')
+  await page.getByRole('link', { name: 'Load the page again' }).click()
+  await expect(page.getByRole('heading', { name: 'Ledger', exact: true })).toBeVisible()
+  await expect(page).toHaveURL(/\/designs\/1\//)
+})
+
+test('a list stays when it cannot be refreshed, but does not stand in for another', async ({ stage }) => {
+  const { page, email } = await stage.enter('Ann')
+  const program = stage.program(email)
+  await program.design('Ledger', '# Ledger\n')
+  await page.route('**/rpc/**', (route) => route.abort('internetdisconnected'))
+  await page.goto(`/teams/${stage.slug}`)
+  await hydrated(page)
+  // Twice: by the second failure the page has dealt with the first.
+  for (const title of ['Second', 'Third']) {
+    await Promise.all([page.waitForEvent('requestfailed', (request) => request.url().includes('/designs/list')), program.design(title, 'Words.\n')])
+  }
+  await expect(rows(page)).toHaveCount(1)
+  await page.getByRole('link', { name: 'Archived' }).click()
+  await expect(page.getByRole('alert')).toContainText('Quorum could not be reached.')
+  await expect(rows(page)).toHaveCount(0)
+})
+
+test('a row keeps the focus while others come into the list', async ({ stage }) => {
+  const { page, email } = await stage.enter('Ann')
+  const program = stage.program(email)
+  await program.design('Ledger', '# Ledger\n')
+  await page.goto(`/teams/${stage.slug}`)
+  await hydrated(page)
+  const link = await page.getByRole('link', { name: 'Ledger' }).elementHandle()
+  await link!.focus()
+  await program.design('Second', 'Words.\n')
+  await expect(rows(page)).toHaveCount(2)
+  // The same element: a key or a click that falls between two would be lost.
+  expect(await link!.evaluate((element) => element === document.activeElement)).toBe(true)
+})
+
+test('a long list comes in pages and goes on where it ended', async ({ stage }) => {
+  const ann = await stage.enter('Ann')
+  const program = stage.program(ann.email)
+  for (let number = 1; number <= 53; number++) await program.design(`Design ${number}`, `# Design ${number}\n`)
+  const { page } = ann
+  await page.goto(`/teams/${stage.slug}`)
+  await hydrated(page)
+  await expect(rows(page)).toHaveCount(50)
+  const more = page.getByRole('button', { name: 'Show more' })
+  await more.click()
+  await expect(rows(page)).toHaveCount(53)
+  await expect(more).toHaveCount(0)
+  const numbers = (await rows(page).locator('.number').allTextContents()).map((text) => Number(text.replace('D-', '')))
+  expect(numbers).toEqual(Array.from({ length: 53 }, (_, place) => 53 - place))
+  // A new one appears above them while they are looked at.
+  await program.design('The newest', '# The newest\n')
+  await expect(rows(page).first()).toContainText('The newest')
+  await expect(rows(page)).toHaveCount(54)
+})
+
+test('an empty team says what a design is, and offers to begin one to those who may', async ({ stage }) => {
+  const [ann, vera] = [await stage.enter('Ann'), await stage.enter('Vera', 'viewer')]
+  for (const { page } of [ann, vera]) {
+    await page.goto(`/teams/${stage.slug}`)
+    await expect(page.getByRole('heading', { name: 'No designs yet' })).toBeVisible()
+  }
+  const ways = /^(New design|Start from a template|Import Markdown)$/
+  await expect(vera.page.getByRole('link', { name: ways })).toHaveCount(0)
+  await expect(ann.page.getByRole('link', { name: ways })).toHaveCount(3)
+  await ann.page.getByRole('link', { name: 'Import Markdown' }).click()
+  await expect(ann.page.getByRole('heading', { name: 'New design' })).toBeVisible()
+  await ann.page.goto(`/teams/${stage.slug}?archived=1`)
+  await expect(ann.page.getByText('Nothing is archived.')).toBeVisible()
+})
