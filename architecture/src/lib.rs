@@ -43,6 +43,8 @@ mod walk;
 #[cfg(test)]
 mod arbitrary;
 
+pub use budget::on_progress;
+
 use attributes::Attributes;
 
 /// Everything that one text's blocks describe. Elements refer to each other by their index in these lists.

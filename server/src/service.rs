@@ -81,6 +81,7 @@ mod warm_up;
 
 pub use account_limits::Permit;
 pub use audit::{AuditHead, AuditReport};
+pub(crate) use blocking::run_request;
 pub use company_sign_in::{Attempt, Outcome, ProviderAnswer, Purpose};
 pub use error::{Error, Result};
 pub use guests::{GuestAction, GuestPage, GuestText, GuestThread};

@@ -8,6 +8,8 @@ const PER_ACCOUNT = 4
 
 const { load, accounts, files, seconds } = workerData
 const { shapes, send } = LOADS[load]
+// Each Yjs provider listens for the end of the process.
+process.setMaxListeners(0)
 const clients = accounts.map((account) => new Client(account))
 const end = performance.now() + seconds * 1000
 let texts = 0

@@ -36,6 +36,7 @@ fn session_routes(state: &AppState) -> Router<AppState> {
         .fallback(pages::fallback)
         .layer(
             ServiceBuilder::new()
+                .layer(from_fn(turns::share_while_compressing))
                 .layer(compression())
                 .layer(with(state.clone(), session::fix_cookie_removal))
                 .layer(session::layer(state))
@@ -49,7 +50,11 @@ fn session_routes(state: &AppState) -> Router<AppState> {
 
 /// The routes that never read a session: REST takes a token, and a guest's page a link.
 fn token_routes(state: &AppState) -> Router<AppState> {
-    let before = ServiceBuilder::new().layer(compression()).layer(with(state.clone(), security::same_origin)).layer(from_fn(body::limit));
+    let before = ServiceBuilder::new()
+        .layer(from_fn(turns::share_while_compressing))
+        .layer(compression())
+        .layer(with(state.clone(), security::same_origin))
+        .layer(from_fn(body::limit));
     rest::routes().merge(shared::routes()).layer(before.layer(from_fn(turns::hold)))
 }
 

@@ -1,14 +1,21 @@
-//! Lets only a few requests of one account run at once, so that no one can keep the process to themselves.
+//! Makes requests take turns, so that no one can keep the process to themselves: an account runs only a few at once, and a long answer
+//! is encoded and compressed without holding up others.
 
 use std::sync::{Arc, OnceLock};
 
 use app::model::ids::AccountId;
+use axum::body::{Body, HttpBody};
 use axum::extract::Request;
 use axum::middleware::Next;
 use axum::response::Response;
+use futures::StreamExt;
 use http::Extensions;
+use http::header::CONTENT_ENCODING;
 
-use crate::service::{Permit, Service};
+use crate::service::{Permit, Service, run_request};
+
+/// The compressor makes chunks of 4 KB, and this many take it a few milliseconds at most.
+const CHUNKS_PER_TURN: usize = 4;
 
 /// Where a request keeps its turn, from when its account is known until it is answered.
 #[derive(Clone, Default)]
@@ -20,7 +27,24 @@ pub async fn hold(mut request: Request, next: Next) -> Response {
     if !request.uri().path().ends_with("/pictures") {
         request.extensions_mut().insert(turn.clone());
     }
-    next.run(request).await
+    let length = usize::try_from(request.body().size_hint().lower()).unwrap_or(usize::MAX);
+    run_request(length, next.run(request)).await
+}
+
+/// Middleware that lets other tasks run while a long answer is compressed. A quick client would otherwise never make it wait.
+pub async fn share_while_compressing(request: Request, next: Next) -> Response {
+    let response = next.run(request).await;
+    if !response.headers().contains_key(CONTENT_ENCODING) {
+        return response;
+    }
+    response.map(|body| {
+        Body::from_stream(body.into_data_stream().enumerate().then(async |(index, chunk)| {
+            if (index + 1) % CHUNKS_PER_TURN == 0 {
+                tokio::task::yield_now().await;
+            }
+            chunk
+        }))
+    })
 }
 
 /// Waits until it is this request's turn.

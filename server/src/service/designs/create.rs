@@ -19,7 +19,7 @@ use crate::db::search::IndexSource;
 use crate::render;
 use crate::rooms::log::{self, InitialContent};
 use crate::service::access::Grant;
-use crate::service::blocking::run_cpu;
+use crate::service::blocking::{run_cpu, turn_to_store};
 use crate::service::history::Event;
 use crate::service::{Error, Result, Service, templates, text_fields};
 
@@ -81,6 +81,7 @@ impl Service {
         let (state, imported) = (state?, format.map(serde_json::to_value).transpose()?);
         let (design, proposal) = (DesignId(fresh_id()), ProposalId(fresh_id()));
 
+        let _turn = turn_to_store(text.len()).await;
         // Taking a number updates the team's row.
         let mut change = self.change_team(grant, TeamLock::Members).await?;
         let (team, owner, at) = (grant.team, grant.account, change.at);
