@@ -11,6 +11,7 @@ mod database;
 mod gate;
 pub mod io;
 mod log;
+mod migrate;
 mod model;
 mod provider;
 mod serve;

@@ -4,13 +4,12 @@ use std::fmt::Display;
 use std::time::Duration;
 
 use sqlx::postgres::{PgConnectOptions, PgPoolOptions};
-use sqlx::{ConnectOptions, Connection, PgPool};
+use sqlx::{ConnectOptions, Connection, PgConnection, PgPool};
 use tokio::time::{Instant, sleep, timeout};
 use tokio_util::task::TaskTracker;
 use url::Url;
 
 use super::CliError;
-use crate::MIGRATIONS;
 use crate::clock::Clock;
 use crate::config::{ConfigError, DatabaseConfig};
 use crate::service::{Links, Passwords, Service, ServiceConfig};
@@ -26,6 +25,21 @@ const RETRY_DELAY: Duration = Duration::from_millis(500);
 
 /// Connects to the database, migrates it and returns the pool.
 pub async fn connect(settings: &DatabaseConfig) -> Result<PgPool, CliError> {
+    let pool = open(settings).await?;
+    super::migrate::apply(settings).await?;
+    Ok(pool)
+}
+
+/// Opens a connection outside the pool and without deadlines, for backups and migrations.
+pub async fn dedicated(settings: &DatabaseConfig) -> Result<PgConnection, CliError> {
+    let failed = |error: sqlx::Error| CliError::Database(format!("Cannot connect to PostgreSQL: {error}."));
+    let mut connection = open(settings).await?.acquire().await.map_err(failed)?.detach();
+    sqlx::raw_sql("set idle_in_transaction_session_timeout = 0").execute(&mut connection).await.map_err(failed)?;
+    Ok(connection)
+}
+
+/// Connects to the database and returns the pool. The schema stays as it is.
+pub async fn open(settings: &DatabaseConfig) -> Result<PgPool, CliError> {
     let unusable = |why: &dyn Display| {
         ConfigError(format!("DATABASE_URL is invalid ({why}). Use the form postgres://user:password@host:port/database."))
     };
@@ -45,11 +59,7 @@ pub async fn connect(settings: &DatabaseConfig) -> Result<PgPool, CliError> {
         ("default_transaction_isolation", "read committed"),
         ("jit", "off"),
     ]);
-    let pool = connect_with_retry(settings, options, &address).await?;
-    MIGRATIONS.run(&pool).await.map_err(|error| {
-        CliError::Database(format!("The schema of {address} could not be migrated: {error}. The failed step changed nothing."))
-    })?;
-    Ok(pool)
+    connect_with_retry(settings, options, &address).await
 }
 
 /// Builds the service for a command that runs with or without the server.

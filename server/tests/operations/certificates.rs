@@ -1,0 +1,50 @@
+//! A company's own certificate authority, and a certificate that it issued for this machine.
+
+#![expect(dead_code, reason = "each test uses another part")]
+
+use std::path::PathBuf;
+use std::sync::Arc;
+
+use rcgen::{BasicConstraints, CertificateParams, CertifiedIssuer, DnType, IsCa, KeyPair};
+use rustls::ServerConfig;
+use rustls::pki_types::PrivatePkcs8KeyDer;
+use tempfile::TempDir;
+use tokio_rustls::TlsAcceptor;
+
+pub struct Certificates {
+    /// The authority in PEM. `SSL_CERT_FILE` makes it a process's system store.
+    pub authority: PathBuf,
+    /// The certificate for `localhost` and `127.0.0.1`, and its key, in PEM.
+    pub certificate: PathBuf,
+    pub key: PathBuf,
+    /// Answers TLS with that certificate.
+    pub acceptor: TlsAcceptor,
+    _folder: TempDir,
+}
+
+impl Certificates {
+    pub fn new() -> Self {
+        let mut own = CertificateParams::default();
+        own.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
+        own.distinguished_name.push(DnType::CommonName, "Acme's authority");
+        let issuer = CertifiedIssuer::self_signed(own, KeyPair::generate().unwrap()).unwrap();
+        let key = KeyPair::generate().unwrap();
+        let issued = CertificateParams::new(["localhost".into(), "127.0.0.1".into()]).unwrap().signed_by(&key, &issuer).unwrap();
+
+        let folder = TempDir::new().unwrap();
+        let write = |name: &str, pem: String| {
+            std::fs::write(folder.path().join(name), pem).unwrap();
+            folder.path().join(name)
+        };
+        let config = ServerConfig::builder()
+            .with_no_client_auth()
+            .with_single_cert(vec![issued.der().clone()], PrivatePkcs8KeyDer::from(key.serialize_der()).into());
+        Self {
+            authority: write("authority.pem", issuer.pem()),
+            certificate: write("certificate.pem", issued.pem()),
+            key: write("key.pem", key.serialize_pem()),
+            acceptor: TlsAcceptor::from(Arc::new(config.unwrap())),
+            _folder: folder,
+        }
+    }
+}
