@@ -41,5 +41,7 @@ fn render(show: Arc<dyn Fn() -> ViewFuture + Send + Sync>, page: bool) -> AnyVie
         let view = show();
         Suspend::new(async move { view.await.unwrap_or_else(|error| view! { <ErrorView error page/> }.into_any()) })
     };
-    view! { <Transition fallback=Skeleton set_pending=pending>{show}</Transition> }.into_any()
+    // On the server, Leptos would set it from another thread, and panic when that meets the end of a load.
+    let pending = cfg!(not(feature = "ssr")).then_some(pending);
+    view! { <Transition fallback=Skeleton nostrip:set_pending=pending>{show}</Transition> }.into_any()
 }
