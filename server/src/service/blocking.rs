@@ -149,7 +149,7 @@ mod tests {
 
     #[tokio::test(flavor = "multi_thread", worker_threads = 1)]
     async fn others_are_served_while_the_answer_about_a_long_text_is_encoded() {
-        let ((encoding, is_encoding), (served, is_served)) = (oneshot::channel(), mpsc::channel());
+        let ((encoding, is_encoding), (served, is_served)) = (tokio::sync::oneshot::channel(), mpsc::channel());
         let request = tokio::spawn(run_request(0, async move {
             let (finish, finished) = mpsc::channel();
             let work = run_cpu(MAX_SHORT_BYTES + 1, move || finished.recv());

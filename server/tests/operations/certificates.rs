@@ -29,7 +29,7 @@ impl Certificates {
         own.distinguished_name.push(DnType::CommonName, "Acme's authority");
         let issuer = CertifiedIssuer::self_signed(own, KeyPair::generate().unwrap()).unwrap();
         let key = KeyPair::generate().unwrap();
-        let issued = CertificateParams::new(["localhost".into(), "127.0.0.1".into()]).unwrap().signed_by(&key, &issuer).unwrap();
+        let leaf = CertificateParams::new(["localhost".into(), "127.0.0.1".into()]).unwrap().signed_by(&key, &issuer).unwrap();
 
         let folder = TempDir::new().unwrap();
         let write = |name: &str, pem: String| {
@@ -38,10 +38,10 @@ impl Certificates {
         };
         let config = ServerConfig::builder()
             .with_no_client_auth()
-            .with_single_cert(vec![issued.der().clone()], PrivatePkcs8KeyDer::from(key.serialize_der()).into());
+            .with_single_cert(vec![leaf.der().clone()], PrivatePkcs8KeyDer::from(key.serialize_der()).into());
         Self {
             authority: write("authority.pem", issuer.pem()),
-            certificate: write("certificate.pem", issued.pem()),
+            certificate: write("certificate.pem", leaf.pem()),
             key: write("key.pem", key.serialize_pem()),
             acceptor: TlsAcceptor::from(Arc::new(config.unwrap())),
             _folder: folder,
