@@ -1,6 +1,6 @@
 # `make run` serves Quorum on http://127.0.0.1:3000; `make test` proves what it does. The work is in make/, one script each.
 
-.PHONY: run test check audit prove browser engines release dev cluster queries bench fuzz looks
+.PHONY: run test check audit prove browser engines release package operations dev cluster queries bench fuzz looks
 
 run:      ; @PORT=$(PORT) bash make/run.sh
 test:     ; @ONLY=$(ONLY) bash make/test.sh
@@ -10,6 +10,8 @@ prove:    ; @TIMES=$(TIMES) ONLY=$(ONLY) bash make/prove.sh
 browser:  ; @TIMES=$(TIMES) ONLY=$(ONLY) LOAD=$(LOAD) bash make/browser.sh
 engines:  ; @bash make/tools.sh engines && ONLY=--config=engines bash make/browser.sh
 release:  ; @bash make/release.sh
+package:  ; @bash make/package.sh
+operations: ; @ONLY=$(ONLY) QUORUM=$(QUORUM) bash make/operations.sh
 dev:      ; @PORT=$(PORT) node make/dev.mjs
 cluster:  ; @PORT=$(PORT) bash make/cluster.sh
 queries:  ; @bash make/queries.sh

@@ -12,6 +12,12 @@ stage() {
     say "$*"
     [ -z "${STAGES:-}" ] || printf '%s %s\n' "$(date +%s)" "$*" >>"$STAGES"
 }
+# Prints "N passed, N failed". If TOTALS names a file, the numbers include the suites that ran before.
+total() {
+    if [ -z "${TOTALS:-}" ]; then echo "$1 passed, $2 failed"; return; fi
+    echo "$1 $2" >>"$TOTALS"
+    awk '{ passed += $1; failed += $2 } END { print passed " passed, " failed " failed" }' "$TOTALS"
+}
 
 # Runs cargo with Clippy's driver, which lints while it compiles, so nothing is compiled twice for lints and tests.
 linted() { CLIPPY_ARGS=-Dwarnings__CLIPPY_HACKERY__ RUSTC_WORKSPACE_WRAPPER=clippy-driver cargo "$@"; }

@@ -5,5 +5,9 @@ source "$(dirname "$0")/lib.sh"
 bash make/tools.sh
 node make/site.mjs
 say "building the server"
-SQLX_OFFLINE=true cargo build --release --package server
+# The allocator's page size is fixed when it is built, and some arm64 kernels have pages of 64 KB.
+[ "$(uname -m)" != aarch64 ] || export JEMALLOC_SYS_WITH_LG_PAGE=16
+# Where it is installed, cargo-auditable lists our crates in the binary, for scanners.
+if command -v cargo-auditable >/dev/null; then cargo=(cargo auditable); else cargo=(cargo); fi
+SQLX_OFFLINE=true "${cargo[@]}" build --release --package server
 say "target/release/quorum"

@@ -48,5 +48,5 @@ passed=$(count passed) failed=$(count failed)
 # The end of the output may be all that a reader gets, so the failures are repeated here.
 grep -hE -A2 "^thread '.*panicked at" "$logs"/rust | cut -c1-300 | tail -n 12 || true
 grep -hE '^(alone: |not ok |\S+ (timed out and was stopped|ended with))|✘' "$logs"/* | tail -n 8 || true
-echo "$passed passed, $failed failed"
+total "$passed" "$failed"
 [ "$failed" = 0 ]

@@ -1,6 +1,51 @@
 #!/usr/bin/env bash
 # Installs missing build tools. `tools.sh test` also installs what the browser tests need, and `tools.sh engines` Firefox and WebKit.
+# `tools.sh package` and `tools.sh operations` install only what `make package` and `make operations` add.
 source "$(dirname "$0")/lib.sh"
+
+# Installs programs that Debian lacks from conda-forge, into a folder of their own: programs FOLDER NAME…
+programs() {
+    local folder=$root/$1 installer
+    shift
+    [ "$(cat "$folder/.installed" 2>/dev/null)" != "$*" ] || return 0
+    installer=$(command -v micromamba || command -v conda) || fail "Install micromamba, which fetches these from conda-forge: $*"
+    say "installing $*"
+    rm -rf "$folder"
+    "$installer" create --quiet --yes --prefix "$folder" --override-channels --channel conda-forge "$@" >/dev/null
+    echo "$*" >"$folder/.installed"
+}
+
+# Installs podman without the services that Debian would start now and at every boot.
+podman_alone() (
+    command -v podman >/dev/null && return
+    if [ ! -e /usr/sbin/policy-rc.d ]; then
+        trap 'rm /usr/sbin/policy-rc.d' EXIT
+        printf '#!/bin/sh\nexit 101\n' | install -m 755 /dev/stdin /usr/sbin/policy-rc.d
+    fi
+    packages podman "$@"
+    dpkg-query --listfiles podman | sed -n 's|.*/systemd/system/\([^@]*\)$|\1|p' | xargs env DPKG_MAINTSCRIPT_PACKAGE=podman deb-systemd-helper disable
+)
+
+case ${1:-} in
+    package)
+        packages mmdebstrap debian-archive-keyring buildah
+        programs target/package-tools kubernetes-helm syft
+        exit
+        ;;
+    operations)
+        debian=(runc mmdebstrap debian-archive-keyring buildah binutils curl iproute2 openssl)
+        podman_alone "${debian[@]}"
+        packages "${debian[@]}"
+        # Unpacked and not installed, because the package would start a server on port 80.
+        if [ ! -e target/operations/nginx/usr/sbin/nginx ]; then
+            mkdir -p target/operations
+            (cd target/operations && { apt-get download -qq nginx || { apt-get update -qq && apt-get download -qq nginx; }; } 2>/dev/null &&
+                dpkg-deb --extract nginx_*.deb nginx && rm nginx_*.deb) || fail "apt-get could not download nginx."
+        fi
+        programs target/operations/tools kubernetes-helm kubernetes-server kubernetes-client etcd traefik caddy docker-compose actionlint shellcheck
+        exit
+        ;;
+esac
 
 command -v cargo >/dev/null || fail "Rust is missing. Install it from https://rustup.rs, then run this again."
 command -v node >/dev/null || fail "Node.js 20 or newer is missing. Install it, then run this again."
@@ -19,6 +64,12 @@ if [ -z "${DATABASE_URL:-}" ] || [ "${1:-}" = test ]; then
 fi
 [ "${1:-}" = test ] && { command -v chromium-headless-shell >/dev/null || packages chromium-headless-shell; }
 [ "${1:-}" = test ] && { command -v nats-server >/dev/null || packages nats-server; }
+if [ "${1:-}" = test ] && [ ! -x /usr/sbin/pgbouncer ] && ! command -v pgbouncer >/dev/null; then
+    packages pgbouncer
+    # Debian's package starts a service on port 6432; the tests start their own.
+    as_root invoke-rc.d --quiet pgbouncer stop || true
+    as_root update-rc.d pgbouncer disable >/dev/null 2>&1 || true
+fi
 if [ "${1:-}" = engines ]; then
     packages firefox-esr webkit2gtk-driver xvfb
     # Debian has no geckodriver.

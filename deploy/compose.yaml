@@ -1,0 +1,93 @@
+# Quorum, PostgreSQL and Caddy on one machine. Put this file and Caddyfile in a folder of their own, then:
+#
+#   chmod 700 .                                     # the folder protects the password, which both containers' users must read
+#   openssl rand -hex 24 > db_password && chmod 644 db_password
+#   echo QUORUM_HOST=quorum.example.org > .env      # the name that people type; it must lead to ports 80 and 443 of this machine
+#   docker compose up -d
+#   docker compose logs quorum                      # shows the one-time code for the first account
+#
+# Other settings go into quorum.env in the same folder, one NAME=value a line.
+name: quorum
+
+x-service: &service
+  restart: unless-stopped
+  networks: [inside]
+  # Keeps 100 MB of logs; Docker's default driver keeps everything.
+  logging:
+    driver: local
+
+services:
+  quorum:
+    <<: *service
+    image: ghcr.io/quorum-design/quorum:${QUORUM_VERSION:-0.1}
+    depends_on:
+      db:
+        condition: service_healthy
+    environment:
+      DATABASE_URL: postgres://quorum@db/quorum
+      DATABASE_PASSWORD_FILE: /run/secrets/db_password
+      QUORUM_PUBLIC_URL: https://${QUORUM_HOST:?Set QUORUM_HOST in .env to the name that people type}
+      QUORUM_TRUSTED_PROXIES: &subnet 172.30.83.0/24
+    env_file:
+      - path: quorum.env
+        required: false
+    secrets: [db_password]
+    read_only: true
+    cap_drop: [ALL]
+    security_opt: ["no-new-privileges:true"]
+    mem_limit: 1g
+    # Stopping can take the shutdown notice and three times the grace.
+    stop_grace_period: 40s
+    healthcheck:
+      test: [CMD, /usr/bin/quorum, ready]
+      interval: 10s
+      start_period: 60s
+
+  db:
+    <<: *service
+    image: docker.io/library/postgres:18
+    environment:
+      POSTGRES_USER: quorum
+      POSTGRES_DB: quorum
+      POSTGRES_PASSWORD_FILE: /run/secrets/db_password
+    secrets: [db_password]
+    # Since version 18 the image keeps its files here, and no longer in /var/lib/postgresql/data.
+    volumes: ["db:/var/lib/postgresql"]
+    shm_size: 256m
+    stop_grace_period: 60s
+    healthcheck:
+      # Over TCP, because the temporary server of the first start answers on the socket.
+      test: [CMD, pg_isready, --host=127.0.0.1, --username=quorum, --dbname=quorum]
+      interval: 5s
+      start_period: 60s
+
+  caddy:
+    <<: *service
+    image: docker.io/library/caddy:2
+    environment:
+      QUORUM_HOST: ${QUORUM_HOST}
+      QUORUM_UPSTREAM: quorum:3000
+    configs:
+      - source: caddyfile
+        target: /etc/caddy/Caddyfile
+    volumes: ["caddy:/data"]
+    ports: ["80:80", "443:443", "443:443/udp"]
+
+networks:
+  inside:
+    ipam:
+      # Fixed, so that Quorum can trust the proxy's address.
+      config:
+        - subnet: *subnet
+
+volumes:
+  db:
+  caddy:
+
+configs:
+  caddyfile:
+    file: ./Caddyfile
+
+secrets:
+  db_password:
+    file: ./db_password
