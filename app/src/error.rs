@@ -1,10 +1,15 @@
 //! The application's error type. Every message is safe to show to the user.
 
 use leptos::prelude::{FromServerFnError, ServerFnErrorErr};
+use leptos::server_fn::Bytes;
 use leptos::server_fn::codec::JsonEncoding;
 use leptos::wasm_split::SplitLoaderError;
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
+
+/// `app/editor/src/net/proxy-limit.ts` has the same words.
+const PROXY_LIMIT: &str = "A proxy in front of Quorum refused this as too large. Ask the operator to raise the proxy’s limit on the size \
+                           of requests (in nginx: client_max_body_size).";
 
 /// An error that a use case returns. Each variant maps to an HTTP status.
 #[derive(Clone, Debug, PartialEq, Eq, Error, Serialize, Deserialize)]
@@ -68,6 +73,15 @@ impl AppError {
         Self::Conflict { code: code.into(), message: message.into() }
     }
 
+    /// Reads the body of a failed server function. Our errors are JSON, so any other refusal of the size is a proxy's.
+    pub fn from_response(body: &[u8], is_too_large: bool) -> Self {
+        match serde_json::from_slice(body) {
+            Ok(error) => error,
+            Err(_) if is_too_large => Self::TooLarge(PROXY_LIMIT.into()),
+            Err(error) => Self::from_server_fn_error(ServerFnErrorErr::Deserialization(error.to_string())),
+        }
+    }
+
     /// Returns the HTTP status.
     pub fn status(&self) -> u16 {
         match self {
@@ -96,10 +110,30 @@ impl FromServerFnError for AppError {
             other => Self::Connection(format!("The server's response could not be read: {other}")),
         }
     }
+
+    /// Leptos does not pass the status on, so this looks for its name, which the pages of nginx, Apache and Traefik contain.
+    fn de(body: Bytes) -> Self {
+        Self::from_response(&body, body.windows(9).any(|words| words == b"Too Large"))
+    }
 }
 
 impl From<SplitLoaderError> for AppError {
     fn from(_: SplitLoaderError) -> Self {
         Self::Connection("This part of Quorum could not be loaded. Check your connection and try again.".into())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_refusal_that_is_not_ours_is_blamed_on_a_proxy() {
+        let (ours, proxys) = (AppError::TooLarge("Too Large for us.".into()), AppError::TooLarge(PROXY_LIMIT.into()));
+        assert_eq!(AppError::de(ours.ser()), ours);
+        assert_eq!(AppError::from_response(&ours.ser(), true), ours);
+        assert_eq!(AppError::de(Bytes::from_static(b"<title>413 Request Entity Too Large</title>")), proxys);
+        assert_eq!(AppError::from_response(b"", true), proxys);
+        assert!(matches!(AppError::de(Bytes::from_static(b"<title>502 Bad Gateway</title>")), AppError::Connection(_)));
     }
 }

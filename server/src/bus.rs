@@ -10,7 +10,9 @@ use futures::StreamExt;
 use serde::{Deserialize, Serialize};
 use tokio::sync::broadcast;
 
+mod address;
 mod link;
+mod problems;
 
 pub use link::{NatsLink, SubjectPrefix};
 

@@ -184,8 +184,7 @@ fn verify(client: &Client, token: &CoreIdToken, secrets: &Secrets, now: OffsetDa
 
 /// Describes an error with all its causes.
 fn describe(error: &dyn std::error::Error) -> String {
-    let causes = std::iter::successors(error.source(), |cause| cause.source());
-    causes.fold(error.to_string(), |text, cause| format!("{text}: {cause}"))
+    crate::authorities::with_causes(error)
 }
 
 fn refused(error: &dyn std::error::Error) -> ProviderError {

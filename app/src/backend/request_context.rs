@@ -5,6 +5,7 @@ use async_trait::async_trait;
 use super::{SignInStep, SignedIn};
 use crate::error::{AppError, Result};
 use crate::model::account::Caller;
+use crate::model::instance::UntrustedProxy;
 use crate::model::sign_in::PasskeyRequest;
 use crate::model::theme::Theme;
 
@@ -28,6 +29,9 @@ pub trait RequestContext: Send + Sync {
     fn caller(&self) -> Option<Caller>;
 
     fn client(&self) -> ClientInfo;
+
+    /// Returns the sender of this request if it forwards for others but is not trusted to.
+    fn untrusted_proxy(&self) -> Option<UntrustedProxy>;
 
     /// Returns the theme from the cookie [`crate::model::theme::COOKIE`].
     fn theme(&self) -> Option<Theme>;

@@ -1,13 +1,16 @@
 //! The NATS connection between server processes. Delivery is best effort, so code that needs certainty reads the database.
 
 use std::fmt;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use async_nats::connection::State;
-use async_nats::{Client, ConnectOptions, Subject, Subscriber};
+use async_nats::{Client, ConnectError, ConnectErrorKind, Subject, Subscriber};
 use bytes::Bytes;
 use tokio::sync::mpsc;
 use tokio::time::timeout;
+
+use super::address::BusAddress;
+use super::problems::Problems;
 
 /// The limit on queued outgoing messages. More are dropped, so that a NATS outage costs no memory. The log has whatever is lost.
 const MAX_OUTGOING: usize = 4096;
@@ -15,6 +18,10 @@ const MAX_OUTGOING: usize = 4096;
 const MAX_UNREAD: usize = 1024;
 /// The timeout for connecting and subscribing, so that opening a document never hangs on NATS.
 const TIMEOUT: Duration = Duration::from_secs(2);
+/// A server that has vanished is left for another at the third ping without an answer.
+const PING_INTERVAL: Duration = Duration::from_secs(10);
+/// The least time between two log lines about messages that could not be sent.
+const LOG_INTERVAL: Duration = Duration::from_mins(1);
 
 /// A NATS connection. Cheap to clone.
 #[derive(Clone)]
@@ -22,6 +29,7 @@ pub struct NatsLink {
     client: Client,
     out: mpsc::Sender<(Subject, Bytes)>,
     prefix: SubjectPrefix,
+    problems: Problems,
 }
 
 /// The subject prefixes for publishing and subscribing. They differ only in tests that put a relay in between.
@@ -38,27 +46,28 @@ impl Default for SubjectPrefix {
 }
 
 impl NatsLink {
-    /// Connects to `nats://host:port`, retrying in the background until it is reachable. Fails only if the address is invalid.
-    pub async fn connect(address: &str, prefix: SubjectPrefix) -> Result<Self, async_nats::ConnectError> {
-        let client = ConnectOptions::new()
+    /// Connects to one of the listed servers, retrying in the background until one is reachable. Fails only if the address is invalid.
+    pub async fn connect(address: &str, prefix: SubjectPrefix) -> Result<Self, ConnectError> {
+        let address = BusAddress::parse(address).map_err(|reason| ConnectError::with_source(ConnectErrorKind::ServerParse, reason))?;
+        let problems = Problems::default();
+        let client = problems
+            .watch(address.options())
             .name("quorum")
             .no_echo()
             .connection_timeout(TIMEOUT)
+            .ping_interval(PING_INTERVAL)
             .retry_on_initial_connect()
             .subscription_capacity(MAX_UNREAD)
-            .connect(address)
+            .connect(address.servers)
             .await?;
-        let (out, mut waiting) = mpsc::channel::<(Subject, Bytes)>(MAX_OUTGOING);
-        let sender = client.clone();
-        tokio::spawn(async move {
-            while let Some((subject, message)) = waiting.recv().await {
-                // While disconnected, the client would buffer messages and block once its buffer is full.
-                if sender.connection_state() == State::Connected && sender.publish(subject, message).await.is_err() {
-                    return;
-                }
-            }
-        });
-        Ok(Self { client, out, prefix })
+        let (out, waiting) = mpsc::channel(MAX_OUTGOING);
+        tokio::spawn(send_all(client.clone(), waiting));
+        Ok(Self { client, out, prefix, problems })
+    }
+
+    /// Returns why no server has accepted the connection, if that is known.
+    pub fn problem(&self) -> Option<String> {
+        self.problems.describe()
     }
 
     /// Publishes a message on a topic. It is dropped if the outgoing queue is full.
@@ -69,6 +78,21 @@ impl NatsLink {
     /// Subscribes to other processes' messages on a topic. Returns `None` if the link is unavailable, in which case the caller must poll.
     pub async fn subscribe(&self, topic: &str) -> Option<Subscriber> {
         timeout(TIMEOUT, self.client.subscribe(format!("{}.{topic}", self.prefix.subscribe))).await.ok()?.ok()
+    }
+}
+
+/// Sends until the link is dropped. A message that fails is lost like any other, and does not affect the next.
+async fn send_all(client: Client, mut waiting: mpsc::Receiver<(Subject, Bytes)>) {
+    let mut logged: Option<Instant> = None;
+    while let Some((subject, message)) = waiting.recv().await {
+        // While disconnected, the client would buffer messages and block once its buffer is full.
+        if client.connection_state() == State::Connected
+            && let Err(error) = client.publish(subject, message).await
+            && logged.is_none_or(|at| at.elapsed() > LOG_INTERVAL)
+        {
+            logged = Some(Instant::now());
+            tracing::warn!(%error, "a message could not be sent on the bus; other processes will read it from the database");
+        }
     }
 }
 

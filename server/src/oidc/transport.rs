@@ -16,6 +16,7 @@ use serde_json::{Map, Value};
 use url::Url;
 
 use super::{ProviderError, describe, refused};
+use crate::authorities;
 use crate::config::is_loopback;
 
 const TIMEOUT: Duration = Duration::from_secs(10);
@@ -49,7 +50,7 @@ impl Transport {
             return Err(ProviderError::Refused(format!("{url} does not use https.")));
         }
         let client = self.0.get_or_init(connect).clone()?;
-        let away = |error: &dyn std::error::Error| ProviderError::Away(format!("{url}: {}", describe(error)));
+        let away = |error: &dyn std::error::Error| ProviderError::Away(format!("{url}: {}", authorities::advise(describe(error))));
         let exchange = async {
             let (head, body) = client.request(request.map(Full::from)).await.map_err(|error| away(&error))?.into_parts();
             // A proxy answers like this for a provider that is down.

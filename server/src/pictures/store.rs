@@ -10,13 +10,15 @@ use bytes::Bytes;
 use object_store::aws::AmazonS3Builder;
 use object_store::local::LocalFileSystem;
 use object_store::path::Path;
-use object_store::{ObjectStore, ObjectStoreExt, RetryConfig};
+use object_store::{BackoffConfig, ObjectStore, ObjectStoreExt, RetryConfig};
 use url::Url;
 
 use super::http_client::StoreConnector;
 
 /// How long to retry an unresponsive store while someone is waiting.
 const RETRY_TIMEOUT: Duration = Duration::from_secs(20);
+const MAX_RETRIES: usize = 3;
+const BACKOFF: BackoffConfig = BackoffConfig { init_backoff: Duration::from_millis(100), max_backoff: Duration::from_secs(1), base: 2.0 };
 
 /// An object store for pictures. Cheap to clone.
 #[derive(Clone)]
@@ -26,12 +28,12 @@ pub struct PictureStore {
 }
 
 impl PictureStore {
-    /// Opens `s3://bucket/folder`, configured by the `AWS_*` variables, or `file:///folder`, which must exist.
-    pub fn open(url: &Url) -> Result<Self, String> {
+    /// Opens `s3://bucket/folder`, configured by the `AWS_*` pairs among `variables`, or `file:///folder`, which must exist.
+    pub fn open(url: &Url, variables: &[(String, String)]) -> Result<Self, String> {
         match (url.scheme(), url.host_str()) {
             ("s3", Some(bucket)) => {
                 let folder = Path::from_url_path(url.path()).map_err(|error| error.to_string())?;
-                Ok(Self { store: s3(AmazonS3Builder::from_env(), bucket).map_err(|error| error.to_string())?, folder })
+                Ok(Self { store: s3(configure(variables), bucket).map_err(|error| error.to_string())?, folder })
             }
             ("file", _) => {
                 let folder = url.to_file_path().map_err(|()| "it is not a folder path".to_owned())?;
@@ -51,15 +53,32 @@ impl PictureStore {
         self.store.get(&self.path(team, name)).await?.bytes().await
     }
 
+    /// Writes an object named `check`, and returns whether it reads back the same.
+    pub async fn round_trip(&self) -> object_store::Result<bool> {
+        let (path, text) = (self.folder.clone().join("check"), Bytes::from_static(b"Written by quorum check. It can be deleted.\n"));
+        self.store.put(&path, text.clone().into()).await?;
+        let read = self.store.get(&path).await?.bytes().await?;
+        // Quorum never deletes a picture, so it may lack the right to.
+        let _ = self.store.delete(&path).await;
+        Ok(read == text)
+    }
+
     /// Groups pictures by team, so that all of a team's pictures can be found and removed.
     fn path(&self, team: TeamId, name: &PictureName) -> Path {
         self.folder.clone().join(team.to_string()).join(name.to_string())
     }
 }
 
+/// Skips unknown variables, because other programs' `AWS_*` variables may be set too.
+fn configure(variables: &[(String, String)]) -> AmazonS3Builder {
+    let ours = variables.iter().filter(|(name, _)| name.starts_with("AWS_"));
+    let known = ours.filter_map(|(name, value)| Some((name.to_ascii_lowercase().parse().ok()?, value)));
+    known.fold(AmazonS3Builder::new(), |builder, (key, value)| builder.with_config(key, value))
+}
+
 /// Opens a bucket, given a builder that already has the endpoint and credentials.
 fn s3(store: AmazonS3Builder, bucket: &str) -> object_store::Result<Arc<dyn ObjectStore>> {
-    let retry = RetryConfig { max_retries: 3, retry_timeout: RETRY_TIMEOUT, ..RetryConfig::default() };
+    let retry = RetryConfig { max_retries: MAX_RETRIES, retry_timeout: RETRY_TIMEOUT, backoff: BACKOFF };
     Ok(Arc::new(store.with_bucket_name(bucket).with_http_connector(StoreConnector).with_retry(retry).build()?))
 }
 
@@ -125,7 +144,7 @@ mod tests {
     #[test]
     fn an_invalid_store_url_is_rejected() {
         for invalid in ["https://bucket/folder", "s3:folder", "file:///nowhere/at/all", "file://host/folder"] {
-            assert!(PictureStore::open(&invalid.parse().expect("a URL")).is_err(), "{invalid}");
+            assert!(PictureStore::open(&invalid.parse().expect("a URL"), &[]).is_err(), "{invalid}");
         }
     }
 }

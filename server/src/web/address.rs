@@ -25,6 +25,12 @@ pub fn client_ip(peer: IpAddr, headers: &HeaderMap, trusted: &[IpNet]) -> IpAddr
     address
 }
 
+/// Returns the peer if it sends X-Forwarded-For without being trusted.
+pub fn untrusted_proxy(peer: IpAddr, headers: &HeaderMap, trusted: &[IpNet]) -> Option<IpAddr> {
+    let peer = peer.to_canonical();
+    (headers.contains_key("x-forwarded-for") && !trusted.iter().any(|network| network.contains(&peer))).then_some(peer)
+}
+
 /// Parses `192.0.2.7`, `192.0.2.7:4711`, `2001:db8::7` or `[2001:db8::7]:4711`.
 fn parse(hop: &str) -> Option<IpAddr> {
     let hop = hop.trim();

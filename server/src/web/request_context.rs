@@ -6,6 +6,7 @@ use std::sync::Arc;
 use app::backend::{ClientInfo, RequestContext, SignedIn};
 use app::error::{AppError, Result};
 use app::model::account::Caller;
+use app::model::instance::UntrustedProxy;
 use app::model::theme::{self, Theme};
 use async_trait::async_trait;
 use axum::extract::{ConnectInfo, Request, State};
@@ -19,7 +20,7 @@ use tower_sessions::session::Id;
 use tower_sessions::{Expiry, Session};
 
 use super::state::{AppState, WebConfig};
-use super::{address, cookies, error, session, turns};
+use super::{address, cookies, error, proxy_warning, session, turns};
 use crate::service::{SESSION_LIFETIME, Service, session_key};
 
 /// How much of the user agent is stored.
@@ -29,6 +30,7 @@ const USER_AGENT_CHARS: usize = 300;
 struct BrowserRequest {
     caller: Option<Caller>,
     client: ClientInfo,
+    untrusted_proxy: Option<IpAddr>,
     theme: Option<Theme>,
     session: Session,
     service: Service,
@@ -43,6 +45,10 @@ pub struct ClientAddress(pub IpAddr);
 pub async fn attach(State(state): State<AppState>, mut request: Request, next: Next) -> Response {
     let ip = client_address(&state, &request);
     request.extensions_mut().insert(ClientAddress(ip));
+    let untrusted_proxy = address::untrusted_proxy(peer(&request), request.headers(), &state.config.trusted_proxies);
+    if let Some(proxy) = untrusted_proxy {
+        state.proxy_warning.log_once(proxy, &state.config.trusted_proxies);
+    }
     let Some(session) = request.extensions().get::<Session>().cloned() else { return next.run(request).await };
     let client = client_info(&state, &request);
     let theme = cookies::find(request.headers(), theme::COOKIE).and_then(|word| word.parse().ok());
@@ -51,7 +57,7 @@ pub async fn attach(State(state): State<AppState>, mut request: Request, next: N
             if let Some(caller) = &caller {
                 turns::take(&state.service, request.extensions(), caller.account).await;
             }
-            let context = BrowserRequest { caller, client, theme, session, service: state.service, config: state.config };
+            let context = BrowserRequest { caller, client, untrusted_proxy, theme, session, service: state.service, config: state.config };
             request.extensions_mut().insert::<Arc<dyn RequestContext>>(Arc::new(context));
             next.run(request).await
         }
@@ -60,9 +66,12 @@ pub async fn attach(State(state): State<AppState>, mut request: Request, next: N
     }
 }
 
+fn peer(request: &Request) -> IpAddr {
+    request.extensions().get::<ConnectInfo<SocketAddr>>().map_or(IpAddr::from([0, 0, 0, 0]), |info| info.0.ip())
+}
+
 fn client_address(state: &AppState, request: &Request) -> IpAddr {
-    let peer = request.extensions().get::<ConnectInfo<SocketAddr>>().map_or(IpAddr::from([0, 0, 0, 0]), |info| info.0.ip());
-    address::client_ip(peer, request.headers(), &state.config.trusted_proxies)
+    address::client_ip(peer(request), request.headers(), &state.config.trusted_proxies)
 }
 
 /// Describes the browser behind a request.
@@ -91,6 +100,11 @@ impl RequestContext for BrowserRequest {
 
     fn client(&self) -> ClientInfo {
         self.client.clone()
+    }
+
+    fn untrusted_proxy(&self) -> Option<UntrustedProxy> {
+        let proxy = self.untrusted_proxy?;
+        Some(UntrustedProxy { address: proxy.to_string(), setting: proxy_warning::setting_with(proxy, &self.config.trusted_proxies) })
     }
 
     fn theme(&self) -> Option<Theme> {

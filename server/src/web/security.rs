@@ -24,7 +24,9 @@ pub const ARCHITECTURE_POLICY: HeaderValue = HeaderValue::from_static(
     "default-src 'none'; script-src 'wasm-unsafe-eval'; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'",
 );
 /// One year, as browsers' preload lists require.
-const HSTS: &str = "max-age=31536000; includeSubDomains";
+const HSTS: &str = "max-age=31536000";
+/// Only on request, because it locks browsers out of every subdomain that still uses plain http.
+const HSTS_WITH_SUBDOMAINS: &str = "max-age=31536000; includeSubDomains";
 /// Disables browser features that our pages do not use.
 const PERMISSIONS: &str = "camera=(), display-capture=(), geolocation=(), microphone=(), payment=(), usb=()";
 
@@ -70,7 +72,7 @@ pub async fn headers(State(state): State<AppState>, request: Request, next: Next
     // No team data may stay in a cache after signing out.
     default(CACHE_CONTROL, "no-store");
     if state.config.public_url.is_secure() {
-        default(STRICT_TRANSPORT_SECURITY, HSTS);
+        default(STRICT_TRANSPORT_SECURITY, if state.config.hsts_subdomains { HSTS_WITH_SUBDOMAINS } else { HSTS });
     }
     response
 }

@@ -10,6 +10,7 @@ use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 
 use super::assets::Site;
+use super::proxy_warning::ProxyWarning;
 use crate::config::PublicUrl;
 use crate::service::Service;
 
@@ -30,6 +31,8 @@ pub struct AppState {
     pub stop: CancellationToken,
     /// Long-lived connections, which shutdown waits for.
     pub connections: TaskTracker,
+    #[from_ref(skip)]
+    pub(super) proxy_warning: Arc<ProxyWarning>,
 }
 
 /// The settings fixed at startup.
@@ -40,6 +43,8 @@ pub struct WebConfig {
     pub origins: Vec<String>,
     /// Proxies whose X-Forwarded-For is trusted.
     pub trusted_proxies: Vec<IpNet>,
+    /// Whether Strict-Transport-Security covers subdomains.
+    pub hsts_subdomains: bool,
     /// Names of the assets that every page loads.
     pub assets: Assets,
 }
@@ -52,10 +57,17 @@ impl AppState {
             service,
             leptos: LeptosOptions::builder().output_name(assets.wasm.clone()).site_pkg_dir("pkg").build(),
             site,
-            config: Arc::new(WebConfig { public_url, origins, trusted_proxies, assets }),
+            config: Arc::new(WebConfig { public_url, origins, trusted_proxies, hsts_subdomains: false, assets }),
             draining: CancellationToken::new(),
             stop: CancellationToken::new(),
             connections: TaskTracker::new(),
+            proxy_warning: Arc::default(),
         }
+    }
+
+    #[must_use]
+    pub fn with_hsts_subdomains(mut self, included: bool) -> Self {
+        Arc::make_mut(&mut self.config).hsts_subdomains = included;
+        self
     }
 }

@@ -195,7 +195,7 @@ async fn pictures_in_the_database_stay_available_after_adding_an_object_store(db
     let (before, ada) = set_up(db.clone(), PictureStorage::default()).await;
     let in_row = upload_ok(&ada, picture(1)).await;
     drop(before);
-    let store = PictureStore::open(&url::Url::from_directory_path(&folder).expect("a URL")).expect("a store");
+    let store = PictureStore::open(&url::Url::from_directory_path(&folder).expect("a URL"), &[]).expect("a store");
     let server = Server::start_with(db, ServerOptions { pictures: PictureStorage::new(Some(store), 1), ..ServerOptions::default() }).await;
     let ada = Person { browser: server.signed_in_browser(ada.account).await, ..ada };
     let in_store = upload_ok(&ada, picture(2)).await;

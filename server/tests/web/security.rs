@@ -136,7 +136,7 @@ async fn every_response_has_security_headers(db: PgPool) {
         assert_eq!(answer.header("x-content-type-options"), "nosniff");
         assert_eq!(answer.header("referrer-policy"), "same-origin");
         assert_eq!(answer.header("cross-origin-opener-policy"), "same-origin");
-        assert_eq!(answer.header("strict-transport-security"), "max-age=31536000; includeSubDomains");
+        assert_eq!(answer.header("strict-transport-security"), "max-age=31536000");
         assert!(!answer.header("permissions-policy").is_empty());
         assert!(ids.insert(answer.header("x-request-id").to_owned()));
     }

@@ -1,4 +1,5 @@
 /** Calls server functions (`app/src/api`) with the browser's session. */
+import { reportProxyLimit } from "./proxy-limit.ts";
 
 /** The failure causes that matter to the user. */
 export type RpcFailure = "offline" | "signed-out" | "failed";
@@ -30,5 +31,6 @@ export async function rpc<T>(name: string, params: URLSearchParams | object, sig
     if (signal?.aborted) throw error;
     throw new RpcError("offline");
   }
+  reportProxyLimit(response);
   throw new RpcError(response.status === 401 ? "signed-out" : "failed");
 }

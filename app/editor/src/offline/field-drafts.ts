@@ -3,6 +3,7 @@
  * server if the team allows no offline copies or the device is full.
  */
 import { rpc } from "../net/rpc.ts";
+import { persistOnce } from "./persistence.ts";
 import type { SignedInUser } from "./startup.ts";
 
 const DEBOUNCE_MS = 400;
@@ -51,6 +52,7 @@ export class FieldDrafts {
     const key = keyOf(this.#user.account, draft);
     const isStored = this.#user.teams.includes(draft.team) && writeLocal(key, draft.text);
     if (!isStored) writeLocal(key, "");
+    else if (draft.text !== "") persistOnce();
     // An older draft on the server would reappear once this one is gone.
     if (!isStored || this.#outgoing.get(key)?.text) this.#enqueue({ ...draft, text: isStored ? "" : draft.text });
   }

@@ -1,5 +1,6 @@
 /** The picture upload request. */
 import { isPictureUrl } from "../markdown/picture.ts";
+import { PROXY_LIMIT } from "../net/proxy-limit.ts";
 
 /** The server enforces the same limit. */
 const MAX_BYTES = 5 * 1024 * 1024;
@@ -47,7 +48,10 @@ function parseUrl(response: string): string | null {
 export function toUploadError(status: number, type: string, response: string): UploadError {
   const retryable = status === 401 || status === 429 || status >= 500;
   if (status === 401) return new UploadError("You are signed out. Sign in from another tab, then try again.", retryable);
-  if (status === 413 && !type.startsWith("application/problem+json")) return new UploadError(TOO_LARGE, retryable);
+  if (status === 413 && !type.startsWith("application/problem+json")) {
+    // The server refuses an announced length in plain text, as some proxies do. A proxy's limit can be raised, so trying again may help.
+    return response.includes("larger than the limit of 5 MB") ? new UploadError(TOO_LARGE, false) : new UploadError(PROXY_LIMIT, true);
+  }
   if (!type.startsWith("application/problem+json")) return new UploadError(UNKNOWN, true);
   return new UploadError((JSON.parse(response) as { detail?: string }).detail ?? UNKNOWN, retryable);
 }

@@ -1,5 +1,6 @@
 /** The request that sends suggestions to the server. */
 import type { Refusal, SuggestedEdit } from "../bridge/contract.ts";
+import { reportProxyLimit } from "../net/proxy-limit.ts";
 
 const TIMEOUT_MS = 30_000;
 
@@ -50,6 +51,7 @@ export async function postSuggestions(proposal: string, suggested: Suggestion[])
     body: JSON.stringify({ proposal, suggested }),
     signal: AbortSignal.timeout(TIMEOUT_MS),
   });
+  reportProxyLimit(response);
   const reason = REASONS[response.status];
   if (reason) throw new RefusedError(reason, PROBLEMS[(await conflictCode(response)) ?? response.status] ?? null);
   if (!response.ok) throw new Error(`the server answered ${response.status}`);

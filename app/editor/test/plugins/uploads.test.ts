@@ -75,6 +75,9 @@ test("an upload error shows the server's message or what to do next", () => {
   assert.deepEqual([problem(422, "Save it as a PNG.").message, problem(422, "").retryable], ["Save it as a PNG.", false]);
   assert.equal(problem(503, "Away.").retryable, true);
   assert.match(problem(401, "Send a token.").message, /Sign in from another tab/);
-  assert.match(toUploadError(413, "text/html", "<h1>nginx").message, /larger than 5 MB/);
+  assert.match(toUploadError(413, "text/html", "<h1>nginx").message, /^A proxy in front of Quorum/);
+  assert.match(toUploadError(413, "text/plain", "Request Entity Too Large").message, /^A proxy in front of Quorum/);
+  assert.match(toUploadError(413, "text/plain", "This is larger than the limit of 5 MB. Nothing was changed.").message, /larger than 5 MB/);
+  assert.equal(problem(413, "Too many pixels.").message, "Too many pixels.");
   assert.match(toUploadError(502, "text/html", "<h1>Bad gateway").message, /Try again/);
 });

@@ -175,7 +175,7 @@ async fn post(address: &str, kind: &str, body: String) -> Result<Vec<u8>> {
     let request = Request::post(address).header("Accept", "application/json").header("Content-Type", kind);
     let answer = request.body(body).map_err(lost)?.send().await.map_err(lost)?;
     let bytes = answer.binary().await.map_err(lost)?;
-    if answer.ok() { Ok(bytes) } else { Err(decode(&bytes).unwrap_or_else(|error| error)) }
+    if answer.ok() { Ok(bytes) } else { Err(AppError::from_response(&bytes, answer.status() == 413)) }
 }
 
 fn decode<T: DeserializeOwned>(bytes: &[u8]) -> Result<T> {

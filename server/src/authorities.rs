@@ -1,0 +1,22 @@
+//! What to tell an operator when another server's certificate is refused. Every client trusts the system's store of authorities.
+
+use std::error::Error;
+use std::iter::successors;
+
+const ADVICE: &str = "If your company issued this certificate, add its authority to the system's store or to the file in SSL_CERT_FILE";
+
+/// Returns an error with its causes, which HTTP clients leave out of their own messages.
+pub fn with_causes(error: &dyn Error) -> String {
+    successors(error.source(), |&cause| cause.source()).fold(error.to_string(), |text, cause| format!("{text}: {cause}"))
+}
+
+/// Reads the message, because the clients wrap the TLS library's error in ways that hide its type.
+pub fn is_about_a_certificate(problem: &str) -> bool {
+    problem.contains("invalid peer certificate")
+}
+
+/// Adds the remedy if the problem is an unknown authority. One with the name of a known authority shows as a bad signature.
+pub fn advise(problem: String) -> String {
+    let is_unknown = is_about_a_certificate(&problem) && ["UnknownIssuer", "BadSignature"].iter().any(|cause| problem.contains(cause));
+    if is_unknown { format!("{problem}. {ADVICE}") } else { problem }
+}
