@@ -7,7 +7,7 @@ const BOOKKEEPING = {
   'service/rate_limits.rs': 'rate limits',
   'service/jobs.rs': 'leases of jobs',
   'service/emails.rs': 'leases of e-mails, and which ones were sent',
-  'service/outgoing_mail.rs update_mail_error': 'the last failure of the mail server',
+  'service/outgoing_mail/attempt.rs': 'leases of queued e-mails, and how each attempt went',
   'service/sessions.rs touch': 'when a session was last seen',
   'service/tokens.rs touch': 'when a token was last used',
   'service/threads/list.rs': 'where an anchor was last found',

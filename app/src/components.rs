@@ -26,6 +26,7 @@ pub use loading::async_view::AsyncView;
 pub use loading::error_view::{ErrorView, field_errors};
 pub use loading::lazy_view::LazyView;
 pub use loading::live_list::LiveList;
+pub use loading::mail_state::{delivery_badge, refetch_while_queued};
 pub use loading::pagination::{Pagination, ShowMore};
 pub use loading::refetchable::Refetchable;
 pub use loading::resource::{PageResource, ResourceView, live_resource, page_resource};

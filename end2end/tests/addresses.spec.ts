@@ -14,7 +14,7 @@ test('signing up asks for the code that was mailed to the address', async ({ tea
   await page.getByLabel('E-mail').fill(email)
   await page.getByLabel('Password', { exact: true }).fill(PASSWORD)
   await page.getByRole('button', { name: 'Join the team' }).click()
-  await expect(page.getByText(`Enter the code that we have sent to ${email}.`)).toBeVisible()
+  await expect(page.getByText(`Enter the code that we are sending to ${email}.`)).toBeVisible()
   await audit(page)
   await page.getByLabel('Code', { exact: true }).fill(await mail.takeCode(email))
   await page.getByRole('button', { name: 'Join the team' }).click()

@@ -117,7 +117,7 @@ async function shareWithRita (page: Page, email: string): Promise<void> {
   await guests(page).getByLabel('Guest’s name').fill('Rita Ray')
   await guests(page).getByLabel('Guest’s e-mail').fill(email)
   await guests(page).getByRole('button', { name: 'Create guest link' }).click()
-  await expect(guests(page)).toContainText('E-mail sent.')
+  await expect(guests(page)).toContainText('E-mail queued.')
 }
 
 /** Opens a named link in a new browser, with the code that is mailed to its guest. */

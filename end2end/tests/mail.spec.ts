@@ -1,40 +1,43 @@
-// From the notification e-mail to a submitted review.
-import { MailServer } from '../fixtures/mail.ts'
+// What pages say of e-mails that the mail server refuses, or that a restored copy holds back.
+import { test } from '../fixtures/company.ts'
 import { hydrated } from '../fixtures/proposal.ts'
-import { RestClient } from '../fixtures/program.ts'
-import { expect, signIn, test } from '../fixtures/quorum.ts'
-import { QuorumServer } from '../fixtures/server.ts'
+import { audit, expect, PASSWORD } from '../fixtures/quorum.ts'
 
-test('a review takes three clicks from the e-mail, including the link', async ({ team }) => {
-  const mail = await MailServer.open()
-  const server = await QuorumServer.fresh(mail.settings)
+test('a refusal appears beside the invitation and in the settings, without a reload', async ({ team, mail }) => {
+  const { page } = await team.signInAs('Ada Admin', 'admin')
+  const typo = `typo@${team.slug}.example.org`
+  mail.unknown.add(typo)
+  await page.goto(`/teams/${team.slug}/people`)
+  await hydrated(page)
+  await page.getByLabel('E-mail').fill(typo)
+  await page.getByRole('button', { name: 'Create invitation link' }).click()
+  await expect(page.getByRole('region', { name: 'Open invitations' })).toContainText('The mail server refused the e-mail.')
+  await audit(page)
+
+  await page.goto('/settings')
+  await hydrated(page)
+  const address = page.getByRole('region', { name: 'E-mail address' })
+  await address.getByLabel('New address').fill(typo)
+  await address.getByLabel('Your password').fill(PASSWORD)
+  await address.getByRole('button', { name: 'Change address' }).click()
+  await expect(address).toContainText(`Code for ${typo}: The mail server refused the e-mail.`)
+})
+
+test('the operator of a restored copy allows e-mail, and tests it', async ({ team, quorum, mail }) => {
+  const { page, email } = await team.signInAs('Olga')
+  quorum.sql(`update accounts set operator = true where email = '${email}'; update instance set mail_paused = true`)
   try {
-    server.createAccount('ann@example.org', 'Ann')
-    server.createAccount('rita@example.org', 'Rita')
-    server.command('team', 'create', '--slug', 'payments', '--name', 'Payments', '--admin', 'ann@example.org')
-    server.command('team', 'add', '--team', 'payments', '--account', 'rita@example.org', '--role', 'commenter')
-    const token = server.command('token', 'create', '--account', 'ann@example.org', '--team', 'payments', '--scope', 'write')
-    const api = new RestClient(server.url, 'payments', token)
-    const { page } = await team.visit()
-    await page.goto(`${server.url}/sign-in`)
-    await signIn(page, 'rita@example.org')
-
-    const { proposal } = await api.createDesign('Ledger', '# Ledger\n\nEvery payment is written twice.\n')
-    await api.send(proposal, 'rita@example.org')
-    server.sql("update inbox set at = at - interval '3 minutes', untold_since = untold_since - interval '3 minutes'")
-    await expect.poll(() => mail.mails, { timeout: 30_000 }).toHaveLength(1)
-    const [{ to, text } = { to: '', text: '' }] = mail.mails
-    expect(to).toBe('rita@example.org')
-    expect(text).toContain('Ann asked you to review revision 1')
-
-    await page.goto(/http:\S+\/proposals\/1\/\S+/.exec(text)?.[0] ?? '')
-    await expect(page.getByRole('group', { name: 'What changed' })).toContainText('Every payment is written twice.')
+    await page.goto('/operator/mail')
     await hydrated(page)
-    await page.getByRole('radio', { name: /^Approve/ }).click()
-    await page.getByRole('button', { name: 'Submit review' }).click()
-    await expect(page.getByRole('region', { name: 'Gate' })).toContainText('All requirements met')
+    await expect(page.getByText('E-mail is paused.')).toBeVisible()
+    await audit(page)
+    await page.getByRole('button', { name: 'Allow e-mail' }).click()
+    await expect(page.getByText('E-mail is paused.')).toBeHidden()
+    await page.getByRole('button', { name: 'Send me a test e-mail' }).click()
+    await expect(page.getByText('Test e-mail sent to your address.')).toBeVisible()
+    await mail.take(email, /Sending works/)
   } finally {
-    await server.drop()
-    mail.close()
+    // The worker's next test uses the same server.
+    quorum.sql(`update accounts set operator = false where email = '${email}'; update instance set mail_paused = false`)
   }
 })

@@ -105,6 +105,7 @@ pub struct Service {
     pub(crate) models: Arc<maps::ModelCache>,
     account_limits: Arc<account_limits::AccountLimits>,
     providers: Arc<crate::oidc::Providers>,
+    mail_slots: outgoing_mail::Slots,
 }
 
 /// What signing in and sending e-mail need.
@@ -140,6 +141,7 @@ impl Service {
             models: Arc::default(),
             account_limits: Arc::default(),
             providers: Arc::default(),
+            mail_slots: outgoing_mail::Slots::default(),
         }
     }
 
@@ -170,12 +172,18 @@ impl Service {
         crate::db::ping(&self.db).await.is_ok()
     }
 
+    /// Returns a hash that tells this database from any other, if it responds.
+    pub async fn database_fingerprint(&self) -> Option<String> {
+        crate::db::check::fingerprint(&self.db).await.ok()
+    }
+
     /// Deletes expired rate limits, challenges, finished jobs and old events. Called periodically.
     pub async fn clean_up(&self) {
         self.account_limits.forget_idle(self.clock.now());
         let result = async {
             crate::db::rate_limits::delete_expired(&self.db, self.clock.now()).await?;
             crate::db::jobs::delete_finished(&self.db, self.clock.now() - jobs::RETENTION).await?;
+            crate::db::outgoing_mail::delete_old(&self.db, self.clock.now()).await?;
             crate::db::challenges::delete_expired(&self.db, self.clock.now()).await?;
             crate::db::security_events::delete_before(&self.db, self.clock.now() - security_events::RETENTION).await?;
             crate::db::changes::delete_expired(&self.db).await

@@ -102,11 +102,19 @@ pub async fn list_all_events(after: Option<String>) -> Result<Page<SecurityEvent
 #[server(prefix = "/rpc", endpoint = "operator/status")]
 pub async fn get_instance_status() -> Result<InstanceStatus, AppError> {
     let (request, backend) = super::context()?;
-    backend.get_instance_status(&request.require_caller()?).await
+    let status = backend.get_instance_status(&request.require_caller()?).await?;
+    // Only the operator's own request counts, because any visitor can pose as a proxy.
+    Ok(InstanceStatus { untrusted_proxy: request.untrusted_proxy(), ..status })
 }
 
 #[server(prefix = "/rpc", endpoint = "operator/test_mail")]
 pub async fn send_test_mail() -> Result<(), AppError> {
     let (request, backend) = super::context()?;
     backend.send_test_mail(&request.require_caller()?).await
+}
+
+#[server(prefix = "/rpc", endpoint = "operator/allow_mail")]
+pub async fn allow_mail() -> Result<(), AppError> {
+    let (request, backend) = super::context()?;
+    backend.allow_mail(&request.require_caller()?).await
 }

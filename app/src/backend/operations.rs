@@ -61,6 +61,9 @@ pub trait Operations: Send + Sync {
     /// Returns the version and the state of the database, pictures and e-mail.
     async fn get_instance_status(&self, caller: &Caller) -> Result<InstanceStatus>;
 
-    /// E-mails the caller, and fails with the mail server's answer if that does not work.
+    /// Queues an e-mail to the caller, and fails with the mail server's answer if that is a failure and comes within ten seconds.
     async fn send_test_mail(&self, caller: &Caller) -> Result<()>;
+
+    /// Lets a restored copy send e-mail.
+    async fn allow_mail(&self, caller: &Caller) -> Result<()>;
 }

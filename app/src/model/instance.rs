@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 
 use super::ids::{AccountId, ShareId};
+use super::mailing::Outbox;
 use super::share::ShareKind;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -106,11 +107,21 @@ pub struct LiveShare {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct UntrustedProxy {
+    pub address: String,
+    /// The value of `--trusted-proxies` that would trust it too.
+    pub setting: String,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct InstanceStatus {
     pub version: String,
     /// The last migration.
     pub schema: i64,
     pub database_bytes: i64,
+    /// When the newest complete run of `quorum backup` began.
+    #[serde(default, with = "time::serde::rfc3339::option")]
+    pub backed_up_at: Option<OffsetDateTime>,
     /// Where pictures are stored.
     pub picture_store: String,
     pub failing_jobs: i64,
@@ -118,6 +129,10 @@ pub struct InstanceStatus {
     /// The number of people with notifications that are not e-mailed yet.
     pub mail_queue: i64,
     pub mail_error: Option<Incident>,
+    #[serde(default)]
+    pub outbox: Outbox,
     /// Whether the caller has a password but no passkey.
     pub lacks_passkey: bool,
+    /// The proxy that the caller's own request came through, if `--trusted-proxies` does not name it.
+    pub untrusted_proxy: Option<UntrustedProxy>,
 }

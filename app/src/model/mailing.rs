@@ -1,6 +1,7 @@
-//! A user's e-mail notification setting.
+//! A user's e-mail notification setting, and what became of e-mails.
 
 use serde::{Deserialize, Serialize};
+use time::OffsetDateTime;
 
 /// Which e-mails a user receives.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -34,4 +35,67 @@ impl std::str::FromStr for EmailPreference {
     fn from_str(word: &str) -> Result<Self, String> {
         Self::ALL.into_iter().find(|choice| choice.as_str() == word).ok_or_else(|| format!("“{word}” is not an e-mail setting"))
     }
+}
+
+/// How far an e-mail has come.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Delivery {
+    Queued,
+    /// An attempt has failed, and another follows.
+    Delayed,
+    /// It waits until the operator allows e-mail.
+    Paused,
+    /// The mail server has accepted it.
+    Sent,
+    Refused,
+    GivenUp,
+}
+
+impl Delivery {
+    pub fn label(self) -> &'static str {
+        match self {
+            Self::Queued => "E-mail queued",
+            Self::Delayed => "E-mail delayed",
+            Self::Paused => "E-mail paused",
+            Self::Sent => "E-mail sent",
+            Self::Refused => "E-mail refused",
+            Self::GivenUp => "E-mail not sent",
+        }
+    }
+
+    /// Says what is wrong, if anything is.
+    pub fn problem(self) -> Option<&'static str> {
+        match self {
+            Self::Queued | Self::Sent => None,
+            Self::Delayed => Some("The mail server has not taken the e-mail yet. Quorum keeps trying."),
+            Self::Paused => Some("The e-mail waits until the operator allows sending."),
+            Self::Refused => Some("The mail server refused the e-mail. Check the address."),
+            Self::GivenUp => Some("The mail server did not take the e-mail in time. Tell the operator."),
+        }
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct MailReport {
+    /// Its kind, such as "Invitation".
+    pub what: String,
+    pub to: String,
+    pub delivery: Delivery,
+    #[serde(with = "time::serde::rfc3339")]
+    pub at: OffsetDateTime,
+    /// The last failure in the mail server's words, for the operator only.
+    pub error: Option<String>,
+}
+
+/// The queue of e-mails, as the operator sees it.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Outbox {
+    /// Whether nothing goes out, as in a restored copy.
+    pub paused: bool,
+    pub waiting: i64,
+    /// The newest e-mails that wait or have failed (at most 50).
+    pub unsent: Vec<MailReport>,
+    /// The caller's last test.
+    pub test: Option<Delivery>,
 }

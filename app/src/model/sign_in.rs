@@ -59,6 +59,9 @@ pub struct AccountSecurity {
     pub providers: Vec<(ProviderLink, bool)>,
     /// Whether its tokens wait for the next company sign-in.
     pub tokens_asleep: bool,
+    /// The last code and the last notifications, if they have not been sent.
+    #[serde(default)]
+    pub unsent_mail: Vec<super::mailing::MailReport>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

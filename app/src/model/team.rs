@@ -61,12 +61,14 @@ pub struct Invitation {
     pub by: String,
     #[serde(with = "time::serde::rfc3339")]
     pub expires: OffsetDateTime,
+    /// What became of its e-mail, if it has one.
+    pub mail: Option<super::mailing::Delivery>,
 }
 
 /// A newly created link. This is the only time that its secret is shown.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct NewLink {
     pub link: String,
-    /// Whether it was also sent by e-mail.
+    /// Whether an e-mail with it was queued.
     pub mailed: bool,
 }

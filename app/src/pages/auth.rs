@@ -47,7 +47,7 @@ pub fn provider_path(slug: &str, next: &str) -> String {
 #[component]
 pub fn CodeField(problem: Signal<Option<String>>) -> impl IntoView {
     Effect::new(|| focus_first("#code"));
-    view! { <Field name="code" label="Code" hint="The six digits that we have e-mailed you." autocomplete="one-time-code" problem/> }
+    view! { <Field name="code" label="Code" hint="The six digits that we are e-mailing you." autocomplete="one-time-code" problem/> }
 }
 
 /// Empties a form, so that no password stays in it.

@@ -16,7 +16,7 @@ pub fn ForgotPassword() -> impl IntoView {
         <AuthLayout title="Reset your password">
             <Show when=sent>
                 <Notice tone=Tone::Success>
-                    <p role="status">"If an account uses this address, we have sent it a reset link."</p>
+                    <p role="status">"If an account uses this address, we will send it a reset link."</p>
                 </Notice>
             </Show>
             <p class="muted">"We will e-mail you a link. If this server does not send e-mail, ask the operator of this Quorum for one."</p>

@@ -31,8 +31,12 @@ pub async fn run(database: &DatabaseConfig, settings: ServeConfig, site: Site) -
     // Validate the settings first, so that errors appear before any waiting.
     let (url, mail) = (settings.address.public_url()?, settings.mail.mailer()?);
     let (notice, grace, pictures) = (settings.notice(), settings.grace(), settings.pictures.storage()?);
+    // A debug build reads its assets from disk, where they may still be on their way.
+    if !cfg!(debug_assertions) && site.assets().style.is_empty() {
+        tracing::error!("This binary was built without its styles and scripts, so its pages will not work. Build it with `make release`.");
+    }
     raise_file_limit();
-    let pool = database::connect(database).await?;
+    let pool = database::connect_and_watch(database).await?;
     let empty = !db::accounts::any_exist(&pool).await.map_err(|error| CliError::Database(error.to_string()))?;
     let code = empty.then(|| settings.set_up_code.clone().unwrap_or_else(set_up_code));
     let people = ServiceConfig {
@@ -47,7 +51,7 @@ pub async fn run(database: &DatabaseConfig, settings: ServeConfig, site: Site) -
         None => Bus::default(),
     };
     let service = Service::with_limits(pool, Clock::system(), people, settings.sockets.limits(), bus).with_pictures(pictures);
-    let state = AppState::new(service, site, url.clone(), settings.trusted_proxies);
+    let state = AppState::new(service, site, url.clone(), settings.trusted_proxies).with_hsts_subdomains(settings.hsts_subdomains);
     let listener = listen(settings.address.listen, "--listen").await?;
     if let Some(address) = settings.metrics_listen {
         let listener = listen(address, "--metrics-listen").await?;
@@ -67,7 +71,7 @@ fn raise_file_limit() {
 }
 
 /// Connects to the bus. An unavailable bus does not prevent serving; the connection is retried.
-async fn connect_bus(address: &str) -> Result<NatsLink, CliError> {
+pub async fn connect_bus(address: &str) -> Result<NatsLink, CliError> {
     let invalid = |error| CliError::Config(ConfigError(format!("QUORUM_BUS is invalid ({error}). Use the form nats://host:4222.")));
     NatsLink::connect(address, SubjectPrefix::default()).await.map_err(invalid)
 }
@@ -150,7 +154,7 @@ async fn run_jobs(service: Service, stop: CancellationToken) {
     service.work(stop).await;
 }
 
-/// Sends inbox e-mails. Separate from jobs, which must not wait for a slow mail server.
+/// Sends e-mails. Separate from jobs, which must not wait for a slow mail server.
 async fn run_mailer(service: Service, stop: CancellationToken) {
     service.deliver(stop).await;
 }

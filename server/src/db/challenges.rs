@@ -27,6 +27,20 @@ pub async fn upsert(
     Ok(())
 }
 
+/// Replaces the code of a challenge that is still as it was asked for, and keeps its count of tries. Returns false if there is none.
+pub async fn update_code(db: impl PgExecutor<'_>, id: &[u8], data: &Value, code_hash: &[u8], now: OffsetDateTime) -> sqlx::Result<bool> {
+    let done = sqlx::query!(
+        "update challenges set code_hash = $3 where id = $1 and data = $2 and code_hash is not null and expires_at > $4",
+        id,
+        data,
+        code_hash,
+        now,
+    )
+    .execute(db)
+    .await?;
+    Ok(done.rows_affected() == 1)
+}
+
 pub async fn find(db: impl PgExecutor<'_>, id: &[u8], now: OffsetDateTime) -> sqlx::Result<Option<Value>> {
     sqlx::query_scalar!("select data from challenges where id = $1 and expires_at > $2", id, now).fetch_optional(db).await
 }

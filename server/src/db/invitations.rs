@@ -51,6 +51,37 @@ pub async fn insert(db: impl PgExecutor<'_>, invitation: NewInvitation<'_>) -> s
     Ok(done.rows_affected() == 1)
 }
 
+/// Adds a link that opens the same invitation. Using any of its links ends them all.
+pub async fn insert_link(db: impl PgExecutor<'_>, id: InvitationId, token_hash: &[u8]) -> sqlx::Result<()> {
+    sqlx::query!("insert into invitation_links (token_hash, invitation) values ($1, $2)", token_hash, id.0).execute(db).await?;
+    Ok(())
+}
+
+/// What an invitation's e-mail says.
+pub struct InvitationText {
+    pub team: String,
+    pub by: String,
+    pub expires_at: OffsetDateTime,
+}
+
+/// Returns `None` if the invitation is no longer valid.
+pub async fn find_text(db: impl PgExecutor<'_>, id: InvitationId, now: OffsetDateTime) -> sqlx::Result<Option<InvitationText>> {
+    sqlx::query_as!(
+        InvitationText,
+        "
+        select teams.name as team, accounts.name as by, invitations.expires_at
+        from invitations
+        join teams on teams.id = invitations.team
+        join accounts on accounts.id = invitations.invited_by
+        where invitations.id = $1 and used_at is null and revoked_at is null and expires_at > $2
+        ",
+        id.0,
+        now,
+    )
+    .fetch_optional(db)
+    .await
+}
+
 /// Loads the page data for a valid link.
 pub async fn find_by_token(db: impl PgExecutor<'_>, token_hash: &[u8], now: OffsetDateTime) -> sqlx::Result<Option<InvitationPreview>> {
     let row = sqlx::query!(
@@ -59,7 +90,8 @@ pub async fn find_by_token(db: impl PgExecutor<'_>, token_hash: &[u8], now: Offs
         from invitations
         join teams on teams.id = invitations.team
         join accounts on accounts.id = invitations.invited_by
-        where token_hash = $1 and used_at is null and revoked_at is null and expires_at > $2
+        where (token_hash = $1 or invitations.id = (select invitation from invitation_links where invitation_links.token_hash = $1))
+            and used_at is null and revoked_at is null and expires_at > $2
         "#,
         token_hash,
         now,
@@ -79,7 +111,8 @@ pub async fn redeem(
     let row = sqlx::query!(
         r#"
         update invitations set used_at = $3, used_by = $2
-        where token_hash = $1 and used_at is null and revoked_at is null and expires_at > $3
+        where (token_hash = $1 or invitations.id = (select invitation from invitation_links where invitation_links.token_hash = $1))
+            and used_at is null and revoked_at is null and expires_at > $3
         returning team, role, invited_by
         "#,
         token_hash,
@@ -108,7 +141,8 @@ pub async fn list_by_team(db: impl PgExecutor<'_>, team: TeamId, now: OffsetDate
     .await?;
     rows.into_iter()
         .map(|row| {
-            Ok(Invitation { id: InvitationId(row.id), email: row.email, role: parse_role(&row.role)?, by: row.by, expires: row.expires_at })
+            let role = parse_role(&row.role)?;
+            Ok(Invitation { id: InvitationId(row.id), email: row.email, role, by: row.by, expires: row.expires_at, mail: None })
         })
         .collect()
 }

@@ -1,19 +1,24 @@
 //! Challenges: steps that someone has begun and must finish soon, such as typing a mailed code or touching a passkey.
 
 use app::model::ids::AccountId;
+use app::model::mailing::Delivery;
 use serde::{Deserialize, Serialize};
+use serde_json::Value;
 use subtle::ConstantTimeEq;
 use time::Duration;
 use webauthn_rs::prelude::{PasskeyAuthentication, PasskeyRegistration};
 
 use super::change::Change;
 use super::company_sign_in::Arrival;
+use super::outgoing_mail::{Letter, Topic};
 use super::security_events::Action;
 use super::{Actor, Error, Result, Service, secrets};
 use crate::db;
 use crate::mail::Email;
 
 const MAX_TRIES: i32 = 5;
+
+pub(super) const CODE_LIFETIME: Duration = Duration::minutes(10);
 
 /// The serde names are stored. A new password ends every challenge with a field `account`.
 #[derive(Debug, Serialize, Deserialize)]
@@ -64,13 +69,20 @@ impl Challenge {
         match self {
             Self::GuestPass { .. } => Duration::days(7),
             Self::SocketToken { .. } => Duration::minutes(5),
-            _ => Duration::minutes(10),
+            _ => CODE_LIFETIME,
         }
     }
 }
 
 /// Identifies a challenge.
+#[derive(Clone, Serialize, Deserialize)]
 pub(super) struct ChallengeId(Vec<u8>);
+
+impl std::fmt::Display for ChallengeId {
+    fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        formatter.write_str(&data_encoding::HEXLOWER.encode(&self.0))
+    }
+}
 
 impl ChallengeId {
     /// The purpose keeps a secret that a browser sends from naming a challenge of another kind.
@@ -79,7 +91,7 @@ impl ChallengeId {
     }
 
     fn code_hash(&self, code: &str) -> Vec<u8> {
-        secrets::hash(&format!("{} {code}", data_encoding::HEXLOWER.encode(&self.0)))
+        secrets::hash(&format!("{self} {code}"))
     }
 }
 
@@ -118,16 +130,32 @@ impl Service {
         Ok(db::challenges::find(&self.db, &id.0, self.clock.now()).await?.map(serde_json::from_value).transpose()?)
     }
 
-    /// Stores a challenge with a new code, and e-mails that. `purpose` completes "Enter this code to".
+    /// Stores a challenge and queues the e-mail with its code. `purpose` completes "Enter this code to".
     pub(super) async fn mail_code(&self, id: &ChallengeId, challenge: &Challenge, to: &str, purpose: &str) -> Result<()> {
         if !self.sends_mail() {
             return Err(Error::unavailable("This Quorum does not send e-mail, so it cannot send you a code. Ask its operator."));
         }
+        self.require_mail_not_paused().await?;
         self.limit_codes(to).await?;
-        let (code, mut change) = (secrets::code(), self.change_without_role().await?);
-        put(&mut change, id, challenge, Some(&code)).await?;
+        let mut change = self.change_without_role().await?;
+        // No code is right until the e-mail has been written.
+        put(&mut change, id, challenge, Some(&secrets::link())).await?;
         change.commit().await?;
-        self.send_mail_now(to, Email::code(&code, purpose)).await
+        let letter = Letter::Code { challenge: id.clone(), data: serde_json::to_value(challenge)?, purpose: purpose.into() };
+        self.queue_mail(to, letter).await.map(drop)
+    }
+
+    /// Gives a challenge a new code in place of its last one, and writes the e-mail with it.
+    pub(super) async fn write_code_mail(&self, id: &ChallengeId, data: &Value, purpose: &str) -> Result<Option<Email>> {
+        let (code, mut change) = (secrets::code(), self.change_without_role().await?);
+        let is_open = db::challenges::update_code(&mut *change.tx, &id.0, data, &id.code_hash(&code), change.at).await?;
+        change.commit().await?;
+        Ok(is_open.then(|| Email::code(&code, purpose)))
+    }
+
+    /// Says why a challenge's last code has not arrived, if that is known.
+    pub(super) async fn find_code_problem(&self, id: &ChallengeId) -> Result<Option<&'static str>> {
+        Ok(self.find_delivery(Topic::Code(id.clone())).await?.and_then(Delivery::problem))
     }
 
     /// Counts a try, and returns the challenge if the code is right. The caller uses it up in its own change.
@@ -143,6 +171,9 @@ impl Service {
             change.log(Action::CodeRefused, actor.account, "");
         }
         change.commit().await?;
-        if is_correct { Ok(serde_json::from_value(data)?) } else { Err(Error::invalid("code", "This code is incorrect.")) }
+        if is_correct {
+            return Ok(serde_json::from_value(data)?);
+        }
+        Err(Error::invalid("code", self.find_code_problem(id).await?.unwrap_or("This code is incorrect.")))
     }
 }

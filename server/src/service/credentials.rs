@@ -4,16 +4,17 @@ use app::backend::{ClientInfo, Credentials};
 use app::error::AppError;
 use app::model::account::Caller;
 use app::model::ids::{AccountId, PasskeyId};
+use app::model::mailing::{Delivery, MailReport};
 use app::model::page::Page;
 use app::model::sign_in::{AccountSecurity, Passkey, PasskeyRequest, ProviderLink, SecurityEvent};
 
 use super::access::require_session;
 use super::challenges::{Challenge, ChallengeId, expired};
 use super::change::Change;
+use super::outgoing_mail::Topic;
 use super::security_events::Action;
 use super::{Error, Result, Service, identifiers, port};
 use crate::db;
-use crate::mail::Email;
 
 port::implement!(Credentials {
     fn get_account_security(caller: &Caller) -> AccountSecurity;
@@ -45,8 +46,18 @@ impl Service {
             passkeys: passkeys.map(|row| Passkey { id: PasskeyId(row.id), name: row.name, used: row.used_at }).collect(),
             providers: providers.map(|one| (ProviderLink { slug: one.slug, name: one.name }, linked.contains(&one.id))).collect(),
             tokens_asleep: db::tokens::are_asleep(&self.db, caller.account, self.clock.now()).await?,
+            unsent_mail: self.list_unsent_mail(caller).await?,
             email: account.email,
         })
+    }
+
+    /// Leaves out codes that are older than a day, and notifications to an earlier address.
+    async fn list_unsent_mail(&self, caller: &Caller) -> Result<Vec<MailReport>> {
+        let topics = [Topic::Code(email_challenge(caller.account)), Topic::Notifications(caller.account)];
+        let mut reports = self.mail_reports(topics).await?.into_iter();
+        let code = reports.next().flatten().filter(|code| self.clock.now() - code.at < time::Duration::DAY);
+        let notifications = reports.next().flatten().filter(|notifications| notifications.to == caller.email);
+        Ok(code.into_iter().chain(notifications).filter(|report| report.delivery != Delivery::Sent).collect())
     }
 
     async fn list_own_events(&self, caller: &Caller, after: Option<String>) -> Result<Page<SecurityEvent>> {
@@ -93,7 +104,7 @@ impl Service {
         if is_new {
             let text =
                 format!("Your Quorum account now uses the address {email}. If that was not you, tell the operator of your Quorum at once.");
-            self.send_notice(caller.email.clone(), Email::plain("The address of your Quorum account has changed", &text));
+            self.queue_notice(&caller.email, "The address of your Quorum account has changed", &text).await;
         }
         Ok(())
     }

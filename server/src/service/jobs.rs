@@ -118,7 +118,7 @@ impl Service {
             Job::Arrive { design } => self.apply_accepted_versions(design).await,
             Job::Index { design } => self.index_design(design).await,
             Job::SyncReviewRequests { team } => self.sync_team_review_requests(team).await,
-            Job::MailGuest { thread, by, body } => self.mail_reply_to_guest(thread, &by, &body).await,
+            Job::MailGuest { thread, by, body } => Box::pin(self.mail_reply_to_guest(thread, &by, &body)).await,
             Job::Remind { proposal, due, reminder } => self.remind_reviewers(proposal, due, reminder).await,
         }
     }

@@ -16,7 +16,6 @@ use super::{Error, Result, Service, keyset, port, shares};
 use crate::db;
 use crate::db::shares::ShareFilter;
 use crate::fold::fold;
-use crate::mail::Email;
 
 const PAGE_SIZE: i64 = 50;
 
@@ -38,6 +37,7 @@ port::implement!(Operations {
     fn list_all_events(caller: &Caller, after: Option<String>) -> Page<SecurityEvent>;
     fn get_instance_status(caller: &Caller) -> InstanceStatus;
     fn send_test_mail(caller: &Caller) -> ();
+    fn allow_mail(caller: &Caller) -> ();
 });
 
 /// Checks the caller again under a lock, because two operators who remove or suspend each other at once would leave none.
@@ -165,19 +165,15 @@ impl Service {
             version: env!("CARGO_PKG_VERSION").into(),
             schema: crate::MIGRATIONS.iter().map(|migration| migration.version).max().unwrap_or_default(),
             database_bytes: row.database_bytes,
+            backed_up_at: row.backed_up_at,
             picture_store: self.pictures.describe().into(),
             failing_jobs: row.failing_jobs,
             sends_mail: self.sends_mail(),
             mail_queue: row.mail_queue,
+            outbox: self.load_outbox(caller).await?,
             mail_error: row.mail_error.zip(row.mail_error_at).map(|(text, at)| Incident { text, at }),
+            untrusted_proxy: None,
             lacks_passkey: has_password && db::passkeys::list(&self.db, caller.account).await?.is_empty(),
         })
-    }
-
-    async fn send_test_mail(&self, caller: &Caller) -> Result<()> {
-        require_operator(caller)?;
-        let email = Email::plain("A test from Quorum", "You asked for this e-mail on the operator's page. Sending works.");
-        self.send_mail(&caller.email, email).await.map_err(Error::unavailable)?;
-        self.log_event(caller.into(), Action::TestMailSent, Some(caller.account), "").await
     }
 }

@@ -5,6 +5,7 @@ use app::model::ids::AccountId;
 use time::Duration;
 
 use super::change::Change;
+use super::outgoing_mail::{Letter, Topic};
 use super::security_events::Action;
 use super::{Actor, Error, Result, Service, identifiers, passwords, secrets};
 use crate::db;
@@ -13,7 +14,7 @@ use crate::db::password_resets::LinkMaker;
 use crate::mail::Email;
 
 /// Long enough to find the e-mail, and too short to be useful to someone who finds it later.
-const LIFETIME: Duration = Duration::hours(2);
+pub(super) const LIFETIME: Duration = Duration::hours(2);
 
 fn invalid_link() -> Error {
     Error::missing("This link has been used or has expired. Request a new one.")
@@ -25,12 +26,13 @@ impl Service {
         if !self.sends_mail() {
             return Err(Error::unavailable("This Quorum does not send e-mail. Ask its operator for a password reset link."));
         }
+        self.require_mail_not_paused().await?;
         let email = identifiers::email(email)?.to_owned();
         self.limit_form("forgotten", &client.address).await?;
         self.limit_mail(&email).await?;
         let (service, actor) = (self.clone(), client.into());
         // Failures are logged where they occur, and no one waits for the result.
-        self.config.tasks.spawn(async move { service.send_reset(&email, actor).await });
+        self.config.tasks.spawn(async move { service.queue_reset(&email, actor).await });
         Ok(())
     }
 
@@ -44,13 +46,17 @@ impl Service {
         let account = self.find_password_account(account).await?;
         let link = self.insert_reset_link(account.id, LinkMaker::Operator(operator.account), operator).await?;
         let text = "The operator of this Quorum has created a link that sets a new password for your account. If you did not ask for it, tell them.";
-        self.send_notice(account.email, Email::plain("A password link was created for your Quorum account", text));
+        self.queue_notice(&account.email, "A password link was created for your Quorum account", text).await;
         Ok(link)
     }
 
     async fn insert_reset_link(&self, account: AccountId, maker: LinkMaker, actor: Actor) -> Result<String> {
         let (secret, mut change) = (secrets::link(), self.change_as(actor).await?);
         db::password_resets::insert(&mut *change.tx, &secrets::hash(&secret), account, maker, change.at, change.at + LIFETIME).await?;
+        if matches!(maker, LinkMaker::Operator(_)) {
+            // The next attempt at a delayed e-mail would replace this link.
+            db::outgoing_mail::delete_by_topic(&mut *change.tx, &Topic::PasswordReset(account).to_string()).await?;
+        }
         change.log(Action::ResetLinkCreated, account, origin(maker));
         change.commit().await?;
         Ok(self.config.links.reset(&secret))
@@ -89,16 +95,28 @@ impl Service {
         Ok(account)
     }
 
-    async fn send_reset(&self, email: &str, actor: Actor) -> Result<()> {
-        let Some(account) = db::accounts::find_by_email(&self.db, email).await? else { return Ok(()) };
-        self.may_use_password(&account).await?;
+    /// Returns the account of an address, if it may get a link by e-mail.
+    async fn find_resettable(&self, email: &str) -> Result<Option<Account>> {
+        let Some(account) = db::accounts::find_by_email(&self.db, email).await? else { return Ok(None) };
+        match self.may_use_password(&account).await {
+            Err(error) if error.0.status() < 500 => return Ok(None),
+            checked => checked?,
+        }
         // A password would let someone stay after their company has shut them out.
         let is_company_only = account.password_hash.is_none() && !db::identities::list_providers(&self.db, account.id).await?.is_empty();
-        if account.suspended || is_company_only {
-            return Ok(());
-        }
-        let link = self.insert_reset_link(account.id, LinkMaker::Owner, actor).await?;
-        self.send_mail_now(&account.email, Email::password_reset(&account.name, &link)).await
+        Ok((!account.suspended && !is_company_only).then_some(account))
+    }
+
+    async fn queue_reset(&self, email: &str, actor: Actor) -> Result<()> {
+        let Some(account) = self.find_resettable(email).await? else { return Ok(()) };
+        self.queue_mail(&account.email, Letter::PasswordReset { account: account.id, address: actor.address }).await.map(drop)
+    }
+
+    /// Creates a link in place of the last one, and writes the e-mail with it. The address must still be the account's.
+    pub(super) async fn write_reset_mail(&self, id: AccountId, to: &str, actor: Actor) -> Result<Option<Email>> {
+        let Some(account) = self.find_resettable(to).await?.filter(|account| account.id == id) else { return Ok(None) };
+        let link = self.insert_reset_link(id, LinkMaker::Owner, actor).await?;
+        Ok(Some(Email::password_reset(&account.name, &link)))
     }
 }
 
@@ -135,6 +153,7 @@ pub(super) async fn replace_password<By>(
 ) -> Result<()> {
     db::accounts::update_password(&mut *change.tx, account, password_hash).await?;
     db::challenges::delete_by_account(&mut *change.tx, account).await?;
+    db::outgoing_mail::delete_by_topic(&mut *change.tx, &Topic::PasswordReset(account).to_string()).await?;
     db::sessions::delete_others(&mut *change.tx, account, keep).await?;
     change.access_changed(account);
     Ok(())

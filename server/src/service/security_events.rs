@@ -90,6 +90,7 @@ actions! {
     ProviderRemoved "provider_removed" "Provider removed",
     PasswordPolicyChanged "password_policy_changed" "Who may use a password changed",
     TestMailSent "test_mail_sent" "Test e-mail sent",
+    MailAllowed "mail_allowed" "E-mail allowed in a restored copy",
 }
 
 impl<By> Change<By> {

@@ -3,6 +3,7 @@
 use app::backend::Sharing;
 use app::model::account::Caller;
 use app::model::ids::{AccountId, ProposalId, ShareId};
+use app::model::mailing::Delivery;
 use app::model::role::Permission;
 use app::model::share::{NewShare, Share, ShareKind, Shares};
 use app::model::team::NewLink;
@@ -13,6 +14,7 @@ use super::access::{Grant, require_session};
 use super::accounts::insert_account;
 use super::audit::AuditEvent;
 use super::change::Change;
+use super::outgoing_mail::{GuestLink, Letter, Topic};
 use super::security_events::Action;
 use super::{Error, Result, Service, identifiers, port, secrets};
 use crate::bus::Hint;
@@ -46,9 +48,11 @@ impl Service {
         let same_guest = |one: &ShareRow, other: &ShareRow| {
             one.guest.as_ref().map(|guest| guest.account) == other.guest.as_ref().map(|guest| guest.account)
         };
-        let links = rows.iter().enumerate().map(|(index, row)| {
+        let mails = self.mail_reports(rows.iter().map(|row| Topic::Share(row.id)).collect::<Vec<_>>()).await?;
+        let links = rows.iter().zip(mails).enumerate().map(|(index, (row, mail))| {
             let is_last = !rows[..index].iter().any(|newer| same_guest(newer, row));
-            describe(row, is_last && row.revision < revision && row.revoked_by.is_none() && kinds.contains(&row.kind), now)
+            let may_ask_again = is_last && row.revision < revision && row.revoked_by.is_none() && kinds.contains(&row.kind);
+            describe(row, may_ask_again, mail.map(|mail| mail.delivery), now)
         });
         Ok(Some(Shares { proposal, revision, links: links.collect(), kinds, may_revoke: may_write }))
     }
@@ -100,11 +104,17 @@ impl Service {
         // The link is also shown on the page, so reaching the e-mail limit is not an error.
         let mailed = match guest {
             Some(guest) if self.limit_mail(&guest.email).await.is_ok() => {
-                self.send_mail(&guest.email, request_mail(caller, &row, &link)).await.is_ok()
+                self.queue_mail(&guest.email, Letter::GuestLink { link: GuestLink { share: id, team: row.team, proposal } }).await.is_ok()
             }
             _ => false,
         };
         Ok(NewLink { link, mailed })
+    }
+
+    /// Writes the e-mail with a named link, if that still works.
+    pub(super) async fn write_request_mail(&self, share: ShareId) -> Result<Option<Email>> {
+        let share = db::shares::find(&self.db, share, self.clock.now()).await?.filter(|share| share.works);
+        Ok(share.and_then(|share| Some(request_mail(&share, &self.config.links.shared(&share.guest.as_ref()?.token)))))
     }
 
     async fn revoke_share(&self, caller: &Caller, share: ShareId) -> Result<()> {
@@ -162,8 +172,8 @@ async fn find_or_add_guest(change: &mut Change, share: &NewShare, secret: &str) 
 }
 
 /// It has no title, because the address is not proved yet.
-fn request_mail(by: &Caller, share: &ShareRow, link: &str) -> Email {
-    let request = format!("{} asks you to {} a design", by.name, share.kind.verb());
+fn request_mail(share: &ShareRow, link: &str) -> Email {
+    let request = format!("{} asks you to {} a design", share.by_name, share.kind.verb());
     let text = format!(
         "{request} on Quorum. This link works until {}, and only with a code that is sent to this address:\n\n{link}",
         share.expires.date()
@@ -171,7 +181,7 @@ fn request_mail(by: &Caller, share: &ShareRow, link: &str) -> Email {
     Email::plain(request, &text)
 }
 
-fn describe(row: &ShareRow, may_ask_again: bool, now: OffsetDateTime) -> Share {
+fn describe(row: &ShareRow, may_ask_again: bool, mail: Option<Delivery>, now: OffsetDateTime) -> Share {
     let what = match (&row.answer, row.works) {
         (Some((true, _)), _) => "approved".into(),
         (Some((false, _)), _) => "requested changes on".into(),
@@ -186,10 +196,13 @@ fn describe(row: &ShareRow, may_ask_again: bool, now: OffsetDateTime) -> Share {
         None if !row.works => " · no longer works".into(),
         None => String::new(),
     };
+    let mail = mail.filter(|_| row.works);
+    let state = mail.filter(|mail| mail.problem().is_none()).map(|mail| format!(" · {}", mail.label())).unwrap_or_default();
+    let problem = mail.and_then(Delivery::problem).map(|problem| format!(". {problem}")).unwrap_or_default();
     Share {
         id: row.id,
-        summary: format!("{who} {what} revision {}", row.revision),
-        status: format!("Shared by {}{end}", row.by_name),
+        summary: format!("{who} {what} revision {}{problem}", row.revision),
+        status: format!("Shared by {}{state}{end}", row.by_name),
         answer: row.answer.as_ref().map(|(_, words)| words.clone()).unwrap_or_default(),
         expires: row.works.then_some(row.expires),
         again: row.guest.as_ref().filter(|_| may_ask_again).map(|guest| (row.kind, guest.name.clone(), guest.email.clone())),

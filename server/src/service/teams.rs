@@ -67,6 +67,9 @@ impl Service {
 
     async fn list_invitations(&self, caller: &Caller, slug: &str) -> Result<Vec<Invitation>> {
         let team = self.authorize_admin(caller, slug).await?.team;
-        Ok(db::invitations::list_by_team(&self.db, team, self.clock.now()).await?)
+        let open = db::invitations::list_by_team(&self.db, team, self.clock.now()).await?;
+        let topics: Vec<_> = open.iter().map(|invitation| super::outgoing_mail::Topic::Invitation(invitation.id)).collect();
+        let with_mail = open.into_iter().zip(self.mail_reports(topics).await?);
+        Ok(with_mail.map(|(invitation, report)| Invitation { mail: report.map(|report| report.delivery), ..invitation }).collect())
     }
 }

@@ -66,7 +66,8 @@ async fn render(state: &AppState, link: &str, cookie: &str, refused: Option<&Ref
     let code = refused.map_or(StatusCode::OK, |refused| status(&refused.error));
     let notice = refused.map(view::refusal).unwrap_or_default();
     match state.service.get_guest_page(link, cookie).await {
-        Ok(GuestPage::Locked { is_code_sent }) => {
+        Ok(GuestPage::Locked { is_code_sent, problem }) => {
+            let notice = problem.filter(|_| refused.is_none()).map_or(notice, |problem| plain::alert(&problem));
             plain::card(state, code, "A design is shared with you", &(notice + view::locked(is_code_sent)))
         }
         Ok(GuestPage::Open(text)) => plain::page(state, code, &text.title, &view::open(&text, link, &notice)),

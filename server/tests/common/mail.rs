@@ -117,7 +117,7 @@ async fn read_data(stream: &mut BufReader<TcpStream>) -> std::io::Result<String>
 }
 
 /// Decodes quoted-printable (RFC 2045, 6.7) if the e-mail uses it.
-fn decode_quoted_printable(content: &str) -> String {
+pub fn decode_quoted_printable(content: &str) -> String {
     if !content.contains("quoted-printable") {
         return content.to_owned();
     }

@@ -52,6 +52,8 @@ pub struct ServerOptions {
     pub trusted_proxies: Vec<IpNet>,
     /// Whether e-mail is configured. It arrives in [`Server::mail`].
     pub mail: bool,
+    /// Sends e-mail to a server of the test's own instead.
+    pub mailer: Option<server::mail::Mailer>,
     /// Where pictures are stored, and their quota.
     pub pictures: PictureStorage,
 }
@@ -95,7 +97,7 @@ impl Server {
         let clock_offset = Arc::new(AtomicI64::new(0));
         let people = ServiceConfig {
             links: Links::new(public.clone()),
-            mail: mail.as_ref().map(mail::FakeSmtpServer::sender),
+            mail: mail.as_ref().map(mail::FakeSmtpServer::sender).or(setup.mailer),
             set_up_code: Some(SET_UP_CODE.into()),
             passwords: Passwords::default(),
             tasks: TaskTracker::new(),

@@ -2,6 +2,26 @@
 
 #[path = "../common/mod.rs"]
 mod common;
+#[path = "../common/yjs.rs"]
+#[expect(dead_code, reason = "these tests use a part of the client")]
+mod yjs;
 
+mod authorities;
+mod backup;
+mod bus;
 mod certificates;
+mod check;
+mod database;
+mod formats;
+mod mail_fixture;
+mod mail_process;
+mod mail_reports;
+mod mail_retries;
+mod mail_server;
+mod mail_session;
+mod outside;
+mod proxies;
+mod settings;
+mod store;
 mod support;
+mod upgrades;

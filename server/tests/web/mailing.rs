@@ -207,7 +207,7 @@ async fn a_post_unsubscribes_without_signing_in_and_a_get_does_not(db: PgPool) {
 }
 
 #[sqlx::test(migrator = "server::MIGRATIONS")]
-async fn a_failed_email_is_retried_with_backoff_for_a_day(db: PgPool) {
+async fn a_failed_email_is_retried_with_backoff_for_two_days(db: PgPool) {
     let fixture = Fixture::new(db).await;
     let sink = fixture.server.mail.clone().unwrap();
     sink.set_unavailable(true);
@@ -220,7 +220,14 @@ async fn a_failed_email_is_retried_with_backoff_for_a_day(db: PgPool) {
 
     sink.set_unavailable(true);
     fixture.send(&[&fixture.bo]).await;
-    assert_eq!(fixture.send_due_after(24 * 60).await, 0);
+    assert_eq!(fixture.send_due_after(46 * 60).await, 0);
+    sink.set_unavailable(false);
+    assert_eq!(fixture.send_due_after(60).await, 1, "still tried on the second day");
+    fixture.next_email().await;
+
+    sink.set_unavailable(true);
+    fixture.send(&[&fixture.bo]).await;
+    assert_eq!(fixture.send_due_after(48 * 60).await, 0);
     sink.set_unavailable(false);
     assert_eq!(fixture.send_due_after(24 * 60).await, 0, "given up");
     assert!(sink.is_empty().await);

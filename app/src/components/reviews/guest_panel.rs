@@ -80,7 +80,7 @@ fn link_row(link: Share, all: &Shares, create: Call<CreateShare>, revoke: Call<R
 
 fn new_link(NewLink { link, mailed }: NewLink) -> AnyView {
     view! {
-        <OneTimeSecret text=link label="Guest link">{mailed.then_some("E-mail sent. ")} "Copy this link now. It is not shown again."</OneTimeSecret>
+        <OneTimeSecret text=link label="Guest link">{mailed.then_some("E-mail queued. ")} "Copy this link now. It is not shown again."</OneTimeSecret>
     }
     .into_any()
 }

@@ -4,7 +4,10 @@ use leptos::prelude::*;
 
 use super::MemberActions;
 use crate::api::teams::list_invitations;
-use crate::components::{CallForm, FormError, Icon, ResourceView, Timestamp, field_errors, page_resource};
+use crate::components::{
+    CallForm, FormError, Icon, ResourceView, Timestamp, delivery_badge, field_errors, page_resource, refetch_while_queued,
+};
+use crate::model::mailing::Delivery;
 use crate::model::team::Invitation;
 
 /// Renders nothing if there are none.
@@ -13,6 +16,7 @@ pub fn Invitations(team: String, actions: MemberActions) -> impl IntoView {
     let slug = StoredValue::new(team);
     let open =
         page_resource(move || actions.invite.version().get() + actions.revoke.version().get(), move |_| list_invitations(slug.get_value()));
+    refetch_while_queued(open, |open| open.iter().any(|invitation| invitation.mail == Some(Delivery::Queued)));
     let problem = field_errors(move || actions.revoke.value().get(), &[]);
     let render = move |invitations: Vec<Invitation>| {
         if invitations.is_empty() {
@@ -36,13 +40,14 @@ pub fn Invitations(team: String, actions: MemberActions) -> impl IntoView {
 
 #[component]
 fn InvitationItem(team: String, invitation: Invitation, actions: MemberActions) -> impl IntoView {
-    let Invitation { id, email, role, by, expires } = invitation;
+    let Invitation { id, email, role, by, expires, mail } = invitation;
     view! {
         <li>
             <Icon name="link"/>
             <div class="grow">
-                <p>{email.unwrap_or_else(|| "Anyone with the link".into())}</p>
+                <p>{email.unwrap_or_else(|| "Anyone with the link".into())} " " {mail.map(delivery_badge)}</p>
                 <p class="small muted">{role.title()} ", invited by " {by} ", expires " <Timestamp at=expires/></p>
+                {mail.and_then(Delivery::problem).map(|problem| view! { <p class="small">{problem}</p> })}
             </div>
             <CallForm to=actions.revoke>
                 <input type="hidden" name="team" value=team/>

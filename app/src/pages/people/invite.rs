@@ -48,7 +48,7 @@ fn InvitationLink(link: NewLink) -> impl IntoView {
     let NewLink { link, mailed } = link;
     view! {
         <OneTimeSecret text=link label="Invitation link">
-            {mailed.then_some("E-mail sent. ")}
+            {mailed.then_some("E-mail queued. ")}
             "Give this link to one person: it works once, for seven days, and is not shown again."
         </OneTimeSecret>
     }

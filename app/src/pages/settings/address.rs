@@ -6,7 +6,9 @@ use leptos::prelude::*;
 use crate::api::credentials::{ChangeEmail, ConfirmEmail, SendEmailCode};
 use crate::components::{
     Badge, Call, CallForm, Field, FormError, Notice, PageResource, PasswordField, ResourceView, SubmitButton, Tone, field_errors,
+    refetch_while_queued,
 };
+use crate::model::mailing::{Delivery, MailReport};
 use crate::model::sign_in::AccountSecurity;
 use crate::pages::auth::{CodeField, clear_form, on_success};
 use crate::pages::frame::Session;
@@ -22,12 +24,15 @@ enum Step {
 pub fn AddressSection(security: PageResource<AccountSecurity>, uses_password: bool) -> impl IntoView {
     let session = expect_context::<Session>();
     let step = RwSignal::new(Step::Start);
-    Effect::new(move || {
-        if matches!(step.get(), Step::Done(_)) {
+    Effect::new(move || match step.get() {
+        Step::Start => {}
+        Step::AwaitsCode => security.refetch(),
+        Step::Done(_) => {
             security.refetch();
             session.me.refetch();
         }
     });
+    refetch_while_queued(security, |security| security.unsent_mail.iter().any(|mail| mail.delivery == Delivery::Queued));
     let send = Call::<SendEmailCode>::new();
     on_success(send.value().into(), move |()| step.set(Step::AwaitsCode));
     let problem = field_errors(move || send.value().get(), &[]);
@@ -61,7 +66,13 @@ fn CurrentAddress(security: AccountSecurity, send: Call<SendEmailCode>) -> impl 
     view! {
         <p class="line"><span>{format!("You sign in as {}.", security.email)}</span> <Badge tone text/></p>
         {(security.sends_mail && !security.confirmed).then(button)}
+        {security.unsent_mail.into_iter().filter_map(mail_problem).collect_view()}
     }
+}
+
+fn mail_problem(MailReport { what, to, delivery, .. }: MailReport) -> Option<AnyView> {
+    let text = format!("{what} for {to}: {}", delivery.problem()?);
+    Some(view! { <Notice tone=Tone::Warning><p role="status">{text}</p></Notice> }.into_any())
 }
 
 #[component]

@@ -85,8 +85,9 @@ impl Service {
         if !form.code.trim().is_empty() {
             return self.check_code(&id, &form.code, actor).await.map(drop);
         }
+        let problem = self.find_code_problem(&id).await?.map(|problem| format!("{problem} ")).unwrap_or_default();
         self.mail_code(&id, &Challenge::SignUp, email, "create your Quorum account").await?;
-        Err(Error::invalid("code", format!("Enter the code that we have sent to {email}.")))
+        Err(Error::invalid("code", format!("{problem}Enter the code that we are sending to {email}.")))
     }
 
     /// Creates an account for the command line or the sample team. The first account becomes the operator.

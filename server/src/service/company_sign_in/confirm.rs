@@ -63,7 +63,11 @@ impl Service {
             }
             None => format!("sign in to Quorum with {provider}"),
         };
-        self.mail_code(&identity_challenge(&client.challenge), &Challenge::Identity { arrival }, &email, &purpose).await
+        let id = identity_challenge(&client.challenge);
+        let problem = self.find_code_problem(&id).await?;
+        self.mail_code(&id, &Challenge::Identity { arrival }, &email, &purpose).await?;
+        // Whoever asks again learns why the last code has not come.
+        problem.map_or(Ok(()), |problem| Err(Error::unavailable(problem)))
     }
 
     /// Whoever took the address first may not own it, so nothing that they set up may remain.

@@ -17,6 +17,8 @@ pub enum GuestPage {
     /// The browser must prove the guest's address first.
     Locked {
         is_code_sent: bool,
+        /// Why the code has not arrived, if that is known.
+        problem: Option<&'static str>,
     },
     Open(Box<GuestText>),
 }
@@ -53,7 +55,9 @@ impl Service {
         let share = self.find_share(link).await?;
         if !self.has_pass(&share, cookie).await? {
             let (challenge, named) = (self.find_challenge(&guest_challenge(cookie)).await?, share.guest.map(|guest| guest.account));
-            return Ok(GuestPage::Locked { is_code_sent: matches!(challenge, Some(Challenge::Guest { guest }) if Some(guest) == named) });
+            let is_code_sent = matches!(challenge, Some(Challenge::Guest { guest }) if Some(guest) == named);
+            let problem = if is_code_sent { self.find_code_problem(&guest_challenge(cookie)).await? } else { None };
+            return Ok(GuestPage::Locked { is_code_sent, problem });
         }
         // Whoever has a link counts against its maker's limit.
         let _permit = self.admit_request(share.guest.as_ref().map_or(share.by, |guest| guest.account)).await?;

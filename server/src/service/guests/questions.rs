@@ -18,6 +18,7 @@ use crate::render;
 use crate::service::account_limits::Cost;
 use crate::service::blocking::run_cpu;
 use crate::service::change::{Change, NoRole};
+use crate::service::outgoing_mail::{GuestLink, Letter};
 use crate::service::threads::replies::check_comment_limit;
 use crate::service::threads::start::check_thread_limit;
 use crate::service::{Actor, Error, Result, Service, markdown_fields, shares};
@@ -101,16 +102,28 @@ impl Service {
         comment(change, (&share, guest), (thread, body), context.by.id, &InboxDetail { quote: Some(quote), ..InboxDetail::default() }).await
     }
 
-    /// E-mails a member's reply to the guest who asked, with the newest of their links that works.
+    /// Queues the e-mail with a member's reply for the guest who asked.
     pub(in crate::service) async fn mail_reply_to_guest(&self, thread: ThreadId, by: &str, body: &str) -> Result<()> {
-        let Some((proposal, asker)) = db::shares::find_asker(&self.db, thread).await? else { return Ok(()) };
-        let mut links =
-            db::shares::list(&self.db, shares::of_proposal(proposal), self.clock.now()).await?.into_iter().filter(|share| share.works);
-        let found = links.find_map(|share| Some((share.guest.filter(|guest| guest.account == asker)?, share.restricted)));
-        let Some((guest, restricted)) = found.filter(|_| self.sends_mail()) else { return Ok(()) };
-        let words = if restricted { String::new() } else { format!("{}\n\n", render::strip_mentions(body)) };
+        let Some((share, guest)) = self.find_askers_link(thread).await?.filter(|_| self.sends_mail()) else { return Ok(()) };
+        let link = GuestLink { share: share.id, team: share.team, proposal: share.proposal };
+        self.queue_mail(&guest.email, Letter::GuestReply { link, thread, by: by.into(), body: body.into() }).await.map(drop)
+    }
+
+    pub(in crate::service) async fn write_reply_mail(&self, thread: ThreadId, by: &str, body: &str) -> Result<Option<Email>> {
+        let Some((share, guest)) = self.find_askers_link(thread).await? else { return Ok(None) };
+        let words = if share.restricted { String::new() } else { format!("{}\n\n", render::strip_mentions(body)) };
         let text = format!("{by} has answered your question.\n\n{words}{}", self.config.links.shared(&guest.token));
-        self.send_mail_now(&guest.email, Email::plain(format!("{by} has answered your question on Quorum"), &text)).await
+        Ok(Some(Email::plain(format!("{by} has answered your question on Quorum"), &text)))
+    }
+
+    /// Returns the guest who began a thread, with the newest of their links that works.
+    async fn find_askers_link(&self, thread: ThreadId) -> Result<Option<(ShareRow, Guest)>> {
+        let Some((proposal, asker)) = db::shares::find_asker(&self.db, thread).await? else { return Ok(None) };
+        let links = db::shares::list(&self.db, shares::of_proposal(proposal), self.clock.now()).await?;
+        Ok(links.into_iter().filter(|share| share.works).find_map(|share| {
+            let guest = share.guest.clone().filter(|guest| guest.account == asker)?;
+            Some((share, guest))
+        }))
     }
 }
 

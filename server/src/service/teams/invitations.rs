@@ -17,6 +17,7 @@ use crate::mail::Email;
 use crate::service::access::require_operator;
 use crate::service::audit::MemberEvent;
 use crate::service::change::{Change, NoRole};
+use crate::service::outgoing_mail::Letter;
 use crate::service::security_events::Action;
 use crate::service::{Actor, Error, Result, Service, identifiers, secrets};
 
@@ -49,10 +50,10 @@ impl Service {
     pub(super) async fn invite(&self, caller: &Caller, slug: &str, email: Option<&str>, role: Role) -> Result<NewLink> {
         let grant = self.authorize_admin(caller, slug).await?;
         let email = email.map(str::trim).filter(|email| !email.is_empty()).map(identifiers::email).transpose()?;
-        let secret = secrets::link();
+        let (id, secret) = (InvitationId(fresh_id()), secrets::link());
         let mut change = self.change_team(grant, TeamLock::Shared).await?;
         let invitation = NewInvitation {
-            id: InvitationId(fresh_id()),
+            id,
             team: grant.team,
             token_hash: &secrets::hash(&secret),
             email,
@@ -67,7 +68,7 @@ impl Service {
         }
         change.commit().await?;
         let link = self.config.links.invitation(&secret);
-        let mailed = self.mail_invitation(caller, grant.team, email, &link).await?;
+        let mailed = self.queue_invitation(id, email, secret).await;
         Ok(NewLink { link, mailed })
     }
 
@@ -80,14 +81,26 @@ impl Service {
         change.commit().await
     }
 
-    async fn mail_invitation(&self, caller: &Caller, team: TeamId, email: Option<&str>, link: &str) -> Result<bool> {
-        let Some(email) = email.filter(|_| self.sends_mail()) else { return Ok(false) };
-        // The link is also shown on the page, so reaching the e-mail limit is not an error.
-        if self.limit_mail(email).await.is_err() {
-            return Ok(false);
-        }
-        let team = db::teams::find_by_id(&self.db, team).await?.ok_or_else(|| Error::not_found("team"))?;
-        Ok(self.send_mail(email, Email::invitation(&caller.name, &team.name, link)).await.is_ok())
+    /// The link is also shown on the page, so it is no error if its e-mail cannot be queued.
+    async fn queue_invitation(&self, invitation: InvitationId, email: Option<&str>, secret: String) -> bool {
+        let Some(email) = email.filter(|_| self.sends_mail()) else { return false };
+        self.limit_mail(email).await.is_ok()
+            && self.queue_mail(email, Letter::Invitation { invitation, secret: Some(secret) }).await.is_ok()
+    }
+
+    /// Without the first `secret` it adds a link. Earlier ones stay, because the inviter may have passed theirs on.
+    pub(in crate::service) async fn write_invitation_mail(&self, id: InvitationId, secret: Option<&str>) -> Result<Option<Email>> {
+        let mut change = self.change_without_role().await?;
+        let Some(text) = db::invitations::find_text(&mut *change.tx, id, change.at).await? else { return Ok(None) };
+        let link = if let Some(secret) = secret {
+            self.config.links.invitation(secret)
+        } else {
+            let secret = secrets::link();
+            db::invitations::insert_link(&mut *change.tx, id, &secrets::hash(&secret)).await?;
+            self.config.links.invitation(&secret)
+        };
+        change.commit().await?;
+        Ok(Some(Email::invitation(&text.by, &text.team, &link, text.expires_at)))
     }
 }
 

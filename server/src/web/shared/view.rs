@@ -9,7 +9,7 @@ use crate::web::plain::{BRAND, Text, alert};
 const SEND_CODE: &str = r#"<p>This link is for one person. To open it, get a code at the e-mail address that it was sent to.</p>
 <form method="post"><button class="button primary large wide" name="action" value="send_code">Send me a code</button></form>"#;
 
-const ENTER_CODE: &str = r#"<form method="post" class="stack"><p role="status">We have sent a code to the address that this link was sent to.</p>
+const ENTER_CODE: &str = r#"<form method="post" class="stack"><p role="status">We are sending a code to the address that this link was sent to. If none comes, reload this page.</p>
 <label class="field"><span class="label">Code</span>
 <input class="input" name="code" inputmode="numeric" autocomplete="one-time-code" required autofocus/></label>
 <button class="button primary large wide" name="action" value="confirm">Open the design</button></form>

@@ -51,5 +51,6 @@ fn instance() -> Vec<Row> {
         function("operator/status", Operate, "shows In the database", empty_form),
         // E-mail is not configured here.
         function("operator/test_mail", Operate, "status 503", empty_form),
+        function("operator/allow_mail", Operate, "done", empty_form),
     ]
 }

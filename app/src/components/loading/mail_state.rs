@@ -1,0 +1,36 @@
+//! Shows what became of an e-mail, which is sent after the request that asked for it.
+
+use std::time::Duration;
+
+use leptos::prelude::*;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+
+use super::resource::PageResource;
+use crate::components::{Badge, Tone};
+use crate::model::mailing::Delivery;
+
+const POLL_INTERVAL: Duration = Duration::from_secs(2);
+
+/// Fetches a resource again for as long as one of its e-mails waits for a first result.
+pub fn refetch_while_queued<T>(resource: PageResource<T>, is_queued: fn(&T) -> bool)
+where
+    T: Clone + Send + Sync + Serialize + DeserializeOwned + 'static,
+{
+    Effect::new(move || {
+        if resource.get().is_some_and(|result| result.as_ref().is_ok_and(is_queued))
+            && let Ok(timer) = set_timeout_with_handle(move || resource.refetch(), POLL_INTERVAL)
+        {
+            on_cleanup(move || timer.clear());
+        }
+    });
+}
+
+pub fn delivery_badge(delivery: Delivery) -> AnyView {
+    let tone = match delivery {
+        Delivery::Queued | Delivery::Sent => Tone::Plain,
+        Delivery::Delayed | Delivery::Paused => Tone::Warning,
+        Delivery::Refused | Delivery::GivenUp => Tone::Danger,
+    };
+    view! { <Badge tone text=delivery.label()/> }.into_any()
+}

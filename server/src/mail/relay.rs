@@ -1,0 +1,82 @@
+//! The mail server that `QUORUM_SMTP_URL` names. It reads the same forms as lettre, whose parser cannot be called on its own.
+
+use lettre::transport::smtp::authentication::Credentials;
+use lettre::transport::smtp::client::{Tls, TlsParameters};
+use lettre::transport::smtp::extension::ClientId;
+use url::Url;
+
+/// Why a URL names no mail server. It never repeats the URL, which may hold a password.
+#[derive(Debug, thiserror::Error)]
+#[error("{0}")]
+pub struct InvalidUrl(String);
+
+pub(super) struct Relay {
+    pub host: String,
+    pub port: u16,
+    pub tls: Tls,
+    /// The name that we greet with.
+    pub hello: ClientId,
+    pub credentials: Option<Credentials>,
+}
+
+impl std::fmt::Debug for Relay {
+    fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(formatter, "{}:{}", self.host, self.port)
+    }
+}
+
+impl Relay {
+    pub fn parse(url: &str) -> Result<Self, InvalidUrl> {
+        let url = Url::parse(url).map_err(|error| InvalidUrl(error.to_string()))?;
+        let host = url.host_str().ok_or_else(|| InvalidUrl("it names no host".into()))?.trim_matches(['[', ']']).to_owned();
+        // The certificate authorities are those of the system's store.
+        let parameters = || TlsParameters::new(host.clone()).map_err(|error| InvalidUrl(error.to_string()));
+        let mode = url.query_pairs().find(|(name, _)| name == "tls").map(|(_, mode)| mode);
+        let (port, tls) = match (url.scheme(), mode.as_deref()) {
+            ("smtp", None) => (25, Tls::None),
+            ("smtp", Some("required")) => (587, Tls::Required(parameters()?)),
+            ("smtp", Some("opportunistic")) => (587, Tls::Opportunistic(parameters()?)),
+            ("smtps", _) => (465, Tls::Wrapper(parameters()?)),
+            ("smtp", Some(_)) => return Err(InvalidUrl("tls is neither required nor opportunistic".into())),
+            _ => return Err(InvalidUrl("it begins with neither smtp:// nor smtps://".into())),
+        };
+        let hello = match url.path().trim_matches('/') {
+            "" => ClientId::default(),
+            name => ClientId::Domain(name.into()),
+        };
+        let credentials = url.password().map(|password| Credentials::new(percent_decode(url.username()), percent_decode(password)));
+        Ok(Self { port: url.port().unwrap_or(port), host, tls, hello, credentials })
+    }
+}
+
+fn percent_decode(text: &str) -> String {
+    // These three have a meaning in a form, and none in a password.
+    let escaped = text.replace('+', "%2B").replace('&', "%26").replace('=', "%3D");
+    url::form_urlencoded::parse(escaped.as_bytes()).map(|(decoded, _)| decoded).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_form_has_its_port() {
+        let forms = ["smtp://mx", "smtp://mx?tls=required", "smtp://mx/?tls=opportunistic", "smtps://mx", "smtps://[::1]:2465"];
+        let parsed = forms.map(|url| format!("{:?}", Relay::parse(url).unwrap()));
+        assert_eq!(parsed, ["mx:25", "mx:587", "mx:587", "mx:465", "::1:2465"]);
+    }
+
+    #[test]
+    fn credentials_are_decoded_and_the_path_is_our_name() {
+        let relay = Relay::parse("smtp://ada%40acme.example:a+b&c=d%2F%C3%A4@mx/quorum.acme.example").unwrap();
+        assert_eq!(relay.credentials, Some(Credentials::new("ada@acme.example".into(), "a+b&c=d/ä".into())));
+        assert_eq!(relay.hello, ClientId::Domain("quorum.acme.example".into()));
+    }
+
+    #[test]
+    fn a_refusal_does_not_repeat_the_password() {
+        for url in ["http://ada:secret@mx", "smtp://ada:secret@mx?tls=yes", "smtp://ada:secret@mx:port", "ada:secret@mx"] {
+            assert!(!Relay::parse(url).unwrap_err().to_string().contains("secret"), "{url}");
+        }
+    }
+}
