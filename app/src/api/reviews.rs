@@ -26,9 +26,19 @@ pub async fn set_section_viewed(proposal: ProposalId, wording: String, viewed: b
 }
 
 #[server(prefix = "/rpc", endpoint = "reviews/submit")]
-pub async fn submit_review(proposal: ProposalId, revision: i32, verdict: Verdict, summary: String) -> Result<ReviewId, AppError> {
+pub async fn submit_review(
+    proposal: ProposalId,
+    revision: i32,
+    verdict: Verdict,
+    summary: String,
+    sent: Option<i64>,
+) -> Result<ReviewId, AppError> {
     let (request, backend) = super::context()?;
-    backend.submit_review(&request.require_caller()?, proposal, revision, verdict, &summary).await
+    let caller = request.require_caller()?;
+    if let Some(sent) = sent {
+        backend.require_same_revision(&caller, proposal, revision, sent).await?;
+    }
+    backend.submit_review(&caller, proposal, revision, verdict, &summary).await
 }
 
 #[server(prefix = "/rpc", endpoint = "reviews/carry")]
@@ -70,6 +80,12 @@ pub async fn override_requirement(
 ) -> Result<(), AppError> {
     let (request, backend) = super::context()?;
     backend.override_requirement(&request.require_caller()?, proposal, revision, requirement, &reason).await
+}
+
+#[server(prefix = "/rpc", endpoint = "reviews/name_authors")]
+pub async fn name_authors(proposal: ProposalId, seq: i64, emails: String) -> Result<(), AppError> {
+    let (request, backend) = super::context()?;
+    backend.name_authors(&request.require_caller()?, proposal, seq, &emails).await
 }
 
 #[server(prefix = "/rpc", endpoint = "reviews/take_back_override")]

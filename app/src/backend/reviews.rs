@@ -60,4 +60,12 @@ pub trait Reviews: Send + Sync {
 
     /// Removes an override. Role: admin. Conflicts: `not-overridden`.
     async fn remove_override(&self, caller: &Caller, proposal: ProposalId, requirement: RequirementName) -> Result<()>;
+
+    /// Names the members who wrote the text that browsers sent back, up to `seq`, after a restore from a backup. `emails` is separated by
+    /// commas. Role: admin. Conflicts: `authors-known`.
+    async fn name_authors(&self, caller: &Caller, proposal: ProposalId, seq: i64, emails: &str) -> Result<()>;
+
+    /// Checks that a revision is the one sent at this Unix time, because a restore from a backup gives out numbers again.
+    /// Conflicts: `revision-lost`.
+    async fn require_same_revision(&self, caller: &Caller, proposal: ProposalId, revision: i32, sent: i64) -> Result<()>;
 }

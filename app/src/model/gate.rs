@@ -84,10 +84,12 @@ pub enum RequirementName {
     BaseCurrent,
     /// Every high-risk question is met or not applicable.
     PracticesMet,
+    /// An admin has named who wrote the text that browsers sent back after a restore from a backup. Listed only while it is unmet.
+    AuthorsKnown,
 }
 
 impl RequirementName {
-    /// Every requirement, in display order.
+    /// The requirements that every gate lists, in display order.
     pub const ALL: [Self; 9] = [
         Self::InReview,
         Self::Approved,
@@ -112,6 +114,7 @@ impl RequirementName {
             Self::TextAsRevised => "text_as_revised",
             Self::BaseCurrent => "base_current",
             Self::PracticesMet => "practices_met",
+            Self::AuthorsKnown => "authors_known",
         }
     }
 
@@ -127,12 +130,13 @@ impl RequirementName {
             Self::TextAsRevised => "Text matches the latest revision",
             Self::BaseCurrent => "Up to date with the accepted text",
             Self::PracticesMet => "Practices met",
+            Self::AuthorsKnown => "Authors known",
         }
     }
 
     /// Returns whether an admin may override it. Only matters of opinion qualify, never that the merged text is the reviewed text.
     pub fn can_be_overridden(self) -> bool {
-        !matches!(self, Self::InReview | Self::TextAsRevised | Self::BaseCurrent)
+        !matches!(self, Self::InReview | Self::TextAsRevised | Self::BaseCurrent | Self::AuthorsKnown)
     }
 }
 
@@ -140,7 +144,8 @@ impl std::str::FromStr for RequirementName {
     type Err = String;
 
     fn from_str(word: &str) -> Result<Self, String> {
-        Self::ALL.into_iter().find(|name| name.as_str() == word).ok_or_else(|| format!("“{word}” is not a requirement"))
+        let mut names = Self::ALL.into_iter().chain([Self::AuthorsKnown]);
+        names.find(|name| name.as_str() == word).ok_or_else(|| format!("“{word}” is not a requirement"))
     }
 }
 
@@ -164,6 +169,8 @@ pub struct GateFacts {
     pub after_operator_reset: Vec<usize>,
     /// The authors of the newest revision.
     pub authors: Vec<AccountId>,
+    /// The people whose browsers sent back text after a restore from a backup, as long as its authors are unknown.
+    pub returned_by: Vec<Person>,
     /// The reviewers that the newest revision is waiting for.
     pub awaited_reviewers: Vec<Person>,
     /// The people who started open blocking threads, with the number of threads each.
@@ -248,7 +255,8 @@ impl Gate {
             requirements::base_current(facts),
             practices::practices_met(facts),
         ];
-        Self { requirements: evaluated.into_iter().map(|requirement| requirement.with_override(facts)).collect() }
+        let evaluated = requirements::authors_known(facts).into_iter().chain(evaluated);
+        Self { requirements: evaluated.map(|requirement| requirement.with_override(facts)).collect() }
     }
 
     /// Returns whether nothing blocks the merge.

@@ -139,6 +139,17 @@ pub struct ReviewBoard {
     pub arrived: Option<super::incoming::IncomingChanges>,
     /// `None` before the first revision.
     pub shares: Option<super::share::Shares>,
+    /// Only for admins, and only while the gate waits for them to name authors.
+    pub returned: Option<ReturnedText>,
+}
+
+/// Text that browsers sent back after a restore from a backup, and whose authors are unknown.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ReturnedText {
+    /// The seq of its last edit.
+    pub seq: i64,
+    /// The e-mail addresses of the people whose browsers sent it.
+    pub senders: Vec<String>,
 }
 
 impl ReviewBoard {

@@ -4,7 +4,7 @@ use std::collections::HashMap;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicI64, Ordering};
 
-use app::model::ids::{AccountId, ProposalId};
+use app::model::ids::ProposalId;
 use tokio::sync::{mpsc, oneshot, watch};
 use tokio::task::JoinHandle;
 use tokio::time::{Instant, MissedTickBehavior, interval, sleep_until};
@@ -22,12 +22,14 @@ use super::registry::SharedState;
 use super::remote_message::RemoteMessage;
 use super::session::WritingSession;
 use super::{RoomError, Rooms, wire};
-use crate::db::log::{self as db, DocumentState};
+use crate::db::log::DocumentState;
 
+use ownership::Ownership;
 use remote::RemoteRooms;
 
 mod committing;
 mod maintenance;
+mod ownership;
 mod peers;
 mod remote;
 mod requests;
@@ -48,8 +50,7 @@ pub(super) struct Room {
     state: DocumentState,
     /// When the database was asked for the latest state that was reported.
     state_asked_at: Option<Instant>,
-    /// The owner of each Yjs client. A client with structs but no owner belongs to the server.
-    owners: HashMap<u64, AccountId>,
+    owners: Ownership,
     /// The seq of each cause that was applied while the room was open.
     applied_causes: HashMap<String, i64>,
     peers: HashMap<u64, PeerState>,
@@ -291,15 +292,15 @@ async fn commit_outcome(pending_commit: &mut Option<oneshot::Receiver<CommitOutc
 }
 
 /// Loads a document and the owners of its Yjs clients.
-async fn load(shared: &SharedState, id: ProposalId) -> Result<(log::LoadedDocument, HashMap<u64, AccountId>), RoomError> {
+async fn load(shared: &SharedState, id: ProposalId) -> Result<(log::LoadedDocument, Ownership), RoomError> {
     // The semaphore is never closed, so this cannot fail.
     let _permit = shared.load_permits.acquire().await.ok();
     let work = async {
         let mut connection = shared.db.acquire().await?;
         let loaded = log::load(&mut connection, id).await?;
-        let owners = db::list_client_owners(&mut *connection, id).await?;
+        let owners = Ownership::load(&mut connection, id).await?;
         shared.metrics.damaged.inc_by(loaded.damaged);
-        Ok::<_, LogError>((loaded, owners.into_iter().collect()))
+        Ok::<_, LogError>((loaded, owners))
     };
     work.await.map_err(|error| {
         tracing::warn!(document = %id, %error, "failed to open a document");

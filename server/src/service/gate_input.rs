@@ -22,6 +22,8 @@ pub(super) struct GateInput {
     pub reviews: Vec<db::reviews::ReviewRow>,
     /// The due date for reviews of the newest revision.
     pub due: Option<String>,
+    /// The senders behind `facts.returned_by`.
+    pub senders: Vec<db::returned_edits::Sender>,
 }
 
 impl GateInput {
@@ -52,6 +54,7 @@ pub(super) async fn load_gate_input(
     let editorial = db::revisions::list_editorial(&mut *db, proposal).await?;
     let owners = db::owners::list_by_design(&mut *db, context.design).await?;
     let by_section = policy.cover == ApprovalScope::BySection || !owners.is_empty();
+    let senders = db::returned_edits::list_senders(&mut *db, proposal).await?;
     let facts = GateFacts {
         policy,
         accepted: if by_section { load_bases(&mut *db, context, &revisions).await? } else { Vec::new() },
@@ -63,6 +66,7 @@ pub(super) async fn load_gate_input(
         verdicts: reviews.iter().map(|review| review.submitted.clone()).collect::<Vec<SubmittedVerdict>>(),
         after_operator_reset: (0..reviews.len()).filter(|index| reviews[*index].after_operator_reset).collect(),
         authors: authors.iter().filter_map(|author| author.id).collect::<Vec<AccountId>>(),
+        returned_by: senders.iter().map(|sender| sender.person.clone()).collect(),
         awaited_reviewers: db::reviews::list_awaited(&mut *db, proposal).await?,
         blocking: db::threads::count_blocking_by_creator(&mut *db, proposal).await?,
         practices,
@@ -72,7 +76,7 @@ pub(super) async fn load_gate_input(
         base: context.base,
         version: context.version,
     };
-    Ok(GateInput { facts, reviews, due: context.due.map(|due| due.to_string()) })
+    Ok(GateInput { facts, reviews, due: context.due.map(|due| due.to_string()), senders })
 }
 
 /// Loads the gate's input as if the live text equalled the newest revision, without reading the live text.

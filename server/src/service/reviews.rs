@@ -20,6 +20,7 @@ use crate::db;
 use crate::db::context::ProposalContext;
 use crate::db::inbox::DoneFilter;
 
+mod after_restore;
 mod board;
 mod carry_forward;
 mod decline;
@@ -53,6 +54,8 @@ port::implement!(Reviews {
     fn dismiss_review(caller: &Caller, review: ReviewId, reason: &str) -> ();
     fn override_requirement(caller: &Caller, proposal: ProposalId, revision: i32, requirement: RequirementName, reason: &str) -> ();
     fn remove_override(caller: &Caller, proposal: ProposalId, requirement: RequirementName) -> ();
+    fn name_authors(caller: &Caller, proposal: ProposalId, seq: i64, emails: &str) -> ();
+    fn require_same_revision(caller: &Caller, proposal: ProposalId, revision: i32, sent: i64) -> ();
 });
 
 impl Service {
@@ -69,7 +72,9 @@ impl Service {
         let requested = db::reviews::list_requests(&self.db, proposal).await?;
         let commented = db::threads::find_last_commented_revision(&self.db, proposal, caller.account).await?;
         let pending_turns = db::inbox::list_open_turns(&self.db, proposal).await?.into_iter().map(board::pending_turn).collect();
-        Ok(ReviewBoard { owed: pending_turns, arrived, commented, shares, ..board::build(gate_input, requested, names, caller).await? })
+        let returned = after_restore::returned_text(&gate_input.senders).filter(|_| grant.role.may(Permission::Administer));
+        let board = board::build(gate_input, requested, names, caller).await?;
+        Ok(ReviewBoard { owed: pending_turns, arrived, commented, shares, returned, ..board })
     }
 
     async fn get_gate(&self, caller: &Caller, proposal: ProposalId) -> Result<Gate> {

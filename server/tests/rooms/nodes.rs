@@ -19,7 +19,7 @@ use nats::{Nats, Relay};
 pub mod nats;
 
 /// Starts another node with the same log and its own bus connection.
-async fn node(world: &World, address: &str, prefix: SubjectPrefix) -> World {
+pub async fn node(world: &World, address: &str, prefix: SubjectPrefix) -> World {
     let bus = Bus::with_link(NatsLink::connect(address, prefix).await.unwrap()).await;
     let rooms = Rooms::with_limits(world.db.clone(), Clock::system(), &bus, test_limits());
     World { rooms, bus, ..world.clone() }

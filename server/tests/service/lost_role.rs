@@ -70,6 +70,7 @@ refused! { &[Loss::Demoted, Loss::Removed], |scene|
     dismiss_review(scene.id("reviews").await, "On leave.") after scene.approval();
     override_requirement(scene.proposal, 1, Approved, "Urgent.");
     remove_override(scene.proposal, Approved) after scene.overridden();
+    name_authors(scene.proposal, 1, "cy@example.org") after scene.returned_text();
     answer_question(scene.proposal, "Q104", AnswerChoice::NotApplicable, "No data.", "") after scene.of_a_kind();
 
     start_thread(scene.new_thread(false));

@@ -36,6 +36,7 @@ mod practices;
 mod proposals;
 mod read_only;
 mod references;
+mod restored;
 mod reviews;
 mod revisions;
 mod sample_team;

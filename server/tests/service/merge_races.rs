@@ -236,7 +236,7 @@ async fn a_merge_and_the_search_indexer_do_not_deadlock(db: PgPool) {
     let mut blocker = world.db.begin().await.unwrap();
     sqlx::query("select from designs for no key update").execute(&mut *blocker).await.unwrap();
     let merge = world.service.merge_proposal(&world.ada, proposal, 1);
-    let (merged, indexed) = in_order(&world, blocker, merge, world.service.run_due_jobs()).await;
+    let (merged, indexed) = Box::pin(in_order(&world, blocker, merge, world.service.run_due_jobs())).await;
     assert!(merged.is_ok() && indexed.is_ok(), "{merged:?} {indexed:?}");
     let failures: Vec<String> =
         sqlx::query_scalar("select last_error from jobs where last_error is not null").fetch_all(&world.db).await.unwrap();

@@ -207,7 +207,8 @@ export class SharedText {
     if (this.#destroyed) return;
     this.#addLoaded(unsent);
     if (found) this.#resolveReady();
-    if (unsent.length > 0) this.#connection.resync();
+    // After a restore from a backup, the server may also lack text that it once acknowledged.
+    if (found || unsent.length > 0) this.#connection.resync();
     this.#connection.begin();
     this.#emitStatus();
   }

@@ -3,11 +3,13 @@ import { createEl, createIcon } from "../ui/dom.ts";
 import { formatAgo, formatDate } from "../page/relative-time.ts";
 import { writeTabUrl } from "./urls.ts";
 import type { CopySummary } from "./copies.ts";
+import type { LabelRow } from "./store.ts";
 import { pluralise, formatSize } from "./labels.ts";
 
-export function copyList(copies: readonly CopySummary[]): HTMLElement {
+/** With `download`, each complete copy gets a button that calls it. */
+export function copyList(copies: readonly CopySummary[], download?: (label: LabelRow) => void): HTMLElement {
   const list = createEl("ul", "rows linked card copies");
-  list.append(...copies.map(renderRow));
+  list.append(...copies.map((copy) => renderRow(copy, download)));
   return list;
 }
 
@@ -37,13 +39,22 @@ export function timeElement(then: number): HTMLTimeElement {
   return time;
 }
 
-function renderRow(copy: CopySummary): HTMLElement {
+function renderRow(copy: CopySummary, download?: (label: LabelRow) => void): HTMLElement {
   const item = createEl("li");
   const what = createEl("div", "grow");
   what.append(renderTitle(copy), renderDetails(copy));
   item.append(what);
   if (copy.unsent > 0) item.append(createEl("span", "badge warning dotted", `${pluralise(copy.unsent, "change")} not on the server`));
+  if (download && copy.complete && copy.label) item.append(downloadButton(copy.label, download));
   return item;
+}
+
+function downloadButton(label: LabelRow, download: (label: LabelRow) => void): HTMLElement {
+  const button = createEl("button", "button quiet compact above", "Download");
+  button.type = "button";
+  button.setAttribute("aria-label", `Download “${label.title || "Untitled"}”`);
+  button.addEventListener("click", () => download(label));
+  return button;
 }
 
 function renderTitle({ label, complete }: CopySummary): HTMLElement {

@@ -3,7 +3,7 @@ import * as Y from "yjs";
 
 import type { SuggestedEdit } from "../bridge/contract.ts";
 import type { FieldDraft } from "./field-drafts.ts";
-import { OfflineStore } from "./store.ts";
+import { OfflineStore, type LabelRow } from "./store.ts";
 import { applyEdits } from "../suggestions/apply.ts";
 import { memoryOnlyTexts, type OpenText } from "./memory-only.ts";
 
@@ -35,16 +35,18 @@ async function partsOnDisk(account: string): Promise<TextPart[]> {
   const store = await OfflineStore.open(account);
   try {
     const parts: TextPart[] = [];
-    for (const proposal of await store.unsentProposals()) {
-      const { known, unsent } = await store.load(proposal);
-      const rows = await store.loadSuggestions(proposal);
-      const updates = [...known, ...unsent.map((row) => row.update)];
-      parts.push({ proposal, updates, suggestions: new Map(rows.map(({ id, edits }) => [id, edits])) });
-    }
+    for (const proposal of await store.unsentProposals()) parts.push(await partOnDisk(store, proposal));
     return parts;
   } finally {
     store.close();
   }
+}
+
+async function partOnDisk(store: OfflineStore, proposal: string): Promise<TextPart> {
+  const { known, unsent } = await store.load(proposal);
+  const rows = await store.loadSuggestions(proposal);
+  const updates = [...known, ...unsent.map((row) => row.update)];
+  return { proposal, updates, suggestions: new Map(rows.map(({ id, edits }) => [id, edits])) };
 }
 
 function partInPage({ proposal, text, suggestions }: OpenText): TextPart {
@@ -70,6 +72,16 @@ function mergeParts(parts: readonly TextPart[]): string {
 export async function download(account: string, drafts: readonly FieldDraft[] = []): Promise<void> {
   if (drafts.length > 0) saveFile("unsent-comments.md", drafts.map(({ text }) => text).join("\n\n---\n\n"));
   for (const { proposal, text } of await unsentTexts(account)) saveFile(`unsent-${proposal}.md`, text);
+}
+
+/** Downloads one stored text. After a restore from a backup, the server may no longer have its proposal. */
+export async function downloadCopy(account: string, { proposal, design, number }: LabelRow): Promise<void> {
+  const store = await OfflineStore.open(account);
+  try {
+    saveFile(`D-${design}-P-${number}.md`, mergeParts([await partOnDisk(store, proposal)]));
+  } finally {
+    store.close();
+  }
 }
 
 function saveFile(name: string, text: string): void {

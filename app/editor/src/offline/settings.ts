@@ -1,10 +1,11 @@
 /** The "This device" section of the settings, which lists and removes offline copies. */
 import { createEl, createIcon } from "../ui/dom.ts";
-import { download } from "./download.ts";
+import { download, downloadCopy } from "./download.ts";
 import { wipe } from "./store.ts";
 import { listCopies, removeSynced, type CopySummary } from "./copies.ts";
 import { copyList, noStorageNotice } from "./copy-list.ts";
 import { pluralise, formatSize } from "./labels.ts";
+import { persistenceNotice } from "./persistence-notice.ts";
 
 /** Renders the section into `place`, with an optional status message. */
 export async function showDevice(place: HTMLElement, account: string, message = ""): Promise<void> {
@@ -15,10 +16,11 @@ export async function showDevice(place: HTMLElement, account: string, message = 
     place.replaceChildren(noStorageNotice());
     return;
   }
+  const persistence = await persistenceNotice();
   const status = createEl("p", "small muted", message);
   status.setAttribute("role", "status");
   if (copies.length === 0) {
-    place.replaceChildren(createEl("p", "muted", "Nothing on this device yet."), status);
+    place.replaceChildren(createEl("p", "muted", "Nothing on this device yet."), status, persistence);
     return;
   }
   const remove = button("button danger", "Remove copies from this device");
@@ -26,7 +28,8 @@ export async function showDevice(place: HTMLElement, account: string, message = 
   remove.addEventListener("click", () => void removeCopies(place, account, copies));
   const actions = createEl("div", "line");
   actions.append(remove, status);
-  place.replaceChildren(createEl("p", "", summary(copies)), copyList(copies), actions);
+  const list = copyList(copies, (label) => void downloadCopy(account, label));
+  place.replaceChildren(createEl("p", "", summary(copies)), list, actions, persistence);
 }
 
 /** "3 proposals, 120 KB. 2 changes are not on the server." */

@@ -13,6 +13,8 @@ use crate::model::review::Verdict;
 pub fn ReviewForm(
     proposal: ProposalId,
     #[prop(into)] revision: Signal<i32>,
+    /// The Unix time at which the revision on the screen was sent.
+    sent: Memo<Option<i64>>,
     #[prop(into)] newest: Signal<i32>,
     /// Whether the user has written in the proposal.
     #[prop(into)]
@@ -48,6 +50,7 @@ pub fn ReviewForm(
             <CallForm to=submit class="stack tight">
                 <input type="hidden" name="proposal" value=proposal.to_string()/>
                 <input type="hidden" name="revision" value=move || revision.get().to_string()/>
+                {move || sent.get().map(|sent| view! { <input type="hidden" name="sent" value=sent.to_string()/> })}
                 <fieldset class="verdict-choices">
                     <legend class="aside">"Outcome"</legend>
                     {Verdict::ALL.map(|each| verdict_option(each, verdict)).collect_view()}

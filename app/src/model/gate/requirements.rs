@@ -32,6 +32,20 @@ pub(super) fn in_review(facts: &GateFacts) -> Requirement {
     }
 }
 
+/// Returns the unmet requirement if text has no known authors, because any approval might then be an author's.
+pub(super) fn authors_known(facts: &GateFacts) -> Option<Requirement> {
+    let browsers = match facts.returned_by.len() {
+        0 => return None,
+        1 => "browser",
+        _ => "browsers",
+    };
+    let why = format!(
+        "Quorum was restored from a backup, and the {browsers} of {} sent back text that the backup lacked. Anyone may have written it.",
+        list_names(&facts.returned_by)
+    );
+    Some(unmet(RequirementName::AuthorsKnown, why, "An admin can name its authors. Approvals wait until then."))
+}
+
 /// Checks that no revision has a current request for changes.
 pub(super) fn no_changes_requested(facts: &GateFacts) -> Requirement {
     let name = RequirementName::NoChangesRequested;

@@ -48,6 +48,7 @@ fn owned() -> Vec<Owner> {
 fn ready() -> GateFacts {
     GateFacts {
         after_operator_reset: Vec::new(),
+        returned_by: Vec::new(),
         policy: Policy::default(),
         editorial: vec![],
         accepted: vec![],

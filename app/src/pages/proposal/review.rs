@@ -1,5 +1,6 @@
 //! The Review tab: the diff, the reviews and the gate.
 
+mod authors_form;
 mod carry_approval;
 mod comparison;
 mod decline;
@@ -15,6 +16,7 @@ use leptos::prelude::*;
 use leptos_router::hooks::use_query_map;
 use leptos_router::params::ParamsMap;
 
+use self::authors_form::AuthorsForm;
 use self::carry_approval::CarryApprovalForm;
 use self::comparison::ComparisonColumn;
 use self::decline::DeclineForm;
@@ -33,7 +35,7 @@ use crate::components::{
     WatchButton,
 };
 use crate::error::Result;
-use crate::model::gate::Requirement;
+use crate::model::gate::{Requirement, RequirementName};
 use crate::model::ids::{AccountId, ProposalId};
 use crate::model::proposal::ProposalState;
 use crate::model::review::ReviewBoard;
@@ -154,7 +156,8 @@ fn ReviewSidebar(board: Refetchable<ReviewBoard>, revision: Memo<i32>) -> impl I
         ctx.margin.threads.refetch();
     });
     let proposal = ctx.margin.proposal;
-    let form = move || view! { <ReviewForm proposal revision newest wrote drafts read=ctx.tab_url("read") changed=on_reviewed/> };
+    let sent = sent_time(ctx, revision);
+    let form = move || view! { <ReviewForm proposal revision sent newest wrote drafts read=ctx.tab_url("read") changed=on_reviewed/> };
     view! {
         <Composer elsewhere=true/>
         {move || arrived.get().map(|arrived| view! { <UpstreamChangesNotice arrived/> })}
@@ -176,6 +179,17 @@ fn ReviewSidebar(board: Refetchable<ReviewBoard>, revision: Memo<i32>) -> impl I
     .into_any()
 }
 
+/// Returns when the revision on the screen was sent. A later revision with the same number, after a restore, does not change it.
+fn sent_time(ctx: ProposalPageContext, revision: Memo<i32>) -> Memo<Option<i64>> {
+    let sent = Memo::new(move |_| {
+        let number = revision.get();
+        untrack(|| ctx.page.with(|page| page.revisions.iter().find(|one| one.number == number).map(|one| one.at.unix_timestamp())))
+    });
+    // Read now, because a memo that is first read when the form appears might miss the lost revision.
+    sent.with_untracked(|_| ());
+    sent
+}
+
 /// The gate and practice questions, with their actions.
 #[component]
 fn MergeRequirements(board: Refetchable<ReviewBoard>, role: Memo<Role>, newest: Memo<i32>, changed: Callback<()>) -> impl IntoView {
@@ -183,7 +197,11 @@ fn MergeRequirements(board: Refetchable<ReviewBoard>, role: Memo<Role>, newest: 
     let gate = Memo::new(move |_| board.with(|board| board.gate.clone()));
     let summary = Memo::new(move |_| board.with(|board| board.practices.clone()));
     let asked = Memo::new(move |_| summary.with(Option::is_some));
+    let returned = Memo::new(move |_| board.with(|board| board.returned.clone()));
     let actions = Callback::new(move |requirement: Requirement| {
+        if requirement.name == RequirementName::AuthorsKnown {
+            return returned.get().map(|returned| view! { <AuthorsForm returned proposal=ctx.margin.proposal changed/> }).into_any();
+        }
         let link = requirement_link(&requirement, ctx);
         let may = role.get().may(Permission::Administer);
         let overriding = may.then(|| view! { <OverrideForm requirement proposal=ctx.margin.proposal revision=newest.get() changed/> });

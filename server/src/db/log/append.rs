@@ -7,7 +7,7 @@ use uuid::Uuid;
 
 use super::checksum;
 use crate::db::checkpoints::{self, CheckpointReason, ReplacedText};
-use crate::db::{history, suggestions};
+use crate::db::{history, returned_edits, suggestions};
 
 /// The rows of one batch, as the column arrays that the statement takes.
 #[derive(Debug, Default)]
@@ -38,6 +38,8 @@ pub struct Batch {
     pub claim_nth: Vec<i32>,
     /// Texts to save as checkpoints: the document, the row that replaces the text, and the text with its history entry.
     pub replaced_texts: Vec<(Uuid, i32, Box<ReplacedText>)>,
+    /// Rows that browsers sent back after a restore: the document, the row's position and its Yjs clients.
+    pub returned: Vec<(Uuid, i32, Vec<u64>)>,
 }
 
 impl Batch {
@@ -85,6 +87,19 @@ impl Batch {
     /// Saves the text from before the last row as a checkpoint.
     pub fn push_replaced_text(&mut self, document: ProposalId, replaced: Box<ReplacedText>) {
         self.replaced_texts.push((document.0, self.nth.last().copied().unwrap_or(1), replaced));
+    }
+
+    /// Marks the last row as sent back after a restore, with the clients that it begins or continues.
+    pub fn push_returned(&mut self, document: ProposalId, clients: Vec<u64>) {
+        self.returned.push((document.0, self.nth.last().copied().unwrap_or(1), clients));
+    }
+
+    /// Returns whether anything must be written with the rows, in the same transaction.
+    fn has_side_effects(&self) -> bool {
+        self.cause.iter().any(Option::is_some)
+            || self.base.iter().any(Option::is_some)
+            || !self.replaced_texts.is_empty()
+            || !self.returned.is_empty()
     }
 }
 
@@ -170,7 +185,7 @@ pub async fn append_plain(db: &mut PgConnection, plain: &PlainBatch, at: OffsetD
 /// Appends a batch for all documents in one statement, and so in one transaction and one round trip.
 /// A document's rows are all written or all rejected, because a later row may depend on an earlier row.
 pub async fn append(db: &mut PgConnection, batch: &Batch, at: OffsetDateTime) -> sqlx::Result<Vec<AppendOutcome>> {
-    if batch.cause.iter().all(Option::is_none) && batch.base.iter().all(Option::is_none) && batch.replaced_texts.is_empty() {
+    if !batch.has_side_effects() {
         return append_rows(db, batch, at).await;
     }
     let mut tx = db.begin().await?;
@@ -215,6 +230,10 @@ async fn write_side_effects(db: &mut PgConnection, batch: &Batch, appended: &[Ap
         let (checkpoint, history_entry) = replaced.to_checkpoint(ProposalId(*document), seq, at);
         checkpoints::insert_permanent(&mut *db, &checkpoint, CheckpointReason::Replaced).await?;
         history::insert(&mut *db, history_entry).await?;
+    }
+    for (document, nth, clients) in &batch.returned {
+        let Some(index) = documents.iter().position(|one| one == document) else { continue };
+        returned_edits::insert(&mut *db, ProposalId(*document), heads[index] - rows[index] + i64::from(*nth), clients).await?;
     }
     Ok(())
 }

@@ -24,6 +24,8 @@ pub struct PendingRow {
     pub claims: Vec<u64>,
     /// The previous text, if it must be saved as a checkpoint.
     pub replaced_text: Option<Box<ReplacedText>>,
+    /// The row's Yjs clients, if a browser sent it back after a restore. Then `account` is only its sender, and claims nothing.
+    pub returned: Option<Vec<u64>>,
 }
 
 /// One room's rows for a batch. Each room has at most one request outstanding, so the number of rooms bounds the channel.
@@ -44,6 +46,7 @@ impl CommitRequest {
                 && row.base.is_none()
                 && row.claims.is_empty()
                 && row.replaced_text.is_none()
+                && row.returned.is_none()
         };
         self.rows.iter().all(plain)
     }
@@ -101,6 +104,9 @@ pub fn build_batch(requests: &[CommitRequest], committer: Uuid) -> Batch {
             batch.push_row(request.document, &row.bytes, row.account, row.by_server, row.cause.clone(), row.base);
             if let Some(before) = &row.replaced_text {
                 batch.push_replaced_text(request.document, before.clone());
+            }
+            if let Some(clients) = &row.returned {
+                batch.push_returned(request.document, clients.clone());
             }
             let Some(account) = row.account else { continue };
             for client in &row.claims {

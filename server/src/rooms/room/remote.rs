@@ -172,6 +172,7 @@ impl Room {
         if self.apply_remote_rows(rows).is_err() {
             self.needs_reload = true;
         }
+        self.refresh_owners().await;
         self.remote.buffered = self.remote.buffered.split_off(&(self.seq + 1));
     }
 
@@ -185,7 +186,7 @@ impl Room {
             }
             self.document.apply(&row.bytes, &scan)?;
             if let Some(account) = row.account {
-                self.owners.extend(scan.new_clocks.iter().map(|(client, _)| (*client, account)));
+                self.owners.record_remote(account, &scan);
             }
             self.session.record_edit(row.account, self.shared.clock.now());
             self.seq += 1;

@@ -133,7 +133,8 @@ impl Room {
         let claims = edit.account.map(|account| self.claim_clients(account, &scan)).unwrap_or_default();
         // A hold rejects an edit that a person requested, just as it rejects their typing.
         let by_server = edit.account.is_none();
-        Ok(Ok(Some(PendingRow { bytes: update.into(), account: edit.account, by_server, cause: edit.cause, base, claims, replaced_text })))
+        let (bytes, account, cause) = (update.into(), edit.account, edit.cause);
+        Ok(Ok(Some(PendingRow { bytes, account, by_server, cause, base, claims, replaced_text, returned: None })))
     }
 
     /// Captures the current text. It can include uncommitted edits, because the checkpoint is only committed if they are.
@@ -155,7 +156,7 @@ impl Room {
     fn unused_client(&self) -> u64 {
         loop {
             let client = random_client();
-            if self.document.clock(client) == 0 && !self.owners.contains_key(&client) {
+            if self.document.clock(client) == 0 && !self.owners.accounts.contains_key(&client) {
                 return client;
             }
         }

@@ -18,6 +18,8 @@ use crate::rooms::wire;
 /// What to do with an edit.
 enum EditAction {
     Apply,
+    /// Apply it without authors, because it may hold other people's edits that a restore has lost.
+    ApplyReturned,
     /// The document already contains it.
     AlreadyKnown,
     /// The sender may not write. Message 102 carries the reason.
@@ -41,7 +43,8 @@ impl Room {
             return Ok(());
         };
         match self.classify(peer, &update, &scan, is_step2)? {
-            EditAction::Apply => self.accept(peer, frame, &update, &scan, is_step2)?,
+            EditAction::Apply => self.accept(peer, frame, &update, &scan, is_step2, false)?,
+            EditAction::ApplyReturned => self.accept(peer, frame, &update, &scan, is_step2, true)?,
             EditAction::AlreadyKnown => self.push_from_peer(peer, frame, None, is_step2),
             EditAction::Refuse(reason) => self.refuse(peer, reason),
             EditAction::MissingDependencies => self.handle_missing(peer),
@@ -67,16 +70,13 @@ impl Room {
         if let Some(reason) = refusal {
             return Ok(EditAction::Refuse(reason));
         }
-        let account = connection.identity.account;
-        if !scan
-            .new_clocks
-            .iter()
-            .all(|(client, _)| self.owners.get(client).map_or(self.document.clock(*client) == 0, |owner| *owner == account))
-        {
+        let (account, has_skipped, has_gap) = (connection.identity.account, connection.has_skipped(), connection.has_gap());
+        let is_returned = is_step2 && self.is_returned(account, scan)?;
+        if !scan.new_clocks.iter().all(|(client, _)| self.may_continue(account, *client, is_returned)) {
             // Another process may have appended rows that this room has not read yet.
             return Ok(if self.remote.is_linked() { EditAction::MissingDependencies } else { EditAction::Refuse("client") });
         }
-        if connection.has_skipped() && !is_step2 {
+        if has_skipped && !is_step2 {
             return Ok(EditAction::AfterGap);
         }
         if scan.has_missing {
@@ -89,11 +89,22 @@ impl Room {
         if self.shared.uncommitted.load(Ordering::Relaxed) + update.len() > limits.uncommitted_bytes {
             return Ok(EditAction::Close(CloseReason::TRY_LATER));
         }
-        Ok(if connection.has_gap() && !is_step2 { EditAction::AfterGap } else { EditAction::Apply })
+        if has_gap && !is_step2 {
+            return Ok(EditAction::AfterGap);
+        }
+        Ok(if is_returned { EditAction::ApplyReturned } else { EditAction::Apply })
     }
 
     /// Applies an edit and immediately removes any forbidden characters.
-    fn accept(&mut self, peer: u64, frame: u64, update: &Bytes, scan: &UpdateScan<'_>, is_step2: bool) -> Result<(), Damaged> {
+    fn accept(
+        &mut self,
+        peer: u64,
+        frame: u64,
+        update: &Bytes,
+        scan: &UpdateScan<'_>,
+        is_step2: bool,
+        is_returned: bool,
+    ) -> Result<(), Damaged> {
         let Some(connection) = self.peers.get(&peer) else { return Ok(()) };
         let account = connection.identity.account;
         let bytes = if is_step2 {
@@ -108,8 +119,9 @@ impl Room {
             by_server: false,
             cause: None,
             base: None,
-            claims: self.claim_clients(account, scan),
+            claims: if is_returned { Vec::new() } else { self.claim_clients(account, scan) },
             replaced_text: None,
+            returned: is_returned.then(|| self.return_clients(scan)),
         });
         self.push_from_peer(peer, frame, row, is_step2);
         if scan.has_forbidden_chars
@@ -123,6 +135,7 @@ impl Room {
                 base: None,
                 claims: Vec::new(),
                 replaced_text: None,
+                returned: None,
             };
             self.push(QueueEntry { row: Some(row), ..QueueEntry::default() });
         }
@@ -134,7 +147,7 @@ impl Room {
         // An edit that only deletes has no structs, but its account is still an author.
         let deletion_client = scan.new_clocks.is_empty().then(|| db::deletion_client(account));
         let clients = scan.new_clocks.iter().map(|(client, _)| *client).chain(deletion_client);
-        clients.filter(|client| self.owners.insert(*client, account).is_none()).collect()
+        clients.filter(|client| self.owners.accounts.insert(*client, account).is_none()).collect()
     }
 
     /// Queues the result of a peer's frame.

@@ -77,6 +77,12 @@ pub(crate) enum Event {
     OverrideRemoved {
         requirement: RequirementName,
     },
+    /// An admin said who wrote the text that browsers sent back after a restore from a backup.
+    #[serde(rename = "named_authors")]
+    AuthorsNamed {
+        accounts: Vec<AccountId>,
+        names: Vec<String>,
+    },
     /// `None` means the team's policy.
     #[serde(rename = "policy")]
     PolicySet {
@@ -143,6 +149,9 @@ impl Event {
                 format!("overrode “{}” for revision {revision} of {it}: {reason}", requirement.title())
             }
             Self::OverrideRemoved { requirement } => format!("removed the override of “{}” for {it}", requirement.title()),
+            Self::AuthorsNamed { names, .. } => {
+                format!("recorded that {} wrote the text of {it} that the backup lacked", join_with_others(names.clone(), 0))
+            }
             Self::PolicySet { own: Some(policy) } => format!("gave it its own rules: a merge needs {}", policy.describe()),
             Self::PolicySet { own: None } => "switched it back to the team's rules".into(),
             Self::OwnerChanged { heading, name, owns: true } => format!("made {name} an owner of “{heading}”"),
@@ -170,6 +179,7 @@ impl Event {
             self,
             Self::Overrode { .. }
                 | Self::OverrideRemoved { .. }
+                | Self::AuthorsNamed { .. }
                 | Self::PolicySet { .. }
                 | Self::OwnerChanged { .. }
                 | Self::Labelled { .. }

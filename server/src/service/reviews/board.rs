@@ -33,6 +33,7 @@ pub(super) async fn build(
         practices: gate_input.facts.practices.as_deref().filter(|asked| !asked.is_empty()).map(summary),
         arrived: None,
         shares: None,
+        returned: None,
     };
     run_cpu(length, board).await
 }

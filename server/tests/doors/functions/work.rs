@@ -149,6 +149,9 @@ fn reviews() -> Vec<Row> {
         function("reviews/take_back_override", Administer, "conflict not-overridden", |ids| {
             form(&[("proposal", &ids.proposal), ("requirement", "approved")])
         }),
+        function("reviews/name_authors", Administer, "invalid emails", |ids| {
+            form(&[("proposal", &ids.proposal), ("seq", "1"), ("emails", "")])
+        }),
         function("reviews/dismiss", Administer, "invalid reason", |ids| form(&[("review", &ids.review), ("reason", "")])),
     ]
 }

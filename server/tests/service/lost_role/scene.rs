@@ -51,6 +51,11 @@ impl Scene {
         self.world.write(&self.world.ada, self.proposal, &TEXT.replace("twice", "two times")).await;
     }
 
+    /// A browser has sent back the first edit after a restore from a backup.
+    pub async fn returned_text(&self) {
+        server::db::returned_edits::insert(&self.world.db, self.proposal, 1, &[]).await.unwrap();
+    }
+
     pub async fn approved_and_edited(&self) {
         self.approval().await;
         self.edited().await;

@@ -36,6 +36,11 @@ fn stored_rows_keep_their_format_and_have_a_sentence() {
             "overrode “No changes requested” for revision 2 of P-3: On leave.",
         ),
         ("took_back_override", json!({ "requirement": "approved" }), "removed the override of “Approved” for P-3"),
+        (
+            "named_authors",
+            json!({ "accounts": [], "names": ["Ada", "Bo"] }),
+            "recorded that Ada and Bo wrote the text of P-3 that the backup lacked",
+        ),
         ("policy", json!({ "own": null }), "switched it back to the team's rules"),
         ("owner", json!({ "heading": "Storage", "name": "@security", "owns": true }), "made @security an owner of “Storage”"),
         ("owner", json!({ "heading": "Storage", "name": "Bo", "owns": false }), "removed Bo as an owner of “Storage”"),

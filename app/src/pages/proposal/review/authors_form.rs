@@ -1,0 +1,41 @@
+//! Naming who wrote the text that browsers sent back after a restore from a backup, which admins do.
+
+use leptos::prelude::*;
+
+use crate::api::reviews::NameAuthors;
+use crate::components::{Call, CallError, CallForm, SubmitButton};
+use crate::model::ids::ProposalId;
+use crate::model::review::ReturnedText;
+
+/// Shown below the requirement that the authors are known.
+#[component]
+pub(super) fn AuthorsForm(
+    returned: ReturnedText,
+    proposal: ProposalId,
+    /// Called on success.
+    changed: Callback<()>,
+) -> impl IntoView {
+    let name = Call::<NameAuthors>::new();
+    Effect::new(move |_| {
+        if matches!(name.value().get(), Some(Ok(()))) {
+            changed.run(());
+        }
+    });
+    view! {
+        <details class="fold">
+            <summary>"Name the authors"</summary>
+            <CallForm to=name class="stack tight">
+                <input type="hidden" name="proposal" value=proposal.to_string()/>
+                <input type="hidden" name="seq" value=returned.seq.to_string()/>
+                <label class="field">
+                    <span class="label">"E-mail addresses of everyone who wrote since the backup"</span>
+                    <input class="input" name="emails" type="email" multiple required autocomplete="off" value=returned.senders.join(",")/>
+                </label>
+                <p class="muted">"Separate them with commas. Their approvals will not count, and this cannot be undone."</p>
+                <CallError of=name.value()/>
+                <div class="line"><SubmitButton pending=name.pending()>"Record as authors"</SubmitButton></div>
+            </CallForm>
+        </details>
+    }
+    .into_any()
+}
