@@ -2,29 +2,36 @@
 
 use clap::{Parser, Subcommand};
 
-use crate::config::{DatabaseConfig, LogConfig, ServeConfig};
+use crate::config::{ConfigError, DatabaseConfig, LogConfig, ServeConfig};
 use crate::web::assets::Site;
 
 mod account;
 mod audit;
+mod backup;
+mod check;
 mod database;
 mod gate;
 pub mod io;
 mod log;
 mod migrate;
 mod model;
+mod probe;
 mod provider;
+mod ready;
 mod serve;
+mod settings;
 mod sign_in;
 mod team;
 mod token;
 mod traces;
 
+pub use settings::parse;
+
 /// Write design documents together, review them, approve them, merge them.
 ///
-/// One server and PostgreSQL. Every setting is a flag and an environment variable.
+/// One server and PostgreSQL. Every setting is a flag, an environment variable and a line in the settings file.
 #[derive(Debug, Parser)]
-#[command(name = "quorum", version, max_term_width = 110)]
+#[command(name = "quorum", version, max_term_width = 110, arg = settings::file_argument())]
 pub struct Cli {
     #[command(flatten)]
     database: DatabaseConfig,
@@ -32,14 +39,34 @@ pub struct Cli {
     log: LogConfig,
     #[command(subcommand)]
     command: Command,
+    #[arg(skip)]
+    findings: settings::Findings,
 }
 
 #[derive(Debug, Subcommand)]
 enum Command {
     /// Migrate the database, then serve pages, the REST API and sockets
     Serve(Box<ServeConfig>),
+    /// Try the settings of `serve`, and name those that are wrong
+    ///
+    /// Tries the database, its schema and clock, the store of pictures, the bus, mail and the public URL. It changes no data.
+    ///
+    /// Exits with 0 if no line is wrong, and 1 otherwise.
+    Check(Box<check::CheckArgs>),
+    /// Ask the server on this machine whether it is ready
+    ///
+    /// Exits with 0 if it is, and 1 otherwise.
+    Ready(ready::ReadyArgs),
     /// Migrate the database and exit
-    Migrate,
+    Migrate(migrate::MigrateArgs),
+    /// Write all data and pictures to one file, while the server runs
+    ///
+    /// Exits with 0 if the backup is complete, 1 if it was written but lacks pictures, and 2 if it failed.
+    Backup(backup::BackupArgs),
+    /// Fill an empty database from a backup, or prove with --drill that it could be done
+    ///
+    /// Exits with 0 if all is well, 1 if the data was restored but already had faults, and 2 if the restore failed.
+    Restore(backup::restore::RestoreArgs),
     /// Create and suspend accounts, and set passwords
     #[command(subcommand)]
     Account(account::AccountCommand),
@@ -75,7 +102,7 @@ enum Command {
 pub enum CliError {
     /// A setting is invalid.
     #[error(transparent)]
-    Config(#[from] crate::config::ConfigError),
+    Config(#[from] ConfigError),
     #[error("{0}")]
     Database(String),
     /// A use case returned an error.
@@ -94,10 +121,15 @@ impl From<crate::service::Error> for CliError {
 
 /// Runs a command; `site` is what `serve` serves under `/pkg`. Returns false if the command is a check that did not pass.
 pub async fn run(cli: Cli, site: fn() -> Site) -> Result<bool, CliError> {
-    let traces = log::start(&cli.log)?;
+    // `check` reports on the settings itself, and a log would only repeat its lines.
+    let traces = if matches!(cli.command, Command::Check(_)) { None } else { start(&cli)? };
     let passed = match cli.command {
         Command::Serve(settings) => serve::run(&cli.database, *settings, site()).await.map(done),
-        Command::Migrate => database::connect(&cli.database).await.map(|_| true),
+        Command::Check(arguments) => Box::pin(check::run(&cli.database, &cli.log, &cli.findings, *arguments)).await,
+        Command::Ready(arguments) => ready::run(arguments).await,
+        Command::Migrate(arguments) => migrate::run(&cli.database, arguments).await,
+        Command::Backup(arguments) => Box::pin(backup::run(&cli.database, arguments)).await,
+        Command::Restore(arguments) => Box::pin(backup::restore::run(&cli.database, arguments)).await,
         Command::Account(command) => account::run(&cli.database, command).await.map(done),
         Command::Provider(command) => provider::run(&cli.database, command).await.map(done),
         Command::SignIn(command) => sign_in::run(&cli.database, command).await.map(done),
@@ -111,6 +143,20 @@ pub async fn run(cli: Cli, site: fn() -> Site) -> Result<bool, CliError> {
         traces.finish().await;
     }
     passed
+}
+
+/// Starts logging, unless a setting is invalid.
+fn start(cli: &Cli) -> Result<Option<traces::Traces>, ConfigError> {
+    let invalid: Vec<&str> = cli.findings.invalid.iter().map(|(_, error)| error.0.as_str()).collect();
+    if !invalid.is_empty() {
+        return Err(ConfigError(invalid.join("\n")));
+    }
+    let traces = log::start(&cli.log)?;
+    // Only a warning, so that an older version still starts with a newer version's settings.
+    for unknown in &cli.findings.unknown {
+        tracing::warn!("{}", unknown.message);
+    }
+    Ok(traces)
 }
 
 /// The result of a command that is not a check.

@@ -1,6 +1,6 @@
-//! Settings. Each is a flag and an environment variable, validated at startup with an error that says what to change.
+//! Settings. Each is a flag, a variable and a line in the settings file, validated at startup with an error that says what to change.
 
-use std::net::SocketAddr;
+use std::net::{IpAddr, SocketAddr};
 use std::str::FromStr;
 use std::time::Duration;
 
@@ -9,15 +9,20 @@ use ipnet::IpNet;
 use lettre::message::Mailbox;
 use url::Url;
 
+mod file;
 mod pictures;
 mod public_url;
 mod sockets;
+mod sources;
 
-pub use pictures::PictureConfig;
+pub use pictures::{AWS_ARGUMENT, PictureConfig};
 pub use public_url::{PublicUrl, is_loopback};
 pub use sockets::SocketLimits;
+pub use sources::{DEFAULT_SETTINGS_FILE, Found, Sources, UnknownName};
 
 use crate::mail::Mailer;
+
+pub const DEFAULT_LISTEN: &str = "127.0.0.1:3000";
 
 /// Database settings.
 #[derive(Args, Clone, Debug)]
@@ -26,6 +31,9 @@ pub struct DatabaseConfig {
     /// PostgreSQL 15 or newer: `postgres://user:password@host:port/database`
     #[arg(long, env = "DATABASE_URL", hide_env_values = true, value_name = "URL", global = true)]
     pub database_url: Option<String>,
+    /// The database's password, if it is not in the URL. Nothing in it needs escaping
+    #[arg(long, env = "DATABASE_PASSWORD", hide_env_values = true, value_name = "PASSWORD", global = true)]
+    pub database_password: Option<String>,
     /// Size of the connection pool. A few per core is enough
     #[arg(long, env = "QUORUM_DATABASE_CONNECTIONS", default_value_t = 16, value_name = "N", value_parser = clap::value_parser!(u32).range(2..=1000), global = true)]
     pub database_connections: u32,
@@ -43,7 +51,7 @@ pub struct AddressConfig {
     #[arg(long, env = "QUORUM_PUBLIC_URL", value_name = "URL")]
     pub public_url: Option<PublicUrl>,
     /// Address and port to listen on
-    #[arg(long, env = "QUORUM_LISTEN", default_value = "127.0.0.1:3000", value_name = "ADDRESS:PORT")]
+    #[arg(long, env = "QUORUM_LISTEN", default_value = DEFAULT_LISTEN, value_name = "ADDRESS:PORT")]
     pub listen: SocketAddr,
 }
 
@@ -63,11 +71,15 @@ pub struct ServeConfig {
     /// Picture storage.
     #[command(flatten)]
     pub pictures: PictureConfig,
-    /// Networks of the proxies whose X-Forwarded-For is trusted, such as `10.0.0.0/8,fd00::/8`
-    #[arg(long, env = "QUORUM_TRUSTED_PROXIES", value_delimiter = ',', value_name = "NETWORKS")]
+    /// Addresses or networks of the proxies whose X-Forwarded-For is trusted, such as `127.0.0.1,10.0.0.0/8,fd00::/8`
+    #[arg(long, env = "QUORUM_TRUSTED_PROXIES", value_delimiter = ',', value_name = "NETWORKS", value_parser = parse_network)]
     pub trusted_proxies: Vec<IpNet>,
-    /// NATS server that connects several processes on one database, such as `nats://host:4222`. Not needed for a single process. The
-    /// database stays the source of truth: if the bus is down or loses messages, pages only update more slowly
+    /// Tell browsers to use only https for all subdomains of the public URL's host too, for a year
+    #[arg(long, env = "QUORUM_HSTS_SUBDOMAINS", value_parser = clap::builder::BoolishValueParser::new())]
+    pub hsts_subdomains: bool,
+    /// NATS server that connects several processes on one database, such as `nats://host:4222`, `nats://user:password@host` or
+    /// `tls://token@host`. Separate the servers of a cluster with commas. Not needed for a single process. The database
+    /// stays the source of truth: if the bus is down or loses messages, pages only update more slowly
     #[arg(long, env = "QUORUM_BUS", hide_env_values = true, value_name = "URL")]
     pub bus: Option<String>,
     /// One-time code for creating the first account, at least 16 characters. Set it when several processes start on an empty database.
@@ -91,10 +103,10 @@ pub struct ServeConfig {
 #[command(next_help_heading = "Mail")]
 pub struct MailConfig {
     /// Mail server: `smtps://user:password@host`, `smtp://host:587?tls=required`, or `smtp://localhost` for a relay on this machine
-    #[arg(long, env = "QUORUM_SMTP_URL", hide_env_values = true, requires = "mail_from", value_name = "URL")]
+    #[arg(long, env = "QUORUM_SMTP_URL", hide_env_values = true, value_name = "URL")]
     pub smtp_url: Option<String>,
     /// Sender of e-mails, such as `Quorum <quorum@example.org>`
-    #[arg(long, env = "QUORUM_MAIL_FROM", requires = "smtp_url", value_name = "ADDRESS")]
+    #[arg(long, env = "QUORUM_MAIL_FROM", value_name = "ADDRESS")]
     pub mail_from: Option<Mailbox>,
 }
 
@@ -127,6 +139,12 @@ pub enum LogFormat {
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{0}")]
 pub struct ConfigError(pub String);
+
+/// Parses a network, or an address as the network that holds only it.
+fn parse_network(text: &str) -> Result<IpNet, String> {
+    let network = text.trim().parse().or_else(|_| text.trim().parse::<IpAddr>().map(|address| address.to_canonical().into()));
+    network.map_err(|_| "use an address such as 10.0.0.7, or a network such as 10.0.0.0/8".into())
+}
 
 /// Parses a set-up code, which must be too long to guess.
 fn parse_set_up_code(text: &str) -> Result<String, String> {
@@ -187,7 +205,12 @@ impl AddressConfig {
 impl MailConfig {
     /// Returns the mailer, if a mail server is configured.
     pub fn mailer(&self) -> Result<Option<Mailer>, ConfigError> {
-        let (Some(url), Some(from)) = (&self.smtp_url, &self.mail_from) else { return Ok(None) };
+        let (url, from) = match (&self.smtp_url, &self.mail_from) {
+            (Some(url), Some(from)) => (url, from),
+            (None, None) => return Ok(None),
+            (Some(_), None) => return Err(ConfigError("Mail needs a sender. Set QUORUM_MAIL_FROM or --mail-from.".into())),
+            (None, Some(_)) => return Err(ConfigError("Mail has a sender but no server. Set QUORUM_SMTP_URL or --smtp-url.".into())),
+        };
         let mail = Mailer::new(url, from.clone()).map_err(|error| {
             ConfigError(format!("QUORUM_SMTP_URL is invalid ({error}). Use the form smtps://user:password@host or smtp://localhost."))
         })?;

@@ -4,9 +4,8 @@
 
 use std::process::ExitCode;
 
-use clap::Parser;
 use rust_embed::RustEmbed;
-use server::cli::{Cli, io, run};
+use server::cli::{io, parse, run};
 use server::web::assets::Site;
 
 /// Returns the memory of closed rooms and connections to the system, which the C library's allocator does not. Configured in
@@ -27,7 +26,7 @@ const _: &[u8] = include_bytes!("../../target/site.stamp");
 
 #[tokio::main]
 async fn main() -> ExitCode {
-    match run(Cli::parse(), Site::embedded::<BuiltAssets>).await {
+    match run(parse(), Site::embedded::<BuiltAssets>).await {
         Ok(true) => ExitCode::SUCCESS,
         // A check did not pass.
         Ok(false) => ExitCode::FAILURE,

@@ -16,7 +16,7 @@ use tokio::time::timeout;
 
 use super::io::print;
 use super::{CliError, database};
-use crate::config::{DatabaseConfig, PublicUrl};
+use crate::config::{ConfigError, DatabaseConfig, PublicUrl};
 use crate::service::Links;
 use crate::web::rest::DesignGate;
 
@@ -32,7 +32,7 @@ pub struct GateArgs {
     #[arg(value_name = "TEAM/DESIGN")]
     design: DesignRef,
     /// Query this server instead of the database, such as `https://quorum.example.org`. Needs a token
-    #[arg(long, env = "QUORUM_SERVER", value_name = "URL", requires = "token")]
+    #[arg(long, env = "QUORUM_SERVER", value_name = "URL")]
     server: Option<PublicUrl>,
     /// A token that can read the team's designs, from `quorum token create --scope read`
     #[arg(long, env = "QUORUM_TOKEN", hide_env_values = true)]
@@ -94,7 +94,8 @@ struct GateRequirement {
 /// Runs the command. Returns false if the code has to wait.
 pub async fn run(settings: &DatabaseConfig, gate: GateArgs) -> Result<bool, CliError> {
     let GateArgs { design, server, token, json } = gate;
-    let text = if let Some((server, token)) = server.zip(token) {
+    let text = if let Some(server) = server {
+        let token = token.ok_or_else(|| ConfigError("--server needs a token. Set QUORUM_TOKEN or --token.".into()))?;
         fetch_gate(&server, &token, &design).await?
     } else {
         let service = database::service(settings, Links::default()).await?;

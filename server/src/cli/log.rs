@@ -9,10 +9,14 @@ use tracing_subscriber::{EnvFilter, Layer, fmt, registry};
 use super::traces::Traces;
 use crate::config::{ConfigError, LogConfig, LogFormat};
 
+pub fn filter(log: &LogConfig) -> Result<EnvFilter, ConfigError> {
+    EnvFilter::try_new(&log.log)
+        .map_err(|error| ConfigError(format!("QUORUM_LOG is invalid ({error}). Use a filter such as info or info,server=debug.")))
+}
+
 /// Starts logging. Returns the trace exporter, if any, which must be finished before exit.
 pub fn start(log: &LogConfig) -> Result<Option<Traces>, ConfigError> {
-    let filter = EnvFilter::try_new(&log.log)
-        .map_err(|error| ConfigError(format!("QUORUM_LOG is invalid ({error}). Use a filter such as info or info,server=debug.")))?;
+    let filter = filter(log)?;
     let traces = log.otlp_endpoint.as_ref().map(Traces::start).transpose()?;
     let lines = fmt::layer().with_writer(stderr).with_ansi(stderr().is_terminal());
     let lines = match log.log_format {

@@ -7,6 +7,9 @@ use super::ConfigError;
 use crate::pictures::PictureStore;
 use crate::service::{DEFAULT_QUOTA_MB, PictureStorage};
 
+/// The id of the argument that takes the `AWS_*` settings.
+pub const AWS_ARGUMENT: &str = "aws";
+
 /// Picture storage settings.
 #[derive(Args, Clone, Debug)]
 #[command(next_help_heading = "Pictures")]
@@ -19,16 +22,27 @@ pub struct PictureConfig {
     /// Megabytes of pictures that each team may store
     #[arg(long, env = "QUORUM_PICTURES_PER_TEAM", default_value_t = DEFAULT_QUOTA_MB, value_name = "MB")]
     pub pictures_per_team: u32,
+    /// The `AWS_*` settings from all sources. As an argument they reach every command that has these settings
+    #[arg(id = AWS_ARGUMENT, long = "aws", hide = true, value_parser = parse_pair)]
+    aws: Vec<(String, String)>,
+}
+
+fn parse_pair(text: &str) -> Result<(String, String), &'static str> {
+    text.split_once('=').map(|(name, value)| (name.into(), value.into())).ok_or("use the form NAME=value")
 }
 
 impl PictureConfig {
     /// Converts the settings to the form that the service takes.
     pub fn storage(&self) -> Result<PictureStorage, ConfigError> {
-        let store = self.pictures.as_ref().map(PictureStore::open).transpose().map_err(|reason| {
+        Ok(PictureStorage::new(self.store()?, self.pictures_per_team))
+    }
+
+    /// Opens the object store, if there is one.
+    pub fn store(&self) -> Result<Option<PictureStore>, ConfigError> {
+        self.pictures.as_ref().map(|url| PictureStore::open(url, &self.aws)).transpose().map_err(|reason| {
             ConfigError(format!(
                 "QUORUM_PICTURES is invalid ({reason}). Use the form s3://bucket/folder or file:///var/lib/quorum/pictures."
             ))
-        })?;
-        Ok(PictureStorage::new(store, self.pictures_per_team))
+        })
     }
 }

@@ -1,7 +1,5 @@
 //! A company's own certificate authority, and a certificate that it issued for this machine.
 
-#![expect(dead_code, reason = "each test uses another part")]
-
 use std::path::PathBuf;
 use std::sync::Arc;
 

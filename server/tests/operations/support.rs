@@ -1,7 +1,5 @@
 //! The built binary as a command and as a running server, and empty databases for it.
 
-#![expect(dead_code, reason = "each test uses another part")]
-
 use std::process::{Output, Stdio};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
@@ -23,6 +21,8 @@ pub fn url_of(db: &PgPool) -> String {
 pub fn quorum(database_url: &str, arguments: &[&str]) -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_quorum"));
     command.args(arguments).env_clear().env("DATABASE_URL", database_url).stdin(Stdio::null()).kill_on_drop(true);
+    // This machine may have a settings file of its own.
+    command.env("QUORUM_SETTINGS", "/dev/null");
     command
 }
 

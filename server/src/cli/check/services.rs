@@ -1,0 +1,75 @@
+//! The lines about what is optional: the store of pictures, the bus and mail.
+
+use std::time::Duration;
+
+use bytes::Bytes;
+use futures::{FutureExt, StreamExt};
+use tokio::time::{Instant, sleep};
+
+use super::Verdict;
+use crate::cli::{probe, serve};
+use crate::clock::fresh_id;
+use crate::config::{MailConfig, PictureConfig};
+use crate::mail::Email;
+
+pub const BUCKET_ADVICE: &str = "Check QUORUM_PICTURES, AWS_ENDPOINT, AWS_REGION, AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.";
+const FOLDER_ADVICE: &str = "Set QUORUM_PICTURES to a folder that the server's user may write to.";
+pub const BUS_ADVICE: &str =
+    "Check that NATS is running, the address and credentials in QUORUM_BUS, and that they may publish and subscribe to `quorum.>`.";
+pub const MAIL_ADVICE: &str = "Check the host, port, encryption, user and password in QUORUM_SMTP_URL.";
+
+/// The bus drops messages until both connections are up, so the message is repeated.
+const REPEAT_AFTER: Duration = Duration::from_millis(100);
+/// One server's problem is not the answer yet, because another of the cluster may work.
+const TRY_SERVERS_FOR: Duration = Duration::from_secs(5);
+
+pub async fn pictures(settings: &PictureConfig) -> Result<Verdict, String> {
+    let Some(store) = settings.store().map_err(|error| error.0)? else { return Ok(Verdict::Ok("They are kept in the database.".into())) };
+    let advice = if settings.pictures.as_ref().is_some_and(|url| url.scheme() == "file") { FOLDER_ADVICE } else { BUCKET_ADVICE };
+    match store.round_trip().await {
+        Ok(true) => Ok(Verdict::Ok("A test file was stored and read back.".into())),
+        Ok(false) => Err(format!("A test file came back changed. {advice}")),
+        Err(error) => Err(format!("A test file could not be stored and read back: {}. {advice}", probe::describe(&error))),
+    }
+}
+
+/// Sends a message from one connection to another.
+pub async fn bus(address: Option<&str>) -> Result<Verdict, String> {
+    let Some(address) = address else { return Ok(Verdict::Ok("None is set, so run only one process.".into())) };
+    let connect = async || serve::connect_bus(address).await.map_err(|error| error.to_string());
+    let (sender, receiver, topic) = (connect().await?, connect().await?, format!("check.{}", fresh_id().simple()));
+    let (began, mut messages) = (Instant::now(), None);
+    loop {
+        if messages.is_none() {
+            messages = receiver.subscribe(&topic).await;
+        }
+        sender.publish(&topic, Bytes::from_static(b"check"));
+        sleep(REPEAT_AFTER).await;
+        if messages.as_mut().and_then(|messages| messages.next().now_or_never()).flatten().is_some() {
+            return Ok(Verdict::Ok("A test message went through NATS.".into()));
+        }
+        if let Some(problem) = receiver.problem().filter(|_| began.elapsed() > TRY_SERVERS_FOR) {
+            return Err(problem);
+        }
+    }
+}
+
+pub async fn mail(settings: &MailConfig, to: Option<&lettre::Address>) -> Result<Verdict, String> {
+    let Some(mailer) = settings.mailer().map_err(|error| error.0)? else {
+        return match to {
+            Some(_) => Err("--mail-to needs a mail server. Set QUORUM_SMTP_URL and QUORUM_MAIL_FROM.".into()),
+            None => Ok(Verdict::Ok("None is set, so people pass links on by hand.".into())),
+        };
+    };
+    let sentence = |error: String| error.trim_end_matches('.').to_owned();
+    mailer.test().await.map_err(|error| format!("{}. {MAIL_ADVICE}", sentence(error.to_string())))?;
+    let Some(to) = to else { return Ok(Verdict::Ok("The mail server accepts the connection. --mail-to sends a test e-mail.".into())) };
+    let email = Email::plain("Test from Quorum", "`quorum check` sent this e-mail. The mail settings work.");
+    mailer.send(to.as_ref(), email).await.map_err(|error| {
+        format!(
+            "The test e-mail was not sent. {}. Check QUORUM_MAIL_FROM, --mail-to and the user in QUORUM_SMTP_URL.",
+            sentence(error.to_string())
+        )
+    })?;
+    Ok(Verdict::Ok(format!("The mail server accepted a test e-mail to {to}.")))
+}
