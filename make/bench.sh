@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs every benchmark (`make bench`): rooms, rendering and diffing (criterion), lists of 10,000 designs, server memory, and requests under load.
+# Runs every benchmark (`make bench`): rooms, rendering and diffing (criterion), lists of 10,000 designs, server memory, requests under load, and backups.
 source "$(dirname "$0")/lib.sh"
 
 bash make/tools.sh test
@@ -11,3 +11,4 @@ node make/site.mjs
 cargo build --release -p server
 node --no-warnings --experimental-websocket end2end/bench/memory.mjs
 node end2end/bench/fairness.mjs
+bash make/bench-backup.sh

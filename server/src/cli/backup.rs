@@ -1,0 +1,86 @@
+//! `quorum backup`: writes all data to one file while the server runs.
+
+use std::num::NonZeroUsize;
+use std::path::{Path, PathBuf};
+
+use clap::Args;
+use tokio::time::Instant;
+
+use self::interruption::Interruption;
+use super::{CliError, database, io};
+use crate::backup::destination::{self, Destination};
+use crate::backup::{BackupError, dump};
+use crate::clock::Clock;
+use crate::config::{ConfigError, DatabaseConfig, PictureConfig};
+
+mod drill;
+mod interruption;
+mod report;
+pub mod restore;
+
+/// Where to write the backup.
+#[derive(Args, Debug)]
+pub struct BackupArgs {
+    /// A file, a folder (the file in it is named after the time), or `-` for standard output
+    #[arg(value_name = "FILE|FOLDER|-")]
+    target: PathBuf,
+    /// After a complete backup, remove all but the newest N backups from the folder
+    #[arg(long, value_name = "N")]
+    keep: Option<NonZeroUsize>,
+    #[command(flatten)]
+    pictures: PictureConfig,
+}
+
+impl From<BackupError> for CliError {
+    fn from(error: BackupError) -> Self {
+        Self::System(error.to_string())
+    }
+}
+
+/// Runs the command. Returns false if the backup was written but lacks pictures.
+pub async fn run(settings: &DatabaseConfig, arguments: BackupArgs) -> Result<bool, CliError> {
+    let BackupArgs { target, keep, pictures } = arguments;
+    if keep.is_some() && !target.is_dir() {
+        return Err(ConfigError(format!("--keep needs a folder that exists, and {} is not one.", target.display())).into());
+    }
+    let began = Instant::now();
+    let store = pictures.store()?;
+    let mut interruption = Interruption::listen()?;
+    let destination = Destination::open(&target, Clock::system().now())?;
+    let mut db = interruption.guard(database::dedicated(settings)).await??;
+    let written = interruption.guard(dump::write(&mut db, store.as_ref(), destination.output()?)).await??;
+    let file = destination.finish().map_err(BackupError::Write)?;
+
+    let contents = report::contents(&written.summary, began);
+    match &file {
+        Some((path, bytes)) => io::print(&format!("Wrote {} ({}): {contents}.", path.display(), report::size(*bytes)))?,
+        None => io::warn(&format!("Wrote the backup: {contents}.")),
+    }
+    if written.missing_pictures.count > 0 {
+        for line in report::lines(&written.missing_pictures) {
+            io::warn(&line);
+        }
+        let kept = if keep.is_some() { " No older backup was removed, because one may have what this one lacks." } else { "" };
+        io::warn(&format!(
+            "The backup lacks {}. Everything else is in it.{kept}",
+            report::count(written.missing_pictures.count, "picture")
+        ));
+        return Ok(false);
+    }
+    // A standby or a role that may only read cannot record it, and the backup is no worse for that.
+    if let Err(error) = dump::record(&mut db, &written.manifest).await {
+        io::warn(&format!("The time of the backup could not be recorded, so the operator's page will not show it: {error}."));
+    }
+    if let (Some(keep), Some((path, _))) = (keep, &file) {
+        remove_older(path, keep)?;
+    }
+    Ok(true)
+}
+
+fn remove_older(newest: &Path, keep: NonZeroUsize) -> Result<(), CliError> {
+    match destination::remove_older(newest, keep.get()) {
+        Ok(0) => Ok(()),
+        Ok(removed) => io::print(&format!("Removed {}.", report::count(removed as u64, "older backup"))),
+        Err(error) => Err(CliError::System(format!("The backup is complete, but older ones could not be removed: {error}."))),
+    }
+}

@@ -1,0 +1,9 @@
+//! `quorum backup` and `quorum restore`: what is written comes back, and what is damaged is refused.
+
+mod damage;
+mod drill;
+mod files;
+mod fixture;
+mod pictures;
+mod round_trip;
+mod schema;
