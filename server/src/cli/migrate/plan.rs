@@ -1,0 +1,102 @@
+//! What migrating would do, and what stands in its way.
+
+use sqlx::PgConnection;
+use sqlx::migrate::Migration;
+
+use crate::MIGRATIONS;
+use crate::db::schema::{self, Applied, Process, STOPS};
+
+/// The database's schema compared with this binary's.
+#[derive(Debug)]
+pub struct Plan {
+    applied: Vec<Applied>,
+    /// The newest applied migration that older processes cannot run on.
+    newest_stop: Option<i64>,
+    /// Connected processes that cannot run on a missing migration.
+    older: Vec<Process>,
+}
+
+impl Plan {
+    /// Reads the state of the schema, and changes nothing.
+    pub async fn read(db: &mut PgConnection) -> sqlx::Result<Self> {
+        let mut plan = Self { applied: schema::list_applied(db).await?, newest_stop: schema::find_newest_stop(db).await?, older: vec![] };
+        if let Some(stop) = plan.last_missing_stop() {
+            plan.older = schema::list_processes(db).await?;
+            plan.older.retain(|process| release_of(process).is_none_or(|(_, format)| format < stop));
+        }
+        Ok(plan)
+    }
+
+    /// Returns the migrations that the database lacks, oldest first.
+    pub fn missing(&self) -> impl Iterator<Item = &'static Migration> {
+        MIGRATIONS.iter().filter(|migration| !self.applied.iter().any(|applied| applied.version == migration.version))
+    }
+
+    /// Returns the database's newest migration, or nothing for an empty database.
+    pub fn format(&self) -> Option<i64> {
+        self.applied.last().map(|applied| applied.version)
+    }
+
+    fn last_missing_stop(&self) -> Option<i64> {
+        self.format().and_then(|_| self.missing().map(|migration| migration.version).filter(|version| STOPS.contains(version)).last())
+    }
+
+    /// Describes the schema in one line.
+    pub fn summary(&self) -> String {
+        let (ours, count) = (newest_known(), self.missing().count());
+        let Some(format) = self.format() else { return format!("The database is empty; the first start creates format {ours:04}.") };
+        let migrations = if count == 1 { "1 migration leads".to_owned() } else { format!("{count} migrations lead") };
+        let state = match (count, self.last_missing_stop()) {
+            (0, _) if self.problem().is_some() => "this version cannot run on it".to_owned(),
+            (0, _) if format > ours => format!("this version has format {ours:04} and can run on it"),
+            (0, _) => "there is nothing to migrate".to_owned(),
+            (_, None) => format!("{migrations} to {ours:04}, and older processes can keep running"),
+            (_, Some(_)) => format!("{migrations} to {ours:04}, and all older processes must stop first"),
+        };
+        format!("The database has format {format:04}; {state}.")
+    }
+
+    /// Explains why this binary cannot use the database, if it cannot.
+    pub fn problem(&self) -> Option<String> {
+        let ours = newest_known();
+        if let Some(stop) = self.newest_stop.filter(|stop| *stop > ours) {
+            return Some(format!(
+                "The database was upgraded by a newer Quorum: it needs format {stop:04} or later, and Quorum {} has format {ours:04}. \
+                 Install the newer version, or restore a backup from before the upgrade.",
+                env!("CARGO_PKG_VERSION")
+            ));
+        }
+        let differs =
+            |applied: &&Applied| MIGRATIONS.iter().any(|ours| ours.version == applied.version && *ours.checksum != *applied.checksum);
+        self.applied.iter().find(differs).map(|applied| {
+            format!(
+                "Migration {:04} in the database differs from this version's, so another program or a modified Quorum applied it. \
+                 Check that DATABASE_URL names the right database.",
+                applied.version
+            )
+        })
+    }
+
+    /// Names the processes that must stop before migrating, if there are any.
+    pub fn still_running(&self) -> Option<String> {
+        let stop = self.last_missing_stop().filter(|_| !self.older.is_empty())?;
+        let sentences = self.older.iter().map(|process| {
+            let version = release_of(process).map_or("(an earlier release)", |(version, _)| version);
+            format!("Quorum {version} still runs at {}. ", process.address.as_deref().unwrap_or("a local or hidden address"))
+        });
+        Some(format!(
+            "{}It cannot run on migration {stop:04}. Stop all processes, then start the new version.",
+            sentences.collect::<String>()
+        ))
+    }
+}
+
+fn newest_known() -> i64 {
+    MIGRATIONS.iter().map(|migration| migration.version).max().unwrap_or_default()
+}
+
+/// Returns the version and the newest migration that a process has announced.
+fn release_of(process: &Process) -> Option<(&str, i64)> {
+    let (version, format) = process.name.strip_prefix("quorum/")?.split_once('/')?;
+    Some((version, format.parse().ok()?))
+}
