@@ -1,65 +1,88 @@
 //! Connects to the database: waits for it, explains failures and migrates the schema.
 
-use std::fmt::Display;
+use std::io::ErrorKind;
 use std::time::Duration;
 
 use sqlx::postgres::{PgConnectOptions, PgPoolOptions};
-use sqlx::{ConnectOptions, Connection, PgConnection, PgPool};
-use tokio::time::{Instant, sleep, timeout};
+use sqlx::{Connection, PgConnection, PgPool};
+use tokio::time::timeout;
 use tokio_util::task::TaskTracker;
-use url::Url;
 
 use super::CliError;
+use crate::MIGRATIONS;
 use crate::clock::Clock;
-use crate::config::{ConfigError, DatabaseConfig};
+use crate::config::DatabaseConfig;
+use crate::db::connection as db;
 use crate::service::{Links, Passwords, Service, ServiceConfig};
+
+use relay::Relay;
+use search::first_usable;
+use watch::Watch;
+
+mod address;
+mod relay;
+mod search;
+mod watch;
 
 /// How long a request waits for a free connection before it is told to retry.
 const ACQUIRE_TIMEOUT: Duration = Duration::from_secs(5);
 /// A connection idle for longer is pinged before use. sqlx's default of pinging every time would add a round trip to each statement.
 const PING_AFTER_IDLE: Duration = Duration::from_secs(1);
-/// A frozen or disconnected process loses its open transaction after this long, so that its locks do not block everyone else.
-const IDLE_IN_TRANSACTION_TIMEOUT: &str = "20s";
-/// The delay between connection attempts at startup.
-const RETRY_DELAY: Duration = Duration::from_millis(500);
+/// A connection that does not answer that ping in time is replaced.
+const PING_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// Connects to the database, migrates it and returns the pool.
 pub async fn connect(settings: &DatabaseConfig) -> Result<PgPool, CliError> {
-    let pool = open(settings).await?;
     super::migrate::apply(settings).await?;
+    open(settings).await
+}
+
+/// Like [`connect`], for the server: until the pool is closed, it gives up on a host that has vanished and follows a failover.
+pub async fn connect_and_watch(settings: &DatabaseConfig) -> Result<PgPool, CliError> {
+    let hosts = hosts(settings)?;
+    // A Unix socket cannot vanish unnoticed, and only Linux has the kind of socket that the relay listens on.
+    if matches!(&hosts[..], [only] if address::socket_folder(only).is_some()) || !cfg!(target_os = "linux") {
+        return connect(settings).await;
+    }
+    super::migrate::apply(settings).await?;
+    let found = first_usable(&hosts, settings.wait()).await?;
+    let failed = |error| CliError::System(format!("Cannot open a Unix socket: {error}. Allow this process to use AF_UNIX."));
+    let (relay, accepting) = Relay::bind(&hosts[found.host]).map_err(failed)?;
+    let pool = pool_options(settings, Some(relay.clone())).connect_lazy_with(relay.options());
+    let (closed, watching) = (pool.close_event(), Watch { hosts, relay, pool: pool.clone() }.run(found));
+    tokio::spawn(async move {
+        tokio::select! {
+            () = closed => {}
+            () = accepting => {}
+            () = watching => {}
+        }
+    });
     Ok(pool)
 }
 
 /// Opens a connection outside the pool and without deadlines, for backups and migrations.
 pub async fn dedicated(settings: &DatabaseConfig) -> Result<PgConnection, CliError> {
     let failed = |error: sqlx::Error| CliError::Database(format!("Cannot connect to PostgreSQL: {error}."));
-    let mut connection = open(settings).await?.acquire().await.map_err(failed)?.detach();
-    sqlx::raw_sql("set idle_in_transaction_session_timeout = 0").execute(&mut connection).await.map_err(failed)?;
+    // Its statements are expected to be slow, so the log does not warn of them.
+    let hosts: Vec<_> = hosts(settings)?.into_iter().map(sqlx::ConnectOptions::disable_statement_logging).collect();
+    let mut connection = first_usable(&hosts, settings.wait()).await?.connection;
+    db::configure(&mut connection).await.map_err(failed)?;
+    db::allow_idle_transactions(&mut connection).await.map_err(failed)?;
     Ok(connection)
 }
 
-/// Connects to the database and returns the pool. The schema stays as it is.
+/// Checks that the database can be reached and returns a pool that holds no connection yet. The schema stays as it is.
 pub async fn open(settings: &DatabaseConfig) -> Result<PgPool, CliError> {
-    let unusable = |why: &dyn Display| {
-        ConfigError(format!("DATABASE_URL is invalid ({why}). Use the form postgres://user:password@host:port/database."))
-    };
-    let url = settings.url()?;
-    // The URL of another database system would also parse as PostgreSQL options.
-    if let Ok(other) = Url::parse(url)
-        && !matches!(other.scheme(), "postgres" | "postgresql")
-    {
-        return Err(unusable(&format_args!("it begins with {}:", other.scheme())).into());
-    }
-    let options: PgConnectOptions = url.parse().map_err(|error| unusable(&error))?;
-    let address = format!("{}:{}/{}", options.get_host(), options.get_port(), options.get_database().unwrap_or_default());
-    // Read committed, so that a statement that waited for a row lock sees earlier commits. JIT is off: it takes longer than any of our
-    // statements.
-    let options = options.application_name("quorum").options([
-        ("idle_in_transaction_session_timeout", IDLE_IN_TRANSACTION_TIMEOUT),
-        ("default_transaction_isolation", "read committed"),
-        ("jit", "off"),
-    ]);
-    connect_with_retry(settings, options, &address).await
+    let mut hosts = hosts(settings)?;
+    let found = first_usable(&hosts, settings.wait()).await?;
+    // The connection worked, which is all this checks.
+    let _ = found.connection.close().await;
+    Ok(pool_options(settings, None).connect_lazy_with(hosts.swap_remove(found.host)))
+}
+
+/// Returns the settings for another database on the same server.
+pub fn with_name(settings: &DatabaseConfig, name: &str) -> Result<DatabaseConfig, CliError> {
+    Ok(DatabaseConfig { database_url: Some(address::with_name(settings.url()?, name)), ..settings.clone() })
 }
 
 /// Builds the service for a command that runs with or without the server.
@@ -69,51 +92,29 @@ pub async fn service(settings: &DatabaseConfig, links: Links) -> Result<Service,
     Ok(Service::new(pool, Clock::system(), people))
 }
 
-async fn connect_with_retry(settings: &DatabaseConfig, options: PgConnectOptions, address: &str) -> Result<PgPool, CliError> {
-    let pool = PgPoolOptions::new()
+/// Returns the options for each host in `DATABASE_URL`.
+fn hosts(settings: &DatabaseConfig) -> Result<Vec<PgConnectOptions>, CliError> {
+    // A process that is about to migrate reads from this name which schema the others know.
+    let newest = MIGRATIONS.iter().map(|migration| migration.version).max().unwrap_or_default();
+    let name = format!("quorum/{}/{newest}", env!("CARGO_PKG_VERSION"));
+    let hosts = address::parse(settings.url()?, settings.database_password.as_deref())?;
+    // PgBouncer refuses extra_float_digits, and PostgreSQL's default is exact.
+    Ok(hosts.into_iter().map(|host| host.application_name(&name).extra_float_digits(None)).collect())
+}
+
+fn pool_options(settings: &DatabaseConfig, relay: Option<Relay>) -> PgPoolOptions {
+    PgPoolOptions::new()
         .max_connections(settings.database_connections)
         .acquire_timeout(ACQUIRE_TIMEOUT)
         .test_before_acquire(false)
-        .before_acquire(|connection, meta| {
+        .after_connect(|connection, _| Box::pin(db::configure(connection)))
+        .before_acquire(move |connection, meta| {
+            let may_be_dead = meta.idle_for > PING_AFTER_IDLE || relay.as_ref().is_some_and(|relay| relay.has_cut_within(meta.idle_for));
             Box::pin(async move {
-                if meta.idle_for > PING_AFTER_IDLE {
-                    connection.ping().await?;
+                if may_be_dead {
+                    timeout(PING_TIMEOUT, connection.ping()).await.map_err(|_| sqlx::Error::Io(ErrorKind::TimedOut.into()))??;
                 }
                 Ok(true)
             })
-        });
-    let deadline = Instant::now() + settings.wait();
-    let mut warned = false;
-    loop {
-        // Connect directly, because the pool retries until its timeout and then hides the cause.
-        match timeout(ACQUIRE_TIMEOUT, options.connect()).await.unwrap_or(Err(sqlx::Error::PoolTimedOut)) {
-            Ok(connection) => {
-                // The connection worked, which is all this checks.
-                let _ = connection.close().await;
-                return Ok(pool.connect_lazy_with(options));
-            }
-            Err(error) if is_transient(&error) && Instant::now() < deadline => {
-                if !warned {
-                    tracing::warn!(%error, "waiting for PostgreSQL at {address}");
-                    warned = true;
-                }
-                sleep(RETRY_DELAY).await;
-            }
-            Err(error) => {
-                return Err(CliError::Database(format!(
-                    "Cannot connect to PostgreSQL at {address}: {error}. Check that it is running and that DATABASE_URL is correct."
-                )));
-            }
-        }
-    }
-}
-
-/// Returns whether retrying may help. It does not for a wrong password or a missing database.
-fn is_transient(error: &sqlx::Error) -> bool {
-    match error {
-        sqlx::Error::Io(_) | sqlx::Error::PoolTimedOut => true,
-        // cannot_connect_now: the database is starting.
-        sqlx::Error::Database(error) => error.code().as_deref() == Some("57P03"),
-        _ => false,
-    }
+        })
 }

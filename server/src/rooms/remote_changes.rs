@@ -17,6 +17,8 @@ use crate::db::changes::ChangeEvent;
 
 /// Revocations must take effect everywhere within two seconds, so anything the bus loses is detected within one.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
+/// A failed poll is repeated sooner, because noticing that the database is back already takes part of those two seconds.
+const POLL_RETRY_DELAY: Duration = Duration::from_millis(250);
 /// The number of documents compared per query.
 const DOCUMENTS_PER_QUERY: usize = 1_000;
 
@@ -67,7 +69,10 @@ impl Rooms {
         let mut before: Option<db::changes::ChangePoll> = None;
         while self.0.stop.run_until_cancelled(rounds.tick()).await.is_some() {
             // If the database is unavailable, the next poll finds these changes.
-            let Ok(poll) = db::changes::poll(&self.0.db, before.as_ref()).await else { continue };
+            let Ok(poll) = db::changes::poll(&self.0.db, before.as_ref()).await else {
+                rounds.reset_after(POLL_RETRY_DELAY);
+                continue;
+            };
             if before.as_ref().is_some_and(|before| poll.is_complete_since(before)) {
                 poll.changes.iter().map(to_hint).for_each(|hint| bus.publish_local(hint));
             } else {

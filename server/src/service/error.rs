@@ -67,9 +67,14 @@ impl From<Error> for AppError {
 impl From<sqlx::Error> for Error {
     fn from(error: sqlx::Error) -> Self {
         match error {
-            sqlx::Error::PoolTimedOut | sqlx::Error::PoolClosed | sqlx::Error::Io(_) => {
+            sqlx::Error::PoolTimedOut | sqlx::Error::PoolClosed => {
                 tracing::warn!(%error, "database unavailable");
                 Self::database_unavailable()
+            }
+            // A commit may have arrived although its answer did not.
+            error if is_connection_lost(&error) => {
+                tracing::warn!(%error, "database unavailable");
+                Self::unavailable("The connection to the database was lost. If you changed something, check whether it was saved.")
             }
             // U+0000 in a value that is only looked up, such as a slug. Values that are stored are validated earlier.
             sqlx::Error::Database(row) if row.code().as_deref() == Some("22021") => {
@@ -77,6 +82,15 @@ impl From<sqlx::Error> for Error {
             }
             error => Self::internal(&error),
         }
+    }
+}
+
+/// Returns whether the connection broke, or leads to a server that is stopping or has become a standby.
+fn is_connection_lost(error: &sqlx::Error) -> bool {
+    match error {
+        sqlx::Error::Io(_) => true,
+        sqlx::Error::Database(row) => row.code().is_some_and(|code| code.starts_with("08") || code.starts_with("57P") || code == "25006"),
+        _ => false,
     }
 }
 

@@ -19,6 +19,7 @@ use crate::writer_group::{WriterGroup, assert_durable};
 use cluster::Cluster;
 
 mod cluster;
+mod failover;
 
 /// The number of texts, and of writers in each.
 const TEXTS: usize = 3;

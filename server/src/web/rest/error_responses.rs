@@ -10,7 +10,7 @@ use utoipa::openapi::{Ref, RefOr};
 type ErrorDoc = (&'static str, &'static str);
 
 const SIGNED_OUT: ErrorDoc = ("401", "`signed-out`: the token is missing, unknown, revoked or expired");
-const UNAVAILABLE: ErrorDoc = ("503", "`unavailable`: the database cannot be reached; nothing was changed");
+const UNAVAILABLE: ErrorDoc = ("503", "`unavailable`: the database cannot be reached; `detail` says whether a change may have been saved");
 const NOT_FOUND: ErrorDoc = ("404", "`not-found`: it does not exist, or the token's account or team has no access to it");
 const MALFORMED: ErrorDoc = ("400", "`malformed`: the body is not valid JSON");
 const FORBIDDEN: ErrorDoc = ("403", "`forbidden`: the token is read-only, or its account's role does not allow it");

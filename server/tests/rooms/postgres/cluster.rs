@@ -25,15 +25,24 @@ pub struct Cluster {
 
 impl Cluster {
     pub fn start() -> Self {
+        Self::create("initdb", &["-U", "postgres", "-A", "trust", "-E", "UTF8", "--locale=C.UTF-8", "--no-instructions"])
+    }
+
+    /// Starts a standby that follows this cluster.
+    pub fn standby(&self) -> Self {
+        let port = self.port.to_string();
+        Self::create("pg_basebackup", &["-h", "127.0.0.1", "-p", &port, "-U", "postgres", "--write-recovery-conf", "--checkpoint=fast"])
+    }
+
+    /// Starts a cluster whose files `program` writes.
+    fn create(program: &str, arguments: &[&str]) -> Self {
         let folder = std::env::temp_dir().join(format!("quorum-{}", fresh_id()));
         let mut cluster = Self { folder, port: free_port(), postmaster: None };
         // PostgreSQL refuses to run as root, so in that case it runs as the folder's owner.
         let owner: &[&str] = if std::fs::metadata("/proc/self").unwrap().uid() == 0 { &["-o", "postgres", "-g", "postgres"] } else { &[] };
         let made = Command::new("install").args(["-d", "-m", "700"]).args(owner).arg(&cluster.folder).status();
         assert!(made.unwrap().success(), "a folder for PostgreSQL");
-        let mut initdb = cluster.command("initdb");
-        initdb.args(["-U", "postgres", "-A", "trust", "-E", "UTF8", "--locale=C.UTF-8", "--no-sync", "--no-instructions", "-D", "data"]);
-        assert!(initdb.status().unwrap().success(), "initdb");
+        assert!(cluster.command(program).args(arguments).args(["--no-sync", "-D", "data"]).status().unwrap().success(), "{program}");
         cluster.open();
         cluster
     }

@@ -1,0 +1,39 @@
+//! Statements about a connection itself. None is prepared, so that they also pass through a pooler that Quorum then refuses.
+
+use sqlx::{Executor, PgConnection, Row};
+
+/// What a connection leads to.
+#[derive(Debug)]
+pub struct ServerStatus {
+    /// False on a standby.
+    pub writable: bool,
+    /// When the server started, which tells it from another server at the same address.
+    pub started: String,
+}
+
+pub async fn status(db: &mut PgConnection) -> sqlx::Result<ServerStatus> {
+    let row = db.fetch_one("select current_setting('transaction_read_only') = 'off', pg_postmaster_start_time()::text").await?;
+    Ok(ServerStatus { writable: row.try_get(0)?, started: row.try_get(1)? })
+}
+
+/// Returns the id of the server process that answers.
+pub async fn process_id(db: &mut PgConnection) -> sqlx::Result<i32> {
+    db.fetch_one("select pg_backend_pid()").await?.try_get(0)
+}
+
+/// Applies the settings that every connection needs. They are not start-up options, because `PgBouncer` refuses those.
+///
+/// * Read committed lets a statement that waited for a row lock see earlier commits.
+/// * JIT takes longer than any of our statements.
+/// * A frozen or disconnected process loses its open transaction, so that its locks do not block everyone else.
+/// * Keepalives free the server's side of connections that were given up during an outage.
+pub async fn configure(db: &mut PgConnection) -> sqlx::Result<()> {
+    let settings = "set default_transaction_isolation = 'read committed'; set jit = off; set idle_in_transaction_session_timeout = '20s';
+        set tcp_keepalives_idle = 60; set tcp_keepalives_interval = 10";
+    db.execute(settings).await.map(drop)
+}
+
+/// Lets a transaction stay idle for any length of time.
+pub async fn allow_idle_transactions(db: &mut PgConnection) -> sqlx::Result<()> {
+    db.execute("set idle_in_transaction_session_timeout = 0").await.map(drop)
+}

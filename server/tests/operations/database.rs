@@ -1,0 +1,150 @@
+//! What may stand between Quorum and PostgreSQL: `PgBouncer`, a Unix socket, TLS with a company's authority, a host that is down.
+
+use std::os::unix::fs::{MetadataExt, PermissionsExt};
+use std::process::Stdio;
+
+use sqlx::PgPool;
+use tempfile::TempDir;
+use tokio::io::{AsyncReadExt, AsyncWriteExt};
+use tokio::net::{TcpListener, TcpStream};
+use tokio::process::{Child, Command};
+
+use crate::certificates::Certificates;
+use crate::common::port::free_port;
+use crate::support::{Running, quorum, run, succeed, wait_until};
+
+/// It would need escaping in a URL.
+const PASSWORD: &str = "p@ss/word#1%";
+
+/// A real `PgBouncer` that offers the test's database as `quorum`, to the user `ada` with [`PASSWORD`].
+struct PgBouncer {
+    port: u16,
+    /// Holds its Unix socket.
+    folder: TempDir,
+    _child: Child,
+}
+
+impl PgBouncer {
+    async fn start(db: &PgPool, settings: &str) -> Self {
+        let (folder, port, to) = (TempDir::new().unwrap(), free_port(), db.connect_options());
+        std::fs::set_permissions(folder.path(), std::fs::Permissions::from_mode(0o777)).unwrap();
+        let (host, name, user, path) = (to.get_host(), to.get_database().unwrap(), to.get_username(), folder.path().display());
+        let file = format!(
+            "[databases]\nquorum = host={host} port={} dbname={name} user={user}\n[pgbouncer]\nlisten_addr = 127.0.0.1\n\
+             listen_port = {port}\nunix_socket_dir = {path}\nauth_type = md5\nauth_file = {path}/users\n{settings}\n",
+            to.get_port()
+        );
+        std::fs::write(folder.path().join("pgbouncer.ini"), file).unwrap();
+        std::fs::write(folder.path().join("users"), format!("\"ada\" \"{PASSWORD}\"\n")).unwrap();
+        // Debian puts it outside an ordinary user's path, and it refuses to run as root.
+        let mut command = Command::new(if std::fs::exists("/usr/sbin/pgbouncer").unwrap() { "/usr/sbin/pgbouncer" } else { "pgbouncer" });
+        if folder.path().metadata().unwrap().uid() == 0 {
+            command.args(["--user", "nobody"]);
+        }
+        command.arg(folder.path().join("pgbouncer.ini")).stderr(Stdio::null()).kill_on_drop(true);
+        let mut child = command.spawn().expect("pgbouncer is installed");
+        wait_until("PgBouncer listens", async || {
+            assert!(child.try_wait().unwrap().is_none(), "PgBouncer ended");
+            folder.path().join(format!(".s.PGSQL.{port}")).exists() && TcpStream::connect(("127.0.0.1", port)).await.is_ok()
+        })
+        .await;
+        Self { port, folder, _child: child }
+    }
+
+    fn url(&self) -> String {
+        format!("postgres://ada@127.0.0.1:{}/quorum", self.port)
+    }
+}
+
+/// Starts the server and waits until its pool reaches the database.
+async fn serve(command: &mut Command) -> Running {
+    let server = Running::start(command.env("QUORUM_DATABASE_CONNECTIONS", "4")).await;
+    wait_until("it is ready", async || reqwest::get(format!("{}/readyz", server.url)).await.unwrap().status() == 200).await;
+    server
+}
+
+#[sqlx::test(migrator = "server::MIGRATIONS")]
+async fn pgbouncer_in_session_mode_works_with_a_separate_password(db: PgPool) {
+    let bouncer = PgBouncer::start(&db, "pool_mode = session").await;
+    let refused = run(quorum(&bouncer.url(), &["migrate"]).env("DATABASE_PASSWORD", "not this one")).await;
+    assert!(refused.err.contains("authentication failed") && !refused.err.contains("not this one"), "{refused:?}");
+
+    let _server = serve(quorum(&bouncer.url(), &["serve"]).env("DATABASE_PASSWORD", PASSWORD)).await;
+    let newest = server::MIGRATIONS.iter().map(|migration| migration.version).max().unwrap();
+    let named =
+        sqlx::query_scalar("select exists (select from pg_stat_activity where datname = current_database() and application_name = $1)");
+    let is_named: bool = named.bind(format!("quorum/{}/{newest}", env!("CARGO_PKG_VERSION"))).fetch_one(&db).await.unwrap();
+    assert!(is_named);
+}
+
+#[sqlx::test(migrator = "server::MIGRATIONS")]
+async fn pgbouncer_in_transaction_mode_is_refused_by_name(db: PgPool) {
+    for settings in
+        ["pool_mode = transaction", "pool_mode = transaction\nserver_round_robin = 1\nmin_pool_size = 2", "pool_mode = statement"]
+    {
+        let bouncer = PgBouncer::start(&db, settings).await;
+        let refused = run(quorum(&bouncer.url(), &["migrate"]).env("DATABASE_PASSWORD", PASSWORD)).await;
+        assert_ne!(refused.code, Some(0));
+        assert!(refused.err.contains("PgBouncer in transaction mode") && refused.err.contains("pool_mode = session"), "{refused:?}");
+    }
+}
+
+#[sqlx::test(migrator = "server::MIGRATIONS")]
+async fn a_unix_socket_works_alone_and_after_a_host_that_is_down(db: PgPool) {
+    let bouncer = PgBouncer::start(&db, "pool_mode = session").await;
+    let (folder, port) = (bouncer.folder.path().display().to_string(), bouncer.port);
+    let escaped = folder.replace('/', "%2F");
+    for url in [
+        format!("postgres:///quorum?host={folder}&port={port}&user=ada"),
+        format!("postgres://ada@{escaped}:{port}/quorum"),
+        format!("postgres://ada@127.0.0.1:{},{escaped}:{port}/quorum", free_port()),
+    ] {
+        serve(quorum(&url, &["serve"]).env("DATABASE_PASSWORD", PASSWORD)).await;
+    }
+}
+
+#[tokio::test]
+async fn every_host_that_is_down_is_named() {
+    let (first, second) = (format!("127.0.0.1:{}", free_port()), format!("127.0.0.1:{}", free_port()));
+    let refused = run(&mut quorum(&format!("postgres://ada:secret@{first},{second}/quorum"), &["migrate", "--database-wait", "0"])).await;
+    assert!(refused.err.contains(&first) && refused.err.contains(&second) && !refused.err.contains("secret"), "{refused:?}");
+}
+
+/// Answers TLS in front of the test's database as PostgreSQL would, and returns the URL without `sslmode`.
+async fn behind_tls(db: &PgPool, certificates: &Certificates) -> String {
+    let (listener, to, acceptor) = (TcpListener::bind("127.0.0.1:0").await.unwrap(), db.connect_options(), certificates.acceptor.clone());
+    let url = format!("postgres://{}@{}/{}", to.get_username(), listener.local_addr().unwrap(), to.get_database().unwrap());
+    tokio::spawn(async move {
+        while let Ok((mut client, _)) = listener.accept().await {
+            let (to, acceptor) = (to.clone(), acceptor.clone());
+            tokio::spawn(async move {
+                client.set_nodelay(true)?;
+                // The request for TLS is eight bytes long.
+                client.read_u64().await?;
+                client.write_all(b"S").await?;
+                let mut client = acceptor.accept(client).await?;
+                tokio::io::copy_bidirectional(&mut client, &mut TcpStream::connect((to.get_host(), to.get_port())).await?).await
+            });
+        }
+    });
+    url
+}
+
+#[sqlx::test(migrator = "server::MIGRATIONS")]
+async fn a_database_certificate_is_checked_against_the_systems_store(db: PgPool) {
+    let (certificates, empty) = (Certificates::new(), TempDir::new().unwrap());
+    let url = behind_tls(&db, &certificates).await;
+    let verified = format!("{url}?sslmode=verify-full");
+    serve(quorum(&verified, &["serve"]).env("SSL_CERT_FILE", &certificates.authority)).await;
+    succeed(&mut quorum(&format!("{verified}&sslrootcert={}", certificates.authority.display()), &["migrate"])).await;
+
+    // It is refused at once, however long it may wait for the database.
+    let refused = run(&mut quorum(&verified, &["migrate", "--database-wait", "3600"])).await;
+    assert_ne!(refused.code, Some(0));
+    assert!(refused.err.contains("UnknownIssuer") && refused.err.contains("SSL_CERT_FILE"), "{refused:?}");
+
+    for mode in ["require", "prefer"] {
+        let mut command = quorum(&format!("{url}?sslmode={mode}"), &["migrate"]);
+        succeed(command.env("SSL_CERT_FILE", empty.path().join("none.pem")).env("SSL_CERT_DIR", empty.path())).await;
+    }
+}
