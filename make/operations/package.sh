@@ -88,3 +88,11 @@ leaves_database_alone() {
     eventually inside curl --fail http://127.0.0.1:3100/readyz
 }
 check "on a database that it did not just create, it starts only when told to" leaves_database_alone
+
+needs_postgres() {
+    apt_get purge quorum
+    inside systemctl stop postgresql 'postgresql@*'
+    prints 'not started, because no PostgreSQL' apt_get install /files/first.deb
+    equal "$(process)" 0
+}
+check "without a PostgreSQL, it installs and says what to set" needs_postgres
