@@ -19,7 +19,7 @@ export SCRATCH
 SCRATCH=$(mktemp -d -t quorum-operations.XXXXXX)
 chmod 755 "$SCRATCH"
 finish() {
-    # Each subject then removes its containers and its database.
+    # Each subject then removes its containers.
     for job in $(jobs -p); do stop_job "$job"; done
     wait
     rm -rf "$SCRATCH"
@@ -54,7 +54,8 @@ export CHECKOUT=''
 
 declare -A job_of
 for subject in $subjects; do
-    TMPDIR=$SCRATCH setsid unshare --net --mount --pid --fork --mount-proc bash "make/operations/$subject.sh" >"$SCRATCH/$subject.log" 2>&1 </dev/null &
+    TMPDIR=$SCRATCH setsid unshare --net --mount --ipc --pid --fork --mount-proc \
+        bash "make/operations/$subject.sh" >"$SCRATCH/$subject.log" 2>&1 </dev/null &
     job_of[$subject]=$!
 done
 for subject in $subjects; do

@@ -8,7 +8,7 @@ quorum=$SCRATCH/quorum
 architecture=$(dpkg --print-architecture)
 mkdir "$here"
 PATH=$PATH:$root/target/operations/tools/bin:$root/target/operations/nginx/usr/sbin
-unset DATABASE_URL KUBECONFIG "${!QUORUM_@}" {http,https,all}_proxy {HTTP,HTTPS,ALL}_PROXY
+unset DATABASE_URL KUBECONFIG "${!QUORUM_@}" "${!PG@}" {http,https,all}_proxy {HTTP,HTTPS,ALL}_PROXY
 export HOME=$here XDG_CONFIG_HOME=$here XDG_DATA_HOME=$here XDG_CACHE_HOME=$here
 ip link set lo up
 # Hides the machine's own sockets and settings, and keeps the containers' state out of it.
@@ -16,11 +16,8 @@ for folder in /run /dev/shm /etc/quorum; do [ ! -d $folder ] || mount -t tmpfs t
 mkdir -p /var/lib/containers "$here/containers"
 mount --bind "$here/containers" /var/lib/containers
 
-finish() {
-    [ -z "$(ls "$here/containers")" ] || podman rm --all --force --time 0 >/dev/null || true
-    [ -z "${DATABASE_URL:-}" ] || bash make/database.sh drop "operations-$subject-${SCRATCH##*.}"
-}
-trap finish EXIT
+# The namespaces do not take a container's cgroups with them.
+trap '[ -z "$(ls "$here/containers")" ] || podman rm --all --force --time 0 >/dev/null || true' EXIT
 trap 'exit 1' TERM INT
 
 # Runs one test, which stops at its first failing command. A failure shows the test's output, and that of `diagnose`: check NAME COMMAND…
@@ -62,9 +59,18 @@ refuses() {
     ! output=$("$@" 2>&1) && grep -qE -- "$pattern" <<<"$output" || { echo "expected failure and '$pattern' from $*: $(tail -n 15 <<<"$output")" >&2; return 1; }
 }
 
+# Starts a PostgreSQL in the subject's folder, so that nothing is left of it however the subject ends.
 start_database() {
-    DATABASE_URL=$(bash make/database.sh start "operations-$subject-${SCRATCH##*.}" fast 2>"$here/output") || fail "$(cat "$here/output")"
-    export DATABASE_URL
+    local bin
+    bin=$(ls -d /usr/lib/postgresql/*/bin 2>/dev/null | sort -V | tail -n 1) || fail "PostgreSQL is missing. 'make test' installs it."
+    install -d -o postgres "$here/postgres"
+    (
+        cd "$here/postgres"
+        runuser -u postgres -- "$bin/initdb" --pgdata data --auth trust --encoding UTF8 --locale C.UTF-8 --no-sync
+        runuser -u postgres -- "$bin/pg_ctl" --pgdata data --log log --timeout 120 -o '-c fsync=off -c unix_socket_directories=' start
+        "$bin/createdb" --host 127.0.0.1 --username postgres quorum
+    ) >/dev/null
+    export DATABASE_URL=postgres://postgres@127.0.0.1:5432/quorum
 }
 
 # Expects a page with some text, and the style sheet that it names: serves_page ORIGIN PATH PATTERN CURL…
