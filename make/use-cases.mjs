@@ -40,8 +40,8 @@ function report (folder, { name, text }, index, problem) {
 }
 
 const writes = writers()
-// Rooms append to the log, which checks the role itself.
-for (const file of sources('server/src').filter(({ name }) => /^(service|web|cli)[/.]/.test(name))) {
+// Rooms append to the log, which checks the role itself. Connecting, migrating and restoring concern the whole database, not a use case.
+for (const file of sources('server/src').filter(({ name }) => /^(service|web|cli)[/.](?!(database|migrate|backup)[/.])/.test(name))) {
   const refuse = (index, problem) => report('server/src', file, index, problem)
   const isFrame = /^service\/change[/.]/.test(file.name)
   for (const { 0: call, 1: module, 2: fn, 3: executor, index } of file.text.matchAll(/\bdb::(\w+)::(\w+)\(\s*([^,)]*)/g)) {
@@ -60,7 +60,8 @@ for (const file of sources('server/src').filter(({ name }) => /^(service|web|cli
 // From the port to the service, the compiler checks the names (service/port.rs).
 for (const file of sources('app/src/api')) {
   for (const { 1: name, 2: body, index } of file.text.matchAll(/^pub async fn (\w+)(.*?)^}/gms)) {
-    const called = body.match(/\bbackend\s*\.(\w+)\(/)?.[1] ?? name
+    // Checks may come before the use case.
+    const called = [...body.matchAll(/\bbackend\s*\.(\w+)\(/g)].at(-1)?.[1] ?? name
     if (called !== name) report('app/src/api', file, index, `${name} calls ${called}: give both one name`)
   }
 }

@@ -155,7 +155,7 @@ mod tests {
             let work = run_cpu(MAX_SHORT_BYTES + 1, move || finished.recv());
             let (done, ()) = tokio::join!(work, async {
                 tokio::task::yield_now().await;
-                finish.send(()).unwrap()
+                finish.send(()).unwrap();
             });
             done.unwrap().unwrap();
             encoding.send(()).unwrap();
