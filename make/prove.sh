@@ -46,6 +46,7 @@ prove fuzz bash make/fuzz.sh "$((60 * times))"
 prove slowest cargo run --release -p architecture --example slowest -- "$((600 * times))"
 prove traces env QUORUM_TRACES=4 cargo test --release -p server --test rooms traces:: -- --nocapture
 prove typist env QUORUM_TYPIST_MINUTES="$((60 * times))" QUORUM_SEED="$((RANDOM * 32768))" QUORUM_PAGES=all make browser ONLY=typist TIMES=1
+prove upgrades bash make/releases/upgrade.sh
 prove audit node --test make/audit.test.mjs
 prove engines make engines TIMES="$times"
 prove pages env QUORUM_PAGES=all make browser ONLY= TIMES=1

@@ -1,0 +1,17 @@
+#!/usr/bin/env bash
+# Keeps a small database of a released format for the tests, filled by that release's own binary: `bash make/releases/keep.sh BINARY`.
+binary=$(realpath "${1:?Name the binary of the release.}")
+source "$(dirname "$0")/../lib.sh"
+
+bash make/database.sh drop keep
+DATABASE_URL=$(bash make/database.sh start keep fast)
+export DATABASE_URL
+facts=$(mktemp)
+trap 'bash make/database.sh drop keep; rm -f "$facts"' EXIT
+
+node make/releases/fill.mjs "$binary" "$facts"
+kept=server/tests/operations/formats/$(psql "$DATABASE_URL" -Atc "select to_char(max(version), 'FM0000') from _sqlx_migrations")
+# Without the lines that only recent versions of psql and PostgreSQL understand.
+pg_dump --no-owner --no-privileges "$DATABASE_URL" | grep -Ev '^(\\(un)?restrict |SET transaction_timeout )' | gzip -9n >"$kept.sql.gz"
+cat "$facts" >"$kept.json"
+say "wrote $kept.sql.gz and $kept.json"
