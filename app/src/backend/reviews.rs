@@ -62,7 +62,7 @@ pub trait Reviews: Send + Sync {
     async fn remove_override(&self, caller: &Caller, proposal: ProposalId, requirement: RequirementName) -> Result<()>;
 
     /// Names the members who wrote the text that browsers sent back, up to `seq`, after a restore from a backup. `emails` is separated by
-    /// commas. Role: admin. Conflicts: `authors-known`.
+    /// commas or white space. Role: admin. Conflicts: `authors-known`.
     async fn name_authors(&self, caller: &Caller, proposal: ProposalId, seq: i64, emails: &str) -> Result<()>;
 
     /// Checks that a revision is the one sent at this Unix time, because a restore from a backup gives out numbers again.

@@ -50,7 +50,7 @@ function renderRow(copy: CopySummary, download?: (label: LabelRow) => void): HTM
 }
 
 function downloadButton(label: LabelRow, download: (label: LabelRow) => void): HTMLElement {
-  const button = createEl("button", "button quiet compact above", "Download");
+  const button = createEl("button", "button compact above", "Download");
   button.type = "button";
   button.setAttribute("aria-label", `Download “${label.title || "Untitled"}”`);
   button.addEventListener("click", () => download(label));

@@ -43,7 +43,7 @@ pub(super) fn authors_known(facts: &GateFacts) -> Option<Requirement> {
         "Quorum was restored from a backup, and the {browsers} of {} sent back text that the backup lacked. Anyone may have written it.",
         list_names(&facts.returned_by)
     );
-    Some(unmet(RequirementName::AuthorsKnown, why, "An admin can name its authors. Approvals wait until then."))
+    Some(unmet(RequirementName::AuthorsKnown, why, "An admin can name its authors, whose approvals then do not count."))
 }
 
 /// Checks that no revision has a current request for changes.

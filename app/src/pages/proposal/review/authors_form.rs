@@ -29,9 +29,9 @@ pub(super) fn AuthorsForm(
                 <input type="hidden" name="seq" value=returned.seq.to_string()/>
                 <label class="field">
                     <span class="label">"E-mail addresses of everyone who wrote since the backup"</span>
-                    <input class="input" name="emails" type="email" multiple required autocomplete="off" value=returned.senders.join(",")/>
+                    <textarea class="input" name="emails" required spellcheck="false" prop:value=returned.senders.join("\n")></textarea>
                 </label>
-                <p class="muted">"Separate them with commas. Their approvals will not count, and this cannot be undone."</p>
+                <p class="muted">"One on each line. Their approvals will not count, and this cannot be undone."</p>
                 <CallError of=name.value()/>
                 <div class="line"><SubmitButton pending=name.pending()>"Record as authors"</SubmitButton></div>
             </CallForm>

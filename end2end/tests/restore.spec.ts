@@ -1,0 +1,98 @@
+// After a restore from a backup, browsers send back the text that the backup lacks, and an admin names its authors.
+import { readFile } from 'node:fs/promises'
+import { audit, expect, test as base } from '../fixtures/quorum.ts'
+import { storedCopies, writeUrl } from '../fixtures/device.ts'
+import { editor, exportedText, hydrated, saved, status, submitReview, typeAtEnd } from '../fixtures/proposal.ts'
+import { QuorumServer } from '../fixtures/server.ts'
+
+// A restore replaces the whole database, so no other test shares this server.
+const test = base.extend({
+  quorum: [async ({}, use) => {
+    const server = await QuorumServer.fresh()
+    server.createAccount('operator@example.org', 'Olive Operator')
+    await use(server)
+    await server.drop()
+  }, { scope: 'worker' }],
+})
+
+test('text written after the backup comes back, and approvals wait until an admin names its authors', async ({ team, quorum }, info) => {
+  team.allowErrors(/status of (404|409|503)/, /ERR_EMPTY_RESPONSE/)
+  const [ann, ben] = [await team.signInAs('Ann'), await team.signInAs('Ben')]
+  const [admin, rita] = [await team.signInAs('Ada Admin', 'admin'), await team.signInAs('Rita', 'commenter')]
+  const api = team.restClient(ann.email)
+  const ledger = await api.createDesign('Ledger', '# Ledger\n\n')
+  const [write, review] = [writeUrl(team, ledger), writeUrl(team, ledger).replace(/write$/, 'review')]
+  for (const { page } of [ann, ben]) await page.goto(write)
+  await typeAtEnd(ann.page, 'In the backup.')
+  await saved(ann.page)
+  const backup = info.outputPath('quorum.tar')
+  quorum.command('backup', backup)
+
+  // Both write on. Ann adds words that Ben never sees, starts a design that the backup lacks, and leaves.
+  await expect(editor(ben.page)).toContainText('In the backup.')
+  await typeAtEnd(ann.page, ' By Ann.')
+  await expect(editor(ben.page)).toContainText('By Ann.')
+  await typeAtEnd(ben.page, ' By Ben.')
+  await saved(ben.page)
+  await expect(editor(ann.page)).toContainText('By Ben.')
+  await ben.context.setOffline(true)
+  await expect(status(ben.page)).toContainText('Offline')
+  await typeAtEnd(ann.page, ' Alone.')
+  await saved(ann.page)
+  await ann.page.goto(writeUrl(team, await api.createDesign('Cache', '# Cache\n\nIt forgets.\n')))
+  await expect.poll(() => storedCopies(ann.page)).toContain('Cache: 0')
+  await ann.page.goto('/settings')
+  // Rita reads a revision that the backup lacks.
+  await api.send(ledger.proposal)
+  quorum.sql("update revisions set created_at = created_at - interval '1 minute'")
+  await rita.page.goto(review)
+  await hydrated(rita.page)
+  await expect(rita.page.getByRole('heading', { name: 'Your review of revision 1' })).toBeVisible()
+
+  await quorum.stop('SIGKILL')
+  quorum.emptyDatabase()
+  quorum.command('restore', backup)
+  await quorum.start()
+
+  // Ben's open page sends back Ann's words too.
+  await ben.context.setOffline(false)
+  await expect.poll(() => exportedText(ben.page)).toBe('# Ledger\n\nIn the backup. By Ann. By Ben.')
+
+  // The design that the backup lacks is still on Ann's device.
+  const downloading = ann.page.waitForEvent('download')
+  await ann.page.getByRole('button', { name: 'Download “Cache”' }).click()
+  expect(await readFile(await (await downloading).path(), 'utf8')).toBe('# Cache\n\nIt forgets.\n')
+
+  // Her stored copy brings back the rest, which the server knows to be hers. Ben writes on in the page that he had open.
+  await ann.page.goto(write)
+  await expect(editor(ben.page)).toContainText('Alone.')
+  await typeAtEnd(ben.page, ' And on.')
+  await saved(ben.page)
+  expect(await exportedText(ann.page)).toBe('# Ledger\n\nIn the backup. By Ann. By Ben. Alone. And on.')
+
+  // Another text is revision 1 now, and Rita has not seen it.
+  expect(await api.send(ledger.proposal)).toBe(1)
+  await submitReview(rita.page, 'Approve', 'Fine.')
+  await expect(rita.page.getByRole('region', { name: 'Your review' })).toContainText('was lost when Quorum was restored')
+  await rita.page.reload()
+  await hydrated(rita.page)
+  await submitReview(rita.page, 'Approve', 'Fine.')
+  await expect(rita.page.getByRole('region', { name: 'Gate' })).toContainText('Rita approved revision 1.')
+
+  await admin.page.goto(review)
+  await hydrated(admin.page)
+  const gate = admin.page.getByRole('region', { name: 'Gate' })
+  await expect(gate).toContainText('1 requirement not met')
+  await expect(gate).toContainText('the browser of Ben sent back text that the backup lacked')
+  await expect(api.merge(ledger.proposal, 1)).rejects.toThrow('gate-not-met')
+  await gate.getByText('Name the authors').click()
+  const emails = gate.getByLabel(/^E-mail addresses/)
+  await expect(emails).toHaveValue(ben.email)
+  await emails.fill(`${ben.email}, ${ann.email}`)
+  await audit(admin.page)
+  await gate.getByRole('button', { name: 'Record as authors' }).click()
+  await expect(gate).toContainText('All requirements met')
+  await api.merge(ledger.proposal, 1)
+  await admin.page.goto(`/teams/${team.slug}/designs/1/history`)
+  await expect(admin.page.getByText('recorded that Ann and Ben wrote the text of P-1 that the backup lacked')).toBeVisible()
+})
