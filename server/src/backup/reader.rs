@@ -31,10 +31,11 @@ impl Reader {
             let manifest = archive.read_manifest();
             let mut goes_on = manifest.is_ok();
             drop(opened.send(manifest));
-            while goes_on {
+            // Waiting for room before reading keeps at most two entries in memory.
+            while goes_on && let Ok(room) = futures::executor::block_on(sender.reserve()) {
                 let entry = archive.read_entry();
                 goes_on = matches!(entry, Ok(Entry::Piece { .. } | Entry::Picture(_)));
-                goes_on &= sender.blocking_send(entry).is_ok();
+                room.send(entry);
             }
         });
         Ok(Self { manifest: manifest.await.map_err(|error| BackupError::Read(io::Error::other(error)))??, entries })

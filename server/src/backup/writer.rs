@@ -26,7 +26,8 @@ impl Writer {
     /// Queues an entry. After [`Entry::End`], it waits until everything is written.
     pub async fn send(&mut self, entry: Entry) -> Result<()> {
         let is_last = matches!(entry, Entry::End(_));
-        if self.entries.send(entry).await.is_ok() && !is_last {
+        // Waiting until the thread has taken the entry keeps at most two in memory.
+        if self.entries.send(entry).await.is_ok() && !is_last && self.entries.reserve().await.is_ok() {
             return Ok(());
         }
         (&mut self.result).await.map_err(io::Error::other).flatten().map_err(BackupError::Write)

@@ -3,6 +3,7 @@
 use std::fs::File;
 use std::process::Stdio;
 
+use app::model::instance::InstanceStatus;
 use sqlx::PgPool;
 use tokio::io::AsyncReadExt;
 
@@ -77,7 +78,8 @@ async fn a_plain_owner_gets_every_row_back_and_work_goes_on(db: PgPool) {
     assert_says(&restore(&target, &file, &[]).await, 0, "The audit records are as they were recorded.");
     assert_eq!(describe(&target).await, original);
     let backed_up_at = ask(&world.url, "select backed_up_at from instance").await;
-    assert!(!backed_up_at.is_empty());
+    world.server.make_operator(&world.ada).await;
+    assert!(world.ada.rpc("operator/status", &[]).await.json::<InstanceStatus>().backed_up_at.is_some());
     assert_eq!(ask(&target, "select backed_up_at from instance where restored_at > backed_up_at").await, backed_up_at);
 
     let server = Server::start(PgPool::connect(&target).await.unwrap()).await;
