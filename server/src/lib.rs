@@ -5,6 +5,8 @@
 //!
 //! Dependencies point one way: web → service → { db, render, pictures, oidc, rooms → { db, bus, render } }, and any of them may use `model`.
 
+pub mod authorities;
+pub mod backup;
 pub mod bus;
 pub mod cli;
 pub mod clock;

@@ -59,6 +59,7 @@ pub async fn list_password_users(db: impl PgExecutor<'_>, limit: i64, now: Offse
 
 pub struct InstanceRow {
     pub database_bytes: i64,
+    pub backed_up_at: Option<OffsetDateTime>,
     pub failing_jobs: i64,
     pub mail_queue: i64,
     pub mail_error: Option<String>,
@@ -69,7 +70,7 @@ pub async fn load_status(db: impl PgExecutor<'_>) -> sqlx::Result<InstanceRow> {
     sqlx::query_as!(
         InstanceRow,
         r#"
-        select pg_database_size(current_database()) as "database_bytes!", mail_error, mail_error_at,
+        select pg_database_size(current_database()) as "database_bytes!", backed_up_at, mail_error, mail_error_at,
             (select count(*) from jobs where done_at is null and last_error is not null) as "failing_jobs!",
             (select count(distinct account) from inbox where done_at is null and untold_since is not null) as "mail_queue!"
         from instance

@@ -4,12 +4,22 @@ use leptos::prelude::*;
 
 use super::{count, fact, format_bytes, section};
 use crate::api::operations::get_instance_status;
-use crate::components::{Notice, Tone, page_resource};
-use crate::model::instance::InstanceStatus;
+use crate::components::{Notice, Timestamp, Tone, page_resource};
+use crate::model::instance::{InstanceStatus, UntrustedProxy};
 
 #[component]
 pub fn StatusSection() -> impl IntoView {
     section("Status", page_resource(|| (), |()| get_instance_status()), render)
+}
+
+fn proxy_warning(UntrustedProxy { address, setting }: UntrustedProxy) -> impl IntoView {
+    view! {
+        <Notice tone=Tone::Warning>
+            {address} " sends X-Forwarded-For, but --trusted-proxies does not name it: all visitors share one limit. "
+            "Your own request came from there. If that is your proxy, set " <code>{format!("QUORUM_TRUSTED_PROXIES={setting}")}</code>
+            " and restart Quorum."
+        </Notice>
+    }
 }
 
 fn render(status: InstanceStatus) -> AnyView {
@@ -21,11 +31,17 @@ fn render(status: InstanceStatus) -> AnyView {
             </Notice>
         }
     });
+    let proxy = status.untrusted_proxy.map(proxy_warning);
+    let backup = match status.backed_up_at {
+        Some(at) => view! { <Timestamp at/> }.into_any(),
+        None => "None recorded".into_any(),
+    };
     let failures = (failing_jobs > 0).then(|| {
         view! { <Notice tone=Tone::Warning>{count(failing_jobs, "background job")} " failed. The server’s log says why."</Notice> }
     });
     view! {
         {reminder}
+        {proxy}
         {failures}
         <section class="card padded stack" aria-labelledby="instance">
             <h2 id="instance">"This Quorum"</h2>
@@ -33,6 +49,7 @@ fn render(status: InstanceStatus) -> AnyView {
                 {fact("Version", version)}
                 {fact("Database schema", schema.to_string())}
                 {fact("Database size", format_bytes(database_bytes.unsigned_abs()))}
+                {fact("Last backup", backup)}
                 {fact("Picture store", picture_store)}
                 {fact("Failing jobs", failing_jobs.to_string())}
                 {fact("E-mail", if sends_mail { "Set up" } else { "Not set up" })}
