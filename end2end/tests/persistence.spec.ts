@@ -1,6 +1,6 @@
 // Quorum asks the browser not to evict its storage, and Settings shows the answer.
 import type { BrowserContext } from '@playwright/test'
-import { waitForCopy, writeUrl } from '../fixtures/device.ts'
+import { writeUrl } from '../fixtures/device.ts'
 import { hydrated, saved, typeAtEnd } from '../fixtures/proposal.ts'
 import { audit, expect, test } from '../fixtures/quorum.ts'
 
@@ -16,7 +16,7 @@ test('the browser is asked once there is a copy, and again only from Settings', 
   expect(browser.asked).toBe(0)
 
   await page.goto(writeUrl(team, design))
-  await waitForCopy(page)
+  await saved(page)
   await expect.poll(() => browser.asked).toBe(1)
   await page.reload()
   await typeAtEnd(page, 'More.')
