@@ -16,6 +16,7 @@ pub mod offline;
 pub mod pages;
 pub mod pictures;
 pub mod plain;
+mod proxy_warning;
 pub mod request_context;
 pub mod rest;
 pub mod router;
