@@ -6,6 +6,7 @@
  */
 import type { CopyLabel, Mode, SuggestedEdit } from "../bridge/contract.ts";
 import { Database } from "./database.ts";
+import { persistOnce } from "./persistence.ts";
 
 /** Update rows are merged at this count, before loading gets slow. */
 export const COMPACT_AT = 200;
@@ -99,7 +100,7 @@ export class OfflineStore {
     const tx = await this.#db.begin([KNOWN, UNSENT, LABELS], "readwrite");
     const written = transactionDone(tx);
     // The failure also rejects the read below, and then no caller receives this promise.
-    written.catch(() => undefined);
+    written.then(persistOnce, () => undefined);
     const count = tx.objectStore(KNOWN).index(BY_PROPOSAL).count(proposal);
     const labelled = new Promise<LabelRow>((resolve) => {
       changeLabel(tx, proposal, (before) => {
@@ -130,6 +131,7 @@ export class OfflineStore {
     // Commits now so that the write no longer depends on the page.
     tx.commit();
     await transactionDone(tx);
+    persistOnce();
     return label.result !== undefined;
   }
 
@@ -215,6 +217,7 @@ export class OfflineStore {
     tx.objectStore(SUGGESTIONS).put(row);
     tx.commit();
     await transactionDone(tx);
+    persistOnce();
   }
 
   async removeSuggestions(proposal: string, ids: string[]): Promise<void> {
