@@ -1,6 +1,7 @@
 //! Connects to the database: waits for it, explains failures and migrates the schema.
 
 use std::io::ErrorKind;
+use std::net::IpAddr;
 use std::time::Duration;
 
 use sqlx::postgres::{PgConnectOptions, PgPoolOptions};
@@ -40,12 +41,13 @@ pub async fn connect(settings: &DatabaseConfig) -> Result<PgPool, CliError> {
 /// Like [`connect`], for the server: until the pool is closed, it gives up on a host that has vanished and follows a failover.
 pub async fn connect_and_watch(settings: &DatabaseConfig) -> Result<PgPool, CliError> {
     let hosts = hosts(settings)?;
-    // A Unix socket cannot vanish unnoticed, and only Linux has the kind of socket that the relay listens on.
-    if matches!(&hosts[..], [only] if address::socket_folder(only).is_some()) || !cfg!(target_os = "linux") {
-        return connect(settings).await;
-    }
     super::migrate::apply(settings).await?;
-    let found = first_usable(&hosts, settings.wait()).await?;
+    let mut found = first_usable(&hosts, settings.wait()).await?;
+    // This machine cannot vanish unnoticed, and only Linux has the kind of socket that the relay listens on.
+    if matches!(&hosts[..], [only] if is_on_this_machine(only, &mut found.connection).await) || !cfg!(target_os = "linux") {
+        let _ = found.connection.close().await;
+        return open(settings).await;
+    }
     let failed = |error| CliError::System(format!("Cannot open a Unix socket: {error}. Allow this process to use AF_UNIX."));
     let (relay, accepting) = Relay::bind(&hosts[found.host]).map_err(failed)?;
     let pool = pool_options(settings, Some(relay.clone())).connect_lazy_with(relay.options());
@@ -58,6 +60,14 @@ pub async fn connect_and_watch(settings: &DatabaseConfig) -> Result<PgPool, CliE
         }
     });
     Ok(pool)
+}
+
+/// Returns whether PostgreSQL itself runs here, and not only a proxy for it.
+async fn is_on_this_machine(host: &PgConnectOptions, connection: &mut PgConnection) -> bool {
+    let name = host.get_host().trim_matches(['[', ']']);
+    let is_loopback = name == "localhost" || name.parse().is_ok_and(|address: IpAddr| address.is_loopback());
+    address::socket_folder(host).is_some()
+        || (is_loopback && db::loopback_port(connection).await.is_ok_and(|port| port == Some(host.get_port().into())))
 }
 
 /// Opens a connection outside the pool and without deadlines, for backups and migrations.

@@ -16,6 +16,12 @@ pub async fn status(db: &mut PgConnection) -> sqlx::Result<ServerStatus> {
     Ok(ServerStatus { writable: row.try_get(0)?, started: row.try_get(1)? })
 }
 
+/// Returns the port on which the server took this connection, if that was on a loopback address.
+pub async fn loopback_port(db: &mut PgConnection) -> sqlx::Result<Option<i32>> {
+    let query = "select case when inet_server_addr() << '127.0.0.0/8' or inet_server_addr() = '::1' then inet_server_port() end";
+    db.fetch_one(query).await?.try_get(0)
+}
+
 /// Returns the id of the server process that answers.
 pub async fn process_id(db: &mut PgConnection) -> sqlx::Result<i32> {
     db.fetch_one("select pg_backend_pid()").await?.try_get(0)

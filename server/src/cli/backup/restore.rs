@@ -100,6 +100,7 @@ pub(super) async fn find_faults(settings: &DatabaseConfig, summary: &Summary) ->
     let service = database::service(settings, Links::default()).await?;
     let reports = service.audit_verify(None, None).await;
     service.rooms().shutdown().await;
+    service.db().close().await;
     let mut faults: Vec<String> = reports?
         .into_iter()
         .filter_map(|report| {
