@@ -1,19 +1,11 @@
 // After a restore from a backup, browsers send back the text that the backup lacks, and an admin names its authors.
 import { readFile } from 'node:fs/promises'
-import { audit, expect, test as base } from '../fixtures/quorum.ts'
+import { audit, expect, freshServer, test as base } from '../fixtures/quorum.ts'
 import { storedCopies, writeUrl } from '../fixtures/device.ts'
 import { editor, exportedText, hydrated, saved, status, submitReview, typeAtEnd } from '../fixtures/proposal.ts'
-import { QuorumServer } from '../fixtures/server.ts'
 
 // A restore replaces the whole database, so no other test shares this server.
-const test = base.extend({
-  quorum: [async ({}, use) => {
-    const server = await QuorumServer.fresh()
-    server.createAccount('operator@example.org', 'Olive Operator')
-    await use(server)
-    await server.drop()
-  }, { scope: 'worker' }],
-})
+const test = base.extend({ quorum: [freshServer, { scope: 'worker' }] })
 
 test('text written after the backup comes back, and approvals wait until an admin names its authors', async ({ team, quorum }, info) => {
   team.allowErrors(/status of (404|409|503)/, /ERR_EMPTY_RESPONSE/)
