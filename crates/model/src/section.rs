@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 /// A heading and everything up to the next heading of any level. The text before the first heading is section 0.
 ///
-/// The renderer's parser (`server/render`) finds the sections, so a `#` in a code block is not a heading.
+/// The renderer's parser (`crates/render`) finds the sections, so a `#` in a code block is not a heading.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Section {
     /// Its parent headings and its own heading, outermost first; empty for section 0.

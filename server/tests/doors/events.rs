@@ -1,4 +1,4 @@
-//! `/events`: who receives a team's hints. `tests/sockets/` and `tests/service/events.rs` test the rest.
+//! `/events`: who receives a team's hints. `tests/sockets/` tests the rest.
 
 use std::time::Duration;
 

@@ -53,7 +53,7 @@ pub struct MergeRecord {
     pub conflicts: Vec<ConflictRow>,
 }
 
-/// Stores conflicts, and queues the job that tells the authors (`service/jobs/conflicts.rs`).
+/// Stores conflicts, and queues the job that tells the authors (`service::jobs::conflicts`).
 pub async fn insert(db: &mut PgConnection, proposal: ProposalId, conflicts: &[ConflictRow], at: OffsetDateTime) -> sqlx::Result<()> {
     if conflicts.is_empty() {
         return Ok(());
