@@ -35,7 +35,7 @@ async fn operations(server: &Server) -> Vec<String> {
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
-async fn every_page_server_function_and_operation_has_a_row(db: PgPool) {
+async fn every_page_operation_and_endpoint_has_a_row(db: PgPool) {
     let server = Server::start(db).await;
     compare(generate_route_list(App).iter().map(|page| page.path().to_owned()), &pages::rows(), "pages.rs");
     compare(OPERATIONS.iter().filter_map(|entry| entry.rpc).map(str::to_owned), &functions::rows(), "functions/");

@@ -18,7 +18,7 @@ pub fn rows() -> Vec<Row> {
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
-async fn every_server_function_follows_the_permission_table(db: PgPool) {
+async fn every_operation_follows_the_permission_table(db: PgPool) {
     let fixture = Fixture::new(db).await;
     let columns = Actor::ALL.map(Column::session);
     check(&fixture, rows(), &columns).await;

@@ -106,7 +106,7 @@ async fn a_token_works_only_in_its_team_and_never_manages_people(db: PgPool) {
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
-async fn server_functions_refuse_tokens_and_rest_refuses_cookies(db: PgPool) {
+async fn operations_of_pages_refuse_tokens_and_rest_refuses_cookies(db: PgPool) {
     let server = Server::start(db).await;
     let team = server.create_team("payments").await;
     let ada = server.create_member(team, "ada", Role::Admin).await;
