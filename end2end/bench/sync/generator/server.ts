@@ -97,8 +97,9 @@ export class Server implements Target {
     )
   }
 
-  /** Returns the size of its folder, which does not hold a database. */
+  /** Returns the size of its folder, or NaN if it stores its documents in a database. */
   storedBytes(): number {
+    if (this.peer.database) return NaN
     const files = fs.readdirSync(this.#folder, { recursive: true, encoding: 'utf8' })
     const stats = files.map((file) => fs.statSync(path.join(this.#folder, file), { throwIfNoEntry: false }))
     return stats.reduce((total, stat) => total + (stat?.isFile() ? stat.size : 0), 0)
