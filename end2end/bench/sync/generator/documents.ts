@@ -4,7 +4,7 @@ import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import zlib from 'node:zlib'
 import * as Y from 'yjs'
-import { RawClient, type Target } from './client.ts'
+import { inTime, RawClient, type Target } from './client.ts'
 
 /** A document as one update. */
 export interface Base {
@@ -95,7 +95,7 @@ export function baseDocument(name: string): Base {
 /** Puts a document into a room, and returns its still connected writer once another client can read it. */
 export async function seed(target: Target, room: string, base: Base): Promise<RawClient> {
   const writer = new RawClient(target, room)
-  await writer.ready
+  await inTime('opening a document', writer.ready)
   writer.sendUpdate(base.update)
   for (let attempt = 0; attempt < 2000; attempt++) {
     let largest = 0
@@ -104,7 +104,7 @@ export async function seed(target: Target, room: string, base: Base): Promise<Ra
         largest = Math.max(largest, end - at)
       },
     })
-    await reader.ready
+    await inTime('opening a document', reader.ready)
     await sleep(5)
     reader.close()
     // Servers encode the same document in different sizes.

@@ -1,4 +1,4 @@
-// The servers that can be measured. run.sh installs the others' and sets the variables that are read here.
+// The servers that can be measured. run.sh installs the others and sets the variables that are read here.
 import path from 'node:path'
 
 /** How to start a server and find its rooms. */

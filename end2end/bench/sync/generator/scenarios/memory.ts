@@ -1,6 +1,6 @@
 // Resident memory for each open document and each idle connection.
 import { setTimeout as sleep } from 'node:timers/promises'
-import { countClosed, openMany, RawClient } from '../client.ts'
+import { countClosed, inTime, openMany, RawClient } from '../client.ts'
 import { baseDocument } from '../documents.ts'
 import { type Figures, megabytes, round } from '../figures.ts'
 import { option, text } from '../options.ts'
@@ -14,7 +14,7 @@ async function documents(server: Server): Promise<Figures> {
   const clients: RawClient[] = []
   for (let nth = 0; nth < rooms; nth++) {
     const client = new RawClient(server, `room${nth}`)
-    await client.ready
+    await inTime('opening a document', client.ready)
     client.sendUpdate(base.update)
     clients.push(client)
   }
