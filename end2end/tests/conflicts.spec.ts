@@ -51,9 +51,7 @@ test('conflicts appear beside their passages, and the proposal merges once they 
   await expect(editor(page)).toContainText('Wait 7 minutes.')
 
   await page.setViewportSize({ width: 390, height: 800 })
-  // From a tab without cards, the link leads to Write.
-  await openTab(page, 'History')
-  await expect(cards(page)).toHaveCount(0)
+  await openTab(page, 'Review')
   await page.getByRole('link', { name: 'Show it' }).click()
   await cards(page).getByRole('button', { name: 'Write it anew' }).click()
   await expect(page.getByLabel('New text')).toBeFocused()

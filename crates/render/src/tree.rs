@@ -2,7 +2,8 @@
 
 use std::borrow::Cow;
 use std::ops::Range;
-use std::sync::{Arc, LazyLock};
+use std::rc::Rc;
+use std::sync::LazyLock;
 
 use model::section::Heading;
 use pulldown_cmark::{Alignment, Event};
@@ -14,8 +15,6 @@ mod builder;
 mod html;
 mod inline;
 mod marks;
-
-pub use html::remove_comments;
 
 /// A parsed text.
 pub struct Tree<'a> {
@@ -69,10 +68,10 @@ pub enum BlockKind {
     Summary,
     /// Raw HTML that is shown literally, or a comment.
     Raw {
-        /// It is one comment, and nothing else.
+        /// It begins with `<!--`.
         comment: bool,
     },
-    /// Source that renders to nothing. Only a diff and a text under review have it.
+    /// Source that renders to nothing. Only a diff has it.
     Unseen,
 }
 
@@ -116,7 +115,7 @@ pub struct Run<'a> {
 }
 
 /// Shared by neighbouring runs.
-pub type Marks = Arc<[InlineMark]>;
+pub type Marks = Rc<[InlineMark]>;
 
 pub enum Inline<'a> {
     Text(TextSpan<'a>),
@@ -128,15 +127,14 @@ pub enum Inline<'a> {
     Task(bool),
     /// A reference to a footnote: label and number.
     Note(Cow<'a, str>, usize),
-    /// Boxed, because it would make every run half as large again.
-    Picture(Box<Picture>),
+    Picture(Picture),
 }
 
 /// An uploaded or embedded picture.
 #[derive(Clone)]
 pub struct Picture {
     /// The URL, which needs no escaping.
-    pub address: Arc<str>,
+    pub address: Rc<str>,
     /// Width and height, in pixels.
     pub size: (u32, u32),
     pub alt: String,
@@ -171,20 +169,18 @@ pub enum InlineMark {
     },
     /// Raw HTML that is shown literally.
     Raw,
-    /// An HTML comment inside another block.
-    Comment,
     /// `<kbd>`, `<sub>`, `<sup>`.
     Tag(&'static str),
     /// A link with an allowed destination.
     Link {
-        href: Arc<str>,
+        href: Rc<str>,
         /// The tooltip.
-        title: Arc<str>,
+        title: Rc<str>,
         /// Whether it replaces an image on another host, which the content security policy does not let the page load.
         image: bool,
     },
     /// The URL of an image that can be neither shown nor linked. The run's text is its alternative text.
-    Image(Arc<str>),
+    Image(Rc<str>),
 }
 
 /// Parses a text without linking design references.
@@ -221,10 +217,6 @@ impl BlockKind {
 }
 
 impl Run<'_> {
-    pub fn is_comment(&self) -> bool {
-        self.marks.last() == Some(&InlineMark::Comment)
-    }
-
     pub fn is_formula(&self) -> bool {
         matches!(self.marks.last(), Some(InlineMark::Maths { .. }))
     }

@@ -60,17 +60,7 @@ impl Review {
     pub async fn send(&self) {
         self.server
             .service
-            .call(
-                &self.ada.caller(),
-                SendForReview {
-                    proposal: self.proposal,
-                    reviewers: Vec::new(),
-                    due: None,
-                    editorial: false,
-                    note: String::new(),
-                    sections: vec![],
-                },
-            )
+            .call(&self.ada.caller(), SendForReview { proposal: self.proposal, reviewers: Vec::new(), due: None, editorial: false })
             .await
             .unwrap();
     }

@@ -46,10 +46,7 @@ impl Fixture {
         let reviewers = reviewers.iter().map(|person| person.account.into()).collect::<Vec<Party>>();
         self.server
             .service
-            .call(
-                &self.ada.caller(),
-                SendForReview { proposal: self.proposal, reviewers, due: None, editorial: false, note: String::new(), sections: vec![] },
-            )
+            .call(&self.ada.caller(), SendForReview { proposal: self.proposal, reviewers, due: None, editorial: false })
             .await
             .unwrap();
     }
@@ -120,12 +117,7 @@ async fn a_pending_reviewer_is_reminded_before_and_after_the_due_date(db: PgPool
     let today = service.clock().now().date();
     let send = async |due: String| {
         let (reviewers, due) = (vec![fixture.bo.account.into()], api::input::parse_date("due", &due)?);
-        service
-            .call(
-                &fixture.ada.caller(),
-                SendForReview { proposal: fixture.proposal, reviewers, due, editorial: false, note: String::new(), sections: vec![] },
-            )
-            .await
+        service.call(&fixture.ada.caller(), SendForReview { proposal: fixture.proposal, reviewers, due, editorial: false }).await
     };
     for wrong in [(today - Duration::days(2)).to_string(), "soon".into()] {
         assert!(matches!(send(wrong).await, Err(AppError::Invalid { field, .. }) if field == "due"));
@@ -142,7 +134,6 @@ async fn a_pending_reviewer_is_reminded_before_and_after_the_due_date(db: PgPool
         fixture.server.advance_clock(Duration::days(1));
         service.run_due_jobs().await.unwrap();
     }
-    let due = model::sentence::say_stored_date(&due);
     let said = [
         format!("D-1 Ledger: ada asked you to review revision 1 by {due}"),
         format!("D-1 Ledger: ada is waiting for your review of revision 1, due on {due}"),
@@ -165,14 +156,7 @@ async fn a_review_and_its_draft_comments_are_one_line_in_one_email(db: PgPool) {
         .service
         .call(
             &fixture.bo.caller(),
-            SubmitReview {
-                proposal: fixture.proposal,
-                revision: 1,
-                verdict: Verdict::RequestChanges,
-                summary: String::new(),
-                sent: None,
-                resolve_own: false,
-            },
+            SubmitReview { proposal: fixture.proposal, revision: 1, verdict: Verdict::RequestChanges, summary: String::new(), sent: None },
         )
         .await
         .unwrap();
@@ -189,14 +173,7 @@ async fn entries_handled_before_an_email_is_sent_are_left_out(db: PgPool) {
         .service
         .call(
             &fixture.bo.caller(),
-            SubmitReview {
-                proposal: fixture.proposal,
-                revision: 1,
-                verdict: Verdict::Approve,
-                summary: String::new(),
-                sent: None,
-                resolve_own: false,
-            },
+            SubmitReview { proposal: fixture.proposal, revision: 1, verdict: Verdict::Approve, summary: String::new(), sent: None },
         )
         .await
         .unwrap();

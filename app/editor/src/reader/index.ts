@@ -1,1 +1,2 @@
+export { openComparison } from "./comparison.ts";
 export { openReader } from "./reader.ts";

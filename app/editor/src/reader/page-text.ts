@@ -12,15 +12,14 @@ export class PageText {
   readonly text: string;
   readonly #segments: Segment[] = [];
 
-  /** `omitted` selects elements that do not count, such as the other side of a comparison. */
-  constructor(root: HTMLElement, omitted = "") {
+  constructor(root: HTMLElement) {
     const content: string[] = [];
     let at = 0;
     const add = (node: Text | HTMLElement, text: string) => {
       content.push(text);
       this.#segments.push({ node, from: at, to: (at += text.length) });
     };
-    const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT | NodeFilter.SHOW_ELEMENT, (node) => filterNode(node, omitted));
+    const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT | NodeFilter.SHOW_ELEMENT, filterNode);
     for (let node = walker.nextNode(); node; node = walker.nextNode()) {
       if (node instanceof Text) add(node, node.data);
       else if (node instanceof HTMLElement && node.dataset[TEX] !== undefined) add(node, node.dataset[TEX]);
@@ -43,8 +42,7 @@ export class PageText {
 }
 
 /** Skips buttons, SVGs and the inside of rendered formulas. */
-function filterNode(node: Node, omitted: string): number {
-  if (omitted !== "" && node instanceof Element && node.matches(omitted)) return NodeFilter.FILTER_REJECT;
+function filterNode(node: Node): number {
   if (node instanceof HTMLButtonElement || node instanceof SVGSVGElement) return NodeFilter.FILTER_REJECT;
   return node.parentElement?.closest(`[data-${TEX}]`) ? NodeFilter.FILTER_REJECT : NodeFilter.FILTER_ACCEPT;
 }

@@ -2,7 +2,6 @@
 import type { EditorHandle } from "../bridge/contract.ts";
 import { togglePalette } from "../palette/open.ts";
 import { isMac } from "../ui/platform.ts";
-import { comment, handleProposalKey } from "./proposal-keys.ts";
 import { isSingleKey, singleKeysOn } from "./single-keys.ts";
 
 /** One shared promise, so that keys are handled in order and before the next is pressed. */
@@ -19,10 +18,10 @@ export function listenForShortcuts(editor: () => EditorHandle | null): void {
       event.preventDefault();
       togglePalette(editor());
     } else if (isCommentKey(event)) {
-      if (comment()) event.preventDefault();
+      const button = document.querySelector<HTMLElement>(".comment-button, .margin .whole");
+      if (button) event.preventDefault();
+      button?.click();
     } else if (isSingleKey(event)) {
-      // The letter must not land in a field that the key opens.
-      if (handleProposalKey(event)) return event.preventDefault();
       handlers ??= import("./handlers.ts");
       void handlers.then(({ handleKey }) => handleKey(event), () => (handlers = null));
     }

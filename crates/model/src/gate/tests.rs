@@ -12,7 +12,6 @@ use crate::review::Verdict;
 use crate::section::Section;
 
 mod architecture;
-mod needs;
 mod owners;
 mod practices;
 

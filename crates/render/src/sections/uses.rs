@@ -31,8 +31,6 @@ pub struct ScannedHeading {
     pub id: Option<String>,
     /// The start of its line.
     pub start: usize,
-    /// The start of what stands under it.
-    pub end: usize,
 }
 
 /// A reference to a definition elsewhere in the text.
@@ -43,11 +41,9 @@ enum Use {
     Note(String),
 }
 
-/// Collects a scan from the parser's events, which a tree can be built from at the same time.
+/// What the scan collects from the parser.
 #[derive(Default)]
-pub struct Scanner {
-    /// The heading that is being read.
-    heading: Option<ScannedHeading>,
+struct RawScan {
     headings: Vec<ScannedHeading>,
     uses: Vec<(usize, Use)>,
     /// The outermost footnotes in order, so that each byte is read once however deeply they nest.
@@ -58,46 +54,38 @@ pub struct Scanner {
 }
 
 pub fn scan(text: &str) -> Scan {
-    let (mut scanner, mut events) = (Scanner::default(), Events::new(text));
+    let mut seen = RawScan::default();
+    let mut heading: Option<ScannedHeading> = None;
+    let mut events = Events::new(text);
     while let Some((event, span)) = events.next() {
-        scanner.observe(text, &events, &event, &span);
-    }
-    scanner.finish(text)
-}
-
-impl Scanner {
-    pub fn observe(&mut self, text: &str, events: &Events<'_>, event: &Event<'_>, span: &Range<usize>) {
-        match event {
+        match &event {
             Event::Start(Tag::Heading { level, id, .. }) => {
-                let (id, start) = (id.as_deref().map(str::to_owned), line_start(text, span.start));
-                self.heading = Some(ScannedHeading { level: *level as u8, text: String::new(), id, start, end: span.end });
+                let id = id.as_deref().map(str::to_owned);
+                heading = Some(ScannedHeading { level: *level as u8, text: String::new(), id, start: line_start(text, span.start) });
             }
-            Event::End(TagEnd::Heading(_)) => self.headings.extend(self.heading.take().map(ScannedHeading::finished)),
+            Event::End(TagEnd::Heading(_)) => seen.headings.extend(heading.take().map(ScannedHeading::finished)),
             Event::Start(Tag::Link { link_type, id, .. } | Tag::Image { link_type, id, .. }) if is_reference(*link_type) => {
-                self.uses.extend(events.definition(id).map(|definition| (span.start, Use::Link(definition))));
+                seen.uses.extend(events.definition(id).map(|definition| (span.start, Use::Link(definition))));
             }
-            Event::FootnoteReference(label) => self.uses.push((span.start, Use::Note(label.to_lowercase()))),
+            Event::FootnoteReference(label) => seen.uses.push((span.start, Use::Note(label.to_lowercase()))),
             Event::Start(Tag::FootnoteDefinition(label)) => {
-                if self.notes.last().is_none_or(|outer| outer.end <= span.start) {
-                    self.notes.push(span.clone());
+                if seen.notes.last().is_none_or(|outer| outer.end <= span.start) {
+                    seen.notes.push(span.clone());
                 }
-                self.labels.entry(label.to_lowercase()).or_default().insert(self.notes.len() - 1);
+                seen.labels.entry(label.to_lowercase()).or_default().insert(seen.notes.len() - 1);
             }
             Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) if info.split_whitespace().next() == Some("architecture") => {
-                self.architecture.push(span.clone());
+                seen.architecture.push(span.clone());
             }
             _ => {}
         }
-        if let (Some(heading), Some(words)) = (&mut self.heading, plain_text(event)) {
+        if let (Some(heading), Some(words)) = (&mut heading, plain_text(&event)) {
             heading.text.push_str(words);
         }
     }
-
-    pub fn finish(mut self, text: &str) -> Scan {
-        self.uses.sort_by_key(|&(at, _)| at);
-        let uses = Definitions::new(text, &self).resolve(&self.uses);
-        Scan { uses, architecture: digest(text, &self.architecture), headings: self.headings }
-    }
+    seen.uses.sort_by_key(|&(at, _)| at);
+    let uses = Definitions::new(text, &seen).resolve(&seen.uses);
+    Scan { uses, architecture: digest(text, &seen.architecture), headings: seen.headings }
 }
 
 impl Scan {
@@ -122,7 +110,7 @@ struct Definitions {
 }
 
 impl Definitions {
-    fn new(text: &str, seen: &Scanner) -> Self {
+    fn new(text: &str, seen: &RawScan) -> Self {
         let mut links = HashMap::new();
         for (_, used) in &seen.uses {
             if let Use::Link(definition) = used {

@@ -3,6 +3,4 @@
 mod decide;
 mod drafts;
 mod locate;
-mod replace;
 mod save;
-mod validate;

@@ -9,7 +9,6 @@ use crate::{Error, Result, Service};
 mod candidates;
 mod close;
 mod hold;
-mod outline;
 mod page;
 mod sides;
 

@@ -20,17 +20,7 @@ async fn a_decision_keeps_votes_gate_risks_and_text(db: PgPool) {
     let not_yet = "Not yet.";
     world
         .service
-        .call(
-            &world.cy,
-            SubmitReview {
-                proposal,
-                revision: 1,
-                verdict: Verdict::RequestChanges,
-                summary: not_yet.into(),
-                sent: None,
-                resolve_own: false,
-            },
-        )
+        .call(&world.cy, SubmitReview { proposal, revision: 1, verdict: Verdict::RequestChanges, summary: not_yet.into(), sent: None })
         .await
         .unwrap();
     world.review(&world.ada, proposal, 1, Verdict::Approve).await.unwrap();

@@ -1,20 +1,19 @@
 //! The filter that selects which threads the margin lists.
 
 use leptos::prelude::*;
-use model::thread::{Kind, PointState, Round, Thread};
+use model::thread::{Kind, Thread};
 
 use super::state::MarginState;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum ThreadFilter {
-    /// Includes the user's points that someone else resolved, until the user has checked them.
     #[default]
     Open,
     /// Threads in which it is the user's turn.
     Yours,
     /// Open threads that block the merge.
     Blocking,
-    /// The points that the user started or has to answer, resolved or not.
+    /// Threads that the user started or took part in, resolved or not.
     Mine,
     Resolved,
     All,
@@ -36,18 +35,18 @@ impl ThreadFilter {
             Self::Open => "No open threads.",
             Self::Yours => "No threads need you.",
             Self::Blocking => "No blocking threads.",
-            Self::Mine => "You have no points.",
+            Self::Mine => "You have no threads.",
             Self::Resolved => "No resolved threads.",
             Self::All => "No threads.",
         }
     }
 
-    pub fn matches(self, thread: &Thread, round: Round) -> bool {
+    pub fn matches(self, thread: &Thread) -> bool {
         match self {
-            Self::Open => thread.point_state(round) != PointState::Settled,
-            Self::Yours => thread.yours || thread.point_state(round) == PointState::ToCheck,
+            Self::Open => thread.resolved.is_none(),
+            Self::Yours => thread.yours,
             Self::Blocking => thread.resolved.is_none() && thread.kind == Kind::Blocking && !thread.draft,
-            Self::Mine => thread.is_point_for(round),
+            Self::Mine => thread.involves_caller(),
             Self::Resolved => thread.resolved.is_some(),
             Self::All => true,
         }
@@ -59,8 +58,7 @@ impl ThreadFilter {
 pub fn ThreadFilterBar() -> impl IntoView {
     let margin = expect_context::<MarginState>();
     let choice = move |(value, name): (ThreadFilter, &'static str)| {
-        let count =
-            Memo::new(move |_| margin.threads.with(|all| all.iter().filter(|thread| value.matches(thread, margin.round.get())).count()));
+        let count = Memo::new(move |_| margin.threads.with(|all| all.iter().filter(|thread| value.matches(thread)).count()));
         view! {
             <button
                 type="button"

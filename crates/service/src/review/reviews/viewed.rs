@@ -8,6 +8,7 @@ use data_encoding::HEXLOWER;
 use db::locks::TeamLock;
 use db::viewed::SectionHash;
 use model::account::Caller;
+use model::diff::ChangedSection;
 use model::ids::ProposalId;
 use model::role::Permission;
 
@@ -30,10 +31,17 @@ impl Handle<SetSectionViewed> for Service {
 }
 
 impl Service {
-    /// Returns the hashes of the sections that the caller has viewed, in hex.
-    pub(crate) async fn viewed_wordings(&self, caller: &Caller, proposal: ProposalId) -> Result<HashSet<String>> {
+    /// Marks the sections that the caller has viewed.
+    pub(crate) async fn mark_viewed(&self, caller: &Caller, proposal: ProposalId, sections: &mut [ChangedSection]) -> Result<()> {
+        if sections.is_empty() {
+            return Ok(());
+        }
         let hashes = db::viewed::list(&self.db, proposal, caller.account).await?;
-        Ok(hashes.iter().map(|section_hash| HEXLOWER.encode(section_hash)).collect())
+        let hashes: HashSet<String> = hashes.iter().map(|section_hash| HEXLOWER.encode(section_hash)).collect();
+        for section in sections {
+            section.viewed = hashes.contains(&section.wording);
+        }
+        Ok(())
     }
 }
 
