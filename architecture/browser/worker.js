@@ -1,7 +1,7 @@
 // The worker that handles the editor's architecture requests. make/site/wasm.mjs bundles it with the wasm module.
 import start, * as architecture from 'architecture'
 
-// A failed download is no fault: the device may be offline, and the next request starts a new worker.
+// A failed download is not logged: the device may be offline, and the next request starts a new worker.
 const started = start().then(() => true, () => false)
 
 onmessage = async ({ data: [question, name, ...args] }) => {
