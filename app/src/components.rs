@@ -39,7 +39,7 @@ pub use reviews::reviewer_list::ReviewerList;
 pub use reviews::verdict_badge::{VerdictBadge, verdict_name};
 pub use reviews::watch_button::WatchButton;
 pub use threads::card::{ThreadCard, kind_class, kind_name};
-pub use threads::margin::{CommentButton, Composer, MarginState, Selection, ThreadFilter, ThreadMargin, ThreadsButton};
+pub use threads::margin::{Composer, MarginState, Selection, ThreadFilter, ThreadMargin, ThreadedText, ThreadsButton};
 pub use threads::suggested_edit::suggested_edit;
 pub use ui::avatar::{Avatar, Avatars, ReviewerAvatars};
 pub use ui::badge::{Badge, DesignBadge, ProposalBadge, Tone};

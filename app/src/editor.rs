@@ -32,9 +32,9 @@ extern "C" {
     #[wasm_bindgen(method, js_name = setActiveThread)]
     pub fn set_active_thread(this: &Mounted, thread: &str);
 
-    /// Scrolls a thread's passage into view.
+    /// Scrolls a thread's passage to `y` px from the window's top, or just into view if `y` is negative.
     #[wasm_bindgen(method, js_name = scrollToThread)]
-    pub fn scroll_to_thread(this: &Mounted, thread: &str);
+    pub fn scroll_to_thread(this: &Mounted, thread: &str, y: i32);
 
     /// Editor only: sets the mode to `reading`, `writing` or `suggesting`.
     #[wasm_bindgen(method, js_name = setMode)]
@@ -108,6 +108,10 @@ extern "C" {
     /// Reports that a fetch started or ended, so that slow fetches get a progress indicator.
     #[wasm_bindgen(js_namespace = ["window", "quorum"])]
     pub fn awaits(more: bool);
+
+    /// Focuses an element without scrolling, as soon as it exists.
+    #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = focusInPlace)]
+    pub fn focus_in_place(id: &str);
 
     /// Stores a field's draft on the device. An empty text deletes it.
     #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = keepField)]

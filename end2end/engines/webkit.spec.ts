@@ -43,6 +43,7 @@ test('an empty date field shows no date', async ({ webkit, team }) => {
   const showsDate = async () => await countColours(field) > 1
   for (const day of ['2027-01-31', '']) {
     await webkit.executeScript('arguments[0].value = arguments[1]; arguments[0].dispatchEvent(new Event("change", { bubbles: true }))', field, day)
+    await webkit.executeScript('arguments[0].scrollIntoView({ block: "center" })', field)
     await expect.poll(showsDate).toBe(day !== '')
   }
 })

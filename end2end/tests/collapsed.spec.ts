@@ -12,15 +12,14 @@ const hidden = (page: Page) => page.locator('.prose p').filter({ hasText: 'The w
 const other = (page: Page) => page.getByText('Nothing of note.')
 
 test('a link opens the collapsed sections around its target, and no others', async ({ team }) => {
-  const { page } = await openInRead(team, TEXT)
-  await expect(hidden(page)).toBeHidden()
+  const page = await withCollapsedText(team)
   await page.getByRole('link', { name: 'the limits' }).click()
   await expect(hidden(page)).toBeInViewport()
   await expect(other(page)).toBeHidden()
 })
 
 test('the palette finds a collapsed heading and opens it', async ({ team }) => {
-  const { page } = await openInRead(team, TEXT)
+  const page = await withCollapsedText(team)
   await page.keyboard.press('Control+k')
   await page.getByRole('combobox', { name: /^Search designs/ }).fill('Limits')
   await page.getByRole('group', { name: 'Headings' }).getByRole('option', { name: 'Limits' }).click()
@@ -28,8 +27,11 @@ test('the palette finds a collapsed heading and opens it', async ({ team }) => {
 })
 
 test('an open thread opens the collapsed sections around its passage', async ({ team }) => {
-  const { page } = await openInRead(team, TEXT)
-  for (const summary of ['Outer', 'Inner']) await page.getByText(summary, { exact: true }).click()
+  const page = await withAcceptedText(team)
+  await team.restClient(team.addMember('Bo')).propose(1, 'Patience')
+  const read = `/teams/${team.slug}/designs/1/proposals/2/read`
+  await page.goto(read)
+  await hydrated(page)
   await selectPassage(page, '20 seconds')
   await page.getByRole('button', { name: 'Comment', exact: true }).click()
   const form = page.getByRole('form', { name: 'New thread' })
@@ -37,8 +39,9 @@ test('an open thread opens the collapsed sections around its passage', async ({ 
   await form.getByRole('button', { name: 'Comment' }).click()
   await expect(form).toBeHidden()
 
-  const reader = await team.signInAs('Rita', 'commenter')
-  await reader.page.goto(`/teams/${team.slug}/designs/1/proposals/1/read`)
+  // Only an accepted text starts with its sections collapsed.
+  const reader = await team.signInAs('Cora', 'commenter')
+  await reader.page.goto(`${read}?text=accepted`)
   await expect(hidden(reader.page)).toBeVisible()
   await expect(other(reader.page)).toBeHidden()
 })
@@ -64,7 +67,8 @@ test('a search result in the list of designs opens the collapsed sections with i
 test('a change is in sight at once, and a link into the folded unchanged text opens that', async ({ team }) => {
   const page = await withChange(team, '20 seconds', '90 seconds')
   await expect(page.locator('.diff ins').filter({ hasText: '90' })).toBeVisible()
-  await expect(other(page)).toBeHidden()
+  // A comparison hides nothing that the author collapsed.
+  await expect(other(page)).toBeVisible()
   await audit(page)
   const title = page.locator('.diff h1')
   await expect(title).toBeHidden()
@@ -79,6 +83,16 @@ test('"Next" opens what the reader has closed around a change', async ({ team })
   await page.getByRole('button', { name: 'Next' }).click()
   await expect(page.locator('.diff .current')).toBeInViewport()
 })
+
+/** Opens the text in Read, where its sections start open, and collapses them. */
+async function withCollapsedText (team: TestTeam): Promise<Page> {
+  const { page } = await openInRead(team, TEXT)
+  for (const content of [hidden, other]) await expect(content(page)).toBeVisible()
+  for (const summary of ['Inner', 'Outer', 'Other']) await page.getByText(summary, { exact: true }).click()
+  await expect(hidden(page)).toBeHidden()
+  await page.evaluate(() => scrollTo({ top: 0, behavior: 'instant' }))
+  return page
+}
 
 /** Merges the text and shows the list of designs, once the search has indexed it. */
 async function withAcceptedText (team: TestTeam): Promise<Page> {

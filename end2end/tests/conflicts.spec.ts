@@ -51,7 +51,9 @@ test('conflicts appear beside their passages, and the proposal merges once they 
   await expect(editor(page)).toContainText('Wait 7 minutes.')
 
   await page.setViewportSize({ width: 390, height: 800 })
-  await openTab(page, 'Review')
+  // From a tab without cards, the link leads to Write.
+  await openTab(page, 'History')
+  await expect(cards(page)).toHaveCount(0)
   await page.getByRole('link', { name: 'Show it' }).click()
   await cards(page).getByRole('button', { name: 'Write it anew' }).click()
   await expect(page.getByLabel('New text')).toBeFocused()

@@ -199,7 +199,10 @@ test('a decision records the text, votes and dissent, and the history links to i
   await expect(page.getByRole('article', { name: 'Accepted text' })).toContainText('Every payment is written twice.')
   await page.getByRole('link', { name: 'History' }).click()
   const lines = page.getByRole('main').getByRole('listitem')
-  await expect(lines).toHaveText([/Ann merged revision 1 of P-1 as version 1/, /Ann sent revision 1 of P-1 for review/, /Ann imported it/])
+  await expect(lines).toHaveText([
+    /Ann merged revision 1 of P-1 as version 1/, /Rita approved revision 1 of P-1/, /Dan reviewed revision 1 of P-1/,
+    /Ann sent revision 1 of P-1 for review/, /Ann imported it/,
+  ])
   await lines.first().getByRole('link', { name: /^merged revision 1/ }).click()
   await page.waitForURL(/\/decisions\/1$/)
   const votes = page.getByRole('region', { name: 'Votes on revision 1' }).getByRole('listitem')
@@ -248,7 +251,7 @@ test('a design past its review-by date is listed as overdue', async ({ team }) =
   const dialog = page.getByRole('dialog', { name: 'Set review date' })
   await dialog.getByLabel('Review again by').fill('2020-01-31')
   await dialog.getByRole('button', { name: 'Save' }).click()
-  await expect(page.getByText('Review by 2020-01-31')).toBeVisible()
+  await expect(page.getByText('Review by 31 January 2020')).toBeVisible()
   await page.goto(`/teams/${team.slug}`)
   await hydrated(page)
   await page.getByRole('group', { name: 'Filters' }).getByRole('link', { name: 'Review overdue' }).click()

@@ -54,9 +54,10 @@ test('draft comments are private until the review is submitted', async ({ team }
 
   // The comments give the reasons, so no summary is required.
   await openTab(page, 'Review')
-  await expect(page.getByRole('link', { name: 'with 2 comments and 1 suggestion' })).toBeVisible()
+  const pending = page.getByRole('region', { name: 'Your review' }).getByText('with 2 comments and 1 suggestion')
+  await expect(pending).toBeVisible()
   await submitReview(page, 'Request changes', '')
-  await expect(page.getByRole('link', { name: 'with 2 comments and 1 suggestion' })).toHaveCount(0)
+  await expect(pending).toHaveCount(0)
   for (const words of ['Why twice?', 'Which database?']) await expect(card(ann.page, words)).toBeVisible()
   await expect(suggestion(ann.page)).toBeVisible()
   await ann.page.goto('/')
@@ -64,7 +65,7 @@ test('draft comments are private until the review is submitted', async ({ team }
   await expect(ann.page).toHaveTitle(/^\(1\)/)
 })
 
-test('an answered thread waits for the person who started it', async ({ team }) => {
+test('an answered thread waits for the person who started it, whose reply passes the turn back', async ({ team }) => {
   const [ann, rita] = [await team.signInAs('Ann'), await team.signInAs('Rita', 'commenter')]
   const { proposal } = await team.restClient(ann.email).createDesign('Ledger', TEXT)
   await team.restClient(ann.email).send(proposal, rita.email)
@@ -75,13 +76,21 @@ test('an answered thread waits for the person who started it', async ({ team }) 
   await addDraftComment(rita.page, 'written twice', 'Why twice?')
   await openTab(rita.page, 'Review')
   await submitReview(rita.page, 'Comment', '')
+  await expect(rita.page.getByText('Review submitted.')).toBeVisible()
   await openTab(rita.page, 'Read')
+  await expect(rita.page.getByRole('article', { name: 'Text', exact: true })).toBeVisible()
 
   const [asked, asking] = [card(ann.page, 'Why twice?'), card(rita.page, 'Why twice?')]
-  await asked.getByRole('button', { name: 'Mark answered' }).click()
+  await asked.getByLabel('Your answer').fill('For the auditors.')
+  await asked.getByRole('button', { name: 'Discuss' }).click()
   await expect(asking).toContainText('answered by Ann')
-  await asking.getByRole('button', { name: 'Mark unanswered' }).click()
-  await expect(asked).toContainText('Your turn')
+  await expect(asking.getByRole('button', { name: 'Satisfied' })).toBeVisible()
+  await expect(asked.getByLabel('Your answer')).toHaveCount(0)
+  await asking.getByText('Reply', { exact: true }).click()
+  await asking.getByLabel('Your reply').fill('Which auditors?')
+  await asking.getByRole('button', { name: 'Reply now' }).click()
+  await expect(asked.getByLabel('Your answer')).toBeVisible()
+  await expect(asking.getByRole('button', { name: 'Satisfied' })).toHaveCount(0)
   await asked.getByText('Assign', { exact: true }).click()
   await asked.getByRole('searchbox', { name: 'Assign to' }).fill('an')
   await asked.getByRole('list', { name: 'People who can answer' }).getByRole('button', { name: 'Ann' }).click()

@@ -52,7 +52,7 @@ test('the dialog shows the current reviewers, and Merge is the primary action on
   await expect(merge).toHaveClass(/primary/)
   await replaceWords(page, 'Twice', 'Once')
   await page.getByRole('button', { name: 'Send a revision' }).click()
-  await expect(page.getByRole('dialog', { name: 'Send for review' })).toContainText('Already asked to review every revision: Rita.')
+  await expect(page.getByRole('dialog', { name: 'Send for review' })).toContainText(/Rita\s*Everything · 1 min/)
 })
 
 test('the only member of a team is told how to get reviewers', async ({ team }) => {

@@ -40,8 +40,10 @@ test('an admin overrides an unmet requirement, and the decision records it', asy
   await open(page, review)
   const gate = page.getByRole('region', { name: 'Gate' })
   await expect(gate).toContainText('2 requirements not met')
-  const demand = gate.getByRole('listitem').filter({ hasText: 'No changes requested' })
+  const demand = gate.getByRole('listitem').filter({ hasText: /Changes were requested|No changes requested/ })
   const approval = gate.getByRole('listitem').filter({ hasText: 'Nobody has approved revision 1 yet.' })
+  await expect(demand).toContainText('Not met: Changes were requested')
+  await expect(approval).toContainText('Not met: Needs approval')
   for (const line of [demand, approval]) {
     await line.getByText('Override', { exact: true }).click()
     await line.getByLabel(/^Why can revision 1 merge/).fill('The audit is tomorrow.')

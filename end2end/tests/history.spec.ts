@@ -99,7 +99,7 @@ test('a selection shows who wrote it', async ({ team }) => {
   await ann.page.keyboard.press('Control+End')
   await ann.page.keyboard.press('Shift+Home')
   await ann.page.keyboard.press('Alt+F10')
-  const bar = ann.page.getByRole('toolbar', { name: 'Format the selection' })
+  const bar = ann.page.getByRole('toolbar', { name: 'Selection' })
   await expect(bar.getByRole('button').first()).toBeFocused()
   await ann.page.keyboard.press('ArrowLeft')
   await expect(bar.getByRole('button', { name: 'Who wrote this' })).toBeFocused()
@@ -114,7 +114,7 @@ test('a selection shows who wrote it', async ({ team }) => {
 
   // Select everything: several paragraphs by two authors.
   await ann.page.keyboard.press('Control+a')
-  await ann.page.getByRole('toolbar', { name: 'About the selection' }).getByRole('button', { name: 'Who wrote this' }).click()
+  await ann.page.getByRole('toolbar', { name: 'Selection' }).getByRole('button', { name: 'Who wrote this' }).click()
   await expect(card.getByRole('listitem')).toHaveCount(2)
   await expect(card.getByRole('listitem').first()).toContainText('Ann')
   await expect(card.getByRole('listitem').first()).toContainText('from a file or template')

@@ -6,7 +6,9 @@ import { openInRead } from '../fixtures/reading.ts'
 
 const TEXT = '# Ledger\n\nIt is $a^2 + b$ to the letter.\n'
 
-test('the copy-link button appears at the selection on every kind of page and stays on screen', async ({ team }) => {
+const linkButton = (page: Page) => page.getByRole('toolbar', { name: 'Selection' }).getByRole('button', { name: 'Link', exact: true })
+
+test('the Link button appears at the selection on every kind of page and stays on screen', async ({ team }) => {
   const { page, email } = await team.signInAs('Ann')
   const [api, rita] = [team.restClient(email), team.restClient(team.addMember('Rita', 'commenter'))]
   const { proposal } = await api.createDesign('Ledger', `${'Some words.\n\n'.repeat(9)}The passage.\n`)
@@ -14,7 +16,7 @@ test('the copy-link button appears at the selection on every kind of page and st
   await rita.review(proposal, 1, 'approve')
   await api.merge(proposal, 1)
   const design = `/teams/${team.slug}/designs/1`
-  const button = page.getByRole('button', { name: 'Copy link' })
+  const button = linkButton(page)
   for (const width of [390, 1120]) {
     await page.setViewportSize({ width, height: 800 })
     for (const [path, passage] of [[design, 'The passage'], [`${design}/decisions/1`, 'The passage'], [`${design}/proposals/1/history?at=1`, 'The passage'], ['/help/architecture', 'A component is']] as const) {
@@ -33,7 +35,7 @@ test('a passage link still works after the passage and the text around it change
   const { page } = await openInRead(team, TEXT)
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
   await selectPassage(page, 'to the letter')
-  await page.getByRole('button', { name: 'Copy link' }).click()
+  await linkButton(page).click()
   await expect(page.getByText('Link copied.')).toBeVisible()
   const link = await page.evaluate(() => navigator.clipboard.readText())
   const visitor = await team.signInAs('Vic', 'viewer')
@@ -71,11 +73,10 @@ test('a passage link can be copied in Write', async ({ team }) => {
   await saved(page)
   await page.keyboard.press('Shift+Home')
   await page.keyboard.press('Alt+F10')
-  const copy = page.getByRole('button', { name: 'Copy a link to this passage' })
-  // Wrap from the first button to the last, which shows authorship, then move to the one before it.
-  await page.keyboard.press('ArrowLeft')
-  await page.keyboard.press('ArrowLeft')
-  await expect(copy).toBeFocused()
+  // It follows Comment and Suggest.
+  await page.keyboard.press('ArrowRight')
+  await page.keyboard.press('ArrowRight')
+  await expect(linkButton(page)).toBeFocused()
   await page.keyboard.press('Enter')
   await expect(page.getByText('Link copied.')).toBeVisible()
   await page.goto(await page.evaluate(() => navigator.clipboard.readText()))

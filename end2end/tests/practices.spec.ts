@@ -26,7 +26,8 @@ test('a new service answers its questions, and its architecture contradicts one'
 
   await page.goto(`/teams/${team.slug}/designs/1/proposals/1/review`)
   await hydrated(page)
-  const needed = page.getByRole('region', { name: 'Gate' }).getByRole('listitem').filter({ hasText: 'Practices met' })
+  // Once it is met, the requirement changes its title and is folded away.
+  const needed = page.getByRole('region', { name: 'Gate' }).locator('li').filter({ hasText: /Needs answers to the checklist|Practices met/ })
   await expect(needed).toContainText('“Does it keep working if any one component or zone fails?” (not met)')
   await needed.getByRole('link', { name: 'Go to the questions' }).click()
   const question = (asks: string): Locator => practices.getByRole('listitem').filter({ hasText: asks })
@@ -38,6 +39,7 @@ test('a new service answers its questions, and its architecture contradicts one'
   await answer(survives, 'Not applicable')
   for (const asks of ['Can its data be restored', 'Is it safe to receive', 'Are callers authenticated', 'Will you know about a failure']) await answer(question(asks), 'Met')
   await expect(needed).toContainText('No high-risk questions are open.')
+  await expect(needed).toBeHidden()
   await expect(practices).toContainText('9 of 11 answered')
 })
 

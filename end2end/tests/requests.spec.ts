@@ -19,9 +19,9 @@ test('a review request with a due date is declined with a reason, and the author
 
   await rita.page.goto('/')
   await hydrated(rita.page)
-  await rita.page.getByRole('link', { name: /asked you to review revision 1 by 2099-01-31/ }).click()
+  await rita.page.getByRole('link', { name: /asked you to review revision 1 by 31 January 2099/ }).click()
   const reviewers = rita.page.getByRole('region', { name: 'Reviewers' })
-  await expect(reviewers).toContainText('Asked by Ed; due on 2099-01-31')
+  await expect(reviewers).toContainText('Asked by Ed; due 31 January 2099')
   await rita.page.getByText('I cannot review this').click()
   await rita.page.getByLabel(/^Reason \(visible/).fill('On leave.')
   await audit(rita.page)

@@ -53,6 +53,7 @@ test('comments on a comparison and on a revision attach to the same words in the
     await page.goto(`${at}/${tab}`)
     await hydrated(page)
     await commentOn(page, passage, comment)
+    await expect(page.locator('.margin-cards .thread').filter({ hasText: comment })).toBeVisible()
   }
   await openTab(page, 'Read')
   for (const comment of ['Why twice?', 'Which disk?']) await expect(page.locator('.thread').filter({ hasText: comment })).toBeVisible()
@@ -85,8 +86,12 @@ test('every source line can be reached and commented on, including removed lines
   await commentOn(page, 'kept once', 'Where?')
   await audit(page)
   await openTab(page, 'Read')
-  await expect(page.getByRole('region', { name: 'Detached' }).locator('.thread')).toContainText(['Why not any more?'])
-  await expect(page.locator('.margin-cards .thread')).toContainText(['Where?'])
+  // The thread on the removed words stands beside what replaced them.
+  const card = (comment: string) => page.locator('.margin .margin-cards .thread').filter({ hasText: comment })
+  await expect(card('Why not any more?').locator('.thread-note')).toHaveText(/^text changed since/)
+  await expect(card('Where?')).toBeVisible()
+  await expect(card('Where?').locator('.thread-note')).toHaveCount(0)
+  await expect(page.getByRole('region', { name: 'Detached' })).toHaveCount(0)
 })
 
 /** Selects a passage and starts a thread on it. */

@@ -133,7 +133,7 @@ test('a selection shows a toolbar', async ({ team }) => {
   const page = await openNewDesign(team)
   await page.keyboard.type('all of it')
   await page.keyboard.press('Shift+Home')
-  const bar = page.getByRole('toolbar', { name: 'Format the selection' })
+  const bar = page.getByRole('toolbar', { name: 'Selection' })
   await bar.getByRole('button', { name: 'Bold' }).click()
   await bar.getByRole('button', { name: 'Italic' }).click()
   expect(await savedText(page)).toBe('***all of it***')

@@ -280,7 +280,20 @@ async fn a_held_merged_closed_archived_or_deleted_text_accepts_no_edits(db: PgPo
         *editor = fixture.open_editor().await;
     };
 
-    service.call(&ada, SendForReview { proposal, reviewers: vec![admin.account.into()], due: None, editorial: false }).await.unwrap();
+    service
+        .call(
+            &ada,
+            SendForReview {
+                proposal,
+                reviewers: vec![admin.account.into()],
+                due: None,
+                editorial: false,
+                note: String::new(),
+                sections: vec![],
+            },
+        )
+        .await
+        .unwrap();
     service.call(&ada, HoldProposal { proposal, held: true }).await.unwrap();
     refused(&mut editor, "held").await;
     service.call(&ada, HoldProposal { proposal, held: false }).await.unwrap();
@@ -291,7 +304,10 @@ async fn a_held_merged_closed_archived_or_deleted_text_accepts_no_edits(db: PgPo
     refused(&mut editor, "closed").await;
     service.call(&ada, ReopenProposal { proposal }).await.unwrap();
     service
-        .call(&admin, SubmitReview { proposal, revision: 1, verdict: Verdict::Approve, summary: String::new(), sent: None })
+        .call(
+            &admin,
+            SubmitReview { proposal, revision: 1, verdict: Verdict::Approve, summary: String::new(), sent: None, resolve_own: false },
+        )
         .await
         .unwrap();
     service.call(&ada, MergeProposal { proposal, revision: 1 }).await.unwrap();

@@ -3,7 +3,7 @@ import { defaultKeymap } from "@codemirror/commands";
 import { indentUnit } from "@codemirror/language";
 import { search, searchKeymap } from "@codemirror/search";
 import { Compartment, EditorState, Transaction, type Extension } from "@codemirror/state";
-import { dropCursor, EditorView, keymap, placeholder } from "@codemirror/view";
+import { dropCursor, EditorView, keymap, placeholder, type ViewUpdate } from "@codemirror/view";
 import { ySyncAnnotation } from "y-codemirror.next";
 
 import { architectureLoader } from "./architecture/loader.ts";
@@ -16,7 +16,7 @@ import type { EditorHandle, EditorOptions, Emit, LiveThread, Mode, PageEvent, Pe
 import { placeInitialCaret } from "./document/initial-caret.ts";
 import type { PeopleBar } from "./presence/index.ts";
 import { markdownLanguage } from "./markdown/language.ts";
-import { activateThread, scrollToThread, threadEvents } from "./threads/anchors.ts";
+import { activateThread, threadEvents } from "./threads/anchors.ts";
 import { localCaret, PresenceTracker } from "./presence/tracker.ts";
 import { PreviewSwitch } from "./preview/index.ts";
 import { selectionEvents } from "./threads/selection.ts";
@@ -24,9 +24,12 @@ import { SharedText } from "./document/shared-text.ts";
 import { anchoredDispatch } from "./document/scroll-anchor.ts";
 import { SuggestionMarks } from "./suggestions/marks.ts";
 import { theme } from "./ui/editor-theme.ts";
+import { baseText } from "./document/base-text.ts";
+import { EditorPlace } from "./document/editor-place.ts";
+import { Pauses } from "./document/pauses.ts";
 import { ThreadMarks } from "./threads/marks.ts";
 
-/** Space kept between the caret and the window's edges, in px. The page header is sticky. */
+/** Space kept between the caret and the window's edges, in px. The page's bar is sticky. */
 const MARGINS = { top: 96, bottom: 48 };
 
 const MODES: Readonly<Record<string, Mode>> = { writing: "writing", suggesting: "suggesting" };
@@ -54,6 +57,8 @@ class Editor implements EditorHandle {
   readonly #suggestionMarks: SuggestionMarks;
   readonly #binding: Binding;
   readonly #view: EditorView;
+  readonly #place: EditorPlace;
+  readonly #pauses = new Pauses(() => this.#emit({ type: "paused" }));
   readonly #access = new Compartment();
   readonly #plugins = new Compartment();
   #people: readonly Person[] = [];
@@ -61,6 +66,7 @@ class Editor implements EditorHandle {
   #bar: PeopleBar | null = null;
   #ready = false;
   #refused = false;
+  #connecting = true;
   #edited = false;
   #destroyed = false;
 
@@ -69,7 +75,7 @@ class Editor implements EditorHandle {
     this.#proposal = options.proposal;
     this.#shared = new SharedText(options, (event) => this.#forwardEvent(event), { keepsUndo: true });
     const { text, awareness } = this.#shared;
-    this.#threads = new ThreadMarks(text);
+    this.#threads = new ThreadMarks(text, () => this.#place.onThreads());
     this.#suggestionMarks = new SuggestionMarks(text, this.#shared.suggestions);
     this.#binding = new Binding(this.#shared, this.#suggestionMarks);
     this.#presence = new PresenceTracker(options, awareness, (people) => this.#updatePeople(people));
@@ -78,6 +84,7 @@ class Editor implements EditorHandle {
       dispatchTransactions: anchoredDispatch(MARGINS.top),
       state: EditorState.create({ doc: text.toString(), extensions: this.#extensions(root) }),
     });
+    this.#place = new EditorPlace(root, this.#view, options.proposal, emit);
     // Text restored by undo is new text to Yjs, so thread positions must be resolved again.
     this.#shared.undo.on("stack-item-popped", this.#resolve);
     void this.#shared.ready.then(() => {
@@ -85,6 +92,8 @@ class Editor implements EditorHandle {
       this.#ready = true;
       this.#bind();
       this.#resolve();
+      this.#place.onReady();
+      this.#pauses.onReady();
       // Editing works without the plugins.
       void this.#loadPlugins().catch(() => undefined);
     });
@@ -96,14 +105,24 @@ class Editor implements EditorHandle {
     this.#shared.storeThreads(json);
     this.#threads.set(this.#view, threads);
     this.#suggestionMarks.set(this.#view, threads);
+    this.#place.onThreads();
   }
 
   setActiveThread(id: string): void {
     activateThread(this.#view, id);
   }
 
-  scrollToThread(id: string): void {
-    scrollToThread(this.#view, id);
+  scrollToThread(id: string, y: number): void {
+    this.#place.scrollToThread(id, y);
+  }
+
+  position(): string {
+    const position = this.#place.position();
+    return position ? JSON.stringify(position) : "";
+  }
+
+  scrollTo(offset: number, y: number): void {
+    this.#place.scrollTo(offset, y);
   }
 
   setMode(mode: string): void {
@@ -146,6 +165,8 @@ class Editor implements EditorHandle {
   destroy(): void {
     this.#destroyed = true;
     this.#shared.undo.off("stack-item-popped", this.#resolve);
+    this.#place.destroy();
+    this.#pauses.stop();
     this.#presence.stop();
     this.#bar?.destroy();
     this.#binding.destroy(this.#view);
@@ -180,7 +201,7 @@ class Editor implements EditorHandle {
       this.#suggestionMarks.extension,
       architectureLoader,
       selectionEvents(text, root, this.#emit),
-      this.#firstEdit(),
+      EditorView.updateListener.of((update) => update.docChanged && this.#onChange(update)),
     ];
   }
 
@@ -224,13 +245,14 @@ class Editor implements EditorHandle {
     void bound.then(() => this.#destroyed || show()).catch(() => undefined);
   }
 
-  #firstEdit(): Extension {
-    return EditorView.updateListener.of((update) => {
-      if (this.#edited || !update.docChanged || this.#shared.mode === "suggesting") return;
-      if (update.transactions.some((tr) => tr.annotation(ySyncAnnotation) || tr.annotation(Transaction.remote))) return;
-      this.#edited = true;
-      this.#emit({ type: "first-edit" });
-    });
+  #onChange({ state, startState, transactions }: ViewUpdate): void {
+    if (this.#ready) this.#pauses.onChange();
+    // A wanted offset is one in the server's text, which may still be on its way.
+    if (!this.#connecting && baseText(state) !== baseText(startState)) this.#place.onEdit();
+    if (this.#edited || this.#shared.mode === "suggesting") return;
+    if (transactions.some((tr) => tr.annotation(ySyncAnnotation) || tr.annotation(Transaction.remote))) return;
+    this.#edited = true;
+    this.#emit({ type: "first-edit" });
   }
 
   #forwardEvent(event: PageEvent): void {
@@ -239,6 +261,9 @@ class Editor implements EditorHandle {
     if (refused !== this.#refused) queueMicrotask(() => this.#destroyed || this.#updateAccess());
     this.#refused = refused;
     this.#emit(event);
+    if (event.type !== "status") return;
+    this.#connecting = event.status === "connecting";
+    this.#pauses.onStatus(event);
   }
 
   #updateAccess(): void {

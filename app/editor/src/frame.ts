@@ -22,6 +22,9 @@ import { onSignOutElsewhere, broadcastSignOut } from "./page/session-expiry.ts";
 import { listenForShortcuts } from "./shortcuts/listen.ts";
 import { installLinkTargets } from "./page/link-targets.ts";
 import { localiseTimes } from "./page/local-times.ts";
+import { shieldComposition } from "./page/composition.ts";
+import { closeMenusOnChoice } from "./page/menus.ts";
+import { focusInPlace, revealCard, topOf } from "./page/rail.ts";
 import { countMemoryOnlyChanges } from "./offline/memory-only.ts";
 
 /** The most recently mounted editor. Its text is empty once it is destroyed. */
@@ -34,11 +37,14 @@ let resolveCleanup: () => void = () => undefined;
 /** Resolves once disallowed offline copies are removed. */
 const cleanupDone = new Promise<void>((resolve) => (resolveCleanup = resolve));
 const drafts = new FieldDrafts();
+/** Kept once loaded, because even a repeated `import()` can take until after the next paint. */
+let editorCode: typeof import("./editor.ts") | undefined;
+let readerCode: typeof import("./reader/index.ts") | undefined;
 
 function mount(element: HTMLElement, options: string, onEvent: OnEvent): EditorHandle {
   const parsed = JSON.parse(options) as EditorOptions;
   return deferredEditor(async (emit) => {
-    const { openEditor } = await import("./editor.ts");
+    const { openEditor } = (editorCode ??= await import("./editor.ts"));
     // Preloaded so that unsent changes can be downloaded offline.
     void import("./offline/download.ts").catch(() => undefined);
     return () => openEditor(element, parsed, emit);
@@ -60,12 +66,15 @@ const quorum = {
   },
   /** Enhances the rendered text in an element. Options: `ReaderOptions`; events: `PageEvent`; both JSON. */
   mountReader(element: HTMLElement, options: string, onEvent: OnEvent) {
-    const { compared } = JSON.parse(options) as ReaderOptions;
+    const parsed = JSON.parse(options) as ReaderOptions;
     return deferredReader(async (emit) => {
-      const { openComparison, openReader } = await import("./reader/index.ts");
-      return () => (compared ? openComparison : openReader)(element, emit);
+      const { openReader } = (readerCode ??= await import("./reader/index.ts"));
+      return () => openReader(element, parsed, emit);
     }, onEvent);
   },
+  focusInPlace,
+  revealCard,
+  topOf,
   /** Subscribes to server change hints until closed. */
   listen,
   /** "light", "dark" or "system". */
@@ -138,6 +147,7 @@ declare global {
 }
 
 window.quorum = quorum;
+shieldComposition();
 syncThemeAcrossTabs();
 onSignOutElsewhere(() => userJson && drafts.wipe((JSON.parse(userJson) as SignedInUser).account));
 localiseTimes();
@@ -147,6 +157,7 @@ announceNavigation();
 trackLinkNavigation();
 installEnlargeButtons();
 installLinkTargets();
+closeMenusOnChoice();
 early = EarlyEditor.mountIn(document, mount);
 editor = early?.handle ?? null;
 if (document.documentElement.hasAttribute("data-offline")) void import("./offline/offline-page.ts").then(({ showOfflinePage }) => showOfflinePage());

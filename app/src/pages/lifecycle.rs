@@ -2,6 +2,7 @@
 
 use leptos::prelude::*;
 use model::lifecycle::{Lifecycle, RelatedDesign};
+use model::sentence::say_date;
 
 use super::links;
 use crate::components::{Badge, Tone};
@@ -18,9 +19,7 @@ pub fn related_links(team: &str, designs: &[RelatedDesign]) -> AnyView {
 /// Renders the review date and whether it is overdue.
 pub fn review_date(lifecycle: &Lifecycle) -> AnyView {
     let late = lifecycle.overdue.then(|| view! { <Badge tone=Tone::Warning text="Review overdue"/> });
-    lifecycle
-        .review_by
-        .clone()
-        .map(|date| view! { <span>"Review by " <time datetime=date.clone()>{date.clone()}</time></span> {late} })
-        .into_any()
+    let words = |date: &str| api::input::parse_date("date", date).ok().flatten().map(say_date);
+    let date = lifecycle.review_by.clone().map(|date| (words(&date), date));
+    date.map(|(words, date)| view! { <span>"Review by " <time datetime=date>{words}</time></span> {late} }).into_any()
 }

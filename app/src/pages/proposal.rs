@@ -20,6 +20,7 @@ mod read;
 mod reading;
 mod recovery;
 mod review;
+mod reviewer_picker;
 mod send_dialog;
 mod unsaved;
 mod write;

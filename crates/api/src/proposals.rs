@@ -2,8 +2,9 @@
 
 use model::diff::{Comparison, DiffMode};
 use model::ids::ProposalId;
+use model::outline::OutlineEntry;
 use model::proposal::{MergeResult, ProposalPage, RenderedText};
-use model::request::{Candidate, Party};
+use model::request::{Candidate, Party, ReadingList};
 use model::revision::ComparisonSide;
 use time::Date;
 use utoipa::ToSchema;
@@ -16,7 +17,7 @@ use crate::rest::Route::Post;
 pub mod answers;
 
 operations! {
-    /// Returns the data that all tabs of a proposal's page share.
+    /// Returns what a proposal's page needs in every mode.
     GetProposal { team: String, design: i32, number: i32 } -> ProposalPage, rpc: "/rpc/proposals/get";
 
     /// Renders one of a proposal's texts. The live text includes only committed edits.
@@ -30,6 +31,12 @@ operations! {
         #[serde(default)]
         view: DiffMode,
     } -> Comparison, rpc: "/rpc/proposals/compare";
+
+    /// Lists the sections of the text `to`, with how they differ from `from` and whether the caller has viewed them.
+    GetOutline { proposal: ProposalId, from: Option<ComparisonSide>, to: ComparisonSide } -> Vec<OutlineEntry>, rpc: "/rpc/proposals/outline";
+
+    /// Returns the UTF-16 offset in the text `to` that corresponds to one in `from`.
+    CarryOffset { proposal: ProposalId, from: ComparisonSide, to: ComparisonSide, offset: u32 } -> u32, rpc: "/rpc/proposals/carry";
 
     /// Finds possible reviewers that match `like`: up to 5 groups, then up to 20 members who can review, by name. Role: editor.
     FindCandidates { proposal: ProposalId, like: String } -> Vec<Candidate>, rpc: "/rpc/proposals/candidates";
@@ -46,7 +53,16 @@ operations! {
         /// Whether only the wording changed since the previous revision.
         #[serde(default)]
         editorial: bool,
+        /// What changed and what the sender wants to know, as Markdown.
+        #[serde(default)]
+        note: String,
+        /// Reviewers who are not listed keep their sections.
+        #[serde(default)]
+        sections: Vec<ReadingList>,
     } -> i32, rpc: "/rpc/proposals/send";
+
+    /// Asks more people to review the newest revision, without sending the live text. Role: editor. Conflicts: `not-in-review`.
+    AddReviewers { proposal: ProposalId, reviewers: Vec<Party> } -> (), rpc: "/rpc/proposals/ask";
 
     /// Puts the text on hold so that no one can edit it, or releases it. Role: editor. Conflicts: `not-in-review`.
     HoldProposal { proposal: ProposalId, held: bool } -> (), rpc: "/rpc/proposals/hold";
@@ -121,6 +137,9 @@ operations! {
         /// True if only the wording changed since the previous revision. Its approvers can then choose to carry their approval forward.
         #[serde(default)]
         editorial: bool,
+        /// What changed and what the reviewers should look at, as Markdown. They see it above the text.
+        #[serde(default)]
+        note: String,
     } -> i32, rest: {
         route: Post("/proposals/{id}/revisions"), id: "send_for_review", tag: "proposals",
         summary: "Send for review: freeze a revision and request reviews. If the text is unchanged, returns the existing revision.",

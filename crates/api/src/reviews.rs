@@ -49,6 +49,9 @@ operations! {
         summary: String,
         /// When that revision was sent, in Unix time. If given, a revision that got the number after a restore from a backup is refused.
         sent: Option<i64>,
+        /// With an approval, also resolves the open points that the reviewer started, except undecided suggestions and those published now.
+        #[serde(default)]
+        resolve_own: bool,
     } -> ReviewId, rpc: "/rpc/reviews/submit", rest: {
         route: Post("/proposals/{id}/reviews"), id: "submit_review", tag: "reviews",
         summary: "Publish a review of a revision.",

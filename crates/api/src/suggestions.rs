@@ -4,11 +4,19 @@
 
 use model::ids::{ProposalId, ThreadId};
 use model::suggestion::{SuggestionInput, SuggestionSaveResult};
+use model::thread::{NewThread, ThreadTarget};
 
 operations! {
     /// Creates, updates or withdraws up to 100 suggestions, and returns the result for each. If the caller has drafts in the proposal, new
     /// suggestions become drafts too. Role: commenter. Conflicts: `too-many-threads`, `taken`.
     Suggest { proposal: ProposalId, suggested: Vec<SuggestionInput> } -> Vec<SuggestionSaveResult>, rpc: "/rpc/suggestions/suggest";
+
+    /// Returns the Markdown source of a selected passage. Role: commenter. Conflicts: `passage-changed`.
+    QuoteSource { proposal: ProposalId, place: ThreadTarget, quote: String } -> String, rpc: "/rpc/suggestions/source";
+
+    /// Suggests a replacement for a selected passage, whose source must still be `original`. The thread's kind is ignored, and its
+    /// body may be empty. Role: commenter. Conflicts: `passage-changed`, `too-many-threads`, `too-many-drafts`.
+    SuggestReplacement { thread: NewThread, original: String, replacement: String } -> ThreadId, rpc: "/rpc/suggestions/replace";
 
     /// Applies that edition of a suggestion to the text, completely or not at all. The caller becomes an author. Role: editor.
     /// Conflicts: `outdated`, `edition`, `decided`, `merged`, `no-suggestion`, `held`.

@@ -2,11 +2,18 @@
 
 use model::ids::{AccountId, CommentId, ProposalId, ThreadId};
 use model::reaction::Reaction;
-use model::thread::{CommentVersion, Kind, NewThread, Thread, ThreadTarget};
+use model::revision::ComparisonSide;
+use model::thread::{CommentVersion, Kind, NewThread, Outcome, PointDiff, Thread, ThreadPlace, ThreadTarget};
 
 operations! {
     /// Lists up to 500 threads of a proposal in text order, detached threads last. Includes the caller's drafts.
     ListThreads { proposal: ProposalId } -> Vec<Thread>, rpc: "/rpc/threads/list";
+
+    /// Places the threads of [`ListThreads`] that have a passage in the text `to`, and in `from` if the two are compared.
+    PlaceThreads { proposal: ProposalId, from: Option<ComparisonSide>, to: ComparisonSide } -> Vec<ThreadPlace>, rpc: "/rpc/threads/places";
+
+    /// Returns, for each of up to 600 threads, how its passage in the text `to` differs from the text that it was started on.
+    DiffPoints { proposal: ProposalId, to: ComparisonSide, threads: Vec<ThreadId> } -> Vec<PointDiff>, rpc: "/rpc/threads/diffs";
 
     /// Starts a thread, or saves it as a private draft until the caller submits a review. Role: commenter.
     /// Conflicts: `passage-changed`, `too-many-threads`, `too-many-drafts`.
@@ -21,6 +28,10 @@ operations! {
     /// Saves a reply as a private draft until the caller submits a review. Role: commenter.
     /// Conflicts: `too-many-drafts`, `too-many-comments`.
     DraftReply { thread: ThreadId, body: String } -> CommentId, rpc: "/rpc/threads/keep_reply";
+
+    /// Saves a draft reply that answers a point or reopens it, in place of the caller's earlier one. "Won't do" needs a body.
+    /// Role: editor, or for "not yet" the commenter who started the thread. Conflicts: as for [`DraftReply`], and `resolved`, `undecided`.
+    AnswerPoint { thread: ThreadId, outcome: Outcome, body: String } -> CommentId, rpc: "/rpc/threads/answer_point";
 
     /// Edits the caller's comment. Earlier versions stay visible, except for a draft. Role: commenter. Conflicts: `too-many-edits`.
     EditComment { comment: CommentId, body: String } -> (), rpc: "/rpc/threads/edit_comment";

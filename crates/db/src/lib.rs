@@ -19,7 +19,7 @@ pub use library::{backlinks, designs, history, labels, maps, owners, pictures, p
 pub use notifications::{inbox, mailing, outgoing_mail};
 pub use operating::{audit, backup, changes, check, connection, instance, jobs, schema, security_events};
 pub use people::{access, accounts, groups, invitations, rules, teams, tokens};
-pub use review::{decisions, overrides, practices, review_requests, reviews, revisions, shares, viewed};
+pub use review::{decisions, overrides, practices, reading_lists, request_notes, review_requests, reviews, revisions, shares, viewed};
 pub use signing_in::{challenges, disputes, identities, passkeys, password_resets, providers, rate_limits, sessions};
 pub use writer::Writer;
 pub use writing::{authors, checkpoints, conflicts, context, documents, field_drafts, log, proposals, returned_edits, stored, timeline};

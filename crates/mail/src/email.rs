@@ -57,12 +57,11 @@ impl Email {
         Self::plain("Your Quorum code", &text)
     }
 
-    /// Creates the e-mail with an invitation link.
-    pub fn invitation(by: &str, team: &str, link: &str, expires: OffsetDateTime) -> Self {
+    /// Creates the e-mail with an invitation link, which ends on the day `expires`.
+    pub fn invitation(by: &str, team: &str, link: &str, expires: &str) -> Self {
         let text = format!(
             "Hello,\n\n{by} invites you to the team “{team}” on Quorum, where teams write and review design documents. To join, open \
-             this link before {}. It works only once:\n\n{link}\n",
-            expires.date()
+             this link before {expires}. It works only once:\n\n{link}\n"
         );
         Self { subject: format!("{by} invites you to “{team}” on Quorum"), text, recurring: None, origin: None }
     }

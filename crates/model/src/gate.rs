@@ -17,6 +17,7 @@ use super::proposal::ProposalState;
 
 mod approved;
 mod architecture;
+mod needs;
 mod owners;
 mod practices;
 mod requirements;
@@ -136,6 +137,23 @@ impl RequirementName {
             Self::PracticesMet => "Practices met",
             Self::AuthorsKnown => "Authors known",
             Self::ConflictsResolved => "Conflicts resolved",
+        }
+    }
+
+    /// Returns the label for when it is not met.
+    pub fn unmet_title(self) -> &'static str {
+        match self {
+            Self::InReview => "Needs to be in review",
+            Self::Approved => "Needs approval",
+            Self::OwnersApproved => "Needs the owners’ approval",
+            Self::NoChangesRequested => "Changes were requested",
+            Self::NoBlockingThread => "A blocking point is open",
+            Self::NoArchitectureError => "The architecture has an error",
+            Self::TextAsRevised => "Needs a revision with the latest edits",
+            Self::BaseCurrent => "Needs the newest accepted text",
+            Self::PracticesMet => "Needs answers to the checklist",
+            Self::AuthorsKnown => "Needs its authors named",
+            Self::ConflictsResolved => "Needs its conflicts resolved and sent",
         }
     }
 

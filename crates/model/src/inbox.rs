@@ -12,6 +12,7 @@
 //! | a thread is started, or changes are suggested | the authors | |
 //! | a comment, summary or reason mentions someone for the first time | that person | |
 //! | a reply | everyone in the thread, and the proposal's opener | the person who replied, in that thread |
+//! | answers are sent, with a revision or without | everyone in those threads, with one entry each | those whose turn it was in those threads |
 //! | a thread is assigned, marked as answered, or marked as unanswered | see `thread/turn.rs` | everyone else, in that thread |
 //! | a thread is resolved or reopened, or a suggestion is decided | | the person who did it, in that thread |
 //! | a guest answers | the person who shared the revision | |
@@ -25,6 +26,7 @@
 //! which does not make it their turn.
 
 mod list;
+mod sentences;
 
 pub use list::{InboxList, describe_awaited};
 use serde::{Deserialize, Serialize};
@@ -33,10 +35,6 @@ use time::OffsetDateTime;
 use super::account::Person;
 use super::ids::InboxId;
 use super::review::Verdict;
-use super::sentence::{describe_draft_counts, truncate_quote};
-
-/// The maximum length of a quote in an entry, in characters.
-const MAX_QUOTE_CHARS: usize = 60;
 
 /// Why an entry is in a user's inbox.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -209,99 +207,15 @@ pub struct InboxDetail {
     /// Set if the event is a handover rather than a reply.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub handed: Option<ThreadHandover>,
+    /// Set if the event sent several answers at once: how many of them are in threads that the user started.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub answers: Option<usize>,
     /// Whether the thread is a suggestion.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub suggested: bool,
     /// The event that watchers see; `None` if nothing has happened since the proposal was opened.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub news: Option<WatchEvent>,
-}
-
-impl InboxDetail {
-    /// Returns the detail of a mention in `words`.
-    pub fn mention(within: MentionContext, words: &str) -> Self {
-        Self { within: Some(within), quote: Some(truncate_quote(words, MAX_QUOTE_CHARS)), ..Self::default() }
-    }
-
-    /// Returns the sentence that follows the actor's name.
-    pub fn sentence(&self, reason: InboxReason) -> String {
-        let revision = self.revision.map_or_else(|| "it".into(), |number| format!("revision {number}"));
-        let architecture = self.architecture.as_ref().map(|changes| format!(" (architecture: {changes})")).unwrap_or_default();
-        match (reason, self.verdict) {
-            (InboxReason::ReviewRequested, _) => match (&self.due, self.reminder) {
-                (Some(due), Some(Reminder::Soon)) => format!("is waiting for your review of {revision}, due on {due}"),
-                (Some(due), Some(Reminder::Passed)) => format!("is waiting for your review of {revision}, which was due on {due}"),
-                (Some(due), None) => format!("asked you to review {revision} by {due}{architecture}"),
-                (None, _) => format!("asked you to review {revision}{architecture}"),
-            },
-            (InboxReason::Declined, _) => {
-                let reason = truncate_quote(self.declined.as_deref().unwrap_or_default(), MAX_QUOTE_CHARS);
-                format!("declined to review {revision}, so it needs another reviewer: “{reason}”")
-            }
-            (InboxReason::Conflict, _) => {
-                format!("merged version {}, which conflicts with this proposal", self.version.unwrap_or_default())
-            }
-            (InboxReason::ReaderJoined, _) => "added themselves as a reader of this restricted design".into(),
-            (InboxReason::Verdict | InboxReason::GuestAnswered, verdict) => {
-                let action = match verdict {
-                    Some(Verdict::Approve) => "approved",
-                    Some(Verdict::RequestChanges) => "requested changes on",
-                    _ => "reviewed",
-                };
-                let drafts = describe_draft_counts(self.comments.unwrap_or_default(), self.suggestions.unwrap_or_default());
-                format!("{action} {revision} {drafts}").trim_end().to_owned()
-            }
-            (InboxReason::Mentioned, _) => self.describe_mention("you"),
-            (InboxReason::Reply, _) if self.suggested => "suggested changes".into(),
-            (InboxReason::Reply, _) => {
-                let action = match self.handed {
-                    Some(ThreadHandover::Assigned) => "assigned the discussion",
-                    Some(ThreadHandover::Answered) => "answered the discussion",
-                    Some(ThreadHandover::Reopened) => "asked for another answer",
-                    None if self.started => "started a discussion",
-                    None => "replied",
-                };
-                format!("{action} {}", self.describe_subject())
-            }
-            (InboxReason::Watched, _) => match self.news {
-                None => "opened it".into(),
-                Some(WatchEvent::Sent) => format!("sent {revision}{architecture}"),
-                Some(WatchEvent::Reviewed) => self.sentence(InboxReason::Verdict),
-                Some(WatchEvent::Discussed) => self.sentence(InboxReason::Reply),
-                Some(WatchEvent::Merged) => format!("merged {revision}"),
-                Some(WatchEvent::Closed) => "closed it".into(),
-                Some(WatchEvent::Reopened) => "reopened it".into(),
-            },
-        }
-    }
-}
-
-impl InboxDetail {
-    /// Returns the sentence as people other than the recipient read it: "Rita requested changes on revision 2".
-    pub fn third_person_sentence(&self, reason: InboxReason, actor: &Person, recipient: &Person) -> String {
-        let what = if reason == InboxReason::Mentioned { self.describe_mention(&recipient.name) } else { self.sentence(reason) };
-        format!("{} {what}", actor.name)
-    }
-
-    /// Describes a mention of a person or their group in a summary, a reason, a revision or a thread.
-    fn describe_mention(&self, who: &str) -> String {
-        let who = self.group.as_ref().map_or_else(|| who.to_owned(), |group| format!("@{group}"));
-        let words = self.quote.as_deref().unwrap_or_default();
-        match (self.within, self.revision) {
-            (Some(MentionContext::Review), _) => format!("mentioned {who} in a review: “{words}”"),
-            (Some(_), _) => format!("mentioned {who}: “{words}”"),
-            (None, Some(revision)) => format!("mentioned {who} in revision {revision}"),
-            (None, None) => format!("mentioned {who} {}", self.describe_subject()),
-        }
-    }
-
-    /// Describes what a thread is about: "on “the ledger”".
-    fn describe_subject(&self) -> String {
-        match self.quote.as_deref().filter(|quote| !quote.trim().is_empty()) {
-            Some(quote) => format!("on “{}”", truncate_quote(quote, MAX_QUOTE_CHARS)),
-            None => "on the whole proposal".into(),
-        }
-    }
 }
 
 /// A row in an inbox list.

@@ -23,6 +23,7 @@ pub mod mailing;
 pub mod map;
 pub mod markup;
 pub mod name_list;
+pub mod outline;
 pub mod owner;
 pub mod page;
 pub mod picture;

@@ -8,6 +8,7 @@ use super::design::DesignState;
 use super::gate::Gate;
 use super::proposal::ProposalState;
 use super::role::Permission;
+use super::sentence::say_stored_date;
 
 /// Returns the states that a design can move to, each with the permission that it needs.
 ///
@@ -94,7 +95,9 @@ impl Clearance {
                 None => "It was superseded.".into(),
             }),
             _ if self.version == 0 => Some("It has no accepted version yet.".into()),
-            _ if *overdue => Some(format!("It was due for another review by {}.", review_by.as_deref().unwrap_or_default())),
+            _ if *overdue => {
+                Some(format!("It was due for another review by {}.", say_stored_date(review_by.as_deref().unwrap_or_default())))
+            }
             _ => None,
         }
     }
@@ -153,7 +156,7 @@ mod tests {
         assert_eq!(old.blocker().as_deref(), Some("It was superseded by D-15, Books."));
         let mut late = clearance(Accepted, 1);
         (late.lifecycle.review_by, late.lifecycle.overdue) = (Some("2026-12-01".into()), true);
-        assert_eq!(late.blocker().as_deref(), Some("It was due for another review by 2026-12-01."));
+        assert_eq!(late.blocker().as_deref(), Some("It was due for another review by 1 December 2026."));
         let archived = Clearance { archived: true, ..clearance(Accepted, 1) };
         assert_eq!(archived.blocker().as_deref(), Some("It is archived."));
     }

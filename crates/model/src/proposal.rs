@@ -6,6 +6,7 @@ use time::OffsetDateTime;
 use super::account::Person;
 use super::ids::{DesignId, ProposalId};
 use super::markup::Markup;
+use super::review::Verdict;
 use super::revision::RevisionSummary;
 use super::role::Role;
 use super::section::Heading;
@@ -79,7 +80,7 @@ pub struct ProposalSummary {
     pub revision: i32,
 }
 
-/// The data that all tabs of a proposal's page share.
+/// What a proposal's page needs in every mode.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[expect(clippy::struct_excessive_bools, reason = "the flags are independent of each other")]
 pub struct ProposalPage {
@@ -118,6 +119,21 @@ pub struct ProposalPage {
     pub asked: bool,
     /// Whether the caller may merge and the newest revision meets the gate.
     pub mergeable: bool,
+    /// Whether the newest revision meets the gate, leaving later edits aside.
+    #[serde(default)]
+    pub ready: bool,
+    /// Whether the live text or the title differs from the newest revision.
+    #[serde(default)]
+    pub edited: bool,
+    /// Whether a current review requests changes on the newest revision.
+    #[serde(default)]
+    pub changes_requested: bool,
+    /// The newest revision on which the caller submitted a review of any kind.
+    #[serde(default)]
+    pub last_reviewed: Option<i32>,
+    /// The caller's current approval or request for changes, and its revision.
+    #[serde(default)]
+    pub verdict: Option<(Verdict, i32)>,
     /// Newest first.
     pub revisions: Vec<RevisionSummary>,
     /// Includes detached threads.
@@ -158,9 +174,6 @@ pub struct RenderedText {
     pub words: u32,
 }
 
-/// Reading speed for careful reading. Ordinary prose is read faster, at 238 words per minute (Brysbaert 2019).
-const WORDS_PER_MINUTE: u32 = 220;
-
 impl RenderedText {
     /// Returns whether laying out the whole text in one go would cause a noticeable delay.
     pub fn is_long(&self) -> bool {
@@ -175,7 +188,7 @@ impl RenderedText {
 
     /// Returns the reading time, rounded up to whole minutes; 0 for an empty text.
     pub fn reading_minutes(&self) -> u32 {
-        self.words.div_ceil(WORDS_PER_MINUTE)
+        super::outline::reading_minutes(self.words)
     }
 }
 

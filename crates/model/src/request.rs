@@ -38,6 +38,14 @@ impl From<AccountId> for Party {
     }
 }
 
+/// The sections that one reviewer is asked to read. They never narrow an approval.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ReadingList {
+    pub who: Party,
+    /// Heading paths. Empty for everything.
+    pub sections: Vec<Vec<String>>,
+}
+
 /// A person or group that could be asked to review a proposal.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Candidate {
@@ -83,7 +91,7 @@ impl ReviewRequest {
     }
 }
 
-/// Describes in one sentence why a person was asked to review, with the due date or the reason for declining.
+/// Describes in one sentence why a person was asked to review, with the due day in words or the reason for declining.
 pub fn describe_requests(requests: &[&ReviewRequest], due: Option<&str>) -> String {
     let mut reasons: Vec<String> = Vec::new();
     for ReviewRequest { group, owns, by, delegated, .. } in requests {
@@ -102,7 +110,7 @@ pub fn describe_requests(requests: &[&ReviewRequest], due: Option<&str>) -> Stri
         }
     }
     match requests.first() {
-        Some(ReviewRequest { awaited: true, .. }) => reasons.extend(due.map(|due| format!("due on {due}"))),
+        Some(ReviewRequest { awaited: true, .. }) => reasons.extend(due.map(|due| format!("due {due}"))),
         Some(ReviewRequest { barred: Some(why), .. }) => reasons.push(format!("now {}, so no review is expected", why.phrase())),
         Some(ReviewRequest { excused: true, .. }) => reasons.push("excused".into()),
         Some(ReviewRequest { declined: Some(reason), .. }) if reason.is_empty() => reasons.push("passed the review to someone else".into()),
@@ -160,18 +168,18 @@ mod tests {
                 "In @security, which owns the component “a”, the component “b”, the component “c”, the component “d” and 2 others",
             ),
         ] {
-            assert_eq!(describe_requests(&requests, Some("2027-01-31")), expected);
+            assert_eq!(describe_requests(&requests, Some("Tuesday")), expected);
         }
         let (awaited, delegated) = (ReviewRequest { awaited: true, ..asked.clone() }, ReviewRequest { delegated: true, ..asked.clone() });
         let declined = |reason: &str| ReviewRequest { declined: Some(reason.into()), ..asked.clone() };
         for (request, expected) in [
-            (awaited, "Asked by Ada; due on 2027-01-31"),
+            (awaited, "Asked by Ada; due Tuesday"),
             (delegated, "Reviewing for Ada"),
             (declined("On leave."), "Asked by Ada; declined: On leave."),
             (declined(""), "Asked by Ada; passed the review to someone else"),
             (ReviewRequest { excused: true, ..declined("") }, "Asked by Ada; excused"),
         ] {
-            assert_eq!(describe_requests(&[&request], Some("2027-01-31")), expected);
+            assert_eq!(describe_requests(&[&request], Some("Tuesday")), expected);
         }
     }
 }

@@ -1,11 +1,12 @@
 //! Reviews: one person's verdict on one revision.
 
 use serde::{Deserialize, Serialize};
-use time::OffsetDateTime;
+use time::{Date, OffsetDateTime, Weekday};
 
 use super::account::Person;
 use super::approval::IneligibleReason;
 use super::ids::ReviewId;
+use super::sentence::say_day;
 
 /// A reviewer's verdict on a revision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -19,6 +20,15 @@ pub enum Verdict {
 }
 
 impl Verdict {
+    /// Returns what its reviewer did, to stand before "revision 2".
+    pub fn past_tense(self) -> &'static str {
+        match self {
+            Self::Approve => "approved",
+            Self::RequestChanges => "requested changes on",
+            Self::Comment => "reviewed",
+        }
+    }
+
     pub const ALL: [Self; 3] = [Self::Approve, Self::RequestChanges, Self::Comment];
 
     /// Returns the value used in the database and REST.
@@ -108,6 +118,9 @@ pub struct Reviewer {
     pub since: Option<OffsetDateTime>,
     /// Their current verdict and its revision.
     pub verdict: Option<(Verdict, i32)>,
+    /// The heading paths of the sections that they were asked to read. Empty for everything.
+    #[serde(default)]
+    pub sections: Vec<Vec<String>>,
 }
 
 /// A person whose turn it is for something other than a review, such as an author who has to respond to one.
@@ -120,7 +133,7 @@ pub struct PendingTurn {
     pub since: OffsetDateTime,
 }
 
-/// The data of the Review tab, except for the comparison.
+/// A proposal's reviewers, reviews and gate.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct ReviewBoard {
     pub reviewers: Vec<Reviewer>,
@@ -139,6 +152,52 @@ pub struct ReviewBoard {
     pub shares: Option<super::share::Shares>,
     /// Only for admins, and only while the gate waits for them to name authors.
     pub returned: Option<ReturnedText>,
+    /// Each unmet requirement in a few words for the caller, such as "Your approval". A draft needs only to be sent.
+    #[serde(default)]
+    pub needs: Vec<(super::gate::RequirementName, String)>,
+    /// What the newest revision was sent with; `None` before the first.
+    #[serde(default)]
+    pub request: Option<RequestNote>,
+    /// When the reviews are due, while someone is awaited.
+    #[serde(default)]
+    pub due: Option<Day>,
+    /// The next five working days in the team's time zone, as choices for a due date.
+    #[serde(default)]
+    pub next_days: Vec<Day>,
+}
+
+/// A date in the team's time zone.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Day {
+    /// `2027-01-31`.
+    pub date: String,
+    /// As people say it: "tomorrow", "Tuesday", "31 January".
+    pub words: String,
+}
+
+impl Day {
+    pub fn new(date: Date, today: Date) -> Self {
+        Self { date: date.to_string(), words: say_day(date, today) }
+    }
+
+    /// Returns the five working days after today.
+    pub fn next_working_days(today: Date) -> Vec<Self> {
+        let days = std::iter::successors(today.next_day(), |day| day.next_day());
+        days.filter(|day| !matches!(day.weekday(), Weekday::Saturday | Weekday::Sunday)).take(5).map(|day| Self::new(day, today)).collect()
+    }
+}
+
+/// What the sender of a revision wants from the caller.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct RequestNote {
+    pub revision: i32,
+    pub by: Person,
+    /// Rendered and sanitised; empty if there is no note.
+    pub html: String,
+    /// The sections that the caller was asked to read, as far as that revision has them: the heading and its `id`.
+    pub sections: Vec<(String, String)>,
+    /// The reading time of those sections with their subsections.
+    pub minutes: u32,
 }
 
 /// Text that browsers sent back after a restore from a backup, and whose authors are unknown.
@@ -148,12 +207,4 @@ pub struct ReturnedText {
     pub seq: i64,
     /// The e-mail addresses of the people whose browsers sent it.
     pub senders: Vec<String>,
-}
-
-impl ReviewBoard {
-    /// Returns the newest revision on which `account` submitted a review. A thread does not count: it says nothing about the
-    /// rest of the text.
-    pub fn last_reviewed(&self, account: super::ids::AccountId) -> Option<i32> {
-        self.reviews.iter().filter(|review| review.by.id == Some(account)).map(|review| review.revision).max()
-    }
 }

@@ -1,5 +1,9 @@
 //! Helpers for building the sentences shown on pages, in e-mails and in REST.
 
+mod dates;
+
+pub use dates::{say_date, say_day, say_stored_date};
+
 use super::account::Person;
 
 /// The number of people that a sentence lists before "and N others".

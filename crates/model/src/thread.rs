@@ -1,9 +1,13 @@
 //! Threads: discussions anchored to text.
 
 mod drafts;
+mod place;
+mod point;
 mod turn;
 
 pub use drafts::describe_drafts;
+pub use place::{PointDiff, ThreadPlace};
+pub use point::{Outcome, PointState, Round};
 use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 pub use turn::TurnState;
@@ -119,7 +123,7 @@ pub struct Thread {
     pub revision: Option<i32>,
     /// `None` while it is open.
     pub resolved: Option<Resolution>,
-    /// The person who marked it as answered.
+    /// The person who answered it. Once its starter is satisfied, the person who had resolved it or decided its suggestion.
     pub answered: Option<Person>,
     pub assignee: Option<Person>,
     /// Whether it is the caller's turn.
@@ -131,14 +135,9 @@ pub struct Thread {
 }
 
 impl Thread {
-    /// Returns whether the caller started it or took part in it.
-    pub fn involves_caller(&self) -> bool {
-        self.comments.iter().any(|comment| comment.mine) || self.suggestion.as_ref().is_some_and(|suggestion| suggestion.mine)
-    }
-
-    /// Returns whether the caller wrote its first comment.
+    /// Returns whether the caller made its suggestion or, failing that, wrote its first comment.
     pub fn is_started_by_caller(&self) -> bool {
-        self.comments.first().is_some_and(|comment| comment.mine)
+        self.suggestion.as_ref().map_or_else(|| self.comments.first().is_some_and(|comment| comment.mine), |suggestion| suggestion.mine)
     }
 
     /// Returns the person who made its suggestion or, failing that, wrote its first comment.
@@ -173,6 +172,9 @@ pub struct Comment {
     pub edited: Option<OffsetDateTime>,
     /// Whether the caller wrote it, and so may edit it.
     pub mine: bool,
+    /// What it says of the thread's point, if it answers or checks it. The body may then be empty.
+    #[serde(default)]
+    pub outcome: Option<Outcome>,
     /// In the order of [`super::reaction::Reaction::ALL`].
     pub reactions: Vec<ReactionSummary>,
 }

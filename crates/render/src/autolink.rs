@@ -1,7 +1,7 @@
 //! Turns bare http and https URLs into links, as GitHub does (GFM, "Autolinks (extension)").
 
 use std::ops::Range;
-use std::rc::Rc;
+use std::sync::Arc;
 
 use super::links;
 use super::tree::{Block, BlockKind, Inline, InlineMark, Run, TextSpan};
@@ -19,7 +19,7 @@ pub fn link<'a>(source: &'a str, block: &mut Block<'a>) {
 pub fn link_with<'a>(source: &'a str, block: &mut Block<'a>, needle: &str, mut first: impl FnMut(&str) -> Option<(Range<usize>, String)>) {
     let plain =
         |run: &Run<'_>| matches!(&run.content, Inline::Text(text) if text.exact && text.displayed.contains(needle)) && is_linkable(run);
-    if matches!(block.kind, BlockKind::Code(_) | BlockKind::Raw { .. }) || !block.runs.iter().any(plain) {
+    if matches!(block.kind, BlockKind::Code(_) | BlockKind::Raw { .. } | BlockKind::Unseen) || !block.runs.iter().any(plain) {
         return;
     }
     for run in std::mem::take(&mut block.runs) {
@@ -32,7 +32,9 @@ pub fn link_with<'a>(source: &'a str, block: &mut Block<'a>, needle: &str, mut f
 
 /// Returns whether a run may become a link.
 pub fn is_linkable(run: &Run<'_>) -> bool {
-    !run.marks.iter().any(|mark| matches!(mark, InlineMark::Link { .. } | InlineMark::Code | InlineMark::Raw | InlineMark::Image(_)))
+    !run.marks.iter().any(|mark| {
+        matches!(mark, InlineMark::Link { .. } | InlineMark::Code | InlineMark::Raw | InlineMark::Comment | InlineMark::Image(_))
+    })
 }
 
 /// Splits a run into links and the text between them.
@@ -47,7 +49,7 @@ fn split<'a>(
     while let Some((found, href)) = first(&source[rest.clone()]) {
         let linked = rest.start + found.start..rest.start + found.end;
         if rest.start < linked.start {
-            out.push(Block::exact(source, rest.start..linked.start, Rc::clone(&run.marks)));
+            out.push(Block::exact(source, rest.start..linked.start, Arc::clone(&run.marks)));
         }
         let link = InlineMark::Link { href: href.into(), title: "".into(), image: false };
         let marks = run.marks.iter().cloned().chain([link]).collect();
@@ -55,7 +57,7 @@ fn split<'a>(
         rest.start = linked.end;
     }
     if !rest.is_empty() {
-        out.push(Block::exact(source, rest, Rc::clone(&run.marks)));
+        out.push(Block::exact(source, rest, Arc::clone(&run.marks)));
     }
 }
 

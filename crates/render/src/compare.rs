@@ -4,72 +4,90 @@
 
 use std::fmt::Write as _;
 
-use model::diff::{Comparison, DiffMode};
+use model::diff::{ChangedSection, Comparison, DiffMode};
 
 use self::plan::Change;
 use super::references::KnownDesigns;
+use super::sections::{Scanner, scan, wordings};
+use super::threads::side_by_side;
+use super::tree::Block;
 use super::utf16::Utf16Offsets;
-use super::write::{HeadingStyle, Writer};
-use super::{escape, sanitise};
+use super::write::{HeadingStyle, Purpose, Writer};
+use super::{escape, sanitise, unseen};
 
 mod addresses;
 mod align;
 mod blocks;
 mod columns;
+pub mod excerpt;
 mod fingerprint;
 mod fold;
 mod leaf;
 mod plan;
-mod sections;
+pub mod sections;
 mod similarity;
 mod source;
+pub mod strands;
 mod structure;
 mod table;
 mod tokens;
-mod unseen;
 mod word_diff;
 
-/// Renders one view of the diff, while another thread works out which sections changed.
+/// Renders one view of the diff, and works out which sections changed.
 pub fn texts(from: &str, to: &str, view: DiffMode, known_designs: &KnownDesigns) -> Comparison {
-    std::thread::scope(|scope| {
-        let changed = scope.spawn(|| sections::changed(from, to));
-        let (html, places) = match view {
-            DiffMode::Rendered => rendered(from, to, known_designs),
-            DiffMode::Source => source::table(from, to),
-        };
-        // Whatever panics that thread would have panicked this thread too.
-        let sections = changed.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic));
-        Comparison { html: html.into(), places, titles: None, sections, seq: None, old: None }
-    })
+    let ((html, places), sections) = match view {
+        DiffMode::Rendered => rendered(from, to, known_designs),
+        DiffMode::Source => {
+            side_by_side(|| source::table(from, to), || sections::changed(&wordings(from, &scan(from)), &wordings(to, &scan(to))))
+        }
+    };
+    Comparison { html: html.into(), places, titles: None, sections, seq: None, old: None }
 }
 
-/// Renders the new text with deletions and insertions marked, and counts the changes.
-fn rendered(from: &str, to: &str, known_designs: &KnownDesigns) -> (String, u32) {
-    let (old, new) = (Utf16Offsets::new(from), Utf16Offsets::new(to));
-    render_diff((Some(&old), Writer::new(Some(&new), HeadingStyle::Linked)), from, to, known_designs, DiffWriter::write_folded)
+/// Renders the new text with deletions and insertions marked, and counts the changes. Each text is parsed once, on a thread of its own.
+fn rendered<'a>(from: &'a str, to: &'a str, known_designs: &'a KnownDesigns) -> ((String, u32), Vec<ChangedSection>) {
+    let parse = |text: &'a str| {
+        let mut scanner = Scanner::default();
+        let parsed = unseen::parse(text, known_designs, |events, event, span| scanner.observe(text, events, event, span));
+        (parsed, scanner, Utf16Offsets::new(text))
+    };
+    let ((new, new_scanner, new_units), (old, old_scanner, old_units)) = side_by_side(|| parse(to), || parse(from));
+    let blocks = unseen::with_changed(old, new);
+    let mut writer = Writer::new(Some(&new_units), HeadingStyle::Linked);
+    writer.purpose = Purpose::Comparison;
+    let ((html, places), sections) = side_by_side(
+        || write_diff((Some(&old_units), writer), &blocks, DiffWriter::write_folded),
+        || sections::changed(&wordings(from, &old_scanner.finish(from)), &wordings(to, &new_scanner.finish(to))),
+    );
+    // Freeing the trees takes about as long as checking the HTML.
+    ((side_by_side(|| sanitise::clean(html), || drop(blocks)).0, places), sections)
 }
 
 /// Renders the diff for a page that also shows the new text.
 pub fn beside_text(from: &str, to: &str, known_designs: &KnownDesigns) -> String {
-    render_diff((None, Writer::new(None, HeadingStyle::Plain)), from, to, known_designs, DiffWriter::write_folded).0
+    let blocks = parse_both(from, to, known_designs);
+    sanitise::clean(write_diff((None, Writer::new(None, HeadingStyle::Plain)), &blocks, DiffWriter::write_folded).0)
 }
 
 /// Renders the diff of two versions of a comment, without ids because a page may show many.
 pub fn comments(from: &str, to: &str, known_designs: &KnownDesigns) -> String {
-    render_diff((None, Writer::new(None, HeadingStyle::Bold)), from, to, known_designs, DiffWriter::write_changes).0
+    let blocks = parse_both(from, to, known_designs);
+    sanitise::clean(write_diff((None, Writer::new(None, HeadingStyle::Bold)), &blocks, DiffWriter::write_changes).0)
 }
 
-fn render_diff<'o, 'a>(
+fn parse_both<'a>(from: &'a str, to: &'a str, known_designs: &'a KnownDesigns) -> (Vec<Block<'a>>, Vec<Block<'a>>) {
+    unseen::with_changed(unseen::parse(from, known_designs, |_, _, _| {}), unseen::parse(to, known_designs, |_, _, _| {}))
+}
+
+/// Returns the unsanitised HTML and the number of changes.
+fn write_diff<'o, 'a>(
     (old_units, writer): (Option<&'o Utf16Offsets<'a>>, Writer<'o, 'a>),
-    from: &str,
-    to: &str,
-    known_designs: &KnownDesigns,
+    (old, new): &(Vec<Block<'_>>, Vec<Block<'_>>),
     mark: impl FnOnce(&mut DiffWriter<'o, 'a>, &[Change<'_>]),
 ) -> (String, u32) {
-    let (old, new) = unseen::parse_both(from, to, known_designs);
     let mut marker = DiffWriter { writer, old_units, changes: 0, numbered: false, labels: Vec::new() };
-    mark(&mut marker, &plan::changes(&old, &new));
-    (sanitise::clean(marker.writer.out), marker.changes)
+    mark(&mut marker, &plan::changes(old, new));
+    (marker.writer.out, marker.changes)
 }
 
 /// The side of a diff that a piece belongs to.

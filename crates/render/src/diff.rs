@@ -54,6 +54,13 @@ pub fn word_pieces(text: &str) -> Vec<&str> {
     text.split_word_bounds().collect()
 }
 
+/// Returns a byte range without the white space at its ends.
+pub fn trimmed(text: &str, range: &Range<usize>) -> Range<usize> {
+    let rest = text[range.clone()].trim_start();
+    let start = range.end - rest.len();
+    start..start + rest.trim_end().len()
+}
+
 fn line_pieces(text: &str) -> Vec<&str> {
     text.split_inclusive('\n').collect()
 }

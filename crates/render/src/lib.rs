@@ -9,6 +9,8 @@ use model::diff::Comparison;
 pub use model::diff::DiffMode;
 use model::section::{Heading, Section};
 
+use self::write::Purpose;
+
 mod autolink;
 mod compare;
 mod diagram;
@@ -24,22 +26,29 @@ mod markdown;
 mod mentions;
 mod merge;
 mod model_difference;
+mod outline;
 mod raw;
 mod references;
 mod sanitise;
 mod sections;
 mod slugs;
+mod text_map;
+mod threads;
 mod title;
 mod tree;
+mod unseen;
 mod utf16;
 mod words;
 mod write;
 
+pub use compare::excerpt::Excerpt;
 pub use diff::Hunk;
 pub use mentions::{link_mentions, strip_mentions};
 pub use merge::{MergedText, TextConflict};
 pub use model_difference::ModelDifference;
+pub use outline::OutlineSection;
 pub use references::{KnownDesigns, References};
+pub use text_map::TextMap;
 
 /// A rendered text.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -75,18 +84,33 @@ pub fn document(markdown: &str) -> Html {
 
 /// Like [`document`], and links design references to their designs and glossary terms to their definitions.
 pub fn document_with_links(markdown: &str, known_designs: &KnownDesigns) -> Html {
-    let mut tree = tree::build_with_links(markdown, known_designs);
-    glossary::link(markdown, &mut tree.blocks);
-    let html = write::blocks(
-        &tree.blocks,
-        &write::Options { units: Some(utf16::Utf16Offsets::new(markdown)), headings: write::HeadingStyle::Linked },
-    );
-    Html { html: sanitise::clean(html), words: words::count(&tree.blocks), headings: tree.headings }
+    write_document(markdown, tree::build_with_links(markdown, known_designs), Purpose::Reading)
 }
 
-/// Like [`document_with_links`], and adds the diagram of the architecture that the text describes.
+/// Renders an accepted design: like [`document_with_links`], with the diagram of its architecture and, as on GitHub, no HTML comments.
 pub fn document_with_diagram(markdown: &str, known_designs: &KnownDesigns) -> Html {
-    let plain = document_with_links(markdown, known_designs);
+    let mut tree = tree::build_with_links(markdown, known_designs);
+    tree::remove_comments(&mut tree.blocks);
+    with_diagram(write_document(markdown, tree, Purpose::Reading), markdown)
+}
+
+/// Like [`document_with_diagram`], but hides nothing from a reviewer.
+///
+/// HTML comments are shown, and folded to one row if they are long. `<details>` are open. Source that renders to nothing gets a row.
+pub fn document_for_review(markdown: &str, known_designs: &KnownDesigns) -> Html {
+    with_diagram(
+        write_document(markdown, unseen::with_all(unseen::parse(markdown, known_designs, |_, _, _| {})), Purpose::Review),
+        markdown,
+    )
+}
+
+fn write_document<'a>(markdown: &'a str, mut tree: tree::Tree<'a>, purpose: Purpose) -> Html {
+    glossary::link(markdown, &mut tree.blocks);
+    let options = write::Options { units: Some(utf16::Utf16Offsets::new(markdown)), headings: write::HeadingStyle::Linked, purpose };
+    Html { html: sanitise::clean(write::blocks(&tree.blocks, &options)), words: words::count(&tree.blocks), headings: tree.headings }
+}
+
+fn with_diagram(plain: Html, markdown: &str) -> Html {
     Html { html: diagram::insert_diagram(plain.html, markdown), ..plain }
 }
 
@@ -98,7 +122,10 @@ pub fn comment(markdown: &str) -> String {
 /// Like [`comment`], and links design references to their designs.
 pub fn comment_with_links(markdown: &str, known_designs: &KnownDesigns) -> String {
     let tree = tree::build_with_links(markdown, known_designs);
-    sanitise::clean(write::blocks(&tree.blocks, &write::Options { units: None, headings: write::HeadingStyle::Bold }))
+    sanitise::clean(write::blocks(
+        &tree.blocks,
+        &write::Options { units: None, headings: write::HeadingStyle::Bold, purpose: Purpose::Reading },
+    ))
 }
 
 /// Returns the sections of a text in order; never empty.
@@ -109,6 +136,11 @@ pub fn sections(markdown: &str) -> Vec<SectionText<'_>> {
 /// Like [`sections`], with each heading's `id` in the rendered text. The text before the first heading has none.
 pub fn sections_with_anchors(markdown: &str) -> Vec<(SectionText<'_>, Option<String>)> {
     sections::with_anchors(markdown)
+}
+
+/// Returns every section of `new` in order, each with how it changed since `old`.
+pub fn outline(old: Option<&str>, new: &str) -> Vec<OutlineSection> {
+    outline::of(old, new)
 }
 
 /// Returns the heading above a byte offset and its `id`, or `None` before the first heading.
@@ -144,6 +176,16 @@ pub fn references(markdown: &str) -> References {
 /// Renders the diff between two versions of a comment.
 pub fn compare_comments(from: &str, to: &str, known_designs: &KnownDesigns) -> String {
     compare::comments(from, to, known_designs)
+}
+
+/// Renders the small diff of each commented passage, given its UTF-16 range in `old` and its range in `new`. Either may be empty.
+///
+/// If there is one passage and it is all of `old`, then `old` counts as its quote: what surrounds it in `new` is not marked as inserted.
+#[expect(clippy::type_complexity, reason = "a pair of ranges is plainer than a name for it")]
+pub fn excerpts(old: &str, new: &str, ranges: &[((u32, u32), (u32, u32))], known_designs: &KnownDesigns) -> Vec<Excerpt> {
+    let (before, after) = (utf16::Utf16Offsets::new(old), utf16::Utf16Offsets::new(new));
+    let passages: Vec<Hunk> = ranges.iter().map(|&(old, new)| Hunk { old: before.byte_range(old), new: after.byte_range(new) }).collect();
+    compare::excerpt::of(old, new, &passages, known_designs)
 }
 
 /// A replacement: deletes `delete` UTF-16 units at `at` and inserts `insert` there. Positions refer to the text before any edit.

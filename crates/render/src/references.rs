@@ -69,8 +69,9 @@ impl References {
 
     fn collect_run(&mut self, run: &Run<'_>) {
         let Inline::Text(TextSpan { displayed, .. }) = &run.content else { return };
-        if run.marks.iter().any(|mark| matches!(mark, InlineMark::Code | InlineMark::Raw | InlineMark::Image(_) | InlineMark::Maths { .. }))
-        {
+        if run.marks.iter().any(|mark| {
+            matches!(mark, InlineMark::Code | InlineMark::Raw | InlineMark::Comment | InlineMark::Image(_) | InlineMark::Maths { .. })
+        }) {
             return;
         }
         self.designs.extend(references::design_references(displayed).map(|(_, number)| number));

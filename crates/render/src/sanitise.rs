@@ -12,8 +12,8 @@ use super::{embedded, links};
 
 mod fast_path;
 
-/// The allowed elements: those that the writer emits. Sorted, for binary search.
-const TAGS: [&str; 36] = [
+/// The allowed elements: those that the writer emits.
+const TAGS: [&str; 37] = [
     "a",
     "blockquote",
     "br",
@@ -34,6 +34,7 @@ const TAGS: [&str; 36] = [
     "ins",
     "kbd",
     "li",
+    "mark",
     "ol",
     "p",
     "pre",
@@ -52,7 +53,7 @@ const TAGS: [&str; 36] = [
     "ul",
 ];
 
-/// Inert attributes, allowed on any element. Sorted, for binary search. The content security policy forbids `style`.
+/// Inert attributes, allowed on any element. The content security policy forbids `style`.
 const ATTRIBUTES: [&str; 11] = ["aria-label", "class", "data-b", "data-e", "data-s", "dir", "id", "role", "scope", "tabindex", "title"];
 
 /// Attributes allowed on one element only.
@@ -83,7 +84,7 @@ static AMMONIA: LazyLock<Builder<'static>> = LazyLock::new(|| {
 
 /// Returns whether an element may have this attribute with this value.
 fn is_allowed(tag: &str, attribute: &str, value: &str) -> bool {
-    if ATTRIBUTES.binary_search(&attribute).is_ok() {
+    if ATTRIBUTES.contains(&attribute) {
         return true;
     }
     if !TAG_ATTRIBUTES.into_iter().any(|(name, attributes)| name == tag && attributes.contains(&attribute)) {

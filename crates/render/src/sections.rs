@@ -6,7 +6,6 @@ use std::ops::Range;
 use model::section::Section;
 use outline::OutlinePosition;
 use sha2::{Digest, Sha256};
-use uses::Scan;
 
 use super::SectionText;
 use super::slugs::Slugs;
@@ -14,9 +13,11 @@ use super::slugs::Slugs;
 mod outline;
 mod uses;
 
+pub use uses::{Scan, Scanner, scan};
+
 /// Returns the sections of a text in order. The first is the text before the first heading, even if it is empty.
 pub fn split(text: &str) -> Vec<SectionText<'_>> {
-    split_scanned(text, &uses::scan(text))
+    split_scanned(text, &scan(text))
 }
 
 fn split_scanned<'a>(text: &'a str, scan: &Scan) -> Vec<SectionText<'a>> {
@@ -43,9 +44,51 @@ fn split_scanned<'a>(text: &'a str, scan: &Scan) -> Vec<SectionText<'a>> {
 
 /// Like [`split`], with the `id` that the renderer gives each heading. The first section has no heading.
 pub fn with_anchors(text: &str) -> Vec<(SectionText<'_>, Option<String>)> {
-    let (scan, mut slugs) = (uses::scan(text), Slugs::default());
+    let (scan, mut slugs) = (scan(text), Slugs::default());
     let anchors = scan.headings.iter().map(|heading| Some(slugs.next(&heading.text, heading.id.as_deref())));
     split_scanned(text, &scan).into_iter().zip(std::iter::once(None).chain(anchors)).collect()
+}
+
+/// A section by what a reader sees of it, without the hash that approvals need.
+pub struct Wording<'a> {
+    /// The heading without markup; empty for the text before the first heading.
+    pub heading: String,
+    /// 0 for the text before the first heading.
+    pub level: u8,
+    pub anchor: Option<String>,
+    pub path: Vec<String>,
+    /// The byte offset of `text`.
+    pub start: usize,
+    /// The source, including the heading line.
+    pub text: &'a str,
+    /// The source under the heading.
+    pub body: &'a str,
+    /// The hashes of the link and footnote definitions that it uses.
+    pub definitions: Vec<uses::Hash>,
+}
+
+/// Returns the same sections as [`split`], for comparing and listing them.
+pub fn wordings<'a>(text: &'a str, scan: &Scan) -> Vec<Wording<'a>> {
+    let (mut slugs, mut places) = (Slugs::default(), outline::OutlineCursor::default());
+    let section = |heading: Option<&uses::ScannedHeading>, next: usize| {
+        let (start, end) = (heading.map_or(0, |heading| heading.start), scan.headings.get(next).map_or(text.len(), |next| next.start));
+        Wording {
+            heading: heading.map(|heading| heading.text.clone()).unwrap_or_default(),
+            level: heading.map_or(0, |heading| heading.level),
+            anchor: None,
+            path: Vec::new(),
+            start,
+            text: &text[start..end],
+            body: &text[heading.map_or(0, |heading| heading.end.min(end))..end],
+            definitions: scan.used_in(&(start..end)).into_iter().collect(),
+        }
+    };
+    let headed = scan.headings.iter().enumerate().map(|(index, heading)| Wording {
+        anchor: Some(slugs.next(&heading.text, heading.id.as_deref())),
+        path: places.next(heading.level, &heading.text).path,
+        ..section(Some(heading), index + 1)
+    });
+    std::iter::once(section(None, 0)).chain(headed).collect()
 }
 
 /// Returns the heading above a byte offset and its `id`, or `None` before the first heading.

@@ -2,8 +2,7 @@
 
 use std::borrow::Cow;
 use std::ops::Range;
-use std::rc::Rc;
-use std::sync::LazyLock;
+use std::sync::{Arc, LazyLock};
 
 use model::section::Heading;
 use pulldown_cmark::{Alignment, Event};
@@ -15,6 +14,8 @@ mod builder;
 mod html;
 mod inline;
 mod marks;
+
+pub use html::remove_comments;
 
 /// A parsed text.
 pub struct Tree<'a> {
@@ -68,10 +69,10 @@ pub enum BlockKind {
     Summary,
     /// Raw HTML that is shown literally, or a comment.
     Raw {
-        /// It begins with `<!--`.
+        /// It is one comment, and nothing else.
         comment: bool,
     },
-    /// Source that renders to nothing. Only a diff has it.
+    /// Source that renders to nothing. Only a diff and a text under review have it.
     Unseen,
 }
 
@@ -115,7 +116,7 @@ pub struct Run<'a> {
 }
 
 /// Shared by neighbouring runs.
-pub type Marks = Rc<[InlineMark]>;
+pub type Marks = Arc<[InlineMark]>;
 
 pub enum Inline<'a> {
     Text(TextSpan<'a>),
@@ -127,14 +128,15 @@ pub enum Inline<'a> {
     Task(bool),
     /// A reference to a footnote: label and number.
     Note(Cow<'a, str>, usize),
-    Picture(Picture),
+    /// Boxed, because it would make every run half as large again.
+    Picture(Box<Picture>),
 }
 
 /// An uploaded or embedded picture.
 #[derive(Clone)]
 pub struct Picture {
     /// The URL, which needs no escaping.
-    pub address: Rc<str>,
+    pub address: Arc<str>,
     /// Width and height, in pixels.
     pub size: (u32, u32),
     pub alt: String,
@@ -169,18 +171,20 @@ pub enum InlineMark {
     },
     /// Raw HTML that is shown literally.
     Raw,
+    /// An HTML comment inside another block.
+    Comment,
     /// `<kbd>`, `<sub>`, `<sup>`.
     Tag(&'static str),
     /// A link with an allowed destination.
     Link {
-        href: Rc<str>,
+        href: Arc<str>,
         /// The tooltip.
-        title: Rc<str>,
+        title: Arc<str>,
         /// Whether it replaces an image on another host, which the content security policy does not let the page load.
         image: bool,
     },
     /// The URL of an image that can be neither shown nor linked. The run's text is its alternative text.
-    Image(Rc<str>),
+    Image(Arc<str>),
 }
 
 /// Parses a text without linking design references.
@@ -217,6 +221,10 @@ impl BlockKind {
 }
 
 impl Run<'_> {
+    pub fn is_comment(&self) -> bool {
+        self.marks.last() == Some(&InlineMark::Comment)
+    }
+
     pub fn is_formula(&self) -> bool {
         matches!(self.marks.last(), Some(InlineMark::Maths { .. }))
     }

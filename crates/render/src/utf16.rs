@@ -1,5 +1,7 @@
 //! Converts byte offsets to UTF-16 offsets: browsers and Yjs count UTF-16 units, Rust and the parser count bytes.
 
+use std::ops::Range;
+
 /// Bytes between two stored counts, and so the most that a lookup reads.
 const STEP: usize = 64;
 
@@ -28,6 +30,21 @@ impl<'a> Utf16Offsets<'a> {
         let block = byte / STEP;
         self.counts[block] + count(&self.bytes[block * STEP..byte])
     }
+
+    /// Returns the bytes of a UTF-16 range, cut to the text and moved to character boundaries.
+    pub fn byte_range(&self, (start, end): (u32, u32)) -> Range<usize> {
+        self.byte(start)..self.byte(end.max(start))
+    }
+
+    fn byte(&self, offset: u32) -> usize {
+        let block = self.counts.partition_point(|&seen| seen <= offset) - 1;
+        let mut seen = self.counts[block];
+        let is_past = |&at: &usize| {
+            seen += count(&self.bytes[at..=at]);
+            seen > offset
+        };
+        (block * STEP..self.bytes.len()).find(is_past).unwrap_or(self.bytes.len())
+    }
 }
 
 /// Counts the UTF-16 units in UTF-8 bytes: one per character, two for a four-byte character.
@@ -47,6 +64,7 @@ mod tests {
             let units = Utf16Offsets::new(&text);
             for (at, _) in text.char_indices().chain([(text.len(), ' ')]) {
                 prop_assert_eq!(units.at(at) as usize, text[..at].encode_utf16().count());
+                prop_assert_eq!(units.byte(units.at(at)), at);
             }
         }
     }

@@ -7,19 +7,25 @@ use super::tree::{Block, BlockKind, Inline, Run};
 /// Counts Unicode words (UAX #29); in scripts without spaces each character counts as a word. Skips code and diagrams, which are not read
 /// like prose.
 pub fn count(blocks: &[Block<'_>]) -> u32 {
-    blocks.iter().map(in_block).fold(0, u32::saturating_add)
+    let mut total = 0_u32;
+    count_each(blocks, &mut |_, words| total = total.saturating_add(words));
+    total
 }
 
-fn in_block(block: &Block<'_>) -> u32 {
-    match block.kind {
-        BlockKind::Code(_) | BlockKind::FrontMatter | BlockKind::Raw { .. } => 0,
-        _ => block.runs.iter().map(in_run).fold(count(&block.blocks), u32::saturating_add),
+/// Reports the byte offset and the word count of each block that holds text.
+pub fn count_each(blocks: &[Block<'_>], report: &mut impl FnMut(usize, u32)) {
+    for block in blocks {
+        match block.kind {
+            BlockKind::Code(_) | BlockKind::FrontMatter | BlockKind::Raw { .. } | BlockKind::Unseen => {}
+            _ if block.runs.is_empty() => count_each(&block.blocks, report),
+            _ => report(block.span.start, block.runs.iter().map(in_run).fold(0, u32::saturating_add)),
+        }
     }
 }
 
 fn in_run(run: &Run<'_>) -> u32 {
     match &run.content {
-        Inline::Text(text) => u32::try_from(text.displayed.unicode_words().count()).unwrap_or(u32::MAX),
+        Inline::Text(text) if !run.is_comment() => u32::try_from(text.displayed.unicode_words().count()).unwrap_or(u32::MAX),
         _ => 0,
     }
 }

@@ -6,6 +6,7 @@ use super::escape;
 use super::tree::{Block, BlockAnchor, BlockKind, Inline, InlineMark, Run, TextSpan};
 use super::utf16::Utf16Offsets;
 
+mod comment;
 mod direction;
 mod inline;
 mod table;
@@ -14,6 +15,18 @@ pub struct Options<'a> {
     /// Source offsets for `data-s` and `data-b`; `None` omits them.
     pub units: Option<Utf16Offsets<'a>>,
     pub headings: HeadingStyle,
+    pub purpose: Purpose,
+}
+
+/// What a text is written for, which decides what starts folded.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Purpose {
+    /// Authors' `<details>` are closed.
+    Reading,
+    /// Authors' `<details>` are open, and long HTML comments are folded.
+    Review,
+    /// Both are folded unless they hold a change.
+    Comparison,
 }
 
 /// How to write headings and other elements with an id.
@@ -30,6 +43,7 @@ pub enum HeadingStyle {
 /// Writes blocks as unsanitised HTML.
 pub fn blocks(blocks: &[Block<'_>], options: &Options<'_>) -> String {
     let mut writer = Writer::new(options.units.as_ref(), options.headings);
+    writer.purpose = options.purpose;
     writer.blocks(blocks);
     writer.out
 }
@@ -40,7 +54,8 @@ pub struct Writer<'o, 'a> {
     /// Source offsets of the text being written.
     pub units: Option<&'o Utf16Offsets<'a>>,
     pub headings: HeadingStyle,
-    /// Whether `<details>` start open.
+    pub purpose: Purpose,
+    /// Whether the block holds a change, so that it must not start folded.
     pub expanded: bool,
     /// Whether the next tag also carries the offsets of its only run.
     is_run: bool,
@@ -50,7 +65,7 @@ pub struct Writer<'o, 'a> {
 
 impl<'o, 'a> Writer<'o, 'a> {
     pub fn new(units: Option<&'o Utf16Offsets<'a>>, headings: HeadingStyle) -> Self {
-        Self { out: String::new(), units, headings, expanded: false, is_run: false, rtl: Vec::new() }
+        Self { out: String::new(), units, headings, purpose: Purpose::Reading, expanded: false, is_run: false, rtl: Vec::new() }
     }
 
     pub fn blocks(&mut self, blocks: &[Block<'_>]) {
@@ -107,8 +122,10 @@ impl<'o, 'a> Writer<'o, 'a> {
             BlockKind::Table(_) | BlockKind::FrontMatter | BlockKind::Row(_) | BlockKind::Cell(..) => self.open_table_part(block),
             BlockKind::Footnote(_) => self.open_footnote(block),
             BlockKind::Rule => self.tag("hr", "", block),
-            BlockKind::Details => self.tag("details", if self.expanded { " open=\"\"" } else { "" }, block),
+            BlockKind::Details if self.expanded || self.purpose == Purpose::Review => self.tag("details", " open=\"\"", block),
+            BlockKind::Details => self.tag("details", "", block),
             BlockKind::Summary => self.tag("summary", "", block),
+            BlockKind::Raw { .. } if self.is_folded_comment(block) => self.open_folded_comment(block),
             BlockKind::Raw { comment } => self.tag("div", if *comment { " class=\"raw comment\"" } else { " class=\"raw\"" }, block),
             BlockKind::Unseen => {
                 self.tag("div", " class=\"raw unseen\"", block);
@@ -129,6 +146,7 @@ impl<'o, 'a> Writer<'o, 'a> {
             BlockKind::List(None) => "</ul>",
             BlockKind::List(Some(_)) => "</ol>",
             BlockKind::Item => "</li>",
+            BlockKind::Raw { .. } if self.is_folded_comment(block) => "</details>",
             BlockKind::Quote(Some(_)) | BlockKind::Footnote(_) | BlockKind::Raw { .. } | BlockKind::Unseen => "</div>",
             BlockKind::Table(_) | BlockKind::FrontMatter | BlockKind::Row(_) | BlockKind::Cell(..) => table::close(block),
             BlockKind::Details => "</details>",
@@ -143,17 +161,32 @@ impl<'o, 'a> Writer<'o, 'a> {
 
     /// Writes `<name attributes data-b="…">`.
     pub fn tag(&mut self, name: &str, attributes: &str, block: &Block<'_>) {
-        let _ = write!(self.out, "<{name}{attributes}{}", self.dir());
+        let dir = self.dir();
+        self.out.extend(["<", name, attributes, dir]);
         if let BlockAnchor::Term(number) = block.anchor {
             let _ = write!(self.out, " id=\"t-{number}\"");
         }
         if let Some(units) = self.units {
-            let _ = write!(self.out, " data-b=\"{}-{}\"", units.at(block.span.start), units.at(block.span.end));
+            self.number(" data-b=\"", units.at(block.span.start), "-");
+            self.number("", units.at(block.span.end), "\"");
         }
         if let Some(text) = only_run(block).filter(|_| std::mem::take(&mut self.is_run)) {
             self.offsets(text);
         }
         self.out.push('>');
+    }
+
+    /// Writes a number between two texts. A long text has half a million offsets, and `write!` is several times slower.
+    fn number(&mut self, before: &str, mut number: u32, after: &str) {
+        let (mut digits, mut start) = ([b'0'; 10], 10);
+        while number > 0 || start == digits.len() {
+            start -= 1;
+            digits[start] += (number % 10) as u8;
+            number /= 10;
+        }
+        self.out.push_str(before);
+        self.out.extend(digits[start..].iter().map(|&digit| char::from(digit)));
+        self.out.push_str(after);
     }
 
     /// Returns the `dir` attribute of the innermost open block, if its direction differs from its parent's.

@@ -31,6 +31,11 @@ const IDEMPOTENCY: SampleDesign = SampleDesign {
     stage: SampleStage::InReview {
         summary: "The interface is right. What I cannot approve is the store: when Redis is down we lose the guarantee exactly when clients retry \
                   most, and nobody is told. Could the key commit together with the booking?",
+        note: "The keys now live next to the ledger and last three days. Is the extra write acceptable at the December peak?",
+        sections: &[
+            &["Idempotency keys for the payments API", "Design", "Where keys are kept"],
+            &["Idempotency keys for the payments API", "What fails, and what then"],
+        ],
     },
     threads: &[
         SampleThread {

@@ -29,6 +29,10 @@ pub enum SampleStage {
     InReview {
         /// What the reviewer of revision 1 said.
         summary: &'static str,
+        /// The note that revision 2 was sent with.
+        note: &'static str,
+        /// The heading paths that the person who loads the sample is asked to read.
+        sections: &'static [&'static [&'static str]],
     },
     /// Its revision is approved and ready to merge.
     Approved {

@@ -35,9 +35,10 @@ pub async fn create_data(server: &Server, team: TeamId, ada: &Person) -> (Propos
     let (author, reviewer) = (ada.caller(), bo.caller());
     let ledger = import(server, &author, LEDGER).await;
     let send_and_review = async |proposal, verdict, summary: &str| {
-        let sending = SendForReview { proposal, reviewers: vec![bo.account.into()], due: None, editorial: false };
+        let (reviewers, note) = (vec![bo.account.into()], "Mind the kestrels.".into());
+        let sending = SendForReview { proposal, reviewers, due: None, editorial: false, note, sections: vec![] };
         let revision = service.call(&author, sending).await.expect("a revision");
-        let review = SubmitReview { proposal, revision, verdict, summary: summary.into(), sent: None };
+        let review = SubmitReview { proposal, revision, verdict, summary: summary.into(), sent: None, resolve_own: false };
         service.call(&reviewer, review).await.expect("a review")
     };
     let review = send_and_review(ledger, Verdict::Comment, "About kestrels.").await;

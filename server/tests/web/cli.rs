@@ -210,11 +210,24 @@ async fn server_with_accepted_design(db: &PgPool) -> (crate::common::Server, cra
     let import = DesignImport { title: "Ledger".into(), markdown: "# Ledger\n".into() };
     let proposal = service.import_design(&author, "payments", import).await.expect("a design").proposal;
     service
-        .call(&author, SendForReview { proposal, reviewers: vec![bo.account.into()], due: None, editorial: false })
+        .call(
+            &author,
+            SendForReview {
+                proposal,
+                reviewers: vec![bo.account.into()],
+                due: None,
+                editorial: false,
+                note: String::new(),
+                sections: vec![],
+            },
+        )
         .await
         .expect("revision 1");
     service
-        .call(&bo.caller(), SubmitReview { proposal, revision: 1, verdict: Verdict::Approve, summary: String::new(), sent: None })
+        .call(
+            &bo.caller(),
+            SubmitReview { proposal, revision: 1, verdict: Verdict::Approve, summary: String::new(), sent: None, resolve_own: false },
+        )
         .await
         .expect("an approval");
     service.call(&author, MergeProposal { proposal, revision: 1 }).await.expect("version 1");

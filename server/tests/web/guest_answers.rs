@@ -51,7 +51,14 @@ async fn a_guest_blocks_no_merge_and_the_decision_keeps_their_answer(db: PgPool)
     service
         .call(
             &review.di.caller(),
-            SubmitReview { proposal: review.proposal, revision: 1, verdict: Verdict::Approve, summary: String::new(), sent: None },
+            SubmitReview {
+                proposal: review.proposal,
+                revision: 1,
+                verdict: Verdict::Approve,
+                summary: String::new(),
+                sent: None,
+                resolve_own: false,
+            },
         )
         .await
         .unwrap();

@@ -60,7 +60,17 @@ impl Review {
     pub async fn send(&self) {
         self.server
             .service
-            .call(&self.ada.caller(), SendForReview { proposal: self.proposal, reviewers: Vec::new(), due: None, editorial: false })
+            .call(
+                &self.ada.caller(),
+                SendForReview {
+                    proposal: self.proposal,
+                    reviewers: Vec::new(),
+                    due: None,
+                    editorial: false,
+                    note: String::new(),
+                    sections: vec![],
+                },
+            )
             .await
             .unwrap();
     }

@@ -46,7 +46,10 @@ impl Fixture {
         let reviewers = reviewers.iter().map(|person| person.account.into()).collect::<Vec<Party>>();
         self.server
             .service
-            .call(&self.ada.caller(), SendForReview { proposal: self.proposal, reviewers, due: None, editorial: false })
+            .call(
+                &self.ada.caller(),
+                SendForReview { proposal: self.proposal, reviewers, due: None, editorial: false, note: String::new(), sections: vec![] },
+            )
             .await
             .unwrap();
     }
@@ -117,7 +120,12 @@ async fn a_pending_reviewer_is_reminded_before_and_after_the_due_date(db: PgPool
     let today = service.clock().now().date();
     let send = async |due: String| {
         let (reviewers, due) = (vec![fixture.bo.account.into()], api::input::parse_date("due", &due)?);
-        service.call(&fixture.ada.caller(), SendForReview { proposal: fixture.proposal, reviewers, due, editorial: false }).await
+        service
+            .call(
+                &fixture.ada.caller(),
+                SendForReview { proposal: fixture.proposal, reviewers, due, editorial: false, note: String::new(), sections: vec![] },
+            )
+            .await
     };
     for wrong in [(today - Duration::days(2)).to_string(), "soon".into()] {
         assert!(matches!(send(wrong).await, Err(AppError::Invalid { field, .. }) if field == "due"));
@@ -134,6 +142,7 @@ async fn a_pending_reviewer_is_reminded_before_and_after_the_due_date(db: PgPool
         fixture.server.advance_clock(Duration::days(1));
         service.run_due_jobs().await.unwrap();
     }
+    let due = model::sentence::say_stored_date(&due);
     let said = [
         format!("D-1 Ledger: ada asked you to review revision 1 by {due}"),
         format!("D-1 Ledger: ada is waiting for your review of revision 1, due on {due}"),
@@ -156,7 +165,14 @@ async fn a_review_and_its_draft_comments_are_one_line_in_one_email(db: PgPool) {
         .service
         .call(
             &fixture.bo.caller(),
-            SubmitReview { proposal: fixture.proposal, revision: 1, verdict: Verdict::RequestChanges, summary: String::new(), sent: None },
+            SubmitReview {
+                proposal: fixture.proposal,
+                revision: 1,
+                verdict: Verdict::RequestChanges,
+                summary: String::new(),
+                sent: None,
+                resolve_own: false,
+            },
         )
         .await
         .unwrap();
@@ -173,7 +189,14 @@ async fn entries_handled_before_an_email_is_sent_are_left_out(db: PgPool) {
         .service
         .call(
             &fixture.bo.caller(),
-            SubmitReview { proposal: fixture.proposal, revision: 1, verdict: Verdict::Approve, summary: String::new(), sent: None },
+            SubmitReview {
+                proposal: fixture.proposal,
+                revision: 1,
+                verdict: Verdict::Approve,
+                summary: String::new(),
+                sent: None,
+                resolve_own: false,
+            },
         )
         .await
         .unwrap();

@@ -48,9 +48,18 @@ async fn votes_after_an_operators_link_are_marked_until_the_person_resets_by_mai
     let approved_gate = async || {
         let import = DesignImport { title: String::new(), markdown: "# Ledger\n".into() };
         let proposal = service.import_design(&ada.caller(), "payments", import).await.unwrap().proposal;
-        service.call(&ada.caller(), SendForReview { proposal, reviewers: Vec::new(), due: None, editorial: false }).await.unwrap();
         service
-            .call(&bo.caller(), SubmitReview { proposal, revision: 1, verdict: Verdict::Approve, summary: String::new(), sent: None })
+            .call(
+                &ada.caller(),
+                SendForReview { proposal, reviewers: Vec::new(), due: None, editorial: false, note: String::new(), sections: vec![] },
+            )
+            .await
+            .unwrap();
+        service
+            .call(
+                &bo.caller(),
+                SubmitReview { proposal, revision: 1, verdict: Verdict::Approve, summary: String::new(), sent: None, resolve_own: false },
+            )
             .await
             .unwrap();
         serde_json::to_string(&service.call(&ada.caller(), GetGate { proposal }).await.unwrap()).unwrap()

@@ -31,7 +31,7 @@ export type Mode = "reading" | "writing" | "suggesting";
 
 /** Options of `mountReader`. */
 export interface ReaderOptions {
-  /** The element holds a comparison: its text can be commented on, and threads are not marked in it. */
+  /** The element holds a comparison, rendered or as source. */
   compared?: boolean;
 }
 
@@ -68,7 +68,7 @@ export interface LiveThread {
   id: string;
   /** Encoded relative position in base64, assoc 0. */
   start: string;
-  /** Encoded relative position in base64, assoc -1. */
+  /** Encoded relative position in base64, assoc -1. At `start` if the passage was deleted. */
   end: string;
   /** `blocking`, `question`, … */
   kind: string;
@@ -100,8 +100,10 @@ export interface SuggestedEdit {
 export interface ReadThread {
   id: string;
   from: number;
-  /** Exclusive. */
+  /** Exclusive. Equal to `from` if the passage was deleted. */
   to: number;
+  /** Comparison only: the passage in the old text. */
+  old?: [number, number] | null;
   kind: string;
   resolved: boolean;
 }
@@ -120,6 +122,14 @@ export interface SelectedPassage {
   start?: string;
   /** Editor only: encoded relative position in base64, assoc -1. */
   end?: string;
+}
+
+/** A place in the text and where it stands in the window. */
+export interface Position {
+  /** UTF-16 offset in the source of the shown text: the new one of a comparison, the shared one in the editor. */
+  offset: number;
+  /** Whole pixels from the viewport's top. */
+  y: number;
 }
 
 /** Events that the editor and the reader send to the page. */
@@ -141,16 +151,34 @@ export type PageEvent =
   | { type: "thread"; thread: string }
   | { type: "hover"; thread: string | null }
   | { type: "heading"; anchor: string }
+  /** The user wants to start a thread on the selection, which has just been reported. */
+  | { type: "compose"; suggest: boolean }
+  /** Comparison only, after `setThreads`: each N of `#change-N` whose block touches no passage. */
+  | { type: "changes"; uncovered: number[] }
+  /** Editor only: the offset in the shared text that is being read. */
+  | { type: "scrolled"; offset: number }
+  /** Editor only: the text has arrived, or has stopped changing and is saved. */
+  | { type: "paused" }
   | { type: "first-edit" };
 
 export type Emit = (event: PageEvent) => void;
 
-export interface EditorHandle {
-  /** Marks these threads' passages (`LiveThread[]` as JSON). */
+/** What the reader and the editor both do. */
+export interface ReaderHandle {
+  /** Marks these threads' passages, as JSON: `ReadThread[]` for the reader and `LiveThread[]` for the editor. */
   setThreads(json: string): void;
   /** Highlights one thread's passage, or none for `""`. */
   setActiveThread(id: string): void;
-  scrollToThread(id: string): void;
+  /** Puts a thread's passage at `y`, as soon as it is known. A negative `y` centres it unless it is well in view. */
+  scrollToThread(id: string, y: number): void;
+  /** Returns a `Position` as JSON: of the active passage, the selection or the first text on the screen. Empty at the top of the page. */
+  position(): string;
+  /** Puts an offset at `y`, and keeps it there until the user scrolls. */
+  scrollTo(offset: number, y: number): void;
+  destroy(): void;
+}
+
+export interface EditorHandle extends ReaderHandle {
   /** Takes a `Mode`. */
   setMode(mode: string): void;
   /** Shows plain Markdown instead of the live preview. */
@@ -162,20 +190,10 @@ export interface EditorHandle {
   goTo(offset: number): void;
   /** Returns the local text, including unsent changes and suggestions. */
   text(): string;
-  /** Returns what the server lacks as one Yjs update in base64: this device's changes from all of the account's tabs, and refused suggestions. */
+  /** Returns what the server lacks as one Yjs update in base64: this device's changes from all of the account's browser tabs, and refused suggestions. */
   changes(): Promise<string>;
   /** Discards those changes, here and in the offline copy. Call only after the user confirms, and remount afterwards. */
   discard(): Promise<void>;
-  destroy(): void;
-}
-
-export interface ReaderHandle {
-  /** Marks these threads' passages (`ReadThread[]` as JSON). */
-  setThreads(json: string): void;
-  /** Highlights one thread's passage, or none for `""`. */
-  setActiveThread(id: string): void;
-  scrollToThread(id: string): void;
-  destroy(): void;
 }
 
 export interface Closable {

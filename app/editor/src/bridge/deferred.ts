@@ -1,6 +1,7 @@
 /** Handles that can be used before their code has loaded. Calls are queued and replayed in order. */
 import type { EditorHandle, Emit, ReaderHandle } from "./contract.ts";
 import { withRetry } from "../net/retry.ts";
+import { holdRoom } from "../scroll/room.ts";
 
 /** Receives an event as JSON, tagged by its type: `{"status": {…}}`. */
 export type OnEvent = (json: string) => void;
@@ -9,10 +10,12 @@ export type OnEvent = (json: string) => void;
 type LoadHandle<H> = (emit: Emit) => Promise<() => H>;
 
 /** Queues calls until the handle exists, and forwards its events until it is destroyed. */
-class Deferred<H extends { destroy(): void }> {
+class Deferred<H extends ReaderHandle> {
   #handle: H | null = null;
   #queued: ((handle: H) => void)[] = [];
   #destroyed = false;
+  /** The position that waits for the handle, as JSON. */
+  #wanted = "";
 
   constructor(load: LoadHandle<H>, onEvent: OnEvent) {
     // A destroyed editor may live on until its last changes are acknowledged, but must not call its page.
@@ -36,9 +39,26 @@ class Deferred<H extends { destroy(): void }> {
     else if (!this.#destroyed) this.#queued.push(what);
   }
 
+  /** The methods that both kinds of handle have. */
+  common(): ReaderHandle {
+    return {
+      setThreads: (json) => this.call((handle) => handle.setThreads(json)),
+      setActiveThread: (id) => this.call((handle) => handle.setActiveThread(id)),
+      scrollToThread: (id, y) => this.call((handle) => handle.scrollToThread(id, y)),
+      position: () => this.#handle?.position() ?? this.#wanted,
+      scrollTo: (offset, y) => {
+        this.#wanted = JSON.stringify({ offset, y });
+        this.call((handle) => handle.scrollTo(offset, y));
+      },
+      destroy: () => this.destroy(),
+    };
+  }
+
   destroy(): void {
     this.#destroyed = true;
     this.#queued = [];
+    // Otherwise the page would collapse and jump to its top before the next text is there.
+    holdRoom();
     this.#handle?.destroy();
     this.#handle = null;
   }
@@ -47,9 +67,7 @@ class Deferred<H extends { destroy(): void }> {
 export function deferredEditor(load: LoadHandle<EditorHandle>, onEvent: OnEvent): EditorHandle {
   const deferred = new Deferred(load, onEvent);
   return {
-    setThreads: (json) => deferred.call((handle) => handle.setThreads(json)),
-    setActiveThread: (id) => deferred.call((handle) => handle.setActiveThread(id)),
-    scrollToThread: (id) => deferred.call((handle) => handle.scrollToThread(id)),
+    ...deferred.common(),
     setMode: (mode) => deferred.call((handle) => handle.setMode(mode)),
     setSource: (source) => deferred.call((handle) => handle.setSource(source)),
     showPeople: (place) => deferred.call((handle) => handle.showPeople(place)),
@@ -58,16 +76,9 @@ export function deferredEditor(load: LoadHandle<EditorHandle>, onEvent: OnEvent)
     text: () => deferred.handle?.text() ?? "",
     changes: () => new Promise((resolve, reject) => deferred.call((handle) => void handle.changes().then(resolve, reject))),
     discard: () => new Promise((resolve, reject) => deferred.call((handle) => void handle.discard().then(resolve, reject))),
-    destroy: () => deferred.destroy(),
   };
 }
 
 export function deferredReader(load: LoadHandle<ReaderHandle>, onEvent: OnEvent): ReaderHandle {
-  const deferred = new Deferred(load, onEvent);
-  return {
-    setThreads: (json) => deferred.call((handle) => handle.setThreads(json)),
-    setActiveThread: (id) => deferred.call((handle) => handle.setActiveThread(id)),
-    scrollToThread: (id) => deferred.call((handle) => handle.scrollToThread(id)),
-    destroy: () => deferred.destroy(),
-  };
+  return new Deferred(load, onEvent).common();
 }

@@ -1,7 +1,7 @@
 /** The list of offline copies, shown on the offline page and in the settings. */
 import { createEl, createIcon } from "../ui/dom.ts";
 import { formatAgo, formatDate } from "../page/relative-time.ts";
-import { writeTabUrl } from "./urls.ts";
+import { editorUrl } from "./urls.ts";
 import type { CopySummary } from "./copies.ts";
 import type { LabelRow } from "./store.ts";
 import { pluralise, formatSize } from "./labels.ts";
@@ -62,7 +62,7 @@ function renderTitle({ label, complete }: CopySummary): HTMLElement {
   const text = label.title || "Untitled";
   if (!complete) return createEl("p", "", text);
   const link = createEl("a", "open", text);
-  link.href = writeTabUrl(label);
+  link.href = editorUrl(label);
   const place = createEl("p");
   place.append(link);
   return place;

@@ -1,4 +1,4 @@
-/** The banner shown when a page stops receiving live updates. The Write tab uses its status line instead. */
+/** The banner shown when a page stops receiving live updates. The editor uses its status line instead. */
 import { createEl } from "../ui/dom.ts";
 import { adoptStyles } from "../ui/style-sheet.ts";
 
@@ -35,5 +35,5 @@ const STYLE = `
 .away:not(:empty) { padding: var(--space-1) var(--space-3) }
 :has(.status-line) > .away { display: none }
 :root:has(.away:not(:empty)) :is(.toasts, .to-judgement, .architecture-composer) { inset-block-end: var(--space-10) }
-:root:has(.away:not(:empty)) .margin[data-open="true"] { padding-block-end: var(--space-10) }
+:root:has(.away:not(:empty)) #threads[data-open="true"] { padding-block-end: var(--space-10) }
 @media print { .away { display: none } }`;

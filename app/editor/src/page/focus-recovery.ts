@@ -18,11 +18,13 @@ export function installFocusRecovery(): void {
     const record = records.find(({ target, removedNodes }) => target.isConnected && [...removedNodes].some((node) => path.includes(node as Element)));
     // Page navigation is handled elsewhere.
     if (!(record?.target instanceof Element) || !record.target.closest("main, dialog")) return;
+    // A text that is replaced keeps its own scroll position.
+    const preventScroll = path.some((element) => element.matches(".text-column"));
     path = [];
     const near = candidates(record);
     // The replacement may not be rendered yet, and may take focus itself.
     requestAnimationFrame(() => {
-      if (document.activeElement === document.body) firstFocusable(near)?.focus();
+      if (document.activeElement === document.body) firstFocusable(near)?.focus({ preventScroll });
     });
   }).observe(document.body, { childList: true, subtree: true, attributes: true, attributeFilter: ["disabled"] });
 }

@@ -1,5 +1,5 @@
 /** Shows every `<time datetime>` in the user's time zone. The server writes UTC, and the text is replaced only after hydration, which compares it. */
-import { formatAgo, formatDate, formatDateTime } from "./relative-time.ts";
+import { formatAge, formatAgo, formatDate, formatDateTime } from "./relative-time.ts";
 
 const REFRESH_MS = 30_000;
 
@@ -31,7 +31,7 @@ function localise(time: HTMLTimeElement): void {
   if (Number.isNaN(then)) return;
   const locale = document.documentElement.lang || "en-GB";
   const now = Date.now();
-  const text = formatAgo(then, now) ?? formatDate(then, now, locale);
+  const text = (time.closest(".thread") ? formatAge : formatAgo)(then, now) ?? formatDate(then, now, locale);
   const title = formatDateTime(then, locale);
   if (time.title !== title) time.title = title;
   if (time.textContent === text) return;

@@ -13,9 +13,11 @@ export function announceNavigation(): void {
   const check = (): void => {
     const tab = document.querySelector<HTMLAnchorElement>(".tabs [aria-current=page]");
     if (tab) scrollTabIntoView(tab);
+    // Another state of the same proposal is not another page, unless a tab leads to it.
+    if (!tab && proposalOf(path) !== undefined && proposalOf(path) === proposalOf(location.pathname)) path = location.pathname;
     if (location.pathname !== path) {
       if (document.activeElement === document.body) focusPage();
-      // The tabs of a proposal share its title.
+      // The tabs of a page may share its title.
       const text = pageTitle() !== title ? document.title : tab?.pathname === location.pathname ? tab.textContent : "";
       // The new page has not rendered yet.
       if (text === "") return;
@@ -32,6 +34,10 @@ export function announceNavigation(): void {
   new MutationObserver(scheduleCheck).observe(document.head, { childList: true, subtree: true });
   new MutationObserver(scheduleCheck).observe(document.body, { subtree: true, attributeFilter: ["aria-current"] });
   scheduleCheck();
+}
+
+function proposalOf(path: string): string | undefined {
+  return /^.*\/proposals\/\d+(?=\/|$)/.exec(path)?.[0];
 }
 
 /** Omits the inbox count, which can change on any page. */

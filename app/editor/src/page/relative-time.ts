@@ -16,6 +16,11 @@ export function formatAgo(then: number, now: number): string | null {
   return null;
 }
 
+/** Returns "now", "5 min", "2 h" or "3 d" where there is little room, and null when `formatAgo` does. */
+export function formatAge(then: number, now: number): string | null {
+  return formatAgo(then, now)?.replace(/^just | ago$/, "") ?? null;
+}
+
 /** Formats a date in the user's time zone, with the year if it is not the current one. */
 export function formatDate(then: number, now: number, locale: string, timeZone?: string): string {
   const zone = timeZone === undefined ? {} : { timeZone };

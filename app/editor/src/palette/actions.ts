@@ -2,7 +2,7 @@
 import type { PaletteItem } from "./item.ts";
 
 /** Containers of page-level actions. Actions of a row, thread or form are not offered. */
-const CONTAINERS = ".head, .acts, .tabs, .chips, .desk-bar, .notices, .design-title, .design-head > .line, .diff-steps, .whole";
+const CONTAINERS = ".review-bar, .rail-head, .head, .acts, .tabs, .chips, .desk-bar, .notices, .design-title, .design-head > .line, .diff-steps, .whole";
 const CLICKABLE = "a[href], button";
 const OFFERED = `main :is(${CONTAINERS}) :is(${CLICKABLE}), main .whole, main .menu :is(${CLICKABLE}), main [data-command]`;
 
@@ -20,12 +20,17 @@ export function actionsOnPage(): PaletteItem[] {
 }
 
 function isOffered(element: HTMLElement): boolean {
-  // Skips the current page's link and menu buttons, whose items are offered directly.
-  if (element.matches(":disabled, [aria-disabled=true], [aria-current], [popovertarget]") || element.closest("dialog, .thread")) return false;
-  // A closed menu's items are offered as long as its button is visible.
+  // Skips the current page's link, and buttons that only open a menu, whose items are offered directly.
+  const skipped = ":disabled, [aria-disabled=true], [aria-current]:not([aria-current=false]), [popovertarget]:not([data-command])";
+  return !element.matches(skipped) && !element.closest("dialog, .thread") && isReachable(element);
+}
+
+/** A closed menu's items are offered as long as its button is. */
+function isReachable(element: HTMLElement): boolean {
   const menu = element.closest<HTMLElement>(".menu");
-  const shown = menu ? document.querySelector<HTMLElement>(`[popovertarget="${CSS.escape(menu.id)}"]`) : element;
-  return shown?.checkVisibility({ visibilityProperty: true }) ?? false;
+  if (!menu) return element.checkVisibility({ visibilityProperty: true });
+  const buttons = [...document.querySelectorAll<HTMLElement>(`[popovertarget="${CSS.escape(menu.id)}"]`)];
+  return buttons.some((button) => !menu.contains(button) && isReachable(button));
 }
 
 function toItem(element: HTMLElement): PaletteItem | null {

@@ -8,6 +8,9 @@ import { markerOvertype } from "../lists/overtype.ts";
 import { lineEdgeKeys } from "../preview/line-edge.ts";
 import { lastTyped, tableKeys } from "../table/keys.ts";
 import { rowOvertype } from "../table/overtype.ts";
+import { moveLineKeys } from "../threads/move-line.ts";
+import { drawnMarks } from "./drawn-marks.ts";
+import { printWhole } from "./print.ts";
 import { hints } from "./hints.ts";
 import { designLinks } from "./design-links.ts";
 import { menuStyle } from "./menu-style.ts";
@@ -15,11 +18,11 @@ import { menus } from "./menus.ts";
 import { rowTransfer } from "./paste-rows.ts";
 import { smartPaste } from "./paste.ts";
 import { pictureUploads } from "./pictures.ts";
-import { selectionBar, formattableSelection } from "./selection-bar.ts";
-import { selectedTable, tableBar } from "./table-bar.ts";
-import { whoWroteBar, whoWroteButton, type AuthorshipSource } from "./who-wrote.ts";
+import { selectionBar } from "./selection-bar.ts";
+import { tableBar } from "./table-bar.ts";
+import { whoWroteButton, type AuthorshipSource } from "./who-wrote.ts";
 
-/** Returns the `/`, `@` and `D-` menus, smart paste, picture upload, table and list editing, toolbars, authorship, design links and template hints. */
+/** Returns the `/`, `@` and `D-` menus, smart paste, picture upload, table and list editing, toolbars, authorship, design links, template hints, marks in drawn blocks and printing. */
 export function plugins(source: AuthorshipSource): Extension {
   const whoWrote = whoWroteButton(source);
   return [
@@ -31,7 +34,8 @@ export function plugins(source: AuthorshipSource): Extension {
     smartPaste,
     selectionBar(whoWrote),
     tableBar(whoWrote),
-    whoWroteBar(whoWrote, (state) => formattableSelection(state) !== null || selectedTable(state) !== null),
+    drawnMarks,
+    printWhole,
     designLinks,
     hints,
     lastTyped,
@@ -39,6 +43,6 @@ export function plugins(source: AuthorshipSource): Extension {
     markerOvertype,
     renumberLists,
     // Takes precedence over Enter in other blocks.
-    Prec.highest(keymap.of([...tableKeys, ...levelKeys, ...lineEdgeKeys])),
+    Prec.highest(keymap.of([...tableKeys, ...levelKeys, ...lineEdgeKeys, ...moveLineKeys])),
   ];
 }

@@ -38,9 +38,12 @@ export function selectedTable(state: EditorState): SyntaxNode | null {
 
 /** The toolbar with one extra button. */
 export const tableBar = (extra: ToolbarButton): Extension =>
-  floatingToolbar(
-    "Rows and columns",
-    [{ name: "Row", buttons: ROW }, { name: "Column", buttons: [...COLUMN, ...ALIGN] }, { buttons: [extra] }],
-    2,
-    selectedTable,
-  );
+  floatingToolbar({
+    name: "Rows and columns",
+    gap: 2,
+    place: (state) => {
+      const table = state.readOnly ? null : selectedTable(state);
+      return table && { pos: table.from, above: true, variant: "" };
+    },
+    groups: () => [{ name: "Row", buttons: ROW }, { name: "Column", buttons: [...COLUMN, ...ALIGN] }, { buttons: [extra] }],
+  });

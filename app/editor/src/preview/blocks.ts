@@ -8,7 +8,7 @@ import { Decoration, EditorView, keymap, type DecorationSet, type WidgetType } f
 import type { SyntaxNode, Tree } from "@lezer/common";
 
 import { parsePicture } from "../markdown/picture.ts";
-import { isRevealed, revealedSelection } from "./focus.ts";
+import { hasFocus, isRevealed, revealedSelection } from "./focus.ts";
 import { LiveBlock } from "./live.ts";
 import { PictureBlock } from "./picture.ts";
 import { fillsParagraph } from "./piece.ts";
@@ -103,7 +103,8 @@ function splitBySelection(all: DecorationSet, state: EditorState): BlockPreviews
     filterFrom: Math.min(...ranges.map((range) => range.from)),
     filterTo: Math.max(...ranges.map((range) => range.to)),
     filter(from, to, { spec }) {
-      if (!isRevealed(state, from, to)) return true;
+      // A table shows a match of Find as it is drawn.
+      if (!isRevealed(state, from, to) || (spec.widget instanceof TableWidget && !hasFocus(state))) return true;
       if (!(spec.widget instanceof TableWidget)) below.push(Decoration.widget({ widget: spec.widget, block: true, side: 1 }).range(to));
       return false;
     },
@@ -123,7 +124,8 @@ const blocks = StateField.define<BlockPreviews>({
     if (tr.docChanged) all = all.map(tr.changes);
     const range = dirtyRange(tr);
     if (range) all = rescan(all, tr.state, range.from, range.to);
-    return all === value.all && revealedSelection(tr.startState) === revealedSelection(tr.state) ? value : splitBySelection(all, tr.state);
+    const isSame = revealedSelection(tr.startState) === revealedSelection(tr.state) && hasFocus(tr.startState) === hasFocus(tr.state);
+    return all === value.all && isSame ? value : splitBySelection(all, tr.state);
   },
   provide: (field) => [
     EditorView.decorations.from(field, ({ over }) => over),

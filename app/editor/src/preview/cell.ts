@@ -1,4 +1,4 @@
-/** Renders a table cell as the Read tab does. It builds DOM nodes, so document text is never parsed as HTML. */
+/** Renders a table cell as the server does. It builds DOM nodes, so document text is never parsed as HTML. */
 import type { SyntaxNode } from "@lezer/common";
 
 import { createEl } from "../ui/dom.ts";

@@ -11,22 +11,26 @@ const setPressed = StateEffect.define<boolean>();
 interface FocusState {
   focused: boolean;
   pressed: boolean;
+  /** The selection is a match of Find, which has the focus. It may be in source that is hidden. */
+  found: boolean;
   at: EditorSelection | null;
 }
 
 const focusState = StateField.define<FocusState>({
-  create: () => ({ focused: false, pressed: false, at: null }),
+  create: () => ({ focused: false, pressed: false, found: false, at: null }),
   update(before, tr) {
-    let { focused, pressed } = before;
+    let { focused, pressed, found } = before;
     for (const effect of tr.effects) {
       if (effect.is(setFocused)) focused = effect.value;
       if (effect.is(setPressed)) pressed = effect.value;
     }
     // A keyboard selection unfreezes it even if the button is still down.
     if (tr.selection && !tr.isUserEvent("select.pointer")) pressed = false;
-    const now = focused ? tr.newSelection : null;
+    if (tr.selection) found = tr.isUserEvent("select.search") || tr.isUserEvent("input.replace");
+    if (focused) found = false;
+    const now = focused || found ? tr.newSelection : null;
     const at = pressed ? (before.at?.map(tr.changes) ?? null) : now;
-    return at === before.at && focused === before.focused && pressed === before.pressed ? before : { focused, pressed, at };
+    return at === before.at && focused === before.focused && pressed === before.pressed && found === before.found ? before : { focused, pressed, found, at };
   },
 });
 

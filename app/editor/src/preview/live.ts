@@ -47,7 +47,9 @@ export class LiveBlock extends RenderedBlock {
     const box = this.createBox(this.kind);
     // Reserves space to avoid layout shift.
     box.style.minBlockSize = `${this.estimatedHeight}px`;
+    box.dataset["source"] = this.source;
     const drawn = (source: string) => {
+      delete box.dataset["source"];
       box.style.minBlockSize = "";
       heights.measure(view, box, source);
     };
@@ -58,6 +60,7 @@ export class LiveBlock extends RenderedBlock {
       return drawing;
     };
     const failed = () => {
+      delete box.dataset["source"];
       box.textContent = this.source;
       return null;
     };

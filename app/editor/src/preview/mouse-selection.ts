@@ -6,7 +6,8 @@ import { createEl } from "../ui/dom.ts";
 
 /** Pointer movement below this, in px, still counts as a click. */
 const DRAG_THRESHOLD = 4;
-const BLOCK_CLASS = "cm-drawn";
+/** The class of every drawn block. */
+export const BLOCK_CLASS = "cm-drawn";
 
 export abstract class RenderedBlock extends WidgetType {
   protected createBox(name: string): HTMLElement {
@@ -30,6 +31,11 @@ export function sourceTextNode(text: string, from: number, to: number): Text {
   const node = document.createTextNode(text);
   sourceRanges.set(node, { from, to });
   return node;
+}
+
+/** Returns what `sourceTextNode` recorded. */
+export function sourceRangeOf(node: Node): { from: number; to: number } | undefined {
+  return sourceRanges.get(node);
 }
 
 /** Returns the source position under the pointer and whether it is on a character, or null outside rendered blocks. */

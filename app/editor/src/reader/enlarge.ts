@@ -1,4 +1,4 @@
-/** The Enlarge button on diagrams and pictures. */
+/** The frames of diagrams and pictures, with the Enlarge button. */
 import { createEl } from "../ui/dom.ts";
 import { adoptStyles } from "../ui/style-sheet.ts";
 import type { Picture } from "./lightbox.ts";
@@ -18,23 +18,29 @@ export function addEnlargeButton(drawn: HTMLElement): void {
   drawn.prepend(enlargeButton(() => drawn.querySelector("svg")));
 }
 
-/** Adds the button to a text's pictures, except linked ones. Returns a cleanup function. */
+/** Frames a text's pictures. Small and linked ones get no button. Returns a cleanup function. */
 export function enlargePictures(root: HTMLElement): () => void {
-  const pictures = [...root.querySelectorAll<HTMLImageElement>("img[data-s]")].filter((picture) => picture.width >= MIN_WIDTH && !picture.closest("a"));
-  const drawn = [...root.querySelectorAll<HTMLElement>(".diagram:has(> svg)")];
-  const frames = [...pictures, ...drawn].map((shown) => {
+  const frames = [...root.querySelectorAll<HTMLElement>("img[data-s], .diagram:has(> svg)")].flatMap((picture) => {
+    const link = picture.closest("a");
+    // A link cannot hold buttons, so the frame goes around it.
+    const shown = link ?? picture;
+    if (shown.parentElement?.matches(".diagram-frame") || link?.textContent) return [];
     const place = document.createComment("");
+    const isLarge = picture instanceof HTMLImageElement && picture.width >= MIN_WIDTH;
     shown.replaceWith(place);
-    const frame = shown instanceof HTMLImageElement ? wrapInFrame("span", shown, () => shown) : withEnlargeButton(shown);
+    const frame = picture instanceof HTMLImageElement ? wrapInFrame("span", shown, isLarge && !link ? () => picture : null) : withEnlargeButton(shown);
+    frame.classList.toggle("small-picture", picture instanceof HTMLImageElement && !isLarge);
     place.replaceWith(frame);
-    return { frame, shown };
+    return [{ frame, shown }];
   });
   return () => frames.forEach(({ frame, shown }) => frame.replaceWith(shown));
 }
 
-function wrapInFrame(tag: "div" | "span", shown: HTMLElement, picture: () => Picture | null): HTMLElement {
-  const frame = createEl(tag, "diagram-frame");
-  frame.append(shown, enlargeButton(picture));
+function wrapInFrame(tag: "div" | "span", shown: HTMLElement, picture: (() => Picture | null) | null): HTMLElement {
+  adoptStyles("enlarge", STYLE);
+  const [frame, buttons] = [createEl(tag, "diagram-frame"), createEl("span", "diagram-buttons")];
+  if (picture) buttons.append(enlargeButton(picture));
+  frame.append(shown, buttons);
   return frame;
 }
 
@@ -52,12 +58,15 @@ function enlargeButton(picture: () => Picture | null): HTMLButtonElement {
 const STYLE = `
 .diagram-frame { position: relative }
 span.diagram-frame { display: inline-block; max-inline-size: 100%; vertical-align: bottom }
-.diagram-enlarge { position: absolute; inset-block-start: 0; inset-inline-end: 0; margin: .5rem; opacity: 0 }
-.drawn-frame > .diagram-enlarge { inset: auto; justify-self: end }
+.diagram-buttons, .drawn-frame > .diagram-enlarge { position: absolute; margin: .5rem; opacity: 0 }
+.diagram-buttons { inset-block-start: 0; inset-inline-end: 0; display: flex; gap: .25rem; white-space: nowrap }
+.small-picture > .diagram-buttons { inset: auto; inset-block-start: 0; inset-inline-start: 100%; z-index: 1; margin: 0; pointer-events: none }
+.small-picture:hover > .diagram-buttons { pointer-events: auto }
+.drawn-frame > .diagram-enlarge { justify-self: end }
 .drawn-frame { display: grid }
-.diagram-frame :is(img, svg) { cursor: zoom-in }
-.diagram-frame:not(:has(img, svg)) > .diagram-enlarge { display: none }
-:is(.diagram-frame, .drawn-frame):is(:hover, :focus-within) > .diagram-enlarge { opacity: 1 }
-@media (hover: none) { .drawn-frame > .diagram-enlarge { opacity: 1 } }
-@media print { .diagram-enlarge { display: none } }
+.diagram-frame:has(.diagram-enlarge) :is(img, svg) { cursor: zoom-in }
+.diagram-frame:not(:has(img, svg)) > .diagram-buttons { display: none }
+.diagram-frame:is(:hover, :focus-within) > .diagram-buttons, .drawn-frame:is(:hover, :focus-within) > .diagram-enlarge { opacity: 1 }
+@media (hover: none) { .drawn-frame > .diagram-enlarge, [data-may-comment] :not(.small-picture) > .diagram-buttons { opacity: 1 } }
+@media print { .diagram-buttons, .diagram-enlarge { display: none } }
 `;

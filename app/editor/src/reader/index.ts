@@ -1,2 +1,1 @@
-export { openComparison } from "./comparison.ts";
 export { openReader } from "./reader.ts";

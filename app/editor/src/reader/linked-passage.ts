@@ -1,7 +1,7 @@
 /** Highlights the passage that the page's URL links to. */
 import { createEl, expandRange } from "../ui/dom.ts";
 import { findPassage } from "../passage/find.ts";
-import { parseFragment } from "../passage/link.ts";
+import { parseFragment, type Passage } from "../passage/link.ts";
 import { announce } from "../ui/toast.ts";
 import { adoptStyles } from "../ui/style-sheet.ts";
 import { PageText } from "./page-text.ts";
@@ -11,9 +11,9 @@ const NAME = "linked-passage";
 /** The fragment already scrolled to, so that re-rendering the text does not scroll again. */
 let scrolledHash = "";
 
-/** Highlights the linked passage. Call `refresh` after the DOM changes and `stop` to clean up. */
-export function showLinkedPassage(root: HTMLElement): { refresh(): void; stop(): void } {
-  const linked = new LinkedPassage(root);
+/** Highlights the linked passage. `sides` has, for each text in `root`, a selector of what is not part of it. Call `refresh` after the DOM changes and `stop` to clean up. */
+export function showLinkedPassage(root: HTMLElement, sides: readonly string[]): { refresh(): void; stop(): void } {
+  const linked = new LinkedPassage(root, sides);
   const changed = () => linked.reveal();
   addEventListener("hashchange", changed);
   linked.reveal();
@@ -28,10 +28,12 @@ export function showLinkedPassage(root: HTMLElement): { refresh(): void; stop():
 
 class LinkedPassage {
   readonly #root: HTMLElement;
+  readonly #sides: readonly string[];
   #note: HTMLElement | null = null;
 
-  constructor(root: HTMLElement) {
+  constructor(root: HTMLElement, sides: readonly string[]) {
     this.#root = root;
+    this.#sides = sides;
   }
 
   /** Highlights the passage and scrolls to it. */
@@ -56,14 +58,20 @@ class LinkedPassage {
   highlight(): { range: Range; changed: boolean } | null | undefined {
     const passage = parseFragment(location.hash);
     if (!passage) return undefined;
-    const page = new PageText(this.#root);
-    const found = findPassage(page.text, passage);
-    const range = found && page.range(found.from, found.to);
-    if (!found || !range) return null;
+    const matches = this.#sides.flatMap((omitted) => this.#find(passage, omitted) ?? []);
+    const found = matches.find(({ changed }) => !changed) ?? matches[0];
+    if (!found) return null;
     adoptStyles(NAME, STYLE);
     // Older browsers only scroll to it.
-    if (typeof Highlight !== "undefined" && "highlights" in CSS) CSS.highlights.set(NAME, new Highlight(range));
-    return { range, changed: found.changed };
+    if (typeof Highlight !== "undefined" && "highlights" in CSS) CSS.highlights.set(NAME, new Highlight(found.range));
+    return found;
+  }
+
+  #find(passage: Passage, omitted: string): { range: Range; changed: boolean } | null {
+    const page = new PageText(this.#root, omitted);
+    const found = findPassage(page.text, passage);
+    const range = found && page.range(found.from, found.to);
+    return found && range && { range, changed: found.changed };
   }
 
   clear(): void {
@@ -81,7 +89,7 @@ class LinkedPassage {
     close.addEventListener("click", () => this.clear());
     this.#note = note;
     // Placed outside the text, whose selections are mapped to the source.
-    this.#root.closest(".desk")?.before(note);
+    this.#root.closest(".text-column .desk-text, .desk")?.before(note);
     // A live region is only announced if it exists before its text does.
     requestAnimationFrame(() => note.append(createEl("span", "", text), close));
   }

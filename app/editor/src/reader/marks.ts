@@ -1,100 +1,82 @@
-/** Highlights threads' passages with the CSS Custom Highlight API, which leaves the server's HTML untouched. */
+/** Highlights threads' passages in the rendered text, and tells where they are. */
 import type { ReadThread } from "../bridge/contract.ts";
+import { frameDrawing, lookOf, paint } from "../threads/highlights.ts";
 import { expandRange } from "../ui/dom.ts";
-import { adoptStyles } from "../ui/style-sheet.ts";
-import type { SourceMap } from "./runs.ts";
-
-interface ThreadRange {
-  thread: ReadThread;
-  range: Range;
-}
-
-const KINDS = ["open", "blocking", "resolved", "active"] as const;
+import { foldOver, startOf, topOfRange } from "./geometry.ts";
+import { blockOf, locate, type ShownPassage } from "./passages.ts";
+import type { TextSource } from "./text-source.ts";
 
 export class ThreadHighlights {
-  #passages: ThreadRange[] = [];
+  readonly #root: HTMLElement;
+  readonly #source: TextSource;
+  #passages = new Map<string, ShownPassage>();
   #active = "";
+  #current: Element | null = null;
   /** The threads whose passages were opened. Once is enough, so that a reader can close them again. */
   readonly #revealed = new Set<string>();
 
-  /** Highlights these threads, skipping those whose text is not on the page, and opens what hides an unresolved one. */
-  set(threads: ReadThread[], runs: SourceMap): void {
-    this.#passages = threads.flatMap((thread) => {
-      const range = runs.rangeOf(thread.from, thread.to);
-      return range ? [{ thread, range }] : [];
-    });
-    for (const { thread, range } of this.#passages) {
+  constructor(root: HTMLElement, source: TextSource) {
+    this.#root = root;
+    this.#source = source;
+  }
+
+  /** Highlights these threads, and opens what hides an unresolved one. */
+  set(threads: ReadThread[]): void {
+    for (const { drawing } of this.#passages.values()) if (drawing) frameDrawing(drawing, null);
+    const passages = threads.flatMap((thread) => locate(this.#root, this.#source, thread) ?? []);
+    this.#passages = new Map(passages.map((passage) => [passage.thread.id, passage]));
+    for (const { thread, range } of passages) {
       if (thread.resolved || this.#revealed.has(thread.id)) continue;
       this.#revealed.add(thread.id);
       expandRange(range);
     }
-    this.#paint();
+    for (const look of ["open", "blocking", "resolved"] as const) {
+      paint(look, passages.flatMap(({ thread, painted }) => (lookOf(thread) === look ? painted : [])));
+    }
+    this.setActive(this.#active);
   }
 
   setActive(id: string): void {
     this.#active = id;
-    this.#paint();
+    const { active } = this;
+    paint("active", active?.painted ?? []);
+    for (const { thread, drawing } of this.#passages.values()) if (drawing && !thread.resolved) frameDrawing(drawing, lookOf(thread));
+    const block = active ? blockOf(active) : null;
+    if (block === this.#current) return;
+    this.#current?.removeAttribute("data-current");
+    block?.setAttribute("data-current", "");
+    this.#current = block;
   }
 
-  scrollTo(id: string): void {
-    const range = this.#passages.find((passage) => passage.thread.id === id)?.range;
-    if (range) expandRange(range);
-    // Not smooth, because heights change on the way and the scroll would miss.
-    range?.startContainer.parentElement?.scrollIntoView({ block: "center" });
+  get active(): ShownPassage | undefined {
+    return this.#passages.get(this.#active);
   }
 
-  /** Returns each passage's distance from `top`, in px. */
-  tops(top: number): Record<string, number> {
-    return Object.fromEntries(
-      this.#passages.map(({ thread, range }) => [thread.id, Math.round((closedDetailsOf(range) ?? range).getBoundingClientRect().top - top)]),
-    );
+  rangeOf(id: string): Range | undefined {
+    return this.#passages.get(id)?.range;
+  }
+
+  /** Returns each passage's distance from the top of the text, in px. Far from the window of a long text, that of its block has to do. */
+  tops(): Record<string, number> {
+    const origin = this.#root.getBoundingClientRect().top;
+    const isLong = this.#root.matches(".long");
+    const tops: Record<string, number> = {};
+    for (const [id, { range, outer }] of this.#passages) {
+      const block = isLong ? outer[0].getBoundingClientRect() : null;
+      const isFar = block && (block.bottom < -innerHeight / 2 || block.top > 1.5 * innerHeight);
+      tops[id] = Math.round((isFar ? block.top : topOfRange(range)) - origin);
+    }
+    return tops;
   }
 
   /** Returns the thread at a viewport point, preferring the shortest passage. */
   threadAt(x: number, y: number): string | null {
-    const hit = this.#passages
-      .filter(({ range }) => [...range.getClientRects()].some((box) => x >= box.left && x <= box.right && y >= box.top && y <= box.bottom))
+    const isHit = (box: DOMRect) => x >= box.left && x <= box.right && y >= box.top && y <= box.bottom;
+    const hit = [...this.#passages.values()]
+      .filter(({ outer }) => outer[0].getBoundingClientRect().top <= y && outer[1].getBoundingClientRect().bottom >= y)
+      .filter(({ range }) => !foldOver(startOf(range)))
+      .filter(({ painted, drawing }) => (drawing ? [drawing] : painted).some((part) => [...part.getClientRects()].some(isHit)))
       .sort((a, b) => a.thread.to - a.thread.from - (b.thread.to - b.thread.from));
     return hit[0]?.thread.id ?? null;
   }
-
-  clear(): void {
-    this.#passages = [];
-    this.#active = "";
-    this.#paint();
-  }
-
-  #paint(): void {
-    // Older browsers show the threads in the margin only.
-    if (typeof Highlight === "undefined" || !("highlights" in CSS)) return;
-    adoptStyles("reader-marks", STYLE);
-    for (const kind of KINDS) {
-      const ranges = this.#passages.filter((passage) => this.#hasKind(passage.thread, kind)).map((passage) => passage.range);
-      const highlight = new Highlight(...ranges);
-      highlight.priority = KINDS.indexOf(kind);
-      CSS.highlights.set(`thread-${kind}`, highlight);
-    }
-  }
-
-  #hasKind(thread: ReadThread, kind: (typeof KINDS)[number]): boolean {
-    if (kind === "active") return thread.id === this.#active;
-    if (thread.resolved) return kind === "resolved";
-    return kind === (thread.kind === "blocking" ? "blocking" : "open");
-  }
 }
-
-/** Returns the outermost closed `<details>` that hides a passage. Its thread is aligned with that instead. */
-function closedDetailsOf(range: Range): Element | null {
-  const closedAround = (node: Node) => node.parentElement?.closest("details:not([open])") ?? null;
-  let outermost: Element | null = null;
-  for (let fold = closedAround(range.startContainer); fold; fold = closedAround(fold)) outermost = fold;
-  return outermost;
-}
-
-/** Screen only, because threads are not printed. */
-const STYLE = `@media screen {
-::highlight(thread-open) { background-color: var(--mark-open, light-dark(oklch(.93 .09 85), oklch(.38 .07 85))); text-decoration: underline 2px var(--warning, oklch(.75 .15 75)) }
-::highlight(thread-blocking) { background-color: var(--mark-open, light-dark(oklch(.93 .09 85), oklch(.38 .07 85))); text-decoration: underline double 1px var(--danger, oklch(.6 .2 25)) }
-::highlight(thread-resolved) { text-decoration: underline dotted 1px var(--text-muted, currentColor) }
-::highlight(thread-active) { background-color: var(--mark-active, light-dark(oklch(.86 .14 85), oklch(.48 .1 85))); color: var(--text, currentColor) }
-}`;

@@ -1,29 +1,29 @@
 /** Tracks the heading that the user is reading. */
 import type { Emit } from "../bridge/contract.ts";
+import { firstIndex } from "./bisect.ts";
+import { foldOver } from "./geometry.ts";
 
 /** In px from the window's top, just above where a link scrolls a heading to (`scroll-margin` in style/prose.css). */
 const READING_TOP = 72;
 /** The reading area ends at this fraction of the window's height. */
 const READING_BOTTOM = 1 / 3;
 
-/** How much of a scrolling outline stays visible around the current entry, in px. */
-const OUTLINE_MARGIN = 40;
-
 /** Emits `heading` when the current section changes. Returns a cleanup function. */
 export function trackHeadings(root: HTMLElement, emit: Emit): () => void {
-  const headings = [...root.querySelectorAll<HTMLElement>(":is(h1, h2, h3, h4, h5, h6)[id]")];
+  const findShown = () => [...root.querySelectorAll<HTMLElement>(":is(h1, h2, h3, h4, h5, h6)[id]")].filter((heading) => !foldOver(heading));
+  /** Null once a fold has opened or closed. */
+  let shown: HTMLElement[] | null = null;
   let reported = "";
   /** The fragment last navigated to. */
   let wanted = location.hash;
   let frame = 0;
   const check = () => {
     frame = 0;
+    const headings = (shown ??= findShown());
     const anchor = (linkedAtEnd(headings, wanted) ?? currentHeading(headings))?.id ?? "";
     if (anchor === reported) return;
     reported = anchor;
     emit({ type: "heading", anchor });
-    // By the next frame the page has marked the entry.
-    requestAnimationFrame(scrollOutline);
   };
   const onScroll = () => {
     frame ||= requestAnimationFrame(check);
@@ -37,18 +37,24 @@ export function trackHeadings(root: HTMLElement, emit: Emit): () => void {
     onScroll();
   };
   addEventListener("click", onClick);
+  const onToggle = () => {
+    shown = null;
+    onScroll();
+  };
+  root.addEventListener("toggle", onToggle, { capture: true });
   check();
   return () => {
     cancelAnimationFrame(frame);
     removeEventListener("click", onClick);
+    root.removeEventListener("toggle", onToggle, { capture: true });
     removeEventListener("scroll", onScroll, { capture: true });
   };
 }
 
 /** Returns the first heading in the reading area, or else the last one scrolled past. */
 function currentHeading(headings: HTMLElement[]): HTMLElement | undefined {
-  const next = headings.findIndex((heading) => heading.getBoundingClientRect().top >= READING_TOP);
-  if (next < 0) return headings.at(-1);
+  const next = firstIndex(headings.length, (at) => headings[at]!.getBoundingClientRect().top >= READING_TOP);
+  if (next === headings.length) return headings.at(-1);
   const isRead = headings[next]!.getBoundingClientRect().top <= innerHeight * READING_BOTTOM;
   return headings[isRead ? next : Math.max(0, next - 1)];
 }
@@ -58,15 +64,4 @@ function linkedAtEnd(headings: HTMLElement[], wanted: string): HTMLElement | und
   const { scrollHeight } = document.documentElement;
   const isEnd = scrollY > 0 && scrollY + innerHeight >= scrollHeight - 1;
   return isEnd ? headings.find(({ id }) => new URL(`#${id}`, location.href).hash === wanted) : undefined;
-}
-
-/** Scrolls only the outline to its current entry. */
-function scrollOutline(): void {
-  const line = document.querySelector(".outline [aria-current]");
-  const outline = line?.closest(".desk-side");
-  if (!line || !outline) return;
-  const [at, shown] = [line.getBoundingClientRect(), outline.getBoundingClientRect()];
-  const [above, below] = [at.top - OUTLINE_MARGIN - shown.top, at.bottom + OUTLINE_MARGIN - shown.bottom];
-  if (above < 0) outline.scrollTop += above;
-  else if (below > 0) outline.scrollTop += below;
 }

@@ -12,14 +12,15 @@ export class PageText {
   readonly text: string;
   readonly #segments: Segment[] = [];
 
-  constructor(root: HTMLElement) {
+  /** `omitted` selects elements that do not count, such as the other side of a comparison. */
+  constructor(root: HTMLElement, omitted = "") {
     const content: string[] = [];
     let at = 0;
     const add = (node: Text | HTMLElement, text: string) => {
       content.push(text);
       this.#segments.push({ node, from: at, to: (at += text.length) });
     };
-    const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT | NodeFilter.SHOW_ELEMENT, filterNode);
+    const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT | NodeFilter.SHOW_ELEMENT, (node) => filterNode(node, omitted));
     for (let node = walker.nextNode(); node; node = walker.nextNode()) {
       if (node instanceof Text) add(node, node.data);
       else if (node instanceof HTMLElement && node.dataset[TEX] !== undefined) add(node, node.dataset[TEX]);
@@ -42,7 +43,8 @@ export class PageText {
 }
 
 /** Skips buttons, SVGs and the inside of rendered formulas. */
-function filterNode(node: Node): number {
+function filterNode(node: Node, omitted: string): number {
+  if (omitted !== "" && node instanceof Element && node.matches(omitted)) return NodeFilter.FILTER_REJECT;
   if (node instanceof HTMLButtonElement || node instanceof SVGSVGElement) return NodeFilter.FILTER_REJECT;
   return node.parentElement?.closest(`[data-${TEX}]`) ? NodeFilter.FILTER_REJECT : NodeFilter.FILTER_ACCEPT;
 }

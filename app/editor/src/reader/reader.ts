@@ -1,66 +1,86 @@
-/** Enhances server-rendered text with selection, thread highlights, code, diagrams and outline tracking. */
-import type { Emit, ReaderHandle, ReadThread } from "../bridge/contract.ts";
+/** Enhances a server-rendered text or comparison with selection, thread highlights, code, diagrams and outline tracking. */
+import type { Emit, ReaderHandle, ReaderOptions, ReadThread } from "../bridge/contract.ts";
 import { revealTarget } from "../page/link-targets.ts";
 import { showDesignCards } from "../references/design-cards.ts";
+import { followOutline } from "../scroll/outline.ts";
+import { PlaceKeeper } from "../scroll/place-keeper.ts";
+import { offerCommands } from "../shortcuts/text-commands.ts";
+import { BlockCursor } from "./block-cursor.ts";
+import { findChanges, uncovered, type Change } from "./changes.ts";
 import { copyLists } from "./copy-lists.ts";
+import { offerDrawingComments } from "./drawing-comments.ts";
 import { enhance } from "./enhance.ts";
 import { enlargePictures } from "./enlarge.ts";
+import { startOf } from "./geometry.ts";
 import { trackHover } from "./hover.ts";
 import { showLinkedPassage } from "./linked-passage.ts";
-import type { LinkButton } from "./link-button.ts";
 import { ThreadHighlights } from "./marks.ts";
 import { showFootnoteCards } from "./footnotes.ts";
 import { trackHeadings } from "./outline.ts";
-import { SourceMap } from "./runs.ts";
 import { revealSearchHits } from "./search-hits.ts";
-import { trackSelection, type SelectedRange } from "./selection.ts";
+import { selectedRange, SelectionTracker } from "./selection.ts";
+import { RenderedText } from "./shown-text.ts";
+import { TextSource } from "./text-source.ts";
 
-export function openReader(root: HTMLElement, emit: Emit): ReaderHandle {
-  return new Reader(root, emit);
+/** How often a long text measures the passages that scrolling has brought near. */
+const SCROLL_LAYOUT_MS = 100;
+
+export function openReader(root: HTMLElement, options: ReaderOptions, emit: Emit): ReaderHandle {
+  return new Reader(root, options.compared === true, emit);
 }
 
 class Reader implements ReaderHandle {
   readonly #root: HTMLElement;
+  readonly #compared: boolean;
   readonly #emit: Emit;
-  readonly #runs: SourceMap;
-  readonly #marks = new ThreadHighlights();
-  readonly #cleanups: (() => void)[];
-  #frame = 0;
-  #lastTops = "";
+  readonly #marks: ThreadHighlights;
+  readonly #place: PlaceKeeper;
+  readonly #selection: SelectionTracker;
+  readonly #cursor: BlockCursor;
   readonly #linked: ReturnType<typeof showLinkedPassage>;
-  #button: LinkButton | null = null;
+  readonly #cleanups: (() => void)[];
+  #threads: ReadThread[] = [];
+  #changes: Change[] | null = null;
+  /** Whether nodes were replaced since the passages were located. */
+  #redrawn = false;
+  /** Whether the page has yet to hear which changes the latest threads leave uncovered. */
+  #owesChanges = false;
+  #frame = 0;
+  #scrollTimer: ReturnType<typeof setTimeout> | undefined;
+  #lastTops = "";
 
-  constructor(root: HTMLElement, emit: Emit) {
+  constructor(root: HTMLElement, compared: boolean, emit: Emit) {
     this.#root = root;
+    this.#compared = compared;
     this.#emit = emit;
-    this.#runs = new SourceMap(root);
-    this.#linked = showLinkedPassage(root);
+    const source = new TextSource(root, compared);
+    this.#marks = new ThreadHighlights(root, source);
+    this.#place = new PlaceKeeper(new RenderedText(root, source, this.#marks));
+    this.#selection = new SelectionTracker(root, source, emit);
+    this.#cursor = new BlockCursor(root);
+    this.#linked = showLinkedPassage(root, source.omitted.filter((side) => side !== undefined));
     revealTarget();
-    const resized = new ResizeObserver(this.#scheduleLayout);
-    resized.observe(root);
-    root.addEventListener("click", this.#onClick);
     this.#cleanups = [
-      enhance(root, () => this.#onEnhanced()),
+      enhance(root, this.#onEnhanced),
       enlargePictures(root),
       copyLists(root),
       showFootnoteCards(root),
       showDesignCards(),
       revealSearchHits(root),
       trackHeadings(root, emit),
+      followOutline(),
       trackHover(root, this.#marks, emit),
-      trackSelection(root, () => this.#runs, emit, (selected) => void this.#showLinkButton(selected)),
-      () => this.#linked.stop(),
-      () => this.#button?.show(null),
-      () => resized.disconnect(),
-      () => root.removeEventListener("click", this.#onClick),
-      () => cancelAnimationFrame(this.#frame),
-      () => this.#marks.clear(),
+      offerCommands({ compose: (suggest) => this.#selection.compose(suggest, selectedRange() ?? this.#cursor.range), step: this.#step }),
+      this.#listen(),
     ];
+    offerDrawingComments(root, (drawing) => this.#selection.compose(false, drawing));
   }
 
   setThreads(json: string): void {
     this.#threads = JSON.parse(json) as ReadThread[];
-    this.#marks.set(this.#threads, this.#runs);
+    this.#marks.set(this.#threads);
+    this.#place.onThreads();
+    this.#owesChanges = this.#compared;
     this.#scheduleLayout();
   }
 
@@ -68,48 +88,83 @@ class Reader implements ReaderHandle {
     this.#marks.setActive(id);
   }
 
-  scrollToThread(id: string): void {
-    this.#marks.scrollTo(id);
+  scrollToThread(id: string, y: number): void {
+    this.#place.scrollToThread(id, y);
+  }
+
+  position(): string {
+    const position = this.#place.position();
+    return position ? JSON.stringify(position) : "";
+  }
+
+  scrollTo(offset: number, y: number): void {
+    this.#place.scrollTo(offset, y);
   }
 
   destroy(): void {
     for (const stop of this.#cleanups.splice(0)) stop();
+    this.#place.release();
+    this.#selection.destroy();
+    this.#cursor.destroy();
+    this.#linked.stop();
+    this.#marks.set([]);
+    cancelAnimationFrame(this.#frame);
+    clearTimeout(this.#scrollTimer);
   }
 
-  #threads: ReadThread[] = [];
-  /** Whether nodes were replaced since the passages were located. */
-  #redrawn = false;
+  #listen(): () => void {
+    const abort = new AbortController();
+    const { signal } = abort;
+    const resized = new ResizeObserver(this.#scheduleLayout);
+    resized.observe(this.#root);
+    this.#root.addEventListener("click", this.#onClick, { signal });
+    if (this.#root.matches(".long")) addEventListener("scroll", this.#onScroll, { passive: true, signal });
+    return () => {
+      abort.abort();
+      resized.disconnect();
+    };
+  }
+
+  readonly #step = (by: 1 | -1): boolean => {
+    const { active } = this.#marks;
+    this.#place.release();
+    this.#cursor.step(by, active ? startOf(active.range) : null);
+    return true;
+  };
 
   readonly #onEnhanced = (): void => {
     this.#redrawn = true;
     this.#scheduleLayout();
   };
 
-  readonly #scheduleLayout = (): void => {
-    this.#frame ||= requestAnimationFrame(() => {
-      this.#frame = 0;
-      if (this.#redrawn) {
-        this.#marks.set(this.#threads, this.#runs);
-        this.#linked.refresh();
-      }
-      this.#redrawn = false;
-      const tops = this.#marks.tops(this.#root.getBoundingClientRect().top);
-      const json = JSON.stringify(tops);
-      if (json === this.#lastTops) return;
-      this.#lastTops = json;
-      this.#emit({ type: "layout", tops });
-    });
+  readonly #onScroll = (): void => {
+    this.#scrollTimer ??= setTimeout(() => {
+      this.#scrollTimer = undefined;
+      if (this.#threads.length > 0) this.#scheduleLayout();
+    }, SCROLL_LAYOUT_MS);
   };
 
-  async #showLinkButton(selected: SelectedRange | null): Promise<void> {
-    if (selected && !this.#button) {
-      const { LinkButton } = await import("./link-button.ts");
-      this.#button ??= new LinkButton(this.#root, this.#runs);
-      // The selection may have been cleared or the reader destroyed while loading.
-      if (document.getSelection()?.isCollapsed !== false || this.#cleanups.length === 0) return;
+  readonly #scheduleLayout = (): void => {
+    this.#frame ||= requestAnimationFrame(this.#layOut);
+  };
+
+  readonly #layOut = (): void => {
+    this.#frame = 0;
+    // Code that was still loading when the reader was destroyed reports its change late.
+    if (this.#cleanups.length === 0) return;
+    if (this.#redrawn) {
+      this.#marks.set(this.#threads);
+      this.#linked.refresh();
     }
-    this.#button?.show(selected);
-  }
+    if (this.#owesChanges) this.#emit({ type: "changes", uncovered: uncovered((this.#changes ??= findChanges(this.#root)), this.#threads) });
+    this.#redrawn = this.#owesChanges = false;
+    this.#selection.onLayout();
+    const tops = this.#marks.tops();
+    const json = JSON.stringify(tops);
+    if (json === this.#lastTops) return;
+    this.#lastTops = json;
+    this.#emit({ type: "layout", tops });
+  };
 
   readonly #onClick = ({ target, clientX, clientY }: MouseEvent): void => {
     if (document.getSelection()?.isCollapsed === false) return;

@@ -3,36 +3,33 @@
  * `data-b`, its `start-end`. Characters in a run map one to one, unless `data-e` gives the run's end: then (an entity, an escape, a picture) only the
  * whole run maps.
  */
+import { firstIndex } from "./bisect.ts";
+import { elementOf, rangeAround } from "./geometry.ts";
 
 /** The data attribute that holds a rendered formula's source. */
 export const TEX = "tex";
-
-interface Run {
-  element: HTMLElement;
-  from: number;
-  to: number;
-  exact: boolean;
-}
 
 export interface SourceRange {
   from: number;
   to: number;
 }
 
-/** The runs of a rendered text, in order. */
+/** A run or a block. */
+interface Part extends SourceRange {
+  element: HTMLElement;
+}
+
+/** The runs and blocks of a rendered text. They are collected on first use, because a long text has tens of thousands. */
 export class SourceMap {
-  readonly #runs: Run[];
+  #inPage: Part[] | null = null;
+  #inSource: Part[] | null = null;
+  #blocks: Part[] | null = null;
 
   /** `owns` selects this text's elements when `root` contains two texts. */
   constructor(
     private readonly root: HTMLElement,
     private readonly owns: (element: Element) => boolean = () => true,
-  ) {
-    this.#runs = [...root.querySelectorAll<HTMLElement>("[data-s]")].filter(owns).flatMap((element) => {
-      const run = runOf(element);
-      return Number.isFinite(run.from) && Number.isFinite(run.to) ? [run] : [];
-    });
-  }
+  ) {}
 
   /** Returns the source range of a DOM range, or null if it is outside the text. */
   sourceOf(range: Range): SourceRange | null {
@@ -69,30 +66,75 @@ export class SourceMap {
 
   /** Returns the DOM range of a source range, or null if none of it is shown. */
   rangeOf(from: number, to: number): Range | null {
-    const first = this.#runs.find((run) => run.to > from);
-    const last = this.#runs.findLast((run) => run.from < to);
+    const runs = this.#sortedRuns;
+    const first = runs[this.#runIndexAt(from)];
+    const last = runs[firstIndex(runs.length, (at) => runs[at]!.from >= to) - 1];
     if (!first || !last || first.from >= to || last.to <= from) return this.#blockRange(from, to);
-    const start = textPoint(first.element, first.exact ? Math.max(0, from - first.from) : 0) ?? pointBeside(first.element, 0);
-    const end = textPoint(last.element, last.exact ? Math.min(last.to, to) - last.from : Infinity) ?? pointBeside(last.element, 1);
-    if (!start || !end) return null;
-    const range = document.createRange();
-    range.setStart(start.node, start.offset);
-    range.setEnd(end.node, end.offset);
-    return range;
+    const range = rangeBetween(first, from, last, to);
+    // A footnote is shown later than it is written, so the ends can be in the wrong order.
+    return range.collapsed ? rangeBetween(first, from, first, to) : range;
+  }
+
+  /** Returns the character at an offset, or the nearest one that is shown. */
+  characterAt(offset: number): Range | null {
+    const runs = this.#sortedRuns;
+    const index = this.#runIndexAt(offset);
+    const [before, next] = [runs[index - 1], runs[index]];
+    const run = !next || (next.from > offset && before?.to === offset) ? before : next;
+    const at = run ? Math.max(run.from, Math.min(offset, run.to - 1)) : 0;
+    return run ? rangeBetween(run, at, run, at + 1) : null;
+  }
+
+  /** Returns the innermost block that contains a source range. */
+  blockAround(from: number, to: number): HTMLElement | null {
+    const blocks = (this.#blocks ??= this.#collect("[data-b]", boundsOf).sort((a, b) => a.from - b.from));
+    let block: HTMLElement | null | undefined = blocks[firstIndex(blocks.length, (at) => blocks[at]!.from > from) - 1]?.element;
+    for (; block && this.#has(block); block = block.parentElement?.closest<HTMLElement>("[data-b]")) {
+      if ((boundsOf(block)?.to ?? -1) >= to) return block;
+    }
+    return null;
+  }
+
+  get #runs(): Part[] {
+    return (this.#inPage ??= this.#collect("[data-s]", runOf));
+  }
+
+  /** Leaves out the two drawings of a changed diagram, whose source follows them again with its words marked. */
+  get #sortedRuns(): Part[] {
+    if (this.#inSource) return this.#inSource;
+    const twice = new Set(this.root.querySelectorAll(".before-after [data-s]"));
+    return (this.#inSource = this.#runs.filter(({ element }) => !twice.has(element)).sort((a, b) => a.from - b.from));
+  }
+
+  #collect(selector: string, read: (element: HTMLElement) => SourceRange | null): Part[] {
+    const parts: Part[] = [];
+    for (const element of this.root.querySelectorAll<HTMLElement>(selector)) {
+      const bounds = this.owns(element) ? read(element) : null;
+      if (bounds && Number.isFinite(bounds.from + bounds.to)) parts.push({ element, from: bounds.from, to: bounds.to });
+    }
+    return parts;
+  }
+
+  /** The index of the run that holds an offset, or else of the next one. */
+  #runIndexAt(offset: number): number {
+    const runs = this.#sortedRuns;
+    const next = firstIndex(runs.length, (at) => runs[at]!.from > offset);
+    return next > 0 && runs[next - 1]!.to > offset ? next - 1 : next;
   }
 
   /** Maps one end of a selection to the source, using the nearest run inwards if it is in none. */
   #edge(node: Node, offset: number, isStart: boolean): number | null {
     const run = elementOf(node)?.closest<HTMLElement>("[data-s]");
     if (run && this.#has(run)) {
-      const { from, to, exact } = runOf(run);
-      if (exact) return from + lengthBefore(run, node, offset);
+      const { from, to } = runOf(run);
+      if (isExact(run)) return from + lengthBefore(run, node, offset);
       return isStart ? from : to;
     }
     const point = document.createRange();
     point.setStart(node, offset);
-    if (isStart) return this.#runs.find((candidate) => isAfter(point, candidate.element))?.from ?? null;
-    return this.#runs.findLast((candidate) => !isAfter(point, candidate.element))?.to ?? null;
+    const runs = this.#runs;
+    const next = firstIndex(runs.length, (at) => isAfter(point, runs[at]!.element));
+    return (isStart ? runs[next]?.from : runs[next - 1]?.to) ?? null;
   }
 
   #has(element: Element): boolean {
@@ -100,32 +142,39 @@ export class SourceMap {
   }
 
   #blockRange(from: number, to: number): Range | null {
-    const blocks = [...this.root.querySelectorAll<HTMLElement>("[data-b]")];
-    const block = blocks.findLast((candidate) => {
-      const bounds = boundsOf(candidate);
-      return bounds !== null && bounds.from <= from && bounds.to >= to;
-    });
-    if (!block) return null;
-    const range = document.createRange();
-    range.selectNodeContents(block);
-    return range;
+    const block = this.blockAround(from, to);
+    return block && rangeAround(block);
   }
 }
 
-function elementOf(node: Node): Element | null {
-  return node instanceof Element ? node : node.parentElement;
-}
-
-function runOf(element: HTMLElement): Run {
+/** Returns the source range of an element that has `data-s`. */
+export function runOf(element: HTMLElement): SourceRange {
   const from = Number(element.dataset["s"]);
   const end = element.dataset["e"];
-  const to = end === undefined ? from + (element.textContent?.length ?? 0) : Number(end);
-  return { element, from, to, exact: end === undefined };
+  return { from, to: end === undefined ? from + (element.dataset[TEX] ?? element.textContent ?? "").length : Number(end) };
 }
 
-function boundsOf(block: HTMLElement): SourceRange | null {
+/** Whether a run's characters map one to one. */
+export function isExact({ dataset }: HTMLElement): boolean {
+  return dataset["e"] === undefined && dataset[TEX] === undefined;
+}
+
+/** Returns the source range of an element that has `data-b`. */
+export function boundsOf(block: HTMLElement): SourceRange | null {
   const found = /^(\d+)-(\d+)$/.exec(block.dataset["b"] ?? "");
   return found ? { from: Number(found[1]), to: Number(found[2]) } : null;
+}
+
+function rangeBetween(first: Part, from: number, last: Part, to: number): Range {
+  const start = textPoint(first.element, isExact(first.element) ? Math.max(0, from - first.from) : 0);
+  const end = textPoint(last.element, isExact(last.element) ? Math.min(last.to, to) - last.from : Infinity);
+  const range = document.createRange();
+  // An element without text, such as a picture, is taken whole.
+  if (start) range.setStart(start.node, start.offset);
+  else range.setStartBefore(first.element);
+  if (end) range.setEnd(end.node, end.offset);
+  else range.setEndAfter(last.element);
+  return range;
 }
 
 function lengthBefore(run: HTMLElement, node: Node, offset: number): number {
@@ -139,12 +188,6 @@ function isAfter(point: Range, element: HTMLElement): boolean {
   return point.comparePoint(element, 0) >= 0;
 }
 
-/** Returns the point before (0) or after (1) an element without text, such as a picture. */
-function pointBeside(element: HTMLElement, offset: 0 | 1): { node: Node; offset: number } | null {
-  const { parentNode } = element;
-  return parentNode && { node: parentNode, offset: [...parentNode.childNodes].indexOf(element) + offset };
-}
-
 /** The text node and offset of the `at`-th unit of an element's text. */
 function textPoint(element: HTMLElement, at: number): { node: Text; offset: number } | null {
   const walker = document.createTreeWalker(element, NodeFilter.SHOW_TEXT);
@@ -152,7 +195,7 @@ function textPoint(element: HTMLElement, at: number): { node: Text; offset: numb
   let left = at;
   for (let node = walker.nextNode(); node; node = walker.nextNode()) {
     last = node as Text;
-    if (left <= last.data.length) return { node: last, offset: left };
+    if (left < last.data.length) return { node: last, offset: left };
     left -= last.data.length;
   }
   return last && { node: last, offset: last.data.length };

@@ -1,48 +1,138 @@
-/** Reports the selected passage of a rendered text, so that the page can offer to start a thread. */
+/** Follows the selected passage of a rendered text: reports it, shows its toolbar and starts threads on it. */
 import type { Emit } from "../bridge/contract.ts";
-import { DraftHighlight, isDrafting } from "./draft-highlight.ts";
-import type { SourceMap } from "./runs.ts";
+import { mayCompose } from "../passage/actions.ts";
+import { copyLink } from "../passage/copy.ts";
+import { isComposing, watchComposer } from "../threads/composer.ts";
+import { paint } from "../threads/highlights.ts";
+import { elementOf, FRAME, startOf } from "./geometry.ts";
+import type { QuotedRange, TextSource } from "./text-source.ts";
+import { SelectionToolbar } from "./toolbar.ts";
 
-type Source = Pick<SourceMap, "sourceOf" | "quoteOf">;
-
+/** Keeps the toolbar from following every pixel of a drag. */
 const DEBOUNCE_MS = 150;
 
-/** A selection that maps to the source, and its distance from the top of the text in px. */
-export interface SelectedRange {
+interface Selected {
   range: Range;
-  top: number;
+  passage: QuotedRange;
 }
 
-/** Emits `selection` when it changes, and calls `onSelect` for every selection. `source` is called lazily. Returns a cleanup function. */
-export function trackSelection(root: HTMLElement, source: () => Source, emit: Emit, onSelect?: (selected: SelectedRange | null) => void): () => void {
-  let timer: ReturnType<typeof setTimeout> | undefined;
-  let lastJson = "null";
-  const report = () => {
-    const selection = document.getSelection();
-    const range = selection && selection.rangeCount > 0 && !selection.isCollapsed ? selection.getRangeAt(0) : null;
-    const place = range && source().sourceOf(range);
-    const top = range ? Math.round(range.getBoundingClientRect().top - root.getBoundingClientRect().top) : 0;
-    const event = range && place ? { ...place, quote: source().quoteOf(range), top } : null;
-    onSelect?.(event && range && { range, top });
-    // While the form is open, its passage stays the reported selection so that cancelling returns to it.
-    if (isDrafting()) return;
-    if (event && range) draftHighlight.select(range);
-    const now = JSON.stringify(event);
-    if (now === lastJson) return;
-    lastJson = now;
-    emit({ type: "selection", selection: event });
+export class SelectionTracker {
+  readonly #root: HTMLElement;
+  readonly #source: TextSource;
+  readonly #emit: Emit;
+  readonly #toolbar: SelectionToolbar;
+  readonly #unwatch: () => void;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  #lastJson = "null";
+  #selected: Selected | null = null;
+  /** What the open form is about. It is highlighted, because focusing the form clears the selection. */
+  #draft: Range | null = null;
+
+  constructor(root: HTMLElement, source: TextSource, emit: Emit) {
+    this.#root = root;
+    this.#source = source;
+    this.#emit = emit;
+    this.#toolbar = new SelectionToolbar(root, () => this.#returnToText());
+    this.#unwatch = watchComposer({ onFocus: this.#onComposerFocus, onClose: this.#onComposerClose });
+    document.addEventListener("selectionchange", this.#onChange);
+    // The user may have selected text before this loaded.
+    this.#onChange();
+  }
+
+  /** Asks the page for its form, on a range or else on the selection. Returns false if there is no passage, or it does not allow that. */
+  compose(suggest: boolean, range: Range | null = null): boolean {
+    const selected = this.#read(range ?? selectedRange()) ?? (this.#toolbar.hasFocus ? this.#selected : null);
+    if (!selected || !mayCompose(this.#root, suggest) || (suggest && selected.passage.old)) return false;
+    this.#draft = selected.range;
+    // The page may have dropped the selection that it was last told.
+    this.#lastJson = "";
+    this.#report(selected);
+    this.#emit({ type: "compose", suggest });
+    return true;
+  }
+
+  /** Call when the text has moved. */
+  onLayout(): void {
+    this.#toolbar.place();
+  }
+
+  destroy(): void {
+    document.removeEventListener("selectionchange", this.#onChange);
+    clearTimeout(this.#timer);
+    this.#unwatch();
+    this.#toolbar.hide();
+    paint("draft", []);
+  }
+
+  readonly #onChange = (): void => {
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(this.#update, DEBOUNCE_MS);
   };
-  const draftHighlight = new DraftHighlight(report);
-  const onChange = () => {
-    clearTimeout(timer);
-    timer = setTimeout(report, DEBOUNCE_MS);
+
+  readonly #update = (): void => {
+    // While the form has the focus, its passage stays the reported selection.
+    if (isComposing()) return;
+    const selected = this.#read(selectedRange());
+    // Safari clears the selection when a button gets the focus.
+    if (!selected && this.#toolbar.hasFocus) return;
+    this.#report(selected);
+    if (!selected) return this.#toolbar.hide();
+    this.#toolbar.show(selected.range, {
+      canComment: true,
+      canSuggest: !selected.passage.old,
+      showsKeys: true,
+      compose: (suggest) => this.compose(suggest, selectedRange() ?? this.#selected?.range),
+      copyLink: () => this.#copyLink(),
+    });
   };
-  document.addEventListener("selectionchange", onChange);
-  // The user may have selected text before this loaded.
-  onChange();
-  return () => {
-    document.removeEventListener("selectionchange", onChange);
-    clearTimeout(timer);
-    draftHighlight.destroy();
+
+  #read(range: Range | null): Selected | null {
+    const passage = range && this.#source.passageOf(range);
+    return range && passage && { range: range.cloneRange(), passage };
+  }
+
+  #report(selected: Selected | null): void {
+    this.#selected = selected;
+    const top = selected ? Math.round(selected.range.getBoundingClientRect().top - this.#root.getBoundingClientRect().top) : 0;
+    const selection = selected && { ...selected.passage, top };
+    const json = JSON.stringify(selection);
+    if (json === this.#lastJson) return;
+    this.#lastJson = json;
+    this.#emit({ type: "selection", selection });
+  }
+
+  #copyLink(): void {
+    const selected = this.#read(selectedRange()) ?? this.#selected;
+    if (selected) void copyLink(new URL(location.href), this.#source.linkTo(selected.range, selected.passage.old === true));
+  }
+
+  #returnToText(): void {
+    const block = this.#selected && startOf(this.#selected.range).closest<HTMLElement>("[data-b], tr");
+    document.getSelection()?.removeAllRanges();
+    if (block && block.tabIndex < 0) block.tabIndex = -1;
+    block?.focus({ preventScroll: true });
+    this.#toolbar.hide();
+  }
+
+  readonly #onComposerFocus = (isInside: boolean): void => {
+    if (!isInside) return this.#onChange();
+    this.#toolbar.hide();
+    const isDrawing = this.#draft && elementOf(this.#draft.commonAncestorContainer)?.closest(FRAME);
+    paint("draft", this.#draft && !isDrawing ? [this.#draft] : []);
   };
+
+  readonly #onComposerClose = (isCancelled: boolean): void => {
+    const range = isCancelled ? this.#draft : null;
+    this.#draft = null;
+    paint("draft", []);
+    if (range) document.getSelection()?.setBaseAndExtent(range.startContainer, range.startOffset, range.endContainer, range.endOffset);
+    else if (this.#read(selectedRange())) document.getSelection()?.removeAllRanges();
+    this.#update();
+  };
+}
+
+/** The document's selection, unless it is empty. */
+export function selectedRange(): Range | null {
+  const selection = document.getSelection();
+  return selection && selection.rangeCount > 0 && !selection.isCollapsed ? selection.getRangeAt(0) : null;
 }

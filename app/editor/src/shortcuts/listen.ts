@@ -2,6 +2,7 @@
 import type { EditorHandle } from "../bridge/contract.ts";
 import { togglePalette } from "../palette/open.ts";
 import { isMac } from "../ui/platform.ts";
+import { comment, handleProposalKey } from "./proposal-keys.ts";
 import { isSingleKey, singleKeysOn } from "./single-keys.ts";
 
 /** One shared promise, so that keys are handled in order and before the next is pressed. */
@@ -18,10 +19,10 @@ export function listenForShortcuts(editor: () => EditorHandle | null): void {
       event.preventDefault();
       togglePalette(editor());
     } else if (isCommentKey(event)) {
-      const button = document.querySelector<HTMLElement>(".comment-button, .margin .whole");
-      if (button) event.preventDefault();
-      button?.click();
+      if (comment()) event.preventDefault();
     } else if (isSingleKey(event)) {
+      // The letter must not land in a field that the key opens.
+      if (handleProposalKey(event)) return event.preventDefault();
       handlers ??= import("./handlers.ts");
       void handlers.then(({ handleKey }) => handleKey(event), () => (handlers = null));
     }

@@ -31,7 +31,12 @@ export const SHORTCUTS = {
   previousThread: { in: "In a proposal", description: "Go to the previous thread", keys: ["["] },
   nextChange: { in: "In a proposal", description: "Go to the next change in a comparison", keys: ["n"] },
   previousChange: { in: "In a proposal", description: "Go to the previous change", keys: ["p"] },
-  comment: { in: "In a proposal", description: "Comment on the selected text, or on the whole proposal", keys: ["Mod-Alt-m"] },
+  nextBlock: { in: "In a proposal", description: "Go to the next paragraph, item or row", keys: ["j"] },
+  previousBlock: { in: "In a proposal", description: "Go to the previous paragraph, item or row", keys: ["k"] },
+  comment: { in: "In a proposal", description: "Comment on the selection or paragraph, or on the whole proposal", keys: ["c", "Mod-Alt-m"] },
+  suggest: { in: "In a proposal", description: "Suggest a change to the selection or paragraph", keys: ["s"] },
+  settle: { in: "In a proposal", description: "Mark the point as Satisfied or Done", keys: ["e"] },
+  reply: { in: "In a proposal", description: "Answer Not yet, or reply", keys: ["r"] },
   send: { in: "In a proposal", description: "Send your comment or review", keys: ["Mod-Enter"] },
 
   insert: { in: "While writing", description: "Insert a heading, a table, a diagram…", keys: ["/"] },

@@ -13,7 +13,12 @@ export function isSingleKey(event: KeyboardEvent): boolean {
   // AltGr, which types brackets on many keyboards, reports as Control+Alt.
   const system = event.metaKey || event.ctrlKey !== event.altKey;
   if (system || event.isComposing || event.key.length !== 1 || event.key === " ") return false;
-  return !(event.target instanceof Element && event.target.closest(TEXT_INPUT));
+  return !isField(event.target);
+}
+
+/** Whether keys pressed in an element are its own. */
+export function isField(target: EventTarget | null): boolean {
+  return target instanceof Element && target.closest(TEXT_INPUT) !== null;
 }
 
 export function singleKeysOn(): boolean {

@@ -3,13 +3,18 @@ import { Facet, StateEffect, StateField, type EditorState, type Extension } from
 import { EditorView, ViewPlugin, type ViewUpdate } from "@codemirror/view";
 
 import type { Emit } from "../bridge/contract.ts";
+import { drawnBlocks, topInTable, type DrawnBlock } from "../preview/drawn-ranges.ts";
+import { sourcePositionAt } from "../preview/mouse-selection.ts";
+import type { Look } from "./highlights.ts";
 
 /** A thread's passage or a suggested edit, in view offsets. */
 export interface ThreadAnchor {
   thread: string;
   from: number;
-  /** Exclusive. Equal to `from` for a pure insertion. */
+  /** Exclusive. Equal to `from` for a pure insertion or a deleted passage. */
   to: number;
+  /** Absent for a suggested edit. */
+  look?: Look;
 }
 
 /** Extensions that mark threads report their ranges here. */
@@ -27,11 +32,6 @@ export function activateThread(view: EditorView, thread: string): void {
   if (view.state.field(activeThread) !== thread) view.dispatch({ effects: setActive.of(thread) });
 }
 
-export function scrollToThread(view: EditorView, thread: string): void {
-  const at = firstAnchors(view.state).get(thread);
-  if (at !== undefined) view.dispatch({ effects: EditorView.scrollIntoView(at, { y: "center" }) });
-}
-
 /** Tracks the active thread and emits layout, click and hover events. Vertical positions are relative to `root`. */
 export function threadEvents(root: HTMLElement, emit: Emit): Extension {
   return [
@@ -44,6 +44,13 @@ export function threadEvents(root: HTMLElement, emit: Emit): Extension {
       },
       ...hoverHandlers(emit),
     }),
+    EditorView.domEventObservers({
+      // By the time of the click, the table has given way to its source.
+      mousedown: (event, view) => {
+        const thread = event.button === 0 ? threadInTable(event, view) : null;
+        if (thread) emit({ type: "thread", thread });
+      },
+    }),
   ];
 }
 
@@ -51,14 +58,21 @@ function threadAt({ target }: Event): string | null {
   return (target instanceof Element && target.closest("[data-thread]")?.getAttribute("data-thread")) || null;
 }
 
-function hoverHandlers(emit: Emit): { mouseover: (event: Event) => void; mouseleave: () => void } {
+function threadInTable(event: MouseEvent, view: EditorView): string | null {
+  const pointed = sourcePositionAt(view, event);
+  if (!pointed?.isLetter) return null;
+  const anchors = view.state.facet(threadAnchors).flatMap((found) => [...found(view.state)]);
+  return anchors.find(({ from, to }) => from <= pointed.at && pointed.at < to)?.thread ?? null;
+}
+
+function hoverHandlers(emit: Emit): { mouseover: (event: MouseEvent, view: EditorView) => void; mouseleave: () => void } {
   let reported: string | null | undefined;
   const notify = (thread: string | null) => {
     if (thread === reported) return;
     reported = thread;
     emit({ type: "hover", thread });
   };
-  return { mouseover: (event) => notify(threadAt(event)), mouseleave: () => notify(null) };
+  return { mouseover: (event, view) => notify(threadAt(event) ?? threadInTable(event, view)), mouseleave: () => notify(null) };
 }
 
 class LayoutReporter {
@@ -87,13 +101,15 @@ class LayoutReporter {
   #tops(view: EditorView): Record<string, number> {
     const origin = view.documentTop - this.root.getBoundingClientRect().top;
     const tops: Record<string, number> = {};
-    for (const [thread, at] of firstAnchors(view.state)) tops[thread] = Math.round(origin + topOf(view, at));
+    const anchors = firstAnchors(view.state);
+    const drawn = anchors.size > 0 ? drawnBlocks(view) : [];
+    for (const [thread, at] of anchors) tops[thread] = Math.round(origin + topOf(view, at, drawn));
     return tops;
   }
 }
 
 /** A thread with several ranges is anchored at the first. */
-function firstAnchors(state: EditorState): Map<string, number> {
+export function firstAnchors(state: EditorState): Map<string, number> {
   const first = new Map<string, number>();
   for (const found of state.facet(threadAnchors)) {
     for (const { thread, from } of found(state)) first.set(thread, Math.min(from, first.get(thread) ?? from));
@@ -102,7 +118,10 @@ function firstAnchors(state: EditorState): Map<string, number> {
 }
 
 /** Returns a position's offset from the document's top: exact in the viewport, estimated outside it. */
-export function topOf(view: EditorView, position: number): number {
+export function topOf(view: EditorView, position: number, drawn: readonly DrawnBlock[] = drawnBlocks(view)): number {
+  const inTable = topInTable(drawn, position);
+  if (inTable !== null) return inTable - view.documentTop;
+  if (drawn.some((block) => block.from <= position && position <= block.to)) return view.lineBlockAt(position).top;
   const { from, to } = view.viewport;
   const coords = position >= from && position <= to ? view.coordsAtPos(position, 1) : null;
   return coords ? coords.top - view.documentTop : view.lineBlockAt(position).top;

@@ -7,29 +7,40 @@ import type { LiveThread } from "../bridge/contract.ts";
 import { viewOverlay, baseText, toView } from "../document/base-text.ts";
 import { activeThread, threadAnchors, type ThreadAnchor } from "./anchors.ts";
 import { decodePosition } from "../document/relative-position.ts";
+import { Edit, type FollowedRange } from "./follow.ts";
+import { ACTIVE_BACKGROUND, BLOCKING_LINE, lookOf, OPEN_BACKGROUND, RESOLVED_LINE, type Look } from "./highlights.ts";
 
 /** The debounce delay before unresolved passages are looked up again. */
 const RESOLVE_MS = 300;
 
-const setPassages = StateEffect.define<{ id: string; from: number; to: number; kind: string; resolved: boolean }[]>();
+interface Passage extends FollowedRange {
+  thread: string;
+  look: Look;
+  mark: Decoration;
+}
 
-/** Each thread's passage, resolved from relative positions and then mapped through edits. */
-const passages = StateField.define<DecorationSet>({
-  create: () => RangeSet.empty,
+const setPassages = StateEffect.define<Passage[]>();
+
+/** Each thread's passage, resolved from relative positions and then followed through edits. */
+const passages = StateField.define<{ all: Passage[]; marks: DecorationSet }>({
+  create: () => ({ all: [], marks: RangeSet.empty }),
   update(value, tr) {
-    let marks = tr.docChanged ? value.map(tr.changes) : value;
-    for (const effect of tr.effects) {
-      if (!effect.is(setPassages)) continue;
-      marks = Decoration.set(
-        effect.value.map((passage) => markOf(passage).range(passage.from, passage.to)),
-        true,
-      );
-    }
-    return marks;
+    const set = tr.effects.findLast((effect) => effect.is(setPassages));
+    if (set) return withMarks(set.value);
+    if (!tr.docChanged || value.all.length === 0) return value;
+    const edit = new Edit(tr.changes, tr.startState.doc);
+    const all = value.all.map((passage) => ({ thread: passage.thread, look: passage.look, mark: passage.mark, ...edit.follow(passage) }));
+    // Most keys touch no passage, and mapping the marks is cheaper than building them.
+    const isTouched = value.all.some(({ from, to }, at) => tr.changes.touchesRange(from, to) || to - from !== all[at]!.to - all[at]!.from);
+    return isTouched ? withMarks(all) : { all, marks: value.marks.map(tr.changes) };
   },
   provide: (field) =>
-    EditorView.decorations.compute([field, activeThread], (state) => withActive(state.field(field), state.field(activeThread))),
+    EditorView.decorations.compute([field, activeThread], (state) => withActive(state.field(field).marks, state.field(activeThread))),
 });
+
+function withMarks(all: Passage[]): { all: Passage[]; marks: DecorationSet } {
+  return { all, marks: Decoration.set(all.flatMap(({ mark, from, to }) => (from < to ? [mark.range(from, to)] : [])), true) };
+}
 
 function markOf(thread: { id: string; kind: string; resolved: boolean }): Decoration {
   const resolved = thread.resolved ? " cm-thread-resolved" : "";
@@ -49,10 +60,8 @@ function withActive(marks: DecorationSet, active: string): DecorationSet {
   return marks;
 }
 
-function* anchorsIn(state: EditorState): Iterable<ThreadAnchor> {
-  for (const cursor = state.field(passages).iter(); cursor.value; cursor.next()) {
-    if (cursor.from < cursor.to) yield { thread: cursor.value.spec["thread"] as string, from: cursor.from, to: cursor.to };
-  }
+function anchorsIn(state: EditorState): Iterable<ThreadAnchor> {
+  return state.field(passages).all;
 }
 
 export class ThreadMarks {
@@ -62,9 +71,11 @@ export class ThreadMarks {
   #missing = 0;
   #timer: ReturnType<typeof setTimeout> | undefined;
   readonly #text: Y.Text;
+  readonly #onResolved: () => void;
 
-  constructor(text: Y.Text) {
+  constructor(text: Y.Text, onResolved: () => void = () => undefined) {
     this.#text = text;
+    this.#onResolved = onResolved;
     this.extension = [
       passages,
       threadAnchors.of(anchorsIn),
@@ -85,17 +96,24 @@ export class ThreadMarks {
   /** Resolves all passages again, after the list changed, the text arrived or an undo restored text. */
   resolve(view: EditorView): void {
     const { state } = view;
+    const followed = new Map(state.field(passages).all.map((passage) => [passage.thread, passage]));
     const found = this.#threads.flatMap((thread) => {
-      const from = decodePosition(this.#text, thread.start);
-      const to = decodePosition(this.#text, thread.end);
-      if (from === null || to === null || from >= to || to > baseText(state).length) return [];
-      const [start, end] = [toView(state, from, 1), toView(state, to, -1)];
-      // The user's suggestion deletes the whole passage.
-      if (start >= end) return [];
-      return [{ id: thread.id, kind: thread.kind, resolved: thread.resolved, from: start, to: end }];
+      const range = chooseRange(this.#anchored(state, thread), followed.get(thread.id));
+      return range ? [{ ...range, thread: thread.id, look: lookOf(thread), mark: markOf(thread) }] : [];
     });
     this.#missing = this.#threads.length - found.length;
     view.dispatch({ effects: setPassages.of(found) });
+    this.#onResolved();
+  }
+
+  /** Returns null if the anchors' text has not arrived yet. */
+  #anchored(state: EditorState, thread: LiveThread): FollowedRange | null {
+    const from = decodePosition(this.#text, thread.start);
+    const to = decodePosition(this.#text, thread.end);
+    const { length } = baseText(state);
+    if (from === null || to === null || length === 0 || Math.max(from, to) > length) return null;
+    const end = toView(state, Math.max(from, to), -1);
+    return { from: Math.min(toView(state, from, 1), end), to: end };
   }
 
   #onUpdate(update: ViewUpdate): void {
@@ -107,15 +125,17 @@ export class ThreadMarks {
   }
 }
 
+/** Anchors cannot follow a passage that was retyped or moved, so what the editor has seen of that wins. */
+function chooseRange(anchored: FollowedRange | null, followed: FollowedRange | undefined): FollowedRange | null {
+  if (!anchored || !followed) return anchored;
+  const isPart = followed.rewritten && followed.from <= anchored.from && anchored.to <= followed.to;
+  const isGone = anchored.from === anchored.to && (followed.from < followed.to || followed.rewritten);
+  return isPart || isGone ? followed : anchored;
+}
+
 const threadTheme = EditorView.baseTheme({
-  ".cm-thread": {
-    backgroundColor: "var(--mark-open, light-dark(oklch(0.93 0.09 85), oklch(0.38 0.07 85)))",
-    borderBlockEnd: "2px solid var(--warning, oklch(0.75 0.15 75))",
-    cursor: "pointer",
-  },
-  // Distinguished by more than colour.
-  ".cm-thread-blocking": { borderBlockEnd: "4px double var(--danger, oklch(0.6 0.2 25))" },
-  ".cm-thread-praise": { borderBlockEndColor: "var(--success, oklch(0.6 0.15 150))" },
-  ".cm-thread-resolved": { backgroundColor: "transparent", borderBlockEnd: "1px dotted var(--border, currentColor)" },
-  ".cm-thread-active": { backgroundColor: "var(--mark-active, light-dark(oklch(0.86 0.14 85), oklch(0.48 0.1 85)))" },
+  ".cm-thread": { backgroundColor: OPEN_BACKGROUND, textUnderlineOffset: "4px", cursor: "pointer" },
+  ".cm-thread-blocking": { textDecoration: BLOCKING_LINE },
+  ".cm-thread-resolved": { backgroundColor: "transparent", textDecoration: RESOLVED_LINE },
+  ".cm-thread-active": { backgroundColor: ACTIVE_BACKGROUND },
 });

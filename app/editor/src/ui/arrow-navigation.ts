@@ -1,12 +1,11 @@
 /** Arrow-key navigation within a group of buttons or links that has a single tab stop. */
-import type { EditorView } from "@codemirror/view";
 
 const STEPS: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
 
 /** Moves focus with the arrow keys, and back to the text with Escape. */
-export function handleArrowKeys(view: EditorView, element: HTMLElement, event: KeyboardEvent): void {
+export function handleArrowKeys(text: { focus(): void }, element: HTMLElement, event: KeyboardEvent): void {
   if (event.key === "Escape") {
-    view.focus();
+    text.focus();
   } else if (event.key in STEPS) {
     const buttons = [...element.querySelectorAll<HTMLElement | SVGElement>("button, a")];
     const at = buttons.findIndex((button) => button === document.activeElement) + STEPS[event.key]!;

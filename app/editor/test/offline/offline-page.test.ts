@@ -3,7 +3,7 @@ import { test } from "node:test";
 import * as Y from "yjs";
 
 import type { CopyLabel } from "../../src/bridge/contract.ts";
-import { writeTabUrl, isProposalPath } from "../../src/offline/urls.ts";
+import { editorUrl, isProposalPath } from "../../src/offline/urls.ts";
 import { lockRelease } from "../../src/offline/release-lock.ts";
 import { clearUser, lastUser, storeUser } from "../../src/offline/last-user.ts";
 import { formatSize, statusTone, statusLabel } from "../../src/offline/labels.ts";
@@ -11,9 +11,9 @@ import { countMemoryOnlyChanges, memoryOnlyTexts, registerOpenText } from "../..
 
 const LABEL: CopyLabel = { team: "payments", teamName: "Payments", design: 12, number: 2, title: "Ledger" };
 
-test("only a proposal's own tabs match its copy", () => {
-  assert.equal(writeTabUrl(LABEL), "/teams/payments/designs/12/proposals/2/write");
-  for (const tab of ["", "/", "/write", "/read", "/review", "/architecture", "/history"]) assert.ok(isProposalPath(`/teams/payments/designs/12/proposals/2${tab}`, LABEL), tab);
+test("only a proposal's own addresses match its copy", () => {
+  assert.equal(editorUrl(LABEL), "/teams/payments/designs/12/proposals/2/write");
+  for (const state of ["", "/", "/write", "/read", "/review", "/architecture", "/history"]) assert.ok(isProposalPath(`/teams/payments/designs/12/proposals/2${state}`, LABEL), state);
   for (const other of ["/", "/teams/payments/designs/12", "/teams/payments/designs/12/history", "/teams/payments/designs/12/proposals/22/write", "/teams/payments/designs/12/proposals/2/export"]) {
     assert.ok(!isProposalPath(other, LABEL), other);
   }

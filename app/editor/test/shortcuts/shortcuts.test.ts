@@ -9,6 +9,7 @@ import { yUndoManagerKeymap } from "y-codemirror.next";
 import { markdownKeys } from "../../src/markdown/commands.ts";
 import { formatKeys } from "../../src/markdown/formatting.ts";
 import { toKeycaps, formatShortcut } from "../../src/shortcuts/keycaps.ts";
+import { BUTTON_KEYS } from "../../src/shortcuts/proposal-keys.ts";
 import { SCOPES, SHORTCUTS, type Shortcut } from "../../src/shortcuts/registry.ts";
 import { KeySequence } from "../../src/shortcuts/sequence.ts";
 import { tableKeys } from "../../src/table/keys.ts";
@@ -28,9 +29,13 @@ test("no two shortcuts in a scope share a key or a prefix", () => {
   }
 });
 
-test("a page's single keys do not clash across scopes", () => {
-  const single = ALL.filter(([, { in: place }]) => place !== "While writing" && place !== "In a table").flatMap(([, { keys }]) => keys.filter((key) => key.length === 1));
-  assert.deepEqual(single, [...new Set(single)]);
+test("the shortcuts for everywhere clash with no page's single keys", () => {
+  const singleIn = (scope: string) => ALL.filter(([, shortcut]) => shortcut.in === scope).flatMap(([, { keys }]) => keys.map((key) => key.split(" ")[0]!).filter((key) => key.length === 1));
+  for (const scope of ["In lists", "In a proposal"]) assert.deepEqual(singleIn(scope).filter((key) => singleIn("Everywhere").includes(key)), []);
+});
+
+test("the keys that click a proposal's buttons are all listed", () => {
+  assert.equal((["settle", "reply"] as const).map((name) => SHORTCUTS[name].keys[0]).join(""), BUTTON_KEYS);
 });
 
 test("every listed writing shortcut is bound", () => {

@@ -17,9 +17,6 @@ pub fn DiffView(
     /// The element that contains the diff.
     #[prop(default = NodeRef::new())]
     body: NodeRef<Div>,
-    /// Content that is positioned next to passages of the diff.
-    #[prop(optional)]
-    children: Option<Children>,
 ) -> impl IntoView {
     let Comparison { html, places, titles, sections, .. } = comparison;
     let same = if sections.is_empty() { "The texts are the same." } else { "The texts look the same. Only their source differs." };
@@ -34,10 +31,7 @@ pub fn DiffView(
             <ChangeNavigation places body/>
         </div>
         {(places == 0).then(|| view! { <p class="diff-same muted">{same}</p> })}
-        <div class="diff-place">
-            <div class=class tabindex="0" role="group" aria-label="What changed" node_ref=body inner_html=html.inner()></div>
-            {children.map(|beside| beside())}
-        </div>
+        <div class=class tabindex="0" role="group" aria-label="What changed" node_ref=body inner_html=html.inner()></div>
     }
     .into_any()
 }

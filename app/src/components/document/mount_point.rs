@@ -3,6 +3,7 @@
 use js_sys::Function;
 use leptos::prelude::*;
 use model::ids::ThreadId;
+use model::revision::ComparisonSide;
 use model::suggestion::{AnchoredEdit, Suggestion, SuggestionState};
 use model::thread::{Anchor, Kind, Thread};
 use serde::Serialize;
@@ -10,7 +11,7 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 
 use super::text_event::TextEvent;
-use crate::components::MarginState;
+use crate::components::{MarginState, ThreadedText};
 use crate::editor::Mounted;
 
 type MountedWithCallback = (Mounted, Closure<dyn Fn(String)>);
@@ -77,13 +78,24 @@ impl MountPoint {
         self.is_mounted.try_set(false);
     }
 
-    /// Keeps the highlighted passages in sync with the margin's threads.
-    pub fn sync_threads(self, margin: MarginState) {
+    /// Makes this the text that the margin's threads stand beside, and keeps its highlighted passages in sync with them.
+    pub fn sync_threads(self, margin: MarginState, shown: ThreadedText) {
+        if margin.shown.get_untracked() != shown {
+            margin.places.set(Vec::new());
+            margin.diffs.set(Vec::new());
+            margin.shown.set(shown);
+        }
         Effect::new(move |_| {
+            let is_live = shown.to == ComparisonSide::Live;
             // The cards go with the last conflict, and do not announce that their marks have gone too.
-            let conflicts = if margin.conflicts.get() == 0 { Vec::new() } else { margin.conflict_marks.get() };
-            let threads = margin.threads.with(|threads| marks_json(threads, &conflicts));
-            self.with_mounted(|mounted| mounted.set_threads(&threads));
+            let conflicts = if margin.conflicts.get() == 0 || !is_live { Vec::new() } else { margin.conflict_marks.get() };
+            // Until its place arrives, a thread's offsets fit only the live text.
+            let placed = |thread: &Thread| match margin.place_of(thread.id) {
+                Some(place) => Some((margin.placed(thread), place.old)),
+                None => is_live.then(|| (thread.clone(), None)),
+            };
+            let threads: Vec<PlacedThread> = margin.threads.with(|threads| threads.iter().filter_map(placed).collect());
+            self.with_mounted(|mounted| mounted.set_threads(&marks_json(&threads, &conflicts)));
         });
         Effect::new(move |_| {
             let active = margin.hovered.get().or(margin.active.get()).map(|id| id.to_string()).unwrap_or_default();
@@ -94,12 +106,15 @@ impl MountPoint {
             if self.is_mounted.get()
                 && let Some(target) = margin.scroll_target.get()
             {
-                self.with_mounted(|mounted| mounted.scroll_to_thread(&target.to_string()));
+                self.with_mounted(|mounted| mounted.scroll_to_thread(&target.to_string(), -1));
                 margin.scroll_target.set(None);
             }
         });
     }
 }
+
+/// A thread with its anchor in the shown text, and its range in the old text of a comparison.
+type PlacedThread = (Thread, Option<(u32, u32)>);
 
 /// A passage to highlight. The editor uses the relative positions and the reader uses the offsets.
 #[derive(Serialize)]
@@ -107,6 +122,7 @@ struct ThreadMark<'a> {
     id: ThreadId,
     from: u32,
     to: u32,
+    old: Option<(u32, u32)>,
     start: &'a str,
     end: &'a str,
     kind: &'static str,
@@ -141,7 +157,7 @@ fn to_mark_edit(AnchoredEdit { anchor, original, replacement }: &AnchoredEdit) -
     MarkEdit { start, end, original, replacement }
 }
 
-fn to_mark(Thread { id, kind, anchor, resolved, suggestion, .. }: &Thread) -> Option<ThreadMark<'_>> {
+fn to_mark((Thread { id, kind, anchor, resolved, suggestion, .. }, old): &PlacedThread) -> Option<ThreadMark<'_>> {
     let (from, to, start, end) = match anchor {
         Anchor::At { from, to, start, end, .. } => (*from, *to, start.as_str(), end.as_str()),
         // A suggestion for an empty text, which the editor places itself.
@@ -149,10 +165,10 @@ fn to_mark(Thread { id, kind, anchor, resolved, suggestion, .. }: &Thread) -> Op
         Anchor::Whole | Anchor::Detached => return None,
     };
     let suggestion = suggestion.as_ref().map(to_mark_suggestion);
-    Some(ThreadMark { id: *id, from, to, start, end, kind: kind.as_str(), resolved: resolved.is_some(), suggestion })
+    Some(ThreadMark { id: *id, from, to, old: *old, start, end, kind: kind.as_str(), resolved: resolved.is_some(), suggestion })
 }
 
-fn marks_json(threads: &[Thread], conflicts: &[(ThreadId, Anchor)]) -> String {
+fn marks_json(threads: &[PlacedThread], conflicts: &[(ThreadId, Anchor)]) -> String {
     let mut marks: Vec<ThreadMark<'_>> = threads.iter().filter_map(to_mark).collect();
     for (id, anchor) in conflicts {
         if let Anchor::At { from, to, start, end, .. } = anchor {
@@ -160,6 +176,7 @@ fn marks_json(threads: &[Thread], conflicts: &[(ThreadId, Anchor)]) -> String {
                 id: *id,
                 from: *from,
                 to: *to,
+                old: None,
                 start,
                 end,
                 kind: Kind::Blocking.as_str(),

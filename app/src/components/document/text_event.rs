@@ -36,6 +36,10 @@ pub enum TextEvent {
     Thread { thread: ThreadId },
     /// The pointer entered or left a thread's passage.
     Hover { thread: Option<ThreadId> },
+    /// The user wants to comment on the selection, or to suggest a replacement.
+    Compose { suggest: bool },
+    /// Editor only: typing has paused, and the server has the text.
+    Paused {},
     /// Editor only: the user is about to make their first edit here.
     FirstEdit {},
     /// Reader only: the `id` of the heading being read.
@@ -86,12 +90,14 @@ impl RawSelection {
 impl TextEvent {
     /// Applies the event to the margin, or returns it if the margin does not handle it.
     pub fn apply_to_margin(self, margin: MarginState, texts: ShownTexts) -> Option<Self> {
-        use leptos::prelude::Set;
+        use leptos::prelude::{GetUntracked, Notify, Set};
         match self {
             Self::Selection { selection } => margin.selection.set(selection.and_then(|selected| selected.into_selection(texts))),
             Self::Layout { tops } => margin.tops.set(tops),
             Self::Thread { thread } => margin.show_card(thread),
             Self::Hover { thread } => margin.hovered.set(thread),
+            Self::Compose { suggest } => margin.compose(margin.selection.get_untracked(), suggest),
+            Self::Paused {} => margin.paused.notify(),
             other => return Some(other),
         }
         None
@@ -125,6 +131,8 @@ mod tests {
             format!(r#"{{"hover":{{"thread":"{id}"}}}}"#),
             r#"{"hover":{"thread":null}}"#.to_owned(),
             r#"{"first-edit":{}}"#.to_owned(),
+            r#"{"compose":{"suggest":true}}"#.to_owned(),
+            r#"{"paused":{}}"#.to_owned(),
             r#"{"heading":{"anchor":"goals"}}"#.to_owned(),
         ] {
             assert!(serde_json::from_str::<TextEvent>(&json).is_ok(), "{json}");

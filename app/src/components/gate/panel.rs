@@ -5,7 +5,7 @@ use model::gate::{Gate, Override, Requirement, RequirementStatus};
 
 use crate::components::{Icon, Timestamp};
 
-/// The list of requirements, collapsed when all are met.
+/// The list of requirements. Those that are met are collapsed.
 #[component]
 pub fn GatePanel(
     mut gate: Gate,
@@ -27,12 +27,16 @@ pub fn GatePanel(
     };
     // Unmet requirements come first.
     gate.requirements.sort_by_key(|requirement| requirement.state);
-    let lines = gate.requirements.into_iter().map(|requirement| requirement_row(requirement, past, actions)).collect_view();
-    let list = view! { <ul class="plain">{lines}</ul> };
+    let rest = gate.requirements.split_off(missing + overridden);
+    let list = |requirements: Vec<Requirement>| {
+        view! { <ul class="plain">{requirements.into_iter().map(|requirement| requirement_row(requirement, past, actions)).collect_view()}</ul> }
+    };
     let body = if missing + overridden == 0 {
-        view! { <details><summary class="gate-headline">{headline}</summary>{list}</details> }.into_any()
+        view! { <details><summary class="gate-headline">{headline}</summary>{list(rest)}</details> }.into_any()
     } else {
-        view! { <p class="gate-headline">{headline}</p> {list} }.into_any()
+        let met = format!("{} met or not required", rest.len());
+        view! { <p class="gate-headline">{headline}</p> {list(gate.requirements)} <details><summary class="muted small">{met}</summary>{list(rest)}</details> }
+            .into_any()
     };
     view! {
         <section class="gate" aria-label="Gate" data-met=(missing + overridden == 0).to_string()>
@@ -50,7 +54,7 @@ fn requirement_row(requirement: Requirement, past: bool, actions: Option<Callbac
     let actions = actions.map(|actions| actions.run(requirement.clone()));
     let Requirement { name, state, why, who, overridden } = requirement;
     let (word, icon, status_text) = match state {
-        RequirementStatus::Unmet => ("unmet", "x", "Not met"),
+        RequirementStatus::Unmet => ("unmet", "circle-dot", "Not met"),
         RequirementStatus::Overridden => ("overridden", "shield", "Overridden"),
         RequirementStatus::Met => ("met", "check", "Met"),
         RequirementStatus::NotApplicable => ("not-applicable", "info", "Not required"),
@@ -59,7 +63,7 @@ fn requirement_row(requirement: Requirement, past: bool, actions: Option<Callbac
         <li data-state=word>
             <span class="gate-mark"><Icon name=icon/><span class="aside">{status_text} ": "</span></span>
             <div>
-                <strong>{name.title()}</strong>
+                <strong>{if state == RequirementStatus::Unmet { name.unmet_title() } else { name.title() }}</strong>
                 <p>{why}</p>
                 {(!who.is_empty()).then(|| view! { <p class="muted">{who}</p> })}
                 {overridden.map(|applied| override_note(applied, past))}

@@ -2,16 +2,15 @@
 
 use api::reviews::SubmitReview;
 use leptos::prelude::*;
-use model::ids::ProposalId;
 use model::review::Verdict;
+use model::thread::{Kind, Thread, describe_drafts};
 
 use crate::components::ui::keys::submit_on_enter;
-use crate::components::{Call, CallError, CallForm, FieldDraft, Notice, SubmitButton, Toasts, Tone};
+use crate::components::{Call, CallError, CallForm, FieldDraft, MarginState, Notice, SubmitButton, Toasts, Tone};
 
 /// Submits a review of one revision. The summary is stored as a draft until it is sent.
 #[component]
 pub fn ReviewForm(
-    proposal: ProposalId,
     #[prop(into)] revision: Signal<i32>,
     /// The Unix time at which the revision on the screen was sent.
     sent: Memo<Option<i64>>,
@@ -19,15 +18,12 @@ pub fn ReviewForm(
     /// Whether the user has written in the proposal.
     #[prop(into)]
     wrote: Signal<bool>,
-    /// A description of the user's draft comments, or empty if there are none.
-    #[prop(into)]
-    drafts: Signal<String>,
-    /// The URL of the tab that shows those drafts.
-    read: String,
     /// Called after the review was submitted.
     changed: Callback<()>,
 ) -> impl IntoView {
     let (submit, toasts) = (Call::<SubmitReview>::new(), expect_context::<Toasts>());
+    let MarginState { proposal, threads, .. } = expect_context();
+    let drafts = Memo::new(move |_| threads.with(|all| describe_drafts(all)));
     let summary = FieldDraft::new(format!("review {proposal}"), String::new());
     // Nothing is preselected, so that an approval is always deliberate.
     let verdict = RwSignal::new(None);
@@ -41,8 +37,6 @@ pub fn ReviewForm(
     });
     // Anything but an approval needs a summary or draft comments, so that the authors get a reason.
     let needs_summary = move || verdict.get().is_some_and(|verdict| verdict != Verdict::Approve) && drafts.with(String::is_empty);
-    let read = StoredValue::new(read);
-    let drafts_link = move || Some(drafts.get()).filter(|text| !text.is_empty()).map(|text| view! { <a href=read.get_value()>{text}</a> });
     view! {
         <section class="verdict-form" aria-label="Your review">
             <h2>"Your review of revision " {revision}</h2>
@@ -69,13 +63,42 @@ pub fn ReviewForm(
                         on:keydown=submit_on_enter
                     ></textarea>
                 </label>
+                <Show when=move || verdict.get() == Some(Verdict::Approve)><OwnPoints/></Show>
                 <CallError of=submit.value()/>
                 <div class="line">
                     <SubmitButton pending=submit.pending()>"Submit review"</SubmitButton>
-                    {drafts_link}
+                    <span class="muted">{drafts}</span>
                 </div>
             </CallForm>
         </section>
+    }
+    .into_any()
+}
+
+/// Offers to resolve the reviewer's open points with the approval, and warns if one of them would still block the merge.
+#[component]
+fn OwnPoints() -> impl IntoView {
+    let threads = expect_context::<MarginState>().threads;
+    let resolves = RwSignal::new(false);
+    let count = Memo::new(move |_| threads.with(|all| all.iter().filter(|thread| thread.is_resolved_by_approval()).count()));
+    let keeps_blocking = move |thread: &Thread| {
+        let stays_open =
+            (thread.resolved.is_none() || thread.drafted_outcome().is_some()) && !(resolves.get() && thread.is_resolved_by_approval());
+        thread.kind == Kind::Blocking && thread.is_started_by_caller() && stays_open
+    };
+    let label = move || {
+        if count.get() == 1 { "Also resolve my open point".to_owned() } else { format!("Also resolve my {} open points", count.get()) }
+    };
+    view! {
+        <Show when=move || count.get() != 0>
+            <label class="choice">
+                <input type="checkbox" name="resolve_own" value="true" on:change=move |event| resolves.set(event_target_checked(&event))/>
+                {label}
+            </label>
+        </Show>
+        <Show when=move || threads.with(|all| all.iter().any(keeps_blocking))>
+            <Notice tone=Tone::Warning>"A blocking point of yours stays open after this approval."</Notice>
+        </Show>
     }
     .into_any()
 }

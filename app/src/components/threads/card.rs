@@ -10,6 +10,7 @@ mod reply;
 mod suggestion;
 
 use leptos::prelude::*;
+use model::revision::ComparisonSide;
 use model::thread::{Anchor, Thread};
 
 pub(super) use self::actions::CardActions;
@@ -17,13 +18,13 @@ use self::comment::CommentView;
 pub(super) use self::comment::EditForm;
 pub(super) use self::edit_history::EditHistoryDialog;
 use self::head::ThreadHead;
-pub use self::kind::{kind_class, kind_name};
+pub(super) use self::kind::KindPicker;
+pub use self::kind::{COMMENT_KINDS, kind_class, kind_name};
 pub(super) use self::reactions::ReactionList;
-use self::reply::ReplyBox;
-pub(super) use self::reply::{ReplyBoxState, ReplyForm};
+pub(super) use self::reply::ReplyBox;
 pub(super) use self::suggestion::SuggestionView;
 use super::lazy;
-use super::margin::MarginState;
+use super::margin::{MarginState, is_lost};
 use crate::components::{LazyView, use_hydrated};
 
 /// A card in the margin. It stays mounted when its thread changes, so that a half-written reply is not lost.
@@ -36,10 +37,11 @@ pub fn ThreadCard(
     let id = first.id;
     let name = format!("{} by {}", kind_name(first.kind), first.started_by().map_or("", |by| by.name.as_str()));
     let thread = Memo::new(move |before: Option<&Thread>| {
-        let now = margin.threads.with(|all| all.iter().find(|thread| thread.id == id).cloned());
+        let now = margin.threads.with(|all| all.iter().find(|thread| thread.id == id).map(|thread| margin.placed(thread)));
         now.or_else(|| before.cloned()).unwrap_or_else(|| first.clone())
     });
     let active = move || margin.active.get() == Some(id);
+    let may_reply = move || margin.has_controls.get() && margin.may_discuss.get() && !thread.with(|thread| thread.draft);
     let comments = move || thread.get().comments;
     view! {
         <article
@@ -65,7 +67,7 @@ pub fn ThreadCard(
                     <CommentView comment thread/>
                 </For>
             </ol>
-            <ReplyBox thread/>
+            <Show when=may_reply><LazyView view=move || lazy::reply(thread)/></Show>
             <LazyCardActions thread/>
         </article>
     }
@@ -85,7 +87,8 @@ fn LazySuggestion(thread: Memo<Thread>) -> impl IntoView {
 fn LazyCardActions(thread: Memo<Thread>) -> impl IntoView {
     let (margin, ready) = (expect_context::<MarginState>(), use_hydrated());
     let wanted = Memo::new(move |before| {
-        before == Some(&true) || thread.with(|thread| thread.has_drafts() || thread.yours || margin.active.get() == Some(thread.id))
+        let needs_me = |thread: &Thread| thread.has_drafts() || thread.yours || thread.point_state(margin.round.get()).is_pending();
+        before == Some(&true) || thread.with(|thread| needs_me(thread) || margin.active.get() == Some(thread.id))
     });
     let shown = move || ready.get() && margin.may_discuss.get() && wanted.get();
     view! { <Show when=shown><LazyView view=move || lazy::card_actions(thread)/></Show> }.into_any()
@@ -96,14 +99,17 @@ fn LazyCardActions(thread: Memo<Thread>) -> impl IntoView {
 fn ThreadQuote(thread: Memo<Thread>) -> impl IntoView {
     let margin = expect_context::<MarginState>();
     let note = move || {
-        thread.with(|thread| match thread.anchor {
-            Anchor::At { changed: true, .. } => Some("text changed since"),
-            Anchor::Detached => Some("no longer in the text"),
+        // The anchor's "changed" speaks of the live text.
+        let is_live = margin.shown.get().to == ComparisonSide::Live;
+        thread.with(|thread| match &thread.anchor {
+            anchor if is_lost(anchor) => Some(if is_live { "no longer in the text" } else { "not in this text" }),
+            Anchor::At { changed: true, .. } if is_live => Some("text changed since"),
             _ => None,
         })
     };
     move || {
         let Thread { id, quote, anchor, revision, suggestion, .. } = thread.get();
+        let revision = revision.filter(|_| !is_lost(&anchor));
         (!quote.is_empty() && suggestion.is_none()).then(|| {
             view! {
                 <button

@@ -2,6 +2,7 @@
 
 #![expect(clippy::unnecessary_wraps, reason = "the error is a chunk that fails to load")]
 
+use api::suggestions::SuggestReplacement;
 use api::threads::StartThread;
 use leptos::prelude::*;
 use leptos::wasm_split::wasm_split;
@@ -9,14 +10,14 @@ use model::ids::CommentId;
 use model::reaction::ReactionSummary;
 use model::thread::Thread;
 
-use super::card::{CardActions, EditForm, EditHistoryDialog, ReactionList, ReplyBoxState, ReplyForm, SuggestionView};
+use super::card::{CardActions, EditForm, EditHistoryDialog, KindPicker, ReactionList, ReplyBox, SuggestionView};
 use super::conflicts::ConflictCards;
 use super::margin::{AcceptAllForm, AttachButton, CommentAnnouncer, ComposerForm, MarginState, restore};
 use crate::components::{Call, Loaded};
 
 #[wasm_split(review, wasm_split_path = leptos::wasm_split, fallible)]
-pub fn composer(start: Call<StartThread>) -> Loaded<AnyView> {
-    Ok(view! { <ComposerForm start/> }.into_any())
+pub fn composer(start: Call<StartThread>, suggest: Call<SuggestReplacement>) -> Loaded<AnyView> {
+    Ok(view! { <ComposerForm start suggest/> }.into_any())
 }
 
 /// Reopens the composer with its stored draft.
@@ -27,8 +28,13 @@ pub fn restore_composer(margin: MarginState, stored: String) -> Loaded<()> {
 }
 
 #[wasm_split(review, wasm_split_path = leptos::wasm_split, fallible)]
-pub fn reply(thread: Memo<Thread>, fold: ReplyBoxState) -> Loaded<AnyView> {
-    Ok(view! { <ReplyForm thread fold/> }.into_any())
+pub fn reply(thread: Memo<Thread>) -> Loaded<AnyView> {
+    Ok(view! { <ReplyBox thread/> }.into_any())
+}
+
+#[wasm_split(review, wasm_split_path = leptos::wasm_split, fallible)]
+pub fn kind_picker(thread: Memo<Thread>) -> Loaded<AnyView> {
+    Ok(view! { <KindPicker thread/> }.into_any())
 }
 
 /// The form that replaces a comment while it is being edited.

@@ -4,12 +4,13 @@ mod accept_all;
 mod announcer;
 mod attach;
 mod button;
-mod comment_button;
 mod composer;
 mod deep_links;
 mod filter;
 mod keys;
 mod layout;
+mod places;
+mod replacement;
 mod stack;
 mod state;
 mod stored_draft;
@@ -23,27 +24,32 @@ pub(super) use self::accept_all::AcceptAllForm;
 pub(super) use self::announcer::CommentAnnouncer;
 use self::announcer::LazyAnnouncer;
 pub(super) use self::attach::AttachButton;
-pub use self::attach::AttachHere;
+pub use self::attach::{AttachHere, is_lost};
 pub use self::button::ThreadsButton;
-pub use self::comment_button::CommentButton;
 pub use self::composer::Composer;
 pub(super) use self::composer::ComposerForm;
 pub use self::filter::ThreadFilter;
 use self::filter::ThreadFilterBar;
 use self::keys::listen_for_keys;
 use self::layout::place_cards;
-pub use self::state::{MarginState, Selection};
+pub use self::state::{MarginState, Selection, ThreadedText};
 pub use self::stored_draft::restore;
 use super::card::ThreadCard;
 use crate::components::{Icon, LazyView, use_hydrated};
 
 /// The margin. Expects a [`MarginState`] in the context.
 #[component]
-pub fn ThreadMargin() -> impl IntoView {
+pub fn ThreadMargin(
+    /// Lists the cards one after the other at any width, instead of beside their passages.
+    #[prop(optional)]
+    as_list: bool,
+) -> impl IntoView {
     let margin = expect_context::<MarginState>();
     let cards = NodeRef::<Div>::new();
     listen_for_keys();
-    place_cards(cards);
+    if !as_list {
+        place_cards(cards);
+    }
     let nudge = move || margin.relayout.notify();
     let step = move |forward| {
         let (icon, label) = if forward { ("arrow-down", "Next thread (])") } else { ("arrow-up", "Previous thread ([)") };
@@ -57,9 +63,10 @@ pub fn ThreadMargin() -> impl IntoView {
         // Outside the drawer, because screen readers ignore hidden content.
         <LazyAnnouncer/>
         <section
-            class="margin"
+            class=if as_list { "margin-list" } else { "margin" }
             id="threads"
             aria-label="Threads"
+            tabindex="-1"
             data-open=move || margin.drawer_open.get().to_string()
             on:click=move |_| nudge()
             on:input=move |_| nudge()
@@ -77,7 +84,7 @@ pub fn ThreadMargin() -> impl IntoView {
             <ThreadGroup name="On the whole proposal" filter=|anchor| matches!(anchor, Anchor::Whole)/>
             <div class="margin-acts">
                 <Show when=move || margin.may_discuss.get()>
-                    <button type="button" class="button quiet compact whole" on:click=move |_| margin.compose(None)>
+                    <button type="button" class="button quiet compact whole" on:click=move |_| margin.compose(None, false)>
                         <Icon name="plus"/>
                         "Comment on the whole proposal"
                     </button>

@@ -10,7 +10,7 @@ use model::diff::{Comparison, DiffMode};
 use model::error::{AppError, Result};
 use model::proposal::{ProposalPage, ProposalState, RenderedText};
 use model::revision::ComparisonSide;
-use model::thread::Thread;
+use model::thread::{Round, Thread};
 use serde::{Deserialize, Serialize};
 
 use super::initial_data::InitialData;
@@ -34,7 +34,7 @@ pub(super) async fn load_proposal_data(team: String, design: i32, number: i32, t
     let me = backend::call(GetMe {}).await?.ok_or(AppError::SignedOut)?;
     let page = backend::call(GetProposal { team: team.clone(), design, number }).await?;
     let threads = backend::call(ListThreads { proposal: page.id }).await?;
-    let initial = InitialData::load(&tab, &query, &page, &me).await;
+    let initial = InitialData::load(&tab, &query, &page).await;
     Ok(ProposalData { team, me, page, threads, given: initial })
 }
 
@@ -66,9 +66,12 @@ impl ProposalPageContext {
         let may = move |permission| Signal::derive(move || page.with(|page| page.role.may(permission) && !page.archived));
         let agreed = RwSignal::new(false);
         let changes_text = move || page.with(|page| can_edit_text(page, agreed.get()));
-        let in_review = Signal::derive(move || page.with(|page| page.state == ProposalState::InReview));
+        let account = me.account;
+        let sent =
+            move |page: &ProposalPage| page.revisions.first().filter(|_| page.state == ProposalState::InReview).map(|newest| newest.at);
+        let round = Memo::new(move |_| Round { me: account, sent: page.with(sent) }).into();
         let conflicts = Signal::derive(move || page.with(|page| page.conflicts));
-        let margin = MarginState::new(id, threads, may, Signal::derive(changes_text), in_review, conflicts);
+        let margin = MarginState::new(id, threads, may, Signal::derive(changes_text), round, conflicts);
         if !page.with_untracked(|page| page.state.is_open()) {
             // A finished proposal is a record, so resolved threads matter as much as open threads.
             margin.filter.set(ThreadFilter::All);
@@ -152,6 +155,15 @@ impl ProposalPageContext {
     /// Returns the initial JSON of the Review, Architecture or History tab.
     pub fn initial_tab_json(self) -> Option<String> {
         self.initial.with_value(|initial| initial.beside.clone())
+    }
+
+    /// Returns the attributes `data-may-comment` and `data-may-suggest`, by which the selection's toolbar knows what to offer.
+    pub fn selection_actions(self, is_commentable: bool) -> (Signal<bool>, Signal<bool>) {
+        let (page, may_discuss) = (self.page, self.margin.may_discuss);
+        (
+            Signal::derive(move || is_commentable && may_discuss.get()),
+            Signal::derive(move || is_commentable && page.with(ProposalPage::can_suggest)),
+        )
     }
 
     /// Returns the URL of a tab.

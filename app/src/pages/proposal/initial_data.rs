@@ -5,7 +5,6 @@
 
 use api::proposals::ReadProposal;
 use leptos_router::params::ParamsMap;
-use model::account::Me;
 use model::diff::DiffMode;
 use model::error::Result;
 use model::proposal::{ProposalPage, RenderedText};
@@ -38,13 +37,13 @@ fn beside_its_html<S: Serializer>(
 
 impl InitialData {
     /// Loads the data that the URL shows.
-    pub async fn load(tab: &str, query: &ParamsMap, page: &ProposalPage, me: &Me) -> Self {
+    pub async fn load(tab: &str, query: &ParamsMap, page: &ProposalPage) -> Self {
         let loading = match tab {
             "read" | "" => {
                 let side = text_side_param(query);
                 return Self { text: Some((side, backend::call(ReadProposal { proposal: page.id, side }).await)), ..Self::default() };
             }
-            "review" => lazy::review_initial_data(page.id, query.clone(), page.newest_revision(), me.account).await,
+            "review" => lazy::review_initial_data(page.id, query.clone(), page.newest_revision(), page.last_reviewed).await,
             "architecture" => lazy::architecture_initial_data(page.id, query.clone()).await,
             "history" => lazy::history_initial_data(page.id, query.clone()).await,
             _ => return Self::default(),

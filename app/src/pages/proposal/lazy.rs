@@ -8,7 +8,7 @@ use std::pin::Pin;
 use leptos::prelude::*;
 use leptos::wasm_split::wasm_split;
 use leptos_router::params::ParamsMap;
-use model::ids::{AccountId, ProposalId};
+use model::ids::ProposalId;
 
 use super::architecture::ArchitectureTab;
 use super::author_notice::AuthorNotice;
@@ -36,8 +36,13 @@ pub fn review() -> Loaded<AnyView> {
 }
 
 #[wasm_split(review, wasm_split_path = leptos::wasm_split, fallible)]
-pub(super) fn review_initial_data(proposal: ProposalId, query: ParamsMap, newest: Option<i32>, me: AccountId) -> Loaded<InitialDataFuture> {
-    Ok(Box::pin(review::load_initial_data(proposal, query, newest, me)))
+pub(super) fn review_initial_data(
+    proposal: ProposalId,
+    query: ParamsMap,
+    newest: Option<i32>,
+    last_reviewed: Option<i32>,
+) -> Loaded<InitialDataFuture> {
+    Ok(Box::pin(review::load_initial_data(proposal, query, newest, last_reviewed)))
 }
 
 #[wasm_split(architecture, wasm_split_path = leptos::wasm_split, preload(preload_architecture), fallible)]

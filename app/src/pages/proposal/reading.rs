@@ -11,7 +11,7 @@ use model::revision::ComparisonSide;
 
 use super::context::ProposalPageContext;
 use crate::components::{
-    CommentButton, MountPoint, Notice, Outline, OutlineState, ReadingTime, Refetchable, ShownTexts, TextEvent, ThreadMargin,
+    MountPoint, Notice, Outline, OutlineState, ReadingTime, Refetchable, ShownTexts, TextEvent, ThreadMargin, ThreadedText,
 };
 use crate::{backend, editor};
 
@@ -23,9 +23,9 @@ const REFETCH_DEBOUNCE: Duration = Duration::from_millis(300);
 pub(super) fn ReadingView(side: ComparisonSide, rendered: RenderedText) -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
     let proposal = ctx.margin.proposal;
+    let (may_comment, may_suggest) = ctx.selection_actions(rendered.seq.is_some());
     let text = Refetchable::new(rendered, move || backend::call(ReadProposal { proposal, side }));
-    let live = side == ComparisonSide::Live;
-    if live || side == ComparisonSide::Suggested {
+    if matches!(side, ComparisonSide::Live | ComparisonSide::Suggested) {
         refetch_with_threads(text);
     }
     let current = RwSignal::new(None::<String>);
@@ -39,9 +39,8 @@ pub(super) fn ReadingView(side: ComparisonSide, rendered: RenderedText) -> impl 
             <div class="desk-side">{move || view! { <Outline headings=headings.get() current folds/> }}</div>
             <div class="desk-column">
                 <ReadingTime words minutes/>
-                <article class="desk-text" aria-label="Text" node_ref=ctx.margin.text>
-                    <RenderedBody text live current/>
-                    <CommentButton/>
+                <article class="desk-text" aria-label="Text" node_ref=ctx.margin.text data-may-comment=may_comment data-may-suggest=may_suggest>
+                    <RenderedBody text threaded=side current/>
                 </article>
             </div>
             <ThreadMargin/>
@@ -94,7 +93,13 @@ fn html_changed(before: Option<&HtmlAndSeq>, now: Option<&HtmlAndSeq>) -> bool {
 
 /// The HTML, and the reader that enhances it in place.
 #[component]
-pub(super) fn RenderedBody(text: Refetchable<RenderedText>, live: bool, current: RwSignal<Option<String>>) -> impl IntoView {
+pub(super) fn RenderedBody(
+    text: Refetchable<RenderedText>,
+    /// Which text it is, if threads stand beside it.
+    #[prop(optional)]
+    threaded: Option<ComparisonSide>,
+    current: RwSignal<Option<String>>,
+) -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
     let (mount_point, container) = (MountPoint::new(), NodeRef::<Div>::new());
     let shown = Memo::new_with_compare(move |_| text.with(|text| (text.html.clone(), text.seq)), html_changed);
@@ -108,8 +113,8 @@ pub(super) fn RenderedBody(text: Refetchable<RenderedText>, live: bool, current:
         // Waits until the new text is in the page.
         request_animation_frame(move || mount_point.mount(|on_event| editor::mount_reader(&container, "{}", on_event), handle_event));
     });
-    if live {
-        mount_point.sync_threads(ctx.margin);
+    if let Some(to) = threaded {
+        mount_point.sync_threads(ctx.margin, ThreadedText { from: None, to });
     }
     on_cleanup(move || ctx.margin.clear_text_state());
     let long = move || text.with(RenderedText::is_long);

@@ -1,5 +1,6 @@
 //! The Review tab: the diff, the reviews and the gate.
 
+mod add_reviewers;
 mod authors_form;
 mod carry_approval;
 mod comparison;
@@ -7,10 +8,12 @@ mod decline;
 mod excuse;
 mod override_form;
 mod practices;
+mod request_note;
 mod requirement_links;
 mod sections;
 mod sides;
 mod upstream_changes;
+mod verdict;
 
 use api::reviews::GetReviewBoard;
 use leptos::prelude::*;
@@ -22,8 +25,8 @@ use model::ids::{AccountId, ProposalId};
 use model::proposal::ProposalState;
 use model::review::ReviewBoard;
 use model::role::{Permission, Role};
-use model::thread::describe_drafts;
 
+use self::add_reviewers::AddReviewersForm;
 use self::authors_form::AuthorsForm;
 use self::carry_approval::CarryApprovalForm;
 use self::comparison::ComparisonColumn;
@@ -31,22 +34,29 @@ use self::decline::DeclineForm;
 use self::excuse::ExcuseButton;
 use self::override_form::OverrideForm;
 use self::practices::PracticeChecklist;
+use self::request_note::RequestCard;
 use self::requirement_links::requirement_link;
 use self::sides::ComparisonSides;
 use self::upstream_changes::UpstreamChangesNotice;
+use self::verdict::{VerdictSection, sent_time};
 use super::context::ProposalPageContext;
 use super::initial_comparison::InitialComparison;
 use super::initial_data::InitialData;
 use crate::backend;
 use crate::components::{
-    Composer, ErrorView, GatePanel, GuestPanel, Notice, PendingReplies, Refetchable, ReviewForm, ReviewList, ReviewerList, Skeleton, Tone,
+    ErrorView, GatePanel, GuestPanel, Notice, PendingReplies, Refetchable, ReviewList, ReviewerList, Skeleton, ThreadMargin, Tone,
     WatchButton,
 };
 
 /// Loads the tab's initial data: the comparison, and the review board as JSON so that the rest of the page does not need its types.
-pub(super) async fn load_initial_data(proposal: ProposalId, query: ParamsMap, newest: Option<i32>, me: AccountId) -> InitialData {
+pub(super) async fn load_initial_data(
+    proposal: ProposalId,
+    query: ParamsMap,
+    newest: Option<i32>,
+    last_reviewed: Option<i32>,
+) -> InitialData {
     let board = backend::call(GetReviewBoard { proposal }).await;
-    let sides = board.as_ref().ok().map(|board| ComparisonSides::from_query(&query, newest, board.last_reviewed(me)));
+    let sides = board.is_ok().then(|| ComparisonSides::from_query(&query, newest, last_reviewed));
     let mut initial = InitialData { beside: serde_json::to_string(&board).ok(), ..InitialData::default() };
     if let Some(ComparisonSides { from, to, view }) = sides {
         initial.comparison = Some(InitialComparison::fetch(proposal, (from, to, view)).await);
@@ -82,18 +92,19 @@ pub(super) fn ReviewTab() -> impl IntoView {
 fn ReviewContent(board: ReviewBoard) -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
     let proposal = ctx.margin.proposal;
-    let mine = ctx.me.with_value(|me| board.last_reviewed(me.account));
+    let mine = ctx.page.with_untracked(|page| page.last_reviewed);
     let board = Refetchable::new(board, move || backend::call(GetReviewBoard { proposal }));
     board.refetch_when(ctx.reviews_stale);
     // Untracked, so that a new revision does not replace the one being reviewed.
     let known = untrack(|| ctx.newest_revision());
     let query = use_query_map();
     let sides = Memo::new(move |_| query.with(|query| ComparisonSides::from_query(query, (known > 0).then_some(known), mine)));
-    let revision = Memo::new(move |_| sides.get().reviewed_revision(known));
+    let revision = Memo::new(move |_| sides.get().revision());
     view! {
         <NewerRevisionNotice revision/>
         <div class="desk two review-desk">
             <div class="desk-text">
+                <RequestCard board revision/>
                 <ComparisonColumn sides mine/>
                 <p class="to-judgement"><a class="button drawer-only" href="#judgement">"Review and gate"</a></p>
             </div>
@@ -105,12 +116,11 @@ fn ReviewContent(board: ReviewBoard) -> impl IntoView {
 
 /// Announces that there is a newer revision than the one shown.
 #[component]
-fn NewerRevisionNotice(revision: Memo<i32>) -> impl IntoView {
+fn NewerRevisionNotice(revision: Memo<Option<i32>>) -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
-    let newer = Memo::new(move |_| Some(ctx.newest_revision()).filter(|newest| *newest > revision.get()));
+    let newer = Memo::new(move |_| revision.get().map(|shown| (shown, ctx.newest_revision())).filter(|(shown, newest)| newest > shown));
     move || {
-        newer.get().map(|newest| {
-            let shown = revision.get();
+        newer.get().map(|(shown, newest)| {
             let link = format!("{}?from={shown}&to={newest}", ctx.tab_url("review"));
             view! {
                 <Notice tone=Tone::Accent>
@@ -124,7 +134,7 @@ fn NewerRevisionNotice(revision: Memo<i32>) -> impl IntoView {
 
 /// The right-hand column.
 #[component]
-fn ReviewSidebar(board: Refetchable<ReviewBoard>, revision: Memo<i32>) -> impl IntoView {
+fn ReviewSidebar(board: Refetchable<ReviewBoard>, revision: Memo<Option<i32>>) -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
     let changed = Callback::new(move |()| {
         board.refetch();
@@ -135,7 +145,7 @@ fn ReviewSidebar(board: Refetchable<ReviewBoard>, revision: Memo<i32>) -> impl I
     let wrote = Memo::new(move |_| ctx.page.with(|page| page.wrote));
     let in_review = move || ctx.page.with(|page| page.state == ProposalState::InReview);
     // A memo, so that text typed into the form survives updates of the proposal.
-    let may_review = Memo::new(move |_| ctx.margin.may_discuss.get() && revision.get() > 0 && in_review());
+    let may_review = Memo::new(move |_| ctx.margin.may_discuss.get() && in_review());
     let carriable = Memo::new(move |_| board.with(|board| board.carriable.clone()).filter(|_| may_review.get()));
     let reviewers = Memo::new(move |_| board.with(|board| board.reviewers.clone()));
     let pending_turns = Memo::new(move |_| board.with(|board| board.owed.clone()));
@@ -151,16 +161,15 @@ fn ReviewSidebar(board: Refetchable<ReviewBoard>, revision: Memo<i32>) -> impl I
         may.then(|| view! { <ExcuseButton account proposal=ctx.margin.proposal changed/> }).into_any()
     });
     // The review form comes first for reviewers and last for authors, whose approval would not count.
-    let drafts = Memo::new(move |_| ctx.margin.threads.with(|all| describe_drafts(all)));
     let on_reviewed = Callback::new(move |()| {
         changed.run(());
         ctx.margin.threads.refetch();
     });
     let proposal = ctx.margin.proposal;
     let sent = sent_time(&ctx, revision);
-    let form = move || view! { <ReviewForm proposal revision sent newest wrote drafts read=ctx.tab_url("read") changed=on_reviewed/> };
+    let form = move || view! { <VerdictSection revision sent changed=on_reviewed/> };
     view! {
-        <Composer elsewhere=true/>
+        <ThreadMargin as_list=true/>
         {move || arrived.get().map(|arrived| view! { <UpstreamChangesNotice arrived/> })}
         {move || {
             let here = ctx.tab_url("review");
@@ -171,6 +180,7 @@ fn ReviewSidebar(board: Refetchable<ReviewBoard>, revision: Memo<i32>) -> impl I
         // A finished proposal's gate is shown in its decision.
         {move || open.get().then(|| view! { <MergeRequirements board role newest changed/> })}
         {move || view! { <ReviewerList reviewers=reviewers.get() newest=newest.get() actions=excusing/> }}
+        <Show when=move || ctx.margin.is_editor.get() && in_review()><AddReviewersForm proposal changed/></Show>
         {move || view! { <PendingReplies owed=pending_turns.get()/> }}
         {move || open.get().then(|| view! { <WatchButton proposal=ctx.margin.proposal/> })}
         {move || (may_review.get() && wrote.get()).then(form)}
@@ -178,18 +188,6 @@ fn ReviewSidebar(board: Refetchable<ReviewBoard>, revision: Memo<i32>) -> impl I
         <GuestPanel shares changed/>
     }
     .into_any()
-}
-
-/// Returns when the revision on the screen was sent. A later revision with the same number, after a restore, does not change it.
-fn sent_time(ctx: &ProposalPageContext, revision: Memo<i32>) -> Memo<Option<i64>> {
-    let page = ctx.page;
-    let sent = Memo::new(move |_| {
-        let number = revision.get();
-        untrack(|| page.with(|page| page.revisions.iter().find(|one| one.number == number).map(|one| one.at.unix_timestamp())))
-    });
-    // Read now, because a memo that is first read when the form appears might miss the lost revision.
-    sent.with_untracked(|_| ());
-    sent
 }
 
 /// The gate and practice questions, with their actions.

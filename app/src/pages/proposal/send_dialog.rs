@@ -1,65 +1,91 @@
-//! The "Send for review" dialog, which creates a revision and requests reviews.
+//! The "Send for review" dialog, which creates a revision and says what is asked of whom.
 
-use api::proposals::{FindCandidates, SendForReview};
+mod reading_lists;
+mod warnings;
+
+use api::proposals::{GetOutline, SendForReview};
 use api::reviews::GetReviewBoard;
 use leptos::prelude::*;
-use model::account::Person;
-use model::request::{Candidate, Party};
-use model::sentence::list_names;
+use model::outline::OutlineEntry;
+use model::request::{Candidate, ReadingList};
+use model::review::ReviewBoard;
+use model::revision::ComparisonSide;
 
+use self::reading_lists::ReadingLists;
+use self::warnings::SendWarnings;
 use super::context::ProposalPageContext;
 use super::dialogs::Dialogs;
+use super::reviewer_picker::ReviewerPicker;
 use crate::backend;
-use crate::components::{Avatar, CallError, DateInput, Dialog, Icon, SubmitButton, Toasts};
-use crate::pages::links;
+use crate::components::{CallError, DateInput, Dialog, FieldDraft, Refetchable, SubmitButton, Toasts, submit_on_enter};
+
+/// What the user has entered.
+#[derive(Clone, Copy)]
+struct Request {
+    note: FieldDraft,
+    chosen: RwSignal<Vec<Candidate>>,
+    /// Only those that were changed here.
+    lists: RwSignal<Vec<ReadingList>>,
+    due: RwSignal<String>,
+    editorial: RwSignal<bool>,
+}
+
+impl Request {
+    fn clear(self) {
+        self.note.discard();
+        self.chosen.set(Vec::new());
+        self.lists.set(Vec::new());
+        self.due.set(String::new());
+        self.editorial.set(false);
+    }
+}
 
 #[component]
 pub(super) fn SendDialog() -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
-    let open = expect_context::<Dialogs>().sending;
-    let toasts = expect_context::<Toasts>();
-    let send = Action::new(move |(reviewers, due, editorial): &(Vec<Party>, String, bool)| {
-        let (proposal, reviewers, due, editorial) =
-            (ctx.margin.proposal, reviewers.clone(), api::input::parse_date("due", due), *editorial);
-        async move { backend::call(SendForReview { proposal, reviewers, due: due?, editorial }).await }
+    let (open, toasts, proposal) = (expect_context::<Dialogs>().sending, expect_context::<Toasts>(), ctx.margin.proposal);
+    let note = FieldDraft::new(format!("request {proposal}"), String::new());
+    let request =
+        Request { note, chosen: RwSignal::default(), lists: RwSignal::default(), due: RwSignal::default(), editorial: RwSignal::default() };
+    let Request { chosen, lists, due, editorial, .. } = request;
+    let send = Action::new(move |(): &()| {
+        let reviewers = chosen.get_untracked().iter().map(|candidate| candidate.who).collect();
+        let (due, editorial) = (api::input::parse_date("due", &due.get_untracked()), editorial.get_untracked());
+        let (note, sections) = (note.text.get_untracked(), lists.get_untracked());
+        async move { backend::call(SendForReview { proposal, reviewers, due: due?, editorial, note, sections }).await }
     });
-    let chosen = RwSignal::new(Vec::<Candidate>::new());
-    let (due, editorial) = (RwSignal::new(String::new()), RwSignal::new(false));
     Effect::new(move |_| {
         if let Some(Ok(revision)) = send.value().get() {
             open.set(false);
-            chosen.set(Vec::new());
-            due.set(String::new());
-            editorial.set(false);
+            request.clear();
             toasts.show(format!("Revision {revision} is in review."));
             ctx.refresh();
+            ctx.margin.threads.refetch();
         }
     });
     // Pending changes would be missing from the revision. `try_get`, because this runs once more after the page is disposed.
-    let waiting = move || ctx.save_state.try_get().flatten().is_some_and(|saving| saving.pending > 0);
+    let waiting = Memo::new(move |_| ctx.save_state.try_get().flatten().is_some_and(|saving| saving.pending > 0));
+    let (board, outline) = load_while_open(&ctx, open, waiting);
     let submit = move |event: leptos::ev::SubmitEvent| {
         event.prevent_default();
-        let reviewers = chosen.with_untracked(|chosen| chosen.iter().map(|candidate| candidate.who).collect());
-        send.dispatch((reviewers, due.get_untracked(), editorial.get_untracked()));
+        if !waiting.get_untracked() && !send.pending().get_untracked() {
+            send.dispatch(());
+        }
     };
     view! {
         <Dialog open title="Send for review">
             <form class="stack" on:submit=submit>
-                <p>
-                    "This saves the current text as "
-                    <strong>"revision " {move || ctx.newest_revision() + 1}</strong>
-                    ". Reviewers see exactly that text, and you can keep writing. "
-                    {move || (ctx.newest_revision() > 0).then_some("If nothing has changed, the last revision is used.")}
-                </p>
-                <ExistingReviewers open/>
+                <NoteField note/>
                 <ReviewerPicker chosen open/>
-                <RequestOptions due editorial/>
-                <Show when=waiting>
+                <ReadingLists chosen lists board outline/>
+                <RequestOptions request board/>
+                <SendWarnings outline/>
+                <Show when=move || waiting.get()>
                     <p class="muted" role="status">"Waiting for your last changes to be saved…"</p>
                 </Show>
                 <CallError of=send.value()/>
                 <div class="actions">
-                    <SubmitButton pending=send.pending() blocked=Signal::derive(waiting)>"Send for review"</SubmitButton>
+                    <SubmitButton pending=send.pending() blocked=waiting>"Send for review"</SubmitButton>
                 </div>
             </form>
         </Dialog>
@@ -67,36 +93,73 @@ pub(super) fn SendDialog() -> impl IntoView {
     .into_any()
 }
 
-/// Names the reviewers who are requested automatically.
-#[component]
-fn ExistingReviewers(open: RwSignal<bool>) -> impl IntoView {
-    let ctx = expect_context::<ProposalPageContext>();
-    let board = Action::new(|operation: &GetReviewBoard| backend::call(operation.clone()));
-    Effect::new(move |_| {
-        if open.get() && untrack(|| ctx.newest_revision()) > 0 {
-            board.dispatch(GetReviewBoard { proposal: ctx.margin.proposal });
+/// Fetches the reviewers and the live text's outline when the dialog opens, and again once the last changes are saved.
+fn load_while_open(
+    ctx: &ProposalPageContext,
+    open: RwSignal<bool>,
+    waiting: Memo<bool>,
+) -> (Refetchable<Option<ReviewBoard>>, Refetchable<Vec<OutlineEntry>>) {
+    let (page, proposal) = (ctx.page, ctx.margin.proposal);
+    let board = Refetchable::new(None, move || async move { backend::call(GetReviewBoard { proposal }).await.map(Some) });
+    let outline = Refetchable::new(Vec::new(), move || {
+        let from = page.with_untracked(|page| page.newest_revision().map(ComparisonSide::Revision));
+        backend::call(GetOutline { proposal, from, to: ComparisonSide::Live })
+    });
+    Effect::new(move || {
+        if open.get() && !waiting.get() {
+            board.refetch();
+            outline.refetch();
         }
     });
-    let text = move || {
-        let reviewers = board.value().get().and_then(Result::ok).map(|board| board.reviewers).unwrap_or_default();
-        match list_names(reviewers.iter().filter(|reviewer| reviewer.asked).map(|reviewer| &reviewer.person)) {
-            asked if asked.is_empty() => "Owners of changed sections are asked automatically.".to_owned(),
-            asked => format!("Already asked to review every revision: {asked}."),
-        }
+    (board, outline)
+}
+
+#[component]
+fn NoteField(note: FieldDraft) -> impl IntoView {
+    let ctx = expect_context::<ProposalPageContext>();
+    let question =
+        move || if ctx.newest_revision() > 0 { "What changed, and what do you want to know?" } else { "What do you want to know?" };
+    let hint = move || match ctx.newest_revision() {
+        0 => "Reviewers see this above revision 1, a frozen copy of the text. You can keep writing.".to_owned(),
+        newest => format!("Reviewers see this above revision {}, or above revision {newest} if the text is unchanged.", newest + 1),
     };
-    view! { <p class="small muted">{text}</p> }.into_any()
+    view! {
+        <label class="field">
+            <span class="label">{question}</span>
+            <textarea class="input request-field" prop:value=note.text on:input=move |event| note.on_input(event) on:keydown=submit_on_enter></textarea>
+            <span class="hint">{hint}</span>
+        </label>
+    }
+    .into_any()
 }
 
 /// The due date and the "only wording changed" checkbox.
 #[component]
-fn RequestOptions(due: RwSignal<String>, editorial: RwSignal<bool>) -> impl IntoView {
+fn RequestOptions(request: Request, board: Refetchable<Option<ReviewBoard>>) -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
+    let Request { due, editorial, .. } = request;
+    let hint = move || match board.get().and_then(|board| board.due) {
+        Some(due) => format!("Without a new date, the reviews stay due {}.", due.words),
+        None => "Reviewers are reminded the day before and when it is overdue.".to_owned(),
+    };
+    let days = move || {
+        let days = board.get().map(|board| board.next_days).unwrap_or_default().into_iter();
+        days.map(|day| {
+            let date = day.date.clone();
+            let is_chosen = move || due.with(|due| *due == date).to_string();
+            view! { <button type="button" class="chip" aria-pressed=is_chosen on:click=move |_| due.set(day.date.clone())>{day.words}</button> }
+        })
+        .collect_view()
+    };
     view! {
-        <label class="field">
-            <span class="label">"Due date " <span class="muted">"(optional)"</span></span>
-            <DateInput name="due" day=due/>
-            <span class="hint">"Reviewers are reminded the day before and when it is overdue."</span>
-        </label>
+        <div class="stack tight">
+            <label class="field">
+                <span class="label">"Due date " <span class="muted">"(optional)"</span></span>
+                <DateInput name="due" day=due/>
+                <span class="hint">{hint}</span>
+            </label>
+            <div class="chips days" role="group" aria-label="Next working days">{days}</div>
+        </div>
         <Show when=move || { ctx.newest_revision() > 0 }>
             <label class="choice">
                 <input type="checkbox" prop:checked=editorial on:change=move |event| editorial.set(event_target_checked(&event))/>
@@ -107,119 +170,6 @@ fn RequestOptions(due: RwSignal<String>, editorial: RwSignal<bool>) -> impl Into
                 </span>
             </label>
         </Show>
-    }
-    .into_any()
-}
-
-/// Searches for reviewers as the user types, and shows the selected reviewers as chips.
-#[component]
-fn ReviewerPicker(chosen: RwSignal<Vec<Candidate>>, open: RwSignal<bool>) -> impl IntoView {
-    let ctx = expect_context::<ProposalPageContext>();
-    let find = Action::new(|operation: &FindCandidates| backend::call(operation.clone()));
-    let like = RwSignal::new(String::new());
-    let search = move || {
-        find.dispatch(FindCandidates { proposal: ctx.margin.proposal, like: like.get_untracked() });
-    };
-    Effect::new(move |_| {
-        if open.get() {
-            search();
-        }
-    });
-    let me = ctx.me.with_value(|me| Party::Person(me.account));
-    let candidates = Memo::new(move |_| {
-        let already = chosen.get();
-        let candidates = find.value().get().and_then(Result::ok).unwrap_or_default();
-        let free = |one: &Candidate| one.who != me && already.iter().all(|other| other.who != one.who);
-        candidates.into_iter().filter(free).collect::<Vec<_>>()
-    });
-    let empty_message = move || {
-        if !matches!(find.value().get(), Some(Ok(_))) || !candidates.with(Vec::is_empty) {
-            return None;
-        }
-        let text = if like.with_untracked(|like| !like.trim().is_empty()) {
-            "No other reviewer has that name. Viewers cannot review.".into_any()
-        } else if chosen.with(Vec::is_empty) {
-            let people = ctx.team.with_value(|team| links::people(team));
-            view! { "No one else in this team can review yet. An admin can invite others under " <a href=people>"People"</a> "." }
-                .into_any()
-        } else {
-            return None;
-        };
-        Some(view! { <p class="small muted" role="status">{text}</p> })
-    };
-    let choose = move |candidate: Candidate| {
-        chosen.update(|chosen| chosen.push(candidate));
-        like.set(String::new());
-        search();
-    };
-    view! {
-        <div class="chooser">
-            <label class="field">
-                <span class="label">"Reviewers"</span>
-                <input
-                    class="input"
-                    type="search"
-                    placeholder="Name, e-mail address or @group"
-                    autocomplete="off"
-                    prop:value=like
-                    on:input=move |event| {
-                        like.set(event_target_value(&event));
-                        search();
-                    }
-                />
-            </label>
-            <ul class="chips" aria-label="Chosen reviewers">
-                <For each=move || chosen.get() key=|candidate| candidate.who let(candidate)>
-                    <ReviewerChip candidate chosen/>
-                </For>
-            </ul>
-            <ul class="candidates" aria-label="People who can review">
-                <For each=move || candidates.get() key=|candidate| candidate.who let(candidate)>
-                    <CandidateOption candidate choose=Callback::new(choose)/>
-                </For>
-            </ul>
-            <CallError of=find.value()/>
-            {empty_message}
-        </div>
-    }
-    .into_any()
-}
-
-#[component]
-fn ReviewerChip(candidate: Candidate, chosen: RwSignal<Vec<Candidate>>) -> impl IntoView {
-    let Candidate { who, name, .. } = candidate;
-    let label = format!("Remove {name}");
-    view! {
-        <li>
-            <button
-                type="button"
-                class="chip"
-                aria-label=label
-                on:click=move |_| chosen.update(|chosen| chosen.retain(|other| other.who != who))
-            >
-                {name}
-                <Icon name="x"/>
-            </button>
-        </li>
-    }
-    .into_any()
-}
-
-#[component]
-fn CandidateOption(candidate: Candidate, choose: Callback<Candidate>) -> impl IntoView {
-    let person = Person { id: candidate.who.person(), name: candidate.name.clone() };
-    let shown = candidate.clone();
-    view! {
-        <li>
-            <button type="button" on:click=move |_| choose.run(candidate.clone())>
-                <Avatar person size="small"/>
-                <span class="grow">
-                    {shown.name} " " <span class="muted small">{shown.about}</span>
-                    {shown.wrote.then(|| view! { <span class="small">" is an author, so their approval would not count"</span> })}
-                </span>
-                <Icon name="plus"/>
-            </button>
-        </li>
     }
     .into_any()
 }

@@ -9,7 +9,7 @@ use super::mode::{EditorMode, ModeSwitch, would_lose_approval};
 use super::options::editor_options;
 use super::unsaved::UnsavedChanges;
 use crate::components::{
-    CommentButton, LazyView, MountPoint, SaveState, SaveStatus, ShownTexts, StatusLine, TextEvent, ThreadMargin, ThreadsButton, Toasts,
+    LazyView, MountPoint, SaveState, SaveStatus, ShownTexts, StatusLine, TextEvent, ThreadMargin, ThreadedText, ThreadsButton, Toasts,
 };
 use crate::editor;
 
@@ -37,7 +37,8 @@ pub(super) fn WriteTab() -> impl IntoView {
     });
     Effect::new(move |_| mount_point.with_mounted(|editor| editor.set_mode(mode.get().as_str())));
     Effect::new(move |_| mount_point.with_mounted(|editor| editor.set_source(source.get())));
-    mount_point.sync_threads(ctx.margin);
+    mount_point.sync_threads(ctx.margin, ThreadedText::LIVE);
+    let (may_comment, may_suggest) = ctx.selection_actions(true);
     on_cleanup(move || clear_editor_state(&ctx));
     view! {
         <Show when=move || warned.get()><LazyView view=lazy::author_notice/></Show>
@@ -64,10 +65,9 @@ pub(super) fn WriteTab() -> impl IntoView {
             <ThreadsButton/>
         </div>
         <div class="desk writing">
-            <article class="desk-text" aria-label="Text" node_ref=ctx.margin.text>
+            <article class="desk-text" aria-label="Text" node_ref=ctx.margin.text data-may-comment=may_comment data-may-suggest=may_suggest>
                 // Owned by the editor, so nothing here re-renders it. On a server-rendered page the editor mounts before hydration.
                 <div class="editor-place" node_ref=container data-options=opening></div>
-                <CommentButton/>
             </article>
             <ThreadMargin/>
         </div>

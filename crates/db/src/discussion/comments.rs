@@ -2,11 +2,12 @@
 
 use model::account::Person;
 use model::ids::{AccountId, CommentId, ThreadId};
+use model::thread::Outcome;
 use sqlx::PgExecutor;
 use time::OffsetDateTime;
 
 use crate::Writer;
-use crate::decode::person;
+use crate::decode::{parse_enum, person};
 
 pub struct NewComment<'a> {
     pub id: CommentId,
@@ -37,10 +38,29 @@ pub struct CommentRow {
     /// Whether this is a draft, which only its author sees and which is stored in `drafts`.
     pub draft: bool,
     pub by: Person,
-    /// Markdown.
+    /// Markdown. Empty only with an outcome.
     pub body: String,
+    pub outcome: Option<Outcome>,
     pub at: OffsetDateTime,
     pub edited: Option<OffsetDateTime>,
+}
+
+impl CommentRow {
+    /// Returns its body with its outcome in words.
+    pub fn words(&self) -> String {
+        self.outcome.map_or_else(|| self.body.clone(), |outcome| outcome.with_body(&self.body))
+    }
+}
+
+/// Returns the body to store. An answer without words stores its label, which is what older releases and decisions show.
+pub fn stored_body(outcome: Option<Outcome>, body: &str) -> &str {
+    outcome.filter(|_| body.is_empty()).map_or(body, |outcome| outcome.label())
+}
+
+/// Reverses [`stored_body`].
+pub(crate) fn decode_body(outcome: Option<&str>, body: String) -> sqlx::Result<(Option<Outcome>, String)> {
+    let outcome = outcome.map(parse_enum::<Outcome>).transpose()?;
+    Ok((outcome, if outcome.is_some_and(|outcome| outcome.label() == body) { String::new() } else { body }))
 }
 
 /// Lists the comments of these threads, oldest first. Their number is limited on insert.
@@ -48,7 +68,7 @@ pub async fn list_by_threads(db: impl PgExecutor<'_>, threads: &[ThreadId]) -> s
     let ids: Vec<_> = threads.iter().map(|thread| thread.0).collect();
     let rows = sqlx::query!(
         r#"
-        select comments.id, comments.thread, comments.body, comments.created_at, comments.edited_at,
+        select comments.id, comments.thread, comments.body, comments.outcome, comments.created_at, comments.edited_at,
             accounts.id as "by?", accounts.name as "by_name?"
         from comments
         left join accounts on accounts.id = comments.author
@@ -59,18 +79,12 @@ pub async fn list_by_threads(db: impl PgExecutor<'_>, threads: &[ThreadId]) -> s
     )
     .fetch_all(db)
     .await?;
-    Ok(rows
-        .into_iter()
-        .map(|row| CommentRow {
-            id: CommentId(row.id),
-            thread: ThreadId(row.thread),
-            draft: false,
-            by: person(row.by, row.by_name),
-            body: row.body,
-            at: row.created_at,
-            edited: row.edited_at,
-        })
-        .collect())
+    let comments = rows.into_iter().map(|row| {
+        let (outcome, body) = decode_body(row.outcome.as_deref(), row.body)?;
+        let (id, thread, by) = (CommentId(row.id), ThreadId(row.thread), person(row.by, row.by_name));
+        Ok(CommentRow { id, thread, draft: false, by, body, outcome, at: row.created_at, edited: row.edited_at })
+    });
+    comments.collect()
 }
 
 /// Returns the joined bodies of the comments that an account posted in a thread at exactly `at`.
@@ -82,6 +96,13 @@ pub async fn find_bodies_at(db: impl PgExecutor<'_>, thread: ThreadId, by: Accou
         at,
     );
     query.fetch_one(db).await
+}
+
+/// Returns the outcome of a comment or of a draft, whichever has this id.
+pub async fn find_outcome(db: impl PgExecutor<'_>, comment: CommentId) -> sqlx::Result<Option<Outcome>> {
+    let query =
+        sqlx::query_scalar!("select outcome from comments where id = $1 union all select outcome from drafts where id = $1", comment.0);
+    query.fetch_optional(db).await?.flatten().as_deref().map(parse_enum).transpose()
 }
 
 /// Returns a thread's participants and its number of comments.

@@ -12,8 +12,10 @@ use crate::suggestions::EditRow;
 use crate::{Writer, comments, suggestions, threads};
 
 mod publish;
+mod replies;
 
-pub use publish::{PublishedDraft, publish};
+pub use publish::{PublishedDraft, Selection, publish};
+pub use replies::{count_answers, delete_answer, has_reply, insert_reply};
 
 /// Inserts a draft comment that starts a thread.
 pub async fn insert(db: &mut Writer, new: threads::NewThreadRow<'_>, body: &str) -> sqlx::Result<()> {
@@ -42,30 +44,14 @@ pub async fn insert(db: &mut Writer, new: threads::NewThreadRow<'_>, body: &str)
     Ok(())
 }
 
-/// Inserts a draft reply to a thread of this proposal.
-pub async fn insert_reply(db: &mut Writer, proposal: ProposalId, new: comments::NewComment<'_>) -> sqlx::Result<()> {
-    sqlx::query!(
-        "insert into drafts (id, proposal, account, thread, body, created_at) values ($1, $2, $3, $4, $5, $6)",
-        new.id.0,
-        proposal.0,
-        new.by.0,
-        new.thread.0,
-        new.body,
-        new.at,
-    )
-    .execute(&mut **db)
-    .await?;
-    Ok(())
-}
-
 /// Inserts or updates a draft suggestion. Returns false if it was withdrawn.
 pub async fn upsert_suggestion(db: &mut Writer, new: threads::NewThreadRow<'_>, edition: i32, edits: &[EditRow]) -> sqlx::Result<bool> {
     let done = sqlx::query!(
         "
         insert into drafts (
-            id, proposal, account, kind, anchor_start, anchor_end, quote, quote_before, quote_after, edition, edits, created_at
+            id, proposal, account, kind, anchor_start, anchor_end, quote, quote_before, quote_after, edition, edits, created_at, revision
         )
-        values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12)
+        values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13)
         on conflict (id) do update
             set anchor_start = excluded.anchor_start, anchor_end = excluded.anchor_end, quote = excluded.quote,
                 quote_before = excluded.quote_before, quote_after = excluded.quote_after, edits = excluded.edits
@@ -83,6 +69,7 @@ pub async fn upsert_suggestion(db: &mut Writer, new: threads::NewThreadRow<'_>, 
         edition,
         Json(edits) as _,
         new.at,
+        new.revision,
     )
     .execute(&mut **db)
     .await?;
@@ -99,7 +86,7 @@ pub async fn list(
         r#"
         select drafts.id, coalesce(drafts.thread, drafts.id) as "thread!", drafts.kind, drafts.anchor_start, drafts.anchor_end,
             drafts.quote, drafts.quote_before, drafts.quote_after, drafts.revision, drafts.body, drafts.created_at, drafts.withdrawn,
-            accounts.name
+            drafts.outcome, accounts.name
         from drafts
         join accounts on accounts.id = drafts.account
         where drafts.proposal = $1 and drafts.account = $2
@@ -113,9 +100,10 @@ pub async fn list(
     let (mut thread_rows, mut comment_rows) = (Vec::new(), Vec::new());
     for row in rows {
         let (thread, by) = (ThreadId(row.thread), person(Some(account.0), Some(row.name)));
-        if let Some(body) = row.body {
+        if let Some(body) = row.body.filter(|_| !row.withdrawn) {
+            let (outcome, body) = comments::decode_body(row.outcome.as_deref(), body)?;
             let (id, by, at) = (CommentId(row.id), by.clone(), row.created_at);
-            comment_rows.push(comments::CommentRow { id, thread, draft: true, by, body, at, edited: None });
+            comment_rows.push(comments::CommentRow { id, thread, draft: true, by, body, outcome, at, edited: None });
         }
         let Some(kind) = row.kind else { continue };
         thread_rows.push(threads::ThreadRow {
@@ -180,11 +168,6 @@ pub async fn count(db: impl PgExecutor<'_>, proposal: ProposalId, account: Accou
 pub async fn find_proposal(db: impl PgExecutor<'_>, draft: ThreadId, account: AccountId) -> sqlx::Result<Option<ProposalId>> {
     let proposal = sqlx::query_scalar!("select proposal from drafts where id = $1 and account = $2", draft.0, account.0);
     Ok(proposal.fetch_optional(db).await?.map(ProposalId))
-}
-
-/// Returns whether anyone has a draft reply in a thread, in which case the thread must not be deleted.
-pub async fn has_reply(db: impl PgExecutor<'_>, thread: ThreadId) -> sqlx::Result<bool> {
-    sqlx::query_scalar!(r#"select exists (select from drafts where thread = $1) as "has!""#, thread.0).fetch_one(db).await
 }
 
 /// Updates a draft's body. Returns false if the draft does not exist.

@@ -10,8 +10,10 @@ use time::OffsetDateTime;
 use crate::Writer;
 
 mod list;
+mod turns;
 
 pub use list::{count_blocking_by_creator, count_open, filter_orphaned, list_by_proposal, list_on_accepted};
+pub use turns::{assign, confirm_resolved, list_own_points, mark_answered, reopen, resolve};
 
 pub struct NewThreadRow<'a> {
     pub id: ThreadId,
@@ -197,36 +199,8 @@ pub async fn update_kind(db: &mut Writer, thread: ThreadId, kind: Kind) -> sqlx:
     Ok(())
 }
 
-pub async fn resolve(db: &mut Writer, thread: ThreadId, by: AccountId, at: OffsetDateTime) -> sqlx::Result<()> {
-    sqlx::query!("update threads set resolved_by = $2, resolved_at = $3 where id = $1", thread.0, by.0, at).execute(&mut **db).await?;
-    Ok(())
-}
-
 /// Deletes a thread that has no comments.
 pub async fn delete(db: &mut Writer, thread: ThreadId) -> sqlx::Result<()> {
     sqlx::query!("delete from threads where id = $1", thread.0).execute(&mut **db).await?;
-    Ok(())
-}
-
-/// Reopens a thread and clears its answered mark.
-pub async fn reopen(db: &mut Writer, thread: ThreadId) -> sqlx::Result<()> {
-    sqlx::query!(
-        "update threads set resolved_by = null, resolved_at = null, answered_by = null, answered_at = null where id = $1",
-        thread.0,
-    )
-    .execute(&mut **db)
-    .await?;
-    Ok(())
-}
-
-/// Marks a thread as answered.
-pub async fn mark_answered(db: &mut Writer, thread: ThreadId, by: AccountId, at: OffsetDateTime) -> sqlx::Result<()> {
-    sqlx::query!("update threads set answered_by = $2, answered_at = $3 where id = $1", thread.0, by.0, at).execute(&mut **db).await?;
-    Ok(())
-}
-
-/// Assigns a thread. With `None` the proposal's authors are responsible.
-pub async fn assign(db: &mut Writer, thread: ThreadId, to: Option<AccountId>) -> sqlx::Result<()> {
-    sqlx::query!("update threads set assignee = $2 where id = $1", thread.0, to.map(|to| to.0)).execute(&mut **db).await?;
     Ok(())
 }

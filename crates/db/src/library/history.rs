@@ -60,7 +60,7 @@ pub struct HistoryRow {
     pub at: OffsetDateTime,
 }
 
-/// Lists a design's history, newest first, starting after the cursor.
+/// Lists a design's history with its reviews, newest first, starting after the cursor.
 pub async fn list(
     db: impl PgExecutor<'_>,
     design: DesignId,
@@ -70,14 +70,19 @@ pub async fn list(
     let (after_at, after_id) = after.unzip();
     let rows = sqlx::query!(
         r#"
-        select history.id, history.verb, history.detail, history.at, history.account, accounts.name as "name?",
-            proposals.number as "proposal?"
-        from history
-        left join accounts on accounts.id = history.account
-        left join proposals on proposals.id = history.proposal
-        where history.design = $1
-            and ($2::timestamptz is null or (history.at, history.id) < ($2, $3::uuid))
-        order by history.at desc, history.id desc
+        select events.id as "id!", events.verb as "verb!", events.detail as "detail!", events.at as "at!", events.account as "account?",
+            accounts.name as "name?", proposals.number as "proposal?"
+        from (
+            select id, verb, detail, at, account, proposal from history where design = $1
+            union all
+            select id, 'reviewed', jsonb_build_object('revision', revision, 'verdict', verdict), at, account, proposal
+            from reviews
+            where proposal in (select id from proposals where design = $1)
+        ) as events
+        left join accounts on accounts.id = events.account
+        left join proposals on proposals.id = events.proposal
+        where $2::timestamptz is null or (events.at, events.id) < ($2, $3::uuid)
+        order by events.at desc, events.id desc
         limit $4
         "#,
         design.0,

@@ -20,7 +20,7 @@ mod waiting;
 mod watching;
 
 pub use entries::{InboxRow, load_entries};
-pub use feedback::{FeedbackCounts, fold_feedback};
+pub use feedback::{FeedbackCounts, end_answers, end_checked_answers, fold_feedback};
 pub use lists::{InboxPosition, list_done, list_turns, list_watched};
 pub use open_turns::{OpenTurn, list_open_turns};
 pub use review_requests::sync_review_requests;
@@ -42,7 +42,7 @@ pub struct Notification<'a> {
 
 /// Adds the entry for those of `accounts` that are members who can read the design, and notifies the proposal's watchers. Returns whose inboxes changed.
 pub async fn upsert(db: &mut Writer, accounts: &[AccountId], turn: Notification<'_>) -> sqlx::Result<Vec<AccountId>> {
-    let mut notified = match turn.reason.watch_event().filter(|_| turn.detail.reminder.is_none()) {
+    let mut notified = match turn.reason.watch_event().filter(|_| turn.detail.reminder.is_none() && turn.detail.answers.is_none()) {
         Some(event) => {
             let detail = InboxDetail { news: Some(event), ..turn.detail.clone() };
             notify_watchers(db, WatcherUpdate { proposal: turn.proposal, actor: turn.actor, detail: &detail, at: turn.at }).await?

@@ -43,6 +43,13 @@ pub async fn resolve_due_day(db: impl PgExecutor<'_>, team: TeamId, day: Date, n
     .await
 }
 
+/// Returns the date in the team's time zone.
+pub async fn find_today(db: impl PgExecutor<'_>, team: TeamId, now: OffsetDateTime) -> sqlx::Result<Date> {
+    sqlx::query_scalar!(r#"select ($2::timestamptz at time zone time_zone)::date as "today!" from teams where id = $1"#, team.0, now)
+        .fetch_one(db)
+        .await
+}
+
 /// Lists the reviewers that the latest revision is waiting for.
 pub async fn list_awaited(db: impl PgExecutor<'_>, proposal: ProposalId) -> sqlx::Result<Vec<AccountId>> {
     let accounts = sqlx::query_scalar!(r#"select account as "account!" from awaited where proposal = $1"#, proposal.0);

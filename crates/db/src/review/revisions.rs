@@ -1,4 +1,4 @@
-//! Revisions, which "Send for review" writes once and nothing updates.
+//! Revisions, which "Send for review" writes once. Only their notes can change.
 
 use model::account::Person;
 use model::approval::{EditorialRevision, RevisionSnapshot};
@@ -159,6 +159,19 @@ pub async fn find_by_seq(db: impl PgExecutor<'_>, proposal: ProposalId, seq: i64
     )
     .fetch_optional(db)
     .await
+}
+
+pub async fn find_by_number(db: impl PgExecutor<'_>, proposal: ProposalId, number: i32) -> sqlx::Result<Option<RevisionState>> {
+    sqlx::query_as!(RevisionState, "select number, text, state from revisions where proposal = $1 and number = $2", proposal.0, number)
+        .fetch_optional(db)
+        .await
+}
+
+/// Lists the number of each revision and when it was sent, oldest first.
+pub async fn list_times(db: impl PgExecutor<'_>, proposal: ProposalId) -> sqlx::Result<Vec<(i32, OffsetDateTime)>> {
+    let rows =
+        sqlx::query!("select number, created_at from revisions where proposal = $1 order by number", proposal.0).fetch_all(db).await?;
+    Ok(rows.into_iter().map(|row| (row.number, row.created_at)).collect())
 }
 
 pub async fn exists(db: impl PgExecutor<'_>, proposal: ProposalId, number: i32) -> sqlx::Result<bool> {

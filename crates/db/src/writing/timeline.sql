@@ -1,4 +1,4 @@
--- What happened to a proposal, newest first: texts of writing sessions, what people did about it, suggestions that were accepted. Each source by
+-- What happened to a proposal, newest first: texts of writing sessions, what people did about it, reviews, suggestions that were accepted. Each source by
 -- itself in order and no longer than the page, so that each is read off its index. $5: only what the text was.
 with found as (
     (
@@ -22,6 +22,16 @@ with found as (
             and (not $5 or history.verb in ('sent', 'put_back', 'proposed'))
             and ($2 is null or (history.at, '3 did ' || history.id::text collate "C") < ($2, $3::text))
         order by history.at desc, history.id desc
+        limit $4
+    )
+    union all
+    (
+        select reviews.at, '3 did ' || reviews.id::text, null::bigint, null::timestamptz, array_remove(array[reviews.account], null), 'reviewed',
+            jsonb_build_object('revision', reviews.revision, 'verdict', reviews.verdict)
+        from reviews
+        where reviews.proposal = $1 and reviews.at <= coalesce($2, 'infinity') and not $5
+            and ($2 is null or (reviews.at, '3 did ' || reviews.id::text collate "C") < ($2, $3::text))
+        order by reviews.at desc, reviews.id desc
         limit $4
     )
     union all

@@ -68,7 +68,7 @@ fn one_side_of_the_context_is_enough() {
 }
 
 #[test]
-fn a_quote_without_its_context_is_detached() {
+fn a_short_quote_without_its_context_is_detached() {
     let (_, _, passage) = passage(TEXT, "never changed");
     assert_eq!(locate("It was never changed by us.", None, &passage), Placement::Detached);
 }
@@ -102,32 +102,108 @@ fn the_whole_text_is_its_own_context() {
     assert_eq!(locate("not all of it", None, &passage), Placement::Detached);
 }
 
-/// A slow reference implementation: returns the UTF-16 offset of every match of the quote with at least one side of its context.
-fn places(text: &str, passage: &Passage) -> Vec<u32> {
-    let (all, quote): (Vec<char>, Vec<char>) = (text.chars().collect(), passage.quote.chars().collect());
-    let (before, after): (Vec<char>, Vec<char>) = (passage.before.chars().collect(), passage.after.chars().collect());
-    (0..=all.len())
-        .filter(|&at| !quote.is_empty() && all[at..].starts_with(&quote))
-        .filter(|&at| {
-            let (head, tail) = (&all[..at], &all[at + quote.len()..]);
-            let begins = if before.is_empty() { head.is_empty() } else { head.ends_with(&before) };
-            let ends = if after.is_empty() { tail.is_empty() } else { tail.starts_with(&after) };
-            begins || ends
-        })
-        .map(|at| utf16_len(&all[..at].iter().collect::<String>()))
-        .collect()
+#[test]
+fn a_long_quote_that_stands_once_is_followed_whatever_surrounds_it() {
+    let (_, _, passage) = passage(TEXT, "one row per booking. A 🦀");
+    assert_eq!(locate("We keep one row per booking. A 🦀!", None, &passage), Placement::Reattached { from: 8, to: 33 });
+}
+
+#[test]
+fn a_short_quote_follows_its_list_item_but_no_other_mention() {
+    let (_, _, passage) = passage(
+        "# Stores
+
+1. Keys in Redis
+2. Rows in tables
+3. Files
+",
+        "Redis",
+    );
+    let moved = "# Stores
+
+Redis is fast.
+
+1. Rows in tables
+2. Keys in Redis
+3. Files
+";
+    assert_eq!(locate(moved, None, &passage), Placement::Reattached { from: 55, to: 60 });
+    assert_eq!(
+        locate(
+            &moved.replace(
+                "2. Keys in Redis
+",
+                ""
+            ),
+            None,
+            &passage
+        ),
+        Placement::Detached
+    );
+}
+
+#[test]
+fn without_an_earlier_text_a_replacement_is_found_by_context_or_by_its_line() {
+    let text = "Keys are kept for the following reasons:
+
+- they are small
+- they are needed when a client retries
+";
+    let (from, _, passage) = passage(text, "they are small");
+    let replacement = |now: &str, resolved| {
+        let now = IndexedText::new(now);
+        now.find_replacement(resolved, &passage).map(|(from, to)| now.slice(from, to).unwrap().to_owned())
+    };
+    assert_eq!(replacement(&text.replace("they are small", "each takes 64 bytes"), None).unwrap(), "each takes 64 bytes");
+    assert_eq!(
+        replacement(
+            &text.replace(
+                "- they are small
+",
+                ""
+            ),
+            None
+        )
+        .unwrap(),
+        ""
+    );
+    let rewritten = text.replace("reasons", "causes!").replace("they are small", "tiny");
+    assert_eq!(replacement(&rewritten, Some((from, from))).unwrap(), "- tiny");
+    assert_eq!(replacement(&rewritten, Some((0, 0))), None);
+}
+
+/// A slow reference implementation: returns the UTF-16 offset of every match of the quote, with how well its context matches.
+fn places(text: &str, passage: &Passage) -> Vec<(u32, [bool; 2])> {
+    let starts = text.char_indices().map(|(at, _)| at).filter(|at| !passage.quote.is_empty() && text[*at..].starts_with(&passage.quote));
+    let place = |at: usize| {
+        let (head, tail) = (&text[..at], &text[at + passage.quote.len()..]);
+        let begins = if passage.before.is_empty() { head.is_empty() } else { head.ends_with(&passage.before) };
+        let ends = if passage.after.is_empty() { tail.is_empty() } else { tail.starts_with(&passage.after) };
+        (utf16_len(head), [begins && ends, begins || ends])
+    };
+    starts.map(place).collect()
 }
 
 proptest! {
+    #[test]
+    fn the_index_agrees_with_counting_from_the_start(text in "[aé語🦀]{0,700}", offset in 0u32..1_000) {
+        let index = IndexedText::new(&text);
+        let mut boundaries = text.char_indices().map(|(at, _)| at).chain([text.len()]);
+        let byte = boundaries.rfind(|at| utf16_len(&text[..*at]) <= offset).unwrap();
+        prop_assert_eq!((index.byte_offset(offset), index.offset_of(byte)), (byte, utf16_len(&text[..byte])));
+    }
+
     #[test]
     fn a_lost_passage_is_reattached_only_if_it_matches_once(
         text in "[ab🦀]{0,14}", quote in "[ab🦀]{0,2}", before in "[ab🦀]{0,2}", after in "[ab🦀]{0,2}", empty in prop::option::of(0u32..16),
     ) {
         let passage = Passage { quote, before, after };
-        let expected = match places(&text, &passage)[..] {
-            [from] => Placement::Reattached { from, to: from + utf16_len(&passage.quote) },
-            _ => Placement::Detached,
+        let best = |tier: usize| {
+            let fitting: Vec<u32> = places(&text, &passage).into_iter().filter(|(_, fits)| fits[tier]).map(|(at, _)| at).collect();
+            (fitting.len() == 1).then(|| fitting[0])
         };
+        let expected = best(0).or_else(|| best(1));
+        let expected = expected.map_or(Placement::Detached, |from| Placement::Reattached { from, to: from + utf16_len(&passage.quote) });
         prop_assert_eq!(locate(&text, empty.map(|at| (at, at)), &passage), expected);
     }
 
@@ -138,7 +214,7 @@ proptest! {
         let whole = [passage.before.as_str(), passage.quote.as_str(), passage.after.as_str()].concat();
         prop_assert!(passage.quote.is_empty() || text.contains(&whole));
         match locate(&text, None, &passage) {
-            Placement::Reattached { from: found, .. } => prop_assert_eq!(byte_offset(&text, found), byte_offset(&text, from)),
+            Placement::Reattached { from: found, .. } => prop_assert_eq!(passage_at(&text, 0, found).quote, passage_at(&text, 0, from).quote),
             other => {
                 prop_assert_eq!(other, Placement::Detached);
                 prop_assert!(passage.quote.is_empty() || places(&text, &passage).len() > 1);

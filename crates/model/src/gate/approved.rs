@@ -41,6 +41,12 @@ pub(super) fn approved(facts: &GateFacts) -> Requirement {
     )
 }
 
+/// Returns how many approvals the part with the fewest still needs.
+pub(super) fn missing_approvals(facts: &GateFacts) -> usize {
+    let fewest = facts.coverage().iter().map(|covered| distinct_reviewers(facts, covered.by.iter().copied()).len()).min();
+    fewest.map_or(0, |given| usize::from(facts.policy.approvals).saturating_sub(given))
+}
+
 /// Names the approvals that the operator could have given in someone else's name.
 fn mark_after(facts: &GateFacts, verdicts: &[usize], act: &str) -> String {
     let is_approval = |index: &usize| facts.verdicts[*index].verdict == Verdict::Approve && is_current(&facts.verdicts, *index);

@@ -22,13 +22,18 @@ pub(super) fn owners_approved(facts: &GateFacts) -> Requirement {
         let owners = owner_names(&affected);
         return not_applicable(name, format!("It changes sections owned by {owners}. The current rules do not require their approval."));
     }
-    let approved = |owner: &Owner| theirs(owner).into_iter().all(|changed| approves(facts, owner, changed));
-    let pending: Vec<&Owner> = affected.iter().copied().filter(|owner| !approved(owner)).collect();
+    let pending = pending_owners(facts, &changed);
     if pending.is_empty() {
         return met(name, format!("{} approved the changes in their sections.", owner_names(&affected)));
     }
     let sections = join_list(pending.iter().map(|owner| format!("“{}” (owned by {})", owner.heading, owner.name)));
     unmet(name, format!("Not approved yet: {sections}.{}", facts.ineligible_notes()), who_can_approve(facts, &pending))
+}
+
+/// Returns the owners who have not approved all changes in their sections.
+pub(super) fn pending_owners<'a>(facts: &'a GateFacts, changed: &[Coverage<'_>]) -> Vec<&'a Owner> {
+    let is_pending = |owner: &&Owner| changed.iter().any(|changed| owner.owns(changed.location) && !approves(facts, owner, changed));
+    facts.owners.iter().filter(is_pending).collect()
 }
 
 /// Returns whether someone who can act for the owner approved the change. Authors' approvals are already excluded from the coverage.

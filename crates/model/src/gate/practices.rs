@@ -20,5 +20,5 @@ pub(super) fn practices_met(facts: &GateFacts) -> Requirement {
     let others = open.len().saturating_sub(MAX_LISTED);
     open.truncate(MAX_LISTED);
     let why = format!("High-risk questions still open: {}.", join_with_others(open, others));
-    unmet(name, why, "An editor can answer them under “Practices” on the Review tab.")
+    unmet(name, why, "An editor can answer them under “Practices”.")
 }

@@ -12,6 +12,7 @@ use crate::review::Verdict;
 use crate::section::Section;
 
 mod architecture;
+mod needs;
 mod owners;
 mod practices;
 

@@ -12,12 +12,12 @@ fn every_reason_makes_a_sentence_after_a_name() {
     for (reason, detail, sentence) in [
         (InboxReason::ReviewRequested, on(None), "asked you to review revision 2"),
         (InboxReason::ReviewRequested, architecture, "asked you to review revision 2 (architecture: 3 changes, 1 new finding)"),
-        (InboxReason::ReviewRequested, due(None), "asked you to review revision 2 by 2027-01-31"),
-        (InboxReason::ReviewRequested, due(Some(Reminder::Soon)), "is waiting for your review of revision 2, due on 2027-01-31"),
+        (InboxReason::ReviewRequested, due(None), "asked you to review revision 2 by 31 January 2027"),
+        (InboxReason::ReviewRequested, due(Some(Reminder::Soon)), "is waiting for your review of revision 2, due on 31 January 2027"),
         (
             InboxReason::ReviewRequested,
             due(Some(Reminder::Passed)),
-            "is waiting for your review of revision 2, which was due on 2027-01-31",
+            "is waiting for your review of revision 2, which was due on 31 January 2027",
         ),
         (InboxReason::Declined, declined, "declined to review revision 2, so it needs another reviewer: “On leave.”"),
         (InboxReason::Verdict, on(Some(Verdict::Approve)), "approved revision 2"),

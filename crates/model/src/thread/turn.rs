@@ -29,6 +29,15 @@ impl TurnState {
             _ => authors.to_vec(),
         }
     }
+
+    /// Returns whether it is answered after a plain reply, which passes the turn if it comes from someone whose turn it is.
+    pub fn is_answered_after_reply(self, by: AccountId, authors: &[AccountId]) -> bool {
+        match self {
+            Self { resolved: true, .. } => self.answered,
+            _ if self.by == Some(by) => false,
+            _ => self.answered || self.whose_turn(authors).contains(&by),
+        }
+    }
 }
 
 #[cfg(test)]
@@ -50,6 +59,21 @@ mod tests {
             (TurnState { resolved: true, assignee: Some(cy), ..open }, vec![]),
         ] {
             assert_eq!(status.whose_turn(&[ada]), turn, "{status:?}");
+        }
+    }
+
+    #[test]
+    fn a_reply_passes_the_turn_only_from_those_who_have_it() {
+        let [ada, bo, cy] = [1, 2, 3].map(|number| AccountId(uuid::Uuid::from_u128(number)));
+        let open = TurnState { by: Some(bo), ..TurnState::default() };
+        for (status, answered) in [
+            (open, [true, false, false]),
+            (TurnState { assignee: Some(cy), ..open }, [false, false, true]),
+            (TurnState { answered: true, ..open }, [true, false, true]),
+            (TurnState { by: Some(ada), ..open }, [false, false, false]),
+            (TurnState { resolved: true, answered: true, ..open }, [true, true, true]),
+        ] {
+            assert_eq!([ada, bo, cy].map(|by| status.is_answered_after_reply(by, &[ada])), answered, "{status:?}");
         }
     }
 }

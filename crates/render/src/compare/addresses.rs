@@ -2,7 +2,7 @@
 
 use std::collections::HashSet;
 use std::ops::Range;
-use std::rc::Rc;
+use std::sync::Arc;
 
 use model::references::parse_mention;
 
@@ -21,7 +21,7 @@ pub struct AddressChange {
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 struct Target<'t> {
     noun: &'static str,
-    address: &'t Rc<str>,
+    address: &'t Arc<str>,
     /// The alternative text of a picture that is shown.
     alt: &'t str,
     title: &'t str,

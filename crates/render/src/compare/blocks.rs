@@ -16,7 +16,7 @@ impl DiffWriter<'_, '_> {
 
     pub(super) fn write_change(&mut self, change: &Change<'_>) {
         match change {
-            Change::Same(new) => {
+            Change::Same(_, new) => {
                 self.writer.block(new);
                 self.start_change();
             }
@@ -41,7 +41,7 @@ impl DiffWriter<'_, '_> {
                 self.write_change(change);
                 self.writer.out.push_str(if framed { "</div>" } else { "" });
             }
-            Change::Same(new) => self.mark_block(DiffSide::New, "block moved", new),
+            Change::Same(_, new) => self.mark_block(DiffSide::New, "block moved", new),
             _ => self.write_change(change),
         }
     }

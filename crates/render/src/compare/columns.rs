@@ -22,6 +22,11 @@ pub fn unchanged(count: usize) -> Vec<Column> {
     (0..count).map(|index| Column::Kept { old: index, new: index, moved: false }).collect()
 }
 
+/// Returns the old and the new indices of the columns that both tables have.
+pub fn kept(columns: &[Column]) -> (Vec<usize>, Vec<usize>) {
+    columns.iter().filter_map(|column| if let Column::Kept { old, new, .. } = *column { Some((old, new)) } else { None }).unzip()
+}
+
 /// Returns the new table's columns in order, with the removed ones at their old place. The first row of each table is its header.
 pub fn align(old: &[Block<'_>], new: &[Block<'_>]) -> Vec<Column> {
     let width = |rows: &[Block<'_>]| rows.first().map_or(0, |header| header.blocks.len());

@@ -1,10 +1,11 @@
 //! Collapses the unchanged blocks of a diff, keeping some context around each change.
 
-use std::fmt::Write as _;
-
 use super::DiffWriter;
 use super::plan::Change;
+use crate::escape;
 use crate::tree::{Block, BlockKind};
+
+mod summary;
 
 /// Unchanged blocks shown before and after a change.
 const CONTEXT_BLOCKS: usize = 1;
@@ -20,10 +21,10 @@ impl DiffWriter<'_, '_> {
         let (mut rest, mut begun) = (changes.iter().peekable(), false);
         while rest.peek().is_some() {
             let mut same = Vec::new();
-            while let Some(Change::Same(block)) = rest.next_if(|change| is_same(change)) {
+            while let Some(Change::Same(_, block)) = rest.next_if(|change| is_same(change)) {
                 same.push(*block);
             }
-            self.write_unchanged(&same, begun, rest.peek().is_some());
+            self.write_unchanged(&same, begun, rest.peek().copied());
             while let Some(change) = rest.next_if(|change| !is_same(change)) {
                 self.write_change(change);
             }
@@ -31,23 +32,24 @@ impl DiffWriter<'_, '_> {
         }
     }
 
-    /// Writes the unchanged blocks between two changes, or at the start or end of the text. The last heading before a change stays visible
-    /// to orient the reader.
-    fn write_unchanged(&mut self, same: &[&Block<'_>], change_before: bool, change_after: bool) {
-        let before = if change_before { CONTEXT_BLOCKS.min(same.len()) } else { 0 };
-        let after = if change_after { (same.len() - CONTEXT_BLOCKS.min(same.len())).max(before) } else { same.len() };
+    /// Writes the unchanged blocks between two changes, or at the start or end of the text. Context ends with the changed section, whose
+    /// heading stays visible to orient the reader.
+    fn write_unchanged(&mut self, same: &[&Block<'_>], change_before: bool, next: Option<&Change<'_>>) {
+        let before = if change_before { same.iter().take(CONTEXT_BLOCKS).take_while(|block| !is_heading(block)).count() } else { 0 };
         self.write_blocks(&same[..before]);
-        let middle = &same[before..after];
-        let heading = middle.iter().rposition(|block| matches!(block.kind, BlockKind::Heading(_))).filter(|_| change_after);
-        match heading {
-            Some(at) => {
-                self.fold(&middle[..at]);
-                self.write_blocks(&middle[at..=at]);
-                self.fold(&middle[at + 1..]);
+        let mut rest = &same[before..];
+        if next.is_none_or(starts_section) {
+            self.fold(rest);
+        } else {
+            if let Some(heading) = rest.iter().rposition(|block| is_heading(block)) {
+                self.fold(&rest[..heading]);
+                self.write_blocks(&rest[heading..=heading]);
+                rest = &rest[heading + 1..];
             }
-            None => self.fold(middle),
+            let (far, near) = rest.split_at(rest.len().saturating_sub(CONTEXT_BLOCKS));
+            self.fold(far);
+            self.write_blocks(near);
         }
-        self.write_blocks(&same[after..]);
         self.start_change();
     }
 
@@ -55,7 +57,9 @@ impl DiffWriter<'_, '_> {
         if blocks.len() < MIN_FOLDED_BLOCKS {
             return self.write_blocks(blocks);
         }
-        let _ = write!(self.writer.out, "<details class=\"same\"><summary>{} unchanged parts</summary>", blocks.len());
+        self.writer.out.push_str("<details class=\"same\"><summary>");
+        escape::content(&mut self.writer.out, &summary::of(blocks));
+        self.writer.out.push_str("</summary>");
         self.write_blocks(blocks);
         self.writer.out.push_str("</details>\n");
     }
@@ -68,5 +72,18 @@ impl DiffWriter<'_, '_> {
 }
 
 fn is_same(change: &Change<'_>) -> bool {
-    matches!(change, Change::Same(_))
+    matches!(change, Change::Same(..))
+}
+
+fn is_heading(block: &Block<'_>) -> bool {
+    matches!(block.kind, BlockKind::Heading(_))
+}
+
+fn starts_section(change: &Change<'_>) -> bool {
+    match change {
+        Change::Same(_, new) | Change::Added(new) => is_heading(new),
+        Change::Edited { new, .. } => is_heading(&new[0]),
+        Change::MovedTo(moved) => starts_section(moved),
+        Change::Removed(_) | Change::MovedFrom(_) => false,
+    }
 }

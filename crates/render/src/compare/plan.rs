@@ -13,7 +13,8 @@ use crate::tree::{Block, BlockKind};
 const MIN_FOLLOWED_WORDS: usize = 3;
 
 pub enum Change<'t> {
-    Same(&'t Block<'t>),
+    /// The old block and the new one.
+    Same(&'t Block<'t>, &'t Block<'t>),
     Removed(&'t Block<'t>),
     Added(&'t Block<'t>),
     /// The old position of a moved block.
@@ -49,7 +50,7 @@ pub fn changes<'t>(old: &'t [Block<'t>], new: &'t [Block<'t>]) -> Vec<Change<'t>
 
 fn siblings<'t>(old: &'t [Block<'t>], new: &'t [Block<'t>]) -> Vec<Change<'t>> {
     let change = |step| match step {
-        Step::Same(_, index) => Change::Same(&new[index]),
+        Step::Same(before, after) => Change::Same(&old[before], &new[after]),
         Step::Removed(index) => Change::Removed(&old[index]),
         Step::Added(index) => Change::Added(&new[index]),
         Step::Edited(before, after) => edited(&old[before], &new[after]),
@@ -60,8 +61,8 @@ fn siblings<'t>(old: &'t [Block<'t>], new: &'t [Block<'t>]) -> Vec<Change<'t>> {
 }
 
 fn moved<'t>(old: &'t [Block<'t>], new: &'t [Block<'t>]) -> Change<'t> {
-    Change::MovedTo(Box::new(match new {
-        [block] if fingerprint::of(old) == fingerprint::of(new) => Change::Same(block),
+    Change::MovedTo(Box::new(match (old, new) {
+        ([before], [after]) if fingerprint::of(old) == fingerprint::of(new) => Change::Same(before, after),
         _ => edited(old, new),
     }))
 }

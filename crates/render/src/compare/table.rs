@@ -23,8 +23,7 @@ impl DiffWriter<'_, '_> {
     }
 
     fn diff_rows(&mut self, old: &[Block<'_>], new: &[Block<'_>], columns: &[Column]) {
-        let kept = columns.iter().filter_map(|column| if let Column::Kept { old, new, .. } = *column { Some((old, new)) } else { None });
-        let (old_kept, new_kept): (Vec<usize>, Vec<usize>) = kept.unzip();
+        let (old_kept, new_kept) = columns::kept(columns);
         for step in align::rows((old, &old_kept), (new, &new_kept)) {
             match step {
                 Step::Same(before, after) => self.diff_row(&old[before], &new[after], columns),

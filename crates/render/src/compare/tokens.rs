@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 use std::ops::Range;
-use std::rc::Rc;
+use std::sync::Arc;
 
 use crate::diff;
 use crate::tree::{Block, Inline, InlineMark, Run, TextSpan};
@@ -31,6 +31,21 @@ pub enum Key<'t> {
 const SPACE: Key<'static> = Key::Text(" ");
 
 impl<'t> Token<'t> {
+    /// Returns a gap between two blocks, with the text that stands for it.
+    pub fn gap(text: &'static str) -> Self {
+        Self { run: None, part: 0..0, key: Key::Text(text) }
+    }
+
+    /// Returns the source range of a word or a picture.
+    pub fn span(&self) -> Option<Range<usize>> {
+        match &self.run?.content {
+            Inline::Text(text) if text.exact => Some(text.span.start + self.part.start..text.span.start + self.part.end),
+            Inline::Text(text) => Some(text.span.clone()),
+            Inline::Picture(picture) => Some(picture.span.clone()),
+            _ => None,
+        }
+    }
+
     pub fn is_blank(&self) -> bool {
         matches!(self.key, Key::Text(text) if text.trim().is_empty())
     }
@@ -114,5 +129,5 @@ pub fn join<'t>(tokens: &[Token<'t>]) -> Option<Run<'t>> {
         Inline::Note(label, number) => Inline::Note(label.clone(), *number),
         Inline::Picture(picture) => Inline::Picture(picture.clone()),
     };
-    Some(Run { content, marks: Rc::clone(&run.marks) })
+    Some(Run { content, marks: Arc::clone(&run.marks) })
 }

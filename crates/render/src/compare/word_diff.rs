@@ -80,6 +80,11 @@ impl WordDiff {
         (diff.asides.iter().filter(|(_, aside)| matches!(aside, Aside::Change(_))).count() <= MAX_CHANGES).then_some(diff)
     }
 
+    /// Returns the diff that deletes all old tokens and inserts all new ones.
+    pub fn replacing(old: &[Token<'_>], new: &[Token<'_>]) -> Self {
+        Self { fates: vec![Fate::Inserted; new.len()], asides: vec![(0, Aside::Change(0..old.len()))] }
+    }
+
     /// Compares the formatting and the addresses of equal tokens, of which the first has the index `at` in the new text.
     fn compare_formatting<'t>(&mut self, old: &[Token<'t>], new: &[Token<'t>], mut at: usize, addresses: &mut addresses::Finder<'_, 't>) {
         let mut rest = (old, new);
@@ -142,6 +147,7 @@ fn style_name(mark: &InlineMark) -> Option<&'static str> {
         InlineMark::Strike => "struck out",
         InlineMark::Code => "code",
         InlineMark::Raw => "HTML",
+        InlineMark::Comment => "an HTML comment",
         InlineMark::Tag("sub") => "subscript",
         InlineMark::Tag("sup") => "superscript",
         InlineMark::Tag(_) => "a key",

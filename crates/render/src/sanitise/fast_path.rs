@@ -11,9 +11,9 @@ const VOID: [&str; 4] = ["br", "hr", "img", "input"];
 /// Returns true if the HTML is certainly clean. False means that it needs the full sanitiser.
 pub fn is_clean(html: &str) -> bool {
     let (mut open, mut rest) = (Vec::new(), html);
-    while let Some((_, tag)) = rest.split_once('<') {
+    while let Some((_, tag)) = split(rest, b'<') {
         // The writer escapes `>` in attributes.
-        let Some((tag, behind)) = tag.split_once('>') else { return false };
+        let Some((tag, behind)) = split(tag, b'>') else { return false };
         rest = behind;
         if let Some(name) = tag.strip_prefix('/') {
             if open.pop() != Some(name) {
@@ -21,8 +21,8 @@ pub fn is_clean(html: &str) -> bool {
             }
             continue;
         }
-        let (name, attributes) = tag.split_once(' ').map_or((tag, ""), |(name, attributes)| (name, attributes));
-        if TAGS.binary_search(&name).is_err() || !are_attributes_clean(name, attributes) {
+        let (name, attributes) = split(tag, b' ').unwrap_or((tag, ""));
+        if !TAGS.contains(&name) || !are_attributes_clean(name, attributes) {
             return false;
         }
         if !VOID.contains(&name) {
@@ -32,11 +32,17 @@ pub fn is_clean(html: &str) -> bool {
     open.is_empty()
 }
 
+/// Like `split_once`, whose searcher takes longer to set up than these few bytes take to read.
+fn split(text: &str, sign: u8) -> Option<(&str, &str)> {
+    let at = text.bytes().position(|byte| byte == sign)?;
+    Some((&text[..at], &text[at + 1..]))
+}
+
 /// Returns whether all attributes are allowed and written as `key="value"`, separated by single spaces.
 fn are_attributes_clean(element: &str, mut attributes: &str) -> bool {
     while !attributes.is_empty() {
-        let Some((key, behind)) = attributes.split_once("=\"") else { return false };
-        let Some((value, behind)) = behind.split_once('"') else { return false };
+        let Some((key, behind)) = split(attributes, b'=') else { return false };
+        let Some((value, behind)) = behind.strip_prefix('"').and_then(|quoted| split(quoted, b'"')) else { return false };
         if !is_allowed(element, key, value) || (key == "href" && !is_unambiguous(value)) {
             return false;
         }

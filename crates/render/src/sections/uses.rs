@@ -31,6 +31,8 @@ pub struct ScannedHeading {
     pub id: Option<String>,
     /// The start of its line.
     pub start: usize,
+    /// The start of what stands under it.
+    pub end: usize,
 }
 
 /// A reference to a definition elsewhere in the text.
@@ -41,9 +43,11 @@ enum Use {
     Note(String),
 }
 
-/// What the scan collects from the parser.
+/// Collects a scan from the parser's events, which a tree can be built from at the same time.
 #[derive(Default)]
-struct RawScan {
+pub struct Scanner {
+    /// The heading that is being read.
+    heading: Option<ScannedHeading>,
     headings: Vec<ScannedHeading>,
     uses: Vec<(usize, Use)>,
     /// The outermost footnotes in order, so that each byte is read once however deeply they nest.
@@ -54,38 +58,46 @@ struct RawScan {
 }
 
 pub fn scan(text: &str) -> Scan {
-    let mut seen = RawScan::default();
-    let mut heading: Option<ScannedHeading> = None;
-    let mut events = Events::new(text);
+    let (mut scanner, mut events) = (Scanner::default(), Events::new(text));
     while let Some((event, span)) = events.next() {
-        match &event {
+        scanner.observe(text, &events, &event, &span);
+    }
+    scanner.finish(text)
+}
+
+impl Scanner {
+    pub fn observe(&mut self, text: &str, events: &Events<'_>, event: &Event<'_>, span: &Range<usize>) {
+        match event {
             Event::Start(Tag::Heading { level, id, .. }) => {
-                let id = id.as_deref().map(str::to_owned);
-                heading = Some(ScannedHeading { level: *level as u8, text: String::new(), id, start: line_start(text, span.start) });
+                let (id, start) = (id.as_deref().map(str::to_owned), line_start(text, span.start));
+                self.heading = Some(ScannedHeading { level: *level as u8, text: String::new(), id, start, end: span.end });
             }
-            Event::End(TagEnd::Heading(_)) => seen.headings.extend(heading.take().map(ScannedHeading::finished)),
+            Event::End(TagEnd::Heading(_)) => self.headings.extend(self.heading.take().map(ScannedHeading::finished)),
             Event::Start(Tag::Link { link_type, id, .. } | Tag::Image { link_type, id, .. }) if is_reference(*link_type) => {
-                seen.uses.extend(events.definition(id).map(|definition| (span.start, Use::Link(definition))));
+                self.uses.extend(events.definition(id).map(|definition| (span.start, Use::Link(definition))));
             }
-            Event::FootnoteReference(label) => seen.uses.push((span.start, Use::Note(label.to_lowercase()))),
+            Event::FootnoteReference(label) => self.uses.push((span.start, Use::Note(label.to_lowercase()))),
             Event::Start(Tag::FootnoteDefinition(label)) => {
-                if seen.notes.last().is_none_or(|outer| outer.end <= span.start) {
-                    seen.notes.push(span.clone());
+                if self.notes.last().is_none_or(|outer| outer.end <= span.start) {
+                    self.notes.push(span.clone());
                 }
-                seen.labels.entry(label.to_lowercase()).or_default().insert(seen.notes.len() - 1);
+                self.labels.entry(label.to_lowercase()).or_default().insert(self.notes.len() - 1);
             }
             Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) if info.split_whitespace().next() == Some("architecture") => {
-                seen.architecture.push(span.clone());
+                self.architecture.push(span.clone());
             }
             _ => {}
         }
-        if let (Some(heading), Some(words)) = (&mut heading, plain_text(&event)) {
+        if let (Some(heading), Some(words)) = (&mut self.heading, plain_text(event)) {
             heading.text.push_str(words);
         }
     }
-    seen.uses.sort_by_key(|&(at, _)| at);
-    let uses = Definitions::new(text, &seen).resolve(&seen.uses);
-    Scan { uses, architecture: digest(text, &seen.architecture), headings: seen.headings }
+
+    pub fn finish(mut self, text: &str) -> Scan {
+        self.uses.sort_by_key(|&(at, _)| at);
+        let uses = Definitions::new(text, &self).resolve(&self.uses);
+        Scan { uses, architecture: digest(text, &self.architecture), headings: self.headings }
+    }
 }
 
 impl Scan {
@@ -110,7 +122,7 @@ struct Definitions {
 }
 
 impl Definitions {
-    fn new(text: &str, seen: &RawScan) -> Self {
+    fn new(text: &str, seen: &Scanner) -> Self {
         let mut links = HashMap::new();
         for (_, used) in &seen.uses {
             if let Use::Link(definition) = used {

@@ -25,6 +25,8 @@ pub(super) struct Builder<'a> {
     /// One entry for each start event that has not ended yet.
     opened: Vec<Opened>,
     pub(super) marks: MarkStack,
+    /// Whether an HTML comment goes on in the next line.
+    pub(super) in_comment: bool,
     slugs: Slugs,
     notes: HashMap<String, usize>,
     headings: Vec<Heading>,
@@ -74,6 +76,7 @@ impl<'a> Builder<'a> {
             stack: vec![root],
             opened: Vec::new(),
             marks: MarkStack::default(),
+            in_comment: false,
             slugs: Slugs::default(),
             notes: HashMap::new(),
             headings: Vec::new(),
@@ -94,6 +97,8 @@ impl<'a> Builder<'a> {
             match event {
                 Event::Start(tag) => self.start(tag, span),
                 Event::End(end) => self.end(end),
+                // The indentation of an HTML block comes as text, which must not open a block of its own.
+                Event::Text(_) if matches!(self.opened.last(), Some(Opened::Html)) && !self.top().is_leaf() => {}
                 inline => self.inline(inline, span),
             }
         }

@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 use std::ops::Range;
-use std::rc::Rc;
+use std::sync::Arc;
 
 use model::picture::PictureName;
 use pulldown_cmark::{CowStr, Event, Tag};
@@ -86,7 +86,7 @@ impl<'a> Builder<'a> {
     pub(super) fn end_picture(&mut self, runs: usize, picture: Picture) {
         let at = picture.span.start;
         let alt = self.leaf(|| BlockKind::Plain, at).runs.drain(runs..).map(|run| run.plain_text()).collect();
-        self.add(Inline::Picture(Picture { alt, ..picture }), at);
+        self.add(Inline::Picture(Box::new(Picture { alt, ..picture })), at);
     }
 
     /// Adds the source at `span` as text, extending the previous run if it is contiguous.
@@ -97,7 +97,7 @@ impl<'a> Builder<'a> {
         if let Some(Run { content: Inline::Text(last), marks: same }) = block.runs.last_mut()
             && last.exact
             && last.span.end == span.start
-            && Rc::ptr_eq(same, &marks)
+            && Arc::ptr_eq(same, &marks)
         {
             last.span.end = span.end;
             last.displayed = Cow::Borrowed(&source[last.span.clone()]);
@@ -169,7 +169,7 @@ impl Run<'_> {
     }
 
     /// Returns the run as plain text.
-    fn plain_text(&self) -> String {
+    pub fn plain_text(&self) -> String {
         match &self.content {
             Inline::Text(text) => text.displayed.to_string(),
             Inline::Picture(picture) => picture.alt.clone(),

@@ -1,6 +1,6 @@
 //! The inline formatting that is open while a text is parsed.
 
-use std::rc::Rc;
+use std::sync::Arc;
 
 use super::{InlineMark, Marks};
 
@@ -12,6 +12,8 @@ const MAX_DEPTH: usize = 16;
 pub struct MarkStack {
     stack: Vec<(InlineMark, bool)>,
     shared: Option<Marks>,
+    /// Most runs have no marks, and share this instead of allocating.
+    none: Option<Marks>,
 }
 
 impl MarkStack {
@@ -63,6 +65,7 @@ impl MarkStack {
     /// Returns the marks for the next run.
     pub fn current(&mut self) -> Marks {
         let stack = &self.stack;
-        Rc::clone(self.shared.get_or_insert_with(|| stack.iter().map(|(mark, _)| mark.clone()).collect()))
+        let shared = if stack.is_empty() { &mut self.none } else { &mut self.shared };
+        Arc::clone(shared.get_or_insert_with(|| stack.iter().map(|(mark, _)| mark.clone()).collect()))
     }
 }

@@ -10,6 +10,8 @@ pub fn is_rtl(block: &Block<'_>) -> Option<bool> {
         return Some(false);
     }
     let own = block.runs.iter().find_map(|run| match &run.content {
+        // Most text is ASCII, which needs no look-up in Unicode's tables.
+        Inline::Text(text) if starts_with_ascii_letter(&text.displayed) => Some(false),
         Inline::Text(text) => match get_base_direction_full(text.displayed.as_ref()) {
             Direction::Mixed => None,
             direction => Some(direction == Direction::Rtl),
@@ -17,4 +19,8 @@ pub fn is_rtl(block: &Block<'_>) -> Option<bool> {
         _ => None,
     });
     own.or_else(|| block.blocks.iter().find_map(is_rtl))
+}
+
+fn starts_with_ascii_letter(text: &str) -> bool {
+    text.bytes().find(|byte| byte.is_ascii_alphabetic() || !byte.is_ascii()).is_some_and(|byte| byte.is_ascii())
 }

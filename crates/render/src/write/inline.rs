@@ -78,9 +78,9 @@ impl Writer<'_, '_> {
     /// Writes a text's source offsets as attributes.
     pub(super) fn offsets(&mut self, text: &TextSpan<'_>) {
         let Some(units) = self.units else { return };
-        let _ = write!(self.out, " data-s=\"{}\"", units.at(text.span.start));
+        self.number(" data-s=\"", units.at(text.span.start), "\"");
         if !text.exact {
-            let _ = write!(self.out, " data-e=\"{}\"", units.at(text.span.end));
+            self.number(" data-e=\"", units.at(text.span.end), "\"");
         }
     }
 
@@ -115,7 +115,7 @@ impl Writer<'_, '_> {
             InlineMark::Code => self.out.push_str("<code>"),
             InlineMark::Maths { display: false } => self.out.push_str("<span class=\"maths\">"),
             InlineMark::Maths { display: true } => self.out.push_str("<span class=\"maths display\">"),
-            InlineMark::Raw => self.out.push_str("<span class=\"raw\">"),
+            InlineMark::Raw | InlineMark::Comment => self.out.push_str("<span class=\"raw\">"),
             InlineMark::Tag(tag) => {
                 let _ = write!(self.out, "<{tag}>");
             }
@@ -158,7 +158,7 @@ impl Writer<'_, '_> {
             InlineMark::Strong => self.out.push_str("</strong>"),
             InlineMark::Strike => self.out.push_str("</s>"),
             InlineMark::Code => self.out.push_str("</code>"),
-            InlineMark::Maths { .. } | InlineMark::Raw | InlineMark::Image(_) => self.out.push_str("</span>"),
+            InlineMark::Maths { .. } | InlineMark::Raw | InlineMark::Comment | InlineMark::Image(_) => self.out.push_str("</span>"),
             InlineMark::Tag(tag) => {
                 let _ = write!(self.out, "</{tag}>");
             }

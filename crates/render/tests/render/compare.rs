@@ -141,12 +141,12 @@ fn unchanged_blocks_are_folded_except_next_to_a_change_and_its_heading() {
     };
     let html = rendered_diff(&text("slow"), &text("fast"));
     let (folded, seen) = html.split_once("</details>").unwrap();
-    assert!(folded.starts_with("<details class=\"same\"><summary>4 unchanged parts</summary><h1 id=\"s-title\">Title"), "{html}");
+    assert!(folded.starts_with("<details class=\"same\"><summary>1 unchanged section: Title</summary><h1 id=\"s-title\">Title"), "{html}");
     assert!(folded.ends_with("<p>Paragraph 3.</p>") && seen.starts_with("<h2 id=\"s-store\">Store"), "{html}");
     assert!(seen.contains("</h2><p>Paragraph 4.</p><p>Paragraph 5.</p><p>The ledger is <del"), "{html}");
     let rest = "<p>Paragraph 7.</p><p>Paragraph 8.</p><p>Paragraph 9.</p></details>";
     assert!(
-        seen.ends_with(&format!("</p><p>Paragraph 6.</p><details class=\"same\"><summary>3 unchanged parts</summary>{rest}")),
+        seen.ends_with(&format!("</p><p>Paragraph 6.</p><details class=\"same\"><summary>3 unchanged paragraphs</summary>{rest}")),
         "{html}"
     );
 }

@@ -37,7 +37,7 @@ const ATTRIBUTES: [&str; 20] = [
     "value",
 ];
 
-const TAGS: [&str; 34] = [
+const TAGS: [&str; 35] = [
     "a",
     "blockquote",
     "br",
@@ -57,6 +57,7 @@ const TAGS: [&str; 34] = [
     "ins",
     "kbd",
     "li",
+    "mark",
     "ol",
     "p",
     "pre",
@@ -214,7 +215,7 @@ pub fn words_without_deleted(html: &str) -> Vec<String> {
             Piece::Open(name, _) if VOID.contains(&name.as_str()) => {}
             Piece::Open(name, attributes) => {
                 let has = |class: &str| attributes.iter().any(|(key, value)| key == "class" && value.split(' ').any(|one| one == class));
-                let is_fold_summary = std::mem::replace(&mut in_fold, has("same"));
+                let is_fold_summary = std::mem::replace(&mut in_fold, has("same") || name == "details" && has("raw"));
                 omitted.push(omitted.last() == Some(&true) || name == "del" || has("diff-note") || has("unseen") || is_fold_summary);
             }
             Piece::Close(_) => drop(omitted.pop()),

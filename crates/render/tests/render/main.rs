@@ -2,13 +2,16 @@
 
 use model::diff::{DiffMode, SectionChange};
 use proptest::prelude::*;
-use proptest::test_runner::FileFailurePersistence;
+use proptest::test_runner::{FileFailurePersistence, RngSeed};
 use render::{KnownDesigns, TextEdit};
 
 mod addresses;
 mod compare;
 mod corpus;
 mod edited_design;
+mod excerpts;
+mod folds;
+mod for_review;
 mod growth;
 mod hostile;
 mod html;
@@ -19,10 +22,12 @@ mod mentions;
 mod merge;
 mod names;
 mod one_word;
+mod outline;
 mod samples;
 mod sections;
 mod structure;
 mod terms;
+mod text_map;
 mod whole_designs;
 
 /// Everything that the renderer treats specially.
@@ -69,6 +74,8 @@ const PIECES: &[&str] = &[
     "<br>",
     "<script>",
     "<!-- c -->",
+    "<!--\n\nlong\n\n",
+    "-->",
     "<div>\n",
     "&amp;",
     "&#x27;",
@@ -116,6 +123,22 @@ fn edited_text() -> impl Strategy<Value = (String, String)> {
         }
         (from.concat(), to.concat())
     })
+}
+
+/// The same cases in every run.
+fn seeded() -> ProptestConfig {
+    ProptestConfig { rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::default() }
+}
+
+/// Returns the UTF-16 range of a passage's first occurrence.
+#[track_caller]
+fn range_of(text: &str, passage: &str) -> (u32, u32) {
+    let at = text.find(passage).unwrap_or_else(|| panic!("{passage:?} in {text:?}"));
+    (length(&text[..at]), length(&text[..at + passage.len()]))
+}
+
+fn length(text: &str) -> u32 {
+    text.encode_utf16().count().try_into().unwrap()
 }
 
 fn utf16(text: &str) -> Vec<u16> {

@@ -42,6 +42,13 @@ impl<By> Change<By> {
         Ok(())
     }
 
+    /// Marks these people's entries for answers that were sent together as done.
+    pub async fn end_answers(&mut self, proposal: ProposalId, people: &[AccountId]) -> Result<()> {
+        let changed = db::inbox::end_answers(&mut self.tx, proposal, people, self.at).await?;
+        self.inboxes_changed(changed);
+        Ok(())
+    }
+
     /// Makes the review requests in inboxes match the people that the proposal now waits for.
     pub async fn sync_review_requests(&mut self, proposal: ProposalId, actor: Option<AccountId>) -> Result<()> {
         let changed = db::inbox::sync_review_requests(&mut self.tx, proposal, actor, self.at).await?;

@@ -3,4 +3,6 @@
 mod decide;
 mod drafts;
 mod locate;
+mod replace;
 mod save;
+mod validate;

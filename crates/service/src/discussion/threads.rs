@@ -1,22 +1,26 @@
 //! Threads and their comments.
 
+use db::comments::CommentRow;
 use db::threads::ThreadRow;
 use model::account::Caller;
-use model::ids::{AccountId, CommentId, ThreadId};
+use model::ids::{AccountId, CommentId, ProposalId, ThreadId};
 use model::role::Permission;
 
 use crate::access::Grant;
 use crate::{Error, Result, Service};
 
+mod answers;
 mod assign;
 pub(crate) mod drafts;
 mod edit;
 pub(crate) mod list;
 pub(crate) mod locate;
-mod mentions;
+pub(crate) mod mentions;
+mod places;
+pub(crate) mod publish;
 mod react;
 pub(crate) mod replies;
-mod resolve;
+pub(crate) mod resolve;
 pub(crate) mod start;
 
 /// Per proposal. No one could read more, and an unbounded list could be used to overload a page.
@@ -26,6 +30,16 @@ pub(crate) const MAX_OPEN_THREADS: i64 = 500;
 const MAX_COMMENTS: i64 = 500;
 
 impl Service {
+    /// Returns a proposal's threads with the caller's draft threads, and the caller's draft comments.
+    async fn visible_threads(&self, caller: &Caller, proposal: ProposalId) -> Result<(Vec<ThreadRow>, Vec<CommentRow>)> {
+        let mut rows = db::threads::list_by_proposal(&self.db, proposal, MAX_OPEN_THREADS).await?;
+        let (mut draft_threads, draft_comments) = db::drafts::list(&self.db, proposal, caller.account).await?;
+        // A thread that is published or made a draft between the two queries can appear in both.
+        draft_threads.retain(|draft| rows.iter().all(|row| row.id != draft.id));
+        rows.extend(draft_threads);
+        Ok((rows, draft_comments))
+    }
+
     pub(crate) async fn authorize_thread(&self, caller: &Caller, thread: ThreadId, permission: Permission) -> Result<(Grant, ThreadRow)> {
         self.authorize_in_thread(caller, thread, permission, "thread").await
     }

@@ -10,10 +10,9 @@ use api::proposals::{CloseProposal, MergeProposal, SendForReview};
 use api::reviews::SubmitReview;
 use async_trait::async_trait;
 use model::account::Caller;
-use model::design::NewDesignIds;
 use model::ids::ProposalId;
 use model::mailing::EmailPreference;
-use model::request::Party;
+use model::request::ReadingList;
 use model::review::Verdict;
 use model::role::Role;
 use rooms::{ServerEdit, TextChange};
@@ -35,6 +34,18 @@ struct SampleMembers<'a> {
     author: Caller,
     /// An editor who reviews.
     reviewer: Caller,
+}
+
+impl SampleMembers<'_> {
+    /// Returns a request to the reviewer and the admin.
+    fn request(&self, proposal: ProposalId) -> SendForReview {
+        let reviewers = vec![self.reviewer.account.into(), self.admin.account.into()];
+        SendForReview { proposal, reviewers, due: None, editorial: false, note: String::new(), sections: Vec::new() }
+    }
+}
+
+fn review(proposal: ProposalId, revision: i32, verdict: Verdict, summary: &str) -> SubmitReview {
+    SubmitReview { proposal, revision, verdict, summary: summary.into(), sent: None, resolve_own: false }
 }
 
 #[async_trait]
@@ -76,7 +87,14 @@ impl Service {
         let created = self.import_design(&members.author, SLUG, import).await?;
         match design.stage {
             SampleStage::Draft => self.sample_threads(members, created.proposal, design.threads).await,
-            SampleStage::InReview { summary } => self.sample_review_under_way(members, &created, design, summary).await,
+            SampleStage::InReview { summary, note, sections } => {
+                self.sample_first_round(members, created.proposal, design, summary).await?;
+                let sections = sections.iter().map(|path| path.iter().map(|heading| (*heading).into()).collect()).collect();
+                let sections = vec![ReadingList { who: members.admin.account.into(), sections }];
+                self.handle(&members.author, SendForReview { note: note.into(), sections, ..members.request(created.proposal) })
+                    .await
+                    .map(drop)
+            }
             SampleStage::Approved { summary } => {
                 self.sample_threads(members, created.proposal, design.threads).await?;
                 self.sample_approval(members, created.proposal, summary).await.map(drop)
@@ -104,46 +122,24 @@ impl Service {
         }
     }
 
-    /// A first revision with changes requested, and a second one that waits for the host.
-    async fn sample_review_under_way(
+    /// A first revision with changes requested, and the text of the second.
+    async fn sample_first_round(
         &self,
         members: &SampleMembers<'_>,
-        created: &NewDesignIds,
+        proposal: ProposalId,
         design: &SampleDesign,
         summary: &str,
     ) -> Result<()> {
-        let reviewers: Vec<Party> = vec![members.reviewer.account.into(), members.admin.account.into()];
-        let first = self
-            .handle(
-                &members.author,
-                SendForReview { proposal: created.proposal, reviewers: reviewers.clone(), due: None, editorial: false },
-            )
-            .await?;
-        self.handle(
-            &members.reviewer,
-            SubmitReview {
-                proposal: created.proposal,
-                revision: first,
-                verdict: Verdict::RequestChanges,
-                summary: summary.into(),
-                sent: None,
-            },
-        )
-        .await?;
-        self.sample_text(members, created.proposal, design.newest()).await?;
-        self.sample_threads(members, created.proposal, design.threads).await?;
-        self.handle(&members.author, SendForReview { proposal: created.proposal, reviewers, due: None, editorial: false }).await.map(drop)
+        let revision = self.handle(&members.author, members.request(proposal)).await?;
+        self.handle(&members.reviewer, review(proposal, revision, Verdict::RequestChanges, summary)).await?;
+        self.sample_text(members, proposal, design.newest()).await?;
+        self.sample_threads(members, proposal, design.threads).await
     }
 
     async fn sample_approval(&self, members: &SampleMembers<'_>, proposal: ProposalId, summary: &str) -> Result<i32> {
-        let revision = self
-            .handle(
-                &members.author,
-                SendForReview { proposal, reviewers: vec![Party::from(members.reviewer.account)], due: None, editorial: false },
-            )
-            .await?;
-        self.handle(&members.reviewer, SubmitReview { proposal, revision, verdict: Verdict::Approve, summary: summary.into(), sent: None })
-            .await?;
+        let request = SendForReview { reviewers: vec![members.reviewer.account.into()], ..members.request(proposal) };
+        let revision = self.handle(&members.author, request).await?;
+        self.handle(&members.reviewer, review(proposal, revision, Verdict::Approve, summary)).await?;
         Ok(revision)
     }
 

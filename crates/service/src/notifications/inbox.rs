@@ -120,8 +120,8 @@ pub(crate) fn inbox_item(entry: InboxRow) -> InboxItem {
     let design = format!("/teams/{}/designs/{}", entry.slug, entry.design);
     let page = match entry.detail.within {
         Some(MentionContext::State) => format!("{design}/history"),
-        Some(_) => format!("{design}/proposals/{}/review", entry.proposal),
-        None => format!("{design}/proposals/{}/{}", entry.proposal, entry.reason.tab()),
+        None if entry.detail.answers.is_none() => format!("{design}/proposals/{}/{}", entry.proposal, entry.reason.tab()),
+        _ => format!("{design}/proposals/{}/review", entry.proposal),
     };
     let link = entry.thread.map_or_else(|| page.clone(), |thread| format!("{page}?thread={thread}"));
     InboxItem {

@@ -26,6 +26,8 @@ pub(crate) enum Cost {
     Analysis,
     /// Comments and suggestions.
     Comment,
+    /// Outlines and the places of threads, which a page asks for after every pause in typing.
+    Placement,
 }
 
 impl Cost {
@@ -35,6 +37,7 @@ impl Cost {
             Self::Search => (600.0, 10.0),
             Self::Analysis => (300.0, 2.0),
             Self::Comment => (1_200.0, 4.0),
+            Self::Placement => (1_200.0, 10.0),
         }
     }
 }
@@ -49,7 +52,7 @@ struct Usage {
     requests: Arc<Semaphore>,
     sockets: Arc<Semaphore>,
     /// For each cost, what was used of its allowance, and when that was.
-    used: [(f64, OffsetDateTime); 3],
+    used: [(f64, OffsetDateTime); 4],
 }
 
 impl AccountLimits {
@@ -58,7 +61,7 @@ impl AccountLimits {
         read(all.entry(account).or_insert_with(|| Usage {
             requests: Arc::new(Semaphore::new(CONCURRENT_REQUESTS)),
             sockets: Arc::new(Semaphore::new(EVENT_SOCKETS)),
-            used: [(0.0, OffsetDateTime::UNIX_EPOCH); 3],
+            used: [(0.0, OffsetDateTime::UNIX_EPOCH); 4],
         }))
     }
 
@@ -113,9 +116,9 @@ mod tests {
     fn each_cost_has_its_own_burst_and_refills() {
         let (limits, account, now) = (AccountLimits::default(), AccountId(uuid::Uuid::nil()), OffsetDateTime::UNIX_EPOCH);
         let allowed = |cost, at| (0..2_000).take_while(|_| limits.take(account, cost, at)).count();
-        let costs = [Cost::Search, Cost::Analysis, Cost::Comment];
-        assert_eq!(costs.map(|cost| allowed(cost, now)), [600, 300, 1_200]);
+        let costs = [Cost::Search, Cost::Analysis, Cost::Comment, Cost::Placement];
+        assert_eq!(costs.map(|cost| allowed(cost, now)), [600, 300, 1_200, 1_200]);
         limits.forget_idle(now);
-        assert_eq!(costs.map(|cost| allowed(cost, now + Duration::SECOND)), [10, 2, 4]);
+        assert_eq!(costs.map(|cost| allowed(cost, now + Duration::SECOND)), [10, 2, 4, 10]);
     }
 }

@@ -18,6 +18,7 @@ use super::practices::with_evidence_links;
 use crate::blocking::run_cpu;
 use crate::input::keyset;
 use crate::library::references::referenced_numbers;
+use crate::writing::texts::Audience;
 use crate::{Error, Handle, Result, Service};
 
 const PAGE_SIZE: i64 = 50;
@@ -68,7 +69,7 @@ impl Handle<GetDecision> for Service {
             content_hash: data_encoding::HEXLOWER.encode(&row.content_hash),
             authors: row.authors,
             suggesters: row.suggesters,
-            text: self.texts.render(row.text, None, known_designs).await?,
+            text: self.texts.render(row.text, None, Audience::Readers, known_designs).await?,
             changes,
             architecture,
             state: current.state,

@@ -19,8 +19,6 @@ pub(crate) struct GateInput {
     pub facts: GateFacts,
     /// The reviews behind `facts.given`, in the same order.
     pub reviews: Vec<db::reviews::ReviewRow>,
-    /// The due date for reviews of the newest revision.
-    pub due: Option<String>,
     /// The senders behind `facts.returned_by`.
     pub senders: Vec<db::returned_edits::Sender>,
 }
@@ -77,7 +75,7 @@ pub(crate) async fn load_gate_input(
         base: context.base,
         version: context.version,
     };
-    Ok(GateInput { facts, reviews, due: context.due.map(|due| due.to_string()), senders })
+    Ok(GateInput { facts, reviews, senders })
 }
 
 /// Loads the gate's input as if the live text equalled the newest revision, without reading the live text.

@@ -1,6 +1,6 @@
 //! Reviews and the gate: their port, and publishing a review.
 
-use api::reviews::{GetGate, GetReviewBoard, SubmitReview};
+use api::reviews::{GetGate, SubmitReview};
 use async_trait::async_trait;
 use db::context::ProposalContext;
 use db::inbox::DoneFilter;
@@ -9,16 +9,15 @@ use model::gate::{Gate, RequirementName};
 use model::ids::{AccountId, ProposalId, ReviewId};
 use model::inbox::{InboxDetail, InboxReason, MentionContext};
 use model::proposal::ProposalState;
-use model::review::{ReviewBoard, Verdict};
+use model::review::Verdict;
 use model::role::Permission;
 use platform::clock::fresh_id;
 use sqlx::{PgConnection, PgExecutor};
 
 use crate::access::Grant;
-use crate::discussion::mentions::find_mentionables;
-use crate::discussion::threads::drafts::publish_drafts;
+use crate::discussion::threads::publish::publish_drafts;
+use crate::discussion::threads::resolve::resolve_own_points;
 use crate::input::markdown_fields;
-use crate::library::references::referenced_numbers;
 use crate::{Error, Handle, Result, Service};
 
 mod after_restore;
@@ -27,6 +26,7 @@ mod carry_forward;
 mod decline;
 mod incoming;
 mod overrides;
+mod request_note;
 mod viewed;
 mod withdraw;
 
@@ -41,26 +41,8 @@ struct NewVerdict<'a> {
     summary: &'a str,
     /// The revision whose approval this one repeats.
     carried_from: Option<i32>,
-}
-
-#[async_trait]
-impl Handle<GetReviewBoard> for Service {
-    async fn handle(&self, caller: &Caller, GetReviewBoard { proposal }: GetReviewBoard) -> Result<ReviewBoard> {
-        let grant = self.authorize_proposal(caller, proposal, Permission::Read).await?;
-        let (team, shares) = (grant.team, self.load_shares(grant, proposal).await?);
-        let gate_input = self.current_gate_input(proposal).await?;
-        let summaries: String = gate_input.reviews.iter().flat_map(|review| [review.summary.as_str(), "\n"]).collect();
-        let names = (
-            self.known_designs(team, referenced_numbers([summaries.as_str()])).await?,
-            find_mentionables(&self.db, team, &summaries).await?,
-        );
-        let arrived = self.incoming_changes(proposal, &gate_input).await?;
-        let requested = db::reviews::list_requests(&self.db, proposal).await?;
-        let pending_turns = db::inbox::list_open_turns(&self.db, proposal).await?.into_iter().map(board::pending_turn).collect();
-        let returned = after_restore::returned_text(&gate_input.senders).filter(|_| grant.role.may(Permission::Administer));
-        let board = board::build(gate_input, requested, names, caller).await?;
-        Ok(ReviewBoard { owed: pending_turns, arrived, shares, returned, ..board })
-    }
+    /// Whether an approval also resolves the reviewer's open points.
+    resolve_own: bool,
 }
 
 #[async_trait]
@@ -73,21 +55,22 @@ impl Handle<GetGate> for Service {
 
 #[async_trait]
 impl Handle<SubmitReview> for Service {
-    async fn handle(&self, caller: &Caller, SubmitReview { proposal, revision, verdict, summary, sent }: SubmitReview) -> Result<ReviewId> {
+    async fn handle(&self, caller: &Caller, review: SubmitReview) -> Result<ReviewId> {
+        let SubmitReview { proposal, revision, verdict, summary, sent, resolve_own } = review;
         if let Some(sent) = sent {
             self.require_same_revision(caller, proposal, revision, sent).await?;
         }
         let permission = if verdict == Verdict::Comment { Permission::Discuss } else { Permission::Judge };
         let grant = self.authorize_proposal(caller, proposal, permission).await?;
         let summary = markdown_fields::optional("summary", &summary)?;
-        self.publish_review(caller, grant, proposal, NewVerdict { revision, verdict, summary, carried_from: None }).await
+        self.publish_review(caller, grant, proposal, NewVerdict { revision, verdict, summary, carried_from: None, resolve_own }).await
     }
 }
 
 impl Service {
     /// Publishes a verdict together with the caller's drafts.
     async fn publish_review(&self, caller: &Caller, grant: Grant, proposal: ProposalId, new: NewVerdict<'_>) -> Result<ReviewId> {
-        let NewVerdict { revision, verdict, summary, carried_from } = new;
+        let NewVerdict { revision, verdict, summary, carried_from, resolve_own } = new;
         let (mut change, context) = self.change_proposal(grant, proposal).await?;
         let newest = require_reviewable(&mut change.tx, caller, &context, revision).await?;
         let (id, by, at) = (ReviewId(fresh_id()), caller.account, change.at);
@@ -97,12 +80,16 @@ impl Service {
             // The admin who overrode earlier objections has not seen this one.
             db::overrides::delete(&mut change.tx, proposal, RequirementName::NoChangesRequested).await?;
         }
+        if resolve_own && verdict == Verdict::Approve {
+            resolve_own_points(&mut change, proposal).await?;
+        }
         let authors = other_authors(&mut change.tx, &context, newest.seq, by).await?;
         let unread = db::inbox::fold_feedback(&mut change.tx, proposal, by, &authors, at).await?;
         let drafts = publish_drafts(&mut change, caller, &context, &authors).await?;
         let mentions =
             DoneFilter { account: Some(by), reason: Some(InboxReason::Mentioned), proposal: Some(proposal), ..DoneFilter::default() };
         change.clear_notifications(mentions).await?;
+        change.end_answers(proposal, &[by]).await?;
         change.sync_review_requests(proposal, Some(by)).await?;
         change.notify_named(proposal, MentionContext::Review, summary, &authors).await?;
         let nonzero = |count: usize| Some(count).filter(|count| *count > 0);

@@ -1,14 +1,14 @@
 //! "Send for review": creates a revision and requests reviews.
 
 use api::proposals::{CompareSides, SendForReview};
+use api::threads::PlaceThreads;
 use async_trait::async_trait;
 use db::context::ProposalContext;
 use db::inbox::DoneFilter;
 use model::account::Caller;
 use model::diff::DiffMode;
-use model::ids::{AccountId, ProposalId, TeamId};
+use model::ids::{AccountId, ProposalId};
 use model::inbox::{InboxDetail, InboxReason};
-use model::request::Party;
 use model::revision::ComparisonSide;
 use model::role::Permission;
 use model::section::Section;
@@ -19,6 +19,8 @@ use self::architecture::ArchitectureSummary;
 use crate::blocking::run_cpu;
 use crate::change::Change;
 use crate::discussion::mentions::MentionGroup;
+use crate::discussion::threads::publish::publish_answers;
+use crate::input::markdown_fields;
 use crate::library::history::Event;
 use crate::{Error, Handle, Result, Service};
 
@@ -26,11 +28,10 @@ mod architecture;
 mod due;
 mod mentions;
 mod requests;
+mod reviewers;
+mod wishes;
 
 pub(crate) use requests::ask_owners;
-
-/// Reviewers per request; more is a mistake or a mailing list.
-const MAX_REVIEWERS: usize = 100;
 
 /// How often the text is read if a version is accepted between reading and locking. Merges are not frequent enough to need more.
 const MAX_ATTEMPTS: usize = 3;
@@ -47,9 +48,12 @@ struct RevisionDraft {
 
 #[async_trait]
 impl Handle<SendForReview> for Service {
-    async fn handle(&self, caller: &Caller, SendForReview { proposal, reviewers, due, editorial }: SendForReview) -> Result<i32> {
+    async fn handle(&self, caller: &Caller, request: SendForReview) -> Result<i32> {
+        let SendForReview { proposal, reviewers, due, editorial, note, sections } = request;
         let grant = self.authorize_proposal(caller, proposal, Permission::Write).await?;
         let reviewers = self.validate_reviewers(grant.team, proposal, reviewers).await?;
+        let note = markdown_fields::optional("note", &note)?;
+        wishes::validate_sections(&sections)?;
         for _ in 0..MAX_ATTEMPTS {
             let draft = self.draft_revision(proposal).await?;
             let (mut change, context) = self.change_proposal(grant, proposal).await?;
@@ -57,8 +61,9 @@ impl Handle<SendForReview> for Service {
                 // An accepted version arrived after the text was read.
                 continue;
             }
+            let was_waiting = !db::review_requests::list_awaited(&mut *change.tx, proposal).await?.is_empty();
             let (number, is_new) = insert_or_find(&mut change, &context, &draft, editorial).await?;
-            let due = due::set(&mut change, &context, due, is_new).await?.map(|due| due.to_string());
+            let due = due::set(&mut change, &context, due, !is_new || was_waiting).await?.map(|due| due.to_string());
             let detail =
                 InboxDetail { revision: Some(number), due, architecture: draft.architecture.changes.clone(), ..InboxDetail::default() };
             if is_new {
@@ -67,6 +72,9 @@ impl Handle<SendForReview> for Service {
             }
             requests::request(&mut change, &context, &reviewers, &draft.architecture.touched).await?;
             requests::notify_reviewers(&mut change, proposal, is_new, &detail).await?;
+            // A token leaves the drafts alone, because its owner may still be writing them.
+            let answered = if caller.token.is_none() { publish_answers(&mut change, &context, &detail).await? } else { Vec::new() };
+            wishes::save(&mut change, (proposal, number), note, &sections, answered).await?;
             change.commit().await?;
             self.precompute_comparison(caller, proposal, number);
             return Ok(number);
@@ -76,7 +84,7 @@ impl Handle<SendForReview> for Service {
 }
 
 impl Service {
-    /// Caches the comparison that most reviewers open first, so that they do not wait for a long text.
+    /// Caches the comparison that most reviewers open first and the map for its threads, so that they do not wait for a long text.
     fn precompute_comparison(&self, caller: &Caller, proposal: ProposalId, number: i32) {
         let (service, caller) = (self.clone(), caller.clone());
         let before = if number == 1 { ComparisonSide::Accepted } else { ComparisonSide::Revision(number - 1) };
@@ -85,30 +93,8 @@ impl Service {
             let _ = service
                 .handle(&caller, CompareSides { proposal, from: before, to: ComparisonSide::Revision(number), view: DiffMode::Rendered })
                 .await;
+            let _ = service.handle(&caller, PlaceThreads { proposal, from: Some(before), to: ComparisonSide::Revision(number) }).await;
         });
-    }
-
-    /// Removes duplicates, and checks that every person can review and every group has members.
-    async fn validate_reviewers(&self, team: TeamId, proposal: ProposalId, mut named: Vec<Party>) -> Result<Vec<Party>> {
-        named.sort_unstable();
-        named.dedup();
-        if named.len() > MAX_REVIEWERS {
-            return Err(Error::invalid("reviewers", "Choose at most 100 reviewers at once."));
-        }
-        let people: Vec<AccountId> = named.iter().filter_map(|party| party.person()).collect();
-        let able = db::context::filter_eligible_reviewers(&self.db, proposal, &people).await?;
-        if able.len() < people.len() {
-            let unable = "Only this team's commenters, editors and admins can review, and of a restricted design only its readers. Choose someone else, or ask an admin to change their role.";
-            return Err(Error::invalid("reviewers", unable));
-        }
-        if people.len() < named.len() {
-            let groups = db::groups::list_by_team(&self.db, team).await?;
-            let able = |group| groups.iter().any(|known| known.id == group && !known.members.is_empty());
-            if !named.iter().filter_map(|party| party.group()).all(able) {
-                return Err(Error::invalid("reviewers", "One of these groups has no members. An admin can add some under People."));
-            }
-        }
-        Ok(named)
     }
 
     /// Reads the live text and its sections. The room commits what it has received first, so the sender's last edits are included.

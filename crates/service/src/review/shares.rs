@@ -10,6 +10,7 @@ use model::account::Caller;
 use model::ids::{AccountId, ProposalId, ShareId};
 use model::mailing::Delivery;
 use model::role::Permission;
+use model::sentence::say_date;
 use model::share::{NewShare, Share, ShareKind, Shares};
 use model::team::NewLink;
 use platform::clock::fresh_id;
@@ -182,7 +183,7 @@ fn request_mail(share: &ShareRow, link: &str) -> Email {
     let request = format!("{} asks you to {} a design", share.by_name, share.kind.verb());
     let text = format!(
         "{request} on Quorum. This link works until {}, and only with a code that is sent to this address:\n\n{link}",
-        share.expires.date()
+        say_date(share.expires.date())
     );
     Email::plain(request, &text)
 }

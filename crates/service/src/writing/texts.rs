@@ -11,8 +11,15 @@ use quick_cache::{DefaultHashBuilder, OptionsBuilder, Weighter};
 use render::{Html, KnownDesigns, ModelDifference};
 use serde_json::Value;
 
+use self::maps::MapCache;
+use self::outlines::OutlineCache;
 use crate::blocking::run_cpu;
 use crate::{Error, Result};
+
+mod maps;
+mod outlines;
+
+pub(crate) use maps::HashedText;
 
 /// Decodes the stored format of an imported file, which an export restores.
 pub(crate) fn file_format(stored: Option<Value>) -> Result<FileFormat> {
@@ -24,17 +31,26 @@ pub(crate) fn export_bytes(text: String, stored: Option<Value>, as_imported: boo
     Ok(if as_imported { file_format(stored)?.restore(&text) } else { text }.into_bytes())
 }
 
-/// The size of each of the two caches: what a team of hundreds reads in a day, and small next to the rooms.
+/// The size of each cache of HTML: what a team of hundreds reads in a day, and small next to the rooms.
 const CACHE_BYTES: u64 = 64 << 20;
 
 /// Identifies a text by two keyed hashes, so no one can construct a collision. SHA-256 would take longer than everything else that a
 /// cache hit on a long text needs.
 type TextHash = [u64; 2];
 
-/// Everything that a rendering depends on: the text, and which of the designs that it refers to exist.
+/// What a text is rendered for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(crate) enum Audience {
+    Readers,
+    /// Nothing is hidden from them, not even HTML comments.
+    Reviewers,
+}
+
+/// Everything that a rendering depends on: the text, its audience, and which of the designs that it refers to exist.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct RenderKey {
     text: TextHash,
+    audience: Audience,
     known_designs: KnownDesigns,
 }
 
@@ -48,54 +64,61 @@ struct ComparisonKey {
 }
 
 #[derive(Clone, Debug)]
-struct HtmlWeighter;
+struct ByteWeighter;
 
-impl<K> Weighter<K, Arc<RenderedText>> for HtmlWeighter {
+impl<K> Weighter<K, Arc<RenderedText>> for ByteWeighter {
     fn weight(&self, _: &K, rendered: &Arc<RenderedText>) -> u64 {
         // The HTML includes the headings. The constant gives an empty text a weight too.
         rendered.html.len() as u64 + 1_000
     }
 }
 
-impl<K> Weighter<K, Arc<Comparison>> for HtmlWeighter {
+impl<K> Weighter<K, Arc<Comparison>> for ByteWeighter {
     fn weight(&self, _: &K, comparison: &Arc<Comparison>) -> u64 {
         comparison.html.len() as u64 + 1_000
     }
 }
 
-/// Creates a cache for at most this many bytes of HTML.
-fn cache_of<K: Eq + std::hash::Hash, V>(bytes: u64) -> Cache<K, Arc<V>, HtmlWeighter>
+/// Creates a cache for at most this many bytes.
+fn cache_of<K: Eq + std::hash::Hash, V>(bytes: u64) -> Cache<K, Arc<V>, ByteWeighter>
 where
-    HtmlWeighter: Weighter<K, Arc<V>>,
+    ByteWeighter: Weighter<K, Arc<V>>,
 {
     // One shard, because a long text would not fit into a fraction of the capacity.
     let options = OptionsBuilder::new().shards(1).estimated_items_capacity(1_000).weight_capacity(bytes).build();
     let options = options.expect("both capacities are given");
-    Cache::with_options(options, HtmlWeighter, DefaultHashBuilder::default(), DefaultLifecycle::default())
+    Cache::with_options(options, ByteWeighter, DefaultHashBuilder::default(), DefaultLifecycle::default())
 }
 
-/// Rendered texts and comparisons. Each is computed once, even for concurrent requests.
+/// Rendered texts, comparisons, outlines and maps between texts. Each is computed once, even for concurrent requests.
 #[derive(Debug)]
 pub(crate) struct RenderCache {
     keys: [RandomState; 2],
-    rendered: Cache<RenderKey, Arc<RenderedText>, HtmlWeighter>,
-    compared: Cache<ComparisonKey, Arc<Comparison>, HtmlWeighter>,
+    rendered: Cache<RenderKey, Arc<RenderedText>, ByteWeighter>,
+    compared: Cache<ComparisonKey, Arc<Comparison>, ByteWeighter>,
+    outlines: OutlineCache,
+    maps: MapCache,
 }
 
 impl Default for RenderCache {
     fn default() -> Self {
-        Self { keys: Default::default(), rendered: cache_of(CACHE_BYTES), compared: cache_of(CACHE_BYTES) }
+        // These two are far smaller than the HTML of the same texts.
+        let (outlines, maps) = (cache_of(CACHE_BYTES / 4), cache_of(CACHE_BYTES / 4));
+        Self { keys: Default::default(), rendered: cache_of(CACHE_BYTES), compared: cache_of(CACHE_BYTES), outlines, maps }
     }
 }
 
 impl RenderCache {
     /// Renders a text as HTML, with links to the `known` designs.
-    pub async fn render(&self, text: String, seq: Option<i64>, known_designs: KnownDesigns) -> Result<RenderedText> {
+    pub async fn render(&self, text: String, seq: Option<i64>, audience: Audience, known_designs: KnownDesigns) -> Result<RenderedText> {
         let (text, hash) = self.with_hash(text).await?;
-        let source = RenderKey { text: hash, known_designs: known_designs.clone() };
+        let source = RenderKey { text: hash, audience, known_designs: known_designs.clone() };
         let render = run_cpu(text.len(), move || {
             let length = u32::try_from(text.encode_utf16().count()).unwrap_or(u32::MAX);
-            let Html { html, headings, words } = render::document_with_diagram(&text, &known_designs);
+            let Html { html, headings, words } = match audience {
+                Audience::Readers => render::document_with_diagram(&text, &known_designs),
+                Audience::Reviewers => render::document_for_review(&text, &known_designs),
+            };
             Arc::new(RenderedText { html: html.into(), headings, seq: None, length, words })
         });
         let rendered = self.rendered.get_or_insert_async(&source, render).await?;
@@ -131,40 +154,4 @@ impl RenderCache {
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[tokio::test]
-    async fn a_text_is_rendered_again_only_when_its_links_change() {
-        let texts = RenderCache::default();
-        let text = || "See D-2, and 𝄞.".to_owned();
-        let first = texts.render(text(), Some(7), KnownDesigns::default()).await.unwrap();
-        let later = texts.render(text(), None, KnownDesigns::default()).await.unwrap();
-        assert_eq!((first.seq, later.seq, texts.rendered.len()), (Some(7), None, 1), "the seq is not part of the key");
-        assert_eq!((first.length, &first.html, first.words), (16, &later.html, later.words));
-        assert!(!first.html.contains("/designs/2"));
-        let linked = texts.render(text(), None, KnownDesigns::new("payments", [2])).await.unwrap();
-        assert!(linked.html.contains("/teams/payments/designs/2"), "{}", linked.html);
-        assert_eq!(texts.rendered.len(), 2);
-    }
-
-    #[tokio::test]
-    async fn two_texts_are_compared_once_in_each_view() {
-        let texts = RenderCache::default();
-        let compared = async |from: &str, view| texts.compare(from.into(), "one".into(), view, KnownDesigns::default()).await.unwrap();
-        let first = compared("two", DiffMode::Rendered).await;
-        assert_eq!((first.places, &first), (1, &compared("two", DiffMode::Rendered).await));
-        assert_eq!(texts.compared.len(), 1);
-        assert!(compared("two", DiffMode::Source).await.html.contains("source-diff"));
-        assert_eq!((compared("one", DiffMode::Rendered).await.places, texts.compared.len()), (0, 3));
-    }
-
-    #[tokio::test]
-    async fn the_cache_is_bounded() {
-        let texts = RenderCache { rendered: cache_of(100_000), ..RenderCache::default() };
-        for n in 0..200 {
-            texts.render(format!("{n} {}", "word ".repeat(1_000)), None, KnownDesigns::default()).await.unwrap();
-        }
-        assert!(texts.rendered.weight() <= 100_000 && !texts.rendered.is_empty(), "{}", texts.rendered.weight());
-    }
-}
+mod tests;

@@ -121,7 +121,19 @@ impl World {
 
     /// Sends the proposal to Bo for review, as Ada.
     pub async fn send(&self, proposal: ProposalId) -> Result<i32> {
-        self.service.call(&self.ada, SendForReview { proposal, reviewers: vec![self.bo.account.into()], due: None, editorial: false }).await
+        self.service
+            .call(
+                &self.ada,
+                SendForReview {
+                    proposal,
+                    reviewers: vec![self.bo.account.into()],
+                    due: None,
+                    editorial: false,
+                    note: String::new(),
+                    sections: vec![],
+                },
+            )
+            .await
     }
 
     /// Replaces the live text.
@@ -136,7 +148,7 @@ impl World {
     }
 
     pub async fn review(&self, who: &Caller, proposal: ProposalId, revision: i32, verdict: Verdict) -> Result<ReviewId> {
-        self.service.call(who, SubmitReview { proposal, revision, verdict, summary: String::new(), sent: None }).await
+        self.service.call(who, SubmitReview { proposal, revision, verdict, summary: String::new(), sent: None, resolve_own: false }).await
     }
 
     /// Starts a thread on `quote`, as if it were selected in the Read view.

@@ -98,7 +98,14 @@ async fn any_member_can_review_for_a_requested_group(db: PgPool) {
         .service
         .call(
             &world.ada,
-            SendForReview { proposal, reviewers: vec![Party::Group(security), world.di.account.into()], due: None, editorial: false },
+            SendForReview {
+                proposal,
+                reviewers: vec![Party::Group(security), world.di.account.into()],
+                due: None,
+                editorial: false,
+                note: String::new(),
+                sections: vec![],
+            },
         )
         .await
         .unwrap();
@@ -126,7 +133,17 @@ async fn a_group_is_pending_again_when_its_reviewer_leaves(db: PgPool) {
     let proposal = world.draft_proposal().await;
     world
         .service
-        .call(&world.ada, SendForReview { proposal, reviewers: vec![Party::Group(security)], due: None, editorial: false })
+        .call(
+            &world.ada,
+            SendForReview {
+                proposal,
+                reviewers: vec![Party::Group(security)],
+                due: None,
+                editorial: false,
+                note: String::new(),
+                sections: vec![],
+            },
+        )
         .await
         .unwrap();
     world.review(&world.bo, proposal, 1, Verdict::Approve).await.unwrap();
@@ -157,7 +174,17 @@ async fn a_group_is_a_review_candidate_and_is_requested_again_with_each_revision
             invalid_field(
                 world
                     .service
-                    .call(&world.ada, SendForReview { proposal, reviewers: vec![Party::Group(wrong)], due: None, editorial: false })
+                    .call(
+                        &world.ada,
+                        SendForReview {
+                            proposal,
+                            reviewers: vec![Party::Group(wrong)],
+                            due: None,
+                            editorial: false,
+                            note: String::new(),
+                            sections: vec![]
+                        }
+                    )
                     .await
             ),
             "reviewers"
@@ -165,12 +192,26 @@ async fn a_group_is_a_review_candidate_and_is_requested_again_with_each_revision
     }
     world
         .service
-        .call(&world.ada, SendForReview { proposal, reviewers: vec![Party::Group(security)], due: None, editorial: false })
+        .call(
+            &world.ada,
+            SendForReview {
+                proposal,
+                reviewers: vec![Party::Group(security)],
+                due: None,
+                editorial: false,
+                note: String::new(),
+                sections: vec![],
+            },
+        )
         .await
         .unwrap();
     world.review(&world.cy, proposal, 1, Verdict::Approve).await.unwrap();
     world.write(&world.ada, proposal, "# Ledger\n\nNew.\n").await;
-    world.service.call(&world.ada, SendForReview { proposal, reviewers: vec![], due: None, editorial: false }).await.unwrap();
+    world
+        .service
+        .call(&world.ada, SendForReview { proposal, reviewers: vec![], due: None, editorial: false, note: String::new(), sections: vec![] })
+        .await
+        .unwrap();
     for who in [&world.bo, &world.cy] {
         assert_eq!(world.your_turn(who).await, ["Ada asked you to review revision 2"]);
     }

@@ -39,7 +39,11 @@ async fn a_new_revision_requests_a_review_from_all_requested_and_current_reviewe
     world.review(&world.cy, proposal, 1, Verdict::RequestChanges).await.unwrap();
     assert_eq!(world.your_turn(&world.bo).await, [] as [String; 0]);
     world.write(&world.ada, proposal, "# Ledger\n\nNew.\n").await;
-    world.service.call(&world.ada, SendForReview { proposal, reviewers: vec![], due: None, editorial: false }).await.unwrap();
+    world
+        .service
+        .call(&world.ada, SendForReview { proposal, reviewers: vec![], due: None, editorial: false, note: String::new(), sections: vec![] })
+        .await
+        .unwrap();
     for who in [&world.bo, &world.cy] {
         assert_eq!(world.your_turn(who).await, ["Ada asked you to review revision 2"]);
     }
@@ -211,16 +215,40 @@ async fn the_waiting_list_names_requested_reviewers_who_have_not_reviewed_the_ne
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
     assert_eq!(world.inbox(&world.ada, Waiting).await, NOTHING, "nobody reviews a draft");
-    world.service.call(&world.ada, SendForReview { proposal, reviewers: vec![], due: None, editorial: false }).await.unwrap();
+    world
+        .service
+        .call(&world.ada, SendForReview { proposal, reviewers: vec![], due: None, editorial: false, note: String::new(), sections: vec![] })
+        .await
+        .unwrap();
     assert_eq!(world.inbox(&world.ada, Waiting).await, ["Ada has no reviewer left for revision 1: ask somebody"]);
     world
         .service
-        .call(&world.ada, SendForReview { proposal, reviewers: vec![world.bo.account.into()], due: None, editorial: false })
+        .call(
+            &world.ada,
+            SendForReview {
+                proposal,
+                reviewers: vec![world.bo.account.into()],
+                due: None,
+                editorial: false,
+                note: String::new(),
+                sections: vec![],
+            },
+        )
         .await
         .unwrap();
     world
         .service
-        .call(&world.ada, SendForReview { proposal, reviewers: vec![world.di.account.into()], due: None, editorial: false })
+        .call(
+            &world.ada,
+            SendForReview {
+                proposal,
+                reviewers: vec![world.di.account.into()],
+                due: None,
+                editorial: false,
+                note: String::new(),
+                sections: vec![],
+            },
+        )
         .await
         .unwrap();
     assert_eq!(world.inbox(&world.ada, Waiting).await, ["Bo and Di have yet to review revision 1"]);

@@ -10,7 +10,9 @@ use api::groups::{AddGroupMember, CreateGroup, RemoveGroup, RemoveGroupMember, R
 use api::inboxes::SetWatching;
 use api::labels::{AddLabelOwner, RemoveLabelOwner, SetLabelPolicy};
 use api::practices::{AddQuestion, AnswerQuestion, ChooseQuestions, RemoveQuestion};
-use api::proposals::{CloseProposal, HoldProposal, MergeProposal, MergeRevisionOnly, ReopenProposal, RestoreRevision, SendForReview};
+use api::proposals::{
+    AddReviewers, CloseProposal, HoldProposal, MergeProposal, MergeRevisionOnly, ReopenProposal, RestoreRevision, SendForReview,
+};
 use api::readers::{AddReader, SetRestricted};
 use api::reviews::{
     CarryApproval, DeclineReview, DismissReview, ExcuseReviewer, NameAuthors, OverrideRequirement, RemoveOverride, SetSectionViewed,
@@ -18,11 +20,11 @@ use api::reviews::{
 };
 use api::rules::{AddRule, RemoveRule};
 use api::shares::{CreateShare, RevokeShare};
-use api::suggestions::{AcceptAllSuggestions, AcceptSuggestion, MoveSuggestionToDrafts, RejectSuggestion, Suggest};
+use api::suggestions::{AcceptAllSuggestions, AcceptSuggestion, MoveSuggestionToDrafts, RejectSuggestion, Suggest, SuggestReplacement};
 use api::teams::{AllowGuests, ChangeRole, Invite, RemoveMember, RevokeInvitation, SetDeviceCopies, SetPolicy, SetTeamOpen};
 use api::threads::{
-    AnswerThread, AssignThread, AttachThread, DiscardDraft, DraftReply, EditComment, PublishDraft, React, Reply, ResolveThread,
-    SetThreadKind, StartThread,
+    AnswerPoint, AnswerThread, AssignThread, AttachThread, DiscardDraft, DraftReply, EditComment, PublishDraft, React, Reply,
+    ResolveThread, SetThreadKind, StartThread,
 };
 use api::timelines::RestoreText;
 use api::tokens::CreateToken;
@@ -37,11 +39,13 @@ use model::review::Verdict;
 use model::revision::ComparisonSide;
 use model::role::Role;
 use model::thread::Kind::Blocking;
+use model::thread::{NewThread, Outcome};
 use model::token::Scope;
 use sqlx::PgPool;
 
 use self::race::{Loss, race};
 use self::scene::Scene;
+pub use self::scene::picture;
 use crate::fixture::SLUG;
 
 mod membership;
@@ -79,8 +83,9 @@ refused! { &[Loss::Demoted, Loss::Removed], |scene|
     create_proposal: CreateProposal { team: SLUG.into(), number: 1, title: "Shards".into(), why: String::new() }, after scene.merged();
 
     send_for_review: SendForReview {
-        proposal: scene.proposal, reviewers: vec![scene.world.cy.account.into()], due: None, editorial: false
+        proposal: scene.proposal, reviewers: vec![scene.world.cy.account.into()], due: None, editorial: false, note: String::new(), sections: vec![]
     };
+    add_reviewers: AddReviewers { proposal: scene.proposal, reviewers: vec![scene.world.cy.account.into()] };
     hold_proposal: HoldProposal { proposal: scene.proposal, held: true };
     close_proposal: CloseProposal { proposal: scene.proposal, reason: "Overtaken.".into() };
     reopen_proposal: ReopenProposal { proposal: scene.proposal }, after scene.closed();
@@ -95,7 +100,9 @@ refused! { &[Loss::Demoted, Loss::Removed], |scene|
     propose_unsent: ProposeUnsent { proposal: scene.proposal, changes: scene.unsent().await }, after scene.merged();
     suggest_unsent: SuggestUnsent { proposal: scene.proposal, changes: scene.unsent().await };
 
-    submit_review: SubmitReview { proposal: scene.proposal, revision: 1, verdict: Verdict::Approve, summary: String::new(), sent: None };
+    submit_review: SubmitReview {
+        proposal: scene.proposal, revision: 1, verdict: Verdict::Approve, summary: String::new(), sent: None, resolve_own: false
+    };
     carry_approval: CarryApproval { proposal: scene.proposal, revision: 2 }, after scene.reworded();
     decline_review: DeclineReview { proposal: scene.proposal, reason: "On leave.".into(), instead: None };
     excuse_reviewer: ExcuseReviewer { proposal: scene.proposal, account: scene.world.bo.account };
@@ -115,6 +122,7 @@ refused! { &[Loss::Demoted, Loss::Removed], |scene|
         after scene.detached_thread();
     reply: Reply { thread: scene.id("threads").await, body: "Yes.".into() }, after scene.own_thread();
     draft_reply: DraftReply { thread: scene.id("threads").await, body: "Yes.".into() }, after scene.own_thread();
+    answer_point: AnswerPoint { thread: scene.id("threads").await, outcome: Outcome::Done, body: String::new() }, after scene.own_thread();
     edit_comment: EditComment { comment: scene.id("comments").await, body: "How?".into() }, after scene.own_thread();
     react: React { comment: scene.id("comments").await, reaction: Reaction::ThumbsUp, on: true }, after scene.own_thread();
     set_thread_kind: SetThreadKind { thread: scene.id("threads").await, kind: Blocking }, after scene.own_thread();
@@ -125,6 +133,9 @@ refused! { &[Loss::Demoted, Loss::Removed], |scene|
     publish_draft: PublishDraft { thread: scene.id("drafts").await }, after scene.own_draft();
 
     suggest: Suggest { proposal: scene.proposal, suggested: scene.suggestion().await };
+    suggest_replacement: SuggestReplacement {
+        thread: NewThread { place: scene.place().await, ..scene.new_thread(false) }, original: "Ledger".into(), replacement: "Books".into()
+    };
     accept_suggestion: AcceptSuggestion { thread: scene.id("threads").await, edition: 1 }, after scene.own_suggestion();
     accept_all_suggestions: AcceptAllSuggestions { proposal: scene.proposal }, after scene.own_suggestion();
     reject_suggestion: RejectSuggestion { thread: scene.id("threads").await, edition: 1 }, after scene.own_suggestion();
@@ -177,10 +188,7 @@ refused! { &[Loss::Removed], |scene|
 #[sqlx::test(migrator = "db::MIGRATIONS")]
 async fn add_picture(db: PgPool) {
     let world = &Scene::new(db).await.world;
-    race(world, &[Loss::Demoted, Loss::Removed], async || {
-        Ok(world.service.add_picture(&world.di, SLUG, scene::picture()).await.map(drop)?)
-    })
-    .await;
+    race(world, &[Loss::Demoted, Loss::Removed], async || Ok(world.service.add_picture(&world.di, SLUG, picture()).await.map(drop)?)).await;
 }
 
 fn question() -> Question {

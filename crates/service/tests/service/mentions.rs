@@ -37,7 +37,14 @@ async fn a_review_summary_notifies_and_links_the_people_it_mentions(db: PgPool) 
         .service
         .call(
             &world.bo,
-            SubmitReview { proposal, revision: 1, verdict: Verdict::Comment, summary: "Ask @Cy, @security.".into(), sent: None },
+            SubmitReview {
+                proposal,
+                revision: 1,
+                verdict: Verdict::Comment,
+                summary: "Ask @Cy, @security.".into(),
+                sent: None,
+                resolve_own: false,
+            },
         )
         .await
         .unwrap();

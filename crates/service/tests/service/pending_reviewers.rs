@@ -46,7 +46,17 @@ async fn sent_to_group(world: &World) -> (ProposalId, model::ids::GroupId) {
     let proposal = world.draft_proposal().await;
     world
         .service
-        .call(&world.ada, SendForReview { proposal, reviewers: vec![Party::Group(security)], due: None, editorial: false })
+        .call(
+            &world.ada,
+            SendForReview {
+                proposal,
+                reviewers: vec![Party::Group(security)],
+                due: None,
+                editorial: false,
+                note: String::new(),
+                sections: vec![],
+            },
+        )
         .await
         .unwrap();
     (proposal, security)
@@ -128,7 +138,11 @@ async fn an_archived_request_returns_only_with_the_next_revision(db: PgPool) {
     world.service.run_due_jobs().await.unwrap();
     assert_eq!(world.your_turn(&world.bo).await, [""; 0]);
     world.write(&world.ada, proposal, "# Ledger\n\nNew.\n").await;
-    world.service.call(&world.ada, SendForReview { proposal, reviewers: vec![], due: None, editorial: false }).await.unwrap();
+    world
+        .service
+        .call(&world.ada, SendForReview { proposal, reviewers: vec![], due: None, editorial: false, note: String::new(), sections: vec![] })
+        .await
+        .unwrap();
     assert_eq!(pending_reviewers(&world, proposal).await, ["Bo", "Cy", "Di"]);
 }
 

@@ -270,7 +270,7 @@ async fn api_clients_name_reviewers_by_email_and_groups_by_name(db: PgPool) {
     let proposal = world.draft_proposal().await;
     let send = async |named: &[&str]| {
         let reviewers = named.iter().map(|&name| name.into()).collect();
-        world.service.call(&world.ada, SendToAddresses { proposal, reviewers, due: None, editorial: false }).await
+        world.service.call(&world.ada, SendToAddresses { proposal, reviewers, due: None, editorial: false, note: String::new() }).await
     };
     let awaited = async || BTreeSet::from_iter(db::review_requests::list_awaited(&world.db, proposal).await.unwrap());
     send(&["BO@example.org", " cy@example.org ", "bo@example.org"]).await.unwrap();

@@ -48,7 +48,20 @@ async fn attempt_every_change(world: &World, populated: &PopulatedProposal) -> V
     vec![
         (
             "send for review",
-            service.call(ada, SendForReview { proposal, reviewers: vec![bo.account.into()], due: None, editorial: false }).await.err(),
+            service
+                .call(
+                    ada,
+                    SendForReview {
+                        proposal,
+                        reviewers: vec![bo.account.into()],
+                        due: None,
+                        editorial: false,
+                        note: String::new(),
+                        sections: vec![],
+                    },
+                )
+                .await
+                .err(),
         ),
         ("hold", service.call(ada, HoldProposal { proposal, held: true }).await.err()),
         ("release", service.call(ada, HoldProposal { proposal, held: false }).await.err()),

@@ -175,7 +175,17 @@ async fn references_to_existing_designs_are_linked_in_texts_comments_and_summari
     world.send(proposal).await.unwrap();
     world
         .service
-        .call(&world.bo, SubmitReview { proposal, revision: 1, verdict: Verdict::Approve, summary: "As D-1 and D-7.".into(), sent: None })
+        .call(
+            &world.bo,
+            SubmitReview {
+                proposal,
+                revision: 1,
+                verdict: Verdict::Approve,
+                summary: "As D-1 and D-7.".into(),
+                sent: None,
+                resolve_own: false,
+            },
+        )
         .await
         .unwrap();
     assert!(leads(&world.service.call(&world.vi, GetReviewBoard { proposal }).await.unwrap().reviews[0].summary_html));

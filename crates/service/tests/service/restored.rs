@@ -115,7 +115,14 @@ async fn a_page_that_shows_a_lost_revision_cannot_review_the_one_that_took_its_n
     let sent = world.service.call(&world.bo, GetProposal { team: SLUG.into(), design: 1, number: 1 }).await.unwrap().revisions[0]
         .at
         .unix_timestamp();
-    let review = |revision, sent| SubmitReview { proposal, revision, verdict: Verdict::Approve, summary: String::new(), sent: Some(sent) };
+    let review = |revision, sent| SubmitReview {
+        proposal,
+        revision,
+        verdict: Verdict::Approve,
+        summary: String::new(),
+        sent: Some(sent),
+        resolve_own: false,
+    };
     world.service.call(&world.bo, review(1, sent)).await.unwrap();
     for (revision, sent) in [(1, sent - 60), (2, sent)] {
         assert_eq!(conflict_code(world.service.call(&world.bo, review(revision, sent)).await), "revision-lost");

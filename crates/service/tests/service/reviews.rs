@@ -58,7 +58,8 @@ async fn a_new_title_creates_a_new_revision(db: PgPool) {
 async fn the_last_reviewed_revision_is_the_last_with_a_submitted_review(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
-    let seen = async |who: &Caller| world.service.call(who, GetReviewBoard { proposal }).await.unwrap().last_reviewed(who.account);
+    let seen =
+        async |who: &Caller| world.service.call(who, GetProposal { team: SLUG.into(), design: 1, number: 1 }).await.unwrap().last_reviewed;
     assert_eq!(seen(&world.cy).await, None);
     world.start_thread(&world.cy, proposal, "twice", Kind::Nit).await;
     assert_eq!(seen(&world.cy).await, None, "one thread does not show that the rest was read");
@@ -78,7 +79,10 @@ async fn two_concurrent_sends_create_one_revision(db: PgPool) {
     let proposal = world.draft_proposal().await;
     let (one, other) = tokio::join!(
         world.send(proposal),
-        world.service.call(&world.cy, SendForReview { proposal, reviewers: vec![], due: None, editorial: false })
+        world.service.call(
+            &world.cy,
+            SendForReview { proposal, reviewers: vec![], due: None, editorial: false, note: String::new(), sections: vec![] }
+        )
     );
     assert_eq!((one, other), (Ok(1), Ok(1)));
 }
@@ -100,7 +104,14 @@ async fn only_people_who_can_review_can_be_requested(db: PgPool) {
             .service
             .call(
                 &world.ada,
-                SendForReview { proposal, reviewers: vec![world.bo.account.into(), unable.account.into()], due: None, editorial: false },
+                SendForReview {
+                    proposal,
+                    reviewers: vec![world.bo.account.into(), unable.account.into()],
+                    due: None,
+                    editorial: false,
+                    note: String::new(),
+                    sections: vec![],
+                },
             )
             .await;
         assert_eq!(invalid_field(asked), "reviewers");
@@ -136,7 +147,11 @@ async fn only_its_reviewer_can_carry_an_approval_over_an_editorial_revision(db: 
     let proposal = world.approved_proposal().await;
     let reword = async |to: &str, editorial: bool| {
         world.write(&world.ada, proposal, &TEXT.replace("holds", to)).await;
-        world.service.call(&world.ada, SendForReview { proposal, reviewers: vec![], due: None, editorial }).await.unwrap()
+        world
+            .service
+            .call(&world.ada, SendForReview { proposal, reviewers: vec![], due: None, editorial, note: String::new(), sections: vec![] })
+            .await
+            .unwrap()
     };
     let offered = async |who: &Caller| world.service.call(who, GetReviewBoard { proposal }).await.unwrap().carriable;
     let carry = async |who: &Caller, revision: i32| world.service.call(who, CarryApproval { proposal, revision }).await;
@@ -202,7 +217,10 @@ async fn a_summary_is_rendered_safely(db: PgPool) {
     let summary = "**Good**, but <script>alert(1)</script><img src=x onerror=alert(1)>";
     world
         .service
-        .call(&world.bo, SubmitReview { proposal, revision: 1, verdict: Verdict::Comment, summary: summary.into(), sent: None })
+        .call(
+            &world.bo,
+            SubmitReview { proposal, revision: 1, verdict: Verdict::Comment, summary: summary.into(), sent: None, resolve_own: false },
+        )
         .await
         .unwrap();
     let review = world.service.call(&world.bo, GetReviewBoard { proposal }).await.unwrap().reviews.remove(0);
@@ -218,7 +236,10 @@ async fn a_summary_over_the_limit_or_with_a_nul_is_refused(db: PgPool) {
     for summary in ["x".repeat(20_001), "a\0b".into()] {
         let answer = world
             .service
-            .call(&world.bo, SubmitReview { proposal, revision: 1, verdict: Verdict::Comment, summary: summary.clone(), sent: None })
+            .call(
+                &world.bo,
+                SubmitReview { proposal, revision: 1, verdict: Verdict::Comment, summary: summary.clone(), sent: None, resolve_own: false },
+            )
             .await;
         assert_eq!(invalid_field(answer), "summary");
     }
@@ -331,7 +352,15 @@ async fn every_use_case_checks_the_role(db: PgPool) {
         assert_eq!(status(service.call(who, DismissReview { review, reason: "Why not.".into() }).await), dismiss, "dismiss by {name}");
         assert_eq!(status(world.review(who, proposal, 1, Verdict::Comment).await.map(drop)), submit, "submit by {name}");
         assert_eq!(
-            status(service.call(who, SendForReview { proposal, reviewers: vec![], due: None, editorial: false }).await.map(drop)),
+            status(
+                service
+                    .call(
+                        who,
+                        SendForReview { proposal, reviewers: vec![], due: None, editorial: false, note: String::new(), sections: vec![] }
+                    )
+                    .await
+                    .map(drop)
+            ),
             send,
             "send by {name}"
         );

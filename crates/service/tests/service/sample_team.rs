@@ -3,7 +3,8 @@
 use api::accounts::LoadSample;
 use api::designs::{GetDesign, ListDesigns};
 use api::inboxes::GetInbox;
-use api::proposals::ReadProposal;
+use api::proposals::{GetProposal, ReadProposal};
+use api::reviews::GetReviewBoard;
 use api::teams::ListMembers;
 use model::account::Caller;
 use model::design::{DesignFilter, DesignState};
@@ -64,4 +65,14 @@ async fn a_review_waits_for_the_person_who_loaded_the_sample(db: PgPool) {
     let operator = operator(&world).await;
     world.service.call(&operator, LoadSample {}).await.unwrap();
     assert!(!world.service.call(&operator, GetInbox { list: InboxList::Turn, after: None }).await.unwrap().items.is_empty());
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn that_review_comes_with_a_note_and_sections(db: PgPool) {
+    let world = World::new(db).await;
+    let operator = operator(&world).await;
+    let team = world.service.call(&operator, LoadSample {}).await.unwrap();
+    let proposal = world.service.call(&operator, GetProposal { team, design: 2, number: 1 }).await.unwrap().id;
+    let request = world.service.call(&operator, GetReviewBoard { proposal }).await.unwrap().request.unwrap();
+    assert!(request.sections.len() == 2 && !request.html.is_empty(), "{request:?}");
 }

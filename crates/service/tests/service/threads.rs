@@ -280,7 +280,7 @@ async fn resolving_twice_keeps_the_first_resolver(db: PgPool) {
     let proposal = world.draft_proposal().await;
     let thread = world.start_thread(&world.bo, proposal, "twice", Kind::Nit).await;
     world.service.call(&world.ada, ResolveThread { thread, resolved: true }).await.unwrap();
-    world.service.call(&world.bo, ResolveThread { thread, resolved: true }).await.unwrap();
+    world.service.call(&world.cy, ResolveThread { thread, resolved: true }).await.unwrap();
     assert_eq!(only_thread(&world, proposal).await.resolved.unwrap().by.name, "Ada");
     world.service.call(&world.bo, ResolveThread { thread, resolved: false }).await.unwrap();
     assert_eq!(only_thread(&world, proposal).await.resolved, None);

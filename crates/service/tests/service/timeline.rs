@@ -218,9 +218,14 @@ async fn a_forked_proposals_timeline_starts_with_its_version_and_lists_applied_v
     let merged = entries(&world, left).await;
     assert_eq!(
         sentences(&merged)[1..],
-        ["Ada merged revision 1 of P-2 as version 2", "Ada sent revision 1 of P-2 for review", "Ada opened P-2: “Left”"]
+        [
+            "Ada merged revision 1 of P-2 as version 2",
+            "Bo approved revision 1 of P-2",
+            "Ada sent revision 1 of P-2 for review",
+            "Ada opened P-2: “Left”"
+        ]
     );
-    assert_eq!(merged[3].text, Some(ComparisonSide::Version(1)));
+    assert_eq!(merged[4].text, Some(ComparisonSide::Version(1)));
     let arrived = entries(&world, right).await;
     assert_eq!(sentences(&arrived), ["Current text", "brought version 2 into P-3", "Cy opened P-3: “Right”"]);
     assert_eq!((arrived[1].text, arrived[1].before), (Some(ComparisonSide::Version(2)), Some(ComparisonSide::Version(1))));

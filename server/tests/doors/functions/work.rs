@@ -94,6 +94,10 @@ fn proposals_read() -> Vec<Row> {
         function("proposals/compare", Read, "shows written twice", |ids| {
             form(&[("proposal", &ids.proposal), ("from", "accepted"), ("to", "live")])
         }),
+        function("proposals/outline", Read, "shows Kestrel ledger", |ids| form(&[("proposal", &ids.proposal), ("to", "live")])),
+        function("proposals/carry", Read, "done", |ids| {
+            form(&[("proposal", &ids.proposal), ("from", "accepted"), ("to", "live"), ("offset", "0")])
+        }),
         function("architectures/get", Read, "shows picture", |ids| {
             form(&[("proposal", &ids.proposal), ("text", "live"), ("component", ""), ("without", "")])
         }),
@@ -106,6 +110,7 @@ fn proposals_changed() -> Vec<Row> {
         function("proposals/send", Write, "invalid reviewers", |ids| {
             form(&[("proposal", &ids.proposal), ("reviewers[0][person]", &ids.viewer)])
         }),
+        function("proposals/ask", Write, "invalid reviewers", |ids| Body::Json(json!({ "proposal": ids.proposal, "reviewers": [] }))),
         function("proposals/hold", Write, "done", |ids| form(&[("proposal", &ids.proposal), ("held", "false")])),
         function("proposals/merge", Write, "conflict gate-not-met", |ids| form(&[("proposal", &ids.proposal), ("revision", "1")])),
         function("proposals/merge_without_rest", Write, "conflict gate-not-met", |ids| {
@@ -169,6 +174,13 @@ fn practices() -> Vec<Row> {
 fn threads() -> Vec<Row> {
     vec![
         function("threads/list", Read, "shows Why kestrels?", proposal),
+        function("threads/places", Read, "done", |ids| form(&[("proposal", &ids.proposal), ("from", "accepted"), ("to", "live")])),
+        function("threads/diffs", Read, "done", |ids| {
+            Body::Json(json!({ "proposal": ids.proposal, "to": "live", "threads": [ids.thread] }))
+        }),
+        function("threads/answer_point", Write, "invalid body", |ids| {
+            form(&[("thread", &ids.thread), ("outcome", "wont_do"), ("body", "")])
+        }),
         function("threads/start", Discuss, "conflict not-open", |ids| {
             let thread = json!({ "proposal": ids.merged, "place": "whole", "quote": "", "kind": "nit", "body": "Why?" });
             Body::Json(json!({ "thread": thread }))
@@ -199,6 +211,14 @@ fn suggestions() -> Vec<Row> {
     }
     vec![
         function("suggestions/suggest", Discuss, "conflict not-open", |ids| Body::Json(json!({ "proposal": ids.merged, "suggested": [] }))),
+        function("suggestions/source", Discuss, "shows Kestrel ledger", |ids| {
+            let place = json!({ "frozen": { "side": { "revision": 1 }, "from": 0, "to": 16 } });
+            Body::Json(json!({ "proposal": ids.proposal, "place": place, "quote": "" }))
+        }),
+        function("suggestions/replace", Discuss, "invalid place", |ids| {
+            let thread = json!({ "proposal": ids.proposal, "place": "whole", "quote": "", "kind": "suggestion", "body": "" });
+            Body::Json(json!({ "thread": thread, "original": "", "replacement": "More." }))
+        }),
         function("suggestions/accept", Write, "conflict no-suggestion", decided),
         function("suggestions/accept_all", Write, "done", proposal),
         // A suggestion's author can withdraw it.

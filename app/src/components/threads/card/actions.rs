@@ -1,58 +1,88 @@
-//! Actions on a thread: publish or discard a draft, mark the thread as answered, or assign it.
+//! Actions on a thread: publish or discard a draft, answer or check its point, or assign it.
 
+mod answer;
 mod assign;
+mod check;
 mod draft;
 
-use api::threads::AnswerThread;
 use leptos::prelude::*;
 use model::ids::ThreadId;
-use model::thread::Thread;
+use model::thread::{PointState, Thread};
 
+use self::answer::AnswerForm;
 use self::assign::AssignForm;
+use self::check::CheckButtons;
 use self::draft::DraftActions;
 use crate::components::threads::margin::MarginState;
-use crate::components::{Call, CallError, CallForm};
+use crate::components::{Icon, focus_id};
+use crate::editor;
 
-/// Resolved threads and suggestions can be neither marked as answered nor assigned.
+/// A suggestion is accepted or rejected, so it is neither answered nor assigned.
 #[component]
 pub fn CardActions(thread: Memo<Thread>) -> impl IntoView {
+    let margin = expect_context::<MarginState>();
     let drafts = move || thread.with(Thread::drafts);
     // The key includes the text, which identifies the reply.
     let key = |(draft, reply): &(ThreadId, Option<String>)| (*draft, reply.clone());
-    let open = Memo::new(move |_| thread.with(|thread| thread.resolved.is_none() && thread.suggestion.is_none() && !thread.draft));
+    let state = Memo::new(move |_| thread.with(|thread| thread.point_state(margin.round.get())));
+    let is_open = move || thread.with(|thread| thread.resolved.is_none() && thread.suggestion.is_none() && !thread.draft);
+    let to_answer = move || state.get() == PointState::ToAnswer && is_open() && margin.is_editor.get() && margin.in_review.get();
+    Effect::new(move || {
+        state.track();
+        margin.diffs.track();
+        margin.relayout.notify();
+    });
     view! {
+        <Show when=move || is_open() && margin.is_editor.get()><AssignForm thread/></Show>
+        <PassageDiff thread state/>
+        <Show when=to_answer><AnswerForm thread/></Show>
+        <Show when=move || state.get() == PointState::ToCheck><CheckButtons thread/></Show>
         <For each=drafts key=key let((draft, reply))><DraftActions thread draft reply/></For>
-        <Show when=move || open.get()><TurnActions thread/></Show>
     }
     .into_any()
 }
 
-/// The controls that change whose turn it is.
+/// What became of the point's passage. Whoever checks a point is told if nothing did.
 #[component]
-fn TurnActions(thread: Memo<Thread>) -> impl IntoView {
+fn PassageDiff(thread: Memo<Thread>, state: Memo<PointState>) -> impl IntoView {
     let margin = expect_context::<MarginState>();
-    let answer = Call::<AnswerThread>::new();
-    Effect::new(move |_| {
-        if matches!(answer.value().get(), Some(Ok(()))) {
-            margin.threads.refetch();
+    let id = thread.with_untracked(|thread| thread.id);
+    let diff = Memo::new(move |_| margin.diffs.with(|diffs| diffs.iter().find(|diff| diff.thread == id).cloned()));
+    move || {
+        let diff = diff.get().filter(|_| state.get() != PointState::Settled)?;
+        if diff.changed {
+            return Some(
+                view! { <div class="excerpt point-diff" role="group" aria-label="What changed here" inner_html=diff.html></div> }
+                    .into_any(),
+            );
         }
-    });
-    let answered = Memo::new(move |_| thread.with(|thread| thread.answered.is_some()));
-    // The thread's author resolves it instead of marking it as answered.
-    let may = move || thread.with(|thread| thread.yours && (answered.get() || !thread.is_started_by_caller()));
-    view! {
-        <Show when=may>
-            <CallForm to=answer class="line">
-                <input type="hidden" name="thread" value=move || thread.with(|thread| thread.id.to_string())/>
-                <input type="hidden" name="answered" value=move || (!answered.get()).to_string()/>
-                <span class="muted small grow">"Your turn"</span>
-                <button class="button quiet compact" disabled=move || answer.pending().get()>
-                    {move || if answered.get() { "Mark unanswered" } else { "Mark answered" }}
-                </button>
-            </CallForm>
-        </Show>
-        <CallError of=answer.value()/>
-        <Show when=move || margin.is_editor.get()><AssignForm thread/></Show>
+        let resolver = thread.with(|thread| thread.resolved.as_ref().map(|resolved| resolved.by.name.clone()));
+        (state.get() == PointState::ToCheck).then(|| match resolver {
+            Some(name) => {
+                view! { <p class="point-flag"><Icon name="triangle-alert"/>{format!("Resolved by {name}, text unchanged")}</p> }.into_any()
+            }
+            None => view! { <p class="muted">"Text unchanged"</p> }.into_any(),
+        })
     }
-    .into_any()
+}
+
+/// Goes to the next point that waits for the user.
+fn advance(margin: &MarginState, from: ThreadId) {
+    let next = untrack(|| {
+        let mut later = margin.listed(|_| true).into_iter().skip_while(|thread| thread.id != from).skip(1);
+        later.find(|thread| thread.point_state(margin.round.get()).is_pending()).map(|thread| thread.id)
+    });
+    if let Some(next) = next {
+        margin.go_to_thread(next);
+        focus_id(format!("thread-{next}"));
+    } else {
+        margin.active.set(None);
+        editor::focus_in_place("threads");
+    }
+}
+
+/// Returns the shortcut of a button, which only the active card has.
+fn key_if_active(margin: &MarginState, thread: ThreadId, key: &'static str) -> Signal<Option<&'static str>> {
+    let active = margin.active;
+    Signal::derive(move || (active.get() == Some(thread)).then_some(key))
 }

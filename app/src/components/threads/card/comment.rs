@@ -17,7 +17,7 @@ use crate::components::{Avatar, Call, CallError, CallForm, FieldDraft, Icon, Laz
 pub(super) fn CommentView(comment: Comment, thread: Memo<Thread>) -> impl IntoView {
     let margin = expect_context::<MarginState>();
     let editing = RwSignal::new(false);
-    let Comment { id, by, at, mine, .. } = comment.clone();
+    let Comment { id, by, at, mine, outcome, .. } = comment.clone();
     let pressed = StoredValue::new(false);
     if mine {
         on_stored_draft(draft_key(id), Box::new(move |_| _ = editing.try_set(true)));
@@ -38,6 +38,7 @@ pub(super) fn CommentView(comment: Comment, thread: Memo<Thread>) -> impl IntoVi
             <div class="comment-head">
                 <Avatar person=by.clone() size="small"/>
                 <strong>{by.name}</strong>
+                {outcome.map(|outcome| view! { <span class="badge outcome" data-outcome=outcome.as_str()>{outcome.label()}</span> })}
                 <span class="muted small">
                     <a class="comment-link" href=format!("#comment-{id}")>
                         <span class="aside">"Link to this comment, "</span>

@@ -2,7 +2,7 @@
 
 use api::threads::ResolveThread;
 use leptos::prelude::*;
-use model::thread::Thread;
+use model::thread::{PointState, Thread};
 
 use super::kind::ThreadKind;
 use crate::components::threads::margin::{AttachHere, MarginState};
@@ -28,24 +28,19 @@ pub(super) fn ThreadHead(thread: Memo<Thread>) -> impl IntoView {
             _ => String::new(),
         })
     };
-    // The thread's author decides whether an answer resolves it.
-    let resolve_label =
-        move || match thread.with(|thread| (thread.resolved.is_some(), thread.answered.is_some() && thread.is_started_by_caller())) {
-            (true, _) => "Reopen",
-            (false, true) => "Accept answer",
-            (false, false) => "Resolve",
-        };
+    // The card's own buttons, Satisfied and Not yet, take the place of this one.
+    let to_check = move || thread.with(|thread| thread.point_state(margin.round.get()) == PointState::ToCheck);
     view! {
         <header class="thread-head">
             <ThreadKind thread/>
             <span class="muted small grow">{status}</span>
             <AttachHere thread/>
-            <Show when=move || margin.may_discuss.get() && !undecided()>
+            <Show when=move || margin.may_discuss.get() && !undecided() && !to_check()>
                 <CallForm to=resolve>
                     <input type="hidden" name="thread" value=move || thread.with(|thread| thread.id.to_string())/>
                     <input type="hidden" name="resolved" value=move || (!resolved()).to_string()/>
                     <button class="button quiet compact" disabled=move || resolve.pending().get()>
-                        {resolve_label}
+                        {move || if resolved() { "Reopen" } else { "Resolve" }}
                     </button>
                 </CallForm>
             </Show>

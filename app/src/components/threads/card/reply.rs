@@ -1,4 +1,4 @@
-//! A thread's collapsed reply box, whose form is loaded when it opens.
+//! A thread's collapsed reply box.
 
 use api::threads;
 use leptos::html::{Details, Textarea};
@@ -7,15 +7,14 @@ use leptos::web_sys::Element;
 use model::thread::Thread;
 
 use crate::components::forms::field_draft::on_stored_draft;
-use crate::components::threads::lazy;
 use crate::components::threads::margin::MarginState;
 use crate::components::ui::focus::focus;
 use crate::components::ui::keys::submit_on_enter;
-use crate::components::{Call, CallError, CallForm, FieldDraft, LazyView, use_hydrated};
+use crate::components::{Call, CallError, CallForm, FieldDraft};
 
 /// The state of a reply box.
 #[derive(Clone, Copy)]
-pub struct ReplyBoxState {
+struct ReplyBoxState {
     element: NodeRef<Details>,
     open: RwSignal<bool>,
     /// The box opened by itself with a stored draft, so it must not take the focus.
@@ -34,8 +33,8 @@ impl ReplyBoxState {
 }
 
 #[component]
-pub(super) fn ReplyBox(thread: Memo<Thread>) -> impl IntoView {
-    let (margin, ready) = (expect_context::<MarginState>(), use_hydrated());
+pub fn ReplyBox(thread: Memo<Thread>) -> impl IntoView {
+    let margin = expect_context::<MarginState>();
     let fold = ReplyBoxState { element: NodeRef::new(), open: RwSignal::new(false), restored: StoredValue::new(false) };
     let drafted = RwSignal::new(false);
     on_stored_draft(draft_key(thread), Box::new(move |_| _ = drafted.try_set(true)));
@@ -52,13 +51,10 @@ pub(super) fn ReplyBox(thread: Memo<Thread>) -> impl IntoView {
         margin.relayout.notify();
     };
     view! {
-        // Hidden until hydration, because a box opened earlier would stay empty.
-        <Show when=move || ready.get() && margin.may_discuss.get() && !thread.with(|thread| thread.draft)>
-            <details class="reply" node_ref=fold.element on:toggle=toggled>
-                <summary>"Reply"</summary>
-                <Show when=move || wanted.get()><LazyView view=move || lazy::reply(thread, fold)/></Show>
-            </details>
-        </Show>
+        <details class="reply" node_ref=fold.element on:toggle=toggled>
+            <summary>"Reply"</summary>
+            <Show when=move || wanted.get()><ReplyForm thread fold/></Show>
+        </details>
     }
     .into_any()
 }
@@ -69,7 +65,7 @@ fn draft_key(thread: Memo<Thread>) -> String {
 }
 
 #[component]
-pub fn ReplyForm(thread: Memo<Thread>, fold: ReplyBoxState) -> impl IntoView {
+fn ReplyForm(thread: Memo<Thread>, fold: ReplyBoxState) -> impl IntoView {
     let margin = expect_context::<MarginState>();
     let (reply, keep) = (Call::<threads::Reply>::new(), Call::<threads::DraftReply>::new());
     let (text_input, draft) = (NodeRef::<Textarea>::new(), FieldDraft::new(draft_key(thread), String::new()));

@@ -1,4 +1,4 @@
-//! Screen reader announcements of new comments. Deep links are followed from here too.
+//! Screen reader announcements of new comments. Deep links and places are tracked from here too, because it is always loaded.
 
 use leptos::prelude::*;
 use model::sentence::truncate_quote;
@@ -6,6 +6,7 @@ use model::thread::{Comment, Thread};
 use time::OffsetDateTime;
 
 use super::deep_links::follow_links;
+use super::places::track_places;
 use super::state::MarginState;
 use crate::components::threads::lazy;
 use crate::components::{LazyView, use_hydrated};
@@ -25,6 +26,8 @@ pub fn LazyAnnouncer() -> impl IntoView {
 pub fn CommentAnnouncer() -> impl IntoView {
     let margin = expect_context::<MarginState>();
     follow_links();
+    track_places();
+    margin.has_controls.set(true);
     let message = Memo::new(move |before: Option<&(String, Option<OffsetDateTime>)>| {
         margin.threads.with(|threads| match before {
             None => (String::new(), newest(threads)),

@@ -8,14 +8,23 @@ use super::state::MarginState;
 use crate::components::threads::lazy;
 use crate::components::{Call, CallError, LazyView, use_hydrated};
 
-/// Shown on detached threads.
+/// Returns whether a thread's passage is gone, even if the spot where it stood is known.
+pub fn is_lost(anchor: &Anchor) -> bool {
+    match anchor {
+        Anchor::At { from, to, .. } => from == to,
+        Anchor::Detached => true,
+        Anchor::Whole => false,
+    }
+}
+
+/// Shown on threads whose passage is gone.
 #[component]
 pub fn AttachHere(thread: Memo<Thread>) -> impl IntoView {
     let margin = expect_context::<MarginState>();
     let ready = use_hydrated();
     let detached = move || {
         // A detached suggestion cannot be applied elsewhere, and a detached draft is simply written again.
-        let lost = thread.with(|thread| thread.anchor == Anchor::Detached && thread.suggestion.is_none() && !thread.draft);
+        let lost = thread.with(|thread| is_lost(&thread.anchor) && thread.suggestion.is_none() && !thread.draft);
         lost && margin.may_discuss.get() && ready.get()
     };
     view! { <Show when=detached><LazyView view=move || lazy::attach(thread)/></Show> }.into_any()

@@ -1,19 +1,20 @@
 //! The filter that selects which threads the margin lists.
 
 use leptos::prelude::*;
-use model::thread::{Kind, Thread};
+use model::thread::{Kind, PointState, Round, Thread};
 
 use super::state::MarginState;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum ThreadFilter {
+    /// Includes the user's points that someone else resolved, until the user has checked them.
     #[default]
     Open,
     /// Threads in which it is the user's turn.
     Yours,
     /// Open threads that block the merge.
     Blocking,
-    /// Threads that the user started or took part in, resolved or not.
+    /// The points that the user started or has to answer, resolved or not.
     Mine,
     Resolved,
     All,
@@ -35,18 +36,18 @@ impl ThreadFilter {
             Self::Open => "No open threads.",
             Self::Yours => "No threads need you.",
             Self::Blocking => "No blocking threads.",
-            Self::Mine => "You have no threads.",
+            Self::Mine => "You have no points.",
             Self::Resolved => "No resolved threads.",
             Self::All => "No threads.",
         }
     }
 
-    pub fn matches(self, thread: &Thread) -> bool {
+    pub fn matches(self, thread: &Thread, round: Round) -> bool {
         match self {
-            Self::Open => thread.resolved.is_none(),
-            Self::Yours => thread.yours,
+            Self::Open => thread.point_state(round) != PointState::Settled,
+            Self::Yours => thread.yours || thread.point_state(round) == PointState::ToCheck,
             Self::Blocking => thread.resolved.is_none() && thread.kind == Kind::Blocking && !thread.draft,
-            Self::Mine => thread.involves_caller(),
+            Self::Mine => thread.is_point_for(round),
             Self::Resolved => thread.resolved.is_some(),
             Self::All => true,
         }
@@ -58,7 +59,8 @@ impl ThreadFilter {
 pub fn ThreadFilterBar() -> impl IntoView {
     let margin = expect_context::<MarginState>();
     let choice = move |(value, name): (ThreadFilter, &'static str)| {
-        let count = Memo::new(move |_| margin.threads.with(|all| all.iter().filter(|thread| value.matches(thread)).count()));
+        let count =
+            Memo::new(move |_| margin.threads.with(|all| all.iter().filter(|thread| value.matches(thread, margin.round.get())).count()));
         view! {
             <button
                 type="button"

@@ -7,8 +7,9 @@ use leptos::prelude::*;
 use leptos::wasm_bindgen::JsCast;
 use leptos::web_sys::HtmlElement;
 use model::ids::{ProposalId, ThreadId};
+use model::revision::ComparisonSide;
 use model::role::Permission;
-use model::thread::{Anchor, Kind, Thread, ThreadTarget};
+use model::thread::{Anchor, Kind, PointDiff, Round, Thread, ThreadPlace, ThreadTarget};
 use serde::{Deserialize, Serialize};
 
 use super::filter::ThreadFilter;
@@ -32,6 +33,18 @@ pub struct ThreadDraft {
     pub on: Option<Selection>,
 }
 
+/// The text that the threads stand beside.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ThreadedText {
+    /// The old text of a comparison.
+    pub from: Option<ComparisonSide>,
+    pub to: ComparisonSide,
+}
+
+impl ThreadedText {
+    pub const LIVE: Self = Self { from: None, to: ComparisonSide::Live };
+}
+
 #[derive(Clone, Copy)]
 pub struct MarginState {
     pub proposal: ProposalId,
@@ -43,6 +56,16 @@ pub struct MarginState {
     pub may_write: Signal<bool>,
     /// Whether the proposal is in review, so that comments can be sent with a review.
     pub in_review: Signal<bool>,
+    pub round: Signal<Round>,
+    pub shown: RwSignal<ThreadedText>,
+    /// The threads' places in that text, sorted by id. Empty until they arrive.
+    pub places: RwSignal<Vec<ThreadPlace>>,
+    /// What happened to the passages of the points that the user has to answer or check.
+    pub diffs: RwSignal<Vec<PointDiff>>,
+    /// Whether the chunk with the cards' controls has loaded, so that they appear without placeholders.
+    pub has_controls: RwSignal<bool>,
+    /// Fires when typing pauses and the server has the text.
+    pub paused: Trigger,
     /// The number of unresolved conflicts.
     pub conflicts: Signal<u32>,
     /// Their passages, once their cards are loaded. The text and the margin place them like threads.
@@ -55,7 +78,7 @@ pub struct MarginState {
     pub draft: RwSignal<Option<ThreadDraft>>,
     /// The text of the new thread.
     pub draft_body: RwSignal<String>,
-    /// The kind of the new thread.
+    /// The kind of the new thread. A suggestion has a replacement for its passage.
     pub draft_kind: RwSignal<Kind>,
     /// The thread being read.
     pub active: RwSignal<Option<ThreadId>>,
@@ -78,7 +101,7 @@ impl MarginState {
         threads: Refetchable<Vec<Thread>>,
         may: impl Fn(Permission) -> Signal<bool>,
         may_write: Signal<bool>,
-        in_review: Signal<bool>,
+        round: Signal<Round>,
         conflicts: Signal<u32>,
     ) -> Self {
         Self {
@@ -88,7 +111,13 @@ impl MarginState {
             is_editor: may(Permission::Write),
             is_admin: may(Permission::Administer),
             may_write,
-            in_review,
+            in_review: Signal::derive(move || round.get().sent.is_some()),
+            round,
+            shown: RwSignal::new(ThreadedText::LIVE),
+            places: RwSignal::default(),
+            diffs: RwSignal::default(),
+            has_controls: RwSignal::new(false),
+            paused: Trigger::new(),
             conflicts,
             conflict_marks: RwSignal::default(),
             text: NodeRef::new(),
@@ -107,10 +136,27 @@ impl MarginState {
         }
     }
 
-    /// Returns the listed threads whose anchor matches, in document order.
+    /// Returns the listed threads whose anchor in the shown text matches.
     pub fn listed(self, matches_anchor: impl Fn(&Anchor) -> bool) -> Vec<Thread> {
-        let filter = self.filter.get();
-        self.threads.with(|all| all.iter().filter(|thread| filter.matches(thread) && matches_anchor(&thread.anchor)).cloned().collect())
+        let (filter, round) = (self.filter.get(), self.round.get());
+        self.threads.with(|all| {
+            let listed = all.iter().filter(|thread| filter.matches(thread, round)).map(|thread| self.placed(thread));
+            listed.filter(|thread| matches_anchor(&thread.anchor)).collect()
+        })
+    }
+
+    /// Returns a thread's place in the shown text, once it is known.
+    pub fn place_of(self, thread: ThreadId) -> Option<ThreadPlace> {
+        self.places.with(|places| places.binary_search_by_key(&thread, |place| place.thread).ok().map(|at| places[at].clone()))
+    }
+
+    /// Returns the thread with its anchor in the shown text, or in the live text until that is known.
+    pub fn placed(self, thread: &Thread) -> Thread {
+        let mut thread = thread.clone();
+        if let Some(place) = self.place_of(thread.id) {
+            thread.anchor = place.into_anchor(thread.anchor);
+        }
+        thread
     }
 
     /// Clears the selection and positions when the text unmounts. It does not notify subscribers, which may briefly outlive the signals
@@ -137,8 +183,8 @@ impl MarginState {
     pub fn show_card(self, thread: ThreadId) {
         self.active.set(Some(thread));
         self.drawer_open.set(true);
-        let filter = self.filter.get_untracked();
-        if self.threads.with_untracked(|all| all.iter().any(|one| one.id == thread && !filter.matches(one))) {
+        let (filter, round) = (self.filter.get_untracked(), self.round.get_untracked());
+        if self.threads.with_untracked(|all| all.iter().any(|one| one.id == thread && !filter.matches(one, round))) {
             self.filter.set(ThreadFilter::All);
         }
         show_in_drawer(thread);
@@ -161,7 +207,10 @@ impl MarginState {
     }
 
     /// Starts a new thread on a selection, or on the whole proposal.
-    pub fn compose(self, on: Option<Selection>) {
+    pub fn compose(self, on: Option<Selection>, suggests: bool) {
+        if suggests || self.draft_kind.get_untracked() == Kind::Suggestion {
+            self.draft_kind.set(if suggests && on.is_some() { Kind::Suggestion } else { Kind::Question });
+        }
         self.draft.set(Some(ThreadDraft { on }));
         self.active.set(None);
         self.drawer_open.set(true);

@@ -14,13 +14,20 @@ pub(super) fn draft_key(margin: &MarginState) -> String {
 pub(super) fn store(margin: &MarginState) {
     let (Some(draft), kind, body) = (margin.draft.get(), margin.draft_kind.get(), margin.draft_body.get()) else { return };
     let head = serde_json::to_string(&(draft.on, kind)).unwrap_or_default();
-    editor::keep_field(&draft_key(margin), &if body.is_empty() { body } else { format!("{head}\n{body}") });
+    editor::keep_field(&draft_key(margin), &if body.is_empty() && kind != Kind::Suggestion { body } else { format!("{head}\n{body}") });
 }
 
-/// Deletes the stored draft and closes the composer.
+/// Returns the key of a new suggestion's replacement.
+pub(super) fn replacement_key(margin: &MarginState) -> String {
+    format!("replacement {}", margin.proposal)
+}
+
+/// Deletes the stored draft and closes the composer. The next comment starts plain.
 pub(super) fn discard(margin: &MarginState) {
     editor::keep_field(&draft_key(margin), "");
+    editor::keep_field(&replacement_key(margin), "");
     margin.draft.set(None);
+    margin.draft_kind.set(Kind::Question);
 }
 
 /// Reopens a stored draft, unless another is being written or the page was left.
@@ -30,6 +37,6 @@ pub fn restore(margin: &MarginState, stored: &str) {
         let (on, kind): (Option<Selection>, Kind) = serde_json::from_slice(head.as_bytes()).unwrap_or((None, Kind::Question));
         margin.draft_body.set(body.to_owned());
         margin.draft_kind.set(kind);
-        margin.compose(on);
+        margin.compose(on, kind == Kind::Suggestion);
     }
 }

@@ -37,7 +37,7 @@ fn RehearsalOutcome(rehearsal: FailureSimulation) -> impl IntoView {
     let exhibit = StoredValue::new(format!("{exhibit}\n\n[See it in the diagram]({}{here})", ctx.tab_url("architecture")));
     let start_comment = move |_| {
         margin.draft_body.set(exhibit.get_value());
-        margin.compose(None);
+        margin.compose(None, false);
     };
     let may_comment = move || margin.may_discuss.get() && margin.draft.with(Option::is_none);
     view! {

@@ -71,7 +71,7 @@ fn OldVersion(side: ComparisonSide, text: RenderedText, point: TimelinePoint) ->
                 <VersionMeta point/>
             </header>
             {old}
-            <article aria-label="Text"><RenderedBody text live=false current=RwSignal::new(None)/></article>
+            <article aria-label="Text"><RenderedBody text current=RwSignal::new(None)/></article>
         </section>
     }
     .into_any()

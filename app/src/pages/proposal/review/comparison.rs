@@ -7,7 +7,7 @@ use model::diff::{Comparison, DiffMode};
 
 use super::sections::ChangedSections;
 use super::sides::{ComparisonSides, SideSelect, comparison_presets, side_options};
-use crate::components::{AsyncView, CommentButton, DiffView, MountPoint, ShownTexts, TextEvent};
+use crate::components::{AsyncView, DiffView, MountPoint, ShownTexts, TextEvent, ThreadedText};
 use crate::editor;
 use crate::pages::proposal::context::ProposalPageContext;
 
@@ -17,7 +17,8 @@ pub(super) fn ComparisonColumn(sides: Memo<ComparisonSides>, mine: Option<i32>) 
     let ctx = expect_context::<ProposalPageContext>();
     let show = move || {
         let ComparisonSides { from, to, view } = sides.get();
-        async move { ctx.load_comparison(from, to, view).await.map(|comparison| view! { <ComparisonDiff comparison view/> }.into_any()) }
+        let shown = ThreadedText { from: Some(from), to };
+        async move { ctx.load_comparison(from, to, view).await.map(|comparison| view! { <ComparisonDiff comparison view shown/> }.into_any()) }
     };
     view! {
         <section class="comparison" aria-label="Comparison">
@@ -30,20 +31,22 @@ pub(super) fn ComparisonColumn(sides: Memo<ComparisonSides>, mine: Option<i32>) 
 
 /// The diff. New text can be commented on if it is the live text or a revision, and deleted text if the old side has a number.
 #[component]
-fn ComparisonDiff(comparison: Comparison, view: DiffMode) -> impl IntoView {
-    let margin = expect_context::<ProposalPageContext>().margin;
+fn ComparisonDiff(comparison: Comparison, view: DiffMode, shown: ThreadedText) -> impl IntoView {
+    let ctx = expect_context::<ProposalPageContext>();
+    let (margin, (may_comment, may_suggest)) = (ctx.margin, ctx.selection_actions(comparison.seq.is_some()));
     let (mount_point, body) = (MountPoint::new(), NodeRef::<Div>::new());
     let (sections, within) = (comparison.sections.clone(), ShownTexts { seq: comparison.seq, old: comparison.old });
     Effect::new(move |_| {
-        if let Some(body) = body.get().filter(|_| within.seq.is_some()) {
+        if let Some(body) = body.get() {
             let handle_event = move |event: TextEvent| drop(event.apply_to_margin(margin, within));
             mount_point.mount(|on_event| editor::mount_reader(&body, r#"{"compared":true}"#, on_event), handle_event);
         }
     });
+    mount_point.sync_threads(margin, shown);
     on_cleanup(move || margin.clear_text_state());
     view! {
         <ChangedSections sections linked=view == DiffMode::Rendered/>
-        <DiffView comparison view body><CommentButton/></DiffView>
+        <div class="diff-place" data-may-comment=may_comment data-may-suggest=may_suggest><DiffView comparison view body/></div>
     }
     .into_any()
 }

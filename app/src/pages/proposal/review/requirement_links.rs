@@ -25,7 +25,7 @@ pub(super) fn requirement_link(requirement: &Requirement, ctx: &ProposalPageCont
     let (link, label) = match requirement.name {
         RequirementName::Approved | RequirementName::OwnersApproved => ("#reviewers".to_owned(), "See the reviewers"),
         RequirementName::NoChangesRequested => ("#reviews".to_owned(), "Read the reviews"),
-        RequirementName::NoBlockingThread => (ctx.tab_url("read"), "Go to the threads"),
+        RequirementName::NoBlockingThread => ("#threads".to_owned(), "Go to the threads"),
         RequirementName::NoArchitectureError => (ctx.tab_url("architecture"), "See the architecture"),
         RequirementName::TextAsRevised => (format!("{}?from={newest}&to=live", ctx.tab_url("review")), "See what changed"),
         _ => return None,

@@ -27,19 +27,10 @@ impl ComparisonSides {
         let from = param("from").unwrap_or(seen.map_or(ComparisonSide::Accepted, ComparisonSide::Revision));
         Self { from, to, view: diff_view_param(query) }
     }
-}
 
-impl ComparisonSides {
-    /// Returns the revision to review: the one that the comparison shows, or else `newest`.
-    pub fn reviewed_revision(self, newest: i32) -> i32 {
-        match self.to {
-            ComparisonSide::Revision(number) => number,
-            ComparisonSide::Accepted
-            | ComparisonSide::Live
-            | ComparisonSide::Suggested
-            | ComparisonSide::Version(_)
-            | ComparisonSide::At(_) => newest,
-        }
+    /// Returns the revision on the screen, which alone can be given a verdict.
+    pub fn revision(self) -> Option<i32> {
+        if let ComparisonSide::Revision(number) = self.to { Some(number) } else { None }
     }
 }
 

@@ -1,7 +1,7 @@
 //! Publishing of drafts.
 
 use model::ids::{AccountId, ProposalId, ThreadId};
-use model::thread::Kind;
+use model::thread::{Kind, Outcome};
 use sqlx::types::Json;
 use time::OffsetDateTime;
 
@@ -16,20 +16,32 @@ pub struct PublishedDraft {
     /// The kind of thread that it started. `None` for a reply.
     pub new_thread_kind: Option<Kind>,
     pub is_suggestion: bool,
+    pub outcome: Option<Outcome>,
 }
 
-/// Turns an account's drafts in a proposal (or just `only`) into threads, comments and suggestions.
+/// Which of an account's drafts to publish.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Selection {
+    All,
+    Replies,
+    One(ThreadId),
+}
+
+/// Turns an account's drafts in a proposal into threads, comments and suggestions.
 pub async fn publish(
     db: &mut Writer,
     proposal: ProposalId,
     account: AccountId,
-    only: Option<ThreadId>,
+    selection: Selection,
     at: OffsetDateTime,
 ) -> sqlx::Result<Vec<PublishedDraft>> {
+    let only = if let Selection::One(draft) = selection { Some(draft.0) } else { None };
     let rows = sqlx::query!(
         r#"
         with kept as (
-            delete from drafts where proposal = $1 and account = $2 and ($4::uuid is null or id = $4) returning *
+            delete from drafts
+            where proposal = $1 and account = $2 and ($4::uuid is null or id = $4) and (not $5 or thread is not null)
+            returning *
         ), published as (
             select * from kept where not withdrawn
         ), begun as (
@@ -44,17 +56,18 @@ pub async fn publish(
             join designs on designs.id = proposals.design
             where published.thread is null
         ), said as (
-            insert into comments (id, thread, author, body, created_at)
-            select id, coalesce(thread, id), $2, body, $3 from published where body is not null
+            insert into comments (id, thread, author, body, outcome, created_at)
+            select id, coalesce(thread, id), $2, body, outcome, $3 from published where body is not null
         )
-        select coalesce(thread, id) as "thread!", kind as "kind?", edition as "edition!", edits as "edits?: Json<Vec<EditRow>>"
+        select coalesce(thread, id) as "thread!", kind as "kind?", outcome as "outcome?", edition as "edition!", edits as "edits?: Json<Vec<EditRow>>"
         from published
         order by created_at, id
         "#,
         proposal.0,
         account.0,
         at,
-        only.map(|only| only.0),
+        only,
+        selection == Selection::Replies,
     )
     .fetch_all(&mut **db)
     .await?;
@@ -64,11 +77,9 @@ pub async fn publish(
         if let Some(Json(edits)) = &row.edits {
             suggestions::insert(db, thread, row.edition, edits).await?;
         }
-        published.push(PublishedDraft {
-            thread,
-            new_thread_kind: row.kind.as_deref().map(parse_enum).transpose()?,
-            is_suggestion: row.edits.is_some(),
-        });
+        let (new_thread_kind, outcome) =
+            (row.kind.as_deref().map(parse_enum).transpose()?, row.outcome.as_deref().map(parse_enum).transpose()?);
+        published.push(PublishedDraft { thread, new_thread_kind, is_suggestion: row.edits.is_some(), outcome });
     }
     Ok(published)
 }

@@ -20,6 +20,8 @@ pub struct InboxRow {
     /// The values for the entry's sentence.
     pub detail: InboxDetail,
     pub thread: Option<ThreadId>,
+    /// For a request for review, the start of its revision's note.
+    pub note: Option<String>,
     /// The proposal's number.
     pub proposal: i32,
     /// The design's number, as in D-12.
@@ -41,7 +43,7 @@ pub async fn load_entries(db: impl PgExecutor<'_>, positions: &[InboxPosition]) 
     let rows = sqlx::query!(
         r#"
         select inbox.id, inbox.reason, inbox.thread, inbox.detail as "detail: Json<InboxDetail>", asked.at as "at!",
-            actors.id as "actor?", actors.name as "actor_name?",
+            actors.id as "actor?", actors.name as "actor_name?", left(revisions.note, 2000) as "note?",
             proposals.number as proposal, designs.number as design, designs.title, designs.restricted, teams.slug, teams.name as team
         from unnest($1::uuid[], $2::timestamptz[]) with ordinality as asked (id, at, place)
         join inbox on inbox.id = asked.id
@@ -49,6 +51,8 @@ pub async fn load_entries(db: impl PgExecutor<'_>, positions: &[InboxPosition]) 
         join proposals on proposals.id = inbox.proposal
         join designs on designs.id = proposals.design and readable(designs, inbox.account)
         left join accounts as actors on actors.id = inbox.actor
+        left join revisions on inbox.reason = 'review_requested' and revisions.proposal = inbox.proposal
+            and revisions.number = (inbox.detail ->> 'revision')::integer
         order by asked.place
         "#,
         &ids,
@@ -64,6 +68,7 @@ pub async fn load_entries(db: impl PgExecutor<'_>, positions: &[InboxPosition]) 
                 actor: person(row.actor, row.actor_name),
                 detail: row.detail.0,
                 thread: row.thread.map(ThreadId),
+                note: row.note,
                 proposal: row.proposal,
                 design: row.design,
                 title: row.title,

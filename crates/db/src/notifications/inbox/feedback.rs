@@ -1,6 +1,6 @@
-//! Folding of a round of review into a single entry in an author's inbox.
+//! Folding of a round of review into a single entry: a review in an author's inbox, and the answers in a reviewer's.
 
-use model::ids::{AccountId, ProposalId};
+use model::ids::{AccountId, ProposalId, ThreadId};
 use time::OffsetDateTime;
 use uuid::Uuid;
 
@@ -46,4 +46,40 @@ pub async fn fold_feedback(
     .await?;
     let count = |count: i64| usize::try_from(count).unwrap_or_default();
     Ok(FeedbackCounts { comments: count(row.comments), suggestions: count(row.suggestions) })
+}
+
+/// Closes these people's entries for the answers that were sent together. Returns whose inboxes changed.
+pub async fn end_answers(db: &mut Writer, proposal: ProposalId, people: &[AccountId], at: OffsetDateTime) -> sqlx::Result<Vec<AccountId>> {
+    let people: Vec<Uuid> = people.iter().map(|account| account.0).collect();
+    let accounts = sqlx::query_scalar!(
+        "
+        update inbox set done_at = $3
+        where proposal = $1 and account = any($2) and reason = 'reply' and thread is null and done_at is null
+        returning account
+        ",
+        proposal.0,
+        &people,
+        at,
+    );
+    Ok(accounts.fetch_all(&mut **db).await?.into_iter().map(AccountId).collect())
+}
+
+/// Closes that entry in a thread's proposal once no answered point waits for the account. Returns whether it did.
+pub async fn end_checked_answers(db: &mut Writer, thread: ThreadId, account: AccountId, at: OffsetDateTime) -> sqlx::Result<bool> {
+    let done = sqlx::query!(
+        "
+        update inbox set done_at = $3
+        where proposal = (select proposal from threads where id = $1)
+            and account = $2 and reason = 'reply' and thread is null and done_at is null
+            and not exists (
+                select from threads
+                where threads.proposal = inbox.proposal and threads.created_by = $2 and threads.answered_at is not null
+                    and threads.resolved_at is null and threads.kind <> 'praise'
+            )
+        ",
+        thread.0,
+        account.0,
+        at,
+    );
+    Ok(done.execute(&mut **db).await?.rows_affected() > 0)
 }

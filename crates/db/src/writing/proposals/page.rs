@@ -9,7 +9,7 @@ use sqlx::PgExecutor;
 use crate::decode::{parse_enum, person};
 use crate::versions::VersionText;
 
-/// Loads the page as `viewer` sees it, without its revisions and gate.
+/// Loads the page as `viewer` sees it, without its revisions, reviews and gate.
 pub async fn find_page(db: impl PgExecutor<'_>, proposal: ProposalId, viewer: AccountId, role: Role) -> sqlx::Result<Option<ProposalPage>> {
     let row = sqlx::query!(
         r#"
@@ -58,6 +58,11 @@ pub async fn find_page(db: impl PgExecutor<'_>, proposal: ProposalId, viewer: Ac
             wrote: row.wrote,
             asked: row.asked,
             mergeable: false,
+            ready: false,
+            edited: false,
+            changes_requested: false,
+            last_reviewed: None,
+            verdict: None,
             revisions: Vec::new(),
             open_threads: u32::try_from(row.open_threads).unwrap_or(u32::MAX),
             conflicts: u32::try_from(row.conflicts).unwrap_or(u32::MAX),

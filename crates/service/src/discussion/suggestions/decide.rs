@@ -83,6 +83,10 @@ impl Service {
 
         // The log has checked the role and stored the edit, so nothing may refuse the rest.
         let mut change = self.change_without_role().await?;
+        // Otherwise an earlier reply's author would seem to have accepted it once its starter is its resolver.
+        if row.by.id == Some(grant.account) {
+            db::threads::mark_answered(&mut change.tx, thread, grant.account, change.at).await?;
+        }
         change.clear_notifications(DoneFilter { account: Some(grant.account), thread: Some(thread), ..DoneFilter::default() }).await?;
         let (team, id) = (grant.team, proposal);
         for hint in [Hint::Proposal { team, id }, Hint::Designs { team }, Hint::Threads { team, id }] {

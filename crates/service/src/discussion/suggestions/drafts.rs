@@ -17,11 +17,13 @@ use crate::change::Change;
 use crate::discussion::threads::MAX_OPEN_THREADS;
 use crate::{Error, Handle, Result, Service};
 
-/// Whether an unpublished suggestion is a draft: it is one already, or the caller has other drafts in the proposal.
+/// Whether an unpublished suggestion is a draft: it is one already, or the caller has drafts that wait for their review. An author's
+/// answers wait for a revision instead.
 pub(super) async fn should_be_draft(change: &mut Change, proposal: ProposalId, thread: ThreadId) -> sqlx::Result<bool> {
     let account = change.by.account;
     Ok(db::drafts::find_proposal(&mut *change.tx, thread, account).await?.is_some()
-        || db::drafts::count(&mut *change.tx, proposal, account).await? > 0)
+        || db::drafts::count(&mut *change.tx, proposal, account).await?
+            > db::drafts::count_answers(&mut *change.tx, proposal, account).await?)
 }
 
 /// Returns whether a suggestion has comments or draft replies, which must not be deleted with its thread.

@@ -4,7 +4,7 @@ use std::collections::HashMap;
 
 use db::suggestions::SuggestionRow;
 use model::account::Caller;
-use model::anchor::{Passage, Placement, byte_offset, locate};
+use model::anchor::{IndexedText, Passage, Placement};
 use model::ids::{ProposalId, ThreadId};
 use model::suggestion::{AnchoredEdit, Replacement, Suggestion};
 use model::thread::Anchor;
@@ -45,22 +45,19 @@ impl LocatedEdit {
     }
 
     /// Returns the byte range that it would replace, and the replacement.
-    fn replacement(&self, text: &str) -> Option<Replacement> {
-        let (from, to) = match self.placement {
-            Placement::Attached { from, to, .. } | Placement::Reattached { from, to } => (from, to),
-            Placement::Detached => text.is_empty().then_some((0, 0))?,
-        };
-        Some((byte_offset(text, from)..byte_offset(text, to), self.edit.replacement.clone()))
+    fn replacement(&self, text: &IndexedText<'_>) -> Replacement {
+        // Only a suggestion for an empty text applies without a range.
+        let (from, to) = self.placement.range().unwrap_or_default();
+        (text.byte_offset(from)..text.byte_offset(to), self.edit.replacement.clone())
     }
 }
 
-/// As [`place`], but if the anchored text has changed and the original is found elsewhere, the suggestion follows the original.
-fn locate_passage(text: &str, at: Option<(u32, u32)>, passage: &Passage) -> Placement {
-    match locate(text, at, passage) {
-        there @ Placement::Attached { changed: true, .. } => match locate(text, None, passage) {
-            elsewhere @ Placement::Reattached { .. } => elsewhere,
-            _ => there,
-        },
+/// As for a thread, but if the anchored text has changed and the original is found elsewhere in its context, the suggestion follows it.
+fn locate_passage(text: &IndexedText<'_>, at: Option<(u32, u32)>, passage: &Passage) -> Placement {
+    match text.locate(at, passage) {
+        there @ Placement::Attached { changed: true, .. } => {
+            text.find_in_context(passage).map_or(there, |(from, to)| Placement::Reattached { from, to })
+        }
         placement => placement,
     }
 }
@@ -74,9 +71,10 @@ impl Service {
     ) -> Result<(CommittedText, Vec<LocatedEdit>)> {
         let ranges = edits.iter().map(|(_, edit)| edit.range.clone()).collect();
         let (live, resolved) = self.rooms.resolve(proposal, ranges).await?;
-        let (live, mut located_edits) = run_cpu(live.text.len() * edits.len().max(1), move || {
+        let (live, mut located_edits) = run_cpu(live.text.len(), move || {
+            let text = IndexedText::new(&live.text);
             let placement = edits.into_iter().zip(resolved).map(|((thread, edit), at)| {
-                let placement = locate_passage(&live.text, at, &edit.passage);
+                let placement = locate_passage(&text, at, &edit.passage);
                 let range = matches!(placement, Placement::Attached { .. }).then(|| edit.range.clone());
                 LocatedEdit { thread, edit, placement, range }
             });
@@ -137,12 +135,13 @@ impl Service {
         let edits = db::suggestions::list_edits(&self.db, &open).await?;
         let (live, located_edits) = self.locate_edits(proposal, edits).await?;
         let text = live.text;
+        let index = IndexedText::new(&text);
         let of = |thread: &ThreadId| {
             let mut located_edits = located_edits.iter().filter(|located| located.thread == *thread);
             located_edits
                 .clone()
                 .all(|located| located.still_applies(&text))
-                .then(|| located_edits.by_ref().filter_map(|located| located.replacement(&text)).collect())
+                .then(|| located_edits.by_ref().map(|located| located.replacement(&index)).collect())
         };
         let changes = open.iter().filter_map(of).collect();
         Ok((text, changes))

@@ -8,7 +8,7 @@ use db::context::ProposalContext;
 use db::suggestions::EditRow;
 use db::threads::NewThreadRow;
 use model::account::Caller;
-use model::anchor::passage_at;
+use model::anchor::IndexedText;
 use model::error::AppError;
 use model::ids::{ProposalId, ThreadId};
 use model::inbox::InboxDetail;
@@ -19,6 +19,7 @@ use rooms::AnchorRange;
 use sqlx::PgConnection;
 
 use super::drafts;
+use super::validate::validate;
 use crate::access::Grant;
 use crate::change::Change;
 use crate::discussion::threads::MAX_OPEN_THREADS;
@@ -26,15 +27,6 @@ use crate::discussion::threads::locate::{MAX_PASSAGE_UNITS, decode_position};
 use crate::discussion::threads::start::notify_authors;
 use crate::people::account_limits::Cost;
 use crate::{Error, Handle, Result, Service};
-
-/// The editor sends only what changed since the last response.
-const MAX_PER_REQUEST: usize = 100;
-
-/// A suggestion is accepted or rejected as a whole, and no one would check more edits than this.
-const MAX_EDITS: usize = 100;
-
-/// A few pages; anything longer should be a proposal.
-const MAX_REPLACEMENT_BYTES: usize = 100_000;
 
 /// The thread of a suggestion, anchored to its first edit. Returns `None` if there are no edits.
 pub(super) fn new_thread<'e>(change: &Change, context: &ProposalContext, id: ThreadId, edits: &'e [EditRow]) -> Option<NewThreadRow<'e>> {
@@ -117,10 +109,11 @@ impl Service {
             ranges.push(AnchorRange { start: decode_position(&edit.start)?, end: decode_position(&edit.end)? });
         }
         let (live, found) = self.rooms.resolve(proposal, ranges).await?;
+        let text = IndexedText::new(&live.text);
         let passages = all().zip(&found).map(|(edit, at)| {
             // An empty text has only one position.
             let at = if live.text.is_empty() { Some((0, 0)) } else { at.filter(|(from, to)| from < to && to - from <= MAX_PASSAGE_UNITS) };
-            at.map(|(from, to)| ((from, to), passage_at(&live.text, from, to))).filter(|(_, passage)| passage.quote == edit.original)
+            at.map(|(from, to)| ((from, to), text.passage_at(from, to))).filter(|(_, passage)| passage.quote == edit.original)
         });
         let passages: Vec<_> = passages.collect();
         // Anchored again from the resolved offsets, so that only positions in this document are stored.
@@ -193,27 +186,4 @@ pub(super) fn too_many_threads() -> Error {
 /// The id that a device chose for a suggestion belongs to another thread.
 pub(super) fn id_taken() -> AppError {
     AppError::conflict("taken", "A thread with this id already exists. Send the suggestion with a new id.")
-}
-
-fn validate(suggested: &[SuggestionInput]) -> Result<()> {
-    if suggested.len() > MAX_PER_REQUEST {
-        return Err(Error::invalid("suggested", "Send at most 100 suggestions at once."));
-    }
-    for SuggestionInput { edits, .. } in suggested {
-        if edits.len() > MAX_EDITS {
-            return Err(Error::invalid("edits", "A suggestion can change at most 100 passages. Split it into several."));
-        }
-        for edit in edits {
-            if edit.original == edit.replacement {
-                return Err(Error::invalid("edits", "A suggestion must change something."));
-            }
-            if edit.replacement.len() > MAX_REPLACEMENT_BYTES {
-                return Err(Error::too_large("A suggestion can add at most 100 KB in one place. Open a proposal instead."));
-            }
-            if edit.replacement.contains(['\r', '\0']) {
-                return Err(Error::invalid("edits", "A suggestion cannot contain carriage returns or null characters (U+0000)."));
-            }
-        }
-    }
-    Ok(())
 }

@@ -63,7 +63,7 @@ impl Handle<AssignThread> for Service {
 }
 
 /// Refuses a resolved thread, which is no one's turn.
-fn require_unresolved(row: &ThreadRow) -> Result<()> {
+pub(super) fn require_unresolved(row: &ThreadRow) -> Result<()> {
     if row.resolved.is_some() {
         return Err(Error::conflict("resolved", "This thread is resolved. Reopen it first."));
     }

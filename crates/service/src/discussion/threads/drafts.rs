@@ -6,21 +6,18 @@ use api::threads::{DiscardDraft, DraftReply, PublishDraft};
 use async_trait::async_trait;
 use bus::Hint;
 use db::comments::NewComment;
-use db::context::ProposalContext;
-use db::drafts::PublishedDraft;
-use db::inbox::FeedbackCounts;
+use db::drafts::{PublishedDraft, Selection};
 use db::locks::TeamLock;
 use model::account::Caller;
 use model::error::AppError;
-use model::ids::{AccountId, CommentId, ProposalId, ThreadId};
+use model::ids::{CommentId, ProposalId, ThreadId};
 use model::inbox::InboxDetail;
 use model::role::Permission;
 use platform::clock::fresh_id;
 
-use super::mentions::notify_new_mentions;
-use super::replies::{check_comment_limit, notify_of_reply};
-use super::resolve::end_blocking_override;
-use super::start::{check_thread_limit, notify_authors};
+use super::publish::publish;
+use super::replies::check_comment_limit;
+use super::start::notify_authors;
 use crate::access::Grant;
 use crate::change::Change;
 use crate::people::account_limits::Cost;
@@ -42,8 +39,8 @@ impl Handle<DraftReply> for Service {
         add_draft(&mut change, context.proposal).await?;
         check_comment_limit(&mut *change.tx, thread).await?;
         let id = CommentId(fresh_id());
-        db::drafts::insert_reply(&mut change.tx, context.proposal, NewComment { id, thread, by: caller.account, body, at: change.at })
-            .await?;
+        let new = NewComment { id, thread, by: caller.account, body, at: change.at };
+        db::drafts::insert_reply(&mut change.tx, context.proposal, new, None).await?;
         change.commit().await?;
         Ok(id)
     }
@@ -68,8 +65,8 @@ impl Handle<PublishDraft> for Service {
     async fn handle(&self, caller: &Caller, PublishDraft { thread: draft }: PublishDraft) -> Result<()> {
         let (grant, proposal) = self.authorize_draft(caller, draft).await?.ok_or_else(no_draft)?;
         let (mut change, context) = self.change_proposal(grant, proposal).await?;
-        let PublishedDraft { thread, new_thread_kind: begins, is_suggestion: suggests } =
-            publish(&mut change, &context, Some(draft), &[]).await?.pop().ok_or_else(no_draft)?;
+        let PublishedDraft { thread, new_thread_kind: begins, is_suggestion: suggests, .. } =
+            publish(&mut change, &context, Selection::One(draft), &[]).await?.pop().ok_or_else(no_draft)?;
         if begins.is_some() {
             let quote = db::threads::find(&mut *change.tx, thread).await?.map(|row| row.passage.quote);
             let detail = InboxDetail { quote, started: !suggests, suggested: suggests, ..InboxDetail::default() };
@@ -95,49 +92,11 @@ fn no_draft() -> Error {
 }
 
 /// Checks that the caller has room for another draft, and keeps the change from everyone else.
-pub(super) async fn add_draft(change: &mut Change, proposal: ProposalId) -> Result<()> {
+pub(crate) async fn add_draft(change: &mut Change, proposal: ProposalId) -> Result<()> {
     let account = change.by.account;
     if db::drafts::count(&mut *change.tx, proposal, account).await? >= MAX_DRAFTS {
         return Err(Error::conflict("too-many-drafts", "You have reached the limit of 100 draft comments. Publish them first."));
     }
     change.broadcast_only(Hint::Drafts { account, id: proposal });
     Ok(())
-}
-
-/// Publishes the caller's drafts with their verdict, of which `authors` are notified anyway, and counts them. A token's verdict leaves
-/// the drafts alone, because its owner may still be writing them.
-pub(crate) async fn publish_drafts(
-    change: &mut Change,
-    caller: &Caller,
-    context: &ProposalContext,
-    authors: &[AccountId],
-) -> Result<FeedbackCounts> {
-    if caller.token.is_some() {
-        return Ok(FeedbackCounts { comments: 0, suggestions: 0 });
-    }
-    let published = publish(change, context, None, authors).await?;
-    let suggestions = published.iter().filter(|draft| draft.is_suggestion).count();
-    Ok(FeedbackCounts { comments: published.len() - suggestions, suggestions })
-}
-
-/// Publishes all of the caller's drafts, or `only` one, and notifies everyone concerned apart from `except`.
-async fn publish(
-    change: &mut Change,
-    context: &ProposalContext,
-    only: Option<ThreadId>,
-    except: &[AccountId],
-) -> Result<Vec<PublishedDraft>> {
-    let proposal = context.proposal;
-    let published = db::drafts::publish(&mut change.tx, proposal, change.by.account, only, change.at).await?;
-    check_thread_limit(&mut change.tx, proposal, 0).await?;
-    for PublishedDraft { thread, new_thread_kind: begins, .. } in &published {
-        change.broadcast(Hint::Threads { team: context.team, id: proposal });
-        if let Some(kind) = begins {
-            end_blocking_override(change, Some(proposal), *kind).await?;
-            notify_new_mentions(change, proposal, *thread, except).await?;
-        } else {
-            notify_of_reply(change, context, *thread, except).await?;
-        }
-    }
-    Ok(published)
 }

@@ -3,6 +3,7 @@
 use api::threads::{EditComment, ListCommentVersions};
 use async_trait::async_trait;
 use db::comment_versions::CommentVersionRow;
+use db::comments::stored_body;
 use db::locks::TeamLock;
 use model::account::Caller;
 use model::ids::ThreadId;
@@ -22,13 +23,13 @@ const MAX_VERSIONS: i64 = 100;
 #[async_trait]
 impl Handle<EditComment> for Service {
     async fn handle(&self, caller: &Caller, EditComment { comment, body }: EditComment) -> Result<()> {
-        let draft = ThreadId(comment.0);
+        let (draft, outcome) = (ThreadId(comment.0), db::comments::find_outcome(&self.db, comment).await?);
         if let Some((grant, _)) = self.authorize_draft(caller, draft).await? {
             self.charge(caller, Cost::Comment)?;
-            let body = &self.prepare_comment(grant.team, &body).await?;
+            let body = self.prepare_answer(grant.team, outcome, &body).await?;
             let mut change = self.change_team(grant, TeamLock::Shared).await?;
             // A draft that was published just now is a comment by now.
-            if db::drafts::update_body(&mut change.tx, draft, caller.account, body).await? {
+            if db::drafts::update_body(&mut change.tx, draft, caller.account, stored_body(outcome, &body)).await? {
                 return change.commit().await;
             }
         }
@@ -36,7 +37,8 @@ impl Handle<EditComment> for Service {
         if author != Some(caller.account) {
             return Err(Error::forbidden("You can only edit your own comments. Reply instead."));
         }
-        let body = &self.prepare_comment(grant.team, &body).await?;
+        let body = self.prepare_answer(grant.team, outcome, &body).await?;
+        let body = stored_body(outcome, &body);
         let (mut change, context, _) = self.change_thread(grant, thread).await?;
         if db::comment_versions::count(&mut *change.tx, comment).await? >= MAX_VERSIONS {
             return Err(Error::conflict("too-many-edits", "This comment has reached the limit of 100 edits. Reply instead."));

@@ -9,39 +9,39 @@ use base64::prelude::BASE64_STANDARD;
 use db::context::ProposalContext;
 use db::threads::ThreadRow;
 use model::account::Caller;
-use model::anchor::{Placement, locate};
-use model::ids::{AccountId, CommentId, ProposalId, ThreadId};
-use model::reaction::ReactionSummary;
+use model::anchor::{IndexedText, Placement};
+use model::ids::{ProposalId, ThreadId};
 use model::role::Permission;
 use model::suggestion::Suggestion;
 use model::thread::{Anchor, Comment, Resolution, Thread, sort_threads};
-use render::KnownDesigns;
 use rooms::document::Document;
 use rooms::{AnchorRange, CommittedText};
 
-use super::MAX_OPEN_THREADS;
+use self::comments::by_thread;
 use crate::blocking::run_cpu;
 use crate::library::references::referenced_numbers;
 use crate::review::reviews::authors;
 use crate::{Error, Handle, Result, Service};
+
+mod comments;
 
 #[async_trait]
 impl Handle<ListThreads> for Service {
     /// Includes the threads that moved to the accepted text when the proposal was merged.
     async fn handle(&self, caller: &Caller, ListThreads { proposal }: ListThreads) -> Result<Vec<Thread>> {
         let team = self.authorize_proposal(caller, proposal, Permission::Read).await?.team;
-        let mut rows = db::threads::list_by_proposal(&self.db, proposal, MAX_OPEN_THREADS).await?;
-        let (mut draft_threads, mut draft_comments) = db::drafts::list(&self.db, proposal, caller.account).await?;
-        // A thread that is published or made a draft between the two queries can appear in both.
-        draft_threads.retain(|draft| rows.iter().all(|row| row.id != draft.id));
-        rows.extend(draft_threads);
+        let (rows, mut draft_comments) = self.visible_threads(caller, proposal).await?;
         if rows.is_empty() {
             return Ok(Vec::new());
         }
         let context = db::context::find(&self.db, proposal).await?.ok_or_else(|| Error::not_found("proposal"))?;
         let authors = authors(&self.db, &context, i64::MAX).await?;
         let (live, resolved) = self.resolve_all(&context, &rows).await?;
-        let placements: Vec<Placement> = rows.iter().zip(resolved).map(|(row, at)| locate(&live.text, at, &row.passage)).collect();
+        let (live, rows, placements) = run_cpu(live.text.len(), move || {
+            let placements = locate_all(&live.text, &rows, &resolved);
+            (live, rows, placements)
+        })
+        .await?;
         let anchors = self.anchors(proposal, &live, &rows, &placements).await?;
         let ids: Vec<ThreadId> = rows.iter().map(|row| row.id).collect();
         let mut comments = db::comments::list_by_threads(&self.db, &ids).await?;
@@ -65,9 +65,19 @@ impl Handle<ListThreads> for Service {
     }
 }
 
+/// Locates each thread, given the range that its anchors resolve to.
+pub(super) fn locate_all(text: &str, rows: &[ThreadRow], resolved: &[Option<(u32, u32)>]) -> Vec<Placement> {
+    let text = IndexedText::new(text);
+    rows.iter().zip(resolved).map(|(row, at)| text.locate(*at, &row.passage)).collect()
+}
+
 impl Service {
     /// Resolves the ranges of all threads to offsets in the live text.
-    async fn resolve_all(&self, context: &ProposalContext, rows: &[ThreadRow]) -> Result<(CommittedText, Vec<Option<(u32, u32)>>)> {
+    pub(super) async fn resolve_all(
+        &self,
+        context: &ProposalContext,
+        rows: &[ThreadRow],
+    ) -> Result<(CommittedText, Vec<Option<(u32, u32)>>)> {
         let live = |row: &&ThreadRow| row.proposal.is_some() && row.range.is_some();
         let ranges: Vec<AnchorRange> = rows.iter().filter(live).filter_map(|row| row.range.clone()).collect();
         let (live_text, found) = self.rooms.resolve(context.proposal, ranges).await?;
@@ -148,24 +158,6 @@ pub(crate) fn display_anchor(placement: Placement, range: Option<&AnchorRange>) 
         end: BASE64_STANDARD.encode(&range.end),
         changed,
     })
-}
-
-/// Renders the comments and groups them by thread, oldest first.
-fn by_thread(
-    comments: Vec<db::comments::CommentRow>,
-    mut reactions_by_comment: HashMap<CommentId, Vec<ReactionSummary>>,
-    viewer: AccountId,
-    known_designs: &KnownDesigns,
-) -> HashMap<ThreadId, Vec<Comment>> {
-    let mut threads: HashMap<ThreadId, Vec<Comment>> = HashMap::new();
-    for row in comments {
-        let mine = row.by.id == Some(viewer);
-        let html = render::comment_with_links(&row.body, known_designs);
-        let reactions = reactions_by_comment.remove(&row.id).unwrap_or_default();
-        let db::comments::CommentRow { id, thread, draft, by, body, at, edited } = row;
-        threads.entry(thread).or_default().push(Comment { id, draft, by, html, body, at, edited, mine, reactions });
-    }
-    threads
 }
 
 fn thread(

@@ -73,9 +73,7 @@ impl Service {
     async fn load_frozen(&self, proposal: ProposalId, side: ComparisonSide) -> Result<FrozenText> {
         match side {
             ComparisonSide::Revision(number) => {
-                let not_found = || Error::not_found("revision");
-                let (_, seq) = db::versions::find_revision(&self.db, proposal, number).await?.ok_or_else(not_found)?;
-                Ok(db::revisions::find_by_seq(&self.db, proposal, seq).await?.ok_or_else(not_found)?.into())
+                Ok(db::revisions::find_by_number(&self.db, proposal, number).await?.ok_or_else(|| Error::not_found("revision"))?.into())
             }
             ComparisonSide::Version(number) => {
                 let design = self.proposal_info(proposal).await?.design;
@@ -142,6 +140,6 @@ fn check_length((from, to): (u32, u32)) -> Result<()> {
     Ok(())
 }
 
-fn select_again() -> Error {
+pub(crate) fn select_again() -> Error {
     Error::conflict("passage-changed", "The text you selected has changed. Select it again; your comment is still here.")
 }

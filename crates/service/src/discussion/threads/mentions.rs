@@ -4,23 +4,33 @@ use db::inbox::Notification;
 use model::ids::{AccountId, CommentId, ProposalId, TeamId, ThreadId};
 use model::inbox::{InboxDetail, InboxReason};
 use model::references;
+use model::thread::Outcome;
 
 use crate::change::Change;
 use crate::discussion::mentions::{find_mentionables, resolve_mentions};
 use crate::input::markdown_fields;
-use crate::{Result, Service};
+use crate::{Error, Result, Service};
 
 impl Service {
     /// Validates a comment and converts `@name` into mentions of team members.
-    pub(super) async fn prepare_comment(&self, team: TeamId, body: &str) -> Result<String> {
+    pub(crate) async fn prepare_comment(&self, team: TeamId, body: &str) -> Result<String> {
         let body = markdown_fields::required("body", body)?;
         let mentionables = find_mentionables(&self.db, team, body).await?;
         markdown_fields::required("body", &render::link_mentions(body, &mentionables)).map(str::to_owned)
     }
+
+    /// The same for a comment that may have an outcome. "Done" and "Not yet" need no words.
+    pub(super) async fn prepare_answer(&self, team: TeamId, outcome: Option<Outcome>, body: &str) -> Result<String> {
+        match outcome.filter(|_| body.trim().is_empty()) {
+            Some(Outcome::WontDo) => Err(Error::invalid("body", "Say why you won’t do it.")),
+            Some(Outcome::Done | Outcome::NotYet) => Ok(String::new()),
+            None => self.prepare_comment(team, body).await,
+        }
+    }
 }
 
 /// Notifies the people mentioned in the comments that this change added to a thread, apart from `except`, and returns them.
-pub(super) async fn notify_new_mentions(
+pub(crate) async fn notify_new_mentions(
     change: &mut Change,
     proposal: ProposalId,
     thread: ThreadId,

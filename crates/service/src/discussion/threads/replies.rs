@@ -1,22 +1,27 @@
-//! Replies, and who is notified of them.
+//! Replies: how they pass the turn, and who is notified of them.
 
 use api::threads::Reply;
 use async_trait::async_trait;
-use db::comments::NewComment;
+use bus::Hint;
+use db::comments::{CommentRow, NewComment};
 use db::context::ProposalContext;
 use db::inbox::{DoneFilter, Notification};
+use db::threads::ThreadRow;
 use model::account::Caller;
-use model::ids::{AccountId, CommentId, ThreadId};
-use model::inbox::{InboxDetail, InboxReason};
+use model::ids::{AccountId, CommentId, ProposalId, ThreadId};
+use model::inbox::{InboxDetail, InboxReason, ThreadHandover};
 use model::role::Permission;
+use model::thread::{Outcome, TurnState};
 use platform::clock::fresh_id;
 use sqlx::PgExecutor;
 
 use super::MAX_COMMENTS;
 use super::mentions::notify_new_mentions;
+use super::resolve::reopen;
 use crate::change::Change;
 use crate::jobs::Job;
 use crate::people::account_limits::Cost;
+use crate::review::reviews::authors;
 use crate::{Error, Handle, Result, Service};
 
 #[async_trait]
@@ -30,7 +35,8 @@ impl Handle<Reply> for Service {
         check_comment_limit(&mut *change.tx, thread).await?;
         let id = CommentId(fresh_id());
         db::comments::insert(&mut change.tx, NewComment { id, thread, by: caller.account, body, at: change.at }).await?;
-        notify_of_reply(&mut change, &context, thread, &[]).await?;
+        let reply = apply_reply(&mut change, &context, thread, None).await?;
+        notify_of_reply(&mut change, context.proposal, reply, &[]).await?;
         change.commit().await?;
         Ok(id)
     }
@@ -38,7 +44,11 @@ impl Handle<Reply> for Service {
 
 /// Acting in a thread ends the caller's turn in it.
 pub(crate) async fn end_turn(change: &mut Change, thread: ThreadId) -> Result<()> {
-    change.clear_notifications(DoneFilter { account: Some(change.by.account), thread: Some(thread), ..DoneFilter::default() }).await
+    change.clear_notifications(DoneFilter { account: Some(change.by.account), thread: Some(thread), ..DoneFilter::default() }).await?;
+    if db::inbox::end_checked_answers(&mut change.tx, thread, change.by.account, change.at).await? {
+        change.broadcast(Hint::Inbox { account: change.by.account });
+    }
+    Ok(())
 }
 
 /// Fails if the thread has reached its limit of comments.
@@ -52,21 +62,71 @@ pub(crate) async fn check_comment_limit(db: impl PgExecutor<'_>, thread: ThreadI
     Ok(())
 }
 
-/// Notifies the people that a reply mentions, then everyone else in the thread and the proposal's creator, apart from `except`.
-pub(super) async fn notify_of_reply(change: &mut Change, context: &ProposalContext, thread: ThreadId, except: &[AccountId]) -> Result<()> {
-    end_turn(change, thread).await?;
-    let mentioned = notify_new_mentions(change, context.proposal, thread, except).await?;
-    let Some(row) = db::threads::find(&mut *change.tx, thread).await? else { return Ok(()) };
-    if db::shares::find_asker(&mut *change.tx, thread).await?.is_some() {
-        let body = db::comments::find_bodies_at(&mut *change.tx, thread, change.by.account, change.at).await?;
-        let by = db::accounts::find_by_id(&mut *change.tx, change.by.account).await?.map(|account| account.name).unwrap_or_default();
-        change.queue(Job::MailGuest { thread, by, body });
+/// What the caller has just posted in one thread.
+pub(super) struct PostedReply {
+    /// As it was before.
+    pub thread: ThreadRow,
+    pub outcome: Option<Outcome>,
+    /// Everyone else in the thread, the proposal's creator, and those whose turn it has become.
+    pub concerned: Vec<AccountId>,
+}
+
+/// Passes the turn as the caller's new comments in a thread say, and mails them to a guest who asked. It notifies no member.
+pub(super) async fn apply_reply(
+    change: &mut Change,
+    context: &ProposalContext,
+    thread: ThreadId,
+    outcome: Option<Outcome>,
+) -> Result<PostedReply> {
+    let row = db::threads::find(&mut *change.tx, thread).await?.ok_or_else(|| Error::not_found("thread"))?;
+    let (me, authors, before) = (change.by.account, authors(&mut *change.tx, context, i64::MAX).await?, row.turn_state());
+    let after = match outcome {
+        Some(Outcome::NotYet) => TurnState { resolved: false, answered: false, ..before },
+        Some(Outcome::Done | Outcome::WontDo) => TurnState { answered: before.answered || !before.resolved, ..before },
+        None => TurnState { answered: before.is_answered_after_reply(me, &authors), ..before },
+    };
+    if outcome == Some(Outcome::NotYet) {
+        reopen(change, &row).await?;
+    } else if after.answered && !after.resolved && (outcome.is_some() || !before.answered) {
+        db::threads::mark_answered(&mut change.tx, thread, me, change.at).await?;
+    } else if before.answered && !after.answered {
+        db::threads::reopen(&mut change.tx, thread).await?;
     }
     let (participants, _) = db::comments::list_participants(&mut *change.tx, thread).await?;
-    let skip = |account: &AccountId| *account == change.by.account || except.contains(account) || mentioned.contains(account);
-    let people: Vec<AccountId> = participants.into_iter().chain(row.by.id).chain(context.by.id).filter(|account| !skip(account)).collect();
-    let detail = InboxDetail { quote: Some(row.passage.quote), ..InboxDetail::default() };
-    change
-        .notify(&people, Notification { thread: Some(thread), ..change.notification(context.proposal, InboxReason::Reply, &detail) })
-        .await
+    let mut concerned: Vec<AccountId> = participants.into_iter().chain(row.by.id).chain(context.by.id).collect();
+    if after != before {
+        concerned.extend(after.whose_turn(&authors));
+        for account in before.whose_turn(&authors).into_iter().filter(|account| !concerned.contains(account)) {
+            let turn =
+                DoneFilter { account: Some(account), reason: Some(InboxReason::Reply), thread: Some(thread), ..DoneFilter::default() };
+            change.clear_notifications(turn).await?;
+        }
+    }
+    concerned.retain(|account| *account != me);
+    concerned.sort_unstable();
+    concerned.dedup();
+    end_turn(change, thread).await?;
+    mail_to_guest(change, thread).await?;
+    Ok(PostedReply { thread: row, outcome, concerned })
+}
+
+async fn mail_to_guest(change: &mut Change, thread: ThreadId) -> Result<()> {
+    if db::shares::find_asker(&mut *change.tx, thread).await?.is_some() {
+        let comments = db::comments::list_by_threads(&mut *change.tx, &[thread]).await?;
+        let posted: Vec<&CommentRow> = comments.iter().filter(|comment| comment.by.id == Some(change.by.account)).collect();
+        let Some(last) = posted.last() else { return Ok(()) };
+        let words: Vec<String> = posted.iter().filter(|comment| comment.at == last.at).map(|comment| comment.words()).collect();
+        change.queue(Job::MailGuest { thread, by: last.by.name.clone(), body: words.join("\n\n") });
+    }
+    Ok(())
+}
+
+/// Notifies the people that a reply mentions, then the others whom it concerns, apart from `except`.
+pub(super) async fn notify_of_reply(change: &mut Change, proposal: ProposalId, reply: PostedReply, except: &[AccountId]) -> Result<()> {
+    let PostedReply { thread, outcome, mut concerned } = reply;
+    let mentioned = notify_new_mentions(change, proposal, thread.id, except).await?;
+    concerned.retain(|account| !except.contains(account) && !mentioned.contains(account));
+    let handed = outcome.map(|outcome| if outcome == Outcome::NotYet { ThreadHandover::Reopened } else { ThreadHandover::Answered });
+    let detail = InboxDetail { quote: Some(thread.passage.quote), handed, ..InboxDetail::default() };
+    change.notify(&concerned, Notification { thread: Some(thread.id), ..change.notification(proposal, InboxReason::Reply, &detail) }).await
 }

@@ -2,15 +2,17 @@
 
 use api::threads::{ResolveThread, SetThreadKind};
 use async_trait::async_trait;
+use bus::Hint;
 use db::inbox::DoneFilter;
 use db::locks::TeamLock;
+use db::threads::ThreadRow;
 use model::account::Caller;
 use model::gate::RequirementName;
-use model::ids::ProposalId;
+use model::ids::{ProposalId, ThreadId};
 use model::inbox::InboxReason;
 use model::role::Permission;
 use model::suggestion::SuggestionState;
-use model::thread::Kind;
+use model::thread::{Kind, Outcome};
 
 use super::replies::end_turn;
 use crate::change::Change;
@@ -41,39 +43,66 @@ impl Handle<SetThreadKind> for Service {
 
 #[async_trait]
 impl Handle<ResolveThread> for Service {
-    /// Reopening the thread of a rejected suggestion reopens the suggestion too.
+    /// The starter of a thread that someone else resolved becomes its resolver, which says that they are satisfied.
     async fn handle(&self, caller: &Caller, ResolveThread { thread, resolved }: ResolveThread) -> Result<()> {
         let (grant, _) = self.authorize_thread(caller, thread, Permission::Judge).await?;
         let (mut change, _, row) = self.change_thread(grant, thread).await?;
-        let suggestion = db::suggestions::lock(&mut change.tx, thread).await?;
-        match (resolved, row.resolved.is_some()) {
-            (true, false) if suggestion.as_ref().is_some_and(|suggestion| suggestion.state == SuggestionState::Open) => {
-                return Err(Error::conflict("undecided", "This is a suggestion. Accept or reject it instead."));
+        match (resolved, &row.resolved) {
+            (true, None) => {
+                require_decided(&mut change, thread).await?;
+                resolve(&mut change, &row).await?;
             }
-            (true, false) => {
-                db::threads::resolve(&mut change.tx, thread, caller.account, change.at).await?;
-                if let Some(assignee) = row.turn_state().assignee {
-                    let assignment = DoneFilter {
-                        account: Some(assignee),
-                        reason: Some(InboxReason::Reply),
-                        thread: Some(thread),
-                        ..DoneFilter::default()
-                    };
-                    change.clear_notifications(assignment).await?;
-                }
+            (true, Some((by, _))) if row.by.id == Some(caller.account) && by.id != row.by.id => {
+                db::threads::confirm_resolved(&mut change.tx, thread, change.at).await?;
             }
-            (false, true) => {
-                db::threads::reopen(&mut change.tx, thread).await?;
-                end_blocking_override(&mut change, row.proposal, row.kind).await?;
-                if suggestion.is_some_and(|suggestion| suggestion.state != SuggestionState::Accepted) {
-                    db::suggestions::update_state(&mut change.tx, thread, SuggestionState::Open).await?;
-                }
-            }
-            (true, true) | (false, false) => {}
+            (false, Some(_)) => reopen(&mut change, &row).await?,
+            (true, Some(_)) | (false, None) => {}
+        }
+        if resolved {
+            // Their earlier "Not yet" would reopen it with their review.
+            db::drafts::delete_answer(&mut change.tx, thread, caller.account, Some(Outcome::NotYet)).await?;
         }
         end_turn(&mut change, thread).await?;
         change.commit().await
     }
+}
+
+/// Resolves the caller's open points with their approval. Call it before their drafts are published, which stay open.
+pub(crate) async fn resolve_own_points(change: &mut Change, proposal: ProposalId) -> Result<()> {
+    for thread in db::threads::list_own_points(&mut *change.tx, proposal, change.by.account).await? {
+        let row = db::threads::find(&mut *change.tx, thread).await?.ok_or_else(|| Error::not_found("thread"))?;
+        resolve(change, &row).await?;
+        end_turn(change, thread).await?;
+        change.broadcast(Hint::Threads { team: change.by.team, id: proposal });
+    }
+    Ok(())
+}
+
+/// Refuses an open suggestion.
+pub(super) async fn require_decided(change: &mut Change, thread: ThreadId) -> Result<()> {
+    if db::suggestions::lock(&mut change.tx, thread).await?.is_some_and(|suggestion| suggestion.state == SuggestionState::Open) {
+        return Err(Error::conflict("undecided", "This is a suggestion. Accept or reject it instead."));
+    }
+    Ok(())
+}
+
+async fn resolve(change: &mut Change, row: &ThreadRow) -> Result<()> {
+    db::threads::resolve(&mut change.tx, row.id, change.by.account, change.at).await?;
+    let Some(assignee) = row.turn_state().assignee else { return Ok(()) };
+    let assignment =
+        DoneFilter { account: Some(assignee), reason: Some(InboxReason::Reply), thread: Some(row.id), ..DoneFilter::default() };
+    change.clear_notifications(assignment).await
+}
+
+/// Reopens a thread and, unless that was accepted, its suggestion.
+pub(super) async fn reopen(change: &mut Change, row: &ThreadRow) -> Result<()> {
+    let suggestion = db::suggestions::lock(&mut change.tx, row.id).await?;
+    db::threads::reopen(&mut change.tx, row.id).await?;
+    end_blocking_override(change, row.proposal, row.kind).await?;
+    if suggestion.is_some_and(|suggestion| suggestion.state != SuggestionState::Accepted) {
+        db::suggestions::update_state(&mut change.tx, row.id, SuggestionState::Open).await?;
+    }
+    Ok(())
 }
 
 /// A new blocking thread ends an override of blocking threads, because the admin has not seen it.

@@ -96,7 +96,7 @@ pub(crate) async fn check_thread_limit(tx: &mut PgConnection, proposal: Proposal
 }
 
 /// A thread belongs to a revision if it was started on that revision, or on a live text that equals the newest one.
-async fn new_row<'a>(
+pub(crate) async fn new_row<'a>(
     change: &mut Change,
     context: &ProposalContext,
     id: ThreadId,

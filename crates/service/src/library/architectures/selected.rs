@@ -76,7 +76,7 @@ fn failure_effect(model: &Model, component: usize, impact @ Impact { down, degra
     }
 }
 
-/// Links to the section that describes it, in the Read tab of the same text.
+/// Links to the section that describes it, in the same text.
 fn section(text: ComparisonSide, markdown: &str, model: &Model, component: usize) -> ArchitectureLink {
     let span = model.components[component].notes.span;
     let read = if text == ComparisonSide::Live { "read".to_owned() } else { format!("read?text={text}") };

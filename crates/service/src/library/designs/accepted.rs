@@ -8,6 +8,7 @@ use model::role::Permission;
 
 use crate::library::references::referenced_numbers;
 use crate::writing::texts;
+use crate::writing::texts::Audience;
 use crate::{Error, Handle, Result, Service};
 
 #[async_trait]
@@ -16,7 +17,7 @@ impl Handle<ReadAccepted> for Service {
         let (grant, design) = self.authorize_design(caller, &team, number, Permission::Read).await?;
         let version = db::versions::find_latest(&self.db, design).await?.ok_or_else(not_accepted_yet)?;
         let known_designs = self.known_designs(grant.team, referenced_numbers([version.text.as_str()])).await?;
-        self.texts.render(version.text, None, known_designs).await
+        self.texts.render(version.text, None, Audience::Readers, known_designs).await
     }
 }
 

@@ -7,7 +7,8 @@ use model::gate::RequirementName;
 use model::ids::{AccountId, DesignId, ProposalId, TeamId};
 use model::policy::Policy;
 use model::practice::DesignKind;
-use model::sentence::join_with_others;
+use model::review::Verdict;
+use model::sentence::{join_with_others, say_stored_date};
 use platform::clock::fresh_id;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
@@ -35,6 +36,11 @@ pub(crate) enum Event {
     },
     Sent {
         revision: i32,
+    },
+    /// Never stored: the lists read it from the reviews.
+    Reviewed {
+        revision: i32,
+        verdict: Verdict,
     },
     Held,
     Released,
@@ -137,6 +143,7 @@ impl Event {
             Self::Renamed { from, to } => format!("renamed it from “{from}” to “{to}”"),
             Self::Proposed { title } => format!("opened {it}: “{title}”"),
             Self::Sent { revision } => format!("sent revision {revision} of {it} for review"),
+            Self::Reviewed { revision, verdict } => format!("{} revision {revision} of {it}", verdict.past_tense()),
             Self::Held => format!("held the text of {it}"),
             Self::Released => format!("released the text of {it}"),
             Self::TextRestored { to, .. } => format!("restored the text of {it} to {to}"),
@@ -152,7 +159,7 @@ impl Event {
                 let colon = if reason.is_empty() { "" } else { ": " };
                 format!("marked it as {}{successor}{colon}{reason}", state.as_str())
             }
-            Self::ReviewDateSet { by: Some(date) } => format!("set the review date to {date}"),
+            Self::ReviewDateSet { by: Some(date) } => format!("set the review date to {}", say_stored_date(date)),
             Self::ReviewDateSet { by: None } => "removed the review date".into(),
             Self::Overrode { revision, requirement, reason } => {
                 format!("overrode “{}” for revision {revision} of {it}: {reason}", requirement.title())

@@ -3,6 +3,7 @@
 use std::fmt;
 
 use model::revision::ComparisonSide;
+use model::sentence::say_date;
 use serde::{Deserialize, Serialize};
 use time::{OffsetDateTime, UtcOffset};
 
@@ -41,7 +42,7 @@ impl fmt::Display for RestorePoint {
             Self::Version { version } => write!(f, "version {version}, the accepted text"),
             Self::Seq { at: Some(at), .. } => {
                 let at = at.to_offset(UtcOffset::UTC);
-                write!(f, "how it was on {} at {:02}:{:02} UTC", at.date(), at.hour(), at.minute())
+                write!(f, "how it was on {} at {:02}:{:02} UTC", say_date(at.date()), at.hour(), at.minute())
             }
             Self::Seq { at: None, .. } => write!(f, "an earlier version"),
         }

@@ -4,6 +4,7 @@ use db::designs::RESTRICTED_TITLE;
 use db::inbox::InboxRow;
 use mail::{Email, RecurringParts};
 use model::inbox::{InboxItem, InboxReason};
+use model::sentence::truncate_quote;
 use render::escape;
 use uuid::Uuid;
 
@@ -13,17 +14,24 @@ use crate::notifications::inbox::inbox_item;
 /// No one reads more in an e-mail; the inbox has the rest.
 const MAX_ITEMS: usize = 20;
 
+/// The start of a request's note is enough to decide when to open it.
+const MAX_NOTE_CHARS: usize = 1_000;
+
+/// An inbox item, with the note if it is a request for review.
+type Item = (InboxItem, Option<String>);
+
 /// One inbox item with its link.
 struct Paragraph {
     heading: String,
     text: String,
     link: String,
+    note: Option<String>,
 }
 
 /// Returns `None` if there are no items. The `key` goes into the unsubscribe link.
 pub(super) fn compose(unsent: Vec<InboxRow>, links: &Links, key: Uuid) -> Option<Email> {
     let items = select_items(unsent);
-    let InboxItem { design, title, who, what, .. } = items.first()?;
+    let (InboxItem { design, title, who, what, .. }, _) = items.first()?;
     let more = match items.len() - 1 {
         0 => String::new(),
         more => format!(" (and {more} more)"),
@@ -31,7 +39,12 @@ pub(super) fn compose(unsent: Vec<InboxRow>, links: &Links, key: Uuid) -> Option
     let subject = format!("{design} {title}: {} {what}{more}", who.name);
     let mut paragraphs: Vec<Paragraph> = items.iter().take(MAX_ITEMS).map(|item| paragraph(item, links)).collect();
     if let Some(more @ 1..) = items.len().checked_sub(MAX_ITEMS) {
-        paragraphs.push(Paragraph { heading: format!("And {more} more"), text: "See them in your inbox".into(), link: links.page("/") });
+        paragraphs.push(Paragraph {
+            heading: format!("And {more} more"),
+            text: "See them in your inbox".into(),
+            link: links.page("/"),
+            note: None,
+        });
     }
     let (settings, unsubscribe) = (links.page("/settings"), links.unsubscribe(key));
     Some(Email::recurring(
@@ -42,7 +55,7 @@ pub(super) fn compose(unsent: Vec<InboxRow>, links: &Links, key: Uuid) -> Option
 }
 
 /// Puts "Your turn" items first, each group newest first, and drops watched items whose proposal also has a turn.
-fn select_items(rows: Vec<InboxRow>) -> Vec<InboxItem> {
+fn select_items(rows: Vec<InboxRow>) -> Vec<Item> {
     let (watched, turns): (Vec<InboxRow>, Vec<InboxRow>) = rows.into_iter().rev().partition(|row| row.reason == InboxReason::Watched);
     let same = |a: &InboxRow, b: &InboxRow| (&a.slug, a.design, a.proposal) == (&b.slug, b.design, b.proposal);
     let watched: Vec<InboxRow> = watched.into_iter().filter(|row| !turns.iter().any(|turn| same(turn, row))).collect();
@@ -50,28 +63,38 @@ fn select_items(rows: Vec<InboxRow>) -> Vec<InboxItem> {
 }
 
 /// An e-mail leaves Quorum, so it has nothing of a restricted design but its number.
-fn without_secrets(row: InboxRow) -> InboxItem {
+fn without_secrets(row: InboxRow) -> Item {
     let restricted = row.restricted;
+    let note = row.note.as_deref().map(|note| truncate_quote(&render::strip_mentions(note), MAX_NOTE_CHARS));
     let item = inbox_item(row);
-    if restricted { InboxItem { title: RESTRICTED_TITLE.into(), what: "has news for you".into(), ..item } } else { item }
+    if restricted { (InboxItem { title: RESTRICTED_TITLE.into(), what: "has news for you".into(), ..item }, None) } else { (item, note) }
 }
 
-fn paragraph(item: &InboxItem, links: &Links) -> Paragraph {
+fn paragraph((item, note): &Item, links: &Links) -> Paragraph {
     let InboxItem { design, title, team, who, what, link, .. } = item;
-    Paragraph { heading: format!("{design} {title} · {team}"), text: format!("{} {what}", who.name), link: links.page(link) }
+    Paragraph {
+        heading: format!("{design} {title} · {team}"),
+        text: format!("{} {what}", who.name),
+        link: links.page(link),
+        note: note.clone(),
+    }
 }
 
 fn plain(paragraphs: &[Paragraph], settings: &str, unsubscribe: &str) -> String {
-    let paragraph = |Paragraph { heading, text, link }: &Paragraph| format!("{heading}\n{text}:\n{link}\n\n");
+    let paragraph = |Paragraph { heading, text, link, note }: &Paragraph| {
+        let note = note.as_ref().map(|note| format!("> {note}\n")).unwrap_or_default();
+        format!("{heading}\n{text}:\n{note}{link}\n\n")
+    };
     let paragraphs = paragraphs.iter().map(paragraph).collect::<Vec<_>>().concat();
     format!("{paragraphs}-- \nE-mail settings: {settings}\nUnsubscribe: {unsubscribe}\n")
 }
 
 fn html(paragraphs: &[Paragraph], settings: &str, unsubscribe: &str) -> String {
     let [settings, unsubscribe] = [settings, unsubscribe].map(escaped);
-    let paragraph = |Paragraph { heading, text: words, link }: &Paragraph| {
+    let paragraph = |Paragraph { heading, text: words, link, note }: &Paragraph| {
+        let note = note.as_ref().map(|note| format!("<blockquote>{}</blockquote>\n", escaped(note))).unwrap_or_default();
         let [heading, words, link] = [heading, words, link].map(|text| escaped(text));
-        format!("<p><a href=\"{link}\"><strong>{heading}</strong></a><br>\n{words}</p>\n")
+        format!("<p><a href=\"{link}\"><strong>{heading}</strong></a><br>\n{words}</p>\n{note}")
     };
     let paragraphs = paragraphs.iter().map(paragraph).collect::<Vec<_>>().concat();
     format!(
@@ -87,61 +110,4 @@ fn escaped(text: &str) -> String {
 }
 
 #[cfg(test)]
-mod tests {
-    use model::account::Person;
-    use model::ids::InboxId;
-    use model::inbox::{InboxDetail, WatchEvent};
-    use time::OffsetDateTime;
-
-    use super::*;
-
-    fn row(reason: InboxReason, design: i32) -> InboxRow {
-        let detail =
-            InboxDetail { revision: Some(2), news: (reason == InboxReason::Watched).then_some(WatchEvent::Sent), ..InboxDetail::default() };
-        InboxRow {
-            restricted: false,
-            id: InboxId(Uuid::nil()),
-            reason,
-            actor: Person { id: None, name: "Ada <admin>".into() },
-            detail,
-            thread: None,
-            proposal: 1,
-            design,
-            title: "Q&A".into(),
-            slug: "payments".into(),
-            team: "Payments".into(),
-            at: OffsetDateTime::UNIX_EPOCH,
-        }
-    }
-
-    fn sentences(rows: Vec<InboxRow>) -> Vec<String> {
-        select_items(rows).into_iter().map(|item| format!("{} {}", item.design, item.what)).collect()
-    }
-
-    #[test]
-    fn turns_come_first_and_replace_watched_items_of_the_same_proposal() {
-        let rows = vec![
-            row(InboxReason::ReviewRequested, 1),
-            row(InboxReason::Watched, 1),
-            row(InboxReason::Watched, 2),
-            row(InboxReason::Mentioned, 3),
-        ];
-        assert_eq!(sentences(rows), ["D-3 mentioned you in revision 2", "D-1 asked you to review revision 2", "D-2 sent revision 2"]);
-    }
-
-    #[test]
-    fn names_and_titles_are_escaped() {
-        let paragraphs = [paragraph(&inbox_item(row(InboxReason::ReviewRequested, 1)), &Links::default())];
-        let html = html(&paragraphs, "/settings", "/mail/stop/x");
-        assert!(html.contains("<strong>D-1 Q&amp;A · Payments</strong></a><br>\nAda &lt;admin&gt; asked you"), "{html}");
-    }
-
-    #[test]
-    fn items_beyond_the_limit_are_counted() {
-        let email =
-            |count| format!("{:?}", compose((0..count).map(|_| row(InboxReason::Mentioned, 1)).collect(), &Links::default(), Uuid::nil()));
-        assert!(!email(20).contains("And "));
-        assert!(email(23).contains("And 3 more"));
-        assert_eq!(email(0), "None");
-    }
-}
+mod tests;

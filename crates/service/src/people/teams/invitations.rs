@@ -10,6 +10,7 @@ use model::account::Caller;
 use model::error::AppError;
 use model::ids::{AccountId, InvitationId, TeamId};
 use model::role::Role;
+use model::sentence::say_date;
 use model::team::NewLink;
 use platform::clock::fresh_id;
 use time::Duration;
@@ -105,7 +106,7 @@ impl Service {
             self.config.links.invitation(&secret)
         };
         change.commit().await?;
-        Ok(Some(Email::invitation(&text.by, &text.team, &link, text.expires_at)))
+        Ok(Some(Email::invitation(&text.by, &text.team, &link, &say_date(text.expires_at.date()))))
     }
 }
 

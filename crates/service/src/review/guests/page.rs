@@ -9,6 +9,7 @@ use time::OffsetDateTime;
 use super::{ended, guest_challenge};
 use crate::blocking::run_cpu;
 use crate::signing_in::challenges::Challenge;
+use crate::writing::texts::Audience;
 use crate::{Result, Service};
 
 #[derive(Debug)]
@@ -61,7 +62,7 @@ impl Service {
         // Whoever has a link counts against its maker's limit.
         let _permit = self.admit_request(share.guest.as_ref().map_or(share.by, |guest| guest.account)).await?;
         let (revision, _) = db::versions::find_revision(&self.db, share.proposal, share.revision).await?.ok_or_else(ended)?;
-        let rendered = self.texts.render(revision.text.clone(), None, KnownDesigns::default()).await?;
+        let rendered = self.texts.render(revision.text.clone(), None, Audience::Reviewers, KnownDesigns::default()).await?;
         let text = if share.guest.is_some() { revision.text } else { String::new() };
         let sections =
             run_cpu(text.len(), move || super::questions::headings(&text).into_iter().map(|(heading, _)| heading).collect()).await?;
@@ -87,7 +88,7 @@ impl Service {
             let thread = |(id, quote): (ThreadId, String)| {
                 let own = comments.iter().filter(|comment| comment.thread == id);
                 let comments =
-                    own.map(|comment| (comment.by.name.clone(), render::comment(&render::strip_mentions(&comment.body)))).collect();
+                    own.map(|comment| (comment.by.name.clone(), render::comment(&render::strip_mentions(&comment.words())))).collect();
                 GuestThread { id, section: quote.trim_matches(['#', ' ']).into(), comments }
             };
             threads.into_iter().map(thread).collect()

@@ -99,6 +99,10 @@ impl Service {
         let own = db::shares::list_threads(&mut *change.tx, share.proposal, guest.account).await?;
         let (_, quote) = own.into_iter().find(|(id, _)| *id == thread).ok_or_else(|| Error::missing("There is no such question."))?;
         check_comment_limit(&mut *change.tx, thread).await?;
+        // A reply by the person who asked gives the turn back.
+        if db::threads::find(&mut *change.tx, thread).await?.is_some_and(|row| row.answered.is_some() && row.resolved.is_none()) {
+            db::threads::reopen(&mut change.tx, thread).await?;
+        }
         comment(change, (&share, guest), (thread, body), context.by.id, &InboxDetail { quote: Some(quote), ..InboxDetail::default() }).await
     }
 

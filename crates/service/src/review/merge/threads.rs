@@ -1,7 +1,7 @@
 //! Moves a merged proposal's open threads to the accepted text. Offsets carry over exactly, because the two texts are equal.
 
 use db::threads::ThreadRow;
-use model::anchor::{Placement, locate};
+use model::anchor::{IndexedText, Placement};
 use rooms::AnchorRange;
 use rooms::document::{Damaged, Document};
 
@@ -37,14 +37,14 @@ pub(super) async fn move_to_accepted(
 
 /// Anchors each thread in the new state. A thread whose passage is gone stays detached, and is listed with its quote.
 fn reanchor(open: Vec<ThreadRow>, text: &str, mut document: Document, state: &[u8]) -> Result<Vec<MovedThread>, Damaged> {
-    let mut accepted = Document::open([state])?;
+    let (mut accepted, text) = (Document::open([state])?, IndexedText::new(text));
     let moved = open.into_iter().map(|thread| {
         let resolved = match &thread.range {
             Some(range) => document.resolve(std::slice::from_ref(range))?.pop().flatten(),
             None if thread.is_about_whole() => return Ok(MovedThread { thread, range: None, detached: false }),
             None => None,
         };
-        let range = match locate(text, resolved, &thread.passage) {
+        let range = match text.locate(resolved, &thread.passage) {
             Placement::Attached { from, to, .. } | Placement::Reattached { from, to } => accepted.anchor(&[(from, to)])?.pop().flatten(),
             Placement::Detached => None,
         };

@@ -1,43 +1,80 @@
-//! The Review tab: the reviewers, their reviews and the gate.
+//! A proposal's reviewers, their reviews and the gate.
 
+use std::collections::HashMap;
+
+use api::reviews::GetReviewBoard;
+use async_trait::async_trait;
 use model::account::Caller;
 use model::approval::{VerdictOutcome, current_verdict_of, is_replaced};
+use model::ids::AccountId;
 use model::practice::summary;
+use model::proposal::ProposalState;
 use model::references::Mentionable;
 use model::request::{ReviewRequest, describe_requests};
-use model::review::{PendingTurn, Review, ReviewBoard, ReviewStatus, Reviewer};
+use model::review::{Day, PendingTurn, Review, ReviewBoard, ReviewStatus, Reviewer};
+use model::role::Permission;
 use render::KnownDesigns;
 
 use super::carry_forward::carriable_approval;
-use crate::Result;
+use super::{after_restore, authors};
 use crate::blocking::run_cpu;
+use crate::discussion::mentions::find_mentionables;
+use crate::library::references::referenced_numbers;
 use crate::review::gate_input::GateInput;
+use crate::{Error, Handle, Result, Service};
 
-/// Builds the board for the caller. `requested` has one row per person and reason; `named` has the designs and people in summaries.
-pub(super) async fn build(
-    gate_input: GateInput,
-    requested: Vec<ReviewRequest>,
-    named: (KnownDesigns, Vec<Mentionable>),
-    caller: &Caller,
-) -> Result<ReviewBoard> {
-    let length = gate_input.reviews.iter().map(|review| review.summary.len()).sum();
-    let carriable = carriable_approval(&gate_input, caller);
-    let board = move || ReviewBoard {
-        reviewers: reviewers(&gate_input, &requested),
-        owed: Vec::new(),
-        reviews: reviews(&gate_input, &named),
-        carriable,
-        gate: gate_input.gate(),
-        practices: gate_input.facts.practices.as_deref().filter(|asked| !asked.is_empty()).map(summary),
-        arrived: None,
-        shares: None,
-        returned: None,
-    };
-    run_cpu(length, board).await
+#[async_trait]
+impl Handle<GetReviewBoard> for Service {
+    async fn handle(&self, caller: &Caller, GetReviewBoard { proposal }: GetReviewBoard) -> Result<ReviewBoard> {
+        let grant = self.authorize_proposal(caller, proposal, Permission::Read).await?;
+        let (team, me, shares) = (grant.team, caller.account, self.load_shares(grant, proposal).await?);
+        let gate_input = self.current_gate_input(proposal).await?;
+        let context = db::context::find(&self.db, proposal).await?.ok_or_else(|| Error::not_found("proposal"))?;
+        let summaries: String = gate_input.reviews.iter().flat_map(|review| [review.summary.as_str(), "\n"]).collect();
+        let names = (
+            self.known_designs(team, referenced_numbers([summaries.as_str()])).await?,
+            find_mentionables(&self.db, team, &summaries).await?,
+        );
+        let arrived = self.incoming_changes(proposal, &gate_input).await?;
+        let (requested, lists) =
+            (db::reviews::list_requests(&self.db, proposal).await?, db::reading_lists::load(&self.db, proposal).await?);
+        let request = self.request_note(&context, lists.get(&me).map_or(&[][..], Vec::as_slice)).await?;
+        let owed = db::inbox::list_open_turns(&self.db, proposal).await?.into_iter().map(pending_turn).collect();
+        let returned = after_restore::returned_text(&gate_input.senders).filter(|_| grant.role.may(Permission::Administer));
+        let today = db::review_requests::find_today(&self.db, team, self.clock.now()).await?;
+        let is_waiting = context.state == ProposalState::InReview && !gate_input.facts.awaited_reviewers.is_empty();
+        let due = context.due.filter(|_| is_waiting).map(|due| Day::new(due, today));
+        let is_author = authors(&self.db, &context, i64::MAX).await?.contains(&me);
+        let carriable = carriable_approval(&gate_input, caller);
+        run_cpu(summaries.len(), move || {
+            let gate = gate_input.gate();
+            ReviewBoard {
+                reviewers: reviewers(&gate_input, &requested, lists, due.as_ref()),
+                owed,
+                reviews: reviews(&gate_input, &names),
+                carriable,
+                needs: gate.needs(&gate_input.facts, me, is_author),
+                gate,
+                practices: gate_input.facts.practices.as_deref().filter(|asked| !asked.is_empty()).map(summary),
+                arrived,
+                shares,
+                returned,
+                request,
+                due,
+                next_days: Day::next_working_days(today),
+            }
+        })
+        .await
+    }
 }
 
 /// Returns the requested reviewers in order, then those who reviewed without being asked.
-fn reviewers(gate_input: &GateInput, requested: &[ReviewRequest]) -> Vec<Reviewer> {
+fn reviewers(
+    gate_input: &GateInput,
+    requested: &[ReviewRequest],
+    mut lists: HashMap<AccountId, Vec<Vec<String>>>,
+    due: Option<&Day>,
+) -> Vec<Reviewer> {
     let asked = requested.iter().map(|request| &request.person);
     let everybody = asked.chain(gate_input.reviews.iter().map(|review| &review.submitted.by));
     let mut listed: Vec<Reviewer> = Vec::new();
@@ -49,11 +86,12 @@ fn reviewers(gate_input: &GateInput, requested: &[ReviewRequest]) -> Vec<Reviewe
             let asked = requests.first().map_or(verdict.is_some(), |request| request.declined.is_none() && request.barred.is_none());
             listed.push(Reviewer {
                 person: person.clone(),
-                why: describe_requests(&requests, gate_input.due.as_deref()),
+                why: describe_requests(&requests, due.map(|due| due.words.as_str())),
                 asked,
                 awaited,
                 since,
                 verdict,
+                sections: lists.remove(&account).unwrap_or_default(),
             });
         }
     }
@@ -61,7 +99,7 @@ fn reviewers(gate_input: &GateInput, requested: &[ReviewRequest]) -> Vec<Reviewe
 }
 
 /// Describes someone's pending turn for other people.
-pub(super) fn pending_turn(db::inbox::OpenTurn { person, reason, actor, detail, since }: db::inbox::OpenTurn) -> PendingTurn {
+fn pending_turn(db::inbox::OpenTurn { person, reason, actor, detail, since }: db::inbox::OpenTurn) -> PendingTurn {
     let why = detail.third_person_sentence(reason, &actor, &person);
     PendingTurn { person, why, since }
 }

@@ -8,7 +8,6 @@ use data_encoding::HEXLOWER;
 use db::locks::TeamLock;
 use db::viewed::SectionHash;
 use model::account::Caller;
-use model::diff::ChangedSection;
 use model::ids::ProposalId;
 use model::role::Permission;
 
@@ -31,17 +30,10 @@ impl Handle<SetSectionViewed> for Service {
 }
 
 impl Service {
-    /// Marks the sections that the caller has viewed.
-    pub(crate) async fn mark_viewed(&self, caller: &Caller, proposal: ProposalId, sections: &mut [ChangedSection]) -> Result<()> {
-        if sections.is_empty() {
-            return Ok(());
-        }
+    /// Returns the hashes of the sections that the caller has viewed, in hex.
+    pub(crate) async fn viewed_wordings(&self, caller: &Caller, proposal: ProposalId) -> Result<HashSet<String>> {
         let hashes = db::viewed::list(&self.db, proposal, caller.account).await?;
-        let hashes: HashSet<String> = hashes.iter().map(|section_hash| HEXLOWER.encode(section_hash)).collect();
-        for section in sections {
-            section.viewed = hashes.contains(&section.wording);
-        }
-        Ok(())
+        Ok(hashes.iter().map(|section_hash| HEXLOWER.encode(section_hash)).collect())
     }
 }
 

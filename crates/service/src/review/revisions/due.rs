@@ -8,9 +8,9 @@ use crate::change::Change;
 use crate::jobs::Job;
 use crate::{Error, Result};
 
-/// Sets the due date and returns the one in force. Sending the same revision again without a date keeps the old one.
-pub(super) async fn set(change: &mut Change, context: &ProposalContext, due: Option<Date>, is_new: bool) -> Result<Option<Date>> {
-    let due = due.or(context.due.filter(|_| !is_new));
+/// Sets the due date and returns the one in force. Without a date, the old one stays if `keep` is set.
+pub(super) async fn set(change: &mut Change, context: &ProposalContext, due: Option<Date>, keep: bool) -> Result<Option<Date>> {
+    let due = due.or(context.due.filter(|_| keep));
     if due == context.due {
         return Ok(due);
     }

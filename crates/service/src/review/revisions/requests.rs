@@ -19,10 +19,15 @@ pub(super) async fn request(
     chosen: &[Party],
     components: &[(String, String)],
 ) -> sqlx::Result<()> {
-    db::review_requests::clear_declines(&mut change.tx, context.proposal, chosen).await?;
-    db::reviews::upsert_requests(&mut change.tx, context.proposal, chosen, change.by.account, change.at).await?;
+    ask(change, context.proposal, chosen).await?;
     db::owners::replace_component_requests(&mut change.tx, (context.team, context.proposal), components, change.at).await?;
     ask_owners(change, context).await
+}
+
+/// Asks these people and groups, even if they have declined or reviewed before.
+pub(super) async fn ask(change: &mut Change, proposal: ProposalId, chosen: &[Party]) -> sqlx::Result<()> {
+    db::review_requests::clear_declines(&mut change.tx, proposal, chosen).await?;
+    db::reviews::upsert_requests(&mut change.tx, proposal, chosen, change.by.account, change.at).await
 }
 
 /// Requests a review from the owners of the sections that the newest revision changes and of the design's labels, and from no other owner.
@@ -56,6 +61,7 @@ pub(super) async fn notify_reviewers(change: &mut Change, proposal: ProposalId, 
             .filter(|account| just_asked.contains(account))
             .collect()
     };
+    change.end_answers(proposal, &reviewers).await?;
     change.notify(&reviewers, change.notification(proposal, InboxReason::ReviewRequested, detail)).await?;
     // Sending again is the sender's answer to those who declined.
     let declined =

@@ -34,10 +34,10 @@ impl Handle<FindCandidates> for Service {
 
 #[async_trait]
 impl Handle<SendToAddresses> for Service {
-    async fn handle(&self, caller: &Caller, SendToAddresses { proposal, reviewers, due, editorial }: SendToAddresses) -> Result<i32> {
+    async fn handle(&self, caller: &Caller, SendToAddresses { proposal, reviewers, due, editorial, note }: SendToAddresses) -> Result<i32> {
         let team = self.authorize_proposal(caller, proposal, Permission::Write).await?.team;
         let reviewers = self.resolve_reviewers(team, "reviewers", &reviewers).await?;
-        self.handle(caller, SendForReview { proposal, reviewers, due, editorial }).await
+        self.handle(caller, SendForReview { proposal, reviewers, due, editorial, note, sections: Vec::new() }).await
     }
 }
 

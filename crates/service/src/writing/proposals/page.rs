@@ -1,10 +1,15 @@
-//! The data that all tabs of a proposal's page share.
+//! What a proposal's page needs in every mode.
+
+use std::time::Duration;
 
 use api::proposals::GetProposal;
 use async_trait::async_trait;
+use db::context::ProposalContext;
+use db::revisions::RevisionRow;
 use model::account::Caller;
-use model::ids::ProposalId;
+use model::approval::{current_verdict_of, current_verdicts};
 use model::proposal::{ProposalPage, ProposalState};
+use model::review::Verdict;
 use model::role::Permission;
 
 use crate::review::gate_input::gate_input_as_revised;
@@ -12,6 +17,9 @@ use crate::{Error, Handle, Result, Service};
 
 /// Revisions offered in menus. No one compares with an older one, and links to it still work.
 const MAX_REVISIONS: i64 = 200;
+
+/// The page waits no longer for a room. A text with later edits has almost always changed, so that is assumed then.
+const ROOM_DEADLINE: Duration = Duration::from_millis(300);
 
 #[async_trait]
 impl Handle<GetProposal> for Service {
@@ -21,17 +29,34 @@ impl Handle<GetProposal> for Service {
         let id = db::proposals::find_by_number(&self.db, design, number).await?.ok_or_else(missing)?;
         let frame = db::proposals::find_page(&self.db, id, caller.account, grant.role).await?.ok_or_else(missing)?;
         let revisions = db::proposals::list_revisions(&self.db, id, MAX_REVISIONS).await?;
-        let mergeable = frame.state == ProposalState::InReview && grant.role.may(Permission::Write) && self.passes_gate(id).await?;
-        Ok(ProposalPage { revisions, mergeable, ..frame })
+        let Some(newest) = db::revisions::find_latest(&self.db, id).await? else { return Ok(frame) };
+        let context = db::context::find(&self.db, id).await?.ok_or_else(missing)?;
+        let (verdicts, ready) = if frame.state == ProposalState::InReview {
+            let input = gate_input_as_revised(&mut *self.db.acquire().await?, &context, &newest).await?;
+            let ready = input.gate().is_met();
+            (input.facts.verdicts, ready)
+        } else {
+            (db::reviews::list(&self.db, id).await?.into_iter().map(|review| review.submitted).collect(), false)
+        };
+        let changes_requested =
+            current_verdicts(&verdicts).any(|one| (one.verdict, one.revision) == (Verdict::RequestChanges, newest.number));
+        let last_reviewed = verdicts.iter().filter(|one| one.by.id == Some(caller.account)).map(|one| one.revision).max();
+        let (verdict, mergeable) = (current_verdict_of(&verdicts, caller.account), ready && grant.role.may(Permission::Write));
+        let edited = frame.state != ProposalState::Merged && self.is_edited(&context, &newest).await?;
+        Ok(ProposalPage { mergeable, ready, edited, changes_requested, last_reviewed, verdict, revisions, ..frame })
     }
 }
 
 impl Service {
-    /// Returns whether the newest revision would pass the gate. It ignores the live text, so that the page never waits for a room.
-    async fn passes_gate(&self, proposal: ProposalId) -> Result<bool> {
-        let mut db = self.db.acquire().await?;
-        let context = db::context::find(&mut *db, proposal).await?;
-        let Some((context, newest)) = context.zip(db::revisions::find_latest(&mut *db, proposal).await?) else { return Ok(false) };
-        Ok(gate_input_as_revised(&mut db, &context, &newest).await?.gate().is_met())
+    /// Returns whether the title or the live text differs from a revision. It asks the room only if the log has grown since.
+    async fn is_edited(&self, context: &ProposalContext, revision: &RevisionRow) -> Result<bool> {
+        if context.title != revision.title {
+            return Ok(true);
+        }
+        if db::log::find_head(&self.db, context.proposal).await?.is_none_or(|head| head.seq == revision.seq) {
+            return Ok(false);
+        }
+        let live = tokio::time::timeout(ROOM_DEADLINE, self.rooms.read(context.proposal)).await;
+        Ok(!matches!(live, Ok(Ok(live)) if live.text == revision.text))
     }
 }

@@ -17,7 +17,7 @@ use rooms::log::LogError;
 use crate::blocking::run_cpu;
 use crate::library::references::referenced_numbers;
 use crate::people::account_limits::Cost;
-use crate::writing::texts;
+use crate::writing::texts::{self, Audience};
 use crate::{Error, Handle, Result, Service};
 
 #[derive(Default)]
@@ -35,9 +35,11 @@ pub(crate) struct SideText {
 impl Handle<ReadProposal> for Service {
     async fn handle(&self, caller: &Caller, ReadProposal { proposal, side }: ReadProposal) -> Result<RenderedText> {
         let team = self.authorize_proposal(caller, proposal, Permission::Read).await?.team;
+        let audience =
+            if matches!(side, ComparisonSide::Accepted | ComparisonSide::Version(_)) { Audience::Readers } else { Audience::Reviewers };
         let side = self.load_side(proposal, side).await?;
         let known_designs = self.known_designs(team, referenced_numbers([side.markdown.as_str()])).await?;
-        self.texts.render(side.markdown, side.seq, known_designs).await
+        self.texts.render(side.markdown, side.seq, audience, known_designs).await
     }
 }
 
@@ -46,13 +48,7 @@ impl Handle<CompareSides> for Service {
     async fn handle(&self, caller: &Caller, CompareSides { proposal, from, to, view }: CompareSides) -> Result<Comparison> {
         let team = self.authorize_proposal(caller, proposal, Permission::Read).await?.team;
         self.charge(caller, Cost::Analysis)?;
-        let from = match (from, to) {
-            // Against a later version, the revision would seem to undo that version's changes.
-            (ComparisonSide::Accepted, ComparisonSide::Revision(number)) => {
-                db::revisions::find_base(&self.db, proposal, number).await?.map_or(from, ComparisonSide::Version)
-            }
-            _ => from,
-        };
+        let from = self.compared_side(proposal, from, to).await?;
         let (from, to) = (self.load_side(proposal, from).await?, self.load_side(proposal, to).await?);
         let titles = from.title.zip(to.title).filter(|(from, to)| from != to);
         let (old, seq) = (from.frozen, to.seq);
@@ -63,7 +59,10 @@ impl Handle<CompareSides> for Service {
             let effects = self.effects_on_other_systems(proposal, from, to).await?;
             comparison.html = ModelDifference::add_effects_on_others(&comparison.html, &effects).into();
         }
-        self.mark_viewed(caller, proposal, &mut comparison.sections).await?;
+        let viewed = self.viewed_wordings(caller, proposal).await?;
+        for section in &mut comparison.sections {
+            section.viewed = viewed.contains(&section.wording);
+        }
         Ok(Comparison { titles, seq, old, ..comparison })
     }
 }
@@ -73,6 +72,17 @@ impl Service {
         self.authorize_proposal(caller, proposal, Permission::Read).await?;
         let live = self.rooms.read(proposal).await?;
         texts::export_bytes(live.text, self.proposal_info(proposal).await?.imported, as_imported)
+    }
+
+    /// Returns the side that `from` stands for in a comparison with `to`.
+    pub(crate) async fn compared_side(&self, proposal: ProposalId, from: ComparisonSide, to: ComparisonSide) -> Result<ComparisonSide> {
+        Ok(match (from, to) {
+            // Against a later version, the revision would seem to undo that version's changes.
+            (ComparisonSide::Accepted, ComparisonSide::Revision(number)) => {
+                db::revisions::find_base(&self.db, proposal, number).await?.map_or(from, ComparisonSide::Version)
+            }
+            _ => from,
+        })
     }
 
     /// The caller has checked access.

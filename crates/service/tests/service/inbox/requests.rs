@@ -15,13 +15,27 @@ async fn a_reviewer_who_became_a_viewer_is_not_requested_again(db: PgPool) {
     let sam = create_member(&world.db, world.team, "Sam", "commenter").await;
     world
         .service
-        .call(&world.ada, SendForReview { proposal, reviewers: vec![sam.account.into()], due: None, editorial: false })
+        .call(
+            &world.ada,
+            SendForReview {
+                proposal,
+                reviewers: vec![sam.account.into()],
+                due: None,
+                editorial: false,
+                note: String::new(),
+                sections: vec![],
+            },
+        )
         .await
         .unwrap();
     sqlx::query("update members set role = 'viewer' where account = $1").bind(sam.account.0).execute(&world.db).await.unwrap();
     sqlx::query("update inbox set done_at = now()").execute(&world.db).await.unwrap();
     world.write(&world.ada, proposal, "# Ledger\n\nNew.\n").await;
-    world.service.call(&world.ada, SendForReview { proposal, reviewers: vec![], due: None, editorial: false }).await.unwrap();
+    world
+        .service
+        .call(&world.ada, SendForReview { proposal, reviewers: vec![], due: None, editorial: false, note: String::new(), sections: vec![] })
+        .await
+        .unwrap();
     assert_eq!(world.your_turn(&sam).await, [] as [String; 0]);
     assert!(
         world.service.call(&world.ada, GetReviewBoard { proposal }).await.unwrap().reviewers.iter().any(|who| who.person.name == "Sam")
@@ -47,7 +61,17 @@ async fn a_reviewer_who_declines_is_not_pending_until_requested_by_name_again(db
     world.write(&world.ada, proposal, "# Ledger\n\nNew.\n").await;
     world
         .service
-        .call(&world.ada, SendForReview { proposal, reviewers: vec![world.cy.account.into()], due: None, editorial: false })
+        .call(
+            &world.ada,
+            SendForReview {
+                proposal,
+                reviewers: vec![world.cy.account.into()],
+                due: None,
+                editorial: false,
+                note: String::new(),
+                sections: vec![],
+            },
+        )
         .await
         .unwrap();
     assert_eq!((world.your_turn(&world.ada).await, world.your_turn(&world.bo).await), (vec![], vec![]));

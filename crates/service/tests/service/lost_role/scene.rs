@@ -39,7 +39,11 @@ impl Scene {
         let world = World::new(db).await;
         let proposal = world.draft_proposal().await;
         let reviewers: Vec<Party> = vec![world.bo.account.into(), world.di.account.into()];
-        world.service.call(&world.ada, SendForReview { proposal, reviewers, due: None, editorial: false }).await.unwrap();
+        world
+            .service
+            .call(&world.ada, SendForReview { proposal, reviewers, due: None, editorial: false, note: String::new(), sections: vec![] })
+            .await
+            .unwrap();
         Self { world, proposal }
     }
 
@@ -83,7 +87,17 @@ impl Scene {
         self.edited().await;
         self.world
             .service
-            .call(&self.world.ada, SendForReview { proposal: self.proposal, reviewers: vec![], due: None, editorial: true })
+            .call(
+                &self.world.ada,
+                SendForReview {
+                    proposal: self.proposal,
+                    reviewers: vec![],
+                    due: None,
+                    editorial: true,
+                    note: String::new(),
+                    sections: vec![],
+                },
+            )
             .await
             .unwrap();
     }

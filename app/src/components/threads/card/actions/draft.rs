@@ -4,7 +4,7 @@ use api::threads::{DiscardDraft, PublishDraft};
 use leptos::prelude::*;
 use model::ids::ThreadId;
 use model::sentence::truncate_quote;
-use model::thread::Thread;
+use model::thread::{Outcome, Thread};
 
 use crate::components::threads::margin::MarginState;
 use crate::components::ui::focus::{focus_first, focus_id};
@@ -37,12 +37,19 @@ pub(super) fn DraftActions(
     Effect::new(move |_| {
         if matches!(discard.value().get(), Some(Ok(()))) {
             margin.threads.refetch();
-            if card == draft { focus_first(".margin .whole") } else { focus_card() }
+            if card == draft { focus_first("#threads .whole") } else { focus_card() }
         }
     });
-    let what = reply.map_or_else(|| "this".to_owned(), |excerpt| format!("“{}”", truncate_quote(&excerpt, QUOTE_CHARS)));
+    let is_answer = thread.with_untracked(|thread| thread.drafted_outcome().is_some_and(|outcome| outcome != Outcome::NotYet));
+    let what = reply
+        .filter(|reply| !reply.is_empty())
+        .map_or_else(|| "this".to_owned(), |excerpt| format!("“{}”", truncate_quote(&excerpt, QUOTE_CHARS)));
     let visibility_note = move || {
-        let suffix = if margin.in_review.get() { " It is sent with your review." } else { "" };
+        let suffix = match (is_answer, margin.in_review.get()) {
+            (true, _) => " It is sent with the next revision.",
+            (false, true) => " It is sent with your review.",
+            (false, false) => "",
+        };
         format!("Only you see {what}.{suffix}")
     };
     let busy = move || publish.pending().get() || discard.pending().get();

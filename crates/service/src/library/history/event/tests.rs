@@ -20,7 +20,7 @@ fn stored_rows_keep_their_format_and_have_a_sentence() {
         (
             "put_back",
             json!({ "seq": 4, "at": "2026-11-03T11:05:59+01:00" }),
-            "restored the text of P-3 to how it was on 2026-11-03 at 10:05 UTC",
+            "restored the text of P-3 to how it was on 3 November 2026 at 10:05 UTC",
         ),
         ("closed", json!({ "reason": "Overtaken." }), "closed P-3: Overtaken."),
         ("reopened", json!({}), "reopened P-3"),
@@ -28,7 +28,7 @@ fn stored_rows_keep_their_format_and_have_a_sentence() {
         ("arrived", json!({ "version": 2 }), "brought version 2 into P-3"),
         ("became", json!({ "state": "implemented", "successor": null, "reason": "" }), "marked it as implemented"),
         ("became", json!({ "state": "superseded", "successor": 9, "reason": "One." }), "marked it as superseded by D-9: One."),
-        ("to_review", json!({ "by": "2027-01-31" }), "set the review date to 2027-01-31"),
+        ("to_review", json!({ "by": "2027-01-31" }), "set the review date to 31 January 2027"),
         ("to_review", json!({ "by": null }), "removed the review date"),
         (
             "overrode",

@@ -1,0 +1,99 @@
+/** The editor's reading position: restored once the text is there, reported while scrolling and kept over a reload. */
+import type { EditorView } from "@codemirror/view";
+
+import type { Emit, Position } from "../bridge/contract.ts";
+import { parseFragment } from "../passage/link.ts";
+import { followOutline } from "../scroll/outline.ts";
+import { PlaceKeeper } from "../scroll/place-keeper.ts";
+import { storePosition, takePosition } from "../scroll/reload.ts";
+import { toBase } from "./base-text.ts";
+import { EditedText } from "./shown-text.ts";
+
+/** Often enough for the outline to keep up. */
+const THROTTLE_MS = 150;
+
+export class EditorPlace {
+  readonly #view: EditorView;
+  readonly #text: EditedText;
+  readonly #keeper: PlaceKeeper;
+  readonly #emit: Emit;
+  readonly #abort = new AbortController();
+  readonly #unfollow = followOutline();
+  /** The scroll that waits for the text. */
+  #waiting: Position | { thread: string; y: number } | null;
+  #isReady = false;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  #reported = -1;
+
+  constructor(root: HTMLElement, view: EditorView, proposal: string, emit: Emit) {
+    this.#view = view;
+    this.#text = new EditedText(root, view);
+    this.#keeper = new PlaceKeeper(this.#text);
+    this.#emit = emit;
+    this.#waiting = takePosition(proposal);
+    const { signal } = this.#abort;
+    addEventListener("scroll", this.#scheduleReport, { passive: true, signal });
+    addEventListener("pagehide", () => storePosition(proposal, this.position()), { signal });
+  }
+
+  /** Call when the text has first arrived. */
+  onReady(): void {
+    this.#isReady = true;
+    const waiting = this.#waiting;
+    this.#waiting = null;
+    if (!waiting) void this.#showLinkedPassage().catch(() => undefined);
+    else if ("thread" in waiting) this.scrollToThread(waiting.thread, waiting.y);
+    else this.scrollTo(waiting.offset, waiting.y);
+    this.#scheduleReport();
+  }
+
+  /** Call when passages have arrived. */
+  onThreads(): void {
+    this.#keeper.onThreads();
+  }
+
+  /** Call when the text has changed under the held offset. `scroll-anchor.ts` keeps the place from then on. */
+  onEdit(): void {
+    this.#keeper.release();
+  }
+
+  position(): Position | null {
+    if (this.#isReady) return this.#keeper.position();
+    return this.#waiting && "offset" in this.#waiting ? this.#waiting : null;
+  }
+
+  scrollTo(offset: number, y: number): void {
+    if (this.#isReady) this.#keeper.scrollTo(offset, y);
+    else this.#waiting = { offset, y };
+  }
+
+  scrollToThread(thread: string, y: number): void {
+    if (this.#isReady) this.#keeper.scrollToThread(thread, y);
+    else this.#waiting = { thread, y };
+  }
+
+  destroy(): void {
+    this.#abort.abort();
+    this.#unfollow();
+    this.#keeper.release();
+    clearTimeout(this.#timer);
+  }
+
+  async #showLinkedPassage(): Promise<void> {
+    const passage = parseFragment(location.hash);
+    const found = passage && (await import("../passage/find.ts")).findPassage(this.#view.state.doc.toString(), passage);
+    if (!found || this.#abort.signal.aborted) return;
+    this.#view.dispatch({ selection: { anchor: found.from, head: found.to } });
+    this.#view.focus();
+    this.scrollTo(toBase(this.#view.state, found.from, 1), innerHeight / 2);
+  }
+
+  readonly #scheduleReport = (): void => {
+    this.#timer ??= setTimeout(() => {
+      this.#timer = undefined;
+      const offset = this.#isReady ? this.#text.offsetBeingRead() : -1;
+      if (offset !== this.#reported) this.#emit({ type: "scrolled", offset });
+      this.#reported = offset;
+    }, THROTTLE_MS);
+  };
+}

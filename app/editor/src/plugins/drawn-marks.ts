@@ -1,0 +1,88 @@
+/** Marks threads and search matches in drawn tables, and frames the other drawn blocks that hold any. */
+import { getSearchQuery, searchPanelOpen } from "@codemirror/search";
+import type { EditorState } from "@codemirror/state";
+import { type EditorView, ViewPlugin, type ViewUpdate } from "@codemirror/view";
+
+import { type DrawnBlock, drawnBlocks, isTable, rangeInTable } from "../preview/drawn-ranges.ts";
+import { activeThread, threadAnchors } from "../threads/anchors.ts";
+import { frameDrawing, type Look, paint } from "../threads/highlights.ts";
+
+const LOOKS: readonly Look[] = ["resolved", "open", "blocking", "active", "found", "found-current"];
+/** A search for one letter matches all over a large table, and more marks than this help nobody. */
+const MAX_MATCHES = 1_000;
+
+interface Mark {
+  look: Look;
+  from: number;
+  to: number;
+}
+
+class DrawnMarks {
+  #isPainted = false;
+  /** Whether Find has moved to a match that has not been scrolled to yet. */
+  #hasFound = false;
+
+  constructor(view: EditorView) {
+    this.#schedule(view);
+  }
+
+  update({ view, transactions, viewportChanged }: ViewUpdate): void {
+    this.#hasFound ||= transactions.some((tr) => tr.isUserEvent("select.search"));
+    if (viewportChanged || transactions.length > 0) this.#schedule(view);
+  }
+
+  destroy(): void {
+    if (this.#isPainted) for (const look of LOOKS) paint(look, []);
+  }
+
+  /** The widgets are in the DOM only after the update. */
+  #schedule(view: EditorView): void {
+    view.requestMeasure({ key: this, read: () => null, write: () => this.#paint(view) });
+  }
+
+  #paint(view: EditorView): void {
+    const painted: { look: Look; range: Range }[] = [];
+    for (const block of drawnBlocks(view)) {
+      const marks = [...threadsIn(view.state, block), ...matchesIn(view.state, block)];
+      if (!isTable(block)) frameDrawing(block.box, LOOKS.findLast((look) => marks.some((mark) => mark.look === look)) ?? null);
+      for (const { look, from, to } of isTable(block) ? marks : []) {
+        const range = rangeInTable(block, from, Math.max(to, from + 1));
+        if (range) painted.push({ look, range });
+      }
+    }
+    for (const look of this.#isPainted || painted.length > 0 ? LOOKS : []) {
+      paint(
+        look,
+        painted.flatMap((mark) => (mark.look === look ? [mark.range] : [])),
+      );
+    }
+    this.#isPainted = painted.length > 0;
+    const found = this.#hasFound ? painted.find(({ look }) => look === "found-current")?.range.startContainer : null;
+    this.#hasFound = false;
+    // CodeMirror scrolls to the table's edge after this, which in a large table is far from the match.
+    if (found) requestAnimationFrame(() => found.parentElement?.scrollIntoView({ block: "center", inline: "nearest" }));
+  }
+}
+
+function* threadsIn(state: EditorState, block: DrawnBlock): Generator<Mark> {
+  for (const anchors of state.facet(threadAnchors)) {
+    for (const { thread, from, to, look } of anchors(state)) {
+      // A deleted passage has nothing to mark, but a suggested insertion, which has no look of its own, must show.
+      if (to < block.from || from > block.to || (look && from === to)) continue;
+      yield { look: look ?? "open", from, to };
+      if (thread === state.field(activeThread)) yield { look: "active", from, to };
+    }
+  }
+}
+
+function* matchesIn(state: EditorState, block: DrawnBlock): Generator<Mark> {
+  const query = searchPanelOpen(state) ? getSearchQuery(state) : null;
+  if (!query?.valid) return;
+  const [cursor, { main }] = [query.getCursor(state, block.from, block.to), state.selection];
+  for (let count = 0, next = cursor.next(); !next.done && count < MAX_MATCHES; count++, next = cursor.next()) {
+    const { from, to } = next.value;
+    yield { look: from === main.from && to === main.to ? "found-current" : "found", from, to };
+  }
+}
+
+export const drawnMarks = ViewPlugin.fromClass(DrawnMarks);

@@ -1,0 +1,83 @@
+/** Tells and restores the reading position, in the same way for the reader and the editor. */
+import type { Position } from "../bridge/contract.ts";
+import { Pin } from "./pin.ts";
+import { isOnScreen, readingBand, sheetTop } from "./screen.ts";
+
+/** A passage is comfortably in view if its first line is this far from the edges, in px. */
+const COMFORT = { above: 16, below: 96 };
+
+/** What a view knows about its text. Offsets are UTF-16 units of the source, and tops are px from the viewport's top. */
+export interface ShownText {
+  root: HTMLElement;
+  topAt(offset: number): number | null;
+  /** Returns null for a thread without a passage here. */
+  topOfThread(id: string): number | null;
+  /** Where the active thread's passage and the selection start, if there are any. */
+  landmarks(): number[];
+  /** The first text at or below a height. */
+  offsetBelow(y: number): number | null;
+  /** Opens what hides an offset, so that it can stand at `y`. */
+  uncover?(offset: number, y: number): void;
+  uncoverThread?(id: string): void;
+}
+
+export class PlaceKeeper {
+  readonly #text: ShownText;
+  #pin: Pin | null = null;
+  #placed: Position | null = null;
+  #awaited: { id: string; y: number } | null = null;
+
+  constructor(text: ShownText) {
+    this.#text = text;
+  }
+
+  /** Returns null at the top of the page. */
+  position(): Position | null {
+    if (scrollY < 1) return null;
+    const text = this.#text;
+    for (const offset of text.landmarks()) {
+      const y = text.topAt(offset);
+      if (isOnScreen(y)) return { offset, y: Math.round(y) };
+    }
+    // Lines wrap differently in each view, so choosing anew at every switch would drift.
+    const placed = this.#placed;
+    if (placed && Math.abs((text.topAt(placed.offset) ?? Infinity) - placed.y) <= 1) return placed;
+    const offset = text.offsetBelow(readingBand().top);
+    const y = offset === null ? null : text.topAt(offset);
+    return offset === null || y === null ? null : { offset, y: Math.round(y) };
+  }
+
+  scrollTo(offset: number, y: number): void {
+    this.#awaited = null;
+    this.#text.uncover?.(offset, y);
+    this.#hold(() => this.#text.topAt(offset), y, true);
+    this.#placed = { offset, y };
+  }
+
+  scrollToThread(id: string, y: number): void {
+    this.#text.uncoverThread?.(id);
+    const measure = (): number | null => this.#text.topOfThread(id);
+    const now = measure();
+    this.#awaited = now === null ? { id, y } : null;
+    if (now === null) return;
+    const { top, bottom } = readingBand();
+    if (y >= 0) this.#hold(measure, y, true);
+    else if (now < top + COMFORT.above || now > bottom - COMFORT.below) this.#hold(measure, (top + bottom) / 2, sheetTop() !== null);
+  }
+
+  /** Call when passages have arrived. */
+  onThreads(): void {
+    if (this.#awaited) this.scrollToThread(this.#awaited.id, this.#awaited.y);
+  }
+
+  /** Stops holding the passage in place. */
+  release(): void {
+    this.#pin?.release();
+    this.#pin = this.#placed = null;
+  }
+
+  #hold(measure: () => number | null, y: number, mayGrow: boolean): void {
+    this.release();
+    this.#pin = new Pin({ root: this.#text.root, measure, y, mayGrow });
+  }
+}

@@ -1,0 +1,36 @@
+/** The part of the window in which the text can be seen. */
+
+/** What sticks to the top of the window, above the text. */
+const BARS = ".frame > .bar, .review-bar, .desk-bar.staying, .diff-head";
+/** Narrower windows show the rail as a bottom sheet. In px. */
+const SHEET_WIDTH = 720;
+
+/** Distances from the viewport's top, in px. */
+export interface Band {
+  top: number;
+  bottom: number;
+}
+
+/** Returns the band between the bar and the sheet, or the window's edges where there are none. */
+export function readingBand(): Band {
+  let top = 0;
+  for (const bar of document.querySelectorAll(BARS)) {
+    const box = bar.getBoundingClientRect();
+    // A bar that has not reached the top yet covers nothing.
+    if (box.top <= top + 1) top = Math.max(top, box.bottom);
+  }
+  return { top, bottom: sheetTop() ?? innerHeight };
+}
+
+/** Returns the top of the rail if it is shown as a bottom sheet. */
+export function sheetTop(): number | null {
+  const rail = innerWidth < SHEET_WIDTH ? document.getElementById("threads") : null;
+  if (!rail?.checkVisibility({ visibilityProperty: true }) || getComputedStyle(rail).position !== "fixed") return null;
+  return Math.min(innerHeight, rail.getBoundingClientRect().top);
+}
+
+/** Whether a line that begins at `y` can be seen. */
+export function isOnScreen(y: number | null): y is number {
+  const { top, bottom } = readingBand();
+  return y !== null && y >= top && y < bottom;
+}

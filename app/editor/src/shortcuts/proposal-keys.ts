@@ -1,0 +1,38 @@
+/** The single keys of a proposal's page. They load with the frame, so that they keep their order with the keys that Rust handles. */
+import { PressQueue } from "./press-queue.ts";
+import { isField } from "./single-keys.ts";
+import { textCommands } from "./text-commands.ts";
+
+/** The keys of the registry that click the element which names them in `data-key`. */
+export const BUTTON_KEYS = "er";
+
+const queue = new PressQueue({ act, isTyping: () => isField(document.activeElement), opensField: (key) => "csrf".includes(key) });
+
+/** Returns whether the key is one of these. */
+export function handleProposalKey(event: KeyboardEvent): boolean {
+  const { key } = event;
+  if (!document.querySelector("main.proposal")) return false;
+  if (key === "j" || key === "k") return textCommands()?.step?.(key === "j" ? 1 : -1) ?? false;
+  if (!`cs${BUTTON_KEYS}`.includes(key)) return false;
+  // A key that is held down would answer points unseen.
+  if (!event.repeat) queue.press(key);
+  return true;
+}
+
+/** Comments on the chosen passage, or else on the whole proposal. Returns whether either is possible. */
+export function comment(): boolean {
+  return textCommands()?.compose(false) || click("#threads .whole");
+}
+
+function act(key: string): boolean {
+  if (key === "c") return comment();
+  return key === "s" ? (textCommands()?.compose(true) ?? false) : click(`main [data-key="${key}"]`);
+}
+
+/** Prefers a visible button, but also reaches one in a closed drawer or menu. */
+function click(selector: string): boolean {
+  const enabled = [...document.querySelectorAll<HTMLElement>(`${selector}:not(:disabled, [aria-disabled=true])`)];
+  const button = enabled.find((each) => each.checkVisibility()) ?? enabled[0];
+  button?.click();
+  return button !== undefined;
+}

@@ -1,0 +1,43 @@
+/** Follows the page's form for a new thread. */
+
+const FORM = "#new-thread";
+
+/** Whether the form has the focus. */
+export function isComposing(): boolean {
+  return document.activeElement?.closest(FORM) != null;
+}
+
+export interface ComposerListener {
+  /** The focus has moved into or out of the form. */
+  onFocus?(isInside: boolean): void;
+  /** Called before the next frame, in which the page returns the focus to the Comment button. */
+  onClose(isCancelled: boolean): void;
+}
+
+/** Watches the form whenever it has had the focus. Returns a cleanup function. */
+export function watchComposer(listener: ComposerListener): () => void {
+  const abort = new AbortController();
+  const options = { capture: true, signal: abort.signal };
+  let form: Element | null = null;
+  let isSent = false;
+  const removal = new MutationObserver(() => {
+    if (form?.isConnected) return;
+    removal.disconnect();
+    form = null;
+    listener.onClose(!isSent);
+  });
+  const onFocus = (): void => {
+    const focused = document.activeElement?.closest(FORM);
+    if (focused && focused !== form) {
+      [form, isSent] = [focused, false];
+      removal.observe(document.body, { childList: true, subtree: true });
+    }
+    if (form) listener.onFocus?.(focused != null);
+  };
+  addEventListener("focusin", onFocus, options);
+  addEventListener("submit", ({ target }) => (isSent ||= target === form), options);
+  return () => {
+    abort.abort();
+    removal.disconnect();
+  };
+}

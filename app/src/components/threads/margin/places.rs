@@ -1,0 +1,67 @@
+//! Fetches where the threads stand in the text on the screen, and what happened to the passages of the user's points.
+
+use api::threads::{DiffPoints, PlaceThreads};
+use leptos::prelude::*;
+use leptos::task::spawn_local;
+use model::ids::ThreadId;
+use model::revision::ComparisonSide;
+use model::thread::{Anchor, PointState, Round, Thread, ThreadPlace};
+
+use super::state::{MarginState, ThreadedText};
+use crate::backend;
+
+/// Fetches both again when the threads or the text change. After a failure the threads stay where they were.
+pub fn track_places() {
+    let margin = expect_context::<MarginState>();
+    let newest = StoredValue::new(0_u32);
+    Effect::new(move || {
+        margin.paused.track();
+        let (proposal, shown, round) = (margin.proposal, margin.shown.get(), margin.round.get());
+        let ThreadedText { from, to } = shown;
+        let (has_passages, points) = margin.threads.with(|all| (all.iter().any(has_passage), points_to_compare(all, round)));
+        newest.update_value(|newest| *newest += 1);
+        let turn = newest.get_value();
+        let is_current = move || newest.try_get_value() == Some(turn) && margin.shown.try_get_untracked() == Some(shown);
+        if !has_passages {
+            return;
+        }
+        spawn_local(async move {
+            if let Some(places) = backend::call(PlaceThreads { proposal, from, to }).await.ok().filter(|_| is_current()) {
+                apply_places(&margin, places);
+            }
+            if !points.is_empty()
+                && let Some(diffs) = backend::call(DiffPoints { proposal, to, threads: points }).await.ok().filter(|_| is_current())
+            {
+                margin.diffs.set(diffs);
+            }
+        });
+    });
+}
+
+fn has_passage(thread: &Thread) -> bool {
+    thread.anchor != Anchor::Whole
+}
+
+/// A suggestion's card shows its change already.
+fn points_to_compare(threads: &[Thread], round: Round) -> Vec<ThreadId> {
+    let is_in_hand =
+        |thread: &Thread| matches!(thread.point_state(round), PointState::ToAnswer | PointState::ToCheck | PointState::Drafted(_));
+    threads
+        .iter()
+        .filter(|thread| has_passage(thread) && thread.suggestion.is_none() && is_in_hand(thread))
+        .map(|thread| thread.id)
+        .collect()
+}
+
+fn apply_places(margin: &MarginState, mut places: Vec<ThreadPlace>) {
+    places.sort_unstable_by_key(|place| place.thread);
+    if margin.places.with_untracked(|before| *before == places) {
+        return;
+    }
+    margin.places.set(places);
+    // An undo can give a passage back to its own anchor, which only the list of threads has.
+    let lacks_positions = |thread: &Thread| matches!(margin.placed(thread).anchor, Anchor::At { start, .. } if start.is_empty());
+    if untrack(|| margin.shown.get().to == ComparisonSide::Live && margin.threads.with(|all| all.iter().any(lacks_positions))) {
+        margin.threads.refetch();
+    }
+}

@@ -1,0 +1,125 @@
+//! The search for reviewers, with the chosen ones as chips.
+
+use api::proposals::FindCandidates;
+use leptos::prelude::*;
+use model::account::Person;
+use model::request::{Candidate, Party};
+
+use super::context::ProposalPageContext;
+use crate::backend;
+use crate::components::{Avatar, CallError, Icon};
+use crate::pages::links;
+
+/// Searches while `open`, and adds the chosen person or group to `chosen`.
+#[component]
+pub(super) fn ReviewerPicker(chosen: RwSignal<Vec<Candidate>>, open: RwSignal<bool>) -> impl IntoView {
+    let ctx = expect_context::<ProposalPageContext>();
+    let find = Action::new(|operation: &FindCandidates| backend::call(operation.clone()));
+    let like = RwSignal::new(String::new());
+    let search = move || {
+        find.dispatch(FindCandidates { proposal: ctx.margin.proposal, like: like.get_untracked() });
+    };
+    Effect::new(move |_| {
+        if open.get() {
+            search();
+        }
+    });
+    let me = ctx.me.with_value(|me| Party::Person(me.account));
+    let candidates = Memo::new(move |_| {
+        let already = chosen.get();
+        let candidates = find.value().get().and_then(Result::ok).unwrap_or_default();
+        let free = |one: &Candidate| one.who != me && already.iter().all(|other| other.who != one.who);
+        candidates.into_iter().filter(free).collect::<Vec<_>>()
+    });
+    let empty_message = move || {
+        if !matches!(find.value().get(), Some(Ok(_))) || !candidates.with(Vec::is_empty) {
+            return None;
+        }
+        let text = if like.with_untracked(|like| !like.trim().is_empty()) {
+            "No other reviewer has that name. Viewers cannot review.".into_any()
+        } else if chosen.with(Vec::is_empty) {
+            let people = ctx.team.with_value(|team| links::people(team));
+            view! { "No one else in this team can review yet. An admin can invite others under " <a href=people>"People"</a> "." }
+                .into_any()
+        } else {
+            return None;
+        };
+        Some(view! { <p class="small muted" role="status">{text}</p> })
+    };
+    let choose = move |candidate: Candidate| {
+        chosen.update(|chosen| chosen.push(candidate));
+        like.set(String::new());
+        search();
+    };
+    view! {
+        <div class="chooser">
+            <SearchField like search=Callback::new(move |()| search())/>
+            <ul class="chips" aria-label="Chosen reviewers">
+                <For each=move || chosen.get() key=|candidate| candidate.who let(candidate)>
+                    <ReviewerChip candidate chosen/>
+                </For>
+            </ul>
+            <ul class="candidates" aria-label="People who can review">
+                <For each=move || candidates.get() key=|candidate| candidate.who let(candidate)>
+                    <CandidateOption candidate choose=Callback::new(choose)/>
+                </For>
+            </ul>
+            <CallError of=find.value()/>
+            {empty_message}
+        </div>
+    }
+    .into_any()
+}
+
+#[component]
+fn SearchField(like: RwSignal<String>, search: Callback<()>) -> impl IntoView {
+    let on_input = move |event| {
+        like.set(event_target_value(&event));
+        search.run(());
+    };
+    view! {
+        <label class="field">
+            <span class="label">"Reviewers"</span>
+            <input class="input" type="search" placeholder="Name, e-mail address or @group" autocomplete="off" prop:value=like on:input=on_input/>
+        </label>
+    }
+}
+
+#[component]
+fn ReviewerChip(candidate: Candidate, chosen: RwSignal<Vec<Candidate>>) -> impl IntoView {
+    let Candidate { who, name, .. } = candidate;
+    let label = format!("Remove {name}");
+    view! {
+        <li>
+            <button
+                type="button"
+                class="chip"
+                aria-label=label
+                on:click=move |_| chosen.update(|chosen| chosen.retain(|other| other.who != who))
+            >
+                {name}
+                <Icon name="x"/>
+            </button>
+        </li>
+    }
+    .into_any()
+}
+
+#[component]
+fn CandidateOption(candidate: Candidate, choose: Callback<Candidate>) -> impl IntoView {
+    let person = Person { id: candidate.who.person(), name: candidate.name.clone() };
+    let shown = candidate.clone();
+    view! {
+        <li>
+            <button type="button" on:click=move |_| choose.run(candidate.clone())>
+                <Avatar person size="small"/>
+                <span class="grow">
+                    {shown.name} " " <span class="muted small">{shown.about}</span>
+                    {shown.wrote.then(|| view! { <span class="small">" is an author, so their approval would not count"</span> })}
+                </span>
+                <Icon name="plus"/>
+            </button>
+        </li>
+    }
+    .into_any()
+}

@@ -1,0 +1,36 @@
+//! Finds what took a passage's place when no earlier text is there to compare with. The result is for display only.
+
+use super::search::only;
+use super::{IndexedText, Passage};
+
+/// By how many bytes a rewrite can grow. Context that is further apart belongs to passages that were moved.
+const MAX_GROWTH: usize = 1_000;
+
+impl IndexedText<'_> {
+    /// Returns what stands between the passage's context, or else in its `resolved` range, or else the line where that has collapsed.
+    pub fn find_replacement(&self, resolved: Option<(u32, u32)>, passage: &Passage) -> Option<(u32, u32)> {
+        self.between_context(passage).or_else(|| match resolved? {
+            (from, to) if from < to => self.slice(from, to).map(|_| (from, to)),
+            (spot, _) => self.line_at(self.byte_offset(spot), passage),
+        })
+    }
+
+    fn between_context(&self, Passage { quote, before, after }: &Passage) -> Option<(u32, u32)> {
+        let length = self.text.len();
+        let head = if before.is_empty() { 0 } else { only(self.occurrences(before, 0..length))? };
+        let start = head + before.len();
+        let reach = length.min(start + quote.len() + MAX_GROWTH + after.len());
+        // The two sides overlap if a deletion took a line break or a list's marker with it.
+        let end = if after.is_empty() { Some(length).filter(|end| *end == reach) } else { only(self.occurrences(after, head..reach)) }?;
+        Some(self.range_of(start.min(end)..end))
+    }
+
+    fn line_at(&self, spot: usize, passage: &Passage) -> Option<(u32, u32)> {
+        // Pasting over everything collapses all ranges at an edge, which says nothing of where they were.
+        if spot == 0 && !passage.before.is_empty() || spot == self.text.len() && !passage.after.is_empty() {
+            return None;
+        }
+        let start = self.text[..spot].rfind('\n').map_or(0, |at| at + 1);
+        Some(self.range_of(start..self.text[spot..].find('\n').map_or(self.text.len(), |at| spot + at)))
+    }
+}

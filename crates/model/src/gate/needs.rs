@@ -1,0 +1,124 @@
+//! What a merge still needs, in a few words each, as one person reads it.
+
+use super::approved::missing_approvals;
+use super::owners::pending_owners;
+use super::{Gate, GateFacts, RequirementName};
+use crate::approval::current_verdicts;
+use crate::ids::AccountId;
+use crate::proposal::ProposalState;
+use crate::review::Verdict;
+
+/// What changes the text comes first, because it asks for new approvals.
+const ORDER: [RequirementName; 10] = [
+    RequirementName::AuthorsKnown,
+    RequirementName::BaseCurrent,
+    RequirementName::ConflictsResolved,
+    RequirementName::TextAsRevised,
+    RequirementName::NoChangesRequested,
+    RequirementName::Approved,
+    RequirementName::NoBlockingThread,
+    RequirementName::OwnersApproved,
+    RequirementName::NoArchitectureError,
+    RequirementName::PracticesMet,
+];
+
+/// A person or group whose own approval is needed.
+struct Approver<'a> {
+    requirement: RequirementName,
+    /// `None` for a group.
+    account: Option<AccountId>,
+    name: &'a str,
+}
+
+impl Gate {
+    /// Returns one line for each thing that is missing. `is_author` says whether `me` has opened the proposal or written in it.
+    pub fn needs(&self, facts: &GateFacts, me: AccountId, is_author: bool) -> Vec<(RequirementName, String)> {
+        match facts.state {
+            ProposalState::Draft => return vec![(RequirementName::InReview, "Send it for review".into())],
+            ProposalState::Merged | ProposalState::Closed => return Vec::new(),
+            ProposalState::InReview => {}
+        }
+        let named = self.named_approvers(facts);
+        let lines = |name: RequirementName| match name {
+            RequirementName::NoChangesRequested | RequirementName::OwnersApproved => {
+                named.iter().filter(|one| one.requirement == name).map(|one| describe_approver(one, &named, me)).collect()
+            }
+            RequirementName::Approved => Vec::from_iter(other_approvals(facts, &named)),
+            // Sending the edits is the revision that a resolved conflict needs.
+            RequirementName::ConflictsResolved if facts.conflicts.open == 0 && self.lacks(RequirementName::TextAsRevised) => Vec::new(),
+            _ => vec![describe(name, facts, me, is_author)],
+        };
+        ORDER.into_iter().filter(|name| self.lacks(*name)).flat_map(|name| lines(name).into_iter().map(move |line| (name, line))).collect()
+    }
+
+    fn lacks(&self, name: RequirementName) -> bool {
+        self.requirements.iter().any(|requirement| requirement.name == name && !requirement.passes())
+    }
+
+    /// Returns those who requested changes, then the owners who have not approved, each once.
+    fn named_approvers<'a>(&self, facts: &'a GateFacts) -> Vec<Approver<'a>> {
+        let objectors = current_verdicts(&facts.verdicts).filter(|submitted| submitted.verdict == Verdict::RequestChanges);
+        let objectors =
+            objectors.map(|one| Approver { requirement: RequirementName::NoChangesRequested, account: one.by.id, name: &one.by.name });
+        let owners = if facts.owners.is_empty() { Vec::new() } else { pending_owners(facts, &facts.coverage_by_section()) };
+        let owners = owners.into_iter().map(|owner| {
+            let account = owner.accounts.first().copied().filter(|_| !owner.name.starts_with('@'));
+            Approver { requirement: RequirementName::OwnersApproved, account, name: &owner.name }
+        });
+        let mut named: Vec<Approver<'a>> = Vec::new();
+        for one in objectors.chain(owners).filter(|one| self.lacks(one.requirement)) {
+            if named.iter().all(|other| (other.account, other.name) != (one.account, one.name)) {
+                named.push(one);
+            }
+        }
+        named
+    }
+}
+
+/// Uses the first name, unless two of the named share it.
+fn describe_approver(one: &Approver<'_>, named: &[Approver<'_>], me: AccountId) -> String {
+    if one.account == Some(me) {
+        return "Your approval".into();
+    }
+    let first = one.name.split(' ').next().unwrap_or_default();
+    let is_clear = named.iter().filter(|other| other.name.split(' ').next() == Some(first)).count() == 1;
+    format!("Approval by {}", if is_clear { first } else { one.name })
+}
+
+/// Counts the approvals that are still missing once the named people have given theirs.
+fn other_approvals(facts: &GateFacts, named: &[Approver<'_>]) -> Option<String> {
+    let counting = named.iter().filter(|one| one.account.is_some() && !facts.is_author(one.account)).count();
+    let missing = missing_approvals(facts).saturating_sub(counting);
+    let more = if missing < usize::from(facts.policy.approvals) { "more " } else { "" };
+    match missing {
+        0 => None,
+        1 => Some(format!("One {more}approval")),
+        _ => Some(format!("{missing} {more}approvals")),
+    }
+}
+
+fn describe(name: RequirementName, facts: &GateFacts, me: AccountId, is_author: bool) -> String {
+    let counted = |count: usize, noun: &str| format!("{count} {noun}{}", if count == 1 { "" } else { "s" });
+    match name {
+        RequirementName::AuthorsKnown => "Its authors, named by an admin".into(),
+        RequirementName::BaseCurrent => "The newest accepted text".into(),
+        RequirementName::ConflictsResolved => match facts.conflicts.open {
+            0 if is_author => "Send a new revision".into(),
+            0 => "A new revision".into(),
+            1 => "1 conflict".into(),
+            open => format!("{open} conflicts"),
+        },
+        RequirementName::TextAsRevised if is_author => "Send your edits".into(),
+        RequirementName::TextAsRevised => "A revision with the latest edits".into(),
+        RequirementName::NoBlockingThread => match facts.blocking.as_slice() {
+            [(by, 1)] if by.id == Some(me) => "Your blocking point".into(),
+            [(by, count)] if by.id == Some(me) => format!("Your {count} blocking points"),
+            all => counted(all.iter().map(|(_, count)| count).sum(), "blocking point"),
+        },
+        RequirementName::NoArchitectureError => counted(facts.architecture_errors.as_ref().map_or(0, Vec::len), "architecture error"),
+        RequirementName::PracticesMet => {
+            counted(facts.practices.iter().flatten().filter(|question| question.blocker().is_some()).count(), "checklist answer")
+        }
+        _ => name.unmet_title().into(),
+    }
+}

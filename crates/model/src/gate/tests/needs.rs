@@ -1,0 +1,38 @@
+//! Tests of the short lines that say what a merge still needs.
+
+use super::*;
+
+/// Returns the lines as one of the people reads them. Ada is the author.
+fn needs(facts: &GateFacts, who: u8) -> Vec<String> {
+    Gate::evaluate(facts).needs(facts, person(who).id.unwrap(), who == 0).into_iter().map(|(_, line)| line).collect()
+}
+
+fn security() -> Vec<Owner> {
+    owned().into_iter().map(|owner| Owner { name: "@security".into(), accounts: vec![person(3).id.unwrap()], ..owner }).collect()
+}
+
+#[test]
+fn a_first_review_needs_approvals() {
+    assert!(needs(&ready(), 1).is_empty());
+    assert_eq!(needs(&GateFacts { verdicts: vec![], owners: security(), ..ready() }, 1), ["One approval", "Approval by @security"]);
+    assert_eq!(needs(&GateFacts { policy: Policy { approvals: 3, ..Policy::default() }, ..ready() }, 1), ["2 more approvals"]);
+    assert_eq!(
+        needs(&GateFacts { state: ProposalState::Draft, revisions: vec![], verdicts: vec![], ..ready() }, 0),
+        ["Send it for review"]
+    );
+}
+
+#[test]
+fn after_a_request_for_changes_each_person_reads_their_own_part() {
+    let verdicts = vec![submitted(1, Verdict::RequestChanges, 1)];
+    let facts = GateFacts { verdicts, owners: security(), blocking: vec![(person(1), 1)], ..ready() };
+    assert_eq!(needs(&facts, 1), ["Your approval", "Your blocking point", "Approval by @security"]);
+    let edited = GateFacts { text_as_revised: false, ..facts };
+    assert_eq!(needs(&edited, 0), ["Send your edits", "Approval by Bo", "1 blocking point", "Approval by @security"]);
+}
+
+#[test]
+fn an_owner_who_requested_changes_is_listed_once() {
+    let facts = GateFacts { verdicts: vec![submitted(1, Verdict::RequestChanges, 2)], owners: owned(), ..ready() };
+    assert_eq!(needs(&facts, 2), ["Approval by Bo"]);
+}

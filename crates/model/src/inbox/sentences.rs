@@ -1,0 +1,107 @@
+//! The sentence of each inbox entry.
+
+use super::{InboxDetail, InboxReason, MentionContext, Reminder, ThreadHandover, WatchEvent};
+use crate::account::Person;
+use crate::review::Verdict;
+use crate::sentence::{describe_draft_counts, say_stored_date, truncate_quote};
+
+/// The maximum length of a quote in an entry, in characters.
+const MAX_QUOTE_CHARS: usize = 60;
+
+impl InboxDetail {
+    /// Returns the detail of a mention in `words`.
+    pub fn mention(within: MentionContext, words: &str) -> Self {
+        Self { within: Some(within), quote: Some(truncate_quote(words, MAX_QUOTE_CHARS)), ..Self::default() }
+    }
+
+    /// Returns the sentence that follows the actor's name.
+    pub fn sentence(&self, reason: InboxReason) -> String {
+        let revision = self.revision.map_or_else(|| "it".into(), |number| format!("revision {number}"));
+        let architecture = self.architecture.as_ref().map(|changes| format!(" (architecture: {changes})")).unwrap_or_default();
+        match (reason, self.verdict) {
+            (InboxReason::ReviewRequested, _) => {
+                let answered =
+                    self.answers.filter(|count| *count > 0).map(|count| describe_answers(count, "your") + " and ").unwrap_or_default();
+                match (self.due.as_deref().map(say_stored_date), self.reminder) {
+                    (Some(due), Some(Reminder::Soon)) => format!("is waiting for your review of {revision}, due on {due}"),
+                    (Some(due), Some(Reminder::Passed)) => format!("is waiting for your review of {revision}, which was due on {due}"),
+                    (Some(due), None) => format!("{answered}asked you to review {revision} by {due}{architecture}"),
+                    (None, _) => format!("{answered}asked you to review {revision}{architecture}"),
+                }
+            }
+            (InboxReason::Declined, _) => {
+                let reason = truncate_quote(self.declined.as_deref().unwrap_or_default(), MAX_QUOTE_CHARS);
+                format!("declined to review {revision}, so it needs another reviewer: “{reason}”")
+            }
+            (InboxReason::Conflict, _) => {
+                format!("merged version {}, which conflicts with this proposal", self.version.unwrap_or_default())
+            }
+            (InboxReason::ReaderJoined, _) => "added themselves as a reader of this restricted design".into(),
+            (InboxReason::Verdict | InboxReason::GuestAnswered, verdict) => {
+                let action = verdict.unwrap_or(Verdict::Comment).past_tense();
+                let drafts = describe_draft_counts(self.comments.unwrap_or_default(), self.suggestions.unwrap_or_default());
+                format!("{action} {revision} {drafts}").trim_end().to_owned()
+            }
+            (InboxReason::Mentioned, _) => self.describe_mention("you"),
+            (InboxReason::Reply, _) if self.suggested => "suggested changes".into(),
+            (InboxReason::Reply, _) if self.answers.is_some() => describe_answers(self.answers.unwrap_or_default(), "your"),
+            (InboxReason::Reply, _) => {
+                let action = match self.handed {
+                    Some(ThreadHandover::Assigned) => "assigned the discussion",
+                    Some(ThreadHandover::Answered) => "answered the discussion",
+                    Some(ThreadHandover::Reopened) => "asked for another answer",
+                    None if self.started => "started a discussion",
+                    None => "replied",
+                };
+                format!("{action} {}", self.describe_subject())
+            }
+            (InboxReason::Watched, _) => match self.news {
+                None => "opened it".into(),
+                Some(WatchEvent::Sent) => format!("sent {revision}{architecture}"),
+                Some(WatchEvent::Reviewed) => self.sentence(InboxReason::Verdict),
+                Some(WatchEvent::Discussed) => self.sentence(InboxReason::Reply),
+                Some(WatchEvent::Merged) => format!("merged {revision}"),
+                Some(WatchEvent::Closed) => "closed it".into(),
+                Some(WatchEvent::Reopened) => "reopened it".into(),
+            },
+        }
+    }
+
+    /// Returns the sentence as people other than the recipient read it: "Rita requested changes on revision 2".
+    pub fn third_person_sentence(&self, reason: InboxReason, actor: &Person, recipient: &Person) -> String {
+        let what = match (reason, self.answers) {
+            (InboxReason::Mentioned, _) => self.describe_mention(&recipient.name),
+            (InboxReason::Reply, Some(count)) => describe_answers(count, &format!("{}’s", recipient.name)),
+            _ => self.sentence(reason),
+        };
+        format!("{} {what}", actor.name)
+    }
+
+    /// Describes a mention of a person or their group in a summary, a reason, a revision or a thread.
+    fn describe_mention(&self, who: &str) -> String {
+        let who = self.group.as_ref().map_or_else(|| who.to_owned(), |group| format!("@{group}"));
+        let words = self.quote.as_deref().unwrap_or_default();
+        match (self.within, self.revision) {
+            (Some(MentionContext::Review), _) => format!("mentioned {who} in a review: “{words}”"),
+            (Some(_), _) => format!("mentioned {who}: “{words}”"),
+            (None, Some(revision)) => format!("mentioned {who} in revision {revision}"),
+            (None, None) => format!("mentioned {who} {}", self.describe_subject()),
+        }
+    }
+
+    /// Describes what a thread is about: "on “the ledger”".
+    fn describe_subject(&self) -> String {
+        match self.quote.as_deref().filter(|quote| !quote.trim().is_empty()) {
+            Some(quote) => format!("on “{}”", truncate_quote(quote, MAX_QUOTE_CHARS)),
+            None => "on the whole proposal".into(),
+        }
+    }
+}
+
+fn describe_answers(count: usize, whose: &str) -> String {
+    match count {
+        0 => "answered points of the review".into(),
+        1 => format!("answered one of {whose} points"),
+        _ => format!("answered {count} of {whose} points"),
+    }
+}

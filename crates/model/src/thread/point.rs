@@ -1,0 +1,139 @@
+//! Points: the threads that go from a reviewer to the authors and back. Every thread but praise is one.
+
+use serde::{Deserialize, Serialize};
+use time::OffsetDateTime;
+
+use super::{Kind, Thread};
+use crate::ids::AccountId;
+use crate::suggestion::SuggestionState;
+
+/// What a reply says of a point.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Outcome {
+    /// An author has dealt with it.
+    Done,
+    /// An author declines it, with a reason.
+    WontDo,
+    /// The person who started it is not satisfied, which reopens it.
+    NotYet,
+}
+
+impl Outcome {
+    const ALL: [Self; 3] = [Self::Done, Self::WontDo, Self::NotYet];
+
+    /// Returns the value used in the database.
+    pub fn as_str(self) -> &'static str {
+        match self {
+            Self::Done => "done",
+            Self::WontDo => "wont_do",
+            Self::NotYet => "not_yet",
+        }
+    }
+
+    /// Returns the label shown to users.
+    pub fn label(self) -> &'static str {
+        match self {
+            Self::Done => "Done",
+            Self::WontDo => "Won’t do",
+            Self::NotYet => "Not yet",
+        }
+    }
+
+    /// Returns a reply with its outcome in words, for places that show only text: "Won’t do: too costly".
+    pub fn with_body(self, body: &str) -> String {
+        if body.is_empty() { self.label().into() } else { format!("{}: {body}", self.label()) }
+    }
+}
+
+impl std::str::FromStr for Outcome {
+    type Err = String;
+
+    fn from_str(word: &str) -> Result<Self, String> {
+        Self::ALL.into_iter().find(|outcome| outcome.as_str() == word).ok_or_else(|| format!("“{word}” is not an outcome"))
+    }
+}
+
+/// Who looks at the points, and in which round of the review.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Round {
+    pub me: AccountId,
+    /// When the newest revision was sent, or `None` unless the proposal is in review.
+    pub sent: Option<OffsetDateTime>,
+}
+
+/// Where a point stands for one person.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum PointState {
+    /// It is their draft.
+    Unsent,
+    ToAnswer,
+    /// They started it, and since then it was answered, resolved by someone else, or followed by a new revision.
+    ToCheck,
+    /// Their answer is a draft.
+    Drafted(Outcome),
+    /// It is someone else's turn.
+    Waiting,
+    /// It is resolved, and needs nothing from them.
+    Settled,
+}
+
+impl PointState {
+    /// Returns whether it waits for this person.
+    pub fn is_pending(self) -> bool {
+        matches!(self, Self::ToAnswer | Self::ToCheck)
+    }
+}
+
+impl Thread {
+    pub fn is_point(&self) -> bool {
+        self.kind != Kind::Praise
+    }
+
+    /// Returns the outcome of the caller's draft answer.
+    pub fn drafted_outcome(&self) -> Option<Outcome> {
+        self.comments.iter().rev().filter(|comment| comment.draft).find_map(|comment| comment.outcome)
+    }
+
+    pub fn point_state(&self, Round { me, sent }: Round) -> PointState {
+        let checks = self.is_started_by_caller() && self.is_point() && sent.is_some();
+        if let Some(outcome) = self.drafted_outcome() {
+            return PointState::Drafted(outcome);
+        }
+        match &self.resolved {
+            Some(resolved) if checks && resolved.by.id != Some(me) => PointState::ToCheck,
+            Some(_) => PointState::Settled,
+            None if self.draft => PointState::Unsent,
+            None if checks && self.answered.is_some() && !self.is_open_suggestion() => PointState::ToCheck,
+            None if self.yours && self.is_point() && !self.is_started_by_caller() => PointState::ToAnswer,
+            None if checks && !self.is_open_suggestion() && self.last_published() < sent => PointState::ToCheck,
+            None => PointState::Waiting,
+        }
+    }
+
+    /// Returns whether the caller started it, has to answer it, or has dealt with it in this round.
+    pub fn is_point_for(&self, round: Round) -> bool {
+        let in_round = |at: OffsetDateTime| round.sent.is_some_and(|sent| at > sent);
+        let resolved = self.resolved.as_ref().is_some_and(|resolved| resolved.by.id == Some(round.me) && in_round(resolved.at));
+        let answered = self.answered.as_ref().is_some_and(|by| by.id == Some(round.me)) && self.last_published().is_some_and(in_round);
+        self.is_point() && (self.is_started_by_caller() || self.yours || resolved || answered || self.drafted_outcome().is_some())
+    }
+
+    /// Returns whether "Approve and resolve my points" would resolve it. The authors have not seen a draft, so that stays open.
+    pub fn is_resolved_by_approval(&self) -> bool {
+        let is_open = self.resolved.is_none() && !self.is_open_suggestion();
+        is_open && self.is_point() && self.is_started_by_caller() && !self.draft && self.drafted_outcome().is_none()
+    }
+
+    /// An open suggestion waits for a decision. A decided one that was reopened is a point like any other.
+    fn is_open_suggestion(&self) -> bool {
+        self.suggestion.as_ref().is_some_and(|suggestion| suggestion.state == SuggestionState::Open)
+    }
+
+    fn last_published(&self) -> Option<OffsetDateTime> {
+        self.comments.iter().filter(|comment| !comment.draft).map(|comment| comment.at).max()
+    }
+}
+
+#[cfg(test)]
+mod tests;

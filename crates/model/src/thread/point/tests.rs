@@ -1,0 +1,105 @@
+//! Tests of where a point stands for the person who started it and for an author.
+
+use time::Duration;
+use uuid::Uuid;
+
+use super::*;
+use crate::account::Person;
+use crate::ids::{CommentId, ThreadId};
+use crate::suggestion::Suggestion;
+use crate::thread::{Anchor, Comment, Resolution};
+
+const ME: AccountId = AccountId(Uuid::from_u128(1));
+const START: OffsetDateTime = OffsetDateTime::UNIX_EPOCH;
+
+fn person(mine: bool) -> Person {
+    Person { id: Some(if mine { ME } else { AccountId(Uuid::from_u128(2)) }), name: String::new() }
+}
+
+fn round(sent_after: i64) -> Round {
+    Round { me: ME, sent: Some(START + Duration::hours(sent_after)) }
+}
+
+fn comment(mine: bool) -> Comment {
+    let (id, html, body) = (CommentId(Uuid::nil()), String::new(), String::new());
+    Comment { id, draft: false, by: person(mine), html, body, at: START, edited: None, mine, outcome: None, reactions: vec![] }
+}
+
+/// An open thread, which the caller started or has to answer.
+fn open(mine: bool) -> Thread {
+    Thread {
+        id: ThreadId(Uuid::nil()),
+        draft: false,
+        kind: Kind::Question,
+        anchor: Anchor::Whole,
+        quote: String::new(),
+        revision: None,
+        resolved: None,
+        answered: None,
+        assignee: None,
+        yours: !mine,
+        suggestion: None,
+        comments: vec![comment(mine)],
+    }
+}
+
+fn resolved(thread: Thread, by_me: bool) -> Thread {
+    Thread { resolved: Some(Resolution { by: person(by_me), at: START }), yours: false, ..thread }
+}
+
+fn drafted(mut thread: Thread, outcome: Outcome) -> Thread {
+    thread.comments.push(Comment { draft: true, outcome: Some(outcome), ..comment(true) });
+    thread
+}
+
+fn suggested(state: SuggestionState) -> Thread {
+    let suggestion = Suggestion { by: person(true), mine: true, state, edition: 1, edits: vec![] };
+    Thread { suggestion: Some(suggestion), comments: vec![], answered: Some(person(false)), ..open(true) }
+}
+
+#[test]
+fn its_starter_checks_a_point_once_something_has_happened_to_it() {
+    for (thread, sent_after, state) in [
+        (Thread { draft: true, ..open(true) }, -1, PointState::Unsent),
+        (open(true), -1, PointState::Waiting),
+        (open(true), 1, PointState::ToCheck),
+        (Thread { answered: Some(person(false)), ..open(true) }, -1, PointState::ToCheck),
+        (resolved(open(true), false), -1, PointState::ToCheck),
+        (resolved(open(true), true), 1, PointState::Settled),
+        (drafted(resolved(open(true), false), Outcome::NotYet), 1, PointState::Drafted(Outcome::NotYet)),
+        (Thread { kind: Kind::Praise, ..open(true) }, 1, PointState::Waiting),
+        (suggested(SuggestionState::Open), 1, PointState::Waiting),
+        (suggested(SuggestionState::Accepted), 1, PointState::ToCheck),
+    ] {
+        assert_eq!(thread.point_state(round(sent_after)), state, "{thread:?}");
+    }
+    assert_eq!(resolved(open(true), false).point_state(Round { me: ME, sent: None }), PointState::Settled);
+}
+
+#[test]
+fn an_author_answers_a_point_and_keeps_it_in_their_list_for_that_round() {
+    assert_eq!(open(false).point_state(round(-1)), PointState::ToAnswer);
+    assert_eq!(drafted(open(false), Outcome::Done).point_state(round(-1)), PointState::Drafted(Outcome::Done));
+    let done = resolved(open(false), true);
+    assert_eq!(
+        (done.point_state(round(-1)), done.is_point_for(round(-1)), done.is_point_for(round(1))),
+        (PointState::Settled, true, false)
+    );
+    assert!(!Thread { kind: Kind::Praise, ..open(false) }.is_point_for(round(-1)));
+}
+
+#[test]
+fn an_approval_resolves_only_ones_own_published_points() {
+    assert!(open(true).is_resolved_by_approval() && suggested(SuggestionState::Accepted).is_resolved_by_approval());
+    let (draft, praise) = (Thread { draft: true, ..open(true) }, Thread { kind: Kind::Praise, ..open(true) });
+    for thread in [open(false), draft, praise, drafted(open(true), Outcome::NotYet), suggested(SuggestionState::Open)] {
+        assert!(!thread.is_resolved_by_approval(), "{thread:?}");
+    }
+}
+
+#[test]
+fn outcomes_round_trip_through_strings() {
+    for outcome in Outcome::ALL {
+        assert_eq!(outcome.as_str().parse(), Ok(outcome));
+    }
+}

@@ -1,0 +1,59 @@
+//! The small diff of one commented passage: the blocks that it touches ([`units`]), word by word ([`pieces`]), shortened ([`cut`]) and
+//! written as inline HTML ([`html`]).
+
+use self::pieces::Compared;
+use self::units::{Selection, Units};
+use crate::diff::{Hunk, trimmed};
+use crate::references::KnownDesigns;
+use crate::tree;
+
+mod cut;
+mod html;
+mod pieces;
+mod units;
+
+/// What became of a commented passage.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Excerpt {
+    /// Sanitised inline HTML with `<del>` and `<ins>`. The passage is in `<mark>` if none of its own words changed.
+    pub html: String,
+    /// Whether the blocks that the passage touches differ, in the passage or beside it.
+    pub changed: bool,
+}
+
+/// Returns an excerpt for each pair of byte ranges.
+pub fn of(old: &str, new: &str, passages: &[Hunk], known_designs: &KnownDesigns) -> Vec<Excerpt> {
+    match passages {
+        [] => Vec::new(),
+        [passage] if passage.old == (0..old.len()) && !new[passage.new.clone()].trim().is_empty() => {
+            // A quote may be half a table row or half an emphasis, so it is parsed in the place of what it became.
+            let (quote, place) = (old.trim(), trimmed(new, &passage.new));
+            let restored = [&new[..place.start], quote, &new[place.end..]].concat();
+            compare(&restored, new, &[Hunk { old: place.start..place.start + quote.len(), new: place }], known_designs)
+        }
+        _ => compare(old, new, passages, known_designs),
+    }
+}
+
+fn compare(old: &str, new: &str, passages: &[Hunk], known_designs: &KnownDesigns) -> Vec<Excerpt> {
+    let (before, after) = (tree::build_with_links(old, known_designs).blocks, tree::build_with_links(new, known_designs).blocks);
+    let (before, after) = (Units::new(old, &before), Units::new(new, &after));
+    let mut selections: Vec<(Selection, usize)> =
+        passages.iter().map(|passage| Selection::new(&before, &after, passage)).zip(0..).collect();
+    // Passages in the same blocks share one diff, because a block can be very long.
+    selections.sort_by_key(|(selection, _)| (selection.old.start, selection.old.end, selection.new.start, selection.new.end));
+    let mut excerpts = vec![Excerpt::default(); passages.len()];
+    for group in selections.chunk_by(|(one, _), (other, _)| one == other && !one.old.is_empty() && !one.new.is_empty()) {
+        let (selection, passage) = (&group[0].0, &passages[group[0].1]);
+        let sources = (before.source(&selection.old, &passage.old), after.source(&selection.new, &passage.new));
+        let old_blocks = sources.0.as_ref().map_or_else(|| before.blocks(&selection.old), |source| vec![source]);
+        let new_blocks = sources.1.as_ref().map_or_else(|| after.blocks(&selection.new), |source| vec![source]);
+        let compared = Compared::new(&old_blocks, &new_blocks);
+        for &(_, index) in group {
+            let (pieces, start) = compared.pieces(&passages[index]);
+            let html = html::write(&cut::shorten(&pieces, start, selection.is_cut));
+            excerpts[index] = Excerpt { html, changed: compared.is_changed() };
+        }
+    }
+    excerpts
+}

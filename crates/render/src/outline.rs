@@ -1,0 +1,71 @@
+//! The outline beside a text under review: its sections, how long they are and how they changed.
+
+use model::diff::SectionChange;
+
+use crate::compare::sections::{changes, hash};
+use crate::references::KnownDesigns;
+use crate::sections::{Scanner, Wording};
+use crate::utf16::Utf16Offsets;
+use crate::{sections, tree, words};
+
+/// A section in the outline.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct OutlineSection {
+    /// The heading without markup; empty for the text before the first heading.
+    pub heading: String,
+    /// 1 to 6, or 0 for the text before the first heading.
+    pub level: u8,
+    /// The heading's `id` in the rendered text.
+    pub anchor: Option<String>,
+    /// The headings above it and its own, outermost first.
+    pub path: Vec<String>,
+    /// The UTF-16 offset of its start.
+    pub from: u32,
+    /// The words of its heading and its own text, without those of its subsections.
+    pub words: u32,
+    /// Identifies this version of the section, as [`model::diff::ChangedSection::wording`] does.
+    pub wording: String,
+    /// Whether it is a heading with no subsections, and with nothing under it but white space and HTML comments.
+    pub is_empty: bool,
+    /// `None` if it is unchanged, or if there is no earlier text.
+    pub change: Option<SectionChange>,
+}
+
+pub fn of(old: Option<&str>, new: &str) -> Vec<OutlineSection> {
+    let (mut scanner, no_designs) = (Scanner::default(), KnownDesigns::default());
+    let tree = tree::build_observed(new, &no_designs, |events, event, span| scanner.observe(new, events, event, span));
+    let (sections, units) = (sections::wordings(new, &scanner.finish(new)), Utf16Offsets::new(new));
+    let describe = |(index, section): (usize, &Wording<'_>)| OutlineSection {
+        heading: section.heading.clone(),
+        level: section.level,
+        anchor: section.anchor.clone(),
+        path: section.path.clone(),
+        from: units.at(section.start),
+        words: 0,
+        wording: hash(section, false),
+        is_empty: index > 0 && sections.get(index + 1).is_none_or(|next| next.level <= section.level) && has_only_comments(section.body),
+        change: None,
+    };
+    let mut outline: Vec<OutlineSection> = sections.iter().enumerate().map(describe).collect();
+    words::count_each(&tree.blocks, &mut |at, words| {
+        let section = &mut outline[sections.partition_point(|section| section.start <= at) - 1];
+        section.words = section.words.saturating_add(words);
+    });
+    let changed = old.map(|old| changes(&sections::wordings(old, &sections::scan(old)), &sections)).unwrap_or_default();
+    for (index, change) in changed.into_iter().filter(|&(_, change)| change != SectionChange::Gone) {
+        outline[index].change = Some(change);
+    }
+    if sections[0].text.trim().is_empty() {
+        outline.remove(0);
+    }
+    outline
+}
+
+fn has_only_comments(body: &str) -> bool {
+    let mut rest = body.trim_start();
+    while rest.starts_with("<!--") {
+        // The dashes that open a comment can close it too, as in `<!-->`.
+        rest = rest["<!".len()..].split_once("-->").map_or("", |(_, after)| after.trim_start());
+    }
+    rest.is_empty()
+}

@@ -1,0 +1,123 @@
+//! The small diff of a commented passage.
+
+use proptest::prelude::*;
+use render::{Excerpt, KnownDesigns, TextMap};
+
+use super::{edited_text, html, length, range_of, seeded, text};
+
+/// Returns the excerpt of a passage that is carried to the new text.
+fn excerpt(old: &str, new: &str, passage: &str) -> Excerpt {
+    let range = range_of(old, passage);
+    render::excerpts(old, new, &[(range, TextMap::between(old, new).carry(range))], &KnownDesigns::default()).remove(0)
+}
+
+#[track_caller]
+fn assert_changed(old: &str, new: &str, passage: &str, html: &str) {
+    assert_eq!(excerpt(old, new, passage), Excerpt { html: html.into(), changed: true });
+}
+
+#[test]
+fn an_unchanged_passage_is_marked_whatever_changed_in_other_blocks() {
+    let found = excerpt("# A\n\n- It waits *60 s* at most.\n- Old.", "# B\n\n- It waits *60 s* at most.\n- New.", "waits *60 s*");
+    assert_eq!(found, Excerpt { html: "It <mark>waits <em>60 s</em></mark> at most.".into(), changed: false });
+}
+
+#[test]
+fn changes_in_the_passage_and_beside_it_are_shown() {
+    let (old, new) = ("Keys are in Redis. That is 4 GB.", "Keys are in Postgres. That is 4 GB.");
+    assert_changed(old, new, "Keys are in Redis.", "Keys are in <del>Redis</del><ins>Postgres</ins>. That is 4 GB.");
+    assert_changed(old, new, "4 GB", "Keys are in <del>Redis</del><ins>Postgres</ins>. That is <mark>4 GB</mark>.");
+    assert_changed(
+        "# A\n\nIt is slow.",
+        "# A\n\nNobody waits for long.",
+        "slow",
+        "<del>It is slow.</del><ins>Nobody waits for long.</ins>",
+    );
+}
+
+#[test]
+fn deleted_text_is_shown_with_what_is_left_of_its_block() {
+    assert_changed("Item one.\n\nItem two.\n\nItem three.", "Item one.\n\nItem three.", "Item two.", "<del>Item two.</del>");
+    assert_changed("We keep keys. Not needed.\n\nNext.", "We keep keys.\n\nNext.", "Not needed.", "We keep keys.<del> Not needed.</del>");
+    assert_changed("First.\n\nNo use. We keep keys.", "First.\n\nWe keep keys.", "No use.", "<del>No use. </del>We keep keys.");
+}
+
+#[test]
+fn the_other_half_of_a_split_paragraph_is_not_shown_as_deleted() {
+    let found = excerpt("We keep all keys. They expire in a day.", "We keep all keys.\n\nThey expire in a day.", "all keys");
+    assert!(found.changed && !found.html.contains("<del"), "{found:?}");
+}
+
+#[test]
+fn addresses_formatting_and_structure_count_as_changes() {
+    for (old, new, shown) in [
+        ("See the [runbook](/a).", "See the [runbook](/b).", "link <del>/a</del> <ins>/b</ins>"),
+        ("See the runbook.", "See the **runbook**.", "now bold"),
+        ("## The runbook", "### The runbook", "now a heading of level 3"),
+        ("Text.\n\n[runbook]: /a", "Text.\n\n[runbook]: /b", "<del>a</del><ins>b</ins>"),
+    ] {
+        let found = excerpt(old, new, "runbook");
+        assert!(found.changed && found.html.contains(shown), "{found:?}");
+    }
+    assert!(!excerpt("See the\nrunbook now.", "See the runbook\nnow.", "runbook").changed);
+}
+
+#[test]
+fn rows_code_and_pictures_are_inline() {
+    let table = |code: &str| format!("| Fails | Code |\n|---|---|\n| The database | {code} |\n| The bank | 409 |\n");
+    assert_changed(&table("500"), &table("503"), "database", "The <mark>database</mark> · <del>500</del><ins>503</ins>");
+    let code = "```mermaid\ngraph LR\na --> b\n```\n";
+    assert_eq!(excerpt(code, code, "LR").html, "graph <mark>LR</mark><br>a --&gt; b");
+    let picture = format!("See ![the plan](/pictures/{}-12x8.png)", "a".repeat(64));
+    assert_eq!(excerpt(&picture, &picture, "See").html, "<mark>See</mark> <span class=\"image\">the plan</span>");
+}
+
+#[test]
+fn a_long_block_is_cut_to_the_passage_and_the_changes() {
+    let text = |size: &str| format!("{0}The passage. {0}It is {size} GB. {0}", "Filler goes on. ".repeat(50));
+    let html = excerpt(&text("4"), &text("12"), "The passage.").html;
+    assert!(html.contains("<mark>The passage.</mark>") && html.contains("<del>4</del><ins>12</ins>"), "{html}");
+    assert!(html.starts_with('…') && html.ends_with('…') && html.contains(" … ") && html.len() < 320, "{html}");
+}
+
+#[test]
+fn a_change_at_the_end_of_a_very_long_passage_is_found() {
+    let text = |end: &str| format!("# A\n\n{}It is {end} today.", "Filler goes on.\n\n".repeat(200));
+    let (old, new) = (text("slow"), text("fast"));
+    let found = excerpt(&old, &new, &old[2..]);
+    assert!(found.changed && found.html.contains("<ins>fast</ins>") && found.html.len() < 200, "{found:?}");
+    assert!(!excerpt(&old, &old, &old[2..]).changed);
+}
+
+#[test]
+fn a_quote_is_compared_only_with_what_it_became() {
+    let new = "First. It is **very** fast today. Last.";
+    let of = |quote: &str, range| render::excerpts(quote, new, &[((0, length(quote)), range)], &KnownDesigns::default()).remove(0);
+    let range = range_of(new, "very** fast");
+    assert!(!of("very** fast", range).changed);
+    assert_eq!(of("very** slow", range).html, "First. It is <strong>very</strong> <del>slow</del><ins>fast</ins> today. Last.");
+    assert_eq!(of("Gone for good.", (7, 7)).html, "<del>Gone for good.</del>");
+}
+
+proptest! {
+    #![proptest_config(seeded())]
+
+    #[test]
+    fn any_ranges_give_small_safe_inline_html(
+        (old, new) in prop_oneof![(text(), text()), edited_text()],
+        ranges in prop::collection::vec(((0..200_u32, 0..300_u32), (0..200_u32, 0..300_u32)), 0..6),
+    ) {
+        let excerpts = render::excerpts(&old, &new, &ranges, &KnownDesigns::default());
+        prop_assert_eq!(excerpts.len(), ranges.len());
+        for Excerpt { html, changed } in excerpts {
+            html::check_safe(&html)?;
+            prop_assert!(["<h", "<p", "<div", "<t", "<img", " id=\"", " data-"].iter().all(|part| !html.contains(part)), "{}", html);
+            prop_assert!(changed || !(html.contains("<del") || html.contains("<ins")), "{}", html);
+        }
+    }
+
+    #[test]
+    fn nothing_changed_in_an_unchanged_text(text in text(), range in (0..200_u32, 0..300_u32)) {
+        prop_assert!(!render::excerpts(&text, &text, &[(range, range)], &KnownDesigns::default())[0].changed);
+    }
+}

@@ -1,0 +1,69 @@
+//! Places the threads whose quote is no longer in a text.
+
+use std::sync::Arc;
+
+use model::anchor::{IndexedText, Passage};
+
+use super::Ranges;
+use super::texts::{AnchoredText, ThreadTexts};
+use crate::Result;
+use crate::blocking::run_cpu;
+
+/// Threads that were started on the same text: each one's index, and its quote's range there.
+pub(super) struct Group {
+    pub origin: Arc<AnchoredText>,
+    pub threads: Vec<(usize, (u32, u32))>,
+}
+
+/// Adds a thread to the group of its origin.
+pub(super) fn add_to_group(groups: &mut Vec<Group>, origin: Arc<AnchoredText>, thread: (usize, (u32, u32))) {
+    match groups.iter_mut().find(|group| group.origin.side == origin.side) {
+        Some(group) => group.threads.push(thread),
+        None => groups.push(Group { origin, threads: vec![thread] }),
+    }
+}
+
+impl ThreadTexts<'_> {
+    /// Returns each thread's range in a text, or `None` if it is detached there.
+    pub async fn place(&mut self, target: &Arc<AnchoredText>) -> Result<Ranges> {
+        let mut places: Ranges = target.placements.iter().map(|placement| placement.unchanged()).collect();
+        let lost: Vec<usize> = (0..places.len()).filter(|index| places[*index].is_none()).collect();
+        if lost.is_empty() || target.text.markdown.is_empty() {
+            return Ok(places);
+        }
+        let mut groups = Vec::new();
+        for index in lost {
+            if let Some((origin, range)) = self.find_origin(index).await? {
+                add_to_group(&mut groups, origin, (index, range));
+            }
+        }
+        let mut carriers = Vec::with_capacity(groups.len());
+        for Group { origin, .. } in &groups {
+            carriers.push(self.service.texts.carrier((origin.side, &origin.text), (target.side, &target.text)).await?);
+        }
+        let (rows, target) = (self.rows.clone(), target.clone());
+        let length = target.text.markdown.len() + groups.iter().map(|group| group.origin.text.markdown.len()).sum::<usize>();
+        run_cpu(length, move || {
+            let text = IndexedText::new(&target.text.markdown);
+            for (Group { origin, threads }, carrier) in groups.iter().zip(carriers) {
+                let origin = IndexedText::new(&origin.text.markdown);
+                for &(index, range) in threads {
+                    places[index] = Some(follow(&origin, &text, &rows[index].passage, carrier.carry(range)));
+                }
+            }
+            for (index, place) in places.iter_mut().enumerate().filter(|(_, place)| place.is_none()) {
+                *place = text.find_replacement(target.resolved[index], &rows[index].passage);
+            }
+            places
+        })
+        .await
+    }
+}
+
+/// Prefers the quote itself to the `carried` range if it stood once and stands once. A short quote that was replaced stays with its
+/// replacement, because its other occurrence is then a new mention of the same term.
+fn follow(origin: &IndexedText<'_>, target: &IndexedText<'_>, passage: &Passage, carried: (u32, u32)) -> (u32, u32) {
+    let may_have_moved = passage.is_distinctive() || carried.0 == carried.1;
+    let moved = if may_have_moved { target.find_once(&passage.quote) } else { None };
+    moved.filter(|_| origin.find_once(&passage.quote).is_some()).unwrap_or(carried)
+}

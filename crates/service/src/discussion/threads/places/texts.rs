@@ -1,0 +1,118 @@
+//! The texts that one request looks at, each loaded once and with every thread located in it.
+
+use std::sync::Arc;
+
+use db::context::ProposalContext;
+use db::threads::ThreadRow;
+use model::anchor::{AnchorRange, Placement};
+use model::ids::ProposalId;
+use model::revision::ComparisonSide;
+use rooms::document::{Damaged, Document};
+use time::OffsetDateTime;
+
+use super::Ranges;
+use crate::blocking::run_cpu;
+use crate::discussion::threads::list::locate_all;
+use crate::writing::texts::HashedText;
+use crate::{Error, Result, Service};
+
+/// Each costs a comparison with the shown text. Open and new threads come first, and the rest are placed without an earlier text.
+const MAX_TEXTS: usize = 10;
+
+/// A text, and what each thread's anchors and quote find in it.
+pub(super) struct AnchoredText {
+    pub side: ComparisonSide,
+    pub text: HashedText,
+    /// Set if it is the live text.
+    pub live_seq: Option<i64>,
+    pub resolved: Ranges,
+    pub placements: Vec<Placement>,
+}
+
+pub(super) struct ThreadTexts<'a> {
+    pub service: &'a Service,
+    /// The threads that have a passage.
+    pub rows: Arc<[ThreadRow]>,
+    context: ProposalContext,
+    /// When each revision was sent, oldest first.
+    sent: Vec<(i32, OffsetDateTime)>,
+    loaded: Vec<Arc<AnchoredText>>,
+}
+
+impl<'a> ThreadTexts<'a> {
+    /// Returns `None` if no thread has a passage.
+    pub async fn new(service: &'a Service, proposal: ProposalId, mut rows: Vec<ThreadRow>) -> Result<Option<Self>> {
+        rows.retain(|row| !row.is_about_whole());
+        if rows.is_empty() {
+            return Ok(None);
+        }
+        let context = db::context::find(&service.db, proposal).await?.ok_or_else(|| Error::not_found("proposal"))?;
+        let sent = db::revisions::list_times(&service.db, proposal).await?;
+        Ok(Some(Self { service, rows: rows.into(), context, sent, loaded: Vec::new() }))
+    }
+
+    pub async fn load(&mut self, side: ComparisonSide) -> Result<Arc<AnchoredText>> {
+        let side = if side == ComparisonSide::Accepted { ComparisonSide::Version(self.context.base) } else { side };
+        if let Some(text) = self.loaded.iter().find(|text| text.side == side) {
+            return Ok(text.clone());
+        }
+        let (text, live_seq, resolved) = self.read(side).await?;
+        let (text, rows) = (self.service.texts.hash(text).await?, self.rows.clone());
+        let anchored = run_cpu(text.markdown.len(), move || {
+            let placements = locate_all(&text.markdown, &rows, &resolved);
+            Arc::new(AnchoredText { side, text, live_seq, resolved, placements })
+        })
+        .await?;
+        self.loaded.push(anchored.clone());
+        Ok(anchored)
+    }
+
+    /// Returns the text that a thread was most likely started on, with its quote's range there.
+    ///
+    /// A thread on the live text has no revision, but its passage is usually in the one before or after it.
+    pub async fn find_origin(&mut self, index: usize) -> Result<Option<(Arc<AnchoredText>, (u32, u32))>> {
+        let row = &self.rows[index];
+        let (before, after) = self.sent.split_at(self.sent.partition_point(|(_, at)| *at <= row.created));
+        let own = row.revision.filter(|number| self.sent.iter().any(|(sent, _)| sent == number));
+        let revisions = own.into_iter().chain(before.last().into_iter().chain(after.first()).map(|(number, _)| *number));
+        let base = Some(self.context.base).filter(|base| *base > 0).map(ComparisonSide::Version);
+        let others = self.loaded.iter().map(|text| text.side).chain([ComparisonSide::Live]);
+        let sides: Vec<ComparisonSide> = revisions.map(ComparisonSide::Revision).chain(base).chain(others).collect();
+        for side in sides {
+            if self.loaded.len() < MAX_TEXTS || self.loaded.iter().any(|text| text.side == side) {
+                let text = self.load(side).await?;
+                if let Some(range) = text.placements[index].unchanged() {
+                    return Ok(Some((text, range)));
+                }
+            }
+        }
+        Ok(None)
+    }
+
+    /// Returns a text, its seq if it is the live one, and what the threads' anchors resolve to if it has a Yjs state.
+    async fn read(&self, side: ComparisonSide) -> Result<(String, Option<i64>, Ranges)> {
+        let (service, ProposalContext { proposal, design, .. }) = (self.service, &self.context);
+        let (text, state) = match side {
+            ComparisonSide::Live => {
+                let (live, resolved) = service.resolve_all(&self.context, &self.rows).await?;
+                return Ok((live.text, Some(live.seq), resolved));
+            }
+            ComparisonSide::Revision(number) => {
+                let revision = db::revisions::find_by_number(&service.db, *proposal, number).await?;
+                revision.map(|revision| (revision.text, Some(revision.state))).ok_or_else(|| Error::not_found("revision"))?
+            }
+            ComparisonSide::Version(number) => {
+                (service.load_side(*proposal, side).await?.markdown, db::versions::find_state(&service.db, *design, number).await?)
+            }
+            _ => (service.load_side(*proposal, side).await?.markdown, None),
+        };
+        let Some(state) = state else { return Ok((text, None, vec![None; self.rows.len()])) };
+        let rows = self.rows.clone();
+        Ok((text, None, run_cpu(state.len(), move || resolve_in(state, &rows)).await??))
+    }
+}
+
+fn resolve_in(state: Vec<u8>, rows: &[ThreadRow]) -> Result<Ranges, Damaged> {
+    let nowhere = || AnchorRange { start: Vec::new(), end: Vec::new() };
+    Document::dormant(state)?.resolve(&rows.iter().map(|row| row.range.clone().unwrap_or_else(nowhere)).collect::<Vec<_>>())
+}

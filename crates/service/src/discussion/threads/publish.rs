@@ -1,0 +1,108 @@
+//! Publishes drafts: all with a review, the replies with a revision, or one on its own.
+
+use std::collections::BTreeMap;
+
+use bus::Hint;
+use db::context::ProposalContext;
+use db::drafts::{PublishedDraft, Selection};
+use db::inbox::{DoneFilter, FeedbackCounts};
+use model::account::Caller;
+use model::ids::{AccountId, ThreadId};
+use model::inbox::{InboxDetail, InboxReason};
+use model::thread::Outcome;
+
+use super::mentions::notify_new_mentions;
+use super::replies::{PostedReply, apply_reply, notify_of_reply};
+use super::resolve::end_blocking_override;
+use super::start::check_thread_limit;
+use crate::Result;
+use crate::change::Change;
+
+/// Publishes the caller's drafts with their verdict, of which `authors` are notified anyway, and counts them. A token's verdict leaves
+/// the drafts alone, because its owner may still be writing them.
+pub(crate) async fn publish_drafts(
+    change: &mut Change,
+    caller: &Caller,
+    context: &ProposalContext,
+    authors: &[AccountId],
+) -> Result<FeedbackCounts> {
+    if caller.token.is_some() {
+        return Ok(FeedbackCounts { comments: 0, suggestions: 0 });
+    }
+    let published = publish(change, context, Selection::All, authors).await?;
+    let suggestions = published.iter().filter(|draft| draft.is_suggestion).count();
+    Ok(FeedbackCounts { comments: published.len() - suggestions, suggestions })
+}
+
+/// Publishes the caller's draft replies with the `request` for a review, and returns whom it notified.
+///
+/// Each person gets one entry for all of them. For those who are awaited, that is the request itself.
+pub(crate) async fn publish_answers(change: &mut Change, context: &ProposalContext, request: &InboxDetail) -> Result<Vec<AccountId>> {
+    let proposal = context.proposal;
+    let (_, replies) = post(change, context, Selection::Replies).await?;
+    let mut counts: BTreeMap<AccountId, usize> = BTreeMap::new();
+    for PostedReply { thread, concerned, .. } in &replies {
+        let earlier = DoneFilter { reason: Some(InboxReason::Reply), thread: Some(thread.id), ..DoneFilter::default() };
+        change.clear_notifications(earlier).await?;
+        for account in concerned {
+            *counts.entry(*account).or_default() += usize::from(thread.by.id == Some(*account));
+        }
+    }
+    let awaited = db::review_requests::list_awaited(&mut *change.tx, proposal).await?;
+    for (&account, &count) in &counts {
+        let (reason, detail) = if awaited.contains(&account) {
+            (InboxReason::ReviewRequested, request.clone())
+        } else {
+            (InboxReason::Reply, InboxDetail::default())
+        };
+        let detail = InboxDetail { answers: Some(count), ..detail };
+        change.notify(&[account], change.notification(proposal, reason, &detail)).await?;
+    }
+    let mut notified: Vec<AccountId> = counts.into_keys().collect();
+    for PostedReply { thread, .. } in &replies {
+        let mentioned = notify_new_mentions(change, proposal, thread.id, &notified).await?;
+        notified.extend(mentioned);
+    }
+    Ok(notified)
+}
+
+/// Publishes drafts, and notifies everyone concerned apart from `except`.
+pub(super) async fn publish(
+    change: &mut Change,
+    context: &ProposalContext,
+    selection: Selection,
+    except: &[AccountId],
+) -> Result<Vec<PublishedDraft>> {
+    let (published, replies) = post(change, context, selection).await?;
+    for draft in published.iter().filter(|draft| draft.new_thread_kind.is_some()) {
+        notify_new_mentions(change, context.proposal, draft.thread, except).await?;
+    }
+    for reply in replies {
+        notify_of_reply(change, context.proposal, reply, except).await?;
+    }
+    Ok(published)
+}
+
+/// Turns drafts into threads and comments, and applies the replies once for each thread.
+async fn post(change: &mut Change, context: &ProposalContext, selection: Selection) -> Result<(Vec<PublishedDraft>, Vec<PostedReply>)> {
+    let proposal = context.proposal;
+    let published = db::drafts::publish(&mut change.tx, proposal, change.by.account, selection, change.at).await?;
+    if published.iter().any(|draft| draft.new_thread_kind.is_some()) {
+        check_thread_limit(&mut change.tx, proposal, 0).await?;
+    }
+    let mut outcomes: BTreeMap<ThreadId, Option<Outcome>> = BTreeMap::new();
+    for draft in &published {
+        change.broadcast(Hint::Threads { team: context.team, id: proposal });
+        if let Some(kind) = draft.new_thread_kind {
+            end_blocking_override(change, Some(proposal), kind).await?;
+        } else {
+            let outcome = outcomes.entry(draft.thread).or_default();
+            *outcome = draft.outcome.or(*outcome);
+        }
+    }
+    let mut replies = Vec::with_capacity(outcomes.len());
+    for (thread, outcome) in outcomes {
+        replies.push(apply_reply(change, context, thread, outcome).await?);
+    }
+    Ok((published, replies))
+}

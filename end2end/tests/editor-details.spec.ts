@@ -1,0 +1,139 @@
+// Details of the editor and the reader: drawn tables and diagrams, printing, input methods and times.
+import type { Locator, Page } from '@playwright/test'
+import { insertFiles } from '../fixtures/picture.ts'
+import { boxOf, editor, hydrated, saved, selectPassage } from '../fixtures/proposal.ts'
+import { expect, type TestTeam, test } from '../fixtures/quorum.ts'
+import { CODE_AND_DIAGRAM, openInRead } from '../fixtures/reading.ts'
+
+const TABLE = 'Intro.\n\n| Store | Limit |\n| --- | --- |\n| The **ledger** | one replica |\n| Cache | no ledger |\n'
+
+test('Find marks its matches in a drawn table, and shows one in a diagram’s source', async ({ team }) => {
+  const { page } = await openInRead(team, `${TABLE}\n${CODE_AND_DIAGRAM}`)
+  await openEditor(page)
+  await editor(page).focus()
+  await page.keyboard.press('Control+f')
+  await page.keyboard.type('ledger')
+  await expect.poll(() => painted(page, 'found')).toEqual(['ledger', 'ledger'])
+  await expect(page.locator('.cm-diagram')).toHaveAttribute('data-marked', 'found')
+  await page.keyboard.press('Enter')
+  await expect.poll(() => painted(page, 'found-current')).toEqual(['ledger'])
+  await expect(page.locator('.cm-table')).toBeVisible()
+  await page.keyboard.press('Enter')
+  await page.keyboard.press('Enter')
+  await expect(page.locator('.cm-searchMatch-selected')).toHaveText('Ledger')
+  await page.keyboard.press('Escape')
+  await expect.poll(() => painted(page, 'found')).toEqual([])
+})
+
+test('a thread in a drawn table is highlighted, and opens from there', async ({ team }) => {
+  const { page } = await openInRead(team, TABLE)
+  await selectPassage(page, 'one replica')
+  await page.getByRole('toolbar', { name: 'Selection' }).getByRole('button', { name: 'Comment' }).click()
+  await post(page, 'Why only one?')
+  await openEditor(page)
+  await expect.poll(() => painted(page, 'open')).toEqual(['one replica'])
+  await page
+    .locator('.cm-table')
+    .getByText('one replica')
+    .click({ position: { x: 30, y: 16 } })
+  await expect(card(page, 'Why only one?')).toHaveAttribute('data-active', 'true')
+})
+
+test('a diagram can be commented on while reading', async ({ team }) => {
+  const { page } = await openInRead(team, `Intro.\n\n${CODE_AND_DIAGRAM}`)
+  const frame = page.locator('.diagram-frame')
+  await frame.locator('img').hover()
+  await frame.getByRole('button', { name: 'Comment on the diagram' }).click()
+  await post(page, 'Where is the queue?')
+  await expect(frame).toHaveAttribute('data-marked', 'open')
+  await expect(frame).toHaveAttribute('data-current')
+})
+
+test('a picture can be commented on while reading, by keyboard and however small it is', async ({ team }) => {
+  const { page } = await openInRead(team, 'Above.\n\n')
+  await openEditor(page)
+  await editor(page).focus()
+  await page.keyboard.press('Control+End')
+  await insertFiles(page, [{ name: 'a.png', width: 80, height: 60 }])
+  await expect(editor(page).locator('img.cm-picture')).toBeVisible()
+  await saved(page)
+  await page.goto(page.url().replace(/write.*$/, 'read'))
+  await hydrated(page)
+  await page.getByRole('button', { name: 'Comment on the picture' }).press('Enter')
+  await post(page, 'Is this up to date?')
+  await expect(page.locator('.diagram-frame')).toHaveAttribute('data-marked', 'open')
+})
+
+test('printing from the editor reaches the end of a long text', async ({ team }) => {
+  const page = await openLongText(team)
+  // A PDF's text is compressed, but the addresses of its links are not.
+  await page.locator('.cm-editor').evaluate((text) => {
+    text.after(Object.assign(document.createElement('a'), { href: 'https://example.org/after-the-text', textContent: 'After' }))
+    addEventListener('beforeprint', () => document.body.setAttribute('data-printed', text.textContent.slice(-200)))
+  })
+  const pdf = await page.pdf()
+  await expect(page.locator('body')).toHaveAttribute('data-printed', /The last words\./)
+  expect(pdf.includes('after-the-text')).toBe(true)
+  await expect(editor(page)).not.toContainText('The last words.')
+})
+
+test('Escape while composing closes neither a form nor a dialog', async ({ team }) => {
+  const { page } = await openInRead(team, TABLE)
+  await page.setViewportSize({ width: 900, height: 800 })
+  const method = await page.context().newCDPSession(page)
+  const cancelComposition = async (field: Locator): Promise<void> => {
+    await expect(field).toBeFocused()
+    await method.send('Input.imeSetComposition', { text: 'か', selectionStart: 1, selectionEnd: 1 })
+    await page.keyboard.press('Escape')
+    await method.send('Input.imeSetComposition', { text: '', selectionStart: 0, selectionEnd: 0 })
+    await page.keyboard.type('a')
+    await expect(field).toBeFocused()
+    await expect(field).toHaveValue('a')
+  }
+  await page.keyboard.press('Control+k')
+  const palette = page.getByRole('dialog', { name: 'Command palette' })
+  await cancelComposition(palette.getByRole('combobox'))
+  await page.keyboard.press('Escape')
+  await expect(palette).toBeHidden()
+  await page.keyboard.press('c')
+  await cancelComposition(page.locator('#new-thread textarea'))
+})
+
+test('a card tells its age in few letters', async ({ team }) => {
+  const { page } = await openInRead(team, TABLE)
+  await page.keyboard.press('c')
+  await post(page, 'All of it?')
+  await page.clock.setFixedTime(Date.now() + 2.5 * 60 * 60 * 1000)
+  await page.reload()
+  await expect(card(page, 'All of it?').locator('time')).toHaveText('2 h')
+})
+
+async function openEditor(page: Page): Promise<void> {
+  await page.goto(page.url().replace(/read.*$/, 'write'))
+  await hydrated(page)
+  await page.locator('.cm-content[aria-autocomplete][contenteditable="true"]').waitFor()
+}
+
+async function openLongText(team: TestTeam): Promise<Page> {
+  const sections = Array.from({ length: 150 }, (_, number) => `## Part ${number}\n\n${'Words to print. '.repeat(20)}\n\n${TABLE}\n`)
+  const { page } = await openInRead(team, `${sections.join('')}The last words.\n`)
+  await openEditor(page)
+  await expect.poll(async () => (await boxOf(page, 'Part 0')).height).toBeGreaterThan(0)
+  return page
+}
+
+/** Writes in the open form and waits for the card. */
+async function post(page: Page, words: string): Promise<void> {
+  await page.locator('#new-thread textarea').fill(words)
+  await page.keyboard.press('Control+Enter')
+  await expect(card(page, words)).toBeVisible()
+}
+
+function card(page: Page, words: string): Locator {
+  return page.locator('#threads .thread:not(#new-thread)').filter({ hasText: words })
+}
+
+/** The words that have a highlight. */
+async function painted(page: Page, look: string): Promise<string[]> {
+  return await page.evaluate((name) => [...(CSS.highlights.get(`thread-${name}`) ?? [])].map(String), look)
+}
