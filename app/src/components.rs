@@ -8,9 +8,10 @@ mod reviews;
 mod threads;
 mod ui;
 
-pub use document::diff_view::DiffView;
+pub use document::diff_view::{DiffBody, DiffView};
 pub use document::mount_point::MountPoint;
 pub use document::outline::{Outline, OutlineState};
+pub use document::position::ReadingPosition;
 pub use document::reading_time::ReadingTime;
 pub use document::status_line::{RejectionReason, SaveState, SaveStatus, StatusLine};
 pub use document::text_event::{ShownTexts, TextEvent};
@@ -33,13 +34,12 @@ pub use loading::resource::{PageResource, ResourceView, live_resource, page_reso
 pub use reviews::guest_panel::GuestPanel;
 pub use reviews::pending_replies::PendingReplies;
 pub use reviews::review_actions::ReviewActions;
-pub use reviews::review_form::ReviewForm;
 pub use reviews::review_list::{ReviewList, carried_suffix};
 pub use reviews::reviewer_list::ReviewerList;
 pub use reviews::verdict_badge::{VerdictBadge, verdict_name};
 pub use reviews::watch_button::WatchButton;
-pub use threads::card::{ThreadCard, kind_class, kind_name};
-pub use threads::margin::{Composer, MarginState, Selection, ThreadFilter, ThreadMargin, ThreadedText, ThreadsButton};
+pub use threads::card::{KindTag, first_words, kind_name};
+pub use threads::margin::{MarginState, Permissions, ReadingAt, Selection, ThreadFilter, ThreadRail, ThreadedText};
 pub use threads::suggested_edit::suggested_edit;
 pub use ui::avatar::{Avatar, Avatars, ReviewerAvatars};
 pub use ui::badge::{Badge, DesignBadge, ProposalBadge, Tone};

@@ -36,6 +36,14 @@ extern "C" {
     #[wasm_bindgen(method, js_name = scrollToThread)]
     pub fn scroll_to_thread(this: &Mounted, thread: &str, y: i32);
 
+    /// Returns the reading position as JSON, or nothing at the top of the page.
+    #[wasm_bindgen(method)]
+    pub fn position(this: &Mounted) -> String;
+
+    /// Puts a UTF-16 offset of the source at `y` px from the window's top.
+    #[wasm_bindgen(method, js_name = scrollTo)]
+    pub fn scroll_to(this: &Mounted, offset: u32, y: i32);
+
     /// Editor only: sets the mode to `reading`, `writing` or `suggesting`.
     #[wasm_bindgen(method, js_name = setMode)]
     pub fn set_mode(this: &Mounted, mode: &str);
@@ -112,6 +120,14 @@ extern "C" {
     /// Focuses an element without scrolling, as soon as it exists.
     #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = focusInPlace)]
     pub fn focus_in_place(id: &str);
+
+    /// Scrolls the list so that a card is near `y`, or just in view if `y` is negative. Returns the height for its passage, or -1.
+    #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = revealCard)]
+    pub fn reveal_card(id: &str, y: i32) -> i32;
+
+    /// Returns an element's distance from the window's top, in px.
+    #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = topOf)]
+    pub fn top_of(element: &web_sys::Element) -> i32;
 
     /// Stores a field's draft on the device. An empty text deletes it.
     #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = keepField)]

@@ -50,7 +50,7 @@ pub fn App() -> impl IntoView {
                     <Route path=erased(path!("/teams/:team/designs/:number")) view=lazy::DESIGN ssr=Async/>
                     <Route path=erased(path!("/teams/:team/designs/:number/history")) view=lazy::HISTORY ssr=Async/>
                     <Route path=erased(path!("/teams/:team/designs/:number/decisions/:version")) view=lazy::DECISION ssr=Async/>
-                    <Route path=erased(path!("/teams/:team/designs/:number/proposals/:proposal/:tab?")) view=lazy::PROPOSAL ssr=Async/>
+                    <Route path=erased(path!("/teams/:team/designs/:number/proposals/:proposal/:state?")) view=lazy::PROPOSAL ssr=Async/>
                 </ParentRoute>
             </Routes>
         </Router>

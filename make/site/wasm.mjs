@@ -51,8 +51,8 @@ export function pack (wasm, pkg, mode) {
   const marks = mode === 'dev' ? marksOf(all) : {}
   shrink(all, mode)
 
-  // These tabs only appear inside the proposal page, whose modules are already loaded.
-  for (const tab of ['read', 'review', 'architecture', 'history']) needs[tab] = needs[tab].filter((name) => !needs.proposal.includes(name))
+  // These parts only appear inside the proposal page, whose modules are already loaded.
+  for (const part of ['review', 'architecture', 'history']) needs[part] = needs[part].filter((name) => !needs.proposal.includes(name))
   const bundles = Object.entries(needs).sort()
     .map(([part, modules]) => ({ part, modules, bytes: bundle(modules.map((name) => fs.readFileSync(`${out}/${name}.wasm`))) }))
   const main = fs.readFileSync(`${out}/app_bg.wasm`)

@@ -1,8 +1,10 @@
 //! The text of a document: the mounted editor or reader, its outline, save status and diff.
 
 pub mod diff_view;
+mod marks;
 pub mod mount_point;
 pub mod outline;
+pub mod position;
 pub mod reading_time;
 pub mod status_line;
 pub mod text_event;

@@ -4,7 +4,6 @@ mod guest_form;
 pub mod guest_panel;
 pub mod pending_replies;
 pub mod review_actions;
-pub mod review_form;
 pub mod review_list;
 pub mod reviewer_list;
 pub mod verdict_badge;

@@ -1,7 +1,6 @@
-//! Comment threads: their cards and the margin that lists them.
+//! Comment threads: their cards and the rail that shows them.
 
 pub mod card;
 mod conflicts;
-mod lazy;
 pub mod margin;
 pub mod suggested_edit;

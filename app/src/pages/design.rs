@@ -16,6 +16,7 @@ mod state_dialog;
 mod title;
 
 use api::designs::{GetDesign, ListBacklinks, ListDecisions, ListProposals, ReadAccepted};
+use api::proposals::ReadProposal;
 use leptos::prelude::*;
 use model::decision::DecisionSummary;
 use model::design;
@@ -23,6 +24,7 @@ use model::design::Backlink;
 use model::error::Result;
 use model::page::Page;
 use model::proposal::{ProposalSummary, RenderedText};
+use model::revision::ComparisonSide;
 
 use self::accepted::AcceptedColumn;
 use self::actions::DesignActions;
@@ -43,6 +45,7 @@ use crate::components::{Badge, DesignBadge, Notice, ResourceView, Timestamp, Ton
 struct DesignData {
     team: String,
     design: design::DesignPage,
+    /// The accepted text, or until there is one that of the open proposal.
     #[serde(serialize_with = "beside_its_html")]
     text: Option<RenderedText>,
     proposals: Page<ProposalSummary>,
@@ -65,7 +68,14 @@ async fn load_design_data(team: String, number: i32) -> Result<DesignData> {
     } else {
         backend::call(ListProposals { team: team.clone(), number, after: None }).await?
     };
-    let text = if design.version > 0 { Some(backend::call(ReadAccepted { team: team.clone(), number }).await?) } else { None };
+    let text = match proposals.items.iter().find(|proposal| proposal.state.is_open()) {
+        _ if design.version > 0 => Some(backend::call(ReadAccepted { team: team.clone(), number }).await?),
+        Some(open) => {
+            let side = if open.revision > 0 { ComparisonSide::Revision(open.revision) } else { ComparisonSide::Live };
+            Some(backend::call(ReadProposal { proposal: open.id, side }).await?)
+        }
+        None => None,
+    };
     let decisions =
         if design.decided { backend::call(ListDecisions { team: team.clone(), number, after: None }).await? } else { Page::default() };
     let backlinks = backend::call(ListBacklinks { team: team.clone(), number, after: None }).await?;
@@ -91,6 +101,7 @@ fn DesignContent(first: DesignData, changed: Callback<()>) -> impl IntoView {
     let open = proposals.items.iter().find(|proposal| proposal.state.is_open()).map(|proposal| proposal.number);
     let accepted = decisions.items.first().filter(|newest| newest.version == design.version).map(|newest| newest.at);
     let number = design.number;
+    let proposal = open.filter(|_| design.version == 0).map(|open| links::proposal(&team, number, open, ""));
     let words = design.title.clone();
     let headings = text.iter().flat_map(|text| &text.headings).map(|heading| heading.text.clone()).collect();
     view! {
@@ -111,15 +122,15 @@ fn DesignContent(first: DesignData, changed: Callback<()>) -> impl IntoView {
                 // On narrow screens the list of proposals is far below the text, so the open proposal is linked here too.
                 {open
                     .filter(|_| design.version > 0)
-                    .map(|open| view! { <a href=links::proposal(&team, number, open, "read")>{format!("P-{open} is open")}</a> })}
+                    .map(|open| view! { <a href=links::proposal(&team, number, open, "")>{format!("P-{open} is open")}</a> })}
                 <a href=links::history(&team, number)>"History"</a>
             </p>
             {(!design.life.replaced.is_empty())
                 .then(|| view! { <p class="line small muted">"Replaces " {related_links(&team, &design.life.replaced)}</p> })}
             {design.archived.then(|| view! { <Notice>"This design is archived. It is read-only and hidden from lists."</Notice> })}
         </header>
-        <div class="desk two">
-            <AcceptedColumn team=team.clone() number text open/>
+        <div class="desk">
+            <AcceptedColumn text proposal/>
             <div class="desk-facts">
                 <ProposalsPanel team=team.clone() number first=proposals/>
                 <DecisionsPanel team=team.clone() number first=decisions/>

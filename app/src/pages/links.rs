@@ -13,12 +13,12 @@ pub fn decision(team: &str, number: i32, version: i32) -> String {
     format!("/teams/{team}/designs/{number}/decisions/{version}")
 }
 
-/// A tab of a proposal: `write`, `read`, `review`, `architecture` or `history`.
-pub fn proposal(team: &str, design: i32, number: i32, tab: &str) -> String {
-    format!("/teams/{team}/designs/{design}/proposals/{number}/{tab}")
+/// A view of a proposal: `write`, `read`, `review`, `architecture` or `history`, with any query. Without one, each person lands in theirs.
+pub fn proposal(team: &str, design: i32, number: i32, view: &str) -> String {
+    format!("/teams/{team}/designs/{design}/proposals/{number}{}{view}", if view.is_empty() { "" } else { "/" })
 }
 
-/// The Review tab, comparing two texts.
+/// A comparison of two of a proposal's texts.
 pub fn comparison(team: &str, design: i32, number: i32, from: &str, to: &str) -> String {
     format!("{}?from={from}&to={to}", proposal(team, design, number, "review"))
 }

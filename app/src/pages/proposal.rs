@@ -1,89 +1,105 @@
-//! The proposal page: a shared header above the Write, Read, Review, Architecture and History tabs.
+//! The proposal page: one bar above the outline, the text and the threads.
 
+mod address;
 mod architecture;
 mod author_notice;
+mod bar;
+mod checks;
 mod close_dialog;
 mod conflict_notice;
 mod context;
 mod dialogs;
-mod header;
-mod header_actions;
+mod finish;
 mod history;
 mod initial_comparison;
 mod initial_data;
+mod landing;
 pub(crate) mod lazy;
 mod merge_dialog;
 mod mode;
 mod notices;
 mod options;
+mod rail;
 mod read;
 mod reading;
 mod recovery;
-mod review;
+mod request_note;
 mod reviewer_picker;
 mod send_dialog;
+mod side;
 mod unsaved;
+mod upstream_changes;
+mod view;
 mod write;
 
 use leptos::prelude::*;
 use leptos_router::hooks::use_query_map;
 use model::error::AppError;
 
+use self::bar::ReviewBar;
 use self::context::{ProposalData, ProposalPageContext, load_proposal_data};
-use self::header::ProposalHeader;
+use self::dialogs::Dialogs;
+use self::notices::Notices;
 use self::options::editor_options;
-use self::write::WriteTab;
+use self::view::PageView;
+use self::write::WriteView;
 use super::params::{number_param, text_param};
-use crate::components::{ErrorView, LazyView, ResourceView, page_resource};
+use crate::components::{ErrorView, LazyView, ResourceView, page_resource, use_hydrated};
 use crate::editor;
 
-/// Loads once per proposal. Tabs and hints update the page in place, so that the editor stays mounted.
+/// Loads once per proposal. Switches and hints update the page in place, so that the editor stays mounted.
 #[component]
 pub fn ProposalRoute() -> impl IntoView {
     let (team, design, number) = (text_param("team"), number_param("number"), number_param("proposal"));
-    let (tab, query) = (text_param("tab"), use_query_map());
+    let (state, query) = (text_param("state"), use_query_map());
     let first = page_resource(
         move || (team.get(), design.get(), number.get()),
-        move |(team, design, number)| load_proposal_data(team, design, number, tab.get_untracked(), query.get_untracked()),
+        move |(team, design, number)| load_proposal_data(team, design, number, state.get_untracked(), query.get_untracked()),
     );
     view! {
         <main class="page proposal">
-            <ResourceView page=true from=first render=move |first: ProposalData| view! { <ProposalContent first tab/> }.into_any()/>
+            <ResourceView page=true from=first render=move |first: ProposalData| view! { <ProposalContent first/> }.into_any()/>
         </main>
     }
     .into_any()
 }
 
 #[component]
-fn ProposalContent(first: ProposalData, tab: Memo<String>) -> impl IntoView {
-    let ctx = ProposalPageContext::new(first, &use_query_map().get_untracked());
+fn ProposalContent(first: ProposalData) -> impl IntoView {
+    let (ctx, dialogs) = (ProposalPageContext::new(first), Dialogs::new());
     provide_context(ctx);
     provide_context(ctx.margin);
+    provide_context(dialogs);
     ctx.refetch_on_hints();
     let restricted = Memo::new(move |_| ctx.page.with(|page| page.restricted));
-    // The editor stores its own offline copy, but a restriction removes the copy on any tab.
+    // Changes only with the kind of view, so that one rendered text stays until the next has loaded.
+    let kind = Memo::new(move |_| std::mem::discriminant(&ctx.view.get()));
+    // The editor stores its own offline copy, but a restriction removes the copy in any view.
     Effect::new(move || {
-        if restricted.get() || tab.get() != "write" {
+        kind.track();
+        if restricted.get() || ctx.view.get_untracked() != PageView::Edit {
             editor::see(&untrack(|| editor_options(&ctx)));
         }
     });
-    let chosen = move || {
-        // A newly opened tab fetches its own data.
-        ctx.reviews_stale.update_untracked(|judged| *judged = false);
-        tab.get()
+    let body = move || match kind.with(|_| ctx.view.get_untracked()) {
+        PageView::Edit => view! { <WriteView/> }.into_any(),
+        PageView::Read(_) => view! { <LazyView view=lazy::read/> }.into_any(),
+        PageView::Architecture => view! { <LazyView view=lazy::architecture/> }.into_any(),
+        PageView::History => view! { <LazyView view=lazy::history_view/> }.into_any(),
+        PageView::Unknown => view! { <ErrorView error=AppError::not_found("page")/> }.into_any(),
     };
-    let body = move || match chosen().as_str() {
-        "write" => view! { <WriteTab/> }.into_any(),
-        // Links without a tab open Read, which most people come for.
-        "read" | "" => view! { <LazyView view=lazy::read/> }.into_any(),
-        "review" => view! { <LazyView view=lazy::review/> }.into_any(),
-        "architecture" => view! { <LazyView view=lazy::architecture/> }.into_any(),
-        "history" => view! { <LazyView view=lazy::history_tab/> }.into_any(),
-        _ => view! { <ErrorView error=AppError::not_found("page")/> }.into_any(),
-    };
+    let has_text = Memo::new(move |_| matches!(ctx.view.get(), PageView::Edit | PageView::Read(_)));
+    // Hydration cannot wait for a chunk, and only a reading page loads this one first.
+    let (hydrated, is_preloaded) = (use_hydrated(), matches!(ctx.view.get_untracked(), PageView::Read(_)));
+    let has_chunk = Memo::new(move |_| is_preloaded || hydrated.get());
     view! {
-        <ProposalHeader/>
-        {body}
+        <ReviewBar/>
+        <div class="review-page" class:whole-width=move || !has_text.get()>
+            <div class="beside"><Show when=move || has_chunk.get()><LazyView view=lazy::side/></Show></div>
+            <div class="text-column"><Notices/> {body}</div>
+            <div class="beside"><Show when=move || has_chunk.get() && has_text.get()><LazyView view=lazy::rail/></Show></div>
+        </div>
+        {dialogs.view()}
     }
     .into_any()
 }

@@ -16,7 +16,7 @@ use leptos_router::hooks::use_params_map;
 use crate::backend::RequestContext;
 use crate::components::{Loaded, or_error};
 use crate::pages;
-use crate::pages::proposal::lazy::{preload_architecture, preload_history_tab, preload_read, preload_review};
+use crate::pages::proposal::lazy::{preload_architecture, preload_history_view, preload_review};
 use crate::shell::EDITOR;
 
 type LocalFuture<T> = Pin<Box<dyn Future<Output = T>>>;
@@ -93,27 +93,25 @@ parts! {
     }
 }
 
-/// Declared separately because its Read, Review, Architecture and History tabs have their own chunks.
+/// Declared separately because reading, the architecture and the history have their own chunks.
 pub const PROPOSAL: LazyPage = LazyPage { part: "proposal", load: || Box::pin(proposal()), preload: || Box::pin(preload_proposal_page()) };
 
 async fn preload_proposal_page() {
-    let part = tab_chunk();
+    let part = view_chunk();
     drop(preload_proposal().await);
-    // Hydration cannot wait for a chunk, so the open tab's chunk must be loaded first.
+    // Hydration cannot wait for a chunk, so the open view's chunk must be loaded first.
     match part {
-        Some("read") => drop(preload_read().await),
         Some("architecture") => drop(preload_architecture().await),
-        Some("history") => drop(preload_history_tab().await),
+        Some("history") => drop(preload_history_view().await),
         Some("review") => drop(preload_review().await),
         _ => {}
     }
 }
 
-/// Returns the chunk of the tab that the URL names.
-fn tab_chunk() -> Option<&'static str> {
-    match use_params_map().with_untracked(|params| params.get("tab")).as_deref() {
-        None | Some("" | "read") => Some("read"),
-        Some("review") => Some("review"),
+/// Returns the chunk of the view that the URL names.
+fn view_chunk() -> Option<&'static str> {
+    match use_params_map().with_untracked(|params| params.get("state")).as_deref() {
+        None | Some("" | "read" | "review") => Some("review"),
         Some("architecture") => Some("architecture"),
         Some("history") => Some("history"),
         Some("write") => Some(EDITOR),
@@ -123,7 +121,7 @@ fn tab_chunk() -> Option<&'static str> {
 
 #[wasm_split(proposal, wasm_split_path = leptos::wasm_split, preload(preload_proposal), fallible)]
 fn proposal() -> Loaded<AnyView> {
-    if let Some(part) = tab_chunk() {
+    if let Some(part) = view_chunk() {
         add_preload_headers(part);
     }
     Ok(pages::proposal::ProposalRoute().into_any())

@@ -104,6 +104,8 @@ export interface ReadThread {
   to: number;
   /** Comparison only: the passage in the old text. */
   old?: [number, number] | null;
+  /** Comparison only: whether the rail lists it, so that its change is seen on its card. */
+  listed?: boolean;
   kind: string;
   resolved: boolean;
 }
@@ -153,7 +155,7 @@ export type PageEvent =
   | { type: "heading"; anchor: string }
   /** The user wants to start a thread on the selection, which has just been reported. */
   | { type: "compose"; suggest: boolean }
-  /** Comparison only, after `setThreads`: each N of `#change-N` whose block touches no passage. */
+  /** Comparison only, after `setThreads`: each N of `#change-N` whose block touches no listed thread's passage. */
   | { type: "changes"; uncovered: number[] }
   /** Editor only: the offset in the shared text that is being read. */
   | { type: "scrolled"; offset: number }

@@ -69,7 +69,7 @@ function renderHeader({ title, team, teamName, design, number, synced }: LabelRo
 }
 
 function renderBar(mode: Mode, source: HTMLElement, line: HTMLElement): HTMLElement {
-  const [bar, state] = [createEl("div", "desk-bar staying"), createEl("div", "desk-state")];
+  const [bar, state] = [createEl("div", "desk-bar"), createEl("div", "desk-state")];
   state.append(line);
   if (MODE_NOTES[mode] !== "") bar.append(createEl("span", "muted small", MODE_NOTES[mode]));
   bar.append(state, source);
@@ -77,7 +77,7 @@ function renderBar(mode: Mode, source: HTMLElement, line: HTMLElement): HTMLElem
 }
 
 function renderDesk(place: HTMLElement): HTMLElement {
-  const [desk, text] = [createEl("div", "desk writing"), createEl("article", "desk-text")];
+  const [desk, text] = [createEl("div", "desk"), createEl("article", "desk-text")];
   text.setAttribute("aria-label", "Text");
   text.append(place);
   desk.append(text);

@@ -13,8 +13,8 @@ export function announceNavigation(): void {
   const check = (): void => {
     const tab = document.querySelector<HTMLAnchorElement>(".tabs [aria-current=page]");
     if (tab) scrollTabIntoView(tab);
-    // Another state of the same proposal is not another page, unless a tab leads to it.
-    if (!tab && proposalOf(path) !== undefined && proposalOf(path) === proposalOf(location.pathname)) path = location.pathname;
+    // Another state of the same proposal is not another page.
+    if (proposalOf(path) !== undefined && proposalOf(path) === proposalOf(location.pathname)) path = location.pathname;
     if (location.pathname !== path) {
       if (document.activeElement === document.body) focusPage();
       // The tabs of a page may share its title.

@@ -2,12 +2,12 @@
 import type { PaletteItem } from "./item.ts";
 
 /** Containers of page-level actions. Actions of a row, thread or form are not offered. */
-const CONTAINERS = ".review-bar, .rail-head, .head, .acts, .tabs, .chips, .desk-bar, .notices, .design-title, .design-head > .line, .diff-steps, .whole";
+const CONTAINERS = ".review-bar, .rail-head, .head, .acts, .tabs, .chips, .notices, .design-title, .design-head > .line, .diff-steps, .whole";
 const CLICKABLE = "a[href], button";
 const OFFERED = `main :is(${CONTAINERS}) :is(${CLICKABLE}), main .whole, main .menu :is(${CLICKABLE}), main [data-command]`;
 
 /** Elements that are not part of a button's label. */
-const NOT_LABEL = ".aside, .tab-count, .count, kbd, svg, [aria-hidden=true]";
+const NOT_LABEL = ".aside, .count, kbd, svg, [aria-hidden=true]";
 
 export function actionsOnPage(): PaletteItem[] {
   const seen = new Set<string>();

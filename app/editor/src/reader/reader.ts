@@ -156,7 +156,8 @@ class Reader implements ReaderHandle {
       this.#marks.set(this.#threads);
       this.#linked.refresh();
     }
-    if (this.#owesChanges) this.#emit({ type: "changes", uncovered: uncovered((this.#changes ??= findChanges(this.#root)), this.#threads) });
+    const listed = this.#threads.filter(({ listed }) => listed);
+    if (this.#owesChanges) this.#emit({ type: "changes", uncovered: uncovered((this.#changes ??= findChanges(this.#root)), listed) });
     this.#redrawn = this.#owesChanges = false;
     this.#selection.onLayout();
     const tops = this.#marks.tops();

@@ -1,7 +1,7 @@
 /** The part of the window in which the text can be seen. */
 
 /** What sticks to the top of the window, above the text. */
-const BARS = ".frame > .bar, .review-bar, .desk-bar.staying, .diff-head";
+const BARS = ".frame > .bar, .review-bar, .desk-bar, .diff-head";
 /** Narrower windows show the rail as a bottom sheet. In px. */
 const SHEET_WIDTH = 720;
 

@@ -4,7 +4,7 @@ import { isField } from "./single-keys.ts";
 import { textCommands } from "./text-commands.ts";
 
 /** The keys of the registry that click the element which names them in `data-key`. */
-export const BUTTON_KEYS = "er";
+export const BUTTON_KEYS = "ertvf";
 
 const queue = new PressQueue({ act, isTyping: () => isField(document.activeElement), opensField: (key) => "csrf".includes(key) });
 

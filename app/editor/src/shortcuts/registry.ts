@@ -35,8 +35,11 @@ export const SHORTCUTS = {
   previousBlock: { in: "In a proposal", description: "Go to the previous paragraph, item or row", keys: ["k"] },
   comment: { in: "In a proposal", description: "Comment on the selection or paragraph, or on the whole proposal", keys: ["c", "Mod-Alt-m"] },
   suggest: { in: "In a proposal", description: "Suggest a change to the selection or paragraph", keys: ["s"] },
-  settle: { in: "In a proposal", description: "Mark the point as Satisfied or Done", keys: ["e"] },
+  settle: { in: "In a proposal", description: "Satisfied, Done, Accept or Resolve", keys: ["e"] },
   reply: { in: "In a proposal", description: "Answer Not yet, or reply", keys: ["r"] },
+  viewed: { in: "In a proposal", description: "Tick the section as viewed", keys: ["v"] },
+  changes: { in: "In a proposal", description: "Show or hide the changes", keys: ["t"] },
+  finish: { in: "In a proposal", description: "Finish the review, send or merge", keys: ["f"] },
   send: { in: "In a proposal", description: "Send your comment or review", keys: ["Mod-Enter"] },
 
   insert: { in: "While writing", description: "Insert a heading, a table, a diagram…", keys: ["/"] },

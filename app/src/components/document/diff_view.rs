@@ -10,12 +10,22 @@ use crate::components::ui::keys::shortcut_key;
 /// Above this many changes, content far from the viewport is not laid out.
 const LONG_DIFF_CHANGES: u32 = 200;
 
+/// A diff under its own controls.
 #[component]
-pub fn DiffView(
+pub fn DiffView(comparison: Comparison, view: DiffMode) -> impl IntoView {
+    let changes: Vec<u32> = (1..=comparison.places).collect();
+    view! {
+        <div class="diff-head"><ChangeNavigation changes only_others=false/></div>
+        <DiffBody comparison view body=NodeRef::new()/>
+    }
+    .into_any()
+}
+
+#[component]
+pub fn DiffBody(
     comparison: Comparison,
     view: DiffMode,
     /// The element that contains the diff.
-    #[prop(default = NodeRef::new())]
     body: NodeRef<Div>,
 ) -> impl IntoView {
     let Comparison { html, places, titles, sections, .. } = comparison;
@@ -26,10 +36,7 @@ pub fn DiffView(
         DiffMode::Rendered => "diff prose",
     };
     view! {
-        <div class="diff-head">
-            {titles.map(|(from, to)| view! { <p>"Title: " <del>{from}</del> " " <ins>{to}</ins></p> })}
-            <ChangeNavigation places body/>
-        </div>
+        {titles.map(|(from, to)| view! { <p class="diff-title">"Title: " <del>{from}</del> " " <ins>{to}</ins></p> })}
         {(places == 0).then(|| view! { <p class="diff-same muted">{same}</p> })}
         <div class=class tabindex="0" role="group" aria-label="What changed" node_ref=body inner_html=html.inner()></div>
     }
@@ -38,11 +45,19 @@ pub fn DiffView(
 
 /// "3 of 12", with buttons and the keys n and p.
 #[component]
-fn ChangeNavigation(places: u32, body: NodeRef<Div>) -> impl IntoView {
-    let at = RwSignal::new(0_u32);
-    let go_to = move |to: u32| {
-        if (1..=places).contains(&to) {
-            highlight_change(body, at.get_untracked(), to);
+pub fn ChangeNavigation(
+    /// The numbers of the changes to go through.
+    #[prop(into)]
+    changes: Signal<Vec<u32>>,
+    /// Whether the changes at the user's points are left out.
+    #[prop(into)]
+    only_others: Signal<bool>,
+) -> impl IntoView {
+    let (at, count) = (RwSignal::new(0_usize), Memo::new(move |_| changes.with(Vec::len)));
+    Effect::watch(move || changes.get(), move |_, _, _| at.set(0), false);
+    let go_to = move |to: usize| {
+        if let Some(change) = changes.with_untracked(|changes| changes.get(to.checked_sub(1)?).copied()) {
+            highlight_change(change);
             at.set(to);
         }
     };
@@ -54,33 +69,38 @@ fn ChangeNavigation(places: u32, body: NodeRef<Div>) -> impl IntoView {
         _ => {}
     });
     on_cleanup(move || listener.remove());
-    let label = move || match (at.get(), places) {
-        (0, 1) => "1 change".to_owned(),
-        (0, places) => format!("{places} changes"),
-        (at, places) => format!("{at} of {places}"),
+    let label = move || {
+        let other = if only_others.get() { "other " } else { "" };
+        match (at.get(), count.get()) {
+            (0, 1) => format!("1 {other}change"),
+            (0, count) => format!("{count} {other}changes"),
+            (at, count) => format!("{at} of {count}"),
+        }
     };
-    (places > 0).then(|| {
-        view! {
+    view! {
+        <Show when=move || count.get() != 0>
             <div class="diff-steps" role="group" aria-label="Changes">
                 <span role="status">{label}</span>
-                <button type="button" class="button compact" disabled=move || at.get() < 2 aria-keyshortcuts="p" on:click=move |_| previous()>
-                    "Previous" <kbd aria-hidden="true">"p"</kbd>
+                <span class="muted">{move || only_others.get().then_some("outside your points")}</span>
+                <button type="button" class="button quiet compact" disabled=move || at.get() < 2 aria-keyshortcuts="p" on:click=move |_| previous()>
+                    "Previous" <kbd aria-hidden="true">"P"</kbd>
                 </button>
-                <button type="button" class="button compact" disabled=move || at.get() == places aria-keyshortcuts="n" on:click=move |_| next()>
-                    "Next" <kbd aria-hidden="true">"n"</kbd>
+                <button type="button" class="button quiet compact" disabled=move || at.get() == count.get() aria-keyshortcuts="n" on:click=move |_| next()>
+                    "Next" <kbd aria-hidden="true">"N"</kbd>
                 </button>
             </div>
-        }
-    })
+        </Show>
+    }
+    .into_any()
 }
 
 /// Highlights a change and scrolls to it. The server gives each change an `id`; the class `current` is set only here.
-fn highlight_change(body: NodeRef<Div>, from: u32, to: u32) {
-    let find = |number: u32| body.get_untracked()?.query_selector(&format!("#change-{number}")).ok()?;
-    if let Some(old) = find(from) {
+fn highlight_change(number: u32) {
+    let find = |selector: &str| document().query_selector(selector).ok()?;
+    if let Some(old) = find(".diff .current") {
         let _ = old.class_list().remove_1("current");
     }
-    if let Some(new) = find(to) {
+    if let Some(new) = find(&format!(".diff #change-{number}")) {
         let _ = new.class_list().add_1("current");
         // The server opens what holds a change, but the reader may have closed it since.
         while let Ok(Some(closed)) = new.closest("details:not([open])")

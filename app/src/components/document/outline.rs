@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use leptos::ev::MouseEvent;
 use leptos::prelude::*;
 use model::section::Heading;
 
@@ -40,6 +41,12 @@ pub fn Outline(
     #[prop(into)]
     current: Signal<Option<String>>,
     folds: OutlineState,
+    /// Renders what stands beside the heading with this index.
+    #[prop(optional)]
+    marks: Option<Callback<usize, AnyView>>,
+    /// Called with a heading's index when its link is clicked.
+    #[prop(optional)]
+    on_choose: Option<Callback<(usize, MouseEvent)>>,
 ) -> impl IntoView {
     let entries = StoredValue::new(build_entries(headings));
     let OutlineState { folded, open, show_all } = folds;
@@ -56,7 +63,11 @@ pub fn Outline(
     let visible_count = Memo::new(move |_| if show_all.get() { count } else { count.min(INITIAL_HEADINGS) });
     let list = move || {
         let entries = entries.with_value(|entries| entries[..visible_count.get()].to_vec());
-        entries.into_iter().map(|entry| view! { <OutlineRow entry marked folded/> }).collect_view()
+        let row = |(index, entry)| {
+            let on_click = move |event| on_choose.map_or((), |on_choose| on_choose.run((index, event)));
+            view! { <OutlineRow entry marked folded on_click>{marks.map(|marks| marks.run(index))}</OutlineRow> }
+        };
+        untrack(|| entries.into_iter().enumerate().map(row).collect_view())
     };
     (count > 0).then(|| {
         view! {
@@ -79,7 +90,13 @@ pub fn Outline(
 
 /// A heading's link and the button that collapses its subheadings.
 #[component]
-fn OutlineRow(entry: OutlineEntry, marked: Memo<Option<String>>, folded: RwSignal<BTreeSet<String>>) -> impl IntoView {
+fn OutlineRow(
+    entry: OutlineEntry,
+    marked: Memo<Option<String>>,
+    folded: RwSignal<BTreeSet<String>>,
+    on_click: impl Fn(MouseEvent) + 'static,
+    children: Children,
+) -> impl IntoView {
     let OutlineEntry { heading: Heading { text, anchor, .. }, depth, ancestors: above, has_children: parent } = entry;
     let link = format!("#{anchor}");
     let key = StoredValue::new(anchor);
@@ -104,8 +121,9 @@ fn OutlineRow(entry: OutlineEntry, marked: Memo<Option<String>>, folded: RwSigna
     });
     view! {
         <li data-depth=depth.to_string() hidden=hidden>
-            <a href=link aria-current=is_current>{text}</a>
+            <a href=link aria-current=is_current on:click=on_click>{text}</a>
             {fold}
+            {children()}
         </li>
     }
 }

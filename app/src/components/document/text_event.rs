@@ -7,7 +7,7 @@ use model::revision::ComparisonSide;
 use model::thread::ThreadTarget;
 use serde::Deserialize;
 
-use crate::components::{MarginState, RejectionReason, SaveState, SaveStatus, Selection};
+use crate::components::{MarginState, ReadingAt, RejectionReason, SaveState, SaveStatus, Selection};
 
 /// An event, encoded as `{"status": {…}}`. It is externally tagged so that it can be parsed in one pass.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
@@ -44,6 +44,10 @@ pub enum TextEvent {
     FirstEdit {},
     /// Reader only: the `id` of the heading being read.
     Heading { anchor: String },
+    /// Editor only: the offset being read.
+    Scrolled { offset: u32 },
+    /// Comparison only: the numbers of the changes that no listed thread is about.
+    Changes { uncovered: Vec<u32> },
 }
 
 /// The texts that a page shows. A text that is `None` cannot be commented on.
@@ -89,7 +93,7 @@ impl RawSelection {
 
 impl TextEvent {
     /// Applies the event to the margin, or returns it if the margin does not handle it.
-    pub fn apply_to_margin(self, margin: MarginState, texts: ShownTexts) -> Option<Self> {
+    pub fn apply_to_margin(self, margin: &MarginState, texts: ShownTexts) -> Option<Self> {
         use leptos::prelude::{GetUntracked, Notify, Set};
         match self {
             Self::Selection { selection } => margin.selection.set(selection.and_then(|selected| selected.into_selection(texts))),
@@ -98,6 +102,9 @@ impl TextEvent {
             Self::Hover { thread } => margin.hovered.set(thread),
             Self::Compose { suggest } => margin.compose(margin.selection.get_untracked(), suggest),
             Self::Paused {} => margin.paused.notify(),
+            Self::Heading { anchor } => margin.reading_at.set(ReadingAt::Heading(anchor)),
+            Self::Scrolled { offset } => margin.reading_at.set(ReadingAt::Offset(offset)),
+            Self::Changes { uncovered } => margin.uncovered.set(uncovered),
             other => return Some(other),
         }
         None
@@ -133,6 +140,8 @@ mod tests {
             r#"{"first-edit":{}}"#.to_owned(),
             r#"{"compose":{"suggest":true}}"#.to_owned(),
             r#"{"paused":{}}"#.to_owned(),
+            r#"{"scrolled":{"offset":12}}"#.to_owned(),
+            r#"{"changes":{"uncovered":[2,5]}}"#.to_owned(),
             r#"{"heading":{"anchor":"goals"}}"#.to_owned(),
         ] {
             assert!(serde_json::from_str::<TextEvent>(&json).is_ok(), "{json}");

@@ -19,11 +19,11 @@ pub fn GatePanel(
     let count = |state| gate.requirements.iter().filter(|requirement| requirement.state == state).count();
     let (missing, overridden) = (count(RequirementStatus::Unmet), count(RequirementStatus::Overridden));
     let headline = match (missing, overridden) {
-        (0, 0) => "All requirements met".to_owned(),
-        (0, 1) => "1 requirement overridden, the rest met".to_owned(),
-        (0, _) => format!("{overridden} requirements overridden, the rest met"),
-        (1, _) => "1 requirement not met".to_owned(),
-        _ => format!("{missing} requirements not met"),
+        (0, 0) => "All checks are met".to_owned(),
+        (0, 1) => "1 check overridden, the rest met".to_owned(),
+        (0, _) => format!("{overridden} checks overridden, the rest met"),
+        (1, _) => "1 thing left before the merge".to_owned(),
+        _ => format!("{missing} things left before the merge"),
     };
     // Unmet requirements come first.
     gate.requirements.sort_by_key(|requirement| requirement.state);
@@ -40,10 +40,7 @@ pub fn GatePanel(
     };
     view! {
         <section class="gate" aria-label="Gate" data-met=(missing + overridden == 0).to_string()>
-            <div>
-                <h2>{if past { "Gate at the merge" } else { "Gate" }}</h2>
-                <p class="muted small">"What a proposal must meet before it can be merged."</p>
-            </div>
+            <h2 class:aside=!past>{if past { "Gate at the merge" } else { "Gate" }}</h2>
             {body}
         </section>
     }

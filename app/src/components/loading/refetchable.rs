@@ -48,6 +48,11 @@ impl<T: Clone + PartialEq + Send + Sync + 'static> Refetchable<T> {
         self.value.with_untracked(part)
     }
 
+    /// Changes the value ahead of the server.
+    pub fn update(self, change: impl FnOnce(&mut T)) {
+        self.value.try_update(change);
+    }
+
     /// Returns the error of the last fetch, for values that have no initial data.
     pub fn error(self) -> Option<AppError> {
         self.error.get()

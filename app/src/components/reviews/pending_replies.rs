@@ -11,7 +11,7 @@ pub fn PendingReplies(owed: Vec<PendingTurn>) -> impl IntoView {
     let row = |PendingTurn { person, why, since }: PendingTurn| {
         view! {
             <li class="reviewer">
-                <Avatar person=person.clone()/>
+                <Avatar person=person.clone() size="small"/>
                 <div class="grow">
                     <strong>{person.name}</strong>
                     <p class="muted small">{why} " · " <Timestamp at=since/></p>

@@ -21,15 +21,10 @@ pub fn ReviewList(
         let mine = review.by.id == Some(me);
         view! { <ReviewItem review mine role changed/> }
     };
-    let body = if reviews.is_empty() {
-        view! { <p class="muted">"No reviews yet."</p> }.into_any()
-    } else {
-        view! { <ol class="plain">{reviews.into_iter().map(entry).collect_view()}</ol> }.into_any()
-    };
     view! {
         <section class="reviews" id="reviews" aria-label="Reviews">
             <h2>"Reviews"</h2>
-            {body}
+            <ol class="plain">{reviews.into_iter().map(entry).collect_view()}</ol>
         </section>
     }
     .into_any()
@@ -41,7 +36,7 @@ fn ReviewItem(review: Review, mine: bool, role: Role, changed: Callback<()>) -> 
     let status_note = status_note(&review);
     let Review { id, by, revision, verdict, summary_html, at, carried_from, after_operator_reset, .. } = review;
     view! {
-        <li class="review" data-is_current=is_current.to_string()>
+        <li class="review" data-stands=is_current.to_string()>
             <div class="comment-head">
                 <Avatar person=by.clone() size="small"/>
                 <strong>{by.name}</strong>

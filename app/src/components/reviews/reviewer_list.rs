@@ -14,13 +14,15 @@ pub fn ReviewerList(
     newest: i32,
     /// Renders the actions below a pending reviewer.
     actions: Callback<AccountId, AnyView>,
+    /// When the reviews are due, in words.
+    due: Option<String>,
 ) -> impl IntoView {
     let row = move |Reviewer { person, why, awaited, since, verdict, .. }: Reviewer| {
         let since = since.map(|at| view! { " · " <Timestamp at/> });
         let actions = person.id.filter(|_| awaited).map(|account| actions.run(account));
         view! {
             <li class="reviewer">
-                <Avatar person=person.clone()/>
+                <Avatar person=person.clone() size="small"/>
                 <div class="grow">
                     <strong>{person.name}</strong>
                     <p class="muted small">{why} {since}</p>
@@ -37,7 +39,7 @@ pub fn ReviewerList(
     };
     view! {
         <section class="reviewers" id="reviewers" aria-label="Reviewers">
-            <h2>"Reviewers"</h2>
+            <h2>"Reviewers" {due.map(|due| format!(" · due {due}"))}</h2>
             {body}
         </section>
     }
@@ -46,7 +48,7 @@ pub fn ReviewerList(
 
 fn reviewer_status(verdict: Option<(Verdict, i32)>, awaited: bool, newest: i32) -> AnyView {
     match verdict {
-        None if awaited => view! { <span class="badge dotted warning">"Waiting"</span> }.into_any(),
+        None if awaited => view! { <span class="muted small">"Waiting"</span> }.into_any(),
         None => view! { <span class="muted small">"Excused"</span> }.into_any(),
         Some((verdict, revision)) => view! {
             <VerdictBadge verdict/>

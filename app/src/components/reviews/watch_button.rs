@@ -8,7 +8,7 @@ use model::ids::ProposalId;
 use crate::backend;
 use crate::components::{Call, CallError, CallForm, Icon};
 
-/// The Watch button, which fetches its state after mounting so that no page waits for it. It avoids a resource because the Review tab
+/// The Watch button, which fetches its state after mounting so that no page waits for it. It avoids a resource because a proposal's page
 /// renders from initial data, where a new resource would get different ids in the browser and on the server.
 #[component]
 pub fn WatchButton(proposal: ProposalId) -> impl IntoView {

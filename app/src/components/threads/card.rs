@@ -1,48 +1,62 @@
-//! A thread's card: the quoted passage, the comments and the actions.
+//! A thread's card: the comments, the passage and the actions.
 
 mod actions;
+mod assign;
 mod comment;
 mod edit_history;
-mod head;
 mod kind;
+mod line;
+mod passage;
 mod reactions;
 mod reply;
 mod suggestion;
+mod tools;
 
+use leptos::ev::MouseEvent;
 use leptos::prelude::*;
-use model::revision::ComparisonSide;
-use model::thread::{Anchor, Thread};
+use leptos::web_sys::Element;
+use model::thread::{PointState, Thread};
 
-pub(super) use self::actions::CardActions;
+use self::actions::CardActions;
 use self::comment::CommentView;
-pub(super) use self::comment::EditForm;
-pub(super) use self::edit_history::EditHistoryDialog;
-use self::head::ThreadHead;
-pub(super) use self::kind::KindPicker;
-pub use self::kind::{COMMENT_KINDS, kind_class, kind_name};
-pub(super) use self::reactions::ReactionList;
-pub(super) use self::reply::ReplyBox;
-pub(super) use self::suggestion::SuggestionView;
-use super::lazy;
-use super::margin::{MarginState, is_lost};
-use crate::components::{LazyView, use_hydrated};
+pub use self::kind::kind_name;
+use self::line::PointLine;
+pub use self::line::{KindTag, first_words};
+use self::suggestion::SuggestionView;
+use self::tools::CardTools;
+use super::margin::{AttachHere, MarginState, ThreadFilter, point_mark};
 
-/// A card in the margin. It stays mounted when its thread changes, so that a half-written reply is not lost.
+/// A card in the rail. It stays mounted when its thread changes, so that a half-written reply is not lost.
 #[component]
 pub fn ThreadCard(
     /// The thread's initial value.
     first: Thread,
 ) -> impl IntoView {
     let margin = expect_context::<MarginState>();
-    let id = first.id;
+    let (id, suggests) = (first.id, first.suggestion.is_some());
     let name = format!("{} by {}", kind_name(first.kind), first.started_by().map_or("", |by| by.name.as_str()));
     let thread = Memo::new(move |before: Option<&Thread>| {
         let now = margin.threads.with(|all| all.iter().find(|thread| thread.id == id).map(|thread| margin.placed(thread)));
         now.or_else(|| before.cloned()).unwrap_or_else(|| first.clone())
     });
-    let active = move || margin.active.get() == Some(id);
-    let may_reply = move || margin.has_controls.get() && margin.may_discuss.get() && !thread.with(|thread| thread.draft);
-    let comments = move || thread.get().comments;
+    let state = Memo::new(move |_| thread.with(|thread| thread.point_state(margin.round.get())));
+    let is_active = Memo::new(move |_| margin.active.get() == Some(id));
+    let is_folded = Memo::new(move |_| {
+        let is_done = matches!(state.get(), PointState::Settled | PointState::Drafted(_));
+        is_done && !is_active.get() && !margin.is_beside() && margin.filter.get() == ThreadFilter::Yours
+    });
+    // A folded card opens on the click, so that nothing moves under the pointer before.
+    let activate = move || {
+        if !is_active.get_untracked() && !is_folded.get_untracked() {
+            margin.active.set(Some(id));
+        }
+    };
+    let on_click = move |event: MouseEvent| {
+        let is_control =
+            matches!(event_target::<Element>(&event).closest("a, button, input, select, summary, textarea, dialog"), Ok(Some(_)));
+        if is_control || untrack(|| margin.is_beside()) { activate() } else { margin.go_to_thread(id) }
+    };
+    let mark = move || (!margin.is_beside()).then(|| point_mark(state.get(), margin.number_of(id).unwrap_or_default()));
     view! {
         <article
             class="thread"
@@ -52,77 +66,51 @@ pub fn ThreadCard(
             data-kind=move || thread.with(|thread| thread.kind.as_str())
             data-draft=move || thread.with(|thread| thread.draft).to_string()
             data-resolved=move || thread.with(|thread| thread.resolved.is_some()).to_string()
-            data-active=move || active().to_string()
+            data-active=move || is_active.get().to_string()
             data-hovered=move || (margin.hovered.get() == Some(id)).to_string()
+            data-folded=is_folded
             on:mouseenter=move |_| margin.hovered.set(Some(id))
             on:mouseleave=move |_| margin.hovered.set(None)
-            on:focusin=move |_| margin.active.set(Some(id))
-            on:click=move |_| margin.active.set(Some(id))
+            on:focusin=move |_| activate()
+            on:click=on_click
         >
-            <ThreadHead thread/>
-            <ThreadQuote thread/>
-            <LazySuggestion thread/>
+            <span class="thread-mark" aria-hidden="true">{mark}</span>
+            <Show when=move || is_folded.get()><PointLine thread state/></Show>
+            {suggests.then(|| view! { <SuggestionView thread/> })}
             <ol class="thread-comments">
-                <For each=comments key=|comment| comment.id let(comment)>
+                <For each=move || thread.get().comments key=|comment| comment.id let(comment)>
                     <CommentView comment thread/>
                 </For>
             </ol>
-            <Show when=may_reply><LazyView view=move || lazy::reply(thread)/></Show>
-            <LazyCardActions thread/>
+            <ThreadStatus thread state/>
+            <AttachHere thread/>
+            <Show when=move || margin.may_discuss.get()>
+                <CardActions thread state is_active/>
+                <CardTools thread state is_active/>
+            </Show>
         </article>
     }
     .into_any()
 }
 
-/// The suggested change, loaded after hydration because few threads have one.
+/// Who resolved it or has to answer. Whoever checks a point is told if its passage is the same.
 #[component]
-fn LazySuggestion(thread: Memo<Thread>) -> impl IntoView {
-    let (ready, suggests) = (use_hydrated(), Memo::new(move |_| thread.with(|thread| thread.suggestion.is_some())));
-    view! { <Show when=move || ready.get() && suggests.get()><LazyView view=move || lazy::suggestion(thread)/></Show> }.into_any()
-}
-
-/// The card's actions, shown if it is the user's turn or once the card is active. They come last, so that they do not move a button that
-/// the user is about to click.
-#[component]
-fn LazyCardActions(thread: Memo<Thread>) -> impl IntoView {
-    let (margin, ready) = (expect_context::<MarginState>(), use_hydrated());
-    let wanted = Memo::new(move |before| {
-        let needs_me = |thread: &Thread| thread.has_drafts() || thread.yours || thread.point_state(margin.round.get()).is_pending();
-        before == Some(&true) || thread.with(|thread| needs_me(thread) || margin.active.get() == Some(thread.id))
-    });
-    let shown = move || ready.get() && margin.may_discuss.get() && wanted.get();
-    view! { <Show when=shown><LazyView view=move || lazy::card_actions(thread)/></Show> }.into_any()
-}
-
-/// The passage as it was when the thread started. Clicking it scrolls the text to its current position.
-#[component]
-fn ThreadQuote(thread: Memo<Thread>) -> impl IntoView {
+fn ThreadStatus(thread: Memo<Thread>, state: Memo<PointState>) -> impl IntoView {
     let margin = expect_context::<MarginState>();
-    let note = move || {
-        // The anchor's "changed" speaks of the live text.
-        let is_live = margin.shown.get().to == ComparisonSide::Live;
-        thread.with(|thread| match &thread.anchor {
-            anchor if is_lost(anchor) => Some(if is_live { "no longer in the text" } else { "not in this text" }),
-            Anchor::At { changed: true, .. } if is_live => Some("text changed since"),
-            _ => None,
-        })
-    };
     move || {
-        let Thread { id, quote, anchor, revision, suggestion, .. } = thread.get();
-        let revision = revision.filter(|_| !is_lost(&anchor));
-        (!quote.is_empty() && suggestion.is_none()).then(|| {
-            view! {
-                <button
-                    type="button"
-                    class="thread-quote"
-                    aria-label=format!("Show in the text: {quote}")
-                    disabled=!matches!(anchor, Anchor::At { .. })
-                    on:click=move |_| margin.scroll_target.set(Some(id))
-                >
-                    <span class="quote">{quote.clone()}</span>
-                </button>
-                {note().map(|note| view! { <p class="thread-note">{note}{revision.map(|number| format!(" revision {number}"))}</p> })}
-            }
+        thread.with(|thread| {
+            let is_same = |diffs: &Vec<model::thread::PointDiff>| diffs.iter().any(|diff| diff.thread == thread.id && !diff.changed);
+            let is_unchanged = state.get() == PointState::ToCheck && margin.diffs.with(is_same);
+            let (class, text) = match thread {
+                Thread { resolved: Some(resolved), .. } if is_unchanged => {
+                    ("point-flag", format!("Resolved by {}, text unchanged", resolved.by.name))
+                }
+                _ if is_unchanged => ("thread-status", "Text unchanged".to_owned()),
+                Thread { resolved: Some(resolved), .. } => ("thread-status", format!("Resolved by {}", resolved.by.name)),
+                Thread { assignee: Some(to), answered: None, .. } => ("thread-status", format!("Assigned to {}", to.name)),
+                _ => return None,
+            };
+            Some(view! { <p class=class>{text}</p> })
         })
     }
 }

@@ -158,7 +158,7 @@ fn NewTextForm(draft: RwSignal<Option<String>>, disabled: Memo<bool>, save: Call
                 on:input=move |event| draft.set(Some(event_target_value(&event)))
             ></textarea>
             <div class="line">
-                <button type="button" class="button primary compact" disabled=disabled on:click=move |_| save.run(draft.get_untracked().unwrap_or_default())>
+                <button type="button" class="button soft compact" disabled=disabled on:click=move |_| save.run(draft.get_untracked().unwrap_or_default())>
                     "Use this text"
                 </button>
                 <button type="button" class="button quiet compact" on:click=move |_| draft.set(None)>"Cancel"</button>

@@ -1,14 +1,17 @@
-//! The thread margin: each card next to its passage, or in a drawer on narrow screens.
+//! The rail beside the text. It shows the threads as a margin, each card next to its passage, or as a list.
 
 mod accept_all;
 mod announcer;
 mod attach;
-mod button;
 mod composer;
 mod deep_links;
 mod filter;
+mod footer;
+mod head;
 mod keys;
 mod layout;
+mod listing;
+mod pins;
 mod places;
 mod replacement;
 mod stack;
@@ -17,57 +20,48 @@ mod stored_draft;
 
 use leptos::html::Div;
 use leptos::prelude::*;
-use model::thread::{Anchor, Thread};
 
 use self::accept_all::AcceptAll;
-pub(super) use self::accept_all::AcceptAllForm;
-pub(super) use self::announcer::CommentAnnouncer;
-use self::announcer::LazyAnnouncer;
-pub(super) use self::attach::AttachButton;
+use self::announcer::CommentAnnouncer;
 pub use self::attach::{AttachHere, is_lost};
-pub use self::button::ThreadsButton;
-pub use self::composer::Composer;
-pub(super) use self::composer::ComposerForm;
+use self::composer::Composer;
 pub use self::filter::ThreadFilter;
-use self::filter::ThreadFilterBar;
-use self::keys::listen_for_keys;
-use self::layout::place_cards;
-pub use self::state::{MarginState, Selection, ThreadedText};
-pub use self::stored_draft::restore;
+use self::footer::RailFooter;
+use self::head::RailHead;
+use self::listing::Group;
+use self::pins::Pins;
+pub use self::pins::point_mark;
+pub use self::state::{MarginState, Permissions, ReadingAt, Selection, ThreadedText};
 use super::card::ThreadCard;
-use crate::components::{Icon, LazyView, use_hydrated};
+use super::conflicts::ConflictCards;
 
-/// The margin. Expects a [`MarginState`] in the context.
+/// Expects a [`MarginState`] in the context.
 #[component]
-pub fn ThreadMargin(
-    /// Lists the cards one after the other at any width, instead of beside their passages.
-    #[prop(optional)]
-    as_list: bool,
+pub fn ThreadRail(
+    /// Shown above the threads.
+    children: Children,
 ) -> impl IntoView {
     let margin = expect_context::<MarginState>();
     let cards = NodeRef::<Div>::new();
-    listen_for_keys();
-    if !as_list {
-        place_cards(cards);
-    }
+    keys::listen_for_keys();
+    layout::place_cards(cards);
+    layout::keep_active_card_level();
+    deep_links::follow_links();
+    places::track_places();
     let nudge = move || margin.relayout.notify();
-    let step = move |forward| {
-        let (icon, label) = if forward { ("arrow-down", "Next thread (])") } else { ("arrow-up", "Previous thread ([)") };
-        view! {
-            <button type="button" class="button quiet square compact" title=label on:click=move |_| margin.step(forward)>
-                <Icon name=icon/>
-            </button>
-        }
-    };
+    // On a phone the sheet shows one card, until it is pulled up.
+    let is_single = move || !margin.sheet_expanded.get() && (margin.active.get().is_some() || margin.draft.with(Option::is_some));
     view! {
         // Outside the drawer, because screen readers ignore hidden content.
-        <LazyAnnouncer/>
+        <CommentAnnouncer/>
+        <Show when=move || !margin.is_beside()><Pins/></Show>
         <section
-            class=if as_list { "margin-list" } else { "margin" }
+            class=move || if margin.is_beside() { "rail margin" } else { "rail list" }
             id="threads"
             aria-label="Threads"
             tabindex="-1"
             data-open=move || margin.drawer_open.get().to_string()
+            data-single=is_single
             on:click=move |_| nudge()
             on:input=move |_| nudge()
             on:keydown=move |event| {
@@ -76,49 +70,33 @@ pub fn ThreadMargin(
                 }
             }
         >
-            <div class="margin-head">
-                <Show when=move || !margin.threads.with(Vec::is_empty)><ThreadFilterBar/></Show>
-                <button type="button" class="button quiet compact drawer-only" on:click=move |_| margin.close_drawer()>"Close"</button>
+            <RailHead/>
+            <div class="rail-body">
+                {children()}
+                <AcceptAll/>
+                <ThreadGroup name="Detached" group=Group::Detached/>
+                <ThreadGroup name="On the whole proposal" group=Group::Whole/>
+                <div class="margin-cards" node_ref=cards>
+                    <Composer/>
+                    <Show when=move || margin.conflicts.get() != 0><ConflictCards/></Show>
+                    <ThreadCards group=Group::Passage/>
+                </div>
+                <EmptyRail/>
             </div>
-            <AcceptAll/>
-            <ThreadGroup name="On the whole proposal" filter=|anchor| matches!(anchor, Anchor::Whole)/>
-            <div class="margin-acts">
-                <Show when=move || margin.may_discuss.get()>
-                    <button type="button" class="button quiet compact whole" on:click=move |_| margin.compose(None, false)>
-                        <Icon name="plus"/>
-                        "Comment on the whole proposal"
-                    </button>
-                </Show>
-                <Show when=move || !margin.listed(|_| true).is_empty()>{step(false)} {step(true)}</Show>
-            </div>
-            <div class="margin-cards" node_ref=cards>
-                <Composer/>
-                <LazyConflicts/>
-                <ThreadCards filter=|anchor| matches!(anchor, Anchor::At { .. })/>
-            </div>
-            <EmptyMargin/>
-            <ThreadGroup name="Detached" filter=|anchor| matches!(anchor, Anchor::Detached)/>
+            <RailFooter/>
         </section>
     }
     .into_any()
 }
 
-/// Waits for hydration, which would fail on a view whose chunk is not loaded yet.
 #[component]
-fn LazyConflicts() -> impl IntoView {
-    let (margin, ready) = (expect_context::<MarginState>(), use_hydrated());
-    view! { <Show when=move || ready.get() && margin.conflicts.get() != 0><LazyView view=super::lazy::conflicts/></Show> }.into_any()
-}
-
-type AnchorFilter = fn(&Anchor) -> bool;
-
-/// The listed threads whose anchor matches the filter.
-#[component]
-fn ThreadCards(filter: AnchorFilter) -> impl IntoView {
+fn ThreadCards(group: Group) -> impl IntoView {
     let margin = expect_context::<MarginState>();
+    let ids = move || margin.listed.with(|listed| listed.iter().filter(|one| one.group == group).map(|one| one.id).collect::<Vec<_>>());
+    let card = move |id| margin.threads.with_untracked(|all| all.iter().find(|thread| thread.id == id).cloned());
     view! {
-        <For each=move || margin.listed(filter) key=|thread| thread.id let(first)>
-            <ThreadCard first/>
+        <For each=ids key=|id| *id let(id)>
+            {card(id).map(|first| view! { <ThreadCard first/> })}
         </For>
     }
     .into_any()
@@ -126,34 +104,27 @@ fn ThreadCards(filter: AnchorFilter) -> impl IntoView {
 
 /// Threads without a position in the text, under a heading. Renders nothing if there are none.
 #[component]
-fn ThreadGroup(name: &'static str, filter: AnchorFilter) -> impl IntoView {
+fn ThreadGroup(name: &'static str, group: Group) -> impl IntoView {
     let margin = expect_context::<MarginState>();
-    let count = Memo::new(move |_| margin.listed(filter).len());
     view! {
-        <Show when=move || count.get() != 0>
+        <Show when=move || margin.listed.with(|listed| listed.iter().any(|one| one.group == group))>
             <section class="margin-group" aria-label=name>
-                <h2>{name} " " <span class="muted">{count}</span></h2>
-                <ThreadCards filter/>
+                <h2>{name}</h2>
+                <ThreadCards group/>
             </section>
         </Show>
     }
     .into_any()
 }
 
-/// Explains why the margin is empty.
+/// Says how to start the first thread.
 #[component]
-fn EmptyMargin() -> impl IntoView {
+fn EmptyRail() -> impl IntoView {
     let margin = expect_context::<MarginState>();
-    let none = move |threads: Vec<Thread>| threads.is_empty() && margin.draft.with(Option::is_none) && margin.conflicts.get() == 0;
+    let is_empty = move || margin.threads.with(Vec::is_empty) && margin.draft.with(Option::is_none) && margin.conflicts.get() == 0;
     view! {
-        <Show when=move || none(margin.listed(|_| true))>
-            <p class="margin-empty muted">
-                {move || match margin.threads.with(Vec::is_empty) {
-                    true if margin.may_discuss.get() => "No threads yet. Select a passage to comment on it.",
-                    true => "No threads.",
-                    false => margin.filter.get().empty_message(),
-                }}
-            </p>
+        <Show when=move || is_empty() && margin.may_discuss.get()>
+            <p class="margin-empty muted">"Select a passage to comment on it."</p>
         </Show>
     }
     .into_any()

@@ -3,7 +3,7 @@
 use leptos::ev::KeyboardEvent;
 use leptos::prelude::*;
 use leptos::wasm_bindgen::JsCast;
-use leptos::web_sys::{Element, HtmlTextAreaElement};
+use leptos::web_sys::{Element, HtmlFormElement};
 
 /// Elements in which a key is text, not a shortcut. Open dialogs handle their own keys. A field in a dialog that just closed is excluded
 /// because it keeps the focus until the next frame.
@@ -20,14 +20,14 @@ pub fn shortcut_key(event: &KeyboardEvent) -> Option<String> {
     (!typed && !system && !event.default_prevented()).then(|| event.key())
 }
 
-/// Submits a text area's form on Command+Enter or Control+Enter.
+/// Submits a field's form on Command+Enter or Control+Enter.
 pub fn submit_on_enter(event: KeyboardEvent) {
     if event.key() != "Enter" || !(event.meta_key() || event.ctrl_key()) {
         return;
     }
     event.prevent_default();
-    if let Some(form) = event_target::<HtmlTextAreaElement>(&event).form() {
+    if let Some(form) = event_target::<Element>(&event).closest("form").ok().flatten() {
         // The browser reports empty required fields itself.
-        let _ = form.request_submit();
+        let _ = form.unchecked_into::<HtmlFormElement>().request_submit();
     }
 }

@@ -1,23 +1,26 @@
-//! The accepted text with its outline, or a link to the open proposal if nothing is accepted yet.
+//! The accepted text with its outline, or the open proposal's text if nothing is accepted yet.
 
 use leptos::html::Div;
 use leptos::prelude::*;
 use model::proposal::RenderedText;
 
-use crate::components::{EmptyState, MountPoint, Outline, OutlineState, ReadingTime, TextEvent};
+use crate::components::{EmptyState, MountPoint, Notice, Outline, OutlineState, ReadingTime, TextEvent};
 use crate::editor;
-use crate::pages::links;
 
 #[component]
-pub(super) fn AcceptedColumn(team: String, number: i32, text: Option<RenderedText>, open: Option<i32>) -> impl IntoView {
+pub(super) fn AcceptedColumn(
+    text: Option<RenderedText>,
+    /// The address of the proposal, if the text is only proposed.
+    proposal: Option<String>,
+) -> impl IntoView {
     match text {
-        Some(text) => view! { <AcceptedText text/> }.into_any(),
-        None => view! { <NothingAccepted team number open/> }.into_any(),
+        Some(text) => view! { <DesignText text proposal/> }.into_any(),
+        None => view! { <NothingAccepted/> }.into_any(),
     }
 }
 
 #[component]
-fn AcceptedText(text: RenderedText) -> impl IntoView {
+fn DesignText(text: RenderedText, proposal: Option<String>) -> impl IntoView {
     let container = NodeRef::<Div>::new();
     let current = RwSignal::new(None::<String>);
     let mount_point = MountPoint::new();
@@ -32,11 +35,15 @@ fn AcceptedText(text: RenderedText) -> impl IntoView {
         }
     });
     let (long, words, minutes) = (text.is_long(), text.words, text.reading_minutes());
+    let name = if proposal.is_some() { "Proposed text" } else { "Accepted text" };
+    let notice = proposal
+        .map(|link| view! { <Notice>"Nothing is accepted yet. This is the proposed text. " <a href=link>"Open the proposal"</a></Notice> });
     view! {
         <div class="desk-side"><Outline headings=text.headings current folds=OutlineState::default()/></div>
         <div class="desk-column">
+            {notice}
             <ReadingTime words minutes/>
-            <article class="desk-text" aria-label="Accepted text">
+            <article class="desk-text" aria-label=name>
                 <div class="prose" class:long=long node_ref=container inner_html=text.html.inner()></div>
             </article>
         </div>
@@ -45,31 +52,11 @@ fn AcceptedText(text: RenderedText) -> impl IntoView {
 }
 
 #[component]
-fn NothingAccepted(team: String, number: i32, open: Option<i32>) -> impl IntoView {
+fn NothingAccepted() -> impl IntoView {
     view! {
         <div class="desk-side"></div>
         <div class="desk-text">
-            {match open {
-                Some(proposal) => {
-                    let link = links::proposal(&team, number, proposal, "read");
-                    view! {
-                        <EmptyState icon="git-pull-request" title="Nothing is accepted yet" text="The text is being written and reviewed in its proposal.">
-                            <a class="button primary" href=link>"Read the proposal"</a>
-                        </EmptyState>
-                    }
-                    .into_any()
-                }
-                None => {
-                    view! {
-                        <EmptyState
-                            icon="git-pull-request"
-                            title="Nothing is accepted yet"
-                            text="Its proposals are closed. An editor can reopen one or start a new one."
-                        />
-                    }
-                    .into_any()
-                }
-            }}
+            <EmptyState icon="git-pull-request" title="Nothing is accepted yet" text="Its proposals are closed. An editor can reopen one or start a new one."/>
         </div>
     }
     .into_any()

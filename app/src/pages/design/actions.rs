@@ -2,6 +2,7 @@
 
 use api::designs::ArchiveDesign;
 use leptos::prelude::*;
+use leptos_router::hooks::use_location;
 use model::design::DesignPage;
 use model::lifecycle::{is_in_effect, is_retired};
 use model::role::Permission;
@@ -25,6 +26,8 @@ pub(super) fn DesignActions(team: String, design: DesignPage, open: bool, change
         }
     });
     let (proposing, deleting) = (RwSignal::new(false), RwSignal::new(false));
+    let hash = use_location().hash;
+    Effect::new(move || proposing.set(hash.get_untracked().trim_start_matches('#') == "propose"));
     let (moving, dating) = (RwSignal::new(false), RwSignal::new(false));
     // Until a text is accepted, changes belong in the open proposal.
     let may_propose = role.may(Permission::Write) && !archived && !is_retired(state) && (version > 0 || !open);

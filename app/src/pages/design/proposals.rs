@@ -19,11 +19,10 @@ pub(super) fn ProposalsPanel(team: String, number: i32, first: Page<ProposalSumm
 
 fn entry(team: &str, design: i32, line: ProposalSummary) -> AnyView {
     let ProposalSummary { id, number, title, why, state, by, created, .. } = line;
-    let tab = if state.is_open() { "read" } else { "review" };
     view! {
         <li>
             <div class="line"><ProposalBadge state/> <span class="muted small">{format!("P-{number}")}</span></div>
-            <a href=links::proposal(team, design, number, tab)>{title}</a>
+            <a href=links::proposal(team, design, number, "")>{title}</a>
             {(!why.is_empty()).then(|| view! { <p class="small clamp">{why}</p> })}
             <p class="muted small">{by.name} " · " <Timestamp at=created/></p>
             {state.is_open().then(|| view! { <WatchButton proposal=id/> })}

@@ -1,4 +1,4 @@
-//! The Architecture tab: the diagram, failure simulation and findings. All of its state is in the URL.
+//! The architecture, over the whole page: the diagram, failure simulation and findings. All of its state is in the URL.
 
 mod entries;
 mod panels;
@@ -21,8 +21,9 @@ use self::panels::{ComponentDetails, RehearsalPanel};
 use self::tour::{FlowChips, TourBar};
 use super::context::ProposalPageContext;
 use super::initial_data::{InitialData, text_side_param};
+use super::view::Reading;
 use crate::backend;
-use crate::components::{AsyncView, Composer, EmptyState};
+use crate::components::{AsyncView, EmptyState, Icon};
 
 /// The example shown when the text has no architecture.
 const EXAMPLE: &str = r#"```architecture
@@ -47,21 +48,21 @@ async fn fetch(proposal: ProposalId, (text, query): Request) -> Result<Architect
     backend::call(GetArchitecture { proposal, text, query }).await
 }
 
-/// Loads the tab's initial data, as JSON so that the rest of the page does not need its types.
+/// Loads the initial data, as JSON so that the rest of the page does not need its types.
 pub(super) async fn load_initial_data(proposal: ProposalId, query: ParamsMap) -> InitialData {
     InitialData { beside: serde_json::to_string(&fetch(proposal, parse_query(&query)).await).ok(), ..InitialData::default() }
 }
 
 /// Returns the architecture from the initial data, or fetches it.
 async fn load_architecture(ctx: &ProposalPageContext, request: Request) -> Result<ArchitecturePage> {
-    match ctx.initial_tab_json().and_then(|json| serde_json::from_slice(json.as_bytes()).ok()) {
+    match ctx.initial_json().and_then(|json| serde_json::from_slice(json.as_bytes()).ok()) {
         Some(architecture) => architecture,
         None => fetch(ctx.margin.proposal, request).await,
     }
 }
 
 #[component]
-pub(super) fn ArchitectureTab() -> impl IntoView {
+pub(super) fn ArchitectureView() -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
     let query = use_query_map();
     let request = Memo::new(move |_| query.with(parse_query));
@@ -73,10 +74,10 @@ pub(super) fn ArchitectureTab() -> impl IntoView {
         let request = request.get();
         async move { load_architecture(&ctx, request).await.map(|shown| view! { <ArchitectureContent shown pressed stepped/> }.into_any()) }
     };
+    let back = move || ctx.url(&Reading::plain(request.with(|(text, _)| *text)).path());
     view! {
+        <a class="button quiet compact back-to-text" href=back data-noscroll=""><Icon name="arrow-left"/>"Back to the text"</a>
         <AsyncView show/>
-        // Outside the part that re-renders with every step, because the user may be typing in it.
-        <div class="architecture-composer"><Composer elsewhere=true/></div>
     }
     .into_any()
 }
@@ -111,7 +112,7 @@ fn ArchitectureContent(shown: ArchitecturePage, pressed: StoredValue<bool>, step
 /// The diagram. The router ignores links in SVG, so they are handled here: a full page load would lose a comment being written.
 #[component]
 fn ArchitectureDiagram(picture: String, pressed: StoredValue<bool>) -> impl IntoView {
-    let here = expect_context::<ProposalPageContext>().tab_url("architecture");
+    let here = expect_context::<ProposalPageContext>().url("architecture");
     let navigate = use_navigate();
     let follow = move |event: MouseEvent| {
         let elsewhere = event.ctrl_key() || event.meta_key() || event.shift_key();
@@ -129,8 +130,7 @@ fn ArchitectureDiagram(picture: String, pressed: StoredValue<bool>) -> impl Into
 #[component]
 fn NoArchitecture() -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
-    let write =
-        ctx.page.with_untracked(|page| page.state.is_open()).then(|| view! { <a class="button" href=ctx.tab_url("write")>"Write"</a> });
+    let write = ctx.page.with_untracked(|page| page.state.is_open()).then(|| view! { <a class="button" href=ctx.url("write")>"Edit"</a> });
     view! {
         <EmptyState
             icon="layers"

@@ -3,19 +3,18 @@
 use leptos::prelude::*;
 
 use super::context::ProposalPageContext;
-use super::mode::use_set_suggesting;
 use crate::components::{Notice, Tone};
 
 /// Shown to a requested reviewer who switches to writing, until they decide.
 #[component]
 pub(super) fn AuthorNotice() -> impl IntoView {
-    let (ctx, choose) = (expect_context::<ProposalPageContext>(), use_set_suggesting());
+    let ctx = expect_context::<ProposalPageContext>();
     view! {
         <Notice tone=Tone::Warning>
             <p><strong>"Writing makes you an author; your approval will not count."</strong></p>
             <p>"You were asked to review this proposal. If you suggest changes instead, your approval still counts."</p>
             <div class="line">
-                <button type="button" class="button" on:click=move |_| choose.run(true)>"Suggest instead"</button>
+                <a class="button" href=ctx.url("write?typing=suggesting") data-noscroll="">"Suggest instead"</a>
                 <button type="button" class="button quiet" on:click=move |_| ctx.accepted_authorship.set(true)>"Write anyway"</button>
             </div>
         </Notice>

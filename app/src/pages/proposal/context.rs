@@ -1,22 +1,31 @@
-//! The state that the tabs of a proposal share.
+//! The state that the parts of a proposal's page share.
 
 use api::accounts::GetMe;
 use api::proposals::{CompareSides, GetProposal, ReadProposal};
+use api::reviews::GetReviewBoard;
 use api::threads::ListThreads;
+use leptos::html::Div;
 use leptos::prelude::*;
 use leptos_router::params::ParamsMap;
 use model::account::{Me, Membership};
 use model::diff::{Comparison, DiffMode};
 use model::error::{AppError, Result};
+use model::ids::AccountId;
+use model::outline::OutlineEntry;
 use model::proposal::{ProposalPage, ProposalState, RenderedText};
+use model::review::ReviewBoard;
 use model::revision::ComparisonSide;
-use model::thread::{Round, Thread};
+use model::role::Permission;
+use model::thread::Thread;
 use serde::{Deserialize, Serialize};
 
+use super::address::{name_landing, use_address};
 use super::initial_data::InitialData;
+use super::landing::{Visit, has_points_in_hand, is_author, landing, may, round};
 use super::mode::{EditorMode, can_edit_text};
+use super::view::{PageView, Reading};
 use crate::backend;
-use crate::components::{MarginState, Refetchable, SaveState, ThreadFilter, Toasts};
+use crate::components::{MarginState, Permissions, Refetchable, SaveState, ThreadFilter, ThreadedText, Toasts};
 use crate::live::{PageHint, on_hint};
 
 /// The data that the page is first rendered with.
@@ -29,12 +38,14 @@ pub(super) struct ProposalData {
     given: InitialData,
 }
 
-/// Loads the data that all tabs need, and the open tab's initial data.
-pub(super) async fn load_proposal_data(team: String, design: i32, number: i32, tab: String, query: ParamsMap) -> Result<ProposalData> {
+/// Loads the data that all views need, and the initial data of the one that the address leads to.
+pub(super) async fn load_proposal_data(team: String, design: i32, number: i32, state: String, query: ParamsMap) -> Result<ProposalData> {
     let me = backend::call(GetMe {}).await?.ok_or(AppError::SignedOut)?;
     let page = backend::call(GetProposal { team: team.clone(), design, number }).await?;
     let threads = backend::call(ListThreads { proposal: page.id }).await?;
-    let initial = InitialData::load(&tab, &query, &page).await;
+    let view =
+        PageView::from_url(&state, &query, &page).unwrap_or_else(|| landing(Visit { page: &page, threads: &threads, me: me.account }));
+    let initial = InitialData::load(view, query, page.id).await;
     Ok(ProposalData { team, me, page, threads, given: initial })
 }
 
@@ -45,75 +56,122 @@ pub(super) struct ProposalPageContext {
     pub team: StoredValue<String>,
     pub me: StoredValue<Me>,
     pub page: Refetchable<ProposalPage>,
+    /// `None` until it has loaded.
+    pub board: Refetchable<Option<ReviewBoard>>,
     pub margin: MarginState,
+    pub view: Memo<PageView>,
+    /// The rendered text, once it has loaded and for as long as it is on the screen.
+    pub on_screen: RwSignal<Option<Reading>>,
     /// The save state, or `None` if the editor is not open.
     pub save_state: RwSignal<Option<SaveState>>,
+    /// The element of the bar into which the editor renders who is here.
+    pub presence: NodeRef<Div>,
+    /// Whether the editor shows plain Markdown.
+    pub shows_source: RwSignal<bool>,
     /// Whether the user has accepted that writing makes them an author.
     pub accepted_authorship: RwSignal<bool>,
     /// Whether the user chose suggesting over writing, or `None` if they have not chosen.
-    pub suggesting: RwSignal<Option<bool>>,
-    /// Whether reviews or the gate changed since the tab was opened, possibly while it was loading. Set again on every change.
+    pub suggesting: Memo<Option<bool>>,
+    /// Whether reviews or the gate changed since the page was loaded. Set again on every change.
     pub reviews_stale: RwSignal<bool>,
     initial: StoredValue<InitialData>,
 }
 
 impl ProposalPageContext {
-    pub fn new(first: ProposalData, query: &ParamsMap) -> Self {
-        let ProposalData { team, me, page, threads, given: initial } = first;
-        let (id, design, number, slug) = (page.id, page.design_number, page.number, team.clone());
+    pub fn new(first: ProposalData) -> Self {
+        let ProposalData { team, me, page, threads, given: mut initial } = first;
+        let (id, design, number, slug, account) = (page.id, page.design_number, page.number, team.clone(), me.account);
         let page = Refetchable::new(page, move || backend::call(GetProposal { team: slug.clone(), design, number }));
         let threads = Refetchable::new(threads, move || backend::call(ListThreads { proposal: id }));
-        let may = move |permission| Signal::derive(move || page.with(|page| page.role.may(permission) && !page.archived));
-        let agreed = RwSignal::new(false);
-        let changes_text = move || page.with(|page| can_edit_text(page, agreed.get()));
-        let account = me.account;
-        let sent =
-            move |page: &ProposalPage| page.revisions.first().filter(|_| page.state == ProposalState::InReview).map(|newest| newest.at);
-        let round = Memo::new(move |_| Round { me: account, sent: page.with(sent) }).into();
-        let conflicts = Signal::derive(move || page.with(|page| page.conflicts));
-        let margin = MarginState::new(id, threads, may, Signal::derive(changes_text), round, conflicts);
-        if !page.with_untracked(|page| page.state.is_open()) {
-            // A finished proposal is a record, so resolved threads matter as much as open threads.
-            margin.filter.set(ThreadFilter::All);
-        }
-        Self {
+        let board =
+            Refetchable::new(initial.board.take(), move || async move { backend::call(GetReviewBoard { proposal: id }).await.map(Some) });
+        let (agreed, address) = (RwSignal::new(false), use_address());
+        // The page is not tracked, so that a new revision does not replace the one being reviewed.
+        let named = Memo::new(move |_| address.with(|(state, query)| page.with_untracked(|page| PageView::from_url(state, query, page))));
+        let land = move || page.with_untracked(|page| threads.with_untracked(|threads| landing(Visit { page, threads, me: account })));
+        let view = Memo::new(move |_| named.get().unwrap_or_else(land));
+        let suggesting = Memo::new(move |before: Option<&Option<bool>>| match view.get() {
+            PageView::Edit => address.with(|(_, query)| EditorMode::suggesting_from_query(query)),
+            _ => before.copied().flatten(),
+        });
+        let ctx = Self {
             team: StoredValue::new(team),
             me: StoredValue::new(me),
             page,
-            margin,
+            board,
+            margin: new_margin(page, threads, account, agreed),
+            view,
+            on_screen: RwSignal::new(view.get_untracked().reading().filter(|_| initial.has_text)),
             save_state: RwSignal::new(None),
+            presence: NodeRef::new(),
+            shows_source: RwSignal::new(false),
             accepted_authorship: agreed,
-            suggesting: RwSignal::new(EditorMode::suggesting_from_query(query)),
+            suggesting,
             reviews_stale: RwSignal::new(false),
             initial: StoredValue::new(initial),
+        };
+        if let Some(Reading { from, to, .. }) = view.get_untracked().reading() {
+            ctx.margin.shown.set(ThreadedText { from, to });
+        }
+        untrack(|| ctx.arrange_rail());
+        name_landing(&ctx, address, Memo::new(move |_| named.get().is_none()));
+        Effect::watch(move || view.get(), move |_, _, _| ctx.on_screen.set(None), false);
+        ctx
+    }
+
+    /// Sets the rail to what the user has come for.
+    pub fn arrange_rail(&self) {
+        if self.with_visit(has_points_in_hand) {
+            self.margin.list_points();
+        } else if !self.page.with(|page| page.state.is_open()) {
+            // A finished proposal is a record, so resolved threads matter as much as open threads.
+            self.margin.filter.set(ThreadFilter::All);
         }
     }
 
+    pub fn account(&self) -> AccountId {
+        self.me.with_value(|me| me.account)
+    }
+
+    pub fn is_author(&self) -> bool {
+        self.page.with(|page| is_author(page, self.account()))
+    }
+
+    pub fn with_visit<T>(&self, part: impl FnOnce(Visit<'_>) -> T) -> T {
+        self.page.with(|page| self.margin.threads.with(|threads| part(Visit { page, threads, me: self.account() })))
+    }
+
     /// Returns the user's membership of the team as it was when the page loaded.
-    pub fn membership(self) -> Option<Membership> {
+    pub fn membership(&self) -> Option<Membership> {
         self.team.with_value(|slug| self.me.with_value(|me| me.teams.iter().find(|team| team.slug == *slug).cloned()))
     }
 
     /// Handles an edit or an accepted suggestion. The first time, it tells the user that they are now an author.
-    pub fn on_edit(self, toasts: Option<Toasts>) {
+    pub fn on_edit(&self, toasts: Option<Toasts>) {
         if self.page.with_untracked(|page| page.wrote) {
             return;
         }
         // The user who created the proposal already knows.
-        let opened = self.page.with_untracked(|page| page.by.id) == Some(self.me.with_value(|me| me.account));
-        if let Some(toasts) = toasts.filter(|_| !opened) {
+        if let Some(toasts) = toasts.filter(|_| !untrack(|| self.is_author())) {
             toasts.show("You are now an author of this proposal, so your approval will not count.");
         }
         self.page.refetch();
     }
 
     /// Refetches whatever hints report as changed. Browser only.
-    pub fn refetch_on_hints(self) {
-        let toasts = use_context::<Toasts>();
-        Effect::watch(move || self.margin.suggestion_accepted.track(), move |(), _, _| self.on_edit(toasts), false);
+    pub fn refetch_on_hints(&self) {
+        let (ctx, toasts) = (*self, use_context::<Toasts>());
+        Effect::watch(move || ctx.margin.suggestion_accepted.track(), move |(), _, _| ctx.on_edit(toasts), false);
+        // Typing sends no hint, and the first edit after a revision changes what there is to send.
+        let on_pause = move || {
+            if ctx.page.with_untracked(|page| page.state == ProposalState::InReview && !page.edited) {
+                ctx.refresh();
+            }
+        };
+        Effect::watch(move || ctx.margin.paused.track(), move |(), _, _| on_pause(), false);
         // The initial data is only valid until hydration.
-        Effect::new(move || self.initial.set_value(InitialData::default()));
-        let id = self.margin.proposal.0;
+        Effect::new(move || ctx.initial.set_value(InitialData::default()));
+        let id = ctx.margin.proposal.0;
         on_hint(move |hint| {
             let (frame, threads) = match hint {
                 PageHint::Proposal { id: other } => (other == id, false),
@@ -122,22 +180,23 @@ impl ProposalPageContext {
                 _ => (false, false),
             };
             if frame || threads {
-                self.refresh();
+                ctx.refresh();
             }
             if threads {
-                self.margin.threads.refetch();
+                ctx.margin.threads.refetch();
             }
         });
     }
 
-    /// Refetches the proposal and marks its reviews as stale. Thread changes count too, because they affect the gate.
-    pub fn refresh(self) {
+    /// Refetches the proposal and its reviews. Thread changes count too, because they affect the gate.
+    pub fn refresh(&self) {
         self.page.refetch();
+        self.board.refetch();
         self.reviews_stale.try_set(true);
     }
 
     /// Returns a rendered text from the initial data, or fetches it.
-    pub async fn load_text(self, side: ComparisonSide) -> Result<RenderedText> {
+    pub async fn load_text(&self, side: ComparisonSide) -> Result<RenderedText> {
         match self.initial.with_value(|initial| initial.text.clone()) {
             Some((initial, text)) if initial == side => text,
             _ => backend::call(ReadProposal { proposal: self.margin.proposal, side }).await,
@@ -145,41 +204,44 @@ impl ProposalPageContext {
     }
 
     /// Returns a comparison from the initial data, or fetches it.
-    pub async fn load_comparison(self, from: ComparisonSide, to: ComparisonSide, view: DiffMode) -> Result<Comparison> {
+    pub async fn load_comparison(&self, from: ComparisonSide, to: ComparisonSide, view: DiffMode) -> Result<Comparison> {
         match self.initial.with_value(|initial| initial.comparison.as_ref()?.get((from, to, view))) {
             Some(comparison) => comparison,
             None => backend::call(CompareSides { proposal: self.margin.proposal, from, to, view }).await,
         }
     }
 
-    /// Returns the initial JSON of the Review, Architecture or History tab.
-    pub fn initial_tab_json(self) -> Option<String> {
+    /// Returns the initial JSON of the architecture or the history.
+    pub fn initial_json(&self) -> Option<String> {
         self.initial.with_value(|initial| initial.beside.clone())
     }
 
-    /// Returns the attributes `data-may-comment` and `data-may-suggest`, by which the selection's toolbar knows what to offer.
-    pub fn selection_actions(self, is_commentable: bool) -> (Signal<bool>, Signal<bool>) {
-        let (page, may_discuss) = (self.page, self.margin.may_discuss);
-        (
-            Signal::derive(move || is_commentable && may_discuss.get()),
-            Signal::derive(move || is_commentable && page.with(ProposalPage::can_suggest)),
-        )
+    pub fn initial_outline(&self) -> Option<Vec<OutlineEntry>> {
+        self.initial.with_value(|initial| initial.outline.clone())
     }
 
-    /// Returns the URL of a tab.
-    pub fn tab_url(self, tab: &str) -> String {
+    /// Returns the address of one of the page's views, given its end.
+    pub fn url(&self, path: &str) -> String {
         let (design, number) = self.page.with_untracked(|page| (page.design_number, page.number));
-        self.team.with_value(|team| crate::pages::links::proposal(team, design, number, tab))
-    }
-
-    /// Returns the URL of the Write tab, including the mode if the user chose one.
-    pub fn write_url(self) -> String {
-        let mode = self.suggesting.get().map(|suggesting| if suggesting { EditorMode::Suggesting } else { EditorMode::Writing });
-        self.tab_url("write") + &mode.map(|mode| format!("?typing={}", mode.as_str())).unwrap_or_default()
+        self.team.with_value(|team| crate::pages::links::proposal(team, design, number, path))
     }
 
     /// Returns the newest revision's number, or 0 if there is none.
-    pub fn newest_revision(self) -> i32 {
+    pub fn newest_revision(&self) -> i32 {
         self.page.with(|page| page.newest_revision().unwrap_or(0))
     }
+}
+
+fn new_margin(page: Refetchable<ProposalPage>, threads: Refetchable<Vec<Thread>>, me: AccountId, agreed: RwSignal<bool>) -> MarginState {
+    let flag = move |test: Box<dyn Fn(&ProposalPage) -> bool + Send + Sync>| Memo::new(move |_| page.with(&test)).into();
+    let permissions = Permissions {
+        may_discuss: flag(Box::new(|page| may(page, Permission::Discuss))),
+        is_editor: flag(Box::new(|page| may(page, Permission::Write))),
+        is_admin: flag(Box::new(|page| may(page, Permission::Administer))),
+        may_write: flag(Box::new(move |page| can_edit_text(page, agreed.get()))),
+        is_reviewer: flag(Box::new(move |page| page.state == ProposalState::InReview && !is_author(page, me))),
+    };
+    let round = Memo::new(move |_| page.with(|page| round(page, me)));
+    let conflicts = Signal::derive(move || page.with(|page| page.conflicts));
+    MarginState::new(page.with_untracked(|page| page.id), threads, permissions, round.into(), conflicts)
 }

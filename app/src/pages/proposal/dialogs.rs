@@ -1,4 +1,4 @@
-//! The header's dialogs, which are mounted when the first of them opens.
+//! The bar's dialogs, which are mounted when the first of them opens.
 
 use leptos::prelude::*;
 
@@ -11,17 +11,18 @@ pub(super) struct Dialogs {
     pub sending: RwSignal<bool>,
     pub merging: RwSignal<bool>,
     pub closing: RwSignal<bool>,
+    /// Asks for the verdict's popover, which opens once a revision is on the screen.
+    pub finishing: RwSignal<bool>,
 }
 
 impl Dialogs {
     pub fn new() -> Self {
-        Self { sending: RwSignal::new(false), merging: RwSignal::new(false), closing: RwSignal::new(false) }
-    }
-
-    /// Preloads the dialogs' chunk on hover or focus, so that the click does not wait for it.
-    pub fn preload() {
-        // A failure is reported when a dialog opens.
-        leptos::task::spawn_local(async { drop(lazy::preload_dialogs().await) });
+        Self {
+            sending: RwSignal::new(false),
+            merging: RwSignal::new(false),
+            closing: RwSignal::new(false),
+            finishing: RwSignal::new(false),
+        }
     }
 
     /// Renders nothing until a dialog opens, then stays mounted so that typed text is not lost.

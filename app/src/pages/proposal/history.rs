@@ -1,4 +1,4 @@
-//! The History tab: the timeline, past versions, diffs between them and restoring a version.
+//! The history: the timeline in the rail, past versions, diffs between them and restoring a version.
 
 mod content;
 mod item;
@@ -27,9 +27,9 @@ use super::initial_data::InitialData;
 use crate::backend;
 use crate::components::{ErrorView, Skeleton};
 
-/// The tab's initial data, apart from the texts.
+/// The initial data, apart from the texts.
 #[derive(Serialize, Deserialize)]
-struct HistoryTabData {
+struct HistoryData {
     timeline: Result<Page<TimelineEntry>>,
     points: Vec<(ComparisonSide, Result<TimelinePoint>)>,
 }
@@ -38,7 +38,9 @@ struct HistoryTabData {
 pub(super) async fn load_initial_data(proposal: ProposalId, query: ParamsMap) -> InitialData {
     let (selection, mut initial) = (HistorySelection::from_query(&query), InitialData::default());
     match selection {
-        HistorySelection::TimelineOnly => {}
+        HistorySelection::TimelineOnly => {
+            initial.text = Some((ComparisonSide::Live, backend::call(ReadProposal { proposal, side: ComparisonSide::Live }).await));
+        }
         HistorySelection::Version(side) => initial.text = Some((side, backend::call(ReadProposal { proposal, side }).await)),
         HistorySelection::Diff(from, to, view) => initial.comparison = Some(InitialComparison::fetch(proposal, (from, to, view)).await),
     }
@@ -47,41 +49,41 @@ pub(super) async fn load_initial_data(proposal: ProposalId, query: ParamsMap) ->
     for side in selection.points() {
         points.push((side, backend::call(GetTimelinePoint { proposal, text: side }).await));
     }
-    initial.beside = serde_json::to_string(&HistoryTabData { timeline, points }).ok();
+    initial.beside = serde_json::to_string(&HistoryData { timeline, points }).ok();
     initial
 }
 
 /// Parses the initial data that came with the page.
-fn initial_tab_data(ctx: &ProposalPageContext) -> Option<HistoryTabData> {
-    serde_json::from_slice(ctx.initial_tab_json()?.as_bytes()).ok()
+fn initial_history(ctx: &ProposalPageContext) -> Option<HistoryData> {
+    serde_json::from_slice(ctx.initial_json()?.as_bytes()).ok()
 }
 
 /// Returns the newest page of the timeline.
 async fn load_timeline(ctx: &ProposalPageContext) -> Result<Page<TimelineEntry>> {
-    match initial_tab_data(ctx) {
-        Some(tab_data) => tab_data.timeline,
+    match initial_history(ctx) {
+        Some(data) => data.timeline,
         None => backend::call(GetTimeline { proposal: ctx.margin.proposal, after: None }).await,
     }
 }
 
 /// Returns a version's name, authors and time.
 async fn load_point(ctx: &ProposalPageContext, side: ComparisonSide) -> Result<TimelinePoint> {
-    match initial_tab_data(ctx).and_then(|tab_data| tab_data.points.into_iter().find(|(of, _)| *of == side)) {
+    match initial_history(ctx).and_then(|data| data.points.into_iter().find(|(of, _)| *of == side)) {
         Some((_, point)) => point,
         None => backend::call(GetTimelinePoint { proposal: ctx.margin.proposal, text: side }).await,
     }
 }
 
 #[component]
-pub(super) fn HistoryTab() -> impl IntoView {
+pub(super) fn HistoryView() -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
     let query = use_query_map();
     let selection = Memo::new(move |_| query.with(HistorySelection::from_query));
     let has_selection = Memo::new(move |_| selection.get() != HistorySelection::TimelineOnly);
     view! {
-        <div class="desk two review-desk history-desk" class:whole=move || !has_selection.get()>
-            <Show when=move || has_selection.get()><div class="desk-text"><HistoryContent selection/></div></Show>
-            <div class="desk-facts">
+        <div class="history-desk" class:chosen=move || has_selection.get()>
+            <div class="desk-text"><HistoryContent selection/></div>
+            <div class="history-rail">
                 <Suspense fallback=Skeleton>
                     {move || Suspend::new(async move {
                         match load_timeline(&ctx).await {

@@ -1,4 +1,4 @@
-//! A comparison in the page's initial data. It is nested JSON, so that only the tabs that show it include its deserialiser.
+//! A comparison in the page's initial data. It is nested JSON, so that only the views that show it include its deserialiser.
 
 use api::proposals::CompareSides;
 use model::diff::{Comparison, DiffMode};
@@ -24,6 +24,11 @@ pub(super) enum InitialComparison {
 impl InitialComparison {
     pub async fn fetch(proposal: ProposalId, (from, to, view): ComparisonRequest) -> Self {
         Self::Fetched(Box::new(((from, to, view), backend::call(CompareSides { proposal, from, to, view }).await)))
+    }
+
+    /// Returns the length of its HTML, if it was fetched here without an error.
+    pub fn html_length(&self) -> Option<usize> {
+        if let Self::Fetched(fetched) = self { fetched.1.as_ref().ok().map(|comparison| comparison.html.len()) } else { None }
     }
 
     /// Returns the comparison if it matches the request.

@@ -1,29 +1,39 @@
-//! The initial data of the tab that the page opens with. Other tabs and texts are fetched when they are opened.
+//! The initial data of the view that the page opens with. Other views and texts are fetched when they are opened.
 //!
-//! It is loaded with the page, not by resources in the tabs. The server renders a suspended view several times, creating its nested
+//! It is loaded with the page, not by resources in the views. The server renders a suspended view several times, creating its nested
 //! resources each time, so the browser would look up their values under the wrong ids.
 
-use api::proposals::ReadProposal;
+use api::proposals::{GetOutline, ReadProposal};
+use api::reviews::GetReviewBoard;
 use leptos_router::params::ParamsMap;
 use model::diff::DiffMode;
 use model::error::Result;
-use model::proposal::{ProposalPage, RenderedText};
+use model::ids::ProposalId;
+use model::outline::OutlineEntry;
+use model::proposal::RenderedText;
+use model::review::ReviewBoard;
 use model::revision::ComparisonSide;
 use serde::{Deserialize, Serialize, Serializer};
 
 use super::initial_comparison::InitialComparison;
 use super::lazy;
+use super::view::{PageView, Reading};
 use crate::backend;
 
-/// The initial data of at most one tab.
+/// From this many bytes of HTML on, the outline is fetched later, so that the text does not wait for it.
+const LONG_HTML: usize = 300_000;
+
+/// The initial data of at most one view.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(super) struct InitialData {
-    /// For Read and History: a rendered text.
     #[serde(serialize_with = "beside_its_html")]
     pub text: Option<(ComparisonSide, Result<RenderedText>)>,
-    /// For Review and History: a comparison.
     pub comparison: Option<InitialComparison>,
-    /// For Review, Architecture and History: the tab's other data, as JSON.
+    /// Whether the text or comparison to read has loaded.
+    pub has_text: bool,
+    pub outline: Option<Vec<OutlineEntry>>,
+    pub board: Option<ReviewBoard>,
+    /// The other data of the architecture or the history, as JSON.
     pub beside: Option<String>,
 }
 
@@ -36,22 +46,34 @@ fn beside_its_html<S: Serializer>(
 }
 
 impl InitialData {
-    /// Loads the data that the URL shows.
-    pub async fn load(tab: &str, query: &ParamsMap, page: &ProposalPage) -> Self {
-        let loading = match tab {
-            "read" | "" => {
-                let side = text_side_param(query);
-                return Self { text: Some((side, backend::call(ReadProposal { proposal: page.id, side }).await)), ..Self::default() };
-            }
-            "review" => lazy::review_initial_data(page.id, query.clone(), page.newest_revision(), page.last_reviewed).await,
-            "architecture" => lazy::architecture_initial_data(page.id, query.clone()).await,
-            "history" => lazy::history_initial_data(page.id, query.clone()).await,
-            _ => return Self::default(),
+    pub async fn load(view: PageView, query: ParamsMap, proposal: ProposalId) -> Self {
+        let loading = match view {
+            PageView::Read(reading) => lazy::reading_initial_data(proposal, reading).await,
+            PageView::Architecture => lazy::architecture_initial_data(proposal, query).await,
+            PageView::History => lazy::history_initial_data(proposal, query).await,
+            PageView::Edit | PageView::Unknown => return Self::default(),
         };
-        // A chunk that fails to load is reported when the tab is shown.
+        // A chunk that fails to load is reported when the view is shown.
         let Ok(loading) = loading else { return Self::default() };
         loading.await
     }
+}
+
+/// Loads a rendered text with what stands around it. The browser fetches what fails here.
+pub(super) async fn load_reading(proposal: ProposalId, Reading { from, to, view }: Reading) -> InitialData {
+    let mut initial = InitialData::default();
+    let length = if let Some(from) = from {
+        initial.comparison.insert(InitialComparison::fetch(proposal, (from, to, view)).await).html_length()
+    } else {
+        let (_, text) = initial.text.insert((to, backend::call(ReadProposal { proposal, side: to }).await));
+        text.as_ref().ok().map(|text| text.html.len())
+    };
+    initial.has_text = length.is_some();
+    if length.is_some_and(|length| length < LONG_HTML) {
+        initial.outline = backend::call(GetOutline { proposal, from, to }).await.ok();
+    }
+    initial.board = backend::call(GetReviewBoard { proposal }).await.ok();
+    initial
 }
 
 /// Returns the diff view: source for `?view=source`, otherwise rendered.
@@ -59,7 +81,7 @@ pub(super) fn diff_view_param(query: &ParamsMap) -> DiffMode {
     if query.get("view").as_deref() == Some("source") { DiffMode::Source } else { DiffMode::Rendered }
 }
 
-/// Returns the text that the Read tab shows: `?text=` with `live`, `accepted` or a revision number.
+/// Returns the text that an address names: `?text=` with `live`, `accepted` or a revision number.
 pub(super) fn text_side_param(query: &ParamsMap) -> ComparisonSide {
     query.get("text").and_then(|word| word.parse().ok()).unwrap_or(ComparisonSide::Live)
 }

@@ -1,4 +1,4 @@
-//! The lazily loaded parts of the proposal page: all tabs but Write, the header's dialogs, the notices and the recovery panel.
+//! The lazily loaded parts of the proposal page: all but the bar and the editor.
 
 #![expect(clippy::unnecessary_wraps, reason = "the error is a chunk that fails to load")]
 
@@ -10,44 +10,46 @@ use leptos::wasm_split::wasm_split;
 use leptos_router::params::ParamsMap;
 use model::ids::ProposalId;
 
-use super::architecture::ArchitectureTab;
+use super::architecture::ArchitectureView;
 use super::author_notice::AuthorNotice;
 use super::close_dialog::CloseDialog;
-use super::history::HistoryTab;
-use super::initial_data::InitialData;
+use super::history::HistoryView;
+use super::initial_data::{InitialData, load_reading};
 use super::merge_dialog::MergeDialog;
-use super::read::ReadTab;
+use super::rail::Rail;
+use super::read::ReadView;
 use super::recovery::RecoveryPanel;
-use super::review::ReviewTab;
 use super::send_dialog::SendDialog;
-use super::{architecture, history, review};
+use super::side::Side;
+use super::view::Reading;
+use super::{architecture, history};
 use crate::components::Loaded;
 
 type InitialDataFuture = Pin<Box<dyn Future<Output = InitialData> + Send>>;
 
-#[wasm_split(read, wasm_split_path = leptos::wasm_split, preload(preload_read), fallible)]
-pub fn read() -> Loaded<AnyView> {
-    Ok(view! { <ReadTab/> }.into_any())
-}
-
 #[wasm_split(review, wasm_split_path = leptos::wasm_split, preload(preload_review), fallible)]
-pub fn review() -> Loaded<AnyView> {
-    Ok(view! { <ReviewTab/> }.into_any())
+pub fn read() -> Loaded<AnyView> {
+    Ok(view! { <ReadView/> }.into_any())
 }
 
 #[wasm_split(review, wasm_split_path = leptos::wasm_split, fallible)]
-pub(super) fn review_initial_data(
-    proposal: ProposalId,
-    query: ParamsMap,
-    newest: Option<i32>,
-    last_reviewed: Option<i32>,
-) -> Loaded<InitialDataFuture> {
-    Ok(Box::pin(review::load_initial_data(proposal, query, newest, last_reviewed)))
+pub(super) fn reading_initial_data(proposal: ProposalId, reading: Reading) -> Loaded<InitialDataFuture> {
+    Ok(Box::pin(load_reading(proposal, reading)))
+}
+
+#[wasm_split(review, wasm_split_path = leptos::wasm_split, fallible)]
+pub fn side() -> Loaded<AnyView> {
+    Ok(view! { <Side/> }.into_any())
+}
+
+#[wasm_split(review, wasm_split_path = leptos::wasm_split, fallible)]
+pub fn rail() -> Loaded<AnyView> {
+    Ok(view! { <Rail/> }.into_any())
 }
 
 #[wasm_split(architecture, wasm_split_path = leptos::wasm_split, preload(preload_architecture), fallible)]
 pub fn architecture() -> Loaded<AnyView> {
-    Ok(view! { <ArchitectureTab/> }.into_any())
+    Ok(view! { <ArchitectureView/> }.into_any())
 }
 
 #[wasm_split(architecture, wasm_split_path = leptos::wasm_split, fallible)]
@@ -55,9 +57,9 @@ pub(super) fn architecture_initial_data(proposal: ProposalId, query: ParamsMap) 
     Ok(Box::pin(architecture::load_initial_data(proposal, query)))
 }
 
-#[wasm_split(history, wasm_split_path = leptos::wasm_split, preload(preload_history_tab), fallible)]
-pub fn history_tab() -> Loaded<AnyView> {
-    Ok(view! { <HistoryTab/> }.into_any())
+#[wasm_split(history, wasm_split_path = leptos::wasm_split, preload(preload_history_view), fallible)]
+pub fn history_view() -> Loaded<AnyView> {
+    Ok(view! { <HistoryView/> }.into_any())
 }
 
 #[wasm_split(history, wasm_split_path = leptos::wasm_split, fallible)]
@@ -65,7 +67,7 @@ pub(super) fn history_initial_data(proposal: ProposalId, query: ParamsMap) -> Lo
     Ok(Box::pin(history::load_initial_data(proposal, query)))
 }
 
-#[wasm_split(review, wasm_split_path = leptos::wasm_split, preload(preload_dialogs), fallible)]
+#[wasm_split(review, wasm_split_path = leptos::wasm_split, fallible)]
 pub fn dialogs() -> Loaded<AnyView> {
     Ok(view! { <SendDialog/> <MergeDialog/> <CloseDialog/> }.into_any())
 }
@@ -75,7 +77,7 @@ pub fn author_notice() -> Loaded<AnyView> {
     Ok(view! { <AuthorNotice/> }.into_any())
 }
 
-#[wasm_split(review, wasm_split_path = leptos::wasm_split, preload(preload_kept), fallible)]
+#[wasm_split(review, wasm_split_path = leptos::wasm_split, fallible)]
 pub fn recovery_panel() -> Loaded<AnyView> {
     Ok(view! { <RecoveryPanel/> }.into_any())
 }

@@ -1,8 +1,6 @@
-//! The Write tab's mode: reading, writing or suggesting.
+//! The editor's mode: reading, writing or suggesting.
 
 use leptos::prelude::*;
-use leptos_router::NavigateOptions;
-use leptos_router::hooks::use_navigate;
 use leptos_router::params::ParamsMap;
 use model::proposal::ProposalPage;
 
@@ -62,43 +60,6 @@ pub(super) fn would_lose_approval(page: &ProposalPage) -> bool {
 /// Returns whether the user may edit the text and, if they are a reviewer, has accepted becoming an author.
 pub(super) fn can_edit_text(page: &ProposalPage, agreed: bool) -> bool {
     page.can_write() && (agreed || !would_lose_approval(page))
-}
-
-/// Returns a callback that switches to suggesting (true) or writing (false).
-pub(super) fn use_set_suggesting() -> Callback<bool> {
-    let (ctx, navigate) = (expect_context::<ProposalPageContext>(), use_navigate());
-    Callback::new(move |suggesting| {
-        ctx.suggesting.set(Some(suggesting));
-        navigate(&untrack(|| ctx.write_url()), NavigateOptions { replace: true, scroll: false, ..NavigateOptions::default() });
-    })
-}
-
-/// The mode buttons, if there is a choice, and a note while suggesting.
-#[component]
-pub(super) fn ModeSwitch(mode: Memo<EditorMode>) -> impl IntoView {
-    let (ctx, choose) = (expect_context::<ProposalPageContext>(), use_set_suggesting());
-    let choice = move || ctx.page.with(|page| page.can_write() && page.can_suggest());
-    let button = move |name: &'static str, suggesting: bool| {
-        view! {
-            <button
-                type="button"
-                class="chip"
-                aria-pressed=move || ((mode.get() == EditorMode::Suggesting) == suggesting).to_string()
-                on:click=move |_| choose.run(suggesting)
-            >
-                {name}
-            </button>
-        }
-    };
-    view! {
-        <Show when=choice>
-            <div class="chips" role="group" aria-label="Editing mode">{button("Writing", false)} {button("Suggesting", true)}</div>
-        </Show>
-        <Show when=move || mode.get() == EditorMode::Suggesting>
-            <span class="muted small">"Your edits become suggestions."</span>
-        </Show>
-    }
-    .into_any()
 }
 
 #[cfg(test)]

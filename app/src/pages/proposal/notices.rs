@@ -1,15 +1,53 @@
-//! The notices at the top of a proposal.
+//! The notices above a proposal's text.
 
 use leptos::prelude::*;
 use model::proposal::{ProposalPage, ProposalState};
 
+use super::conflict_notice::ConflictNotice;
 use super::context::ProposalPageContext;
+use super::view::Reading;
 use crate::components::{Notice, Tone};
 use crate::pages::links;
 
-/// Explains why the text is read-only, and links to the result of a merge.
 #[component]
 pub(super) fn Notices() -> impl IntoView {
+    let ctx = expect_context::<ProposalPageContext>();
+    let why = Memo::new(move |_| ctx.page.with(|page| page.why.clone()));
+    view! {
+        <div class="notices">
+            <NewerRevisionNotice/>
+            <StateNotices/>
+            <Show when=move || ctx.margin.conflicts.get() != 0><ConflictNotice/></Show>
+            <Show when=move || !why.with(String::is_empty)>
+                <section class="request-note" aria-label="Why"><div><p class="small"><strong>"Why"</strong></p><p class="why">{why}</p></div></section>
+            </Show>
+        </div>
+    }
+    .into_any()
+}
+
+/// Announces that there is a newer revision than the one shown. It floats, so that it is seen from anywhere in the text.
+#[component]
+fn NewerRevisionNotice() -> impl IntoView {
+    let ctx = expect_context::<ProposalPageContext>();
+    let newer = Memo::new(move |_| {
+        let (shown, newest) = (ctx.view.get().reading()?.revision()?, ctx.newest_revision());
+        (newest > shown).then(|| (shown, newest, ctx.url(&ctx.page.with(Reading::for_review).path())))
+    });
+    let notice = move |(shown, newest, link): (i32, i32, String)| {
+        view! {
+            <Notice tone=Tone::Accent>
+                "You are looking at revision " {shown} ". "
+                <a href=link data-noscroll="" on:click=move |_| ctx.arrange_rail()>"Go to revision " {newest}</a>
+            </Notice>
+        }
+    };
+    view! { <div class="newer-revision" role="status">{move || newer.get().map(notice)}</div> }.into_any()
+}
+
+/// Explains why the text is read-only, and links to the result of a merge.
+#[component]
+fn StateNotices() -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
     move || {
         ctx.page.with(|page| {
@@ -23,7 +61,7 @@ pub(super) fn Notices() -> impl IntoView {
                 }
             });
             let sentences = status_messages(page).into_iter().map(|sentence| view! { <Notice>{sentence}</Notice> });
-            view! { <div class="notices">{merged} {sentences.collect_view()}</div> }
+            view! { {merged} {sentences.collect_view()} }
         })
     }
 }

@@ -1,59 +1,101 @@
-//! The Read tab: the rendered text with its outline and threads, readable without scripts.
+//! A rendered text or comparison, readable without scripts.
 
+use api::proposals::ReadProposal;
+use leptos::html::Div;
 use leptos::prelude::*;
-use leptos_router::hooks::use_query_map;
+use model::diff::Comparison;
+use model::error::Result;
+use model::proposal::{ProposalPage, RenderedText};
 use model::revision::ComparisonSide;
-use model::suggestion::SuggestionState;
-use model::thread::Thread;
 
 use super::context::ProposalPageContext;
-use super::initial_data::text_side_param;
-use super::reading::ReadingView;
-use crate::components::AsyncView;
+use super::reading::{RenderedBody, refetch_with_threads};
+use super::view::Reading;
+use crate::components::{AsyncView, DiffBody, MountPoint, Notice, Refetchable, ShownTexts, TextEvent, ThreadedText};
+use crate::{backend, editor};
 
 #[component]
-pub(super) fn ReadTab() -> impl IntoView {
+pub(super) fn ReadView() -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
-    let query = use_query_map();
-    let side = Memo::new(move |_| query.with(text_side_param));
+    let reading = Memo::new(move |before: Option<&Reading>| {
+        ctx.view.get().reading().or(before.copied()).unwrap_or(Reading::plain(ComparisonSide::Live))
+    });
     let show = move || {
-        let side = side.get();
-        async move { ctx.load_text(side).await.map(|rendered| view! { <ReadingView side rendered/> }.into_any()) }
+        let reading = reading.get();
+        async move { load(&ctx, reading).await }
+    };
+    view! { <AsyncView show/> }.into_any()
+}
+
+async fn load(ctx: &ProposalPageContext, reading: Reading) -> Result<AnyView> {
+    let Reading { from, to, view } = reading;
+    ctx.margin.position.carry_to(to).await;
+    let (seq, changes, body) = if let Some(from) = from {
+        let comparison = ctx.load_comparison(from, to, view).await?;
+        (comparison.seq, comparison.places, view! { <ComparedText comparison reading/> }.into_any())
+    } else {
+        let text = ctx.load_text(to).await?;
+        (text.seq, 0, view! { <PlainText text to/> }.into_any())
+    };
+    Ok(view! { <TextFrame reading changes is_commentable=seq.is_some()>{body}</TextFrame> }.into_any())
+}
+
+/// Tells the page what is on the screen, and the selection's toolbar what to offer. It stays in the page while the next text loads,
+/// so its attributes read only the page's signals.
+#[component]
+fn TextFrame(reading: Reading, changes: u32, is_commentable: bool, children: Children) -> impl IntoView {
+    let ctx = expect_context::<ProposalPageContext>();
+    let (page, may_discuss) = (ctx.page, ctx.margin.may_discuss);
+    Effect::new(move || {
+        ctx.on_screen.set(Some(reading));
+        ctx.margin.changes.set(changes);
+        ctx.margin.uncovered.set(Vec::new());
+    });
+    let note = match reading.to {
+        _ if is_commentable => None,
+        ComparisonSide::Suggested => Some("This preview includes all open suggestions that still apply. To comment, go to the live text."),
+        _ => Some("This version is read-only. To comment, go to the live text."),
     };
     view! {
-        <TextSwitcher side/>
-        <AsyncView show/>
+        {note.map(|words| view! { <Notice>{words}</Notice> })}
+        <article
+            class="desk-text"
+            aria-label="Text"
+            data-may-comment=move || is_commentable && may_discuss.get()
+            data-may-suggest=move || is_commentable && page.with(ProposalPage::can_suggest)
+        >
+            {children()}
+        </article>
     }
     .into_any()
 }
 
-/// Links that select which text to show.
+/// The live text follows its threads.
 #[component]
-fn TextSwitcher(side: Memo<ComparisonSide>) -> impl IntoView {
-    let ctx = expect_context::<ProposalPageContext>();
-    let chip = move |each: ComparisonSide, name: String| {
-        let link = format!("{}?text={each}", ctx.tab_url("read"));
-        view! { <a class="chip" href=link aria-current=move || (side.get() == each).then_some("true")>{name}</a> }
-    };
-    let suggestions = Memo::new(move |_| {
-        let open = |thread: &Thread| thread.suggestion.as_ref().is_some_and(|suggestion| suggestion.state == SuggestionState::Open);
-        ctx.margin.threads.with(|all| all.iter().any(open)) || side.get() == ComparisonSide::Suggested
-    });
-    let live = if ctx.page.with_untracked(|page| page.state.is_open()) { "Live text" } else { "Final text" };
-    let revisions = move || ctx.page.with(|page| page.revisions.iter().map(|revision| revision.number).collect::<Vec<_>>());
-    // Hidden if there is only one text.
-    let choice = move || suggestions.get() || ctx.page.with(|page| page.base > 0 || !page.revisions.is_empty());
-    view! {
-        <nav class="desk-bar chips" aria-label="Text to show">
-            <Show when=choice>{chip(ComparisonSide::Live, live.into())}</Show>
-            <Show when=move || suggestions.get()>
-                {chip(ComparisonSide::Suggested, "With suggestions".into())}
-                <a class="chip" href=format!("{}?from=live&to=suggested", ctx.tab_url("review"))>"Both"</a>
-            </Show>
-            {move || revisions().into_iter().map(|number| chip(ComparisonSide::Revision(number), format!("Revision {number}"))).collect_view()}
-            <Show when=move || ctx.page.with(|page| page.base > 0)>{chip(ComparisonSide::Accepted, "Accepted text".into())}</Show>
-            <crate::components::ThreadsButton/>
-        </nav>
+fn PlainText(text: RenderedText, to: ComparisonSide) -> impl IntoView {
+    let margin = expect_context::<ProposalPageContext>().margin;
+    let proposal = margin.proposal;
+    let text = Refetchable::new(text, move || backend::call(ReadProposal { proposal, side: to }));
+    if matches!(to, ComparisonSide::Live | ComparisonSide::Suggested) {
+        refetch_with_threads(text);
     }
-    .into_any()
+    view! { <RenderedBody text mount_point=MountPoint::beside(&margin, ThreadedText { from: None, to })/> }.into_any()
+}
+
+/// New text can be commented on if it is the live text or a revision, and deleted text if the old side has a number.
+#[component]
+fn ComparedText(comparison: Comparison, reading: Reading) -> impl IntoView {
+    let margin = expect_context::<ProposalPageContext>().margin;
+    let Reading { from, to, view } = reading;
+    let (mount_point, body) = (MountPoint::beside(&margin, ThreadedText { from, to }), NodeRef::<Div>::new());
+    let within = ShownTexts { seq: comparison.seq, old: comparison.old };
+    Effect::new(move |_| {
+        let Some(body) = body.get() else { return };
+        let handle_event = move |event: TextEvent| drop(event.apply_to_margin(&margin, within));
+        // Waits until the text is in the page.
+        request_animation_frame(move || {
+            mount_point.mount(|on_event| editor::mount_reader(&body, r#"{"compared":true}"#, on_event), handle_event);
+        });
+    });
+    view! { <DiffBody comparison view body/> }.into_any()
 }

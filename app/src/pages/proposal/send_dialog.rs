@@ -4,17 +4,18 @@ mod reading_lists;
 mod warnings;
 
 use api::proposals::{GetOutline, SendForReview};
-use api::reviews::GetReviewBoard;
 use leptos::prelude::*;
 use model::outline::OutlineEntry;
 use model::request::{Candidate, ReadingList};
 use model::review::ReviewBoard;
 use model::revision::ComparisonSide;
+use model::sentence::say_stored_date;
 
 use self::reading_lists::ReadingLists;
 use self::warnings::SendWarnings;
 use super::context::ProposalPageContext;
 use super::dialogs::Dialogs;
+use super::landing::send_label;
 use super::reviewer_picker::ReviewerPicker;
 use crate::backend;
 use crate::components::{CallError, DateInput, Dialog, FieldDraft, Refetchable, SubmitButton, Toasts, submit_on_enter};
@@ -65,7 +66,9 @@ pub(super) fn SendDialog() -> impl IntoView {
     });
     // Pending changes would be missing from the revision. `try_get`, because this runs once more after the page is disposed.
     let waiting = Memo::new(move |_| ctx.save_state.try_get().flatten().is_some_and(|saving| saving.pending > 0));
-    let (board, outline) = load_while_open(&ctx, open, waiting);
+    let (board, outline) = (ctx.board, load_while_open(&ctx, open, waiting));
+    let label = Signal::derive(move || ctx.with_visit(send_label));
+    let has_reviewers = Memo::new(move |_| board.with(|board| board.iter().flat_map(|board| &board.reviewers).any(|one| one.asked)));
     let submit = move |event: leptos::ev::SubmitEvent| {
         event.prevent_default();
         if !waiting.get_untracked() && !send.pending().get_untracked() {
@@ -73,10 +76,12 @@ pub(super) fn SendDialog() -> impl IntoView {
         }
     };
     view! {
-        <Dialog open title="Send for review">
+        <Dialog open title=label>
             <form class="stack" on:submit=submit>
                 <NoteField note/>
-                <ReviewerPicker chosen open/>
+                <Show when=move || has_reviewers.get() fallback=move || view! { <ReviewerPicker chosen open/> }>
+                    <details class="fold"><summary>"Add a reviewer"</summary><ReviewerPicker chosen open/></details>
+                </Show>
                 <ReadingLists chosen lists board outline/>
                 <RequestOptions request board/>
                 <SendWarnings outline/>
@@ -85,7 +90,7 @@ pub(super) fn SendDialog() -> impl IntoView {
                 </Show>
                 <CallError of=send.value()/>
                 <div class="actions">
-                    <SubmitButton pending=send.pending() blocked=waiting>"Send for review"</SubmitButton>
+                    <SubmitButton pending=send.pending() blocked=waiting>{label}</SubmitButton>
                 </div>
             </form>
         </Dialog>
@@ -94,24 +99,20 @@ pub(super) fn SendDialog() -> impl IntoView {
 }
 
 /// Fetches the reviewers and the live text's outline when the dialog opens, and again once the last changes are saved.
-fn load_while_open(
-    ctx: &ProposalPageContext,
-    open: RwSignal<bool>,
-    waiting: Memo<bool>,
-) -> (Refetchable<Option<ReviewBoard>>, Refetchable<Vec<OutlineEntry>>) {
-    let (page, proposal) = (ctx.page, ctx.margin.proposal);
-    let board = Refetchable::new(None, move || async move { backend::call(GetReviewBoard { proposal }).await.map(Some) });
+fn load_while_open(ctx: &ProposalPageContext, open: RwSignal<bool>, waiting: Memo<bool>) -> Refetchable<Vec<OutlineEntry>> {
+    let (page, board, proposal) = (ctx.page, ctx.board, ctx.margin.proposal);
     let outline = Refetchable::new(Vec::new(), move || {
         let from = page.with_untracked(|page| page.newest_revision().map(ComparisonSide::Revision));
         backend::call(GetOutline { proposal, from, to: ComparisonSide::Live })
     });
     Effect::new(move || {
         if open.get() && !waiting.get() {
+            page.refetch();
             board.refetch();
             outline.refetch();
         }
     });
-    (board, outline)
+    outline
 }
 
 #[component]
@@ -119,15 +120,13 @@ fn NoteField(note: FieldDraft) -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
     let question =
         move || if ctx.newest_revision() > 0 { "What changed, and what do you want to know?" } else { "What do you want to know?" };
-    let hint = move || match ctx.newest_revision() {
-        0 => "Reviewers see this above revision 1, a frozen copy of the text. You can keep writing.".to_owned(),
-        newest => format!("Reviewers see this above revision {}, or above revision {newest} if the text is unchanged.", newest + 1),
-    };
     view! {
         <label class="field">
             <span class="label">{question}</span>
             <textarea class="input request-field" prop:value=note.text on:input=move |event| note.on_input(event) on:keydown=submit_on_enter></textarea>
-            <span class="hint">{hint}</span>
+            <Show when=move || ctx.newest_revision() == 0>
+                <span class="hint">"Reviewers see this above revision 1, a frozen copy of the text. You can keep writing."</span>
+            </Show>
         </label>
     }
     .into_any()
@@ -138,9 +137,15 @@ fn NoteField(note: FieldDraft) -> impl IntoView {
 fn RequestOptions(request: Request, board: Refetchable<Option<ReviewBoard>>) -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
     let Request { due, editorial, .. } = request;
-    let hint = move || match board.get().and_then(|board| board.due) {
-        Some(due) => format!("Without a new date, the reviews stay due {}.", due.words),
-        None => "Reviewers are reminded the day before and when it is overdue.".to_owned(),
+    let summary = move || {
+        let (chosen, board) = (due.get(), board.get());
+        let named = board.as_ref().and_then(|board| board.next_days.iter().find(|day| day.date == chosen)).map(|day| day.words.clone());
+        let words = if chosen.is_empty() {
+            board.and_then(|board| board.due).map(|due| due.words)
+        } else {
+            named.or_else(|| Some(say_stored_date(&chosen)))
+        };
+        words.map_or_else(|| "No due date".to_owned(), |words| format!("Due {words}"))
     };
     let days = move || {
         let days = board.get().map(|board| board.next_days).unwrap_or_default().into_iter();
@@ -152,22 +157,21 @@ fn RequestOptions(request: Request, board: Refetchable<Option<ReviewBoard>>) -> 
         .collect_view()
     };
     view! {
-        <div class="stack tight">
-            <label class="field">
-                <span class="label">"Due date " <span class="muted">"(optional)"</span></span>
-                <DateInput name="due" day=due/>
-                <span class="hint">{hint}</span>
-            </label>
-            <div class="chips days" role="group" aria-label="Next working days">{days}</div>
-        </div>
+        <details class="fold">
+            <summary>{summary}</summary>
+            <div class="stack tight">
+                <div class="chips days" role="group" aria-label="Next working days">{days}</div>
+                <label class="field">
+                    <span class="label">"Due date"</span>
+                    <DateInput name="due" day=due/>
+                    <span class="hint">"Reviewers are reminded the day before and when it is overdue."</span>
+                </label>
+            </div>
+        </details>
         <Show when=move || { ctx.newest_revision() > 0 }>
-            <label class="choice">
+            <label class="choice small muted" title="Reviewers who approved the last revision can carry their approval forward.">
                 <input type="checkbox" prop:checked=editorial on:change=move |event| editorial.set(event_target_checked(&event))/>
-                <span>
-                    <strong>"Only wording changed"</strong>
-                    " "
-                    <span class="muted">"Reviewers who approved the last revision can carry their approval forward."</span>
-                </span>
+                "Only wording changed"
             </label>
         </Show>
     }

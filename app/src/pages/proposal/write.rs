@@ -1,26 +1,26 @@
-//! The Write tab: the collaborative editor with its threads.
+//! The live text in the collaborative editor.
 
 use leptos::html::Div;
 use leptos::prelude::*;
+use leptos::task::spawn_local;
+use model::proposal::ProposalPage;
+use model::revision::ComparisonSide;
 
 use super::context::ProposalPageContext;
 use super::lazy;
-use super::mode::{EditorMode, ModeSwitch, would_lose_approval};
+use super::mode::{EditorMode, would_lose_approval};
 use super::options::editor_options;
 use super::unsaved::UnsavedChanges;
-use crate::components::{
-    LazyView, MountPoint, SaveState, SaveStatus, ShownTexts, StatusLine, TextEvent, ThreadMargin, ThreadedText, ThreadsButton, Toasts,
-};
+use crate::components::{LazyView, MountPoint, SaveState, SaveStatus, ShownTexts, TextEvent, ThreadedText, Toasts};
 use crate::editor;
 
 #[component]
-pub(super) fn WriteTab() -> impl IntoView {
+pub(super) fn WriteView() -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
-    let (mount_point, container, presence) = (MountPoint::new(), NodeRef::<Div>::new(), NodeRef::<Div>::new());
+    let (mount_point, container) = (MountPoint::beside(&ctx.margin, ThreadedText::LIVE), NodeRef::<Div>::new());
     let mode = Memo::new(move |_| EditorMode::current(&ctx));
     let warned =
         Memo::new(move |_| mode.get() == EditorMode::Reading && ctx.page.with(|page| page.can_write() && would_lose_approval(page)));
-    let source = RwSignal::new(false);
     let remount = Trigger::new();
     let opening = untrack(|| editor_options(&ctx));
     Effect::new(move |_| {
@@ -31,48 +31,33 @@ pub(super) fn WriteTab() -> impl IntoView {
         }
     });
     Effect::new(move |_| {
-        if let Some(presence) = presence.get() {
+        if let Some(presence) = ctx.presence.get() {
             mount_point.with_mounted(|editor| editor.show_people(&presence));
         }
     });
     Effect::new(move |_| mount_point.with_mounted(|editor| editor.set_mode(mode.get().as_str())));
-    Effect::new(move |_| mount_point.with_mounted(|editor| editor.set_source(source.get())));
-    mount_point.sync_threads(ctx.margin, ThreadedText::LIVE);
-    let (may_comment, may_suggest) = ctx.selection_actions(true);
-    on_cleanup(move || clear_editor_state(&ctx));
+    Effect::new(move |_| mount_point.with_mounted(|editor| editor.set_source(ctx.shows_source.get())));
+    Effect::new(move || {
+        ctx.margin.changes.set(0);
+        ctx.margin.uncovered.set(Vec::new());
+        spawn_local(ctx.margin.position.carry_to(ComparisonSide::Live));
+    });
+    on_cleanup(move || _ = ctx.save_state.try_set(None));
     view! {
         <Show when=move || warned.get()><LazyView view=lazy::author_notice/></Show>
         <UnsavedChanges mount_point remount/>
-        // Sticky, so that the save status and presence stay visible while writing.
-        <div class="desk-bar staying">
-            <ModeSwitch mode/>
-            <div class="desk-state">
-                <NoOfflineCopyNotice/>
-                // The editor renders presence into this element.
-                <div class="presence" node_ref=presence></div>
-                <Show when=move || ctx.save_state.with(Option::is_some)>
-                    <StatusLine saving=ctx.save_state.into()/>
-                </Show>
-            </div>
-            <button
-                type="button"
-                class="chip"
-                aria-pressed=move || source.get().to_string()
-                on:click=move |_| source.update(|source| *source = !*source)
-            >
-                "Source"
-            </button>
-            <ThreadsButton/>
-        </div>
-        <div class="desk writing">
-            <article class="desk-text" aria-label="Text" node_ref=ctx.margin.text data-may-comment=may_comment data-may-suggest=may_suggest>
-                // Owned by the editor, so nothing here re-renders it. On a server-rendered page the editor mounts before hydration.
-                <div class="editor-place" node_ref=container data-options=opening></div>
-            </article>
-            <ThreadMargin/>
-        </div>
+        <NoOfflineCopyNotice/>
+        <article
+            class="desk-text"
+            aria-label="Text"
+            data-may-comment=ctx.margin.may_discuss
+            data-may-suggest=move || ctx.page.with(ProposalPage::can_suggest)
+        >
+            // Owned by the editor, so nothing here re-renders it. On a server-rendered page the editor mounts before hydration.
+            <div class="editor-place" node_ref=container data-options=opening></div>
+        </article>
         // Raw HTML, because browsers with scripts do not parse `<noscript>` and hydration must not enter it.
-        <noscript inner_html=r#"<p class="notice">Writing needs JavaScript. The Read tab works without it.</p>"#></noscript>
+        <noscript inner_html=r#"<p class="notice">Writing needs JavaScript. Reading works without it.</p>"#></noscript>
     }
     .into_any()
 }
@@ -87,9 +72,9 @@ fn NoOfflineCopyNotice() -> impl IntoView {
     let only_in_page = move || (!offline_copies || restricted()) && ctx.save_state.with(|saving| saving.as_ref().is_some_and(is_waiting));
     view! {
         <Show when=only_in_page>
-            <span class="muted small">
+            <p class="no-copy muted small">
                 {if offline_copies { "Restricted designs have no offline copies." } else { "This team does not allow offline copies." }}
-            </span>
+            </p>
         </Show>
     }
 }
@@ -99,7 +84,7 @@ fn editor_event_handler() -> impl Fn(TextEvent) + 'static {
     let ctx = expect_context::<ProposalPageContext>();
     let toasts = use_context::<Toasts>();
     move |event| {
-        let Some(event) = event.apply_to_margin(ctx.margin, ShownTexts::default()) else { return };
+        let Some(event) = event.apply_to_margin(&ctx.margin, ShownTexts::default()) else { return };
         if let Some(saving) = event.save_state() {
             ctx.save_state.set(Some(saving));
         }
@@ -107,10 +92,4 @@ fn editor_event_handler() -> impl Fn(TextEvent) + 'static {
             ctx.on_edit(toasts);
         }
     }
-}
-
-/// Clears the editor's state when the tab is left.
-fn clear_editor_state(ctx: &ProposalPageContext) {
-    ctx.save_state.try_set(None);
-    ctx.margin.clear_text_state();
 }

@@ -16,7 +16,7 @@ pub fn DesignListItem(team: String, line: DesignSummary) -> impl IntoView {
     let tooltip = threads.clone();
     // A design that is only proposed links to its proposal, where the text is.
     let open = match proposal {
-        Some((proposal, _)) if state == DesignState::Proposed && !archived => links::proposal(&team, number, proposal, "read"),
+        Some((proposal, _)) if state == DesignState::Proposed && !archived => links::proposal(&team, number, proposal, ""),
         _ => links::design(&team, number),
     };
     let open = open + snippet.as_deref().map(links::found).unwrap_or_default().as_str();
@@ -37,7 +37,7 @@ pub fn DesignListItem(team: String, line: DesignSummary) -> impl IntoView {
                 <DesignBadge state/>
                 {proposal
                     .map(|(proposal, state)| {
-                        let address = links::proposal(&team, number, proposal, "read");
+                        let address = links::proposal(&team, number, proposal, "");
                         view! { <a class="above" href=address><ProposalBadge state number=proposal/></a> }
                     })}
                 {labels.into_iter().map(label).collect_view()}

@@ -6,23 +6,26 @@ use leptos::prelude::*;
 use model::ids::CommentId;
 use model::thread::{Comment, Thread};
 
+use super::edit_history::EditHistoryDialog;
+use super::line::KindTag;
+use super::passage::ThreadPassage;
+use super::reactions::ReactionList;
 use crate::components::forms::field_draft::on_stored_draft;
-use crate::components::threads::lazy;
 use crate::components::threads::margin::MarginState;
 use crate::components::ui::focus::focus_after_render;
 use crate::components::ui::keys::submit_on_enter;
-use crate::components::{Avatar, Call, CallError, CallForm, FieldDraft, Icon, LazyView, Timestamp, use_hydrated};
+use crate::components::{Avatar, Call, CallError, CallForm, FieldDraft, Icon, Timestamp};
 
 #[component]
 pub(super) fn CommentView(comment: Comment, thread: Memo<Thread>) -> impl IntoView {
-    let margin = expect_context::<MarginState>();
     let editing = RwSignal::new(false);
     let Comment { id, by, at, mine, outcome, .. } = comment.clone();
     let pressed = StoredValue::new(false);
+    let starts = thread.with_untracked(|thread| thread.suggestion.is_none() && thread.comments.first().is_some_and(|first| first.id == id));
     if mine {
         on_stored_draft(draft_key(id), Box::new(move |_| _ = editing.try_set(true)));
     }
-    let edit = move |_| {
+    let edit = move |()| {
         pressed.set_value(true);
         editing.set(true);
     };
@@ -37,29 +40,28 @@ pub(super) fn CommentView(comment: Comment, thread: Memo<Thread>) -> impl IntoVi
         <li class="comment" id=format!("comment-{id}") tabindex="-1">
             <div class="comment-head">
                 <Avatar person=by.clone() size="small"/>
-                <strong>{by.name}</strong>
-                {outcome.map(|outcome| view! { <span class="badge outcome" data-outcome=outcome.as_str()>{outcome.label()}</span> })}
-                <span class="muted small">
-                    <a class="comment-link" href=format!("#comment-{id}")>
-                        <span class="aside">"Link to this comment, "</span>
-                        <Timestamp at/>
-                    </a>
-                    <Show when=move || edited.get()>" · " <EditedLink id/></Show>
-                </span>
-                <Show when=move || mine && margin.may_discuss.get() && !editing.get()>
-                    <button type="button" class="button quiet compact comment-edit" on:click=edit>
-                        "Edit"
-                    </button>
+                <strong>{if mine { "You".to_owned() } else { by.name }}</strong>
+                {starts.then_some(move || view! { <KindTag kind=thread.with(|thread| thread.kind)/> })}
+                {outcome.map(|outcome| view! { <span class="badge tag outcome" data-outcome=outcome.as_str()>{outcome.label()}</span> })}
+                <Show when=move || !now.with(|now| now.draft) fallback=|| view! { <span class="comment-when draft">"Draft"</span> }>
+                    <span class="comment-when">
+                        <a class="comment-link" href=format!("#comment-{id}") data-noscroll="">
+                            <span class="aside">"Link to this comment, "</span>
+                            <Timestamp at/>
+                        </a>
+                        <Show when=move || edited.get()>" · " <EditedLink id/></Show>
+                    </span>
                 </Show>
             </div>
             {move || {
                 if editing.get() {
-                    view! { <LazyView view=move || lazy::edit(id, body(), editing, pressed.get_value())/> }.into_any()
+                    view! { <EditForm id body=body() editing pressed=pressed.get_value()/> }.into_any()
                 } else {
                     view! { <div class="prose comment" inner_html=html></div> }.into_any()
                 }
             }}
-            <CommentReactions id now/>
+            <CommentTools id now editing on_edit=Callback::new(edit)/>
+            {starts.then(|| view! { <ThreadPassage thread/> })}
         </li>
     }
     .into_any()
@@ -72,34 +74,43 @@ fn EditedLink(id: CommentId) -> impl IntoView {
     let was_opened = Memo::new(move |before| before == Some(&true) || open.get());
     view! {
         <button type="button" class="comment-link" aria-haspopup="dialog" on:click=move |_| open.set(true)>"edited"</button>
-        <Show when=move || was_opened.get()><LazyView view=move || lazy::edit_history(id, open)/></Show>
+        <Show when=move || was_opened.get()><EditHistoryDialog id open/></Show>
     }
     .into_any()
 }
 
-/// The comment's reactions and the button that adds one.
+/// The comment's reactions, and the buttons that add one and that edit it.
 #[component]
-fn CommentReactions(id: CommentId, now: Memo<Comment>) -> impl IntoView {
+fn CommentTools(id: CommentId, now: Memo<Comment>, editing: RwSignal<bool>, on_edit: Callback<()>) -> impl IntoView {
     let margin = expect_context::<MarginState>();
-    let (ready, choosing) = (use_hydrated(), RwSignal::new(false));
+    let choosing = RwSignal::new(false);
     let summaries = Memo::new(move |_| now.with(|now| now.reactions.clone()));
     // Stays mounted once shown, because the user who removes the last reaction still has the focus here.
     let shown = Memo::new(move |before| before == Some(&true) || choosing.get() || summaries.with(|summaries| !summaries.is_empty()));
+    let edit = now.with_untracked(|now| now.mine).then(|| {
+        view! {
+            <button type="button" class="button quiet square compact comment-edit" aria-label="Edit" title="Edit" on:click=move |_| on_edit.run(())>
+                <Icon name="pencil"/>
+            </button>
+        }
+    });
     view! {
         <div class="signs">
-            <Show when=move || ready.get() && shown.get()><LazyView view=move || lazy::reactions(id, summaries, choosing)/></Show>
-            <Show when=move || ready.get() && margin.may_discuss.get() && !now.with(|now| now.draft)>
+            <Show when=move || shown.get()><ReactionList id summaries choosing/></Show>
+            <div class="comment-tools" hidden=move || !margin.may_discuss.get() || editing.get()>
                 <button
                     type="button"
-                    class="button quiet compact sign-choice"
+                    class="button quiet square compact sign-choice"
                     aria-label="React"
                     title="React"
+                    hidden=move || now.with(|now| now.draft)
                     aria-expanded=move || choosing.get().to_string()
                     on:click=move |_| choosing.update(|choosing| *choosing = !*choosing)
                 >
                     <Icon name="smile-plus"/>
                 </button>
-            </Show>
+                {edit}
+            </div>
         </div>
     }
     .into_any()
@@ -113,13 +124,13 @@ fn draft_key(id: CommentId) -> String {
 /// The form that replaces a comment while it is being edited. It takes the focus if the user `pressed` Edit, but not when it opens with a
 /// stored draft.
 #[component]
-pub fn EditForm(id: CommentId, body: String, editing: RwSignal<bool>, pressed: bool) -> impl IntoView {
+fn EditForm(id: CommentId, body: String, editing: RwSignal<bool>, pressed: bool) -> impl IntoView {
     let margin = expect_context::<MarginState>();
     let edit = Call::<EditComment>::new();
     let is_draft = |comment: &Comment| comment.draft && comment.id == id;
     let draft = margin.threads.with_untracked(|all| all.iter().flat_map(|thread| &thread.comments).any(is_draft));
     let (text_input, typed) = (NodeRef::<Textarea>::new(), FieldDraft::new(draft_key(id), body));
-    // A form that was just loaded is not in the document until the next frame.
+    // The form is not in the document until the next frame.
     text_input.on_load(move |text_input| {
         request_animation_frame(move || {
             if pressed {
@@ -155,7 +166,7 @@ pub fn EditForm(id: CommentId, body: String, editing: RwSignal<bool>, pressed: b
             <CallError of=edit.value()/>
             {(!draft).then(|| view! { <p class="muted small">"Earlier versions stay visible under “edited”."</p> })}
             <div class="line">
-                <button class="button primary compact" disabled=move || edit.pending().get()>"Save"</button>
+                <button class="button soft compact" disabled=move || edit.pending().get()>"Save"</button>
                 <button type="button" class="button quiet compact" on:click=move |_| close()>"Cancel"</button>
             </div>
         </CallForm>

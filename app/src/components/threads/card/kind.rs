@@ -4,12 +4,11 @@ use api::threads::SetThreadKind;
 use leptos::prelude::*;
 use model::thread::{Kind, Thread};
 
-use crate::components::threads::lazy;
 use crate::components::threads::margin::MarginState;
-use crate::components::{Call, CallForm, LazyView, submit_on_change};
+use crate::components::{Call, CallForm, submit_on_change};
 
 /// The kinds that a comment can be given. A suggestion is made by suggesting a change.
-pub const COMMENT_KINDS: [Kind; 4] = [Kind::Question, Kind::Blocking, Kind::Nit, Kind::Praise];
+const COMMENT_KINDS: [Kind; 4] = [Kind::Question, Kind::Blocking, Kind::Nit, Kind::Praise];
 
 pub fn kind_name(kind: Kind) -> &'static str {
     match kind {
@@ -22,32 +21,16 @@ pub fn kind_name(kind: Kind) -> &'static str {
 }
 
 /// Returns the badge's classes.
-pub fn kind_class(kind: Kind) -> &'static str {
+pub(super) fn kind_class(kind: Kind) -> &'static str {
     match kind {
         Kind::Blocking => "badge danger",
-        Kind::Question => "badge accent",
-        Kind::Suggestion => "badge warning",
-        Kind::Nit => "badge",
+        Kind::Question | Kind::Suggestion | Kind::Nit => "badge",
         Kind::Praise => "badge success",
     }
 }
 
-/// A badge, or a picker if the user may change the kind.
 #[component]
-pub(super) fn ThreadKind(thread: Memo<Thread>) -> impl IntoView {
-    let margin = expect_context::<MarginState>();
-    let kind = move || thread.with(|thread| thread.kind);
-    let may_change = move || {
-        let may = (thread.with(Thread::is_started_by_caller) && margin.may_discuss.get()) || margin.is_admin.get();
-        may && margin.has_controls.get() && thread.with(|thread| thread.suggestion.is_none())
-    };
-    let badge = move || view! { <span class=move || kind_class(kind())>{move || kind_name(kind())}</span> };
-    view! { <Show when=may_change fallback=badge><LazyView view=move || lazy::kind_picker(thread)/></Show> }.into_any()
-}
-
-/// A `<select>` styled as a badge.
-#[component]
-pub fn KindPicker(thread: Memo<Thread>) -> impl IntoView {
+pub(super) fn KindPicker(thread: Memo<Thread>) -> impl IntoView {
     let margin = expect_context::<MarginState>();
     let change = Call::<SetThreadKind>::new();
     Effect::new(move |_| {
@@ -63,7 +46,7 @@ pub fn KindPicker(thread: Memo<Thread>) -> impl IntoView {
         <CallForm to=change>
             <input type="hidden" name="thread" value=move || thread.with(|thread| thread.id.to_string())/>
             <select
-                class=move || format!("thread-kind {}", kind_class(kind()))
+                class="input thread-kind"
                 name="kind"
                 aria-label="Kind of thread"
                 prop:value=move || kind().as_str()

@@ -6,7 +6,7 @@ use leptos::prelude::*;
 use leptos::web_sys::Element;
 use model::thread::Thread;
 
-use crate::components::forms::field_draft::on_stored_draft;
+use super::actions::key_if_active;
 use crate::components::threads::margin::MarginState;
 use crate::components::ui::focus::focus;
 use crate::components::ui::keys::submit_on_enter;
@@ -33,13 +33,15 @@ impl ReplyBoxState {
 }
 
 #[component]
-pub fn ReplyBox(thread: Memo<Thread>) -> impl IntoView {
+pub(super) fn ReplyBox(
+    thread: Memo<Thread>,
+    /// Whether a stored draft was found.
+    has_reply: RwSignal<bool>,
+) -> impl IntoView {
     let margin = expect_context::<MarginState>();
     let fold = ReplyBoxState { element: NodeRef::new(), open: RwSignal::new(false), restored: StoredValue::new(false) };
-    let drafted = RwSignal::new(false);
-    on_stored_draft(draft_key(thread), Box::new(move |_| _ = drafted.try_set(true)));
     Effect::new(move |_| {
-        if let Some(element) = fold.element.get().filter(|element| drafted.get() && !element.open()) {
+        if let Some(element) = fold.element.get().filter(|element| has_reply.get() && !element.open()) {
             fold.restored.set_value(true);
             element.set_open(true);
         }
@@ -52,7 +54,7 @@ pub fn ReplyBox(thread: Memo<Thread>) -> impl IntoView {
     };
     view! {
         <details class="reply" node_ref=fold.element on:toggle=toggled>
-            <summary>"Reply"</summary>
+            <summary data-key=key_if_active(&margin, thread.with_untracked(|thread| thread.id), "r")>"Reply"</summary>
             <Show when=move || wanted.get()><ReplyForm thread fold/></Show>
         </details>
     }
@@ -60,7 +62,7 @@ pub fn ReplyBox(thread: Memo<Thread>) -> impl IntoView {
 }
 
 /// Returns the draft key for a reply.
-fn draft_key(thread: Memo<Thread>) -> String {
+pub(super) fn draft_key(thread: Memo<Thread>) -> String {
     thread.with_untracked(|thread| format!("reply {}", thread.id))
 }
 
@@ -89,7 +91,7 @@ fn ReplyForm(thread: Memo<Thread>, fold: ReplyBoxState) -> impl IntoView {
         let Some(text_input) = text_input.get().filter(|_| fold.open.get()) else { return };
         let restored = fold.restored.get_value();
         fold.restored.set_value(false);
-        // A form that was just loaded is not in the document until the next frame.
+        // The form is not in the document until the next frame.
         request_animation_frame(move || {
             margin.relayout.notify();
             if !restored {
@@ -114,15 +116,14 @@ fn ReplyForm(thread: Memo<Thread>, fold: ReplyBoxState) -> impl IntoView {
             <CallError of=reply.value()/>
             <CallError of=keep.value()/>
             <div class="line">
-                <button class="button primary compact" disabled=busy>
-                    {move || if margin.in_review.get() { "Reply now" } else { "Reply" }}
+                <button class="button soft compact" disabled=busy>
+                    {move || if margin.is_reviewer.get() { "Reply now" } else { "Reply" }}
                 </button>
-                <Show when=move || margin.in_review.get()>
-                    <button type="button" class="button compact" title="Only you see it until you submit your review" disabled=busy on:click=add>
+                <Show when=move || margin.is_reviewer.get()>
+                    <button type="button" class="button quiet compact" title="Only you see it until you finish your review" disabled=busy on:click=add>
                         "Add to my review"
                     </button>
                 </Show>
-                <span class="muted small">"Ctrl/⌘+Enter to send"</span>
             </div>
         </CallForm>
     }

@@ -5,31 +5,37 @@ use leptos::prelude::*;
 use model::suggestion::{Suggestion, SuggestionState};
 use model::thread::Thread;
 
+use super::actions::{advance, key_if_active};
 use crate::components::threads::margin::MarginState;
-use crate::components::{Call, CallError, CallForm, suggested_edit};
+use crate::components::{Avatar, Call, CallError, CallForm, suggested_edit};
 
-/// The part of the card between its header and its comments.
+/// The part of the card above its comments.
 #[component]
 pub fn SuggestionView(thread: Memo<Thread>) -> impl IntoView {
     let margin = expect_context::<MarginState>();
     let suggestion = Memo::new(move |_| thread.with(|thread| thread.suggestion.clone()));
-    // Repositions the cards below, because this loads after its card and changes as the text is edited.
+    // Repositions the cards below, because this changes as the text is edited.
     Effect::new(move |_| {
         suggestion.track();
         margin.relayout.notify();
     });
     let fits = move || suggestion.with(|suggestion| suggestion.as_ref().is_some_and(Suggestion::still_applies));
     let note = move || suggestion.with(|suggestion| suggestion.as_ref().map(status_suffix));
-    let by = move || suggestion.with(|suggestion| suggestion.as_ref().map(|suggestion| suggestion.by.name.clone()));
+    let by = suggestion.get_untracked().map(|Suggestion { by, mine, .. }| {
+        view! { <Avatar person=by.clone() size="small"/> <strong>{if mine { "You".to_owned() } else { by.name }}</strong> }
+    });
     let edits = move || {
         suggestion.with(|suggestion| suggestion.as_ref().map(|suggestion| suggestion.edits.iter().map(suggested_edit).collect_view()))
     };
     let show = move |_| margin.scroll_target.set(Some(thread.with_untracked(|thread| thread.id)));
     view! {
+        <div class="comment-head">
+            {by} <span class="muted">{note}</span>
+            <Show when=move || thread.with(|thread| thread.draft)><span class="comment-when draft">"Draft"</span></Show>
+        </div>
         <button type="button" class="thread-quote" title="Show in the text" disabled=move || !fits() on:click=show>
             {edits}
         </button>
-        <p class="muted small">{by} {note}</p>
         <SuggestionActions thread suggestion fits=Signal::derive(fits)/>
     }
     .into_any()
@@ -38,7 +44,7 @@ pub fn SuggestionView(thread: Memo<Thread>) -> impl IntoView {
 /// Returns the text that follows the author's name.
 fn status_suffix(suggestion: &Suggestion) -> &'static str {
     match suggestion.state {
-        SuggestionState::Open if suggestion.still_applies() => " suggests this",
+        SuggestionState::Open if suggestion.still_applies() => " suggested this",
         SuggestionState::Open => " suggested this. The text there has changed since.",
         SuggestionState::Accepted => " suggested this; it was accepted",
         SuggestionState::Rejected => " suggested this; it was rejected",
@@ -50,9 +56,14 @@ fn status_suffix(suggestion: &Suggestion) -> &'static str {
 fn SuggestionActions(thread: Memo<Thread>, suggestion: Memo<Option<Suggestion>>, fits: Signal<bool>) -> impl IntoView {
     let margin = expect_context::<MarginState>();
     let (accept, reject, keep) = (Call::<AcceptSuggestion>::new(), Call::<RejectSuggestion>::new(), Call::<MoveSuggestionToDrafts>::new());
+    let thread_id = thread.with_untracked(|thread| thread.id);
     Effect::new(move |_| {
-        if matches!(accept.value().get(), Some(Ok(()))) {
+        let is_accepted = matches!(accept.value().get(), Some(Ok(())));
+        if is_accepted {
             margin.suggestion_accepted.notify();
+        }
+        if (is_accepted || matches!(reject.value().get(), Some(Ok(())))) && margin.as_list.get_untracked() {
+            advance(&margin, thread_id);
         }
     });
     for answer in [accept.value(), reject.value(), keep.value()] {
@@ -63,7 +74,7 @@ fn SuggestionActions(thread: Memo<Thread>, suggestion: Memo<Option<Suggestion>>,
             }
         });
     }
-    let id = move || thread.with(|thread| thread.id.to_string());
+    let (id, key) = (move || thread_id.to_string(), key_if_active(&margin, thread_id, "e"));
     let is = move |part: fn(&Suggestion) -> bool| suggestion.with(|suggestion| suggestion.as_ref().is_some_and(part));
     let open = move || is(|suggestion| suggestion.state == SuggestionState::Open);
     let mine = move || is(|suggestion| suggestion.mine);
@@ -74,12 +85,12 @@ fn SuggestionActions(thread: Memo<Thread>, suggestion: Memo<Option<Suggestion>>,
     let unanswered = move || thread.with(|thread| thread.comments.is_empty());
     view! {
         <Show when=move || open() && is_published() && (margin.may_write.get() || mine())>
-            <div class="line">
+            <div class="line suggestion-buttons">
                 <Show when=move || margin.may_write.get()>
                     <CallForm to=accept>
                         <input type="hidden" name="thread" value=id/>
                         <input type="hidden" name="edition" value=edition/>
-                        <button class="button primary compact" disabled=move || busy() || !fits.get()>"Accept"</button>
+                        <button class="button soft compact" data-key=key disabled=move || busy() || !fits.get()>"Accept"</button>
                     </CallForm>
                 </Show>
                 <CallForm to=reject>
@@ -87,10 +98,10 @@ fn SuggestionActions(thread: Memo<Thread>, suggestion: Memo<Option<Suggestion>>,
                     <input type="hidden" name="edition" value=edition/>
                     <button class="button compact" disabled=busy>{move || if mine() { "Withdraw" } else { "Reject" }}</button>
                 </CallForm>
-                <Show when=move || mine() && unanswered() && margin.in_review.get()>
+                <Show when=move || mine() && unanswered() && margin.is_reviewer.get()>
                     <CallForm to=keep>
                         <input type="hidden" name="thread" value=id/>
-                        <button class="button compact" title="Only you see it until you submit your review" disabled=busy>
+                        <button class="button compact" title="Only you see it until you finish your review" disabled=busy>
                             "Add to my review"
                         </button>
                     </CallForm>

@@ -6,16 +6,14 @@ use model::suggestion::SuggestionState;
 use model::thread::Thread;
 
 use super::state::MarginState;
-use crate::components::threads::lazy;
-use crate::components::{Call, CallError, CallForm, LazyView, use_hydrated};
+use crate::components::{Call, CallError, CallForm};
 
 /// Shown when more than one suggestion still applies.
 #[component]
 pub fn AcceptAll() -> impl IntoView {
     let margin = expect_context::<MarginState>();
-    let (ready, count) = (use_hydrated(), Memo::new(move |_| margin.threads.with(|all| count_applicable(all))));
-    let several = move || ready.get() && margin.may_write.get() && count.get() > 1;
-    view! { <Show when=several><LazyView view=move || lazy::accept_all(count)/></Show> }.into_any()
+    let count = Memo::new(move |_| margin.threads.with(|all| count_applicable(all)));
+    view! { <Show when=move || { margin.may_write.get() && count.get() > 1 }><AcceptAllForm count/></Show> }.into_any()
 }
 
 /// Counts the published open suggestions that still apply.
@@ -26,7 +24,7 @@ fn count_applicable(threads: &[Thread]) -> usize {
 }
 
 #[component]
-pub fn AcceptAllForm(count: Memo<usize>) -> impl IntoView {
+fn AcceptAllForm(count: Memo<usize>) -> impl IntoView {
     let margin = expect_context::<MarginState>();
     let accept = Call::<AcceptAllSuggestions>::new();
     Effect::new(move |_| {
@@ -37,9 +35,9 @@ pub fn AcceptAllForm(count: Memo<usize>) -> impl IntoView {
         }
     });
     view! {
-        <CallForm to=accept>
+        <CallForm to=accept class="accept-all">
             <input type="hidden" name="proposal" value=margin.proposal.to_string()/>
-            <button class="button compact" disabled=move || accept.pending().get()>"Accept all " {count} " suggestions"</button>
+            <button class="button quiet compact" disabled=move || accept.pending().get()>"Accept all " {count} " suggestions"</button>
         </CallForm>
         <CallError of=accept.value()/>
     }

@@ -1,33 +1,19 @@
-//! Screen reader announcements of new comments. Deep links and places are tracked from here too, because it is always loaded.
+//! Screen reader announcements of new comments.
 
 use leptos::prelude::*;
 use model::sentence::truncate_quote;
 use model::thread::{Comment, Thread};
 use time::OffsetDateTime;
 
-use super::deep_links::follow_links;
-use super::places::track_places;
 use super::state::MarginState;
-use crate::components::threads::lazy;
-use crate::components::{LazyView, use_hydrated};
 
 /// How many characters of a comment are announced: enough to decide whether to go to it.
 const ANNOUNCED_CHARS: usize = 120;
-
-/// Loads the announcer after hydration. Both it and its placeholder are visually hidden.
-#[component]
-pub fn LazyAnnouncer() -> impl IntoView {
-    let ready = use_hydrated();
-    view! { <div class="aside"><Show when=move || ready.get()><LazyView view=lazy::announcer/></Show></div> }.into_any()
-}
 
 /// Announces a burst of comments in one sentence.
 #[component]
 pub fn CommentAnnouncer() -> impl IntoView {
     let margin = expect_context::<MarginState>();
-    follow_links();
-    track_places();
-    margin.has_controls.set(true);
     let message = Memo::new(move |before: Option<&(String, Option<OffsetDateTime>)>| {
         margin.threads.with(|threads| match before {
             None => (String::new(), newest(threads)),
@@ -36,7 +22,7 @@ pub fn CommentAnnouncer() -> impl IntoView {
             }
         })
     });
-    view! { <p role="status">{move || message.get().0}</p> }.into_any()
+    view! { <p class="aside" role="status">{move || message.get().0}</p> }.into_any()
 }
 
 fn comments(threads: &[Thread]) -> impl Iterator<Item = &Comment> {

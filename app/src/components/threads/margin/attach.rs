@@ -5,8 +5,7 @@ use leptos::prelude::*;
 use model::thread::{Anchor, Thread};
 
 use super::state::MarginState;
-use crate::components::threads::lazy;
-use crate::components::{Call, CallError, LazyView, use_hydrated};
+use crate::components::{Call, CallError};
 
 /// Returns whether a thread's passage is gone, even if the spot where it stood is known.
 pub fn is_lost(anchor: &Anchor) -> bool {
@@ -21,18 +20,17 @@ pub fn is_lost(anchor: &Anchor) -> bool {
 #[component]
 pub fn AttachHere(thread: Memo<Thread>) -> impl IntoView {
     let margin = expect_context::<MarginState>();
-    let ready = use_hydrated();
     let detached = move || {
         // A detached suggestion cannot be applied elsewhere, and a detached draft is simply written again.
         let lost = thread.with(|thread| is_lost(&thread.anchor) && thread.suggestion.is_none() && !thread.draft);
-        lost && margin.may_discuss.get() && ready.get()
+        lost && margin.may_discuss.get()
     };
-    view! { <Show when=detached><LazyView view=move || lazy::attach(thread)/></Show> }.into_any()
+    view! { <Show when=detached><AttachButton thread/></Show> }.into_any()
 }
 
 /// The button, enabled while text is selected.
 #[component]
-pub fn AttachButton(thread: Memo<Thread>) -> impl IntoView {
+fn AttachButton(thread: Memo<Thread>) -> impl IntoView {
     let margin = expect_context::<MarginState>();
     let attach = Call::<AttachThread>::new();
     Effect::new(move |_| {
@@ -52,7 +50,7 @@ pub fn AttachButton(thread: Memo<Thread>) -> impl IntoView {
     view! {
         <button
             type="button"
-            class="button quiet compact"
+            class="button compact attach"
             title="Select a passage first"
             disabled=move || margin.selection.with(Option::is_none) || attach.pending().get()
             on:mousedown=|event| event.prevent_default()

@@ -4,7 +4,6 @@ use api::suggestions::SuggestReplacement;
 use api::threads::StartThread;
 use leptos::html::Textarea;
 use leptos::prelude::*;
-use leptos::task::spawn_local;
 use model::ids::ThreadId;
 use model::thread::{Kind, NewThread, ThreadTarget};
 
@@ -12,40 +11,25 @@ use super::replacement::ReplacementField;
 use super::state::MarginState;
 use super::stored_draft;
 use crate::components::forms::field_draft::on_stored_draft;
-use crate::components::threads::card::COMMENT_KINDS;
-use crate::components::threads::lazy;
 use crate::components::ui::focus::focus_first;
 use crate::components::ui::keys::submit_on_enter;
-use crate::components::{Call, CallError, LazyView, Toasts, kind_name};
+use crate::components::{Call, CallError, kind_name};
 use crate::editor;
 
 /// Shown while there is a draft, which survives a failed request.
 #[component]
-pub fn Composer(
-    /// Set on pages that list no threads, where a toast says where to find the comment.
-    #[prop(optional)]
-    elsewhere: bool,
-) -> impl IntoView {
+pub fn Composer() -> impl IntoView {
     let margin = expect_context::<MarginState>();
-    let toasts = expect_context::<Toasts>();
     let (start, suggest) = (Call::<StartThread>::new(), Call::<SuggestReplacement>::new());
     let awaited = RwSignal::new(None);
-    // If the chunk fails to load, the draft stays stored for the next page.
-    on_stored_draft(
-        stored_draft::draft_key(&margin),
-        Box::new(move |stored| spawn_local(async move { drop(lazy::restore_composer(margin, stored).await) })),
-    );
+    on_stored_draft(stored_draft::draft_key(&margin), Box::new(move |stored| stored_draft::restore(&margin, &stored)));
     for answer in [start.value(), suggest.value()] {
         Effect::new(move |_| {
             if let Some(Ok(id)) = answer.get() {
                 stored_draft::discard(&margin);
                 margin.draft_body.set(String::new());
                 margin.threads.refetch();
-                if elsewhere {
-                    toasts.show("Comment added. See it in the Read tab.");
-                } else {
-                    awaited.set(Some(id));
-                }
+                awaited.set(Some(id));
             }
         });
     }
@@ -61,14 +45,14 @@ pub fn Composer(
     });
     view! {
         <Show when=move || margin.draft.with(Option::is_some)>
-            <LazyView view=move || lazy::composer(start, suggest)/>
+            <ComposerForm start suggest/>
         </Show>
     }
     .into_any()
 }
 
 #[component]
-pub fn ComposerForm(start: Call<StartThread>, suggest: Call<SuggestReplacement>) -> impl IntoView {
+fn ComposerForm(start: Call<StartThread>, suggest: Call<SuggestReplacement>) -> impl IntoView {
     let margin = expect_context::<MarginState>();
     let (text_input, replacement) = (NodeRef::<Textarea>::new(), RwSignal::new(None));
     let replaced =
@@ -76,14 +60,14 @@ pub fn ComposerForm(start: Call<StartThread>, suggest: Call<SuggestReplacement>)
     let suggests = move || replaced.with(Option::is_some);
     let busy = move || start.pending().get() || suggest.pending().get();
     Effect::new(move |_| stored_draft::store(&margin));
-    // A form that was just loaded is not in the document until the next frame.
-    text_input.on_load(|text_input| request_animation_frame(move || drop(text_input.focus())));
+    // Waits for the frame in which the margin places the form, or the page would scroll to its top.
+    text_input.on_load(|text_input| request_animation_frame(|| request_animation_frame(move || drop(text_input.focus()))));
     let submit = move |event: leptos::ev::SubmitEvent| {
         event.prevent_default();
         let Some(draft) = margin.draft.get_untracked().filter(|_| !untrack(busy)) else { return };
         let (place, quote) = draft.on.map_or((ThreadTarget::Whole, String::new()), |on| (on.place, on.quote));
         let (kind, body) = (margin.draft_kind.get_untracked(), margin.draft_body.get_untracked());
-        let draft = event.submitter().is_some_and(|button| button.has_attribute("data-draft"));
+        let draft = margin.is_reviewer.get_untracked() && !event.submitter().is_some_and(|button| button.has_attribute("data-now"));
         let thread = NewThread { proposal: margin.proposal, place, quote, kind, body, draft };
         if kind != Kind::Suggestion {
             start.send(&StartThread { thread });
@@ -95,7 +79,7 @@ pub fn ComposerForm(start: Call<StartThread>, suggest: Call<SuggestReplacement>)
     view! {
         <form class="thread composer thread-form" id="new-thread" aria-label="New thread" data-active="true" on:submit=submit>
             {move || quote().map(|quote| view! { <blockquote class="quote">{quote}</blockquote> })}
-            {move || replaced.get().map_or_else(|| view! { <KindChips/> }.into_any(), |on| view! { <ReplacementField on replacement/> }.into_any())}
+            {move || replaced.get().map(|on| view! { <ReplacementField on replacement/> })}
             <textarea
                 class="input"
                 aria-label="Your comment"
@@ -106,6 +90,7 @@ pub fn ComposerForm(start: Call<StartThread>, suggest: Call<SuggestReplacement>)
                 on:input=move |event| margin.draft_body.set(event_target_value(&event))
                 on:keydown=submit_on_enter
             ></textarea>
+            <Show when=move || !suggests()><KindToggles/></Show>
             <CallError of=start.value()/>
             <CallError of=suggest.value()/>
             <ComposerButtons verb=Signal::derive(move || if suggests() { "Suggest" } else { "Comment" }) busy=Signal::derive(busy)/>
@@ -120,14 +105,14 @@ fn ComposerButtons(verb: Signal<&'static str>, busy: Signal<bool>) -> impl IntoV
     let cancel = move |_| {
         stored_draft::discard(&margin);
         // Returns the focus to the button that opened the composer.
-        focus_first(".comment-button, #threads .whole, .keep-exhibit");
+        focus_first(".comment-button, #threads .whole");
     };
     view! {
         <div class="line">
-            <button class="button primary compact" disabled=busy>{verb} {move || margin.in_review.get().then_some(" now")}</button>
-            <Show when=move || margin.in_review.get()>
-                <button class="button compact" data-draft="true" title="Only you see it until you submit your review" disabled=busy>
-                    "Add to my review"
+            <button class="button soft compact" disabled=busy>{move || if margin.is_reviewer.get() { "Add to my review" } else { verb.get() }}</button>
+            <Show when=move || margin.is_reviewer.get()>
+                <button class="button quiet compact" data-now="true" title="Everyone sees it before you finish your review" disabled=busy>
+                    "Post now"
                 </button>
             </Show>
             <button type="button" class="button quiet compact" on:click=cancel>"Cancel"</button>
@@ -136,29 +121,18 @@ fn ComposerButtons(verb: Signal<&'static str>, busy: Signal<bool>) -> impl IntoV
     .into_any()
 }
 
+/// A comment starts plain, and is stored as a question then.
 #[component]
-fn KindChips() -> impl IntoView {
+fn KindToggles() -> impl IntoView {
     let margin = expect_context::<MarginState>();
-    let choice = move |kind: Kind| {
+    let toggle = move |kind: Kind| {
+        let press = move |_| margin.draft_kind.update(|now| *now = if *now == kind { Kind::Question } else { kind });
         view! {
-            <label class="chip kind-choice">
-                <input
-                    type="radio"
-                    class="aside"
-                    name="kind"
-                    value=kind.as_str()
-                    prop:checked=move || margin.draft_kind.get() == kind
-                    on:change=move |_| margin.draft_kind.set(kind)
-               />
+            <button type="button" class="chip kind-choice" aria-pressed=move || (margin.draft_kind.get() == kind).to_string() on:click=press>
                 {kind_name(kind)}
-            </label>
+            </button>
         }
     };
-    view! {
-        <fieldset class="chips">
-            <legend class="aside">"Kind of comment"</legend>
-            {COMMENT_KINDS.map(choice).collect_view()}
-        </fieldset>
-    }
-    .into_any()
+    view! { <div class="chips" role="group" aria-label="Kind of comment">{[Kind::Blocking, Kind::Nit, Kind::Praise].map(toggle).collect_view()}</div> }
+        .into_any()
 }

@@ -6,7 +6,7 @@ use model::thread::Thread;
 
 use super::state::MarginState;
 use crate::components::Toasts;
-use crate::components::ui::focus::focus_id;
+use crate::editor;
 
 /// Shows the thread or comment that the URL names, now and whenever it changes.
 pub fn follow_links() {
@@ -24,7 +24,7 @@ pub fn follow_links() {
         if let Some(thread) = margin.threads.with_untracked(|threads| threads.iter().find(is_target).map(|thread| thread.id)) {
             margin.show_card(thread);
             margin.scroll_target.set(Some(thread));
-            focus_id(named);
+            editor::focus_in_place(&named);
         } else if let Some(toasts) = toasts {
             toasts.show("The linked comment no longer exists.");
         }

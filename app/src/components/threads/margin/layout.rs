@@ -6,13 +6,17 @@ use leptos::prelude::*;
 use leptos::wasm_bindgen::JsCast;
 use leptos::web_sys::HtmlElement;
 use model::ids::ThreadId;
-use model::thread::Anchor;
 
+use super::listing::Group;
 use super::stack::{Card, stack};
 use super::state::MarginState;
+use crate::editor;
 
 /// The id of the composer's element.
 const COMPOSER_ID: &str = "new-thread";
+/// Narrower windows have a drawer, and still narrower ones a sheet. In px, as in `style/components/rail.css`.
+const DRAWER_WIDTH: f64 = 1100.0;
+const SHEET_WIDTH: f64 = 720.0;
 
 /// A card's element, thread and preferred position.
 struct MeasuredCard {
@@ -21,37 +25,78 @@ struct MeasuredCard {
     card: Card,
 }
 
+/// Returns the distance of the mounted text from the window's top.
+pub fn text_top() -> Option<i32> {
+    document().query_selector(".desk-text > :is(.editor-place, .prose, .diff)").ok()?.map(|text| editor::top_of(&text))
+}
+
+fn is_narrower_than(width: f64) -> bool {
+    window().inner_width().ok().and_then(|own| own.as_f64()).is_some_and(|own| own < width)
+}
+
 /// Repositions the cards whenever a passage moves or a card's height changes.
 pub fn place_cards(cards: NodeRef<Div>) {
     let margin = expect_context::<MarginState>();
-    // Cards had no height to measure while they were in the drawer.
-    let resized = window_event_listener(ev::resize, move |_| margin.relayout.notify());
+    let on_resize = move || {
+        let is_drawer = is_narrower_than(DRAWER_WIDTH);
+        if margin.is_drawer.get_untracked() != is_drawer {
+            margin.is_drawer.set(is_drawer);
+        }
+        margin.relayout.notify();
+    };
+    let resized = window_event_listener(ev::resize, move |_| on_resize());
     on_cleanup(move || resized.remove());
+    Effect::new(move || {
+        on_resize();
+        // A sheet leaves the text in view, so it can open with the first point.
+        if is_narrower_than(SHEET_WIDTH) && margin.as_list.get_untracked() && margin.active.get_untracked().is_some() {
+            margin.drawer_open.set(true);
+        }
+    });
     Effect::new(move |_| {
         margin.relayout.track();
         margin.tops.track();
         margin.active.track();
         margin.draft.track();
-        margin.listed(|_| true);
+        margin.listed.with(|_| margin.threads.with(|_| ()));
+        if !margin.is_beside() {
+            return;
+        }
         // Waits until the browser has laid out these changes.
         request_animation_frame(move || {
-            if let Some((cards, text)) = cards.try_get_untracked().flatten().zip(margin.text.try_get_untracked().flatten()) {
-                // Both are measured from the same positioned ancestor, see style/components/desk.css.
-                let above = text.offset_top() - cards.offset_top();
-                apply_positions(&cards, measure_cards(&margin, above), margin.active.get_untracked());
+            if let Some((cards, top)) = cards.try_get_untracked().flatten().zip(text_top()) {
+                apply_positions(&cards, measure_cards(&margin, top - editor::top_of(&cards)), margin.active.get_untracked());
             }
         });
     });
 }
 
+/// Scrolls the list so that the active card is level with its passage, also when the cards above it change their height.
+pub fn keep_active_card_level() {
+    let margin = expect_context::<MarginState>();
+    Effect::new(move || {
+        margin.listed.with(|_| margin.diffs.track());
+        let Some(active) = margin.active.get().filter(|_| !margin.is_beside()) else { return };
+        request_animation_frame(move || {
+            // The pointer may be about to press a button on it.
+            if margin.hovered.try_get_untracked().is_some_and(|hovered| hovered != Some(active)) || !is_under_pointer(active) {
+                let top = margin.tops.try_with_untracked(|tops| tops.get(&active).copied()).flatten();
+                editor::reveal_card(&format!("thread-{active}"), top.zip(text_top()).map_or(-1, |(top, text)| top + text));
+            }
+        });
+    });
+}
+
+fn is_under_pointer(thread: ThreadId) -> bool {
+    matches!(document().query_selector(&format!("[id='thread-{thread}']:hover")), Ok(Some(_)))
+}
+
 /// Measures the cards on the page, in the order of their passages.
 fn measure_cards(margin: &MarginState, above: i32) -> Vec<MeasuredCard> {
-    let tops = margin.tops.get_untracked();
-    let threads = untrack(|| margin.listed(|anchor| matches!(anchor, Anchor::At { .. })));
-    let conflicts = margin.conflict_marks.get_untracked();
-    let ids = conflicts.iter().map(|(id, _)| *id).chain(threads.iter().map(|thread| thread.id));
+    let (tops, listed, conflicts) = (margin.tops.get_untracked(), margin.listed.get_untracked(), margin.conflict_marks.get_untracked());
+    let ids = conflicts.iter().map(|(id, _)| *id).chain(listed.iter().filter(|one| one.group == Group::Passage).map(|one| one.id));
     let preferred_tops = ids.filter_map(|id| Some((Some(id), *tops.get(&id)?)));
-    let draft = margin.draft.with_untracked(|draft| draft.as_ref().map(|draft| draft.on.as_ref().map_or(0, |on| on.top)));
+    let draft = margin.draft.with_untracked(|draft| draft.as_ref().map(|draft| draft.on.as_ref().map_or(-above, |on| on.top)));
     let mut measured: Vec<MeasuredCard> = preferred_tops
         .chain(draft.map(|top| (None, top)))
         .filter_map(|(thread, top)| {
@@ -70,7 +115,7 @@ fn apply_positions(container: &HtmlElement, measured: Vec<MeasuredCard>, active:
     let cards: Vec<Card> = measured.iter().map(|measured| measured.card).collect();
     let tops = stack(&cards, pinned);
     let end = tops.iter().zip(&cards).map(|(top, card)| top + card.height).fold(0, i32::max);
-    // Sets custom properties through the CSSOM; the style sheet uses them only if there is room.
+    // Sets properties through the CSSOM; the style sheet uses them only if there is room.
     for (measured, top) in measured.iter().zip(tops) {
         let _ = measured.element.style().set_property("--top", &format!("{top}px"));
         let _ = measured.element.set_attribute("data-placed", "true");

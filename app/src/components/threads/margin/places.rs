@@ -27,12 +27,13 @@ pub fn track_places() {
         }
         spawn_local(async move {
             if let Some(places) = backend::call(PlaceThreads { proposal, from, to }).await.ok().filter(|_| is_current()) {
-                apply_places(&margin, places);
+                apply_places(&margin, shown, places);
             }
             if !points.is_empty()
                 && let Some(diffs) = backend::call(DiffPoints { proposal, to, threads: points }).await.ok().filter(|_| is_current())
             {
                 margin.diffs.set(diffs);
+                margin.relayout.notify();
             }
         });
     });
@@ -53,8 +54,9 @@ fn points_to_compare(threads: &[Thread], round: Round) -> Vec<ThreadId> {
         .collect()
 }
 
-fn apply_places(margin: &MarginState, mut places: Vec<ThreadPlace>) {
+fn apply_places(margin: &MarginState, shown: ThreadedText, mut places: Vec<ThreadPlace>) {
     places.sort_unstable_by_key(|place| place.thread);
+    let places = (Some(shown), places);
     if margin.places.with_untracked(|before| *before == places) {
         return;
     }

@@ -1,20 +1,18 @@
-//! The state that the thread margin shares with the text next to it.
+//! The state that the rail shares with the text next to it.
 
 use std::collections::BTreeMap;
 
-use leptos::html::Article;
 use leptos::prelude::*;
-use leptos::wasm_bindgen::JsCast;
-use leptos::web_sys::HtmlElement;
 use model::ids::{ProposalId, ThreadId};
 use model::revision::ComparisonSide;
-use model::role::Permission;
 use model::thread::{Anchor, Kind, PointDiff, Round, Thread, ThreadPlace, ThreadTarget};
 use serde::{Deserialize, Serialize};
 
 use super::filter::ThreadFilter;
-use crate::components::Refetchable;
-use crate::components::ui::focus::{focus_first, focus_id};
+use super::listing::{Group, ListedThread, find_place, list, locate};
+use crate::components::ui::focus::focus_first;
+use crate::components::{ReadingPosition, Refetchable};
+use crate::editor;
 
 /// A selected passage.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -26,7 +24,7 @@ pub struct Selection {
     pub top: i32,
 }
 
-/// A new thread that is being written. It survives switching tabs.
+/// A new thread that is being written. It survives a switch of the text.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ThreadDraft {
     /// The passage, or `None` for the whole proposal.
@@ -45,6 +43,24 @@ impl ThreadedText {
     pub const LIVE: Self = Self { from: None, to: ComparisonSide::Live };
 }
 
+/// What is being read, as the reader and the editor each know it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ReadingAt {
+    /// The `id` of a heading.
+    Heading(String),
+    Offset(u32),
+}
+
+/// What the user may do with threads.
+#[derive(Clone, Copy)]
+pub struct Permissions {
+    pub may_discuss: Signal<bool>,
+    pub is_editor: Signal<bool>,
+    pub is_admin: Signal<bool>,
+    pub may_write: Signal<bool>,
+    pub is_reviewer: Signal<bool>,
+}
+
 #[derive(Clone, Copy)]
 pub struct MarginState {
     pub proposal: ProposalId,
@@ -54,24 +70,27 @@ pub struct MarginState {
     pub is_admin: Signal<bool>,
     /// Whether the user may edit the text now and, if they are a reviewer, has accepted becoming an author.
     pub may_write: Signal<bool>,
-    /// Whether the proposal is in review, so that comments can be sent with a review.
-    pub in_review: Signal<bool>,
+    /// Whether the proposal is in review and the user is no author, so that their comments wait for their review.
+    pub is_reviewer: Signal<bool>,
     pub round: Signal<Round>,
     pub shown: RwSignal<ThreadedText>,
-    /// The threads' places in that text, sorted by id. Empty until they arrive.
-    pub places: RwSignal<Vec<ThreadPlace>>,
+    /// The threads' places, sorted by id, and the text that they are in. The cards keep their order until those in a new text arrive.
+    pub places: RwSignal<(Option<ThreadedText>, Vec<ThreadPlace>)>,
+    pub listed: Memo<Vec<ListedThread>>,
     /// What happened to the passages of the points that the user has to answer or check.
     pub diffs: RwSignal<Vec<PointDiff>>,
-    /// Whether the chunk with the cards' controls has loaded, so that they appear without placeholders.
-    pub has_controls: RwSignal<bool>,
-    /// Fires when typing pauses and the server has the text.
+    /// The number of changes in the comparison on the screen.
+    pub changes: RwSignal<u32>,
+    /// The numbers of those that no listed thread is about.
+    pub uncovered: RwSignal<Vec<u32>>,
+    pub position: ReadingPosition,
+    pub reading_at: RwSignal<ReadingAt>,
+    /// Fires when the live text has changed: typing has paused and the server has it, or the reader has fetched it again.
     pub paused: Trigger,
     /// The number of unresolved conflicts.
     pub conflicts: Signal<u32>,
     /// Their passages, once their cards are loaded. The text and the margin place them like threads.
     pub conflict_marks: RwSignal<Vec<(ThreadId, Anchor)>>,
-    /// The element that contains the text.
-    pub text: NodeRef<Article>,
     /// The position of each thread's passage, in px from the top of the text.
     pub tops: RwSignal<BTreeMap<ThreadId, i32>>,
     pub selection: RwSignal<Option<Selection>>,
@@ -87,8 +106,13 @@ pub struct MarginState {
     /// The thread that the text should scroll to.
     pub scroll_target: RwSignal<Option<ThreadId>>,
     pub filter: RwSignal<ThreadFilter>,
-    /// Whether the drawer is open, on narrow screens.
+    /// Whether the threads are a list even if there is room for a margin.
+    pub as_list: RwSignal<bool>,
+    /// Whether the window is so narrow that the rail is a drawer or a sheet.
+    pub is_drawer: RwSignal<bool>,
     pub drawer_open: RwSignal<bool>,
+    /// Whether a phone's sheet shows the whole list.
+    pub sheet_expanded: RwSignal<bool>,
     /// Fires when a card's height changes.
     pub relayout: Trigger,
     /// Fires when the user accepts a suggestion, which makes them an author.
@@ -99,28 +123,32 @@ impl MarginState {
     pub fn new(
         proposal: ProposalId,
         threads: Refetchable<Vec<Thread>>,
-        may: impl Fn(Permission) -> Signal<bool>,
-        may_write: Signal<bool>,
+        Permissions { may_discuss, is_editor, is_admin, may_write, is_reviewer }: Permissions,
         round: Signal<Round>,
         conflicts: Signal<u32>,
     ) -> Self {
+        let (places, filter) = (RwSignal::new((None, Vec::new())), RwSignal::default());
+        let listed = Memo::new(move |_| threads.with(|all| places.with(|(_, places)| list(all, places, filter.get(), round.get()))));
         Self {
             proposal,
             threads,
-            may_discuss: may(Permission::Discuss),
-            is_editor: may(Permission::Write),
-            is_admin: may(Permission::Administer),
+            may_discuss,
+            is_editor,
+            is_admin,
             may_write,
-            in_review: Signal::derive(move || round.get().sent.is_some()),
+            is_reviewer,
             round,
             shown: RwSignal::new(ThreadedText::LIVE),
-            places: RwSignal::default(),
+            places,
+            listed,
             diffs: RwSignal::default(),
-            has_controls: RwSignal::new(false),
+            changes: RwSignal::new(0),
+            uncovered: RwSignal::default(),
+            position: ReadingPosition::new(proposal),
+            reading_at: RwSignal::new(ReadingAt::Offset(0)),
             paused: Trigger::new(),
             conflicts,
             conflict_marks: RwSignal::default(),
-            text: NodeRef::new(),
             tops: RwSignal::default(),
             selection: RwSignal::default(),
             draft: RwSignal::default(),
@@ -129,29 +157,39 @@ impl MarginState {
             active: RwSignal::default(),
             hovered: RwSignal::default(),
             scroll_target: RwSignal::default(),
-            filter: RwSignal::default(),
+            filter,
+            as_list: RwSignal::new(false),
+            is_drawer: RwSignal::new(false),
             drawer_open: RwSignal::new(false),
+            sheet_expanded: RwSignal::new(false),
             relayout: Trigger::new(),
             suggestion_accepted: Trigger::new(),
         }
     }
 
-    /// Returns the listed threads whose anchor in the shown text matches.
-    pub fn listed(self, matches_anchor: impl Fn(&Anchor) -> bool) -> Vec<Thread> {
-        let (filter, round) = (self.filter.get(), self.round.get());
-        self.threads.with(|all| {
-            let listed = all.iter().filter(|thread| filter.matches(thread, round)).map(|thread| self.placed(thread));
-            listed.filter(|thread| matches_anchor(&thread.anchor)).collect()
-        })
+    /// Returns whether each card stands next to its passage.
+    pub fn is_beside(&self) -> bool {
+        !self.as_list.get() && !self.is_drawer.get()
     }
 
-    /// Returns a thread's place in the shown text, once it is known.
-    pub fn place_of(self, thread: ThreadId) -> Option<ThreadPlace> {
-        self.places.with(|places| places.binary_search_by_key(&thread, |place| place.thread).ok().map(|at| places[at].clone()))
+    /// Returns a thread's place in the list, from 1.
+    pub fn number_of(&self, thread: ThreadId) -> Option<usize> {
+        self.listed.with(|listed| listed.iter().position(|one| one.id == thread)).map(|index| index + 1)
+    }
+
+    /// Returns a thread's place in the text, once it is known.
+    pub fn place_of(&self, thread: ThreadId) -> Option<ThreadPlace> {
+        self.places.with(|(_, places)| find_place(places, thread).cloned())
+    }
+
+    /// Returns where a thread's passage starts in the text.
+    pub fn start_of(&self, thread: &Thread) -> Option<u32> {
+        let (group, from) = self.places.with(|(_, places)| locate(thread, places));
+        (group == Group::Passage).then_some(from)
     }
 
     /// Returns the thread with its anchor in the shown text, or in the live text until that is known.
-    pub fn placed(self, thread: &Thread) -> Thread {
+    pub fn placed(&self, thread: &Thread) -> Thread {
         let mut thread = thread.clone();
         if let Some(place) = self.place_of(thread.id) {
             thread.anchor = place.into_anchor(thread.anchor);
@@ -161,39 +199,48 @@ impl MarginState {
 
     /// Clears the selection and positions when the text unmounts. It does not notify subscribers, which may briefly outlive the signals
     /// they read when the whole page is left.
-    pub fn clear_text_state(self) {
+    pub fn clear_text_state(&self) {
         self.selection.try_update_untracked(Option::take);
         self.tops.try_update_untracked(BTreeMap::clear);
     }
 
+    /// Lists the user's points, with the first that waits for them open.
+    pub fn list_points(&self) {
+        self.as_list.set(true);
+        self.filter.set(ThreadFilter::Yours);
+        self.active.set(self.listed.with_untracked(|listed| listed.iter().find(|one| one.state.is_pending()).map(|one| one.id)));
+    }
+
     /// Shows a thread's card and scrolls to its passage.
-    pub fn go_to_thread(self, thread: ThreadId) {
+    pub fn go_to_thread(&self, thread: ThreadId) {
         self.active.set(Some(thread));
         self.scroll_target.set(Some(thread));
         self.drawer_open.set(true);
     }
 
     /// Closes the drawer and returns the focus to its button.
-    pub fn close_drawer(self) {
+    pub fn close_drawer(&self) {
         self.drawer_open.set(false);
+        self.sheet_expanded.set(false);
         focus_first("button[aria-controls=threads]");
     }
 
-    /// Shows a thread's card, changing the filter if that hides it.
-    pub fn show_card(self, thread: ThreadId) {
+    /// Shows a thread's card without moving the text, and changes the filter if that hides it.
+    pub fn show_card(&self, thread: ThreadId) {
         self.active.set(Some(thread));
         self.drawer_open.set(true);
-        let (filter, round) = (self.filter.get_untracked(), self.round.get_untracked());
-        if self.threads.with_untracked(|all| all.iter().any(|one| one.id == thread && !filter.matches(one, round))) {
-            self.filter.set(ThreadFilter::All);
+        let round = self.round.get_untracked();
+        let shows =
+            |filter: &ThreadFilter| self.threads.with_untracked(|all| all.iter().all(|one| one.id != thread || filter.matches(one, round)));
+        if !self.filter.with_untracked(shows) {
+            self.filter.set(Some(ThreadFilter::Open).filter(shows).unwrap_or(ThreadFilter::All));
         }
-        show_in_drawer(thread);
     }
 
     /// Moves to the next or previous thread.
-    pub fn step(self, forward: bool) {
-        let listed: Vec<ThreadId> = untrack(|| self.listed(|_| true)).into_iter().map(|thread| thread.id).collect();
-        let current = self.active.get_untracked().and_then(|active| listed.iter().position(|id| *id == active));
+    pub fn step(&self, forward: bool) {
+        let listed = self.listed.get_untracked();
+        let current = self.active.get_untracked().and_then(|active| listed.iter().position(|one| one.id == active));
         let next = match (current, forward) {
             (None, true) => listed.first(),
             (None, false) => listed.last(),
@@ -201,13 +248,13 @@ impl MarginState {
             (Some(at), false) => at.checked_sub(1).and_then(|at| listed.get(at)),
         };
         if let Some(next) = next {
-            self.go_to_thread(*next);
-            focus_id(format!("thread-{next}"));
+            self.go_to_thread(next.id);
+            editor::focus_in_place(&format!("thread-{}", next.id));
         }
     }
 
     /// Starts a new thread on a selection, or on the whole proposal.
-    pub fn compose(self, on: Option<Selection>, suggests: bool) {
+    pub fn compose(&self, on: Option<Selection>, suggests: bool) {
         if suggests || self.draft_kind.get_untracked() == Kind::Suggestion {
             self.draft_kind.set(if suggests && on.is_some() { Kind::Suggestion } else { Kind::Question });
         }
@@ -215,15 +262,4 @@ impl MarginState {
         self.active.set(None);
         self.drawer_open.set(true);
     }
-}
-
-/// Scrolls to the card in the drawer. In the margin it is already next to its passage.
-fn show_in_drawer(thread: ThreadId) {
-    request_animation_frame(move || {
-        let narrow = document().query_selector("button[aria-controls=threads]").ok().flatten();
-        let narrow = narrow.and_then(|button| button.dyn_into::<HtmlElement>().ok()).is_some_and(|button| button.offset_height() > 0);
-        if let Some(card) = document().get_element_by_id(&format!("thread-{thread}")).filter(|_| narrow) {
-            card.scroll_into_view();
-        }
-    });
 }

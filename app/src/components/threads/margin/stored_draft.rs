@@ -31,7 +31,7 @@ pub(super) fn discard(margin: &MarginState) {
 }
 
 /// Reopens a stored draft, unless another is being written or the page was left.
-pub fn restore(margin: &MarginState, stored: &str) {
+pub(super) fn restore(margin: &MarginState, stored: &str) {
     let (head, body) = stored.split_once('\n').unwrap_or(("", stored));
     if margin.draft.try_with_untracked(Option::is_none) == Some(true) {
         let (on, kind): (Option<Selection>, Kind) = serde_json::from_slice(head.as_bytes()).unwrap_or((None, Kind::Question));

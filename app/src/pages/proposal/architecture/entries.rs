@@ -48,7 +48,7 @@ pub(super) fn EntryList(entries: Vec<ArchitectureEntry>) -> impl IntoView {
     view! { <ul class="architecture-entries">{entries.into_iter().map(entry).collect_view()}</ul> }.into_any()
 }
 
-/// Renders a link. Links within the tab keep the scroll position.
+/// Renders a link. Links within the view keep the scroll position.
 pub(super) fn link_view(ArchitectureLink { words, href, current }: ArchitectureLink, class: &'static str) -> AnyView {
     let noscroll = href.starts_with('?').then_some("");
     let current = current.then_some("true");

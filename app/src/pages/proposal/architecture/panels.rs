@@ -1,6 +1,8 @@
 //! The panels beside the diagram: the failure simulation and the selected component.
 
 use leptos::prelude::*;
+use leptos_router::NavigateOptions;
+use leptos_router::hooks::use_navigate;
 use model::architecture::{ArchitectureLink, FailureSimulation, SelectedComponent};
 
 use super::entries::{EntryList, link_view};
@@ -34,10 +36,13 @@ fn RehearsalOutcome(rehearsal: FailureSimulation) -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
     let margin = ctx.margin;
     let FailureSimulation { flows, end, exhibit, here, .. } = rehearsal;
-    let exhibit = StoredValue::new(format!("{exhibit}\n\n[See it in the diagram]({}{here})", ctx.tab_url("architecture")));
+    let exhibit = StoredValue::new(format!("{exhibit}\n\n[See it in the diagram]({}{here})", ctx.url("architecture")));
+    let navigate = StoredValue::new(use_navigate());
+    // The comment is written beside the text.
     let start_comment = move |_| {
         margin.draft_body.set(exhibit.get_value());
         margin.compose(None, false);
+        navigate.with_value(|navigate| navigate(&ctx.url("read"), NavigateOptions::default()));
     };
     let may_comment = move || margin.may_discuss.get() && margin.draft.with(Option::is_none);
     view! {
@@ -45,7 +50,7 @@ fn RehearsalOutcome(rehearsal: FailureSimulation) -> impl IntoView {
         <div class="line">
             {link_view(end, "button compact")}
             <Show when=may_comment>
-                <button type="button" class="button compact keep-exhibit" on:click=start_comment>"Add to a comment"</button>
+                <button type="button" class="button compact" on:click=start_comment>"Add to a comment"</button>
             </Show>
         </div>
     }

@@ -12,7 +12,7 @@ use model::timeline::TimelinePoint;
 use super::restore::RestoreButton;
 use super::{HistorySelection, load_point};
 use crate::backend;
-use crate::components::{AsyncView, DiffView, Notice, Refetchable, TimeRange, Tone};
+use crate::components::{AsyncView, DiffView, MountPoint, Notice, Refetchable, TimeRange, Tone};
 use crate::pages::proposal::context::ProposalPageContext;
 use crate::pages::proposal::reading::RenderedBody;
 
@@ -24,13 +24,25 @@ pub(super) fn HistoryContent(selection: Memo<HistorySelection>) -> impl IntoView
         let selection = selection.get();
         async move {
             match selection {
-                HistorySelection::TimelineOnly => Ok(().into_any()),
+                HistorySelection::TimelineOnly => load_live(&ctx).await,
                 HistorySelection::Version(side) => load_version(&ctx, side).await,
                 HistorySelection::Diff(from, to, view) => load_diff(&ctx, from, to, view).await,
             }
         }
     };
     view! { <AsyncView show/> }.into_any()
+}
+
+async fn load_live(ctx: &ProposalPageContext) -> Result<AnyView> {
+    let text = ctx.load_text(ComparisonSide::Live).await?;
+    Ok(view! { <VersionText side=ComparisonSide::Live text/> }.into_any())
+}
+
+#[component]
+fn VersionText(side: ComparisonSide, text: RenderedText) -> impl IntoView {
+    let proposal = expect_context::<ProposalPageContext>().margin.proposal;
+    let text = Refetchable::new(text, move || backend::call(ReadProposal { proposal, side }));
+    view! { <article aria-label="Text"><RenderedBody text mount_point=MountPoint::new()/></article> }.into_any()
 }
 
 async fn load_version(ctx: &ProposalPageContext, side: ComparisonSide) -> Result<AnyView> {
@@ -47,10 +59,8 @@ async fn load_diff(ctx: &ProposalPageContext, from: ComparisonSide, to: Comparis
 #[component]
 fn OldVersion(side: ComparisonSide, text: RenderedText, point: TimelinePoint) -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
-    let tab_url = ctx.tab_url("history");
-    let proposal = ctx.margin.proposal;
-    let text = Refetchable::new(text, move || backend::call(ReadProposal { proposal, side }));
-    let with_now = format!("{tab_url}?from={side}&to=live");
+    let history_url = ctx.url("history");
+    let with_now = format!("{history_url}?from={side}&to=live");
     let old = !matches!(side, ComparisonSide::Live | ComparisonSide::Suggested);
     let old = old.then(|| {
         view! {
@@ -66,12 +76,12 @@ fn OldVersion(side: ComparisonSide, text: RenderedText, point: TimelinePoint) ->
     view! {
         <section class="point" aria-label="Text">
             <header class="point-head">
-                <a class="small" href=tab_url>"Back to history"</a>
+                <a class="small" href=history_url>"Back to history"</a>
                 <h2>{point.name.clone()}</h2>
                 <VersionMeta point/>
             </header>
             {old}
-            <article aria-label="Text"><RenderedBody text current=RwSignal::new(None)/></article>
+            <VersionText side text/>
         </section>
     }
     .into_any()
@@ -94,15 +104,15 @@ fn VersionDiff(
     view: DiffMode,
 ) -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
-    let tab_url = ctx.tab_url("history");
-    let pair = format!("{tab_url}?from={from}&to={to}");
-    let swapped = format!("{tab_url}?from={to}&to={from}");
+    let history_url = ctx.url("history");
+    let pair = format!("{history_url}?from={from}&to={to}");
+    let swapped = format!("{history_url}?from={to}&to={from}");
     let as_view = |word: &'static str, name: &'static str, target_mode: DiffMode| {
         let now = (target_mode == view).then_some("true");
         view! { <a class="chip" href=format!("{pair}&view={word}") aria-current=now>{name}</a> }
     };
     let side = |label: &'static str, side: ComparisonSide, point: TimelinePoint| {
-        let link = format!("{tab_url}?at={side}");
+        let link = format!("{history_url}?at={side}");
         view! {
             <div class="point-side">
                 <span class="muted small">{label}</span>
@@ -114,7 +124,7 @@ fn VersionDiff(
     view! {
         <section class="comparison" aria-label="Comparison">
             <header class="point-head">
-                <a class="small" href=tab_url.clone()>"Back to history"</a>
+                <a class="small" href=history_url.clone()>"Back to history"</a>
                 <h2>"What changed"</h2>
                 <div class="point-sides">{side("From", from, points.0)} {side("to", to, points.1)}</div>
             </header>

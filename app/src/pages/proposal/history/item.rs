@@ -35,9 +35,9 @@ pub(super) fn TimelineItem(entry: TimelineEntry, pair: VersionPair, selection: M
 
 #[component]
 fn TimelineLinks(kind: TimelineKind, text: Option<ComparisonSide>, before: Option<ComparisonSide>, label: String) -> impl IntoView {
-    let tab_url = expect_context::<ProposalPageContext>().tab_url("history");
+    let history_url = expect_context::<ProposalPageContext>().url("history");
     let link = |caption: &'static str, query: String| {
-        view! { <a href=format!("{tab_url}?{query}") aria-label=format!("{caption}: {label}")>{caption}</a> }
+        view! { <a href=format!("{history_url}?{query}") aria-label=format!("{caption}: {label}")>{caption}</a> }
     };
     let mut links = Vec::new();
     links.extend(text.map(|side| link("View", format!("at={side}"))));

@@ -10,10 +10,9 @@ use model::timeline::{TimelineEntry, TimelineKind};
 use super::HistorySelection;
 use super::item::TimelineItem;
 use crate::backend;
-use crate::components::{LiveList, Refetchable, ShowMore};
+use crate::components::{Icon, LiveList, Refetchable, ShowMore};
 use crate::pages::proposal::context::ProposalPageContext;
 
-/// The right-hand column, or the whole tab if no version is shown.
 #[component]
 pub(super) fn Timeline(page: Page<TimelineEntry>, selection: Memo<HistorySelection>) -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
@@ -36,10 +35,11 @@ pub(super) fn Timeline(page: Page<TimelineEntry>, selection: Memo<HistorySelecti
     let fetch = move |after: String| Box::pin(backend::call(GetTimeline { proposal, after: Some(after) })) as _;
     view! {
         <section class="timeline" aria-label="Timeline">
-            <Form method="GET" action=ctx.tab_url("history")>
+            <Form method="GET" action=ctx.url("history")>
                 <div class="timeline-bar">
                     <h2>"Timeline"</h2>
                     <button class="button compact" name="view" value="rendered">"Compare"</button>
+                    <a class="button quiet square compact" href=ctx.url("") aria-label="Back to the text" title="Back to the text"><Icon name="x"/></a>
                 </div>
                 <p class="timeline-columns muted small" aria-hidden="true"><span>"from"</span> <span>"to"</span></p>
                 <ol class="timeline-lines">

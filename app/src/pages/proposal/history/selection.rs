@@ -1,4 +1,4 @@
-//! What the History tab shows beside the timeline. It is all in the URL, so that it can be shared.
+//! What the history shows beside the timeline. It is all in the URL, so that it can be shared.
 
 use leptos_router::params::ParamsMap;
 use model::diff::DiffMode;
@@ -9,7 +9,7 @@ use crate::pages::proposal::initial_data::diff_view_param;
 /// `?at=…`, or `?from=…&to=…&view=…`, or nothing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in crate::pages::proposal) enum HistorySelection {
-    /// Only the timeline.
+    /// The timeline beside the live text.
     TimelineOnly,
     /// One version.
     Version(ComparisonSide),

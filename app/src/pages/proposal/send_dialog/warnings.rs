@@ -31,7 +31,7 @@ pub(super) fn SendWarnings(outline: Refetchable<Vec<OutlineEntry>>) -> impl Into
             (1, Some(by)) => (format!("{}’s point has no answer", by.name), "Answer it"),
             (count, _) => (format!("{count} points have no answer"), "Answer them"),
         };
-        let link = format!("{}#thread-{}", ctx.tab_url("write"), first.id);
+        let link = format!("{}#thread-{}", ctx.url("write"), first.id);
         Some(
             view! { <li class="warning"><Icon name="triangle-alert"/><span>{text}</span> <a href=link on:click=move |_| open.set(false)>{action}</a></li> },
         )

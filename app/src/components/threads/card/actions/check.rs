@@ -35,7 +35,7 @@ pub(super) fn CheckButtons(thread: Memo<Thread>) -> impl IntoView {
     let buttons = move || {
         view! {
             <div class="line">
-                <button type="button" class="button soft compact" data-key=key_if_active(&margin, id, "e") on:click=satisfied>
+                <button type="button" class="button compact" class:soft=move || margin.active.get() == Some(id) data-key=key_if_active(&margin, id, "e") on:click=satisfied>
                     <Icon name="check"/> "Satisfied"
                 </button>
                 <button type="button" class="button compact" data-key=key_if_active(&margin, id, "r") on:click=not_yet>"Not yet"</button>

@@ -45,7 +45,7 @@ pub(super) fn DraftActions(
         .filter(|reply| !reply.is_empty())
         .map_or_else(|| "this".to_owned(), |excerpt| format!("“{}”", truncate_quote(&excerpt, QUOTE_CHARS)));
     let visibility_note = move || {
-        let suffix = match (is_answer, margin.in_review.get()) {
+        let suffix = match (is_answer, margin.is_reviewer.get()) {
             (true, _) => " It is sent with the next revision.",
             (false, true) => " It is sent with your review.",
             (false, false) => "",
@@ -54,11 +54,11 @@ pub(super) fn DraftActions(
     };
     let busy = move || publish.pending().get() || discard.pending().get();
     view! {
-        <div class="line">
+        <div class="line draft-buttons">
             <span class="muted small grow">{visibility_note}</span>
             <CallForm to=publish>
                 <input type="hidden" name="thread" value=draft.to_string()/>
-                <button class="button quiet compact" disabled=busy>"Send now"</button>
+                <button class="button quiet compact" disabled=busy>"Post now"</button>
             </CallForm>
             <CallForm to=discard>
                 <input type="hidden" name="thread" value=draft.to_string()/>

@@ -1,20 +1,27 @@
-//! What precedes the text for a reviewer: the request, and the reason for the change.
+//! The request that a revision was sent with, above the text.
 
 use leptos::prelude::*;
-use model::review::{RequestNote, ReviewBoard};
+use model::review::RequestNote;
+use model::revision::ComparisonSide;
 
-use crate::components::{Avatar, Refetchable};
-use crate::pages::proposal::context::ProposalPageContext;
+use super::context::ProposalPageContext;
+use super::view::Reading;
+use crate::components::Avatar;
 
-/// Renders nothing if the request says nothing, or is about another revision than the one on the screen.
+/// Renders nothing for its sender, if the request says nothing, or beside an older text. It stays beside the live text, so that a
+/// switch of the mode moves nothing.
 #[component]
-pub(super) fn RequestCard(board: Refetchable<ReviewBoard>, revision: Memo<Option<i32>>) -> impl IntoView {
+pub(super) fn RequestCard() -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
-    let me = ctx.me.with_value(|me| me.account);
-    let why = Memo::new(move |_| ctx.page.with(|page| page.why.clone()));
+    let me = ctx.account();
+    let is_about = move |revision| match ctx.view.get().reading().map(|Reading { to, .. }| to) {
+        None | Some(ComparisonSide::Live | ComparisonSide::Suggested) => true,
+        Some(text) => text == ComparisonSide::Revision(revision),
+    };
     let request = Memo::new(move |_| {
-        board.with(|board| {
-            let request = board.request.clone().filter(|request| Some(request.revision) == revision.get())?;
+        ctx.board.with(|board| {
+            let board = board.as_ref()?;
+            let request = board.request.clone().filter(|request| request.by.id != Some(me) && is_about(request.revision))?;
             let is_awaited = board.reviewers.iter().any(|one| one.awaited && one.person.id == Some(me));
             let due = board.due.as_ref().filter(|_| is_awaited).map(|due| format!(" · due {}", due.words));
             (!request.html.is_empty() || !request.sections.is_empty() || due.is_some()).then_some((request, is_awaited, due))
@@ -41,11 +48,5 @@ pub(super) fn RequestCard(board: Refetchable<ReviewBoard>, revision: Memo<Option
         }
         .into_any()
     };
-    view! {
-        {move || request.get().map(card)}
-        <Show when=move || !why.with(String::is_empty)>
-            <section class="request-note" aria-label="Why"><div><p class="small"><strong>"Why"</strong></p><p class="why">{why}</p></div></section>
-        </Show>
-    }
-    .into_any()
+    move || request.get().map(card)
 }

@@ -12,7 +12,7 @@ use crate::components::{Call, CallError, CallForm, SubmitButton};
 pub(super) fn CarryApprovalForm(
     carriable: CarriableApproval,
     proposal: ProposalId,
-    /// The URL of the Review tab.
+    /// The address of a comparison, without its query.
     here: String,
     /// Called on success.
     changed: Callback<()>,
@@ -25,7 +25,7 @@ pub(super) fn CarryApprovalForm(
         }
     });
     view! {
-        <section class="verdict-form" aria-label="Your approval">
+        <section class="carry stack tight" aria-label="Your approval">
             <h2>"You approved revision " {from}</h2>
             <p>
                 "According to " {summary} ", only wording has changed since. "
@@ -34,7 +34,7 @@ pub(super) fn CarryApprovalForm(
             <CallForm to=carry class="line">
                 <input type="hidden" name="proposal" value=proposal.to_string()/>
                 <input type="hidden" name="revision" value=to.to_string()/>
-                <SubmitButton pending=carry.pending()>"Carry my approval forward"</SubmitButton>
+                <SubmitButton pending=carry.pending() class="soft">"Carry my approval forward"</SubmitButton>
             </CallForm>
             <CallError of=carry.value()/>
             <p class="small muted">"If you disagree, submit a new review below."</p>

@@ -22,7 +22,7 @@ pub(super) fn DeclineForm(
     });
     view! {
         <details class="fold">
-            <summary>"I cannot review this"</summary>
+            <summary>"Hand over or decline"</summary>
             <CallForm to=decline class="stack tight">
                 <input type="hidden" name="proposal" value=proposal.to_string()/>
                 <label class="field">
@@ -39,7 +39,7 @@ pub(super) fn DeclineForm(
                     <input class="input" name="reason" required=move || !delegating.get() maxlength="1000"/>
                 </label>
                 <CallError of=decline.value()/>
-                <div class="line"><SubmitButton pending=decline.pending()>"Decline"</SubmitButton></div>
+                <div class="line"><SubmitButton pending=decline.pending() class="">"Decline"</SubmitButton></div>
             </CallForm>
         </details>
     }

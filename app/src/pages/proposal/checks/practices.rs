@@ -43,7 +43,7 @@ pub(super) fn PracticeChecklist(
         checklist.with(|checklist| checklist.places.iter().map(|place| view! { <option value=place.clone()></option> }).collect_view())
     };
     view! {
-        <section class="gate" aria-label="Practices">
+        <section class="gate practices" aria-label="Practices">
             <h2>"Practices"</h2>
             <details id=LIST_ID node_ref=list on:toggle=move |_| expanded.set(true)>
                 <summary>{move || summary.get()}</summary>

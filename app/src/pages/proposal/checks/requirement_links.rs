@@ -2,11 +2,12 @@
 
 use leptos::prelude::*;
 use model::gate::{Requirement, RequirementName, RequirementStatus};
+use model::thread::{Kind, Thread};
 
 use super::practices::PracticesLink;
 use crate::pages::proposal::context::ProposalPageContext;
 
-/// Returns the link, or `None` if the requirement is not unmet or its action is in the page header.
+/// Returns the link, or `None` if the requirement is not unmet or its action is in the bar.
 pub(super) fn requirement_link(requirement: &Requirement, ctx: &ProposalPageContext) -> Option<AnyView> {
     if requirement.state != RequirementStatus::Unmet {
         return None;
@@ -15,7 +16,13 @@ pub(super) fn requirement_link(requirement: &Requirement, ctx: &ProposalPageCont
         return Some(view! { <PracticesLink/> }.into_any());
     }
     if requirement.name == RequirementName::ConflictsResolved && ctx.margin.conflicts.get() > 0 {
-        return Some(view! { <p class="small"><a href=ctx.tab_url("write")>"Go to the conflicts"</a></p> }.into_any());
+        return Some(view! { <p class="small"><a href=ctx.url("write")>"Go to the conflicts"</a></p> }.into_any());
+    }
+    if requirement.name == RequirementName::NoBlockingThread {
+        let is_blocking = |thread: &&Thread| thread.kind == Kind::Blocking && thread.resolved.is_none() && !thread.draft;
+        let first = ctx.margin.threads.with_untracked(|all| all.iter().find(is_blocking).map(|thread| thread.id))?;
+        let link = format!("{}#thread-{first}", ctx.url(""));
+        return Some(view! { <p class="small"><a href=link data-noscroll="">"Go to the first"</a></p> }.into_any());
     }
     // The other requirements need a revision.
     let newest = ctx.newest_revision();
@@ -23,11 +30,8 @@ pub(super) fn requirement_link(requirement: &Requirement, ctx: &ProposalPageCont
         return None;
     }
     let (link, label) = match requirement.name {
-        RequirementName::Approved | RequirementName::OwnersApproved => ("#reviewers".to_owned(), "See the reviewers"),
-        RequirementName::NoChangesRequested => ("#reviews".to_owned(), "Read the reviews"),
-        RequirementName::NoBlockingThread => ("#threads".to_owned(), "Go to the threads"),
-        RequirementName::NoArchitectureError => (ctx.tab_url("architecture"), "See the architecture"),
-        RequirementName::TextAsRevised => (format!("{}?from={newest}&to=live", ctx.tab_url("review")), "See what changed"),
+        RequirementName::NoArchitectureError => (ctx.url("architecture"), "See the architecture"),
+        RequirementName::TextAsRevised => (format!("{}?from={newest}&to=live", ctx.url("review")), "See what changed"),
         _ => return None,
     };
     Some(view! { <p class="small"><a href=link>{label}</a></p> }.into_any())

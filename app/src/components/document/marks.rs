@@ -1,0 +1,111 @@
+//! The passages that the editor or the reader highlights.
+
+use leptos::prelude::*;
+use model::ids::ThreadId;
+use model::revision::ComparisonSide;
+use model::suggestion::{AnchoredEdit, Suggestion, SuggestionState};
+use model::thread::{Anchor, Kind, Thread};
+use serde::Serialize;
+
+use crate::components::{MarginState, ThreadedText};
+
+/// A thread with its anchor in the shown text, its range in the old text of a comparison, and whether the rail lists it.
+type PlacedThread = (Thread, Option<(u32, u32)>, bool);
+
+/// A passage to highlight. The editor uses the relative positions and the reader uses the offsets.
+#[derive(Serialize)]
+struct ThreadMark<'a> {
+    id: ThreadId,
+    from: u32,
+    to: u32,
+    old: Option<(u32, u32)>,
+    start: &'a str,
+    end: &'a str,
+    kind: &'static str,
+    resolved: bool,
+    listed: bool,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    suggestion: Option<MarkSuggestion<'a>>,
+}
+
+/// A thread's suggestion, which the editor shows inline.
+#[derive(Serialize)]
+struct MarkSuggestion<'a> {
+    mine: bool,
+    state: SuggestionState,
+    edits: Vec<MarkEdit<'a>>,
+}
+
+/// One edit of a suggestion. Its positions are empty if it is detached.
+#[derive(Serialize)]
+struct MarkEdit<'a> {
+    start: &'a str,
+    end: &'a str,
+    original: &'a str,
+    replacement: &'a str,
+}
+
+fn to_mark_suggestion(Suggestion { mine, state, edits, .. }: &Suggestion) -> MarkSuggestion<'_> {
+    MarkSuggestion { mine: *mine, state: *state, edits: edits.iter().map(to_mark_edit).collect() }
+}
+
+fn to_mark_edit(AnchoredEdit { anchor, original, replacement }: &AnchoredEdit) -> MarkEdit<'_> {
+    let (start, end) = if let Anchor::At { start, end, .. } = anchor { (start.as_str(), end.as_str()) } else { ("", "") };
+    MarkEdit { start, end, original, replacement }
+}
+
+fn to_mark((Thread { id, kind, anchor, resolved, suggestion, .. }, old, listed): &PlacedThread) -> Option<ThreadMark<'_>> {
+    let (from, to, start, end) = match anchor {
+        Anchor::At { from, to, start, end, .. } => (*from, *to, start.as_str(), end.as_str()),
+        // A suggestion for an empty text, which the editor places itself.
+        Anchor::Whole if suggestion.is_some() => (0, 0, "", ""),
+        Anchor::Whole | Anchor::Detached => return None,
+    };
+    let suggestion = suggestion.as_ref().map(to_mark_suggestion);
+    Some(ThreadMark {
+        id: *id,
+        from,
+        to,
+        old: *old,
+        start,
+        end,
+        kind: kind.as_str(),
+        resolved: resolved.is_some(),
+        listed: *listed,
+        suggestion,
+    })
+}
+
+/// Returns the marks for a text as JSON. An effect that calls this runs again when they change.
+pub fn marks_json(margin: &MarginState, shown: ThreadedText) -> String {
+    let (is_live, has_places) = (shown.to == ComparisonSide::Live, margin.places.with(|(text, _)| *text == Some(shown)));
+    // The cards go with the last conflict, and do not announce that their marks have gone too.
+    let conflicts = if margin.conflicts.get() == 0 || !is_live { Vec::new() } else { margin.conflict_marks.get() };
+    let placed = |thread: &Thread| {
+        let is_listed = shown.from.is_some() && margin.filter.get().matches(thread, margin.round.get());
+        match margin.place_of(thread.id).filter(|_| has_places) {
+            Some(place) => Some((margin.placed(thread), place.old, is_listed)),
+            // Until its place arrives, a thread's offsets fit only the live text.
+            None => is_live.then(|| (thread.clone(), None, is_listed)),
+        }
+    };
+    let threads: Vec<PlacedThread> = margin.threads.with(|threads| threads.iter().filter_map(placed).collect());
+    let mut marks: Vec<ThreadMark<'_>> = threads.iter().filter_map(to_mark).collect();
+    for (id, anchor) in &conflicts {
+        if let Anchor::At { from, to, start, end, .. } = anchor {
+            marks.push(ThreadMark {
+                id: *id,
+                from: *from,
+                to: *to,
+                old: None,
+                start,
+                end,
+                kind: Kind::Blocking.as_str(),
+                resolved: false,
+                listed: false,
+                suggestion: None,
+            });
+        }
+    }
+    serde_json::to_string(&marks).unwrap_or_else(|_| "[]".into())
+}

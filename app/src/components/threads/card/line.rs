@@ -1,0 +1,59 @@
+//! A thread in one line: its first words, its kind and what became of it.
+
+use leptos::prelude::*;
+use model::sentence::truncate_quote;
+use model::suggestion::{AnchoredEdit, SuggestionState};
+use model::thread::{Kind, PointState, Thread};
+
+use super::kind::{kind_class, kind_name};
+use crate::components::threads::margin::MarginState;
+use crate::editor;
+
+/// More than fits in a line, which the style sheet cuts.
+const LINE_CHARS: usize = 100;
+
+/// Returns the start of a thread's first comment, or else what it suggests.
+pub fn first_words(thread: &Thread) -> String {
+    let edit = thread.suggestion.as_ref().and_then(|suggestion| suggestion.edits.first());
+    let text = match edit.map(AnchoredEdit::trimmed) {
+        Some((old, "")) => format!("Suggested removing “{old}”"),
+        Some(("", new)) => format!("Suggested adding “{new}”"),
+        Some((old, new)) => format!("Suggested “{new}” for “{old}”"),
+        None => thread.comments.first().map(|comment| comment.body.clone()).unwrap_or_default(),
+    };
+    truncate_quote(&text, LINE_CHARS)
+}
+
+/// Renders nothing for a plain comment or a suggestion.
+#[component]
+pub fn KindTag(kind: Kind) -> impl IntoView {
+    (!matches!(kind, Kind::Question | Kind::Suggestion))
+        .then(|| view! { <span class=format!("tag {}", kind_class(kind))>{kind_name(kind)}</span> })
+}
+
+/// Stands in for the card of a point that the user has dealt with, and opens it.
+#[component]
+pub(super) fn PointLine(thread: Memo<Thread>, state: Memo<PointState>) -> impl IntoView {
+    let margin = expect_context::<MarginState>();
+    let id = thread.with_untracked(|thread| thread.id);
+    let outcome = move || {
+        thread.with(|thread| match (state.get(), thread.suggestion.as_ref().map(|suggestion| suggestion.state)) {
+            (PointState::Drafted(outcome), _) => format!("{} · draft", outcome.label()),
+            (_, Some(SuggestionState::Accepted)) => "Accepted".into(),
+            (_, Some(SuggestionState::Rejected)) => "Rejected".into(),
+            (_, Some(SuggestionState::Withdrawn)) => "Withdrawn".into(),
+            _ if thread.is_started_by_caller() => "Satisfied".into(),
+            _ => "Resolved".into(),
+        })
+    };
+    let open = move |_| {
+        margin.go_to_thread(id);
+        editor::focus_in_place(&format!("thread-{id}"));
+    };
+    view! {
+        <button type="button" class="point-line" on:click=open>
+            <span class="cut">{move || thread.with(first_words)}</span> " " <span>{outcome}</span>
+        </button>
+    }
+    .into_any()
+}

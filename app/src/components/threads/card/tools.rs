@@ -1,0 +1,82 @@
+//! The last row of the active card: Reply, Resolve, Assign and the thread's kind.
+
+use api::threads::ResolveThread;
+use leptos::prelude::*;
+use model::thread::{PointState, Thread};
+
+use super::actions::key_if_active;
+use super::assign::AssignForm;
+use super::kind::KindPicker;
+use super::reply::{ReplyBox, draft_key};
+use crate::components::forms::field_draft::on_stored_draft;
+use crate::components::threads::margin::MarginState;
+use crate::components::{Call, CallError, CallForm, Icon};
+
+/// Stays mounted once it was needed, so that typed text is not lost. A point that waits for the user has its own buttons, and shows
+/// these on request.
+#[component]
+pub(super) fn CardTools(thread: Memo<Thread>, state: Memo<PointState>, is_active: Memo<bool>) -> impl IntoView {
+    let margin = expect_context::<MarginState>();
+    let (has_reply, is_asked) = (RwSignal::new(false), RwSignal::new(false));
+    on_stored_draft(draft_key(thread), Box::new(move |_| _ = has_reply.try_set(true)));
+    let has_buttons = Memo::new(move |_| match state.get() {
+        PointState::ToCheck => true,
+        PointState::ToAnswer => margin.is_editor.get() && margin.round.get().sent.is_some(),
+        _ => false,
+    });
+    let is_wanted = move || !has_buttons.get() || is_asked.get();
+    let was_needed = Memo::new(move |before| before == Some(&true) || has_reply.get() || is_active.get());
+    let is_plain = move || thread.with(|thread| thread.suggestion.is_none());
+    let is_open = move || thread.with(|thread| thread.resolved.is_none() && !thread.draft);
+    let may_change_kind = move || is_plain() && (thread.with(Thread::is_started_by_caller) || margin.is_admin.get());
+    // Suggestions are accepted or rejected instead, and Satisfied resolves a point that is being checked.
+    let may_resolve = move || !thread.with(|thread| thread.draft) && (is_plain() || !is_open()) && state.get() != PointState::ToCheck;
+    view! {
+        <Show when=move || has_buttons.get() && is_active.get()>
+            <button
+                type="button"
+                class="button quiet square compact thread-more"
+                aria-label="More about this point"
+                aria-expanded=move || is_asked.get().to_string()
+                on:click=move |_| is_asked.update(|asked| *asked = !*asked)
+            >
+                <Icon name="ellipsis"/>
+            </button>
+        </Show>
+        <Show when=move || was_needed.get()>
+            <div class="thread-tools" data-shown=move || is_active.get() && is_wanted()>
+                <Show when=move || !thread.with(|thread| thread.draft)><ReplyBox thread has_reply/></Show>
+                <Show when=may_resolve><ResolveButton thread has_buttons/></Show>
+                <Show when=move || is_open() && is_plain() && margin.is_editor.get()><AssignForm thread/></Show>
+                <Show when=may_change_kind><KindPicker thread/></Show>
+            </div>
+        </Show>
+    }
+    .into_any()
+}
+
+#[component]
+fn ResolveButton(thread: Memo<Thread>, has_buttons: Memo<bool>) -> impl IntoView {
+    let margin = expect_context::<MarginState>();
+    let (id, resolve) = (thread.with_untracked(|thread| thread.id), Call::<ResolveThread>::new());
+    Effect::new(move |_| {
+        if matches!(resolve.value().get(), Some(Ok(()))) {
+            margin.threads.refetch();
+        }
+    });
+    let resolved = move || thread.with(|thread| thread.resolved.is_some());
+    // Not on the user's own draft answer, which `e` has just made.
+    let key = key_if_active(&margin, id, "e");
+    let key = move || key.get().filter(|_| !resolved() && !has_buttons.get() && !thread.with(Thread::has_drafts));
+    view! {
+        <CallForm to=resolve>
+            <input type="hidden" name="thread" value=id.to_string()/>
+            <input type="hidden" name="resolved" value=move || (!resolved()).to_string()/>
+            <button class="button quiet compact" data-key=key disabled=move || resolve.pending().get()>
+                {move || if resolved() { "Reopen" } else { "Resolve" }}
+            </button>
+        </CallForm>
+        <CallError of=resolve.value()/>
+    }
+    .into_any()
+}

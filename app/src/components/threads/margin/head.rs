@@ -1,0 +1,116 @@
+//! The top of the rail: the filter, the layout, and how far the user is with their points.
+
+use leptos::prelude::*;
+use model::thread::{Outcome, PointState};
+
+use super::filter::ThreadFilter;
+use super::listing::ListedThread;
+use super::state::MarginState;
+use crate::components::Icon;
+
+#[component]
+pub(super) fn RailHead() -> impl IntoView {
+    let margin = expect_context::<MarginState>();
+    let layout = move |name: &'static str, as_list: bool| {
+        let choose = move |_| margin.as_list.set(as_list);
+        view! { <button type="button" aria-pressed=move || (margin.as_list.get() == as_list).to_string() on:click=choose>{name}</button> }
+    };
+    view! {
+        <div class="rail-head">
+            <button
+                type="button"
+                class="sheet-handle"
+                aria-label="All listed threads"
+                aria-expanded=move || margin.sheet_expanded.get().to_string()
+                on:click=move |_| margin.sheet_expanded.update(|expanded| *expanded = !*expanded)
+            ></button>
+            <FilterMenu/>
+            <span class="rail-due muted small">{move || margin.listed.with(|listed| describe_due(listed))}</span>
+            <Stepper/>
+            <Show when=move || margin.may_discuss.get()>
+                <button
+                    type="button"
+                    class="button quiet square compact whole"
+                    aria-label="Comment on the whole proposal"
+                    title="Comment on the whole proposal"
+                    on:click=move |_| margin.compose(None, false)
+                >
+                    <Icon name="message-square-plus"/>
+                </button>
+            </Show>
+            <div class="segments small" role="group" aria-label="Show threads as">{layout("Margin", false)} {layout("List", true)}</div>
+            <button type="button" class="button quiet square compact drawer-only" aria-label="Close" on:click=move |_| margin.close_drawer()>
+                <Icon name="x"/>
+            </button>
+            <Show when=move || margin.filter.get() == ThreadFilter::Yours && !margin.is_beside()><Progress/></Show>
+        </div>
+    }
+    .into_any()
+}
+
+/// Returns "3 to check" or "4 to answer".
+fn describe_due(listed: &[ListedThread]) -> String {
+    let count = |state| listed.iter().filter(|one| one.state == state).count();
+    match (count(PointState::ToAnswer), count(PointState::ToCheck)) {
+        (0, 0) => String::new(),
+        (answers, 0) => format!("{answers} to answer"),
+        (0, checks) => format!("{checks} to check"),
+        (answers, checks) => format!("{} to do", answers + checks),
+    }
+}
+
+#[component]
+fn FilterMenu() -> impl IntoView {
+    let margin = expect_context::<MarginState>();
+    let heading = move || margin.filter.get().heading(margin.listed.with(Vec::len), margin.is_reviewer.get());
+    let choice = move |(filter, name): (ThreadFilter, &'static str)| {
+        let count = move || margin.threads.with(|all| all.iter().filter(|thread| filter.matches(thread, margin.round.get())).count());
+        view! {
+            <button type="button" aria-pressed=move || (margin.filter.get() == filter).to_string() on:click=move |_| margin.filter.set(filter)>
+                {name} " " <span class="count">{count}</span>
+            </button>
+        }
+    };
+    view! {
+        <button type="button" class="button quiet compact rail-filter" popovertarget="thread-filter">{heading} <Icon name="chevron-down"/></button>
+        <div class="menu start" id="thread-filter" popover="auto" role="group" aria-label="Filter threads">
+            {ThreadFilter::CHOICES.map(choice).collect_view()}
+        </div>
+    }
+    .into_any()
+}
+
+/// "6 of 8" between two arrows, for the sheet that shows one card.
+#[component]
+fn Stepper() -> impl IntoView {
+    let margin = expect_context::<MarginState>();
+    let step = move |label: &'static str, icon: &'static str, forward: bool| {
+        view! {
+            <button type="button" class="button quiet square compact" aria-label=label on:click=move |_| margin.step(forward)>
+                <Icon name=icon/>
+            </button>
+        }
+    };
+    let place = move || Some(format!("{} of {}", margin.number_of(margin.active.get()?)?, margin.listed.with(Vec::len)));
+    view! {
+        <div class="rail-steps small">{step("Previous thread", "chevron-left", false)} {place} {step("Next thread", "chevron-right", true)}</div>
+    }
+    .into_any()
+}
+
+/// A stripe for each point. The cards say the same in words.
+#[component]
+fn Progress() -> impl IntoView {
+    let margin = expect_context::<MarginState>();
+    let stripe = move |one: &ListedThread| {
+        let class = match one.state {
+            _ if margin.active.get() == Some(one.id) => "active",
+            PointState::Drafted(Outcome::NotYet) => "reopened",
+            PointState::Settled | PointState::Drafted(_) => "done",
+            _ => "",
+        };
+        view! { <span class=class></span> }
+    };
+    view! { <div class="progress" aria-hidden="true">{move || margin.listed.with(|listed| listed.iter().map(stripe).collect_view())}</div> }
+        .into_any()
+}

@@ -1,0 +1,45 @@
+//! Which threads the rail lists, and in which order.
+
+use model::ids::ThreadId;
+use model::thread::{Anchor, PointState, Round, Thread, ThreadPlace};
+
+use super::filter::ThreadFilter;
+
+/// In the rail's order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Group {
+    Detached,
+    Whole,
+    Passage,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ListedThread {
+    pub id: ThreadId,
+    pub group: Group,
+    pub state: PointState,
+}
+
+/// Returns the threads that match, in the order of their passages in the shown text. `places` is sorted by thread.
+pub fn list(threads: &[Thread], places: &[ThreadPlace], filter: ThreadFilter, round: Round) -> Vec<ListedThread> {
+    let mut listed: Vec<(u32, usize, ListedThread)> = Vec::new();
+    for (index, thread) in threads.iter().enumerate().filter(|(_, thread)| filter.matches(thread, round)) {
+        let (group, from) = locate(thread, places);
+        listed.push((from, index, ListedThread { id: thread.id, group, state: thread.point_state(round) }));
+    }
+    listed.sort_unstable_by_key(|(from, index, one)| (one.group, *from, *index));
+    listed.into_iter().map(|(.., one)| one).collect()
+}
+
+/// Returns a thread's group and where its passage starts: in the shown text, or in the live text until that is known.
+pub fn locate(thread: &Thread, places: &[ThreadPlace]) -> (Group, u32) {
+    match (find_place(places, thread.id).map(|place| place.new), &thread.anchor) {
+        (Some(Some((from, _))), _) | (None, &Anchor::At { from, .. }) => (Group::Passage, from),
+        (None, Anchor::Whole) => (Group::Whole, 0),
+        (Some(None), _) | (None, Anchor::Detached) => (Group::Detached, 0),
+    }
+}
+
+pub fn find_place(places: &[ThreadPlace], thread: ThreadId) -> Option<&ThreadPlace> {
+    places.binary_search_by_key(&thread, |place| place.thread).ok().map(|at| &places[at])
+}

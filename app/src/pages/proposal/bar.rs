@@ -1,0 +1,126 @@
+//! The sticky bar: the proposal and its status, which text is shown and how, and what to do next.
+
+mod actions;
+mod changes_switch;
+mod main_button;
+mod modes;
+mod text_menu;
+
+use leptos::prelude::*;
+use leptos_meta::Title;
+use model::proposal::{ProposalPage, ProposalState};
+
+use self::actions::ActionsMenu;
+use self::changes_switch::ChangesSwitch;
+use self::main_button::MainButton;
+use self::modes::{ModeSegments, use_modes};
+use self::text_menu::TextMenu;
+use super::context::ProposalPageContext;
+use super::view::PageView;
+use crate::components::{Badge, Icon, StatusLine, Tone, focus_first};
+use crate::pages::links;
+
+#[component]
+pub(super) fn ReviewBar() -> impl IntoView {
+    let ctx = expect_context::<ProposalPageContext>();
+    let (page, modes) = (ctx.page, use_modes());
+    let (design, number) = page.with_untracked(|page| (page.design_number, page.number));
+    let title = move || page.with(|page| page.title.clone());
+    // An `ArcRwSignal`, because the server writes the title after rendering, when the thread's arena may belong to another request.
+    let window_title = ArcRwSignal::new(untrack(title));
+    let renamed = window_title.clone();
+    Effect::new(move || renamed.set(title()));
+    view! {
+        <Title text=move || format!("{} · D-{design} P-{number}", window_title.get())/>
+        <header class="review-bar">
+            <button type="button" class="button quiet square to-menu" popovertarget="navigation" aria-label="Menu" title="Menu">
+                <Icon name="panel-left"/>
+            </button>
+            <button type="button" class="button quiet square to-outline" popovertarget="outline" aria-label="Outline and checks" title="Outline and checks">
+                <Icon name="list"/>
+            </button>
+            <Breadcrumbs/>
+            <h1 title=title>{title}</h1>
+            <Status/>
+            <TextMenu/>
+            <ChangesSwitch/>
+            <div class="bar-state">
+                <Show when=move || ctx.save_state.with(Option::is_some)><StatusLine saving=ctx.save_state.into()/></Show>
+                <div class="presence" node_ref=ctx.presence></div>
+            </div>
+            <ModeSegments modes/>
+            <Show when=move || matches!(ctx.view.get(), PageView::Edit | PageView::Read(_))><ThreadsButton/></Show>
+            <MainButton/>
+            <ActionsMenu modes/>
+        </header>
+    }
+    .into_any()
+}
+
+#[component]
+fn Breadcrumbs() -> impl IntoView {
+    let ctx = expect_context::<ProposalPageContext>();
+    let design = ctx.page.with_untracked(|page| page.design_number);
+    let team = ctx.membership().map_or_else(String::new, |membership| membership.name);
+    let (list, link) = ctx.team.with_value(|team| (links::designs(team), links::design(team, design)));
+    view! {
+        <nav class="crumbs" aria-label="Breadcrumb">
+            <a href=list>{team}</a>
+            <a href=link title=move || ctx.page.with(|page| page.design_title.clone())>{format!("D-{design}")}</a>
+        </nav>
+    }
+    .into_any()
+}
+
+fn status(page: &ProposalPage) -> (Tone, &'static str) {
+    match page.state {
+        ProposalState::InReview if page.ready && !page.edited => (Tone::Accent, "Ready"),
+        ProposalState::InReview if page.changes_requested => (Tone::Danger, "Changes requested"),
+        ProposalState::InReview => (Tone::Warning, page.state.label()),
+        ProposalState::Merged => (Tone::Success, page.state.label()),
+        ProposalState::Draft | ProposalState::Closed => (Tone::Plain, page.state.label()),
+    }
+}
+
+/// The status, which opens the checks.
+#[component]
+fn Status() -> impl IntoView {
+    let page = expect_context::<ProposalPageContext>().page;
+    let status = Memo::new(move |_| page.with(status));
+    view! {
+        <button type="button" class="bar-status" popovertarget="checks" title="Checks and reviewers" data-command="Checks and reviewers">
+            <span class=move || format!("badge dotted {}", status.get().0.class())>{move || status.get().1}</span>
+        </button>
+        <Show when=move || page.with(|page| page.restricted)><Badge tone=Tone::Warning text="Restricted"/></Show>
+    }
+    .into_any()
+}
+
+/// Opens the rail where it is a drawer.
+#[component]
+fn ThreadsButton() -> impl IntoView {
+    let margin = expect_context::<ProposalPageContext>().margin;
+    let open =
+        move || margin.threads.with(|all| all.iter().filter(|thread| thread.resolved.is_none()).count()) + margin.conflicts.get() as usize;
+    let toggle = move |_| {
+        margin.drawer_open.update(|open| *open = !*open);
+        if margin.drawer_open.get_untracked() {
+            focus_first(".rail-head .drawer-only");
+        }
+    };
+    view! {
+        <button
+            type="button"
+            class="button quiet drawer-only to-threads"
+            aria-controls="threads"
+            aria-expanded=move || margin.drawer_open.get().to_string()
+            data-command="Threads"
+            on:click=toggle
+        >
+            <Icon name="message-square"/>
+            <span class="aside">"Threads "</span>
+            {move || Some(open()).filter(|open| *open > 0)}
+        </button>
+    }
+    .into_any()
+}

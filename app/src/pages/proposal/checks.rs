@@ -1,0 +1,94 @@
+//! The checks: what is left before the merge, the reviewers and their reviews, and the guests.
+
+mod add_reviewers;
+mod authors_form;
+mod excuse;
+mod override_form;
+mod practices;
+mod requirement_links;
+
+use leptos::prelude::*;
+use model::gate::{Requirement, RequirementName};
+use model::ids::AccountId;
+use model::proposal::ProposalState;
+use model::review::ReviewBoard;
+
+use self::add_reviewers::AddReviewersForm;
+use self::authors_form::AuthorsForm;
+use self::excuse::ExcuseButton;
+use self::override_form::OverrideForm;
+use self::practices::PracticeChecklist;
+use self::requirement_links::requirement_link;
+use super::context::ProposalPageContext;
+use crate::components::{ErrorView, GatePanel, GuestPanel, PendingReplies, ReviewList, ReviewerList, Skeleton, WatchButton};
+
+/// A popover, which opens without scripts.
+#[component]
+pub(super) fn Checks() -> impl IntoView {
+    let ctx = expect_context::<ProposalPageContext>();
+    let waiting =
+        move || ctx.board.error().map_or_else(|| view! { <Skeleton/> }.into_any(), |error| view! { <ErrorView error/> }.into_any());
+    view! {
+        <section class="popover checks" id="checks" popover="auto" aria-label="Checks and reviewers">
+            <Show when=move || ctx.board.with(Option::is_some) fallback=waiting><LoadedChecks/></Show>
+        </section>
+    }
+    .into_any()
+}
+
+/// Returns a part of the board as a memo, so that text typed into a form survives changes of the other parts.
+fn part<T: Default + PartialEq + Send + Sync + 'static>(ctx: &ProposalPageContext, pick: fn(&ReviewBoard) -> T) -> Memo<T> {
+    let board = ctx.board;
+    Memo::new(move |_| board.with(|board| board.as_ref().map(pick).unwrap_or_default()))
+}
+
+#[component]
+fn LoadedChecks() -> impl IntoView {
+    let ctx = expect_context::<ProposalPageContext>();
+    let (proposal, me, changed) = (ctx.margin.proposal, ctx.account(), Callback::new(move |()| ctx.refresh()));
+    let role = Memo::new(move |_| ctx.page.with(|page| page.role));
+    let newest = Memo::new(move |_| ctx.newest_revision());
+    let state = Memo::new(move |_| ctx.page.with(|page| page.state));
+    let reviewers = part(&ctx, |board| board.reviewers.clone());
+    let due = part(&ctx, |board| board.due.as_ref().map(|due| due.words.clone()));
+    let pending_turns = part(&ctx, |board| board.owed.clone());
+    let reviews = part(&ctx, |board| board.reviews.clone());
+    let shares = part(&ctx, |board| board.shares.clone());
+    let practices = part(&ctx, |board| board.practices.clone());
+    let excusing = Callback::new(move |account: AccountId| {
+        let may = ctx.margin.is_editor.get() && state.get().is_open() && account != me;
+        may.then(|| view! { <ExcuseButton account proposal changed/> }).into_any()
+    });
+    view! {
+        // A finished proposal's gate is shown in its decision.
+        <Show when=move || state.get().is_open()><MergeRequirements newest changed/></Show>
+        <div>
+            {move || view! { <ReviewerList reviewers=reviewers.get() newest=newest.get() actions=excusing due=due.get()/> }}
+            <Show when=move || ctx.margin.is_editor.get() && state.get() == ProposalState::InReview><AddReviewersForm proposal changed/></Show>
+        </div>
+        {move || view! { <PendingReplies owed=pending_turns.get()/> }}
+        <Show when=move || state.get().is_open() && practices.with(Option::is_some)><PracticeChecklist summary=practices changed/></Show>
+        {move || Some(reviews.get()).filter(|reviews| !reviews.is_empty()).map(|reviews| view! { <ReviewList reviews me role=role.get() changed/> })}
+        <GuestPanel shares changed/>
+        <Show when=move || state.get().is_open()><WatchButton proposal/></Show>
+    }
+    .into_any()
+}
+
+/// The gate, with the actions that meet or override its requirements.
+#[component]
+fn MergeRequirements(newest: Memo<i32>, changed: Callback<()>) -> impl IntoView {
+    let ctx = expect_context::<ProposalPageContext>();
+    let gate = part(&ctx, |board| Some(board.gate.clone()));
+    let returned = part(&ctx, |board| board.returned.clone());
+    let actions = Callback::new(move |requirement: Requirement| {
+        if requirement.name == RequirementName::AuthorsKnown {
+            return returned.get().map(|returned| view! { <AuthorsForm returned proposal=ctx.margin.proposal changed/> }).into_any();
+        }
+        let link = requirement_link(&requirement, &ctx);
+        let may = ctx.margin.is_admin.get();
+        let overriding = may.then(|| view! { <OverrideForm requirement proposal=ctx.margin.proposal revision=newest.get() changed/> });
+        view! { {link} {overriding} }.into_any()
+    });
+    move || gate.get().map(|gate| view! { <GatePanel gate actions/> })
+}

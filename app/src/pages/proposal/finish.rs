@@ -1,0 +1,82 @@
+//! The popover in which a review is finished. It is about the frozen revision on the screen, and closes when that goes.
+
+mod carry_approval;
+mod decline;
+mod form;
+mod warnings;
+
+use leptos::html::Section;
+use leptos::prelude::*;
+use leptos_router::hooks::use_location;
+use model::outline::OutlineEntry;
+use model::proposal::ProposalState;
+
+use self::carry_approval::CarryApprovalForm;
+use self::decline::DeclineForm;
+use self::form::ReviewForm;
+use self::warnings::{UnviewedSections, VerdictWarnings};
+use super::context::ProposalPageContext;
+use super::dialogs::Dialogs;
+use super::view::Reading;
+use crate::components::{Refetchable, focus_first};
+
+/// Renders nothing until a revision has been on the screen.
+#[component]
+pub(super) fn Finish(outline: Refetchable<Vec<OutlineEntry>>) -> impl IntoView {
+    let ctx = expect_context::<ProposalPageContext>();
+    // Keeps its number between two texts, so that the chosen verdict survives the changes switch.
+    let revision =
+        Memo::new(move |before: Option<&Option<i32>>| ctx.on_screen.get().and_then(Reading::revision).or(before.copied().flatten()));
+    let may_review = Memo::new(move |_| ctx.margin.may_discuss.get() && ctx.page.with(|page| page.state == ProposalState::InReview));
+    let (finishing, hash) = (expect_context::<Dialogs>().finishing, use_location().hash);
+    Effect::new(move || {
+        if hash.get().trim_start_matches('#') == "judgement" && ctx.view.get_untracked().reading().and_then(Reading::revision).is_some() {
+            finishing.set(true);
+        }
+    });
+    move || revision.get().filter(|_| may_review.get()).map(|revision| view! { <FinishPopover revision outline/> })
+}
+
+#[component]
+fn FinishPopover(revision: i32, outline: Refetchable<Vec<OutlineEntry>>) -> impl IntoView {
+    let (ctx, finishing) = (expect_context::<ProposalPageContext>(), expect_context::<Dialogs>().finishing);
+    let element = NodeRef::<Section>::new();
+    let is_shown = Memo::new(move |_| ctx.on_screen.get().and_then(Reading::revision) == Some(revision));
+    // Both fail harmlessly if the popover is in that state already.
+    let close = move || drop(element.get_untracked().map(|element| element.hide_popover()));
+    Effect::new(move || {
+        if !is_shown.get() {
+            close();
+        } else if let Some(element) = element.get().filter(|_| finishing.get()) {
+            finishing.set(false);
+            request_animation_frame(move || drop(element.show_popover()));
+        }
+    });
+    let on_toggle = move |_| {
+        if element.get_untracked().is_some_and(|element| element.matches(":popover-open") == Ok(true)) {
+            focus_first("#judgement input[type=radio]");
+        }
+    };
+    let changed = Callback::new(move |()| {
+        close();
+        focus_first(".review-bar .acts > *");
+        ctx.refresh();
+        ctx.margin.threads.refetch();
+    });
+    let (proposal, me) = (ctx.margin.proposal, ctx.account());
+    let carriable = Memo::new(move |_| ctx.board.with(|board| board.as_ref()?.carriable.clone()));
+    let is_awaited =
+        move || ctx.board.with(|board| board.iter().flat_map(|board| &board.reviewers).any(|one| one.awaited && one.person.id == Some(me)));
+    // Read once: a later revision with the same number, after a restore, is not the one on the screen.
+    let sent = ctx.page.with_untracked(|page| page.revisions.iter().find(|one| one.number == revision).map(|one| one.at.unix_timestamp()));
+    view! {
+        <section class="popover verdict-form" id="judgement" popover="auto" aria-label="Your review" node_ref=element on:toggle=on_toggle>
+            {move || carriable.get().map(|carriable| view! { <CarryApprovalForm carriable proposal here=ctx.url("review") changed/> })}
+            <h2>"Your review of revision " {revision}</h2>
+            <VerdictWarnings revision/>
+            <ReviewForm revision sent is_shown changed><UnviewedSections outline/></ReviewForm>
+            <Show when=is_awaited><DeclineForm proposal changed/></Show>
+        </section>
+    }
+    .into_any()
+}

@@ -1,0 +1,153 @@
+//! The review form: approve, request changes or comment, with a summary and the drafts that go with it.
+
+use api::reviews::SubmitReview;
+use leptos::prelude::*;
+use model::review::Verdict;
+use model::thread::{Kind, Thread};
+
+use crate::components::{
+    Call, CallError, CallForm, FieldDraft, KindTag, MarginState, Notice, SubmitButton, Toasts, Tone, first_words, submit_on_enter,
+};
+
+/// The summary is stored as a draft until it is sent.
+#[component]
+pub(super) fn ReviewForm(
+    revision: i32,
+    /// The Unix time at which the revision was sent.
+    sent: Option<i64>,
+    /// Whether the revision is on the screen.
+    is_shown: Memo<bool>,
+    /// Called after the review was submitted.
+    changed: Callback<()>,
+    /// Shown above the button.
+    children: Children,
+) -> impl IntoView {
+    let (submit, toasts) = (Call::<SubmitReview>::new(), expect_context::<Toasts>());
+    let MarginState { proposal, threads, .. } = expect_context();
+    let summary = FieldDraft::new(format!("review {proposal}"), String::new());
+    // Nothing is preselected, so that an approval is always deliberate.
+    let (verdict, resolves) = (RwSignal::new(None::<Verdict>), RwSignal::new(true));
+    Effect::new(move |_| {
+        if matches!(submit.value().get(), Some(Ok(_))) {
+            toasts.show(format!("You {} revision {revision}.", verdict.get_untracked().unwrap_or(Verdict::Comment).past_tense()));
+            summary.discard();
+            verdict.set(None);
+            changed.run(());
+        }
+    });
+    // Anything but an approval needs a summary or draft comments, so that the authors get a reason.
+    let needs_summary =
+        move || verdict.get().is_some_and(|verdict| verdict != Verdict::Approve) && !threads.with(|all| all.iter().any(Thread::has_drafts));
+    let own = Memo::new(move |_| threads.with(|all| all.iter().filter(|thread| thread.is_resolved_by_approval()).count()));
+    let label = move || submit_label(verdict.get(), if resolves.get() { own.get() } else { 0 });
+    view! {
+        <CallForm to=submit class="stack tight">
+            <input type="hidden" name="proposal" value=proposal.to_string()/>
+            <input type="hidden" name="revision" value=revision.to_string()/>
+            {sent.map(|sent| view! { <input type="hidden" name="sent" value=sent.to_string()/> })}
+            <fieldset class="verdict-choices">
+                <legend class="aside">"Outcome"</legend>
+                {Verdict::ALL.map(|each| verdict_option(each, verdict)).collect_view()}
+            </fieldset>
+            <textarea
+                class="input"
+                name="summary"
+                aria-label="Summary"
+                placeholder=move || if needs_summary() { "Summary" } else { "Summary (optional)" }
+                required=needs_summary
+                prop:value=summary.text
+                on:input=move |event| summary.on_input(event)
+                on:keydown=submit_on_enter
+            ></textarea>
+            <DraftList/>
+            {children()}
+            <Show when=move || verdict.get() == Some(Verdict::Approve)><OwnPoints own resolves/></Show>
+            <CallError of=submit.value()/>
+            <div class="verdict-foot">
+                <SubmitButton pending=submit.pending() blocked=Signal::derive(move || !is_shown.get())>{label}</SubmitButton>
+            </div>
+        </CallForm>
+    }
+    .into_any()
+}
+
+fn submit_label(verdict: Option<Verdict>, resolved: usize) -> String {
+    match (verdict, resolved) {
+        (None, _) => "Submit review".into(),
+        (Some(Verdict::Approve), 1) => "Approve and resolve my point".into(),
+        (Some(Verdict::Approve), 2..) => format!("Approve and resolve my {resolved} points"),
+        (Some(verdict), _) => describe(verdict).0.into(),
+    }
+}
+
+#[component]
+fn DraftList() -> impl IntoView {
+    let threads = expect_context::<MarginState>().threads;
+    let drafts = Memo::new(move |_| {
+        let lines = |thread: &Thread| {
+            let words = |(_, reply): (_, Option<String>)| match (reply, thread.drafted_outcome()) {
+                (Some(reply), Some(outcome)) => outcome.with_body(&reply),
+                (reply, _) => reply.unwrap_or_else(|| first_words(thread)),
+            };
+            thread.drafts().into_iter().map(|draft| (words(draft), thread.kind)).collect::<Vec<_>>()
+        };
+        threads.with(|all| all.iter().flat_map(lines).collect::<Vec<_>>())
+    });
+    move || {
+        let drafts = drafts.get();
+        let heading = if drafts.len() == 1 { "1 draft goes with it".to_owned() } else { format!("{} drafts go with it", drafts.len()) };
+        let row = |(words, kind)| view! { <li><span class="cut">{words}</span> <KindTag kind/></li> };
+        (!drafts.is_empty()).then(|| view! { <div class="verdict-drafts"><h3>{heading}</h3> <ul class="plain">{drafts.into_iter().map(row).collect_view()}</ul></div> })
+    }
+}
+
+/// Resolves the reviewer's open points with the approval, and warns if one of them would still block the merge.
+#[component]
+fn OwnPoints(own: Memo<usize>, resolves: RwSignal<bool>) -> impl IntoView {
+    let threads = expect_context::<MarginState>().threads;
+    let keeps_blocking = move |thread: &Thread| {
+        let stays_open =
+            (thread.resolved.is_none() || thread.drafted_outcome().is_some()) && !(resolves.get() && thread.is_resolved_by_approval());
+        thread.kind == Kind::Blocking && thread.is_started_by_caller() && stays_open
+    };
+    let label = move || if own.get() == 1 { "Resolve my open point".to_owned() } else { format!("Resolve my {} open points", own.get()) };
+    view! {
+        <Show when=move || own.get() != 0>
+            <label class="choice small">
+                <input type="checkbox" name="resolve_own" value="true" prop:checked=resolves on:change=move |event| resolves.set(event_target_checked(&event))/>
+                {label}
+            </label>
+        </Show>
+        <Show when=move || threads.with(|all| all.iter().any(keeps_blocking))>
+            <Notice tone=Tone::Warning>"A blocking point of yours stays open after this approval."</Notice>
+        </Show>
+    }
+    .into_any()
+}
+
+/// Returns a verdict's name and what it means.
+fn describe(verdict: Verdict) -> (&'static str, &'static str) {
+    match verdict {
+        Verdict::Approve => ("Approve", "Ready to merge"),
+        Verdict::RequestChanges => ("Request changes", "Not until I have looked again"),
+        Verdict::Comment => ("Comment", "I still owe a verdict"),
+    }
+}
+
+fn verdict_option(each: Verdict, verdict: RwSignal<Option<Verdict>>) -> impl IntoView {
+    let (name, meaning) = describe(each);
+    view! {
+        <label class="choice">
+            <input
+                type="radio"
+                name="verdict"
+                value=each.as_str()
+                required
+                prop:checked=move || verdict.get() == Some(each)
+                on:change=move |_| verdict.set(Some(each))
+                on:keydown=submit_on_enter
+            />
+            <strong>{name}</strong> " " <span class="muted">{meaning}</span>
+        </label>
+    }
+}

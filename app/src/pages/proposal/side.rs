@@ -1,0 +1,75 @@
+//! What stands before the text: the outline with what is left to do, the request, and the popovers of the bar.
+
+mod marks;
+mod outline;
+
+use leptos::html::Aside;
+use leptos::prelude::*;
+use model::proposal::ProposalState;
+
+pub(super) use self::outline::listed_sections;
+use self::outline::{SideOutline, use_outline};
+use super::checks::Checks;
+use super::context::ProposalPageContext;
+use super::finish::Finish;
+use super::request_note::RequestCard;
+use super::upstream_changes::UpstreamChangesNotice;
+use crate::components::Icon;
+
+/// The checks name the rest.
+const MAX_NEEDS: usize = 4;
+
+#[component]
+pub(super) fn Side() -> impl IntoView {
+    let ctx = expect_context::<ProposalPageContext>();
+    let (outline, element) = (use_outline(), NodeRef::<Aside>::new());
+    Effect::new(move || {
+        if ctx.board.with_untracked(Option::is_none) {
+            ctx.board.refetch();
+        }
+    });
+    // What stands above the text moves the passages.
+    Effect::new(move || ctx.board.with(|_| ctx.page.with(|_| ctx.margin.relayout.notify())));
+    let arrived = Memo::new(move |_| ctx.board.with(|board| board.as_ref()?.arrived.clone()));
+    // Fails harmlessly where it is no drawer.
+    let close = Callback::new(move |()| drop(element.get_untracked().map(|element| element.hide_popover())));
+    view! {
+        <Finish outline/>
+        <Checks/>
+        // In a narrow window the same element is a drawer.
+        <aside class="side" id="outline" popover="auto" aria-label="Outline and checks" node_ref=element>
+            <button type="button" class="button quiet phone-only" popovertarget="navigation"><Icon name="panel-left"/>"Menu"</button>
+            <SideOutline outline close/>
+            <ThingsLeft/>
+        </aside>
+        <div class="page-notes">
+            <RequestCard/>
+            {move || arrived.get().map(|arrived| view! { <UpstreamChangesNotice arrived/> })}
+        </div>
+    }
+    .into_any()
+}
+
+/// "2 things left", which opens the checks.
+#[component]
+fn ThingsLeft() -> impl IntoView {
+    let ctx = expect_context::<ProposalPageContext>();
+    let state = Memo::new(move |_| ctx.page.with(|page| page.state));
+    let needs = Memo::new(move |_| {
+        let words = |board: &model::review::ReviewBoard| board.needs.iter().map(|(_, words)| words.clone()).collect::<Vec<_>>();
+        ctx.board.with(|board| board.as_ref().filter(|_| state.get().is_open()).map(words))
+    });
+    let heading = move || match needs.with(|needs| needs.as_ref().map(Vec::len)) {
+        Some(0) if state.get() == ProposalState::InReview => "Ready to merge".to_owned(),
+        None | Some(0) => "Checks and reviewers".to_owned(),
+        Some(1) => "1 thing left".to_owned(),
+        Some(count) => format!("{count} things left"),
+    };
+    view! {
+        <div class="things-left">
+            <button type="button" popovertarget="checks">{heading} <Icon name="chevron-right"/></button>
+            <ul class="plain">{move || needs.get().into_iter().flatten().take(MAX_NEEDS).map(|need| view! { <li>{need}</li> }).collect_view()}</ul>
+        </div>
+    }
+    .into_any()
+}
