@@ -1,23 +1,24 @@
 // Text typed into a field is stored on the device or the server until it is sent or discarded, or the user signs out.
 import type { Page } from '@playwright/test'
 import { expect, signIn, test, type Person, type TestTeam } from '../fixtures/quorum.ts'
-import { hydrated, openTab, selectPassage } from '../fixtures/proposal.ts'
+import { bar, chooseText, hydrated, openChecks, openVerdict, selectPassage } from '../fixtures/proposal.ts'
 
 const TEXT = '# Ledger\n\nEvery payment is written twice.\n'
 
 const summary = (page: Page) => page.getByRole('region', { name: 'Your review' }).getByLabel(/^Summary/)
+const submitButton = (page: Page) => page.getByRole('region', { name: 'Your review' }).getByRole('button', { name: 'Comment', exact: true })
 const localDraftKeys = (page: Page) => page.evaluate(() => Object.keys(localStorage).filter((key) => key.startsWith('draft ')))
 
-/** Opens a tab of the proposal as Rita, a requested reviewer. */
-async function openAsReviewer (team: TestTeam, tab: string): Promise<Person> {
+/** Opens the proposal as Rita, a requested reviewer. */
+async function openAsReviewer (team: TestTeam, view: string): Promise<Person> {
   const [api, rita] = [team.restClient(team.addMember('Ann')), await team.signInAs('Rita', 'commenter')]
   await api.send((await api.createDesign('Ledger', TEXT)).proposal, rita.email)
-  await rita.page.goto(`/teams/${team.slug}/designs/1/proposals/1/${tab}`)
+  await rita.page.goto(`/teams/${team.slug}/designs/1/proposals/1/${view}`)
   await hydrated(rita.page)
   return rita
 }
 
-test('an unsent thread, reply and summary survive a reload and a change of tab', async ({ team }) => {
+test('an unsent thread, reply and summary survive a reload and a change of text', async ({ team }) => {
   const { page } = await openAsReviewer(team, 'read')
   await selectPassage(page, 'written twice')
   await page.getByRole('button', { name: 'Comment', exact: true }).click()
@@ -26,24 +27,29 @@ test('an unsent thread, reply and summary survive a reload and a change of tab',
   await expect.poll(() => localDraftKeys(page)).toHaveLength(1)
   await page.reload()
   await expect(composer.getByLabel('Your comment')).toHaveValue('Why twice?')
-  await composer.getByRole('button', { name: 'Comment now' }).click()
+  await composer.getByRole('button', { name: 'Post now' }).click()
   const card = page.getByRole('article', { name: 'Question by Rita' })
-  await expect(card.getByRole('button', { name: 'Show in the text: written twice' })).toBeVisible()
+  await expect(card.locator('.thread-quote')).toHaveText('written twice')
 
   await card.getByText('Reply', { exact: true }).click()
   await card.getByRole('textbox').fill('Or is it')
-  await openTab(page, 'Review')
+  await openVerdict(page)
   await summary(page).fill('Nearly.')
   await page.reload()
+  await hydrated(page)
+  await openVerdict(page)
   await expect(summary(page)).toHaveValue('Nearly.')
   await page.getByRole('radio', { name: /^Comment/ }).check()
-  await page.getByRole('button', { name: 'Submit review' }).click()
-  await expect(page.getByText('Review submitted.')).toBeVisible()
+  await submitButton(page).click()
+  await expect(page.getByText('You reviewed revision 1.')).toBeVisible()
+  await openVerdict(page)
   await expect(summary(page)).toHaveValue('')
-  await openTab(page, 'Read')
+  await chooseText(page, 'Live text')
+  await page.waitForURL(/text=live$/)
   await expect(card.getByRole('textbox')).toHaveValue('Or is it')
   expect(await localDraftKeys(page)).toHaveLength(1)
 
+  await bar(page).getByRole('button', { name: 'Menu' }).click()
   await page.getByRole('button', { name: 'Sign out' }).click()
   const warning = page.getByRole('dialog').filter({ hasText: 'only on this device' })
   await warning.getByRole('button', { name: /sign out/i }).click()
@@ -58,10 +64,13 @@ test('the server stores unsent text when the team has turned off offline copies'
   await admin.page.getByRole('button', { name: 'Turn off offline copies' }).click()
   await expect(admin.page.getByText('Browsers store no copies of this team’s texts.')).toBeVisible()
   const { page } = await openAsReviewer(team, 'review')
+  await openVerdict(page)
   const kept = page.waitForResponse('**/rpc/fields/keep')
   await summary(page).fill('Nearly.')
   await kept
   await page.reload()
+  await hydrated(page)
+  await openVerdict(page)
   await expect(summary(page)).toHaveValue('Nearly.')
   expect(await localDraftKeys(page)).toEqual([])
 })
@@ -69,6 +78,7 @@ test('the server stores unsent text when the team has turned off offline copies'
 test('a session that expires during typing is renewed in another tab', async ({ team }) => {
   team.allowErrors(/status of 401/)
   const { page, context, email } = await openAsReviewer(team, 'review')
+  await openVerdict(page)
   await summary(page).fill('Nearly.')
   await page.getByRole('radio', { name: /^Comment/ }).check()
   await context.request.post('/rpc/accounts/sign_out', { form: {}, headers: { origin: team.url } })
@@ -79,6 +89,8 @@ test('a session that expires during typing is renewed in another tab', async ({ 
   await hydrated(beside)
   await signIn(beside, email)
   await expect(notice).toHaveCount(0)
-  await page.getByRole('button', { name: 'Submit review' }).click()
-  await expect(page.locator('.prose', { hasText: 'Nearly.' })).toBeVisible()
+  await openVerdict(page)
+  await submitButton(page).click()
+  await expect(page.getByText('You reviewed revision 1.')).toBeVisible()
+  await expect((await openChecks(page)).locator('.prose', { hasText: 'Nearly.' })).toBeVisible()
 })

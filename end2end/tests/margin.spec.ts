@@ -1,7 +1,8 @@
 // Thread cards beside the text: highlighting, filters, reactions, edits and links to comments.
 import type { Page } from '@playwright/test'
 import { audit, expect, delayRequests, test } from '../fixtures/quorum.ts'
-import { boxOf, hydrated, openTab, selectPassage } from '../fixtures/proposal.ts'
+import { card, filterThreads } from '../fixtures/points.ts'
+import { boxOf, chooseMode, hydrated, selectPassage } from '../fixtures/proposal.ts'
 import { openInRead } from '../fixtures/reading.ts'
 
 const TEXT = '# Ledger\n\nEvery payment is written twice.\n\nThe ledger has one replica.\n'
@@ -22,8 +23,8 @@ test('a card and its passage highlight each other', async ({ team }) => {
   const [above, below] = [card(page, 'Why twice?'), card(page, 'What happens when it is lost?')]
   await below.hover()
   await expect.poll(() => highlightedText(page)).toBe('one replica')
-  for (const tab of ['Read', 'Write'] as const) {
-    await openTab(page, tab)
+  for (const mode of ['Read', 'Edit'] as const) {
+    await chooseMode(page, mode)
     await hoverWords(page, 'written twice')
     await expect(above).toHaveAttribute('data-hovered', 'true')
     await expect(below).toHaveAttribute('data-hovered', 'false')
@@ -96,10 +97,10 @@ test('the list can be filtered to your own threads', async ({ team }) => {
   await ben.page.goto(ann.page.url())
   await hydrated(ben.page)
   await startThread(ben.page, 'written twice', 'Mine, says Ben.')
-  await ben.page.getByRole('button', { name: /^Mine/ }).click()
+  await filterThreads(ben.page, 'Yours')
   await expect(ben.page.locator('.thread')).toHaveCount(1)
   await expect(card(ben.page, 'Mine, says Ben.')).toBeVisible()
-  await expect(ben.page.getByRole('button', { name: /^Mine/ })).toHaveText('Mine1')
+  await expect(ben.page.locator('.rail-filter')).toHaveText('1 point for you')
 })
 
 test('reactions are added, counted, attributed and removed live, and a viewer cannot react', async ({ team }) => {
@@ -164,7 +165,7 @@ for (const width of [1440, 900, 390]) {
     const [ann, ben] = [await openInRead(team, TEXT), await team.signInAs('Ben', 'viewer')]
     await startThread(ann.page, 'one replica', 'What happens when it is lost?')
     await card(ann.page, 'What happens').getByRole('button', { name: 'Resolve' }).click()
-    await ann.page.getByRole('button', { name: /^Resolved/ }).click()
+    await filterThreads(ann.page, 'Resolved')
     const link = await card(ann.page, 'What happens').getByRole('link', { name: /^Link to this comment/ }).evaluate((link: HTMLAnchorElement) => link.href)
     await ben.page.setViewportSize({ width, height: 800 })
     await ben.page.goto(link)
@@ -205,10 +206,7 @@ test('the drawer takes the focus and returns it', async ({ team }) => {
   }
 })
 
-/** The thread card that contains the text. */
-const card = (page: Page, words: string) => page.locator('.thread').filter({ hasText: words })
-
-/** Starts a thread on a passage in the Read tab. */
+/** Starts a thread on a passage of the rendered text. */
 async function startThread (page: Page, quote: string, words: string): Promise<void> {
   await selectPassage(page, quote)
   await page.getByRole('button', { name: 'Comment', exact: true }).first().click()

@@ -1,6 +1,7 @@
 // Suggestions are shown to editors, and do not change the text until one of them accepts.
-import { audit, expect, test, type Person, type TestTeam } from '../fixtures/quorum.ts'
-import { editor, exportedText, hydrated, openForTwo, openTab, replaceWords, saved, sendForReview, status, typeAtEnd } from '../fixtures/proposal.ts'
+import { audit, expect, test } from '../fixtures/quorum.ts'
+import { filterThreads, openCard } from '../fixtures/points.ts'
+import { bar, chooseMode, chooseText, editor, exportedText, hydrated, openForTwo, replaceWords, saved, sendForReview, status, typeAtEnd } from '../fixtures/proposal.ts'
 
 const TEXT = '# Ledger\n\nEvery payment is written twice.\n\nOne table holds the entries.\n'
 
@@ -34,12 +35,14 @@ test('a rejected suggestion disappears from the suggester’s text, and its thre
   const { ann, bo } = await openForTwo(team, TEXT, 'commenter')
   await replaceWords(bo.page, 'One table', 'Two tables')
   const card = ann.page.getByRole('article', { name: 'Suggestion by Bo' })
+  await expect(card.locator('ins')).toContainText('Two tables')
+  await openCard(ann.page, 'suggested this')
   await card.locator('summary').click()
   await card.getByLabel('Your reply').fill('One is enough.')
   await card.getByRole('button', { name: 'Reply' }).click()
   await card.getByRole('button', { name: 'Reject' }).click()
   await expect(editor(bo.page)).toContainText('One table holds')
-  await ann.page.getByRole('button', { name: /^Resolved/ }).click()
+  await filterThreads(ann.page, 'Resolved')
   await expect(card).toContainText('it was rejected')
   await expect(card).toContainText('One is enough.')
 })
@@ -49,13 +52,13 @@ test('several suggestions are previewed, compared and accepted at once', async (
   await replaceWords(bo.page, 'twice', 'once')
   await replaceWords(bo.page, 'One table', 'Two tables')
   await saved(bo.page)
-  await openTab(ann.page, 'Read')
-  await ann.page.getByRole('link', { name: 'With suggestions' }).click()
+  await chooseMode(ann.page, 'Read')
+  await chooseText(ann.page, 'With suggestions')
   await expect(ann.page.locator('.prose').first()).toContainText('Every payment is written once.')
   await expect(ann.page.locator('.prose').first()).toContainText('Two tables hold')
-  await ann.page.getByRole('link', { name: 'Both' }).click()
+  await ann.page.getByRole('switch', { name: 'Changes from the live text' }).click()
   await expect(ann.page.locator('.diff del').first()).toHaveText('twice')
-  await openTab(ann.page, 'Write')
+  await chooseMode(ann.page, 'Edit')
   await ann.page.getByRole('button', { name: 'Accept all 2 suggestions' }).click()
   await expect.poll(() => exportedText(ann.page)).toBe(TEXT.replace('twice', 'once').replace('One table', 'Two tables'))
 })
@@ -108,7 +111,7 @@ for (const later of ['the page', 'the next page']) {
 
 test('a suggestion for words that others have since changed is sent by whichever page opens next', async ({ team }) => {
   const { ann, bo } = await openForTwo(team, TEXT, 'editor')
-  await bo.page.getByRole('button', { name: 'Suggesting' }).click()
+  await chooseMode(bo.page, 'Suggest')
   await expect(editor(bo.page)).toHaveAttribute('aria-label', /Your edits become suggestions/)
   await saved(bo.page)
   await bo.context.setOffline(true)
@@ -129,12 +132,13 @@ test('a suggestion for words that others have since changed is sent by whichever
 
 test('a reloaded page stays in suggesting mode', async ({ team }) => {
   const { ann: { page } } = await openForTwo(team, TEXT, 'commenter')
-  await page.getByRole('button', { name: 'Suggesting' }).click()
-  await page.getByRole('link', { name: 'History' }).click()
-  await page.getByRole('link', { name: 'Write' }).click()
+  await chooseMode(page, 'Suggest')
+  await chooseText(page, 'History')
+  await page.waitForURL(/\/history$/)
+  await page.goBack()
   await page.reload()
   await hydrated(page)
-  await expect(page.getByRole('button', { name: 'Suggesting' })).toHaveAttribute('aria-pressed', 'true')
+  await expect(bar(page).getByRole('link', { name: 'Suggest' })).toHaveAttribute('aria-current', 'true')
   await typeAtEnd(page, 'And read once.')
   await saved(page)
   await expect(page.getByRole('article', { name: 'Suggestion by Ann' })).toHaveCount(1)
@@ -147,10 +151,10 @@ test('a reviewer starts in suggesting mode and is warned before becoming an auth
   await sendForReview(ann.page, 'Cy')
   await cy.page.goto(ann.page.url())
   await hydrated(cy.page)
-  await expect(cy.page.getByRole('button', { name: 'Suggesting' })).toHaveAttribute('aria-pressed', 'true')
+  await expect(bar(cy.page).getByRole('link', { name: 'Suggest' })).toHaveAttribute('aria-current', 'true')
   await replaceWords(cy.page, 'twice', 'once')
   await saved(cy.page)
-  await cy.page.getByRole('button', { name: 'Writing' }).click()
+  await chooseMode(cy.page, 'Edit')
   await expect(cy.page.getByText('Writing makes you an author')).toBeVisible()
   await audit(cy.page)
   await cy.page.getByRole('button', { name: 'Write anyway' }).click()
