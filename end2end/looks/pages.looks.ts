@@ -2,7 +2,8 @@
 import { resolve } from 'node:path'
 import type { Page } from '@playwright/test'
 import { expect } from '../fixtures/quorum.ts'
-import { editor, hydrated, saved } from '../fixtures/proposal.ts'
+import { act, editor, hydrated, openSendDialog, openVerdict, saved } from '../fixtures/proposal.ts'
+import { signInToSample } from '../fixtures/sample-people.ts'
 import { test } from '../fixtures/sample.ts'
 
 const FOLDER = resolve(import.meta.dirname, '../../target/looks')
@@ -48,15 +49,15 @@ const MEMBER: Screenshot[] = [
   ['architecture', `${D}/2/proposals/1/architecture`],
   ['timeline', `${D}/2/proposals/1/history`],
   ['review', `${D}/2/proposals/1/review?from=1&to=2`],
+  ['verdict', `${D}/2/proposals/1/review?from=1&to=2`, async (page) => { await openVerdict(page) }],
   ['review-source', `${D}/2/proposals/1/review?from=1&to=2&view=source`],
   ['merged', `${D}/1/proposals/1/read`],
   ['closed', `${D}/6/proposals/1/read`],
   ['send-for-review', `${D}/3/proposals/1/read`, async (page) => {
-    await page.getByRole('button', { name: 'Send for review' }).first().click()
-    await expect(page.getByRole('dialog', { name: 'Send for review' })).toBeVisible()
+    await expect(await openSendDialog(page)).toBeVisible()
   }],
   ['merge', `${D}/4/proposals/1/review`, async (page) => {
-    await page.getByRole('button', { name: 'Merge' }).first().click()
+    await act(page, 'Merge')
     await expect(page.getByRole('dialog', { name: 'Merge' })).toBeVisible()
   }],
   ['help', '/help/architecture'],
@@ -72,6 +73,12 @@ test('pictures of the signed-out pages', async ({ sample, browser }) => {
 for (const place of MEMBER) {
   test(`pictures of the page “${place[0]}”`, async ({ sample }) => {
     await takeScreenshots(sample.page, [place])
+  })
+}
+
+for (const [name, person] of [['second-round', 'jonas'], ['answering', 'mira']] as const) {
+  test(`pictures of the page “${name}”`, async ({ sample, servers }) => {
+    await takeScreenshots(await signInToSample(sample, servers, person), [[name, `${D}/2/proposals/1`, showPoints]])
   })
 }
 
@@ -120,6 +127,12 @@ async function normalisePage (page: Page): Promise<void> {
       avatar.className = avatar.className.replace(/hue-\d/, `hue-${(name.length + name.charCodeAt(0)) % 8}`)
     }
   })
+}
+
+/** Waits for the list of points, which a tablet keeps in a drawer. */
+async function showPoints (page: Page): Promise<void> {
+  if (page.viewportSize()?.width === WIDTHS.tablet.width) await page.getByRole('button', { name: /^Threads/ }).click()
+  await expect(page.locator('#threads.list .thread[data-active=true]')).toBeVisible()
 }
 
 /** Waits until the editor is open and its text is saved. */

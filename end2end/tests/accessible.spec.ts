@@ -1,7 +1,9 @@
 // Every page and dialog passes axe, does not overflow horizontally on a desktop or phone, and works by keyboard.
 import type { Page } from '@playwright/test'
 import { audit, EVERY_VARIANT, expect, PASSWORD, collectErrors } from '../fixtures/quorum.ts'
-import { editor, hydrated } from '../fixtures/proposal.ts'
+import { button, cards, compose } from '../fixtures/points.ts'
+import { act, bar, chooseText, editor, hydrated, openChecks, openVerdict } from '../fixtures/proposal.ts'
+import { signInToSample } from '../fixtures/sample-people.ts'
 import { setUp, test } from '../fixtures/sample.ts'
 
 test.afterEach(({ sample }) => {
@@ -19,6 +21,14 @@ const D = '/teams/sample/designs'
 const opens = (button: string | RegExp, dialog: string) => async (page: Page): Promise<void> => {
   await page.getByRole('button', { name: button, exact: typeof button === 'string' }).first().click()
   await expect(page.getByRole('dialog', { name: dialog })).toBeVisible()
+}
+const acts = (action: string, dialog = action) => async (page: Page): Promise<void> => {
+  await act(page, action)
+  await expect(page.getByRole('dialog', { name: dialog })).toBeVisible()
+}
+const shows = (button: string | RegExp, popover: string) => async (page: Page): Promise<void> => {
+  await bar(page).getByRole('button', { name: button, exact: true }).click()
+  await expect(page.locator(popover)).toBeVisible()
 }
 const chooses = (menu: string, item: string) => async (page: Page): Promise<void> => {
   await page.getByRole('button', { name: menu }).click()
@@ -102,6 +112,14 @@ const DESIGNS: PageCase[] = [
 
 const PHONE: PageCase[] = [
   ['/', async (page) => { await page.getByRole('button', { name: 'Menu' }).click() }],
+  [`${D}/2/proposals/1`, shows('Outline and checks', '#outline')],
+  [`${D}/2/proposals/1`, showVerdict],
+  [`${D}/2/proposals/1`, async (page) => {
+    await shows('Outline and checks', '#outline')(page)
+    await page.getByRole('button', { name: /things? left/ }).click()
+    await expect(page.getByRole('region', { name: 'Gate' })).toBeVisible()
+  }],
+  [`${D}/2/proposals/1/read`, shows(/^Threads/, '#threads')],
   [`${D}/2/proposals/1/read`, showThreads],
   [`${D}/2/proposals/1/read`, async (page) => {
     await page.getByRole('button', { name: /^Threads/ }).click()
@@ -114,9 +132,9 @@ const OPEN: PageCase[] = [
   // A draft that was never sent, beside an accepted text.
   [`${D}/5/proposals/2/write`, waitForEditor],
   [`${D}/5/proposals/2/read`, showThreads],
-  [`${D}/5/proposals/2/review`],
-  [`${D}/5/proposals/2/write`, opens('Send for review', 'Send for review')],
-  [`${D}/3/proposals/1/review`],
+  [`${D}/5/proposals/2/review?from=accepted&to=live`],
+  [`${D}/5/proposals/2/write`, acts('Send for review')],
+  [`${D}/3/proposals/1`],
   // In review, with two revisions and open threads of all kinds.
   [`${D}/2/proposals/1/read`, showThreads],
   [`${D}/2/proposals/1/read?text=1`],
@@ -125,11 +143,24 @@ const OPEN: PageCase[] = [
   [`${D}/2/proposals/1/history?at=1`],
   [`${D}/2/proposals/1/history?from=at-1&to=live`],
   [`${D}/2/proposals/1/review?from=accepted&to=2&view=source`],
-  [`${D}/2/proposals/1/read`, opens('Merge', 'Merge')],
-  [`${D}/2/proposals/1/read`, chooses('More about this proposal', 'Close…')],
+  [`${D}/2/proposals/1/read`, acts('Merge')],
+  [`${D}/2/proposals/1/read`, acts('Close…', 'Close')],
   // Approved.
-  [`${D}/4/proposals/1/review`, opens('Merge', 'Merge')],
+  [`${D}/4/proposals/1`, acts('Merge')],
 ]
+
+/** What opens above a revision that the user is asked to review. */
+const POPOVERS: PageCase[] = [
+  showVerdict,
+  showChecks,
+  shows('Menu', '#navigation'),
+  shows('More about this proposal', '#proposal-menu'),
+  async (page: Page) => {
+    await chooseText(page, 'Compare with…')
+    await expect(page.getByRole('group', { name: 'Compare with' })).toBeVisible()
+  },
+  async (page: Page) => { await compose(page, 'We recommend a random UUID') },
+].map((prepare) => [`${D}/2/proposals/1`, prepare])
 
 /** Together these pages have most of the colours and controls. */
 const MAIN: PageCase[] = [
@@ -139,7 +170,7 @@ const MAIN: PageCase[] = [
 ]
 
 /** A merged and a closed proposal. */
-const DONE: PageCase[] = [1, 6].flatMap((design) => ['write', 'read', 'review', 'history'].map((tab): PageCase => [`${D}/${design}/proposals/1/${tab}`]))
+const DONE: PageCase[] = [1, 6].flatMap((design) => ['write', 'read', 'review', 'history'].map((view): PageCase => [`${D}/${design}/proposals/1/${view}`]))
 
 test('signed-out pages are accessible', async ({ sample, browser }) => {
   const context = await browser.newContext({ baseURL: sample.server.url })
@@ -165,11 +196,31 @@ test('design pages and dialogs are accessible', async ({ sample }) => {
   await auditPages(sample.page, DESIGNS)
 })
 
-test('the tabs and dialogs of an open proposal are accessible', async ({ sample }) => {
+test('the views and dialogs of an open proposal are accessible', async ({ sample }) => {
   await auditPages(sample.page, OPEN)
 })
 
-test('the tabs of merged and closed proposals are accessible', async ({ sample }) => {
+test('the verdict, the checks, the menus and a new comment are accessible', async ({ sample }) => {
+  await auditPages(sample.page, POPOVERS)
+})
+
+for (const [name, role, action] of [['jonas', 'a reviewer', 'Satisfied'], ['mira', 'an author', 'Done']] as const) {
+  test(`the points of ${role} are accessible as a list, a drawer and a sheet`, async ({ sample, servers }) => {
+    const page = await signInToSample(sample, servers, name)
+    collectErrors(page, sample.consoleErrors)
+    const showPoints = async (): Promise<void> => {
+      // The sheet opens by itself, and the drawer does not.
+      if (page.viewportSize()?.width === 900) await page.getByRole('button', { name: /^Threads/ }).click()
+      await expect(button(page.locator('#threads.list .thread[data-active=true]'), action)).toBeVisible()
+    }
+    for (const width of [1280, 900, 390]) await auditPages(page, [[`${D}/2/proposals/1`, showPoints]], [width], true)
+    await button(page, 'All listed threads').click()
+    await expect(cards(page).nth(1)).toBeVisible()
+    await audit(page)
+  })
+}
+
+test('the views of merged and closed proposals are accessible', async ({ sample }) => {
   await auditPages(sample.page, DONE)
 })
 
@@ -195,16 +246,15 @@ test('the first run, an invitation and an empty inbox are accessible', async ({ 
   await auditPages(page, [[link]])
 })
 
-test('the Review tab of a draft that was never sent hydrates', async ({ sample: { page } }) => {
+test('the comparison of a draft that was never sent hydrates', async ({ sample: { page } }) => {
   await page.setViewportSize({ width: 1280, height: 800 })
   await page.goto(`${D}/3/proposals/1/review`)
   await hydrated(page)
-  await expect(page.getByRole('region', { name: 'Comparison' })).toBeVisible()
+  await expect(page.getByRole('article', { name: 'Text', exact: true })).toBeVisible()
   // A working button shows that the whole page hydrated.
-  await page.getByRole('button', { name: 'Send for review' }).click()
-  await expect(page.getByRole('dialog', { name: 'Send for review' })).toBeVisible()
+  await acts('Send for review')(page)
   await page.keyboard.press('Escape')
-  await page.getByRole('link', { name: 'Source' }).click()
+  await chooseText(page, 'Source')
   await expect(page.locator('.source-diff')).toBeVisible()
 })
 
@@ -213,6 +263,8 @@ test('sending for review and reviewing work by keyboard', async ({ sample: { pag
   await page.goto(`${D}/3/proposals/1/write`)
   await hydrated(page)
   await editor(page).waitFor()
+  await tabTo(page, 'button', 'More about this proposal')
+  await page.keyboard.press('Enter')
   await tabTo(page, 'button', 'Send for review')
   await page.keyboard.press('Enter')
   const dialog = page.getByRole('dialog', { name: 'Send for review' })
@@ -226,19 +278,24 @@ test('sending for review and reviewing work by keyboard', async ({ sample: { pag
   await tabTo(page, 'button', 'Send for review')
   await page.keyboard.press('Enter')
   await expect(dialog).toBeHidden()
-  await expect(page.getByText('In review').first()).toBeVisible()
+  await expect(page.locator('.bar-status')).toHaveText('In review')
 
   await page.goto(`${D}/2/proposals/1/review`)
   await hydrated(page)
-  await tabTo(page, 'radio', /^Approve/)
+  await tabTo(page, 'button', 'Finish review')
+  await page.keyboard.press('Enter')
+  await expect(page.getByRole('radio', { name: /^Approve/ })).toBeFocused()
   await expect(page.getByRole('radio', { checked: true })).toHaveCount(0)
   await page.keyboard.press('ArrowDown')
   await expect(page.getByRole('radio', { name: /^Request changes/ })).toBeChecked()
   await tabTo(page, 'textbox', /^Summary/)
   await page.keyboard.type('Who owns the sweeper?')
   await page.keyboard.press('Control+Enter')
-  await expect(page.getByRole('main').getByText('Who owns the sweeper?')).toBeVisible()
+  await expect(bar(page).getByRole('button', { name: 'You requested changes' })).toBeFocused()
   await expect(page.getByLabel(/^Summary/)).toHaveValue('')
+  await tabTo(page, 'button', 'Changes requested')
+  await page.keyboard.press('Enter')
+  await expect(page.locator('#checks').getByText('Who owns the sweeper?')).toBeVisible()
 })
 
 /** Opens and prepares each page once, then checks it at every width, because resizing does not reload a page. */
@@ -267,12 +324,27 @@ async function waitForEditor (page: Page): Promise<void> {
   await editor(page).waitFor()
 }
 
-/** Waits until the threads are visible, in their drawer on narrow screens. */
+/** Opens the first thread's reply box, in the drawer on narrow screens. */
 async function showThreads (page: Page): Promise<void> {
   const drawer = page.getByRole('button', { name: /^Threads/ })
   if (await drawer.isVisible()) await drawer.click()
-  await page.locator('.thread').first().getByText('Reply', { exact: true }).first().click()
+  await cards(page).first().click({ position: { x: 60, y: 4 } })
+  await cards(page).first().getByText('Reply', { exact: true }).first().click()
   await expect(page.getByLabel('Your reply').first()).toBeFocused()
+}
+
+/** Opens the verdict's form with all that it can unfold. */
+async function showVerdict (page: Page): Promise<void> {
+  const form = await openVerdict(page)
+  await form.getByRole('radio', { name: /^Approve/ }).check()
+  await form.getByText('Hand over or decline').click()
+}
+
+/** Opens the checks with all that they can unfold. */
+async function showChecks (page: Page): Promise<void> {
+  const checks = await openChecks(page)
+  await expect(checks.getByRole('region', { name: 'Gate' })).toBeVisible()
+  await checks.locator('details').evaluateAll((folds) => folds.forEach((fold) => fold.setAttribute('open', '')))
 }
 
 /** Presses Tab until the element has the focus. */

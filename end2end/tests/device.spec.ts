@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test'
 import { audit, expect, signIn, test } from '../fixtures/quorum.ts'
 import { copyRows, waitForServerPage, waitForCopy, storedCopies, waitForServiceWorker, openAndCache, writeUrl } from '../fixtures/device.ts'
-import { editor, exportedText, hydrated, saved, status, typeAtEnd } from '../fixtures/proposal.ts'
+import { bar, editor, exportedText, hydrated, saved, status, typeAtEnd } from '../fixtures/proposal.ts'
 
 test.use({ serviceWorkers: 'allow' })
 
@@ -102,6 +102,7 @@ test('signing out removes all copies, and no one else sees them', async ({ team 
   const bo = team.addMember('Bo')
   const design = await team.restClient(email).createDesign('Ledger', TEXT)
   await openAndCache(page, team, design)
+  await bar(page).getByRole('button', { name: 'Menu' }).click()
   await page.getByRole('button', { name: 'Sign out', exact: true }).click()
   await page.waitForURL(/\/sign-in$/)
   await context.setOffline(true)
@@ -221,6 +222,7 @@ test('turning off offline copies removes them and stores no more, without losing
   await expect(page.getByText('This team does not allow offline copies.')).toBeVisible()
   await audit(page)
   // After navigating within the application, the edits stay in memory until the server has them.
+  await bar(page).getByRole('button', { name: 'Menu' }).click()
   await page.getByRole('link', { name: 'Settings', exact: true }).click()
   await expect(editor(page)).toHaveCount(0)
   const address = new URL(writeUrl(team, design), team.url).href

@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test'
 import { audit, expect, PASSWORD, test, type TestTeam } from '../fixtures/quorum.ts'
 import { Keyboard } from '../fixtures/keyboard.ts'
-import { editor, exportedText, hydrated, saved, status } from '../fixtures/proposal.ts'
+import { bar, editor, exportedText, hydrated, saved, SEND, status } from '../fixtures/proposal.ts'
 
 interface Typist { page: Page, keyboard: Keyboard }
 
@@ -19,7 +19,7 @@ test('from signing in to the decision without a mouse', { tag: '@prove' }, async
   await test.step('the author is notified, reacts and replies', async () => await replyToThread(author))
   await test.step('the author edits and sends revision 2', async () => {
     await write(author, '\n\nIt is written to three replicas.')
-    await send(author, 'Rita')
+    await send(author)
   })
   await test.step('the reviewer steps through the changes and resolves the thread', async () => await resolve(reviewer))
   await test.step('the reviewer approves', async () => await submitReview(reviewer, 'Approve', 'Three will do.'))
@@ -102,26 +102,30 @@ async function write ({ page, keyboard }: Typist, text: string): Promise<void> {
   await expect(editor(page)).not.toBeFocused()
 }
 
-async function send ({ page, keyboard }: Typist, reviewer: string): Promise<void> {
-  await keyboard.press(page.getByRole('button', { name: /^Send (for review|a revision)$/ }))
-  const dialog = page.getByRole('dialog', { name: 'Send for review' })
+/** Sends a revision, to a new reviewer or to those of the last one. */
+async function send ({ page, keyboard }: Typist, reviewer?: string): Promise<void> {
+  await keyboard.tabTo(bar(page).getByRole('button', { name: SEND }), 'Shift+Tab')
+  await keyboard.keys('Enter')
+  const dialog = page.getByRole('dialog', { name: SEND })
   await expect(dialog).toBeVisible()
-  await keyboard.tabTo(dialog.getByRole('searchbox', { name: 'Reviewers' }))
-  await keyboard.type(reviewer)
-  await keyboard.press(dialog.getByRole('list', { name: 'People who can review' }).getByRole('button', { name: new RegExp(reviewer) }))
-  await expect(dialog.getByRole('button', { name: `Remove ${reviewer}` })).toBeVisible()
+  if (reviewer !== undefined) {
+    await keyboard.tabTo(dialog.getByRole('searchbox', { name: 'Reviewers' }))
+    await keyboard.type(reviewer)
+    await keyboard.press(dialog.getByRole('list', { name: 'People who can review' }).getByRole('button', { name: new RegExp(reviewer) }))
+    await expect(dialog.getByRole('button', { name: `Remove ${reviewer}` })).toBeVisible()
+  }
   await keyboard.expectFocusKept()
   await audit(page)
-  await keyboard.press(dialog.getByRole('button', { name: 'Send for review' }))
+  await keyboard.press(dialog.getByRole('button', { name: SEND }))
   await expect(dialog).toBeHidden()
+  await expect(page.locator('.bar-status')).toHaveText('In review')
   await keyboard.expectFocusKept()
-  await expect(page.getByText('In review').first()).toBeVisible()
 }
 
 async function comment ({ page, keyboard }: Typist): Promise<void> {
   await openFromInbox({ page, keyboard }, /asked you to review revision 1/)
-  await keyboard.press(tab(page, 'Write'))
-  await page.waitForURL(/\/write$/)
+  await keyboard.press(bar(page).getByRole('link', { name: 'Suggest' }))
+  await page.waitForURL(/\/write\?typing=suggesting$/)
   await expect(page.locator('.cm-content[contenteditable="true"]')).toContainText('The ledger has one replica.')
   await keyboard.tabTo(editor(page))
   await keyboard.keys('Control+End', 'Shift+Home')
@@ -131,10 +135,9 @@ async function comment ({ page, keyboard }: Typist): Promise<void> {
   const words = composer.getByLabel('Your comment')
   await expect(words).toBeFocused()
   await expect(composer.locator('blockquote')).toHaveText('The ledger has one replica.')
-  await keyboard.tabTo(composer.getByRole('radio', { checked: true }), 'Shift+Tab')
-  await keyboard.keys('ArrowRight')
-  await expect(composer.getByRole('radio', { name: 'Blocking' })).toBeChecked()
-  await keyboard.tabTo(words)
+  await keyboard.press(composer.getByRole('button', { name: 'Blocking' }), 'Space')
+  await expect(composer.getByRole('button', { name: 'Blocking' })).toHaveAttribute('aria-pressed', 'true')
+  await keyboard.tabTo(words, 'Shift+Tab')
   await keyboard.type('What happens when it is lost?')
   await audit(page)
   await keyboard.keys('Control+Enter')
@@ -144,18 +147,23 @@ async function comment ({ page, keyboard }: Typist): Promise<void> {
 }
 
 async function submitReview ({ page, keyboard }: Typist, verdict: 'Approve' | 'Request changes', summary: string): Promise<void> {
-  await keyboard.press(tab(page, 'Review'))
-  await page.waitForURL(/\/review/)
+  await keyboard.keys('f')
   const form = page.getByRole('region', { name: 'Your review' })
-  await keyboard.tabTo(form.getByRole('radio', { name: /^Approve/ }))
+  await expect(form.getByRole('radio', { name: /^Approve/ })).toBeFocused()
+  await keyboard.checkFocus()
   await keyboard.keys(...(verdict === 'Approve' ? ['Space'] : ['ArrowDown']))
   await expect(form.getByRole('radio', { name: new RegExp(`^${verdict}`) })).toBeChecked()
   await keyboard.tabTo(form.getByLabel(/^Summary/))
   await keyboard.type(summary)
   await audit(page)
   await keyboard.keys('Control+Enter')
-  await expect(page.getByRole('main').getByText(summary).first()).toBeVisible()
-  await expect(form.getByLabel(/^Summary/)).toHaveValue('')
+  await expect(form).toBeHidden()
+  await expect(bar(page).getByRole('button', { name: /^You (approved|requested changes)/ })).toBeFocused()
+  await keyboard.tabTo(page.locator('.bar-status'), 'Shift+Tab')
+  await keyboard.keys('Enter')
+  await expect(page.locator('#checks').getByText(summary)).toBeVisible()
+  await audit(page)
+  await keyboard.keys('Escape')
   await keyboard.expectFocusKept()
 }
 
@@ -182,27 +190,31 @@ async function replyToThread ({ page, keyboard }: Typist): Promise<void> {
 
 async function resolve ({ page, keyboard }: Typist): Promise<void> {
   await openFromInbox({ page, keyboard }, /asked you to review revision 2/)
-  await keyboard.press(tab(page, 'Review'))
-  await expect(page.getByRole('region', { name: 'Comparison' })).toContainText('three replicas')
+  const text = page.getByRole('article', { name: 'Text', exact: true })
+  await expect(text.locator('.diff')).toContainText('three replicas')
+  await expect(page.getByRole('group', { name: 'Changes' })).toBeVisible()
   await keyboard.keys('n')
   await expect(page.getByRole('group', { name: 'Changes' }).getByRole('status')).toHaveText(/^1 of /)
-  await keyboard.tabTo(tab(page, 'Read'), 'Shift+Tab')
-  await keyboard.keys('Enter')
-  await expect(page.getByRole('article', { name: 'Text', exact: true })).toBeVisible()
+  await keyboard.tabTo(bar(page).getByRole('switch', { name: 'Changes since your review' }), 'Shift+Tab')
+  await keyboard.keys('Space')
+  await expect(text.locator('.diff')).toHaveCount(0)
+  await expect(text).toContainText('three replicas')
+  await keyboard.expectFocusKept()
   const card = page.getByRole('article', { name: 'Blocking by Rita' })
   await expect(card).toContainText('It has three now.')
   await keyboard.keys(']')
   await expect(card).toBeFocused()
   await audit(page)
   await keyboard.press(card.getByRole('button', { name: 'Satisfied' }))
-  await expect(card).toBeHidden()
+  await expect(card).toHaveAttribute('data-resolved', 'true')
   await keyboard.expectFocusKept()
 }
 
 async function merge ({ page, keyboard }: Typist): Promise<void> {
-  await keyboard.press(page.getByRole('button', { name: 'Merge', exact: true }))
+  await expect(bar(page).locator('.primary')).toHaveText('Merge')
+  await keyboard.press(bar(page).getByRole('button', { name: 'Merge', exact: true }))
   const dialog = page.getByRole('dialog', { name: 'Merge' })
-  await expect(dialog).toContainText('All requirements met')
+  await expect(dialog).toContainText('All checks are met')
   await audit(page)
   await keyboard.press(dialog.getByRole('button', { name: 'Merge', exact: true }))
   await page.waitForURL(/\/decisions\/1$/)
@@ -212,6 +224,7 @@ async function merge ({ page, keyboard }: Typist): Promise<void> {
 
 /** Goes to the inbox and opens the matching entry. */
 async function openFromInbox ({ page, keyboard }: Typist, what: RegExp): Promise<void> {
+  if (await bar(page).isVisible()) await keyboard.press(bar(page).getByRole('button', { name: 'Menu' }))
   await keyboard.press(page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name: /^Inbox/ }))
   await page.waitForURL((at) => at.pathname === '/')
   const line = page.getByRole('link', { name: what })
@@ -223,5 +236,3 @@ async function openFromInbox ({ page, keyboard }: Typist, what: RegExp): Promise
   await keyboard.keys('Enter')
   await page.waitForURL(/\/proposals\/1\//)
 }
-
-const tab = (page: Page, name: string) => page.getByRole('navigation', { name: 'Views of this proposal' }).getByRole('link', { name: new RegExp(`^${name}`) })

@@ -1,6 +1,6 @@
 // Text layout: stable scrolling during remote edits, right-to-left text, printing and copying lists.
 import { expect, test } from '../fixtures/quorum.ts'
-import { boxOf, editor, exportedText, openForTwo, openTab, replaceWords } from '../fixtures/proposal.ts'
+import { boxOf, chooseMode, editor, exportedText, openForTwo, replaceWords } from '../fixtures/proposal.ts'
 import { openInRead } from '../fixtures/reading.ts'
 
 test('the viewport stays still when someone types above it, with or without a caret', async ({ team }) => {
@@ -20,11 +20,11 @@ test('the viewport stays still when someone types above it, with or without a ca
   expect(await exportedText(ann.page)).toContain('Three.')
 })
 
-test('Hebrew runs from the right and English from the left, in Read and Write', async ({ team }) => {
+test('Hebrew runs from the right and English from the left, rendered and in the editor', async ({ team }) => {
   const { page } = await openInRead(team, '# Ledger\n\nשלום עולם\n\nHello world\n\n- مرحبا\n')
-  for (const tab of ['Read', 'Write'] as const) {
-    await openTab(page, tab)
-    await expect(page.locator(tab === 'Read' ? '.prose' : '.cm-content')).toContainText('مرحبا')
+  for (const mode of ['Edit', 'Read'] as const) {
+    await chooseMode(page, mode)
+    await expect(page.locator(mode === 'Read' ? '.prose' : '.cm-content')).toContainText('مرحبا')
     const left = (await boxOf(page, 'Hello')).x
     for (const words of ['שלום', 'مرحبا']) await expect.poll(async () => (await boxOf(page, words)).x - left).toBeGreaterThan(400)
   }

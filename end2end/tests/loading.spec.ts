@@ -1,7 +1,7 @@
 // Changes made while a page is loading appear without a reload.
 import type { Page } from '@playwright/test'
 import { expect, test, type TestTeam } from '../fixtures/quorum.ts'
-import { hydrated, openTab } from '../fixtures/proposal.ts'
+import { chooseText, hydrated, openChecks } from '../fixtures/proposal.ts'
 
 /** Sets up Ann's proposal in review, with a function that approves it as Rita. */
 async function setUpReview (team: TestTeam): Promise<{ page: Page, address: string, approve: () => Promise<void> }> {
@@ -41,24 +41,24 @@ test('a review submitted while the page connects slowly is shown', async ({ team
     socket.connectToServer()
   })
   await page.goto(`${address}/review`)
-  await expect(page.getByRole('region', { name: 'Gate' })).toContainText('All requirements met')
+  await expect((await openChecks(page)).getByRole('region', { name: 'Gate' })).toContainText('All checks are met')
 })
 
-test('a review submitted while the Review tab loads is shown', async ({ team }) => {
+test('a review submitted while the checks load is shown', async ({ team }) => {
   const { page, address, approve } = await setUpReview(team)
-  const told = await openAndListen(page, `${address}/read`)
+  const told = await openAndListen(page, `/teams/${team.slug}`)
   await beforeResponse(page, '**/rpc/reviews/board', async () => await Promise.all([told('proposal'), approve()]))
-  await openTab(page, 'Review')
-  await expect(page.getByRole('region', { name: 'Gate' })).toContainText('All requirements met')
+  await page.locator(`main a[href="${address}"]`).first().click()
+  await expect((await openChecks(page)).getByRole('region', { name: 'Gate' })).toContainText('All checks are met')
 })
 
-test('a revision sent while the History tab loads is shown', async ({ team }) => {
+test('a revision sent while the history loads is shown', async ({ team }) => {
   const { page, email } = await team.signInAs('Ann')
   const ann = team.restClient(email)
   const { proposal } = await ann.createDesign('Ledger', '# Ledger\n')
   const told = await openAndListen(page, `/teams/${team.slug}/designs/1/proposals/1/read`)
   await beforeResponse(page, '**/rpc/timeline/list', async () => await Promise.all([told('proposal'), ann.send(proposal)]))
-  await openTab(page, 'History')
+  await chooseText(page, 'History')
   await expect(page.getByRole('region', { name: 'Timeline' })).toContainText('Ann sent revision 1')
 })
 

@@ -2,7 +2,7 @@
 import type { Locator, Page } from '@playwright/test'
 import { audit, expect, test, type Person, type TestTeam } from '../fixtures/quorum.ts'
 import type { Design } from '../fixtures/program.ts'
-import { createDesign, editor, exportedText, hydrated, replaceWords, saved, status, typeAtEnd } from '../fixtures/proposal.ts'
+import { bar, chooseMode, createDesign, editor, exportedText, hydrated, replaceWords, saved, status, typeAtEnd } from '../fixtures/proposal.ts'
 
 const STORED_OFFLINE = /Offline, \d+ changes? kept on this device/
 const TEXT = '# Ledger\n\nEvery payment is written twice.\n'
@@ -156,7 +156,7 @@ test('offline suggestions for a merged proposal become a new proposal', async ({
   const design = await team.restClient(ann.email).createDesign('Ledger', TEXT)
   await page.goto(writeUrl(team, design, 1))
   await hydrated(page)
-  await page.getByRole('button', { name: 'Suggesting' }).click()
+  await chooseMode(page, 'Suggest')
   await expect(editor(page)).toHaveAttribute('aria-label', /Your edits become suggestions/)
   await saved(page)
   await context.setOffline(true)
@@ -221,7 +221,7 @@ test('offline edits become suggestions after write access is lost', async ({ tea
   await panel.getByRole('button', { name: 'Turn into suggestions' }).click()
   await expect(panel).toHaveCount(0)
   const thread = page.locator('.thread')
-  await expect(thread).toContainText('Suggestion')
+  await expect(thread).toHaveAccessibleName('Suggestion by Ann')
   await expect(thread).toContainText('Mine.')
   await expect(editor(page)).toContainText('written twice')
   await expect(editor(page).locator('.cm-suggest-added, .cm-suggest-ins')).toContainText('Mine.')
@@ -268,8 +268,12 @@ test('signing out warns about unsent changes first', async ({ team }) => {
   await context.setOffline(true)
   await typeAtEnd(page, 'Kept.\n')
   await expect(status(page)).toContainText(STORED_OFFLINE)
-  const [signOut, dialog] = [page.getByRole('button', { name: 'Sign out', exact: true }), page.getByRole('dialog', { name: 'Sign out and lose changes?' })]
-  await signOut.click()
+  const dialog = page.getByRole('dialog', { name: 'Sign out and lose changes?' })
+  const signOut = async (): Promise<void> => {
+    if (await page.locator('#navigation').isHidden()) await bar(page).getByRole('button', { name: 'Menu' }).click()
+    await page.getByRole('button', { name: 'Sign out', exact: true }).click()
+  }
+  await signOut()
   await expect(dialog).toContainText(/\d+ changes are only on this device/)
   const [file] = await Promise.all([page.waitForEvent('download'), dialog.getByRole('button', { name: 'Download the texts' }).click()])
   expect(await readStream(file.createReadStream())).toBe('Online.\nKept.\n')
@@ -277,7 +281,7 @@ test('signing out warns about unsent changes first', async ({ team }) => {
   await context.setOffline(false)
   await saved(page)
   expect(await exportedText(page)).toBe('Online.\nKept.\n')
-  await signOut.click()
+  await signOut()
   await page.waitForURL(/\/sign-in$/)
 })
 

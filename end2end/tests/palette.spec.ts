@@ -1,7 +1,7 @@
 // The command palette and the shortcut list, by keyboard, on desktop and phone, in light and dark.
 import type { Locator, Page } from '@playwright/test'
 import { audit, expect, delayRequests, test, type TestTeam } from '../fixtures/quorum.ts'
-import { editor, exportedText, hydrated, saved } from '../fixtures/proposal.ts'
+import { bar, editor, exportedText, hydrated, saved } from '../fixtures/proposal.ts'
 
 /** Desktop and phone. */
 const WIDTHS = [1280, 390]
@@ -47,7 +47,7 @@ test('a design is found by number, title or text and opened', async ({ team }) =
   await expect(palette.getByRole('status').filter({ hasText: 'No results for “zzzz”.' })).toBeVisible()
 })
 
-test('the palette jumps to headings in Read and Write', async ({ team }) => {
+test('the palette jumps to headings in the rendered text and in the editor', async ({ team }) => {
   const { page, palette, proposal } = await setUpDesign(team)
   await page.goto(`${proposal}/read`)
   await hydrated(page)
@@ -91,8 +91,8 @@ test('the palette offers only the current page’s actions', async ({ team }) =>
   await page.keyboard.press('Escape')
   await expect(dialog).toBeHidden()
   await page.keyboard.press('Control+k')
-  await page.keyboard.type('review')
-  await expect(palette.getByRole('option', { name: 'Review Views of this proposal' })).toBeVisible()
+  await page.keyboard.type('history')
+  await expect(palette.getByRole('option', { name: 'History Text to show' })).toBeVisible()
   await retype(page, '>new des')
   await expect(selected(palette)).toHaveText(/^New design/)
   await page.keyboard.press('Enter')
@@ -103,6 +103,47 @@ test('the palette offers only the current page’s actions', async ({ team }) =>
   await retype(page, '>dark')
   await page.keyboard.press('Enter')
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark')
+})
+
+test('the palette finds every action of the bar', async ({ team }) => {
+  const { page, email } = await team.signInAs('Rita')
+  const [ann, rita] = [team.restClient(team.addMember('Ann')), team.restClient(email)]
+  const design = await ann.createDesign('Ledger', TEXT)
+  await rita.review(design.proposal, await ann.send(design.proposal, email), 'approve')
+  await ann.merge(design.proposal, 1)
+  await ann.send(await ann.propose(design.number, 'Refunds'), email)
+  await page.goto(`/teams/${team.slug}/designs/1/proposals/2`)
+  await hydrated(page)
+  const palette = page.getByRole('dialog', { name: 'Command palette' })
+  const find = async (name: string): Promise<void> => {
+    await retype(page, `>${name}`)
+    await expect.soft(selected(palette), `the best result for “${name}”`).toHaveText(new RegExp(`^${name}`))
+  }
+  const run = async (name: string): Promise<void> => {
+    await page.keyboard.press('Control+k')
+    await find(name)
+    await page.keyboard.press('Enter')
+    await expect(palette).toBeHidden()
+  }
+
+  await page.keyboard.press('Control+k')
+  const texts = ['Live text', 'Accepted text', 'Source', 'Architecture', 'History']
+  for (const name of [...texts, 'Edit', 'Merge', 'Send again', 'Hold the text', 'Export as Markdown', 'Export as imported', 'Close…']) await find(name)
+  await page.keyboard.press('Escape')
+
+  await run('Changes from the accepted text')
+  await expect(bar(page).getByRole('switch')).not.toBeChecked()
+  await run('Checks and reviewers')
+  await expect(page.getByRole('region', { name: 'Gate' })).toBeVisible()
+  await run('Finish review')
+  await expect(page.getByRole('radio', { name: /^Approve/ })).toBeFocused()
+  await page.keyboard.press('Escape')
+  await run('Suggest')
+  await expect(editor(page)).toHaveAttribute('aria-label', /Your edits become suggestions/)
+  await run('Read')
+  await page.waitForURL(/\/read\?text=1$/)
+  await run('Live text')
+  await expect(bar(page).getByRole('button', { name: 'Text: Live text' })).toBeVisible()
 })
 
 test('a choice made before the palette has fully loaded still takes effect', async ({ team }) => {
@@ -203,7 +244,7 @@ test('shortcuts move between pages and through lists, are listed and can be turn
   await press(page, 'k')
   await expect(page.getByRole('link', { name: 'Second' })).toBeFocused()
   await press(page, 'j', 'Enter')
-  await page.waitForURL('**/designs/1/proposals/1/read')
+  await page.waitForURL('**/designs/1/proposals/1/write')
   await press(page, 'g', 'i')
   await page.waitForURL((at) => at.pathname === '/')
 

@@ -5,7 +5,7 @@ import { boxOf, editor, exportedText, saved } from '../fixtures/proposal.ts'
 
 test('a diagram and a formula preview during typing and keep their last valid rendering', async ({ team }) => {
   const diagram = (last: string): string => `\`\`\`mermaid\nflowchart LR\n  first --> ${last}\n\`\`\`\n`
-  const page = await openInWrite(team, `Above.\n\n${diagram('second')}\n${diagram('third')}\n$$\nx\n$$\n\nBelow.\n`)
+  const page = await openInEditor(team, `Above.\n\n${diagram('second')}\n${diagram('third')}\n$$\nx\n$$\n\nBelow.\n`)
   const drawing = editor(page).locator('.cm-diagram').last()
   await drawing.locator('img').waitFor()
   const above = await top(line(page, 'Above.'))
@@ -39,7 +39,7 @@ test('a diagram and a formula preview during typing and keep their last valid re
 })
 
 test('text under the pointer does not move until the button is released', async ({ team }) => {
-  const page = await openInWrite(team, '## The second heading\n\nSome **bold** words.\n')
+  const page = await openInEditor(team, '## The second heading\n\nSome **bold** words.\n')
   await editor(page).click()
   await page.keyboard.press('Control+End')
   const bold = await centreOf(page, 'bold')
@@ -60,7 +60,7 @@ test('text under the pointer does not move until the button is released', async 
 
 test('a table renders its cells, and a click puts the caret at the clicked letter', async ({ team }) => {
   const wide = Array.from({ length: 16 }, (_, column) => `Column${column}`)
-  const page = await openInWrite(
+  const page = await openInEditor(
     team,
     `Above.\n\n| Key | Meaning |\n|---|---|\n| <kbd>Esc</kbd> | one &amp; two<br>*three* [four](https://example.com/4)[^1] |\n\n| ${wide.join(' | ')} |\n${'|---'.repeat(16)}|\n\n[^1]: Note.\n`
   )
@@ -99,7 +99,7 @@ test('a table renders its cells, and a click puts the caret at the clicked lette
 })
 
 test('typing at either end of a line lands outside inline marks and after list and heading markers', async ({ team }) => {
-  const page = await openInWrite(team, 'So **bold**\n\nSee [it](https://example.com)\n\n- [ ] task\n\n## Goals\n')
+  const page = await openInEditor(team, 'So **bold**\n\nSee [it](https://example.com)\n\n- [ ] task\n\n## Goals\n')
   await editor(page).focus()
   await page.keyboard.press('Control+Home')
   for (let line = 0; line < 4; line++) {
@@ -115,7 +115,7 @@ test('typing at either end of a line lands outside inline marks and after list a
 })
 
 test('the source shows under a caret that was placed while the text changed', async ({ team }) => {
-  const page = await openInWrite(team, 'Above.\n\n| a | b |\n| --- | --- |\n| one | two |\n')
+  const page = await openInEditor(team, 'Above.\n\n| a | b |\n| --- | --- |\n| one | two |\n')
   await editor(page).locator('.cm-table').waitFor()
   await page.evaluate(() => {
     interface View { dispatch: (...specs: object[]) => void, focus: () => void }
@@ -129,7 +129,7 @@ test('the source shows under a caret that was placed while the text changed', as
 })
 
 test('a heading is closer to the text below it, and nothing shifts as the caret passes', async ({ team }) => {
-  const page = await openInWrite(team, 'Above.\n\n## Goals\n\nBelow.\n')
+  const page = await openInEditor(team, 'Above.\n\n## Goals\n\nBelow.\n')
   const places = async (): Promise<number[]> => await Promise.all(['Above.', 'Goals', 'Below.'].map(async (words) => { const { y, height } = await boxOf(page, words); return y + height / 2 }))
   const [above, goals, below] = await places() as [number, number, number]
   expect(below - goals).toBeLessThan(0.8 * (goals - above))
@@ -149,8 +149,8 @@ const lineAtCaret = async (page: Page): Promise<string> => await page.evaluate((
   return (focusNode instanceof Element ? focusNode : focusNode?.parentElement)?.closest('.cm-line')?.textContent ?? 'none'
 })
 
-/** Creates a design by Ann and opens it in her Write tab. */
-async function openInWrite (team: TestTeam, markdown: string): Promise<Page> {
+/** Creates a design by Ann and opens it in her editor. */
+async function openInEditor (team: TestTeam, markdown: string): Promise<Page> {
   const { page, email } = await team.signInAs('Ann')
   await team.restClient(email).createDesign('Preview', markdown)
   await page.goto(`/teams/${team.slug}/designs/1/proposals/1/write`)

@@ -1,5 +1,5 @@
 // Saved text that is deleted comes back: from History, and by undo after a visit to another view.
-import { editor, exportedText, openForTwo, openTab, replaceWords, saved, typeAtEnd } from '../fixtures/proposal.ts'
+import { chooseMode, chooseText, editor, exportedText, openForTwo, replaceWords, saved, typeAtEnd } from '../fixtures/proposal.ts'
 import { storedCopies } from '../fixtures/device.ts'
 import { expect, test } from '../fixtures/quorum.ts'
 
@@ -14,7 +14,7 @@ test('History has the text from before a colleague wiped it', async ({ team }) =
   await bo.page.keyboard.type('x')
   await saved(bo.page)
 
-  await openTab(ann.page, 'History')
+  await chooseText(ann.page, 'History')
   const line = ann.page.getByRole('region', { name: 'Timeline' }).getByRole('listitem').filter({ hasText: 'Ann wrote this before a large deletion' })
   await line.getByRole('link', { name: /^View/ }).click()
   await expect(ann.page.locator('.prose')).toContainText(SENTENCE)
@@ -22,25 +22,25 @@ test('History has the text from before a colleague wiped it', async ({ team }) =
 
 test('undo and redo survive visits to other views, and leave what others wrote meanwhile', async ({ team }) => {
   const { ann: { page }, bo } = await openForTwo(team, TEXT, 'editor')
-  const visit = async (tab: 'Read' | 'Review'): Promise<void> => {
-    await openTab(page, tab)
+  const visit = async (leave: () => Promise<void>): Promise<void> => {
+    await leave()
     await expect(editor(page)).toHaveCount(0)
-    await openTab(page, 'Write')
+    await chooseMode(page, 'Edit')
     await saved(page)
   }
   await typeAtEnd(page, SENTENCE)
   await saved(page)
   await page.keyboard.press('ControlOrMeta+a')
   await page.keyboard.type('x')
-  await openTab(page, 'History')
+  await chooseText(page, 'History')
   await expect(editor(bo.page)).not.toContainText('Ledger')
   await typeAtEnd(bo.page, ' By Bo.')
   await saved(bo.page)
-  await visit('Read')
+  await visit(async () => await chooseMode(page, 'Read'))
 
   await editor(page).press('ControlOrMeta+z')
   await expect.poll(() => exportedText(page)).toBe(`${TEXT}${SENTENCE} By Bo.`)
-  await visit('Review')
+  await visit(async () => await chooseText(page, 'Architecture'))
   await editor(page).press('ControlOrMeta+y')
   await expect.poll(() => exportedText(page)).toBe('x By Bo.')
   await expect.poll(() => storedCopies(page)).toEqual(['Ledger: 0'])
@@ -52,9 +52,9 @@ test('a suggester’s undo survives a visit to another view', async ({ team }) =
   await saved(page)
   const card = ann.page.getByRole('article', { name: 'Suggestion by Bo' })
   await expect(card).toBeVisible()
-  await openTab(page, 'History')
+  await chooseText(page, 'History')
   await expect(editor(page)).toHaveCount(0)
-  await openTab(page, 'Write')
+  await chooseMode(page, 'Suggest')
   await expect(editor(page)).toContainText('thrice')
   await editor(page).press('ControlOrMeta+z')
   await expect(editor(page)).not.toContainText('thrice')
