@@ -30,12 +30,12 @@ test('prose is spell-checked and code is not', async ({ firefox, team }) => {
   await expect.poll(() => Promise.all(['Prose', 'inlne', 'fencd'].map(checked))).toEqual([true, false, false])
 })
 
-test('the tab bar is not a tab stop, even when it scrolls', async ({ firefox, team }) => {
-  const [proposal] = await signInWithDesigns(firefox, team, '# Ledger\n')
-  await open(firefox, `${proposal}/read`)
+test('the inbox’s tab bar is not a tab stop, even when it scrolls', async ({ firefox, team }) => {
+  await signInWithDesigns(firefox, team)
+  await open(firefox, `${team.url}/`)
   await firefox.executeScript(() => {
     const tabs = document.querySelector<HTMLElement>('nav.tabs')!
-    tabs.style.maxWidth = '200px'
+    tabs.style.maxWidth = '100px'
     tabs.querySelector('a')!.focus()
   })
   await firefox.actions().keyDown(Key.SHIFT).sendKeys(Key.TAB).keyUp(Key.SHIFT).perform()

@@ -5,7 +5,7 @@ import { signInWithDesigns, find, open, waitForText, test } from './drivers.ts'
 
 const SAVED = ['.status-line [aria-hidden]', 'Saved'] as const
 
-test('Write shows its text on every return, including by the Back button', async ({ webkit, team }) => {
+test('the editor shows its text on every return, including by the Back button', async ({ webkit, team }) => {
   const proposals = await signInWithDesigns(webkit, team, 'Text 0.\n', 'Text 1.\n')
   for (const visit of [0, 1, 0, 1, 0, 1]) {
     await webkit.get(`${proposals[visit]}/write`)
@@ -38,6 +38,7 @@ test('an empty date field shows no date', async ({ webkit, team }) => {
   await open(webkit, `${proposal}/read`)
   await webkit.findElement(By.xpath('//button[normalize-space() = "Send for review"]')).click()
   const field = await find(webkit, 'dialog[open] input[type=date]')
+  await webkit.findElement(By.xpath('//summary[. = "No due date"]')).click()
   // WebKit takes a screenshot only when something is being painted.
   await webkit.executeScript('document.querySelector("h1").animate({ color: ["red", "blue"] }, { duration: 100, iterations: Infinity })')
   const showsDate = async () => await countColours(field) > 1

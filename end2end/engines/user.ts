@@ -1,0 +1,129 @@
+// A person with a mouse and a keyboard, in a browser that WebDriver drives.
+import { expect } from '@playwright/test'
+import { Key, Origin, type WebDriver, type WebElement } from 'selenium-webdriver'
+import { cardWith, type PassageAction, type Target, type User } from '../fixtures/user.ts'
+import { open } from './drivers.ts'
+
+const KEYS: Record<string, string> = {
+  Control: Key.CONTROL,
+  Shift: Key.SHIFT,
+  Enter: Key.ENTER,
+  Escape: Key.ESCAPE,
+  ArrowLeft: Key.ARROW_LEFT,
+  ArrowRight: Key.ARROW_RIGHT,
+}
+
+/** A place in the window, in whole px. */
+interface Spot {
+  x: number
+  y: number
+}
+
+export class DriverUser implements User {
+  constructor(
+    readonly driver: WebDriver,
+    readonly url: string,
+  ) {}
+
+  async load(path: string): Promise<void> {
+    await open(this.driver, `${this.url}${path}`)
+  }
+
+  async evaluate<Argument, Result>(script: (argument: Argument) => Result, argument: Argument): Promise<Awaited<Result>> {
+    return await this.driver.executeScript<Result>(script, argument)
+  }
+
+  async read(target: Target): Promise<string[]> {
+    return await this.driver.executeScript(`return (${findAll})(arguments[0]).map((element) => element.textContent)`, target)
+  }
+
+  async press(...chords: string[]): Promise<void> {
+    const actions = this.driver.actions()
+    for (const chord of chords) {
+      const keys = chord.split('+').map((name) => KEYS[name] ?? name)
+      for (const key of keys) actions.keyDown(key)
+      for (const key of keys.toReversed()) actions.keyUp(key)
+    }
+    await actions.perform()
+  }
+
+  async type(text: string): Promise<void> {
+    await this.driver.actions().sendKeys(text).perform()
+  }
+
+  async activate(target: Target): Promise<void> {
+    if (target.menu) await this.activate(target.menu)
+    await this.#click(target)
+  }
+
+  async focus(target: Target): Promise<void> {
+    await this.driver.executeScript('arguments[0].focus()', await this.#find(target))
+  }
+
+  async openCard(words: string): Promise<void> {
+    await this.#click(cardWith(words), { x: 60, y: 4 })
+  }
+
+  async compose(paragraph: string, action: PassageAction): Promise<void> {
+    const [start, end] = await this.driver.executeScript<[Spot, Spot]>(
+      showLine,
+      await this.#find({ css: '.desk-text p', words: paragraph }),
+    )
+    await this.driver.actions().move(moveTo(start)).press().move(moveTo(end)).release().perform()
+    await this.activate({ css: '.selection-bar button', words: action })
+  }
+
+  /** Accessibility is checked in Chromium. */
+  async audit(): Promise<void> {}
+
+  async #find(target: Target): Promise<WebElement> {
+    let found: WebElement[] = []
+    await expect(async () => {
+      found = await this.driver.executeScript(`return (${findAll})(arguments[0])`, target)
+      expect(found, JSON.stringify(target)).toHaveLength(1)
+    }).toPass(PATIENCE)
+    return found[0]!
+  }
+
+  /** Moves the pointer itself, because the driver's own click scrolls the page to a sticky bar. */
+  async #click(target: Target, offset: Spot | null = null): Promise<void> {
+    await expect(async () => {
+      const spot = await this.driver.executeScript<Spot | null>(clickableSpot, await this.#find(target), offset)
+      expect(spot, `a free spot on ${JSON.stringify(target)}`).not.toBeNull()
+      await this.driver.actions().move(moveTo(spot!)).click().perform()
+    }).toPass(PATIENCE)
+  }
+}
+
+const PATIENCE = { intervals: [25, 50, 100], timeout: 30_000 }
+
+const moveTo = (spot: Spot): Spot & { origin: Origin; duration: number } => ({ ...spot, origin: Origin.VIEWPORT, duration: 0 })
+
+/** Runs in the page, and returns the visible elements that match. */
+function findAll(target: Target): Element[] {
+  const roots: ParentNode[] = target.within ? findAll(target.within) : [document]
+  const found = roots.flatMap((root) => [...root.querySelectorAll(target.css)])
+  return found.filter((element) => element.textContent.includes(target.words ?? '') && element.checkVisibility())
+}
+
+/** Runs in the page. Returns null while the element is disabled, moving or covered, and then scrolls to it if it is covered. */
+async function clickableSpot(element: Element, offset: Spot | null): Promise<Spot | null> {
+  const before = element.getBoundingClientRect()
+  for (let frame = 0; frame < 2; frame++) await new Promise(requestAnimationFrame)
+  const { x, y, width, height } = element.getBoundingClientRect()
+  if (x !== before.x || y !== before.y || element.matches(':disabled')) return null
+  const spot = { x: Math.round(x + (offset?.x ?? width / 2)), y: Math.round(y + (offset?.y ?? height / 2)) }
+  if (element.contains(document.elementFromPoint(spot.x, spot.y))) return spot
+  element.scrollIntoView({ block: 'center' })
+  return null
+}
+
+/** Runs in the page. Scrolls to a paragraph of one line, and returns that line's ends. */
+async function showLine(paragraph: Element): Promise<Spot[]> {
+  paragraph.scrollIntoView({ block: 'center', behavior: 'instant' })
+  for (let frame = 0; frame < 2; frame++) await new Promise(requestAnimationFrame)
+  const range = document.createRange()
+  range.selectNodeContents(paragraph)
+  const { left, right, top, height } = range.getBoundingClientRect()
+  return [left + 1, right + 4].map((x) => ({ x: Math.round(x), y: Math.round(top + height / 2) }))
+}

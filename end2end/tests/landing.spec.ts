@@ -1,0 +1,113 @@
+// What a proposal's page shows first: for each person, and for the addresses in bookmarks and in e-mails that were sent.
+import type { Page } from '@playwright/test'
+import { card, comment } from '../fixtures/points.ts'
+import { bar, boxOf, editor, openSendDialog, replaceWords, saved, submitReview } from '../fixtures/proposal.ts'
+import { expect, test } from '../fixtures/quorum.ts'
+import { LEDGER, open, openReview } from '../fixtures/review.ts'
+import { LONG_DESIGN } from '../fixtures/rounds.ts'
+
+/** The end of the address, the chosen text and mode, and the page's only filled button. */
+type State = readonly [address: string, text: string, mode: string, filled: string | null]
+
+test('an address without a view lands each person at their next step', async ({ team }) => {
+  const { ann, rita, send } = await openReview(team)
+  await expectState(rita, ['read?text=1', 'Revision 1', 'Read', 'Finish review'])
+  await open(ann, team, 'review')
+  await expectState(ann, ['read?text=1', 'Revision 1', 'Read', null])
+
+  await submitReview(rita, 'Request changes', 'Once is enough.')
+  await expectState(rita, ['read?text=1', 'Revision 1', 'Read', null])
+  await open(ann, team, '')
+  await replaceWords(ann, 'twice', 'once')
+  await saved(ann)
+  await open(ann, team, 'review')
+  await expectState(ann, ['write', 'Live text', 'Edit', 'Send revision 2'])
+
+  await send()
+  await open(rita, team, 'review')
+  await expectState(rita, ['review?from=1&to=2', 'Revision 2', 'Read', 'Finish review'])
+  await expect(rita.getByRole('switch', { name: 'Changes since your review' })).toBeChecked()
+  await submitReview(rita, 'Approve', '')
+  await open(ann, team, '')
+  await expectState(ann, ['read?text=2', 'Revision 2', 'Read', 'Merge'])
+})
+
+test('an address that names a view opens it for the author and the reviewer', async ({ team }) => {
+  const { ann, rita } = await openReview(team)
+  await open(ann, team, 'write')
+  await replaceWords(ann, 'twice', 'once')
+  await saved(ann)
+  for (const [page, filled, typing] of [
+    [ann, 'Send revision 2', 'Edit'],
+    [rita, 'Finish review', 'Suggest'],
+  ] as const) {
+    for (const [address, text, mode, words] of [
+      ['read', 'Live text', 'Read', 'written once'],
+      ['read?text=1', 'Revision 1', 'Read', 'written twice'],
+      ['write?typing=suggesting', 'Live text', 'Suggest', 'written once'],
+      ['write?typing=writing', 'Live text', typing, 'written once'],
+    ] as const) {
+      await open(page, team, address)
+      await expectState(page, [address, text, mode, filled])
+      await expect(page.locator('.text-column')).toContainText(words)
+    }
+  }
+  await open(rita, team, 'review#judgement')
+  await expect(rita.getByRole('heading', { name: 'Your review of revision 1' })).toBeVisible()
+})
+
+test('a link to a thread or a comment shows it with its passage, in the view of whoever follows it', async ({ team }) => {
+  const { ann, rita } = await openReview(team, LONG_DESIGN)
+  const [passage, words] = ['We launch on Friday.', 'Not before a weekend.']
+  await comment(rita, 'Keys live in Redis.', 'What if it is down?')
+  await comment(rita, passage, words)
+  const thread = (await card(rita, words).getAttribute('id'))!
+  const first = (await card(rita, words).locator('li.comment').getAttribute('id'))!
+  const query = thread.replace('thread-', '?thread=')
+  for (const [page, address, mode] of [
+    [ann, `read${query}`, 'Edit'],
+    [ann, `read#${first}`, 'Read'],
+    [ann, `write#${thread}`, 'Edit'],
+    [rita, `read${query}`, 'Read'],
+    [rita, `review${query}`, 'Read'],
+    [rita, `review#${thread}`, 'Read'],
+    [rita, `write#${first}`, 'Suggest'],
+  ] as const) {
+    await test.step(address, async () => {
+      await open(page, team, address)
+      await expect(bar(page).locator('.segments [aria-current]')).toHaveText(mode)
+      await expect(card(page, words)).toHaveAttribute('data-active', 'true')
+      await expect(card(page, words)).toBeInViewport()
+      await expect(page.locator('.text-column').getByText(passage)).toBeInViewport()
+    })
+  }
+})
+
+test('on a small laptop the text begins within 200 px of the top, plus the request’s note', async ({ team }) => {
+  const [ann, rita] = [await team.signInAs('Ann'), await team.signInAs('Rita', 'commenter')]
+  for (const { page } of [ann, rita]) await page.setViewportSize({ width: 1280, height: 720 })
+  await team.restClient(ann.email).createDesign('Ledger', LEDGER.replace('# Ledger', 'First words.'))
+  const start = async (page: Page): Promise<number> => (await boxOf(page, 'First words.')).y
+  await open(ann.page, team, '')
+  await expectState(ann.page, ['write', 'Live text', 'Edit', 'Send for review'])
+  await expect(editor(ann.page)).toContainText('First words.')
+  expect(await start(ann.page)).toBeLessThanOrEqual(200)
+  await open(rita.page, team, '')
+  await expectState(rita.page, ['read?text=live', 'Live text', 'Read', null])
+  expect(await start(rita.page)).toBeLessThanOrEqual(200)
+
+  const dialog = await openSendDialog(ann.page)
+  await dialog.getByLabel('What do you want to know?').fill('Is one table enough?')
+  await ann.page.keyboard.press('Control+Enter')
+  await expect(dialog).toBeHidden()
+  await open(rita.page, team, '')
+  const note = (await rita.page.getByRole('region', { name: 'Request', exact: true }).boundingBox())!
+  expect(await start(rita.page)).toBeLessThanOrEqual(200 + note.height)
+})
+
+async function expectState(page: Page, [address, text, mode, filled]: State): Promise<void> {
+  await expect.poll(() => page.url().split('/proposals/1/')[1]).toBe(address)
+  await expect(bar(page).getByRole('button', { name: `Text: ${text}` })).toBeVisible()
+  await expect(bar(page).locator('.segments [aria-current]')).toHaveText(mode)
+  await expect(page.locator('.button.primary:visible')).toHaveText(filled ? [filled] : [])
+}

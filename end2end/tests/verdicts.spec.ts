@@ -1,0 +1,110 @@
+// A verdict is only ever about the frozen revision on the screen.
+import type { Locator, Page } from '@playwright/test'
+import { button } from '../fixtures/points.ts'
+import {
+  bar,
+  chooseMode,
+  chooseText,
+  editor,
+  hydrated,
+  openChecks,
+  openVerdict,
+  replaceWords,
+  saved,
+  submitReview,
+} from '../fixtures/proposal.ts'
+import { expect, test, type TestTeam } from '../fixtures/quorum.ts'
+import { open, openReview } from '../fixtures/review.ts'
+
+const text = (page: Page): Locator => page.getByRole('article', { name: 'Text', exact: true })
+
+test('finishing from the editor or the live text first shows the revision, and says that the live text differs', async ({ team }) => {
+  const { ann, rita } = await openReview(team)
+  await edit(ann, team, 'twice', 'once')
+  for (const leave of [() => chooseMode(rita, 'Suggest'), () => chooseText(rita, 'Live text')]) {
+    await leave()
+    await expect(rita.locator('.text-column')).toContainText('written once')
+    await expect(rita.locator('#judgement')).toBeHidden()
+    const form = await openVerdict(rita)
+    expect(await text(rita).textContent()).toContain('written twice')
+    await expect(editor(rita)).toHaveCount(0)
+    await expect(form.getByRole('heading', { name: 'Your review of revision 1' })).toBeVisible()
+    await expect(form).toContainText('The live text has changed since. Your review is about this revision only.')
+  }
+  // Going back involves no click that would close the form.
+  await rita.goBack()
+  await expect(text(rita)).toContainText('written once')
+  await expect(rita.locator('#judgement')).toBeHidden()
+})
+
+test('a newer revision is announced and not swapped in, and the verdict stays with the one on the screen', async ({ team }) => {
+  const { ann, rita, send } = await openReview(team)
+  const form = await openVerdict(rita)
+  await form.getByRole('radio', { name: /^Approve/ }).check()
+  await edit(ann, team, 'twice', 'once')
+  await send()
+  await expect(rita.getByRole('link', { name: 'Go to revision 2' })).toBeVisible()
+  await expect(form).toContainText(/Your review of revision 1.*This is an older revision\./s)
+  await expect(text(rita)).toContainText('written twice')
+  await button(form, 'Approve').click()
+  await expect(rita.getByText('You approved revision 1.', { exact: true })).toBeVisible()
+  await expect(rita.locator('.bar-status')).toHaveText('In review')
+
+  await rita.reload()
+  await hydrated(rita)
+  await expect(text(rita)).toContainText('written twice')
+  await rita.getByRole('link', { name: 'Go to revision 2' }).click()
+  await expect(text(rita).locator('del, ins')).toHaveText(['twice', 'once'])
+  await expect(button(bar(rita), 'Finish review')).toBeVisible()
+})
+
+test('a comparison that skips changes which were not reviewed is named as such', async ({ team }) => {
+  const { ann, rita, send } = await openReview(team)
+  await submitReview(rita, 'Request changes', 'Once is enough.')
+  await edit(ann, team, 'twice', 'once')
+  await send()
+  await edit(ann, team, 'table', 'log')
+  await send()
+  await open(rita, team, 'review?from=2&to=3')
+  await expect(text(rita).locator('ins')).toHaveText(['log'])
+  const form = await openVerdict(rita)
+  const warning = form.getByText('This comparison leaves out changes that you have not reviewed.')
+  await expect(warning).toBeVisible()
+  await form.getByRole('link', { name: 'Show them all' }).click()
+  await expect(text(rita).locator('ins')).toHaveText(['once', 'log'])
+  await expect(await openVerdict(rita)).toContainText('Your review of revision 3')
+  await expect(warning).toHaveCount(0)
+})
+
+test('reading and a verdict work without scripts', async ({ team, servers }) => {
+  const { ann, rita, send } = await openReview(team)
+  await edit(ann, team, 'twice', 'once')
+  await send()
+  const context = await servers.newContext({
+    baseURL: team.url,
+    javaScriptEnabled: false,
+    storageState: await rita.context().storageState(),
+  })
+  const page = await context.newPage()
+  await page.goto(`/teams/${team.slug}/designs/1/proposals/1`)
+  await expect(text(page)).toContainText('written once')
+  await chooseText(page, 'Revision 1')
+  await expect(text(page)).toContainText('written twice')
+  await page.getByRole('link', { name: 'Go to revision 2' }).click()
+  await page.getByRole('switch', { name: 'Changes since revision 1' }).click()
+  await expect(text(page).locator('del, ins')).toHaveText(['twice', 'once'])
+
+  await button(bar(page), 'Finish review').click()
+  const form = page.getByRole('region', { name: 'Your review', exact: true })
+  await form.getByRole('radio', { name: /^Approve/ }).check()
+  await form.getByLabel('Summary').fill('Read without scripts.')
+  await button(form, 'Submit review').click()
+  await expect(button(bar(page), 'You approved revision 2')).toBeVisible()
+  await expect(await openChecks(page)).toContainText(/All checks are met.*Read without scripts\./s)
+})
+
+async function edit(ann: Page, team: TestTeam, old: string, now: string): Promise<void> {
+  await open(ann, team, 'write')
+  await replaceWords(ann, old, now)
+  await saved(ann)
+}
