@@ -95,7 +95,7 @@ fn EmptyInbox(list: InboxList) -> impl IntoView {
         InboxList::Watching => (
             "eye",
             "You are not watching anything",
-            "Choose Watch on a proposal’s Review tab or on its design’s page to see its latest activity here.",
+            "Choose Watch in a proposal’s checks or on its design’s page to see its latest activity here.",
         ),
         InboxList::Done => ("circle-check", "Nothing done yet", "Items you finish or mark as done appear here. You can restore them."),
     };

@@ -62,7 +62,7 @@ pub fn NewDesignRoute() -> impl IntoView {
     }
 }
 
-/// Opens the new design's Write tab once it is created.
+/// Opens the new design in the editor once it is created.
 fn open_when_created(team: Memo<String>, answer: Signal<Option<Result<NewDesignIds, AppError>>>) {
     let navigate = use_navigate();
     on_success(answer, move |created: NewDesignIds| {

@@ -76,7 +76,7 @@ fn ProposalContent(first: ProposalData) -> impl IntoView {
     let kind = Memo::new(move |_| std::mem::discriminant(&ctx.view.get()));
     // The editor stores its own offline copy, but a restriction removes the copy in any view.
     Effect::new(move || {
-        kind.track();
+        kind.with(|_| ());
         if restricted.get() || ctx.view.get_untracked() != PageView::Edit {
             editor::see(&untrack(|| editor_options(&ctx)));
         }

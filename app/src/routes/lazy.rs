@@ -128,7 +128,7 @@ fn proposal() -> Loaded<AnyView> {
 }
 
 /// On the server, adds preload headers for a chunk.
-fn add_preload_headers(part: &str) {
+pub(crate) fn add_preload_headers(part: &str) {
     if let Some(request_context) = use_context::<Arc<dyn RequestContext>>() {
         request_context.preload(part);
     }

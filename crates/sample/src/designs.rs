@@ -2,7 +2,7 @@
 
 use model::thread::Kind;
 
-use super::{SampleDesign, SampleStage, SampleThread};
+use super::{SampleDesign, SamplePoint, SampleStage, SampleThread};
 
 /// In the order of their numbers, which the texts use to refer to each other.
 pub(super) const ALL: [SampleDesign; 6] = [LEDGER, IDEMPOTENCY, FAILOVER, WEBHOOKS, SETTLEMENT, CACHE];
@@ -31,6 +31,26 @@ const IDEMPOTENCY: SampleDesign = SampleDesign {
     stage: SampleStage::InReview {
         summary: "The interface is right. What I cannot approve is the store: when Redis is down we lose the guarantee exactly when clients retry \
                   most, and nobody is told. Could the key commit together with the booking?",
+        points: &[
+            SamplePoint {
+                kind: Kind::Question,
+                quote: "for at least a day",
+                comment: "Is a day enough? Friday’s failed batches are sent again on Monday.",
+                answer: "Three days now.",
+            },
+            SamplePoint {
+                kind: Kind::Nit,
+                quote: "Headers do not count.",
+                comment: "Say why, or somebody will add them to the hash.",
+                answer: "",
+            },
+            SamplePoint {
+                kind: Kind::Blocking,
+                quote: "Keys are kept in Redis",
+                comment: "If Redis fails over between the booking and this write, the retry pays twice.",
+                answer: "Moved. One commit covers both.",
+            },
+        ],
         note: "The keys now live next to the ledger and last three days. Is the extra write acceptable at the December peak?",
         sections: &[
             &["Idempotency keys for the payments API", "Design", "Where keys are kept"],

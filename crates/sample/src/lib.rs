@@ -29,6 +29,8 @@ pub enum SampleStage {
     InReview {
         /// What the reviewer of revision 1 said.
         summary: &'static str,
+        /// What the reviewer raised on revision 1, each with the answer that was sent with revision 2.
+        points: &'static [SamplePoint],
         /// The note that revision 2 was sent with.
         note: &'static str,
         /// The heading paths that the person who loads the sample is asked to read.
@@ -66,6 +68,16 @@ pub struct SampleThread {
     /// The comments, alternating between the reviewer, who starts, and the author.
     pub comments: &'static [&'static str],
     pub resolved: bool,
+}
+
+/// A point on revision 1 that revision 2 meets.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct SamplePoint {
+    pub kind: Kind,
+    /// The passage, which occurs exactly once in revision 1.
+    pub quote: &'static str,
+    pub comment: &'static str,
+    pub answer: &'static str,
 }
 
 impl SampleDesign {

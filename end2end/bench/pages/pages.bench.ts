@@ -135,23 +135,60 @@ test('time until editable and readable', async ({ team }) => {
 test('time until the changes since a review are visible', async ({ team }) => {
   const [ann, rita] = [await team.signInAs('Ann'), await team.signInAs('Rita', 'commenter')]
   const api = team.restClient(ann.email)
-  const design = await api.createDesign('Long', longText(1000))
-  await api.send(design.proposal, rita.email)
-  await team.restClient(rita.email).review(design.proposal, 1, 'comment')
-  const at = `/teams/${team.slug}/designs/1/proposals/1`
-  await ann.page.goto(`${at}/write`)
-  await ann.page.locator('.cm-content[contenteditable="true"]').waitFor()
-  const places = await ann.page.evaluate(() => {
-    const view = (document.querySelector('.cm-content') as unknown as { cmTile: { root: { view: { state: { doc: object }, dispatch: (spec: object) => void } } } }).cmTile.root.view
-    const changes = [...view.state.doc.toString().matchAll(/ledger|reason/g)].map(({ index }) => ({ from: index, to: index + 6, insert: 'journal' }))
-    view.dispatch({ changes })
-    return changes.length
-  })
-  await saved(ann.page)
-  await api.send(design.proposal, rita.email)
-  const shown = await repeat(() => inNewContext(team, rita, (context) => timeUntilVisible(context, `${at}/review`, '.diff ins')))
-  printRow(`until changes since the review show, 1 MB, ${places} places`, shown.map(({ time }) => time))
+  const [first, again]: [number[], number[]] = [[], []]
+  let places = 0
+  for (let run = 0; run < RUNS; run++) {
+    // Each text is new, because the server keeps the comparisons that it has made.
+    const design = await api.createDesign('Long', `${longText(1000)}Run ${run}.\n`)
+    await api.send(design.proposal, rita.email)
+    await team.restClient(rita.email).review(design.proposal, 1, 'comment')
+    const at = `/teams/${team.slug}/designs/${design.number}/proposals/1`
+    await ann.page.goto(`${at}/write`)
+    await ann.page.locator('.cm-content[contenteditable="true"]').waitFor()
+    places = await ann.page.evaluate(() => {
+      const view = (document.querySelector('.cm-content') as unknown as { cmTile: { root: { view: { state: { doc: object }, dispatch: (spec: object) => void } } } }).cmTile.root.view
+      const changes = [...view.state.doc.toString().matchAll(/ledger|reason/g)].map(({ index }) => ({ from: index, to: index + 6, insert: 'journal' }))
+      view.dispatch({ changes })
+      return changes.length
+    })
+    await saved(ann.page)
+    await ann.page.goto('about:blank')
+    await api.send(design.proposal, rita.email)
+    for (const times of [first, again]) times.push((await inNewContext(team, rita, (context) => timeUntilVisible(context, `${at}/review`, '.diff ins'))).time)
+  }
+  printRow(`until changes since the review show, 1 MB, ${places} places`, again)
+  printRow('  for the first person', first)
 })
+
+test('the cost of 500 threads', async ({ team }) => {
+  const ann = await team.signInAs('Ann')
+  const text = longText(1000)
+  const passages = [...text.matchAll(/Nothing is lost/g)].filter((_, index) => index % 6 === 0)
+  for (const count of [0, 500]) {
+    const { number, proposal } = await team.restClient(ann.email).createDesign('Long', text)
+    const { seq } = await call<{ seq: number }>(team, ann, 'proposals/read', { proposal: proposal.id, side: 'live' })
+    for (const { 0: quote, index } of passages.slice(0, count)) {
+      const place = { offsets: { seq, from: index, to: index + quote.length } }
+      await call(team, ann, 'threads/start', { thread: { proposal: proposal.id, place, quote, kind: 'question', body: 'Also when the disk is full?' } })
+    }
+    const at = `/teams/${team.slug}/designs/${number}/proposals/1`
+    for (const [what, view, selector] of [['editable', 'write', '.cm-content[contenteditable="true"]'], ['readable', 'read', '.prose > p']]) {
+      const opened = await repeat(() => inNewContext(team, ann, (context) => timeUntilVisible(context, `${at}/${view}`, selector!)))
+      printRow(`${count} threads in 1 MB: until ${what}`, opened.map(({ time }) => time))
+    }
+    await ann.page.goto(`${at}/write`)
+    await ann.page.locator('.cm-content[contenteditable="true"]').waitFor()
+    printRow('  a key in the middle: until painted', (await timeTyping(ann.page, 'middle')).painted)
+    await ann.page.goto('about:blank')
+  }
+})
+
+/** Calls an operation as the pages do. */
+async function call<T> (team: TestTeam, person: Person, operation: string, data: object): Promise<T> {
+  const answer = await person.context.request.post(`/rpc/${operation}`, { data, headers: { origin: team.url } })
+  if (!answer.ok()) throw new Error(`${operation}: ${answer.status()} ${await answer.text()}`)
+  return await answer.json() as T
+}
 
 async function repeat<T> (measure: () => Promise<T>): Promise<T[]> {
   const results: T[] = []

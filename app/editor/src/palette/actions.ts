@@ -29,6 +29,7 @@ function isOffered(element: HTMLElement): boolean {
 function isReachable(element: HTMLElement): boolean {
   const menu = element.closest<HTMLElement>(".menu");
   if (!menu) return element.checkVisibility({ visibilityProperty: true });
+  if (getComputedStyle(element).display === "none") return false;
   const buttons = [...document.querySelectorAll<HTMLElement>(`[popovertarget="${CSS.escape(menu.id)}"]`)];
   return buttons.some((button) => !menu.contains(button) && isReachable(button));
 }
@@ -39,9 +40,9 @@ function toItem(element: HTMLElement): PaletteItem | null {
   // The page's main actions need no context.
   const detail = element.closest(".acts") ? "" : (element.closest(".menu, nav, [role=group]")?.getAttribute("aria-label") ?? "");
   const icon = /#(.+)$/.exec(element.querySelector("use")?.getAttribute("href") ?? "")?.[1];
-  // Links use their URL as id, which merges them with the same link elsewhere in the palette.
+  // Links use their URL as id, which merges them with the same link elsewhere in the palette. In a proposal's bar, several actions share one.
   const href = element instanceof HTMLAnchorElement && !element.hasAttribute("download") ? element.getAttribute("href") : null;
-  return { id: href ?? `do ${label} ${detail}`, group: "Actions", label, detail, icon: icon ?? "chevron-right", run: () => activate(element), ...(href === null ? {} : { href }) };
+  return { id: href !== null && !element.closest(".review-bar") ? href : `do ${label} ${detail}`, group: "Actions", label, detail, icon: icon ?? "chevron-right", run: () => activate(element), ...(href === null ? {} : { href }) };
 }
 
 function labelText(element: HTMLElement): string {

@@ -9,6 +9,8 @@ export type Look = (typeof LOOKS)[number];
 /** Translucent, so that the colours of a change show through. */
 export const OPEN_BACKGROUND = "color-mix(in oklch, var(--mark-open) 60%, transparent)";
 export const ACTIVE_BACKGROUND = "light-dark(color-mix(in oklch, var(--mark-active) 80%, transparent), var(--mark-open))";
+/** Inserted words stay green, with a trace of the mark. */
+const INSERTED_BACKGROUND = "color-mix(in oklch, var(--mark-open) 20%, transparent)";
 /** Tells a blocking point by more than colour. */
 export const BLOCKING_LINE = "underline 1px var(--danger)";
 export const RESOLVED_LINE = "underline dotted 1.5px var(--border-strong)";
@@ -46,6 +48,7 @@ const STYLE = `@media screen {
 ::highlight(thread-draft) { background-color: ${ACTIVE_BACKGROUND}; color: var(--text) }
 ::highlight(thread-found) { background-color: var(--mark-open) }
 ::highlight(thread-found-current) { background-color: var(--mark-active); color: var(--text) }
+${["open", "blocking", "active"].map((look) => `:is(ins:not(.block, .moved), ins:not(.block, .moved) *)::highlight(thread-${look})`).join()} { background-color: ${INSERTED_BACKGROUND} }
 [data-marked]:not([data-marked=resolved]) { border-radius: var(--radius-small); outline: 3px solid var(--mark-open); outline-offset: -3px }
 [data-marked]:is([data-marked=active], [data-marked=draft], [data-marked=found-current]) { outline-color: var(--mark-active) }
 }`;

@@ -4,13 +4,20 @@ use leptos::prelude::*;
 use model::ids::ThreadId;
 use model::revision::ComparisonSide;
 use model::suggestion::{AnchoredEdit, Suggestion, SuggestionState};
-use model::thread::{Anchor, Kind, Thread};
+use model::thread::{Anchor, Kind, PointState, Thread};
 use serde::Serialize;
 
 use crate::components::{MarginState, ThreadedText};
 
-/// A thread with its anchor in the shown text, its range in the old text of a comparison, and whether the rail lists it.
-type PlacedThread = (Thread, Option<(u32, u32)>, bool);
+struct PlacedThread {
+    /// With its anchor in the shown text.
+    thread: Thread,
+    /// Its range in the old text of a comparison.
+    old: Option<(u32, u32)>,
+    is_listed: bool,
+    /// False for a resolved point that the user has yet to check.
+    is_settled: bool,
+}
 
 /// A passage to highlight. The editor uses the relative positions and the reader uses the offsets.
 #[derive(Serialize)]
@@ -54,7 +61,8 @@ fn to_mark_edit(AnchoredEdit { anchor, original, replacement }: &AnchoredEdit) -
     MarkEdit { start, end, original, replacement }
 }
 
-fn to_mark((Thread { id, kind, anchor, resolved, suggestion, .. }, old, listed): &PlacedThread) -> Option<ThreadMark<'_>> {
+fn to_mark(PlacedThread { thread, old, is_listed, is_settled }: &PlacedThread) -> Option<ThreadMark<'_>> {
+    let Thread { id, kind, anchor, suggestion, .. } = thread;
     let (from, to, start, end) = match anchor {
         Anchor::At { from, to, start, end, .. } => (*from, *to, start.as_str(), end.as_str()),
         // A suggestion for an empty text, which the editor places itself.
@@ -70,8 +78,8 @@ fn to_mark((Thread { id, kind, anchor, resolved, suggestion, .. }, old, listed):
         start,
         end,
         kind: kind.as_str(),
-        resolved: resolved.is_some(),
-        listed: *listed,
+        resolved: *is_settled,
+        listed: *is_listed,
         suggestion,
     })
 }
@@ -83,10 +91,11 @@ pub fn marks_json(margin: &MarginState, shown: ThreadedText) -> String {
     let conflicts = if margin.conflicts.get() == 0 || !is_live { Vec::new() } else { margin.conflict_marks.get() };
     let placed = |thread: &Thread| {
         let is_listed = shown.from.is_some() && margin.filter.get().matches(thread, margin.round.get());
+        let is_settled = thread.point_state(margin.round.get()) == PointState::Settled;
         match margin.place_of(thread.id).filter(|_| has_places) {
-            Some(place) => Some((margin.placed(thread), place.old, is_listed)),
+            Some(place) => Some(PlacedThread { thread: margin.placed(thread), old: place.old, is_listed, is_settled }),
             // Until its place arrives, a thread's offsets fit only the live text.
-            None => is_live.then(|| (thread.clone(), None, is_listed)),
+            None => is_live.then(|| PlacedThread { thread: thread.clone(), old: None, is_listed, is_settled }),
         }
     };
     let threads: Vec<PlacedThread> = margin.threads.with(|threads| threads.iter().filter_map(placed).collect());

@@ -3,7 +3,7 @@
 use leptos::ev::KeyboardEvent;
 use leptos::prelude::*;
 use leptos::wasm_bindgen::JsCast;
-use leptos::web_sys::{Element, HtmlFormElement};
+use leptos::web_sys::{Element, HtmlElement, HtmlFormElement};
 
 /// Elements in which a key is text, not a shortcut. Open dialogs handle their own keys. A field in a dialog that just closed is excluded
 /// because it keeps the focus until the next frame.
@@ -20,14 +20,16 @@ pub fn shortcut_key(event: &KeyboardEvent) -> Option<String> {
     (!typed && !system && !event.default_prevented()).then(|| event.key())
 }
 
-/// Submits a field's form on Command+Enter or Control+Enter.
+/// Submits a field's form on Command+Enter or Control+Enter, or presses its button with `data-usual` if it has one.
 pub fn submit_on_enter(event: KeyboardEvent) {
     if event.key() != "Enter" || !(event.meta_key() || event.ctrl_key()) {
         return;
     }
     event.prevent_default();
-    if let Some(form) = event_target::<Element>(&event).closest("form").ok().flatten() {
+    let Ok(Some(form)) = event_target::<Element>(&event).closest("form") else { return };
+    match form.query_selector("[data-usual]") {
+        Ok(Some(button)) => button.unchecked_into::<HtmlElement>().click(),
         // The browser reports empty required fields itself.
-        let _ = form.unchecked_into::<HtmlFormElement>().request_submit();
+        _ => drop(form.unchecked_into::<HtmlFormElement>().request_submit()),
     }
 }

@@ -8,7 +8,7 @@ use leptos_router::hooks::use_navigate;
 use crate::components::{Call, CallError, CallForm, Dialog, FieldDraft, SubmitButton};
 use crate::pages::links;
 
-/// Navigates to the new proposal's Write tab on success.
+/// Opens the new proposal in the editor on success.
 #[component]
 pub(super) fn ProposeDialog(open: RwSignal<bool>, team: String, number: i32) -> impl IntoView {
     let propose = Call::<CreateProposal>::new();

@@ -27,6 +27,8 @@ use super::view::{PageView, Reading};
 use crate::backend;
 use crate::components::{MarginState, Permissions, Refetchable, SaveState, ThreadFilter, ThreadedText, Toasts};
 use crate::live::{PageHint, on_hint};
+use crate::routes::lazy::add_preload_headers;
+use crate::shell::EDITOR;
 
 /// The data that the page is first rendered with.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -45,6 +47,10 @@ pub(super) async fn load_proposal_data(team: String, design: i32, number: i32, s
     let threads = backend::call(ListThreads { proposal: page.id }).await?;
     let view =
         PageView::from_url(&state, &query, &page).unwrap_or_else(|| landing(Visit { page: &page, threads: &threads, me: me.account }));
+    // The route knows only of an address that names the editor.
+    if view == PageView::Edit && state != "write" {
+        add_preload_headers(EDITOR);
+    }
     let initial = InitialData::load(view, query, page.id).await;
     Ok(ProposalData { team, me, page, threads, given: initial })
 }
@@ -242,6 +248,7 @@ fn new_margin(page: Refetchable<ProposalPage>, threads: Refetchable<Vec<Thread>>
         is_reviewer: flag(Box::new(move |page| page.state == ProposalState::InReview && !is_author(page, me))),
     };
     let round = Memo::new(move |_| page.with(|page| round(page, me)));
+    let newest = Memo::new(move |_| page.with(ProposalPage::newest_revision));
     let conflicts = Signal::derive(move || page.with(|page| page.conflicts));
-    MarginState::new(page.with_untracked(|page| page.id), threads, permissions, round.into(), conflicts)
+    MarginState::new(page.with_untracked(|page| page.id), threads, permissions, round.into(), newest.into(), conflicts)
 }

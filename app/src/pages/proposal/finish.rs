@@ -24,9 +24,15 @@ use crate::components::{Refetchable, focus_first};
 #[component]
 pub(super) fn Finish(outline: Refetchable<Vec<OutlineEntry>>) -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
-    // Keeps its number between two texts, so that the chosen verdict survives the changes switch.
-    let revision =
-        Memo::new(move |before: Option<&Option<i32>>| ctx.on_screen.get().and_then(Reading::revision).or(before.copied().flatten()));
+    // Keeps its value between two texts, so that the chosen verdict survives the changes switch. The time is read once, because a later
+    // revision with the same number, after a restore, is not the one on the screen.
+    let revision = Memo::new(move |before: Option<&Option<(i32, Option<i64>)>>| {
+        let before = before.copied().flatten();
+        let is_new = |number: &i32| before.is_none_or(|(old, _)| old != *number);
+        let sent =
+            |number| ctx.page.with_untracked(|page| Some(page.revisions.iter().find(|one| one.number == number)?.at.unix_timestamp()));
+        ctx.on_screen.get().and_then(Reading::revision).filter(is_new).map(|number| (number, sent(number))).or(before)
+    });
     let may_review = Memo::new(move |_| ctx.margin.may_discuss.get() && ctx.page.with(|page| page.state == ProposalState::InReview));
     let (finishing, hash) = (expect_context::<Dialogs>().finishing, use_location().hash);
     Effect::new(move || {
@@ -34,11 +40,11 @@ pub(super) fn Finish(outline: Refetchable<Vec<OutlineEntry>>) -> impl IntoView {
             finishing.set(true);
         }
     });
-    move || revision.get().filter(|_| may_review.get()).map(|revision| view! { <FinishPopover revision outline/> })
+    move || revision.get().filter(|_| may_review.get()).map(|(revision, sent)| view! { <FinishPopover revision sent outline/> })
 }
 
 #[component]
-fn FinishPopover(revision: i32, outline: Refetchable<Vec<OutlineEntry>>) -> impl IntoView {
+fn FinishPopover(revision: i32, sent: Option<i64>, outline: Refetchable<Vec<OutlineEntry>>) -> impl IntoView {
     let (ctx, finishing) = (expect_context::<ProposalPageContext>(), expect_context::<Dialogs>().finishing);
     let element = NodeRef::<Section>::new();
     let is_shown = Memo::new(move |_| ctx.on_screen.get().and_then(Reading::revision) == Some(revision));
@@ -64,11 +70,10 @@ fn FinishPopover(revision: i32, outline: Refetchable<Vec<OutlineEntry>>) -> impl
         ctx.margin.threads.refetch();
     });
     let (proposal, me) = (ctx.margin.proposal, ctx.account());
-    let carriable = Memo::new(move |_| ctx.board.with(|board| board.as_ref()?.carriable.clone()));
+    let carriable =
+        Memo::new(move |_| ctx.board.with(|board| board.as_ref()?.carriable.clone().filter(|carriable| carriable.to == revision)));
     let is_awaited =
         move || ctx.board.with(|board| board.iter().flat_map(|board| &board.reviewers).any(|one| one.awaited && one.person.id == Some(me)));
-    // Read once: a later revision with the same number, after a restore, is not the one on the screen.
-    let sent = ctx.page.with_untracked(|page| page.revisions.iter().find(|one| one.number == revision).map(|one| one.at.unix_timestamp()));
     view! {
         <section class="popover verdict-form" id="judgement" popover="auto" aria-label="Your review" node_ref=element on:toggle=on_toggle>
             {move || carriable.get().map(|carriable| view! { <CarryApprovalForm carriable proposal here=ctx.url("review") changed/> })}

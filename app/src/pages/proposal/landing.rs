@@ -52,10 +52,21 @@ pub(super) fn main_action(visit: Visit<'_>) -> Option<MainAction> {
         ProposalState::InReview => {
             let is_answering =
                 |thread: &Thread| matches!(thread.point_state(round(page, me)), PointState::ToAnswer | PointState::Drafted(_));
-            let is_pending = page.edited || page.changes_requested || page.conflicts > 0 || threads.iter().any(is_answering);
+            let is_pending = page.edited
+                || (page.changes_requested && !has_sent_answers(visit))
+                || page.conflicts > 0
+                || threads.iter().any(is_answering);
             (is_author && is_editor && is_pending).then_some(MainAction::Send)
         }
     }
+}
+
+/// Returns whether the user has answered points of the newest revision without changing the text, which leaves the request for changes
+/// standing while it is the reviewer's turn.
+fn has_sent_answers(Visit { page, threads, me }: Visit<'_>) -> bool {
+    let sent = round(page, me).sent;
+    let mut comments = threads.iter().flat_map(|thread| &thread.comments);
+    comments.any(|comment| comment.mine && !comment.draft && comment.outcome.is_some() && Some(comment.at) > sent)
 }
 
 /// Returns the view for an address that names none.
@@ -83,7 +94,7 @@ pub(super) fn send_label(visit: Visit<'_>) -> String {
     match visit.page.newest_revision() {
         None => "Send for review".into(),
         Some(newest) if visit.page.edited => format!("Send revision {}", newest + 1),
-        Some(_) if main_action(visit) == Some(MainAction::Send) || visit.threads.iter().any(is_answer) => "Send answers".into(),
+        Some(_) if visit.page.changes_requested || visit.threads.iter().any(is_answer) => "Send answers".into(),
         Some(_) => "Send again".into(),
     }
 }

@@ -27,7 +27,14 @@ use crate::components::Loaded;
 
 type InitialDataFuture = Pin<Box<dyn Future<Output = InitialData> + Send>>;
 
-#[wasm_split(review, wasm_split_path = leptos::wasm_split, preload(preload_review), fallible)]
+/// Loads what a reading page hydrates. Each function waits once for its chunk, even if that is there already.
+pub async fn preload_review() -> Loaded<()> {
+    preload_read().await?;
+    preload_side().await?;
+    Ok(preload_rail().await?)
+}
+
+#[wasm_split(review, wasm_split_path = leptos::wasm_split, preload(preload_read), fallible)]
 pub fn read() -> Loaded<AnyView> {
     Ok(view! { <ReadView/> }.into_any())
 }
@@ -37,12 +44,12 @@ pub(super) fn reading_initial_data(proposal: ProposalId, reading: Reading) -> Lo
     Ok(Box::pin(load_reading(proposal, reading)))
 }
 
-#[wasm_split(review, wasm_split_path = leptos::wasm_split, fallible)]
+#[wasm_split(review, wasm_split_path = leptos::wasm_split, preload(preload_side), fallible)]
 pub fn side() -> Loaded<AnyView> {
     Ok(view! { <Side/> }.into_any())
 }
 
-#[wasm_split(review, wasm_split_path = leptos::wasm_split, fallible)]
+#[wasm_split(review, wasm_split_path = leptos::wasm_split, preload(preload_rail), fallible)]
 pub fn rail() -> Loaded<AnyView> {
     Ok(view! { <Rail/> }.into_any())
 }

@@ -79,10 +79,11 @@ pub(super) fn SendDialog() -> impl IntoView {
         <Dialog open title=label>
             <form class="stack" on:submit=submit>
                 <NoteField note/>
-                <Show when=move || has_reviewers.get() fallback=move || view! { <ReviewerPicker chosen open/> }>
+                <Show when=move || !has_reviewers.get()><ReviewerPicker chosen open/></Show>
+                <ReadingLists chosen lists board outline/>
+                <Show when=move || has_reviewers.get()>
                     <details class="fold"><summary>"Add a reviewer"</summary><ReviewerPicker chosen open/></details>
                 </Show>
-                <ReadingLists chosen lists board outline/>
                 <RequestOptions request board/>
                 <SendWarnings outline/>
                 <Show when=move || waiting.get()>

@@ -16,7 +16,7 @@ use model::request::ReadingList;
 use model::review::Verdict;
 use model::role::Role;
 use rooms::{ServerEdit, TextChange};
-use sample::{SampleDesign, SampleStage, designs};
+use sample::{SampleDesign, SamplePoint, SampleStage, designs};
 
 use crate::access::require_operator;
 use crate::signing_in::secrets;
@@ -87,8 +87,8 @@ impl Service {
         let created = self.import_design(&members.author, SLUG, import).await?;
         match design.stage {
             SampleStage::Draft => self.sample_threads(members, created.proposal, design.threads).await,
-            SampleStage::InReview { summary, note, sections } => {
-                self.sample_first_round(members, created.proposal, design, summary).await?;
+            SampleStage::InReview { summary, points, note, sections } => {
+                self.sample_first_round(members, created.proposal, design, (summary, points)).await?;
                 let sections = sections.iter().map(|path| path.iter().map(|heading| (*heading).into()).collect()).collect();
                 let sections = vec![ReadingList { who: members.admin.account.into(), sections }];
                 self.handle(&members.author, SendForReview { note: note.into(), sections, ..members.request(created.proposal) })
@@ -128,9 +128,10 @@ impl Service {
         members: &SampleMembers<'_>,
         proposal: ProposalId,
         design: &SampleDesign,
-        summary: &str,
+        (summary, points): (&str, &[SamplePoint]),
     ) -> Result<()> {
         let revision = self.handle(&members.author, members.request(proposal)).await?;
+        self.sample_points(members, proposal, points).await?;
         self.handle(&members.reviewer, review(proposal, revision, Verdict::RequestChanges, summary)).await?;
         self.sample_text(members, proposal, design.newest()).await?;
         self.sample_threads(members, proposal, design.threads).await

@@ -32,10 +32,13 @@ pub(super) fn CardActions(thread: Memo<Thread>, state: Memo<PointState>, is_acti
     .into_any()
 }
 
-/// Goes to the next point that waits for the user.
+/// Goes to the next point that waits for the user, after the last to the first.
 pub(super) fn advance(margin: &MarginState, from: ThreadId) {
     let listed = margin.listed.get_untracked();
-    if let Some(next) = listed.iter().skip_while(|one| one.id != from).skip(1).find(|one| one.state.is_pending()) {
+    margin.dealt_with.update_value(|dealt_with| dealt_with.push(from));
+    let (before, after) = listed.split_at(listed.iter().position(|one| one.id == from).map_or(0, |at| at + 1));
+    let skipped = before.iter().filter(|one| !margin.dealt_with.with_value(|dealt_with| dealt_with.contains(&one.id)));
+    if let Some(next) = after.iter().chain(skipped).find(|one| one.state.is_pending()) {
         margin.go_to_thread(next.id);
         editor::focus_in_place(&format!("thread-{}", next.id));
     } else {

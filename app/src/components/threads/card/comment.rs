@@ -37,7 +37,7 @@ pub(super) fn CommentView(comment: Comment, thread: Memo<Thread>) -> impl IntoVi
     let html = Memo::new(move |_| now.with(|now| now.html.clone()));
     let body = move || now.with_untracked(|now| now.body.clone());
     view! {
-        <li class="comment" id=format!("comment-{id}") tabindex="-1">
+        <li class="comment" class:mine=mine id=format!("comment-{id}") tabindex="-1">
             <div class="comment-head">
                 <Avatar person=by.clone() size="small"/>
                 <strong>{if mine { "You".to_owned() } else { by.name }}</strong>
@@ -49,7 +49,7 @@ pub(super) fn CommentView(comment: Comment, thread: Memo<Thread>) -> impl IntoVi
                             <span class="aside">"Link to this comment, "</span>
                             <Timestamp at/>
                         </a>
-                        <Show when=move || edited.get()>" · " <EditedLink id/></Show>
+                        <Show when=move || edited.get()><EditedLink id/></Show>
                     </span>
                 </Show>
             </div>

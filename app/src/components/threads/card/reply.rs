@@ -81,7 +81,7 @@ fn ReplyForm(thread: Memo<Thread>, fold: ReplyBoxState) -> impl IntoView {
             }
         });
     }
-    let add = move |_| {
+    let add = move || {
         if let Some(text_input) = text_input.get_untracked() {
             keep.send(&threads::DraftReply { thread: thread.with_untracked(|thread| thread.id), body: text_input.value() });
         }
@@ -116,14 +116,12 @@ fn ReplyForm(thread: Memo<Thread>, fold: ReplyBoxState) -> impl IntoView {
             <CallError of=reply.value()/>
             <CallError of=keep.value()/>
             <div class="line">
-                <button class="button soft compact" disabled=busy>
+                <Show when=move || margin.is_reviewer.get()>
+                    <button type="button" class="button soft compact" data-usual="" disabled=busy on:click=move |_| add()>"Add to my review"</button>
+                </Show>
+                <button class=move || if margin.is_reviewer.get() { "button quiet compact" } else { "button soft compact" } disabled=busy>
                     {move || if margin.is_reviewer.get() { "Reply now" } else { "Reply" }}
                 </button>
-                <Show when=move || margin.is_reviewer.get()>
-                    <button type="button" class="button quiet compact" title="Only you see it until you finish your review" disabled=busy on:click=add>
-                        "Add to my review"
-                    </button>
-                </Show>
             </div>
         </CallForm>
     }

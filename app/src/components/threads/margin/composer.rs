@@ -26,8 +26,9 @@ pub fn Composer() -> impl IntoView {
     for answer in [start.value(), suggest.value()] {
         Effect::new(move |_| {
             if let Some(Ok(id)) = answer.get() {
+                // The focus waits here for the new card, or it would go to the first and scroll there.
+                editor::focus_in_place("threads");
                 stored_draft::discard(&margin);
-                margin.draft_body.set(String::new());
                 margin.threads.refetch();
                 awaited.set(Some(id));
             }
@@ -54,7 +55,7 @@ pub fn Composer() -> impl IntoView {
 #[component]
 fn ComposerForm(start: Call<StartThread>, suggest: Call<SuggestReplacement>) -> impl IntoView {
     let margin = expect_context::<MarginState>();
-    let (text_input, replacement) = (NodeRef::<Textarea>::new(), RwSignal::new(None));
+    let (text_input, replacement) = (NodeRef::<Textarea>::new(), margin.replacement);
     let replaced =
         Memo::new(move |_| margin.draft.get().and_then(|draft| draft.on).filter(|_| margin.draft_kind.get() == Kind::Suggestion));
     let suggests = move || replaced.with(Option::is_some);

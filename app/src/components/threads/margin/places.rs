@@ -19,6 +19,8 @@ pub fn track_places() {
         let (proposal, shown, round) = (margin.proposal, margin.shown.get(), margin.round.get());
         let ThreadedText { from, to } = shown;
         let (has_passages, points) = margin.threads.with(|all| (all.iter().any(has_passage), points_to_compare(all, round)));
+        // Beside an older text too, a point is checked against the newest revision.
+        let compared = margin.newest_revision.get().filter(|_| to != ComparisonSide::Live).map_or(to, ComparisonSide::Revision);
         newest.update_value(|newest| *newest += 1);
         let turn = newest.get_value();
         let is_current = move || newest.try_get_value() == Some(turn) && margin.shown.try_get_untracked() == Some(shown);
@@ -30,7 +32,8 @@ pub fn track_places() {
                 apply_places(&margin, shown, places);
             }
             if !points.is_empty()
-                && let Some(diffs) = backend::call(DiffPoints { proposal, to, threads: points }).await.ok().filter(|_| is_current())
+                && let Some(diffs) =
+                    backend::call(DiffPoints { proposal, to: compared, threads: points }).await.ok().filter(|_| is_current())
             {
                 margin.diffs.set(diffs);
                 margin.relayout.notify();

@@ -73,6 +73,7 @@ pub struct MarginState {
     /// Whether the proposal is in review and the user is no author, so that their comments wait for their review.
     pub is_reviewer: Signal<bool>,
     pub round: Signal<Round>,
+    pub newest_revision: Signal<Option<i32>>,
     pub shown: RwSignal<ThreadedText>,
     /// The threads' places, sorted by id, and the text that they are in. The cards keep their order until those in a new text arrive.
     pub places: RwSignal<(Option<ThreadedText>, Vec<ThreadPlace>)>,
@@ -99,6 +100,10 @@ pub struct MarginState {
     pub draft_body: RwSignal<String>,
     /// The kind of the new thread. A suggestion has a replacement for its passage.
     pub draft_kind: RwSignal<Kind>,
+    /// The source of that passage, and what it should become.
+    pub replacement: RwSignal<Option<(String, String)>>,
+    /// The points that the user has just dealt with, which the server may not have confirmed yet.
+    pub dealt_with: StoredValue<Vec<ThreadId>>,
     /// The thread being read.
     pub active: RwSignal<Option<ThreadId>>,
     /// The thread under the pointer.
@@ -125,6 +130,7 @@ impl MarginState {
         threads: Refetchable<Vec<Thread>>,
         Permissions { may_discuss, is_editor, is_admin, may_write, is_reviewer }: Permissions,
         round: Signal<Round>,
+        newest_revision: Signal<Option<i32>>,
         conflicts: Signal<u32>,
     ) -> Self {
         let (places, filter) = (RwSignal::new((None, Vec::new())), RwSignal::default());
@@ -138,6 +144,7 @@ impl MarginState {
             may_write,
             is_reviewer,
             round,
+            newest_revision,
             shown: RwSignal::new(ThreadedText::LIVE),
             places,
             listed,
@@ -154,6 +161,8 @@ impl MarginState {
             draft: RwSignal::default(),
             draft_body: RwSignal::default(),
             draft_kind: RwSignal::new(Kind::Question),
+            replacement: RwSignal::default(),
+            dealt_with: StoredValue::default(),
             active: RwSignal::default(),
             hovered: RwSignal::default(),
             scroll_target: RwSignal::default(),
@@ -255,11 +264,16 @@ impl MarginState {
 
     /// Starts a new thread on a selection, or on the whole proposal.
     pub fn compose(&self, on: Option<Selection>, suggests: bool) {
+        self.drawer_open.set(true);
+        // A comment's words move to the new passage, but a replacement fits only its own.
+        if self.replacement.with_untracked(|typed| typed.as_ref().is_some_and(|(original, replacement)| original != replacement)) {
+            focus_first("#new-thread textarea");
+            return;
+        }
         if suggests || self.draft_kind.get_untracked() == Kind::Suggestion {
             self.draft_kind.set(if suggests && on.is_some() { Kind::Suggestion } else { Kind::Question });
         }
         self.draft.set(Some(ThreadDraft { on }));
         self.active.set(None);
-        self.drawer_open.set(true);
     }
 }

@@ -27,6 +27,8 @@ pub(super) fn discard(margin: &MarginState) {
     editor::keep_field(&draft_key(margin), "");
     editor::keep_field(&replacement_key(margin), "");
     margin.draft.set(None);
+    margin.draft_body.set(String::new());
+    margin.replacement.set(None);
     margin.draft_kind.set(Kind::Question);
 }
 

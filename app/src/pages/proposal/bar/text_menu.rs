@@ -51,7 +51,7 @@ pub(super) fn TextMenu() -> impl IntoView {
                     <For each=others key=|side| side.to_string() children=compared/>
                 </div>
             </Show>
-            <SourceItem reading/>
+            <Show when=move || reading.get() != Reading::plain(Accepted)><SourceItem reading/></Show>
             <a href=architecture><Icon name="network"/>"Architecture"</a>
             <a href=ctx.url("history")><Icon name="history"/>"History"</a>
         </div>

@@ -6,6 +6,7 @@ use model::thread::{Kind, Thread};
 
 use super::practices::PracticesLink;
 use crate::pages::proposal::context::ProposalPageContext;
+use crate::pages::proposal::view::PageView;
 
 /// Returns the link, or `None` if the requirement is not unmet or its action is in the bar.
 pub(super) fn requirement_link(requirement: &Requirement, ctx: &ProposalPageContext) -> Option<AnyView> {
@@ -21,7 +22,8 @@ pub(super) fn requirement_link(requirement: &Requirement, ctx: &ProposalPageCont
     if requirement.name == RequirementName::NoBlockingThread {
         let is_blocking = |thread: &&Thread| thread.kind == Kind::Blocking && thread.resolved.is_none() && !thread.draft;
         let first = ctx.margin.threads.with_untracked(|all| all.iter().find(is_blocking).map(|thread| thread.id))?;
-        let link = format!("{}#thread-{first}", ctx.url(""));
+        let (ctx, has_rail) = (*ctx, |view| matches!(view, PageView::Edit | PageView::Read(_)));
+        let link = move || format!("{}#thread-{first}", if has_rail(ctx.view.get()) { String::new() } else { ctx.url("") });
         return Some(view! { <p class="small"><a href=link data-noscroll="">"Go to the first"</a></p> }.into_any());
     }
     // The other requirements need a revision.

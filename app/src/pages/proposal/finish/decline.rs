@@ -39,7 +39,7 @@ pub(super) fn DeclineForm(
                     <input class="input" name="reason" required=move || !delegating.get() maxlength="1000"/>
                 </label>
                 <CallError of=decline.value()/>
-                <div class="line"><SubmitButton pending=decline.pending() class="">"Decline"</SubmitButton></div>
+                <div class="line"><SubmitButton pending=decline.pending() class="">{move || if delegating.get() { "Hand over" } else { "Decline" }}</SubmitButton></div>
             </CallForm>
         </details>
     }

@@ -38,7 +38,8 @@ pub(super) fn use_outline() -> Refetchable<Vec<OutlineEntry>> {
         backend::call(GetOutline { proposal: ctx.margin.proposal, from, to })
     });
     Effect::new(move |before: Option<()>| {
-        texts.track();
+        // Read and not only tracked, because a memo that was never read has no sources.
+        texts.with(|_| ());
         if before.is_some() || !has_initial {
             outline.refetch();
         }

@@ -1,9 +1,9 @@
 //! The threads of the sample team.
 
-use api::threads::{Reply, ResolveThread, StartThread};
+use api::threads::{AnswerPoint, Reply, ResolveThread, StartThread};
 use model::ids::ProposalId;
-use model::thread::{NewThread, ThreadTarget};
-use sample::SampleThread;
+use model::thread::{NewThread, Outcome, ThreadTarget};
+use sample::{SamplePoint, SampleThread};
 
 use super::SampleMembers;
 use crate::{Error, Handle, Result, Service};
@@ -24,6 +24,17 @@ impl Service {
             if thread.resolved {
                 self.handle(&members.author, ResolveThread { thread: id, resolved: true }).await?;
             }
+        }
+        Ok(())
+    }
+
+    /// Starts the reviewer's points, and drafts the author's answers for the next revision.
+    pub(super) async fn sample_points(&self, members: &SampleMembers<'_>, proposal: ProposalId, points: &[SamplePoint]) -> Result<()> {
+        for &SamplePoint { kind, quote, comment, answer } in points {
+            let place = self.sample_place(proposal, quote).await?;
+            let new = NewThread { proposal, place, quote: quote.into(), kind, body: comment.into(), draft: false };
+            let thread = self.handle(&members.reviewer, StartThread { thread: new }).await?;
+            self.handle(&members.author, AnswerPoint { thread, outcome: Outcome::Done, body: answer.into() }).await?;
         }
         Ok(())
     }
