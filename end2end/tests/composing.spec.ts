@@ -1,16 +1,17 @@
 // Input method (IME) composition, as for Japanese, which remote edits must not disturb.
 import type { CDPSession } from '@playwright/test'
 import { expect, test } from '../fixtures/quorum.ts'
-import { editor, exportedText, openForTwo, replaceWords, saved } from '../fixtures/proposal.ts'
+import { chooseMode, editor, exportedText, openForTwo, replaceWords, saved } from '../fixtures/proposal.ts'
 
 /** Where Ann composes, and where Bo types at the same time. */
 const PLACES = [['Head', 'one'], ['Plain', 'two'], ['bold', 'three'], ['Item', 'four'], ['Cell', 'five']] as const
 const TEXT = '# Head one\n\nPlain two\n\nSo **bold** three\n\n- Item four\n\n| a | b |\n| --- | --- |\n| Cell | five |\n'
 
-for (const mode of ['Writing', 'Suggesting']) {
+for (const mode of ['Edit', 'Suggest'] as const) {
   test(`composed text is inserted once while someone else types beside it: ${mode}`, async ({ team }) => {
     const { ann: { page }, bo } = await openForTwo(team, TEXT, 'editor')
-    await page.getByRole('button', { name: mode }).click()
+    await chooseMode(page, mode)
+    if (mode === 'Suggest') await expect(editor(page)).toHaveAttribute('aria-label', /Your edits become suggestions/)
     await expect(page.locator('.cm-content[aria-autocomplete][aria-busy="false"]')).toBeVisible()
     const method = await page.context().newCDPSession(page)
     const bosCaret = editor(page).locator('.cm-other-caret')
@@ -29,7 +30,7 @@ for (const mode of ['Writing', 'Suggesting']) {
       await expect(bosCaret).toHaveCount(0)
     }
     await saved(page)
-    const written = PLACES.reduce((text, [place, beside]) => text.replace(place, mode === 'Writing' ? `${place}漢字` : place).replace(beside, `${beside}!`), TEXT)
+    const written = PLACES.reduce((text, [place, beside]) => text.replace(place, mode === 'Edit' ? `${place}漢字` : place).replace(beside, `${beside}!`), TEXT)
     expect(await exportedText(page)).toBe(written)
   })
 }

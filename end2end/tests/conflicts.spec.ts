@@ -2,7 +2,7 @@
 import type { Locator, Page } from '@playwright/test'
 import { audit, expect, test, type Person, type TestTeam } from '../fixtures/quorum.ts'
 import type { Proposal } from '../fixtures/program.ts'
-import { editor, exportedText, hydrated, openTab, replaceWords, saved, sendForReview, status, submitReview } from '../fixtures/proposal.ts'
+import { act, chooseMode, chooseText, editor, exportedText, hydrated, replaceWords, saved, sendForReview, status, submitReview } from '../fixtures/proposal.ts'
 
 const TEXT = '# Calls\n\nThe timeout is 30 seconds.\n\n## Retries\n\nWait 5 minutes.\n\n## Jobs\n\n| Job | Days |\n|---|---|\n| purge | 2 |\n\nOne table holds them.\n'
 
@@ -37,7 +37,7 @@ test('conflicts appear beside their passages, and the proposal merges once they 
   await edit(bo.page, ['30', '10'], ['5', '7'], ['2', '8'], ['One table', 'A log'])
   await mergeBos()
 
-  await expect(page.getByText('3 passages conflict with the accepted text.')).toBeVisible()
+  await expect(page.locator('.notices')).toContainText('3 passages conflict with the accepted text.')
   await expect(cards(page)).toHaveCount(3)
   await expect(editor(page)).toContainText('A log holds them.')
   await expect(editor(page).locator('.cm-thread').first()).toHaveText('The timeout is 60 seconds.')
@@ -51,10 +51,11 @@ test('conflicts appear beside their passages, and the proposal merges once they 
   await expect(editor(page)).toContainText('Wait 7 minutes.')
 
   await page.setViewportSize({ width: 390, height: 800 })
-  // From a tab without cards, the link leads to Write.
-  await openTab(page, 'History')
-  await expect(cards(page)).toHaveCount(0)
+  // From another text, the link leads to the editor.
+  await chooseText(page, 'Accepted text')
+  await expect(page.locator('.desk-text .prose')).toContainText('The timeout is 10 seconds.')
   await page.getByRole('link', { name: 'Show it' }).click()
+  await page.waitForURL(/\/write$/)
   await cards(page).getByRole('button', { name: 'Write it anew' }).click()
   await expect(page.getByLabel('New text')).toBeFocused()
   await page.getByLabel('New text').fill('6')
@@ -68,7 +69,7 @@ test('conflicts appear beside their passages, and the proposal merges once they 
   await bo.page.goto(page.url().replace(/write$/, 'review'))
   await hydrated(bo.page)
   await submitReview(bo.page, 'Approve', 'Settled.')
-  await page.getByRole('button', { name: 'Merge', exact: true }).first().click()
+  await act(page, 'Merge')
   await page.getByRole('dialog', { name: 'Merge' }).getByRole('button', { name: /^Merge/ }).click()
   await page.waitForURL(/\/decisions\/3$/)
 })
@@ -114,16 +115,23 @@ for (const action of ['Reopen', 'Move to a new proposal']) {
   })
 }
 
-test('every tab of a proposal with a conflict works when it is opened by its address', async ({ team }) => {
+test('every view of a proposal with a conflict works when it is opened by its address', async ({ team }) => {
   const { ann: { page }, bo, mergeBos } = await twoProposals(team)
   await edit(page, ['30', '60'])
   await edit(bo.page, ['30', '10'])
   await mergeBos()
   await expect(cards(page)).toHaveCount(1)
-  for (const tab of ['write', 'read', 'review', 'architecture', 'history']) {
-    await page.goto(page.url().replace(/\w+$/, tab))
+  const address = page.url().replace(/\/write$/, '')
+  for (const view of ['', '/write', '/read', '/review?from=accepted&to=live']) {
+    await page.goto(address + view)
     await hydrated(page)
     await expect(page.getByRole('link', { name: 'Show it' })).toBeVisible()
-    if (tab === 'write' || tab === 'read') await expect(cards(page).locator('mark')).toHaveText(['60', '10'])
+    await expect(cards(page).locator('mark')).toHaveText(['60', '10'])
+  }
+  for (const view of ['/architecture', '/history']) {
+    await page.goto(address + view)
+    await hydrated(page)
+    await chooseMode(page, 'Edit')
+    await expect(cards(page).locator('mark')).toHaveText(['60', '10'])
   }
 })

@@ -1,7 +1,7 @@
 // Without a connection, a page warns once that it may be out of date, and updates when the connection returns.
 import type { Page } from '@playwright/test'
 import { audit, expect, test } from '../fixtures/quorum.ts'
-import { hydrated, openTab, status } from '../fixtures/proposal.ts'
+import { chooseMode, hydrated, status } from '../fixtures/proposal.ts'
 
 const WARNING = 'No connection. This page may be out of date.'
 
@@ -25,18 +25,18 @@ test('a page warns when it is disconnected and catches up when it reconnects', a
   await expect(banner(page)).toHaveText('')
 })
 
-test('in Write only the status line reports a lost connection', async ({ team }) => {
+test('in the editor only the status line reports a lost connection', async ({ team }) => {
   const { page, context, email } = await team.signInAs('Ann')
   await team.restClient(email).createDesign('Ledger', 'Words.\n')
   await page.goto(`/teams/${team.slug}/designs/1/proposals/1/read`)
   await hydrated(page)
-  await openTab(page, 'Write')
+  await chooseMode(page, 'Edit')
   await page.locator('.cm-content[contenteditable="true"]').waitFor()
   await context.setOffline(true)
   await expect(status(page)).toContainText('Offline')
   await expect(banner(page)).toHaveText(WARNING)
   await expect(banner(page)).toBeHidden()
-  await openTab(page, 'Read')
+  await chooseMode(page, 'Read')
   await expect(banner(page)).toBeVisible()
   await context.setOffline(false)
   await expect(banner(page)).toHaveText('')

@@ -1,7 +1,7 @@
 // Presence: avatars, jumping to someone's caret and following them.
 import type { Locator, Page } from '@playwright/test'
 import { audit, expect, test, type Person, type TestTeam } from '../fixtures/quorum.ts'
-import { editor, saved } from '../fixtures/proposal.ts'
+import { bar, editor, saved } from '../fixtures/proposal.ts'
 
 const TEXT = `# Beginning\n\n${'Words about money.\n\n'.repeat(150)}# Middle\n\n${'Words about time.\n\n'.repeat(150)}# End\n`
 
@@ -28,7 +28,10 @@ test('following keeps a person in view until you scroll, type, press Escape or s
   const { ann, ben } = await openLongText(team)
   const chip = ann.page.getByText('Following Ben', { exact: true })
   await moveCaret(ben.page, 'End')
-  await follow(ann.page, 'Ben')
+  await avatar(ann.page, 'Ben').click()
+  // The announcement depends on whether his caret has arrived.
+  await expect(ann.page.getByRole('button', { name: 'Go to Ben’s caret' })).toBeEnabled()
+  await ann.page.getByRole('button', { name: 'Follow Ben' }).click()
   await expect(chip).toBeVisible()
   await expect(announcement(ann.page)).toHaveText('Following Ben. Press Escape to stop.')
   await audit(ann.page)
@@ -65,7 +68,7 @@ test('following keeps a person in view until you scroll, type, press Escape or s
 
 test('a person outside the text is shown as elsewhere, and following ends when they leave', async ({ team }) => {
   const { ann, ben } = await openLongText(team)
-  await ben.page.getByRole('button', { name: 'Source' }).focus()
+  await bar(ben.page).getByRole('button', { name: /^Text:/ }).focus()
   await expect(ann.page.locator('.cm-other-caret')).toHaveCount(0)
   await avatar(ann.page, 'Ben').click()
   await expect(ann.page.getByText('Ben, not in the text right now')).toBeVisible()

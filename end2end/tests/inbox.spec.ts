@@ -1,7 +1,7 @@
 // The inbox: keyboard use, live updates and watching.
 import type { Page } from '@playwright/test'
 import { audit, expect, signIn, test, type TestTeam } from '../fixtures/quorum.ts'
-import { hydrated } from '../fixtures/proposal.ts'
+import { hydrated, openChecks } from '../fixtures/proposal.ts'
 
 /** Creates three proposals that request Rita's review. */
 async function requestThreeReviews (team: TestTeam) {
@@ -55,7 +55,7 @@ test('entries are marked as done and restored by keyboard, one after another', a
   await page.keyboard.press('j')
   await expect(entry(page, 'Ledger')).toBeFocused()
   await page.keyboard.press('Enter')
-  await page.waitForURL(/\/proposals\/1\/review/)
+  await page.waitForURL(/\/proposals\/1\/read\?text=1$/)
 })
 
 test('the waiting list updates when reviewers act', async ({ team }) => {
@@ -85,12 +85,13 @@ test('the focus stays in the navigation when a new entry arrives', async ({ team
   await expect(places.getByRole('button', { name: 'Search or run a command' })).toBeFocused()
 })
 
-test('a proposal can be watched from its Review tab and from its design’s page', async ({ team }) => {
+test('a proposal can be watched from its checks and from its design’s page', async ({ team }) => {
   const { api, designs: [ledger] } = await requestThreeReviews(team)
   const { page } = await team.signInAs('Vera', 'viewer')
   const design = `/teams/${team.slug}/designs/${ledger!.number}`
   await page.goto(`${design}/proposals/1/review`)
   await hydrated(page)
+  await openChecks(page)
   await page.getByRole('button', { name: 'Watch', exact: true }).click()
   await expect(page.getByRole('button', { name: 'Stop watching' })).toBeVisible()
   await page.goto('/?list=watching')

@@ -1,7 +1,7 @@
 // Client-side navigation announces the new page and moves the focus, as a full page load would.
 import type { Page } from '@playwright/test'
 import { expect, delayRequests, test, type TestTeam } from '../fixtures/quorum.ts'
-import { hydrated, openTab } from '../fixtures/proposal.ts'
+import { bar, editor, hydrated } from '../fixtures/proposal.ts'
 
 test('a new page is announced and focused, also when going back', async ({ team }) => {
   const { page } = await openAsAnn(team, '')
@@ -9,7 +9,7 @@ test('a new page is announced and focused, also when going back', async ({ team 
   await expect(announcements(page)).toHaveText([/^Ledger · D-1 P-1 /])
   await expect(page.locator('#content')).toBeFocused()
   await page.keyboard.press('Tab')
-  await expect(page.getByRole('navigation', { name: 'Breadcrumb' }).getByRole('link').first()).toBeFocused()
+  await expect(bar(page).getByRole('button', { name: 'Menu' })).toBeFocused()
   await page.goBack()
   await expect(announcements(page).last()).toHaveText(/^Designs/)
   await expect(page.locator('#content')).toBeFocused()
@@ -25,22 +25,32 @@ test('the focus stays in the navigation, or goes where the page puts it', async 
   await expect(page.getByLabel('Title')).toBeFocused()
 })
 
-test('a tab keeps the focus, is announced and is visible on a phone', async ({ team }) => {
-  const { page } = await openAsAnn(team, '/designs/1/proposals/1/history')
-  const tabs = page.getByRole('navigation', { name: 'Views of this proposal' })
+test('the current tab is announced and is visible on a phone', async ({ team }) => {
+  const { page } = await openAsAnn(team, '/settings/access')
+  const tabs = page.getByRole('navigation', { name: 'Team settings' })
   await page.setViewportSize({ width: 320, height: 800 })
   await page.reload()
   await hydrated(page)
-  await expect(tabs.getByRole('link', { name: 'History' })).toBeInViewport({ ratio: 0.9 })
-  const read = tabs.getByRole('link', { name: /^Read/ })
-  await read.press('Enter')
-  await page.waitForURL(/\/read$/)
-  await expect(announcements(page)).toHaveText([/^Read/])
-  await expect(read).toBeFocused()
+  await expect(tabs.getByRole('link', { name: 'Access' })).toBeInViewport({ ratio: 0.9 })
+  await tabs.getByRole('link', { name: 'Labels' }).press('Enter')
+  await page.waitForURL(/\/labels$/)
+  await expect(announcements(page)).toHaveText([/^Labels/])
+  await expect(page.locator('#content')).toBeFocused()
   // Its neighbours are visible too.
-  await openTab(page, 'Architecture')
-  await expect(tabs.getByRole('link', { name: 'History' })).toBeInViewport({ ratio: 0.5 })
+  await tabs.getByRole('link', { name: 'Devices' }).click()
+  await expect(tabs.getByRole('link', { name: 'Access' })).toBeInViewport({ ratio: 0.5 })
   expect(await page.evaluate(() => scrollY)).toBe(0)
+})
+
+test('a proposal’s mode keeps the focus when it is chosen', async ({ team }) => {
+  const { page } = await openAsAnn(team, '/designs/1/proposals/1/history')
+  for (const [name, text] of [['Read', page.locator('.desk-text .prose')], ['Edit', editor(page)]] as const) {
+    const mode = page.getByRole('navigation', { name: 'Mode' }).getByRole('link', { name })
+    await mode.press('Enter')
+    await expect(text).toHaveText('Words.')
+    await expect(mode).toHaveAttribute('aria-current', 'true')
+    await expect(mode).toBeFocused()
+  }
 })
 
 test('a loading indicator shows while a page’s code loads', async ({ team }) => {

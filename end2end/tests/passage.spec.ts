@@ -1,7 +1,7 @@
-// Links to a passage: copied in Read and Write, and followed after the text changes.
+// Links to a passage: copied while reading or editing, and followed after the text changes.
 import type { Page } from '@playwright/test'
 import { audit, expect, test } from '../fixtures/quorum.ts'
-import { hydrated, openTab, saved, selectPassage, typeAtEnd } from '../fixtures/proposal.ts'
+import { chooseMode, hydrated, saved, selectPassage, typeAtEnd } from '../fixtures/proposal.ts'
 import { openInRead } from '../fixtures/reading.ts'
 
 const TEXT = '# Ledger\n\nIt is $a^2 + b$ to the letter.\n'
@@ -44,7 +44,7 @@ test('a passage link still works after the passage and the text around it change
   await expect(visitor.page.locator('.prose p').filter({ hasText: 'to the letter' })).toBeFocused()
   await audit(visitor.page)
 
-  await openTab(page, 'Write')
+  await chooseMode(page, 'Edit')
   await typeAtEnd(page, '')
   await page.keyboard.press('Control+Home')
   await page.keyboard.type('One more paragraph.\n\n')
@@ -65,10 +65,10 @@ test('a passage link still works after the passage and the text around it change
   await expect(gone).toHaveCount(0)
 })
 
-test('a passage link can be copied in Write', async ({ team }) => {
+test('a passage link can be copied in the editor', async ({ team }) => {
   const { page } = await openInRead(team, TEXT)
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
-  await openTab(page, 'Write')
+  await chooseMode(page, 'Edit')
   await typeAtEnd(page, '\n\nThe **ledger** is [closed](https://example.org/a/b) at night.')
   await saved(page)
   await page.keyboard.press('Shift+Home')

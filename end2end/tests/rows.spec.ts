@@ -1,6 +1,6 @@
 // Table rows stay rows when they are moved.
 import type { Page } from '@playwright/test'
-import { boxOf, editor, exportedText, openForTwo, saved } from '../fixtures/proposal.ts'
+import { boxOf, chooseText, editor, exportedText, openForTwo, saved } from '../fixtures/proposal.ts'
 import { expect, test } from '../fixtures/quorum.ts'
 
 const table = (...jobs: string[]): string => ['# Jobs', '', '| Job | Retries |', '| --- | --- |', ...jobs.map((job) => `| ${job} |`), ''].join('\n')
@@ -13,7 +13,7 @@ async function press (page: Page, ...keys: string[]): Promise<void> {
 
 /** Shows the source and selects the last row with its line end. */
 async function selectLastRow (page: Page): Promise<void> {
-  await page.getByRole('button', { name: 'Source' }).click()
+  await chooseText(page, 'Source')
   await editor(page).click()
   // The table's bar comes with the editing plugins.
   await press(page, 'ControlOrMeta+End', 'ArrowUp')

@@ -1,4 +1,4 @@
-// Two people press random keys: Write and Read show the same outline, and undo and redo affect only each person's own edits.
+// Two people press random keys: Edit and Read show the same outline, and undo and redo affect only each person's own edits.
 import type { Page } from '@playwright/test'
 import { expect, test } from '../fixtures/quorum.ts'
 import { editor, exportedText, openForTwo } from '../fixtures/proposal.ts'
@@ -13,7 +13,7 @@ const KEYS = ['Enter', 'Enter', 'Enter', 'Tab', 'Tab', 'Shift+Tab', 'Backspace',
 interface Typist { page: Page, letters: string }
 type Pair = [Typist, Typist]
 
-test('after random typing by two people, Write and Read agree and undo reverts only their own edits', { tag: '@prove' }, async ({ team }) => {
+test('after random typing by two people, Edit and Read agree and undo reverts only their own edits', { tag: '@prove' }, async ({ team }) => {
   test.setTimeout((MINUTES + 2) * 60_000)
   const { ann, bo } = await openForTwo(team, 'a', 'editor')
   const typists: Pair = [{ page: ann.page, letters: 'abcde' }, { page: bo.page, letters: 'PQRST' }]
@@ -91,10 +91,10 @@ function editorText (page: Page): Promise<string> {
 }
 
 /** Returns the letters with their context: list depth, heading level and whether they are in code. */
-function outline (page: Page, tab: 'write' | 'read'): Promise<string[]> {
-  return page.evaluate(async (tab) => {
-    const html = tab === 'read' ? await (await fetch(location.href.replace(/write$/, 'read'))).text() : ''
-    const root = tab === 'read' ? new DOMParser().parseFromString(html, 'text/html').querySelector('article .prose, article.prose') : document.querySelector('.cm-content')
+function outline (page: Page, view: 'write' | 'read'): Promise<string[]> {
+  return page.evaluate(async (view) => {
+    const html = view === 'read' ? await (await fetch(location.href.replace(/write$/, 'read'))).text() : ''
+    const root = view === 'read' ? new DOMParser().parseFromString(html, 'text/html').querySelector('article .prose, article.prose') : document.querySelector('.cm-content')
     const inWrite = ({ className }: Element) => [/cm-li-(\d)/.exec(className)?.[1] ?? 0, /cm-h(\d)/.exec(className)?.[1] ?? 0, /\bcm-code\b/.test(className)]
     const depth = (element: Element | null | undefined): number => element ? 1 + depth(element.parentElement?.closest('li')) : 0
     const inRead = (at: Element) => [Math.min(6, depth(at.closest('li'))), at.closest('h1, h2, h3, h4, h5, h6')?.tagName[1] ?? 0, at.closest('pre') !== null]
@@ -103,13 +103,13 @@ function outline (page: Page, tab: 'write' | 'read'): Promise<string[]> {
     for (let node = walker?.nextNode(); node; node = walker?.nextNode()) {
       const [at, letters] = [node.parentElement, node.textContent?.replace(/[^a-eP-T]/g, '')]
       if (!at || !letters || at.closest('.cm-widgetBuffer, .cm-line [contenteditable="false"]')) continue
-      const [list, heading, code] = tab === 'read' ? inRead(at) : inWrite(at.closest('.cm-line') ?? at)
+      const [list, heading, code] = view === 'read' ? inRead(at) : inWrite(at.closest('.cm-line') ?? at)
       const [place, last] = [`list ${list}, heading ${heading}, code ${code}`, found.at(-1)]
       if (last?.[0] === place) last[1] += letters
       else found.push([place, letters])
     }
     return found.map((run) => run.join(': '))
-  }, tab)
+  }, view)
 }
 
 /** Returns a seeded random picker (Park and Miller's generator). */

@@ -1,7 +1,7 @@
 // Editor features: menus, tables, pasting, and the preview of maths and footnotes.
 import type { Page } from '@playwright/test'
 import { audit, expect, delayRequests, test, type TestTeam } from '../fixtures/quorum.ts'
-import { createDesign, editor, exportedText, hydrated, openTab, saved, status, typeForMenu } from '../fixtures/proposal.ts'
+import { chooseMode, createDesign, editor, exportedText, hydrated, saved, status, typeForMenu } from '../fixtures/proposal.ts'
 
 test('an item in the / menu is found by name, inserted and ready for typing', async ({ team }) => {
   const page = await openNewDesign(team)
@@ -42,8 +42,8 @@ test('typing works before the application loads, and the application keeps the t
   await page.keyboard.type(' And later ones.')
   await expect(editor(page)).toHaveText('Early words. And later ones.')
   await saved(page)
-  // A working toolbar shows that the application has taken over the editor.
-  await page.getByRole('button', { name: 'Suggesting' }).click()
+  // A change of mode shows that the application has taken over the editor.
+  await chooseMode(page, 'Suggest')
   await expect(editor(page)).toHaveAttribute('aria-label', /Your edits become suggestions/)
   await expect(page.locator('.cm-editor')).toHaveCount(1)
 })
@@ -181,7 +181,7 @@ test('lists and tables typed with their markers match Read, and undo loses no wo
   await page.keyboard.type('\nVerify it')
   for (const key of ['Control+Backspace', 'Control+z']) await page.keyboard.press(key)
   expect(await savedText(page)).toMatch(/\|\n\n1\. Stop the writer\n {3}1\. Take a backup\n {3}2\. Verify it$/)
-  await openTab(page, 'Read')
+  await chooseMode(page, 'Read')
   await expect(page.locator('.prose td')).toHaveText(['eu-1', '3'])
   await expect(page.locator('.prose ol ol > li')).toHaveText(['Take a backup', 'Verify it'])
 })
@@ -227,18 +227,18 @@ test('text copied from Read pastes as its Markdown source', async ({ team }) => 
   const page = await openNewDesign(team)
   await paste(page, { 'text/plain': text })
   await saved(page)
-  await openTab(page, 'Read')
+  await chooseMode(page, 'Read')
   await expect(page.locator('.prose .katex')).toHaveCount(2)
   await page.locator('.prose').first().evaluate((prose) => getSelection()!.selectAllChildren(prose))
   await page.keyboard.press('Control+c')
-  await openTab(page, 'Write')
+  await chooseMode(page, 'Edit')
   await page.locator('.cm-content[contenteditable="true"][aria-autocomplete]').click()
   await page.keyboard.press('Control+a')
   await page.keyboard.press('Control+v')
   await expect.poll(() => savedText(page)).toBe(text)
 })
 
-test('maths and footnotes render in Write and Read, and a comment finds its formula', async ({ team }) => {
+test('maths and footnotes render in Edit and Read, and a comment finds its formula', async ({ team }) => {
   const page = await openNewDesign(team)
   await page.keyboard.type('It is $a^2$ and costs $5 or $6[^1].\n\n$$\n\\frac{1}{2}\n$$\n\n[^1]: In *euro*, $\\broken$.\n\n')
   await page.keyboard.type('End')
@@ -251,7 +251,7 @@ test('maths and footnotes render in Write and Read, and a comment finds its form
   await editor(page).locator('.cm-maths-block').click()
   await expect(editor(page)).toContainText('\\frac{1}{2}')
 
-  await openTab(page, 'Read')
+  await chooseMode(page, 'Read')
   await expect(page.locator('.prose .katex')).toHaveCount(2)
   await expect(page.locator('.prose .maths.display .katex-display')).toBeVisible()
   await audit(page)
