@@ -49,7 +49,7 @@ test('a name completes however quickly its first letter follows the space', asyn
   }
 })
 
-test('the diagram on the Architecture tab opens enlarged, and its components still work', async ({ team }) => {
+test('the architecture view’s diagram opens enlarged, and its components still work', async ({ team }) => {
   const { page, email } = await team.signInAs('Ann')
   await team.restClient(email).createDesign('Shop', '```architecture\nservice web\ndatabase ledger\nweb -> ledger\n```\n')
   await page.goto(`/teams/${team.slug}/designs/1/proposals/1/architecture`)

@@ -67,8 +67,7 @@ test('a search result in the list of designs opens the collapsed sections with i
 test('a change is in sight at once, and a link into the folded unchanged text opens that', async ({ team }) => {
   const page = await withChange(team, '20 seconds', '90 seconds')
   await expect(page.locator('.diff ins').filter({ hasText: '90' })).toBeVisible()
-  // A comparison hides nothing that the author collapsed.
-  await expect(other(page)).toBeVisible()
+  await expect(other(page)).toBeHidden()
   await audit(page)
   const title = page.locator('.diff h1')
   await expect(title).toBeHidden()

@@ -72,7 +72,9 @@ test('a proposed design opens at its proposal, an accepted one at its accepted t
   await api.createDesign('Proposed', '# Proposed\n')
   await createMergedDesign(api, team.restClient(team.addMember('Rita', 'commenter')), 'Decided', '# Decided\n')
   const { page } = ann
-  for (const [title, address] of [['Proposed', /\/designs\/1\/proposals\/1\/read$/], ['Decided', /\/designs\/2$/]] as const) {
+  // A narrower bar leaves out the team.
+  await page.setViewportSize({ width: 1500, height: 800 })
+  for (const [title, address] of [['Proposed', /\/designs\/1\/proposals\/1\/write$/], ['Decided', /\/designs\/2$/]] as const) {
     await page.goto(`/teams/${team.slug}`)
     await hydrated(page)
     await rows(page).getByRole('link', { name: title, exact: true }).click()
@@ -80,6 +82,7 @@ test('a proposed design opens at its proposal, an accepted one at its accepted t
     const breadcrumb = page.getByRole('navigation', { name: 'Breadcrumb' }).getByRole('link').first()
     await expect(breadcrumb).toHaveText(`Team ${team.slug}`)
     await expect(breadcrumb).toHaveAttribute('href', `/teams/${team.slug}`)
+    if (title === 'Proposed') await page.getByRole('button', { name: 'Menu', exact: true }).click()
     await expect(page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name: 'Designs' })).toHaveAttribute('aria-current', 'true')
   }
 })
@@ -94,9 +97,9 @@ test('a design is renamed in place, and its history keeps both names', async ({ 
   await rename(page, ' '.repeat(5))
   await expect(page.getByRole('alert')).toContainText('Enter a title.')
   await page.getByRole('button', { name: 'Cancel' }).click()
-  await expect(page.getByRole('heading', { level: 1, name: 'Befor' })).toBeVisible()
+  await expect(page.getByRole('heading', { level: 1, name: 'Befor', exact: true })).toBeVisible()
   await rename(page, 'Before')
-  await expect(page.getByRole('heading', { level: 1, name: 'Before' })).toBeVisible()
+  await expect(page.getByRole('heading', { level: 1, name: 'Before', exact: true })).toBeVisible()
   await expect(page).toHaveTitle(/D-1 Before/)
   await page.getByRole('link', { name: 'History' }).click()
   await expect(page.getByRole('main').getByRole('listitem')).toHaveText([/Ann renamed it from “Befor” to “Before”/, /Ann imported it as “Befor”/])

@@ -1,39 +1,38 @@
 // Wording-only revisions, to which reviewers can carry their approval forward after seeing the changes.
 import { audit, expect, test } from '../fixtures/quorum.ts'
-import { hydrated, submitReview, replaceWords, saved, typeAtEnd } from '../fixtures/proposal.ts'
+import { bar, hydrated, openChecks, openSendDialog, openVerdict, submitReview, replaceWords, saved, typeAtEnd } from '../fixtures/proposal.ts'
 
 test('an approval is carried forward to a wording-only revision, and the decision records it', async ({ team }) => {
   const [ed, rita] = [await team.signInAs('Ed'), await team.signInAs('Rita Reviewer', 'commenter')]
   const api = team.restClient(ed.email)
   const { proposal } = await api.createDesign('Ledger', '# Ledger\n\nEvery payment is written twice.\n')
   await api.send(proposal, rita.email)
-  const tab = (name: string): string => `/teams/${team.slug}/designs/1/proposals/1/${name}`
-  await rita.page.goto(tab('review'))
+  const view = (name: string): string => `/teams/${team.slug}/designs/1/proposals/1/${name}`
+  await rita.page.goto(view('review'))
   await hydrated(rita.page)
   await submitReview(rita.page, 'Approve', '')
-  await expect(rita.page.getByRole('region', { name: 'Gate' })).toContainText('All requirements met')
+  await expect(await openChecks(rita.page)).toContainText('All checks are met')
 
-  await ed.page.goto(tab('write'))
+  await ed.page.goto(view('write'))
   await hydrated(ed.page)
   await typeAtEnd(ed.page, 'That is, two times.')
   await saved(ed.page)
-  await ed.page.getByRole('button', { name: 'Send a revision' }).click()
-  const dialog = ed.page.getByRole('dialog', { name: 'Send for review' })
+  const dialog = await openSendDialog(ed.page)
   await dialog.getByRole('checkbox', { name: /^Only wording changed/ }).check()
   await audit(ed.page)
-  await dialog.getByRole('button', { name: 'Send for review' }).click()
+  await dialog.getByRole('button', { name: 'Send revision 2' }).click()
   await expect(dialog).toBeHidden()
 
-  await rita.page.goto(tab('review'))
+  await rita.page.goto(view('review'))
   await hydrated(rita.page)
-  const offer = rita.page.getByRole('region', { name: 'Your approval' })
+  await expect(rita.page.locator('.diff ins').last()).toContainText('That is, two times.')
+  await expect(await openChecks(rita.page)).toContainText('Rita Reviewer can carry their approval forward')
+  const offer = (await openVerdict(rita.page)).getByRole('region', { name: 'Your approval' })
   await expect(offer).toContainText('According to Ed, only wording has changed since.')
-  await expect(rita.page.getByRole('region', { name: 'Comparison' }).locator('ins').last()).toContainText('That is, two times.')
-  await expect(rita.page.getByRole('region', { name: 'Gate' })).toContainText('Rita Reviewer can carry their approval forward')
   await audit(rita.page)
   await offer.getByRole('button', { name: 'Carry my approval forward' }).click()
   await expect(offer).toBeHidden()
-  await expect(rita.page.getByRole('region', { name: 'Reviews', exact: true })).toContainText('revision 2, carried forward from revision 1')
+  await expect((await openChecks(rita.page)).getByRole('region', { name: 'Reviews', exact: true })).toContainText('revision 2, carried forward from revision 1')
   await api.merge(proposal, 2)
   await rita.page.goto(`/teams/${team.slug}/designs/1/decisions/1`)
   await expect(rita.page.getByRole('region', { name: 'Votes', exact: true })).toContainText('carried forward from revision 1')
@@ -46,13 +45,12 @@ test('the dialog shows the current reviewers, and Merge is the primary action on
   await api.send(proposal, rita)
   await page.goto(`/teams/${team.slug}/designs/1/proposals/1/write`)
   await hydrated(page)
-  const merge = page.getByRole('button', { name: 'Merge', exact: true })
-  await expect(merge).not.toHaveClass(/primary/)
+  const merge = bar(page).getByRole('button', { name: 'Merge', exact: true })
+  await expect(merge).toBeHidden()
   await team.restClient(rita).review(proposal, 1, 'approve')
   await expect(merge).toHaveClass(/primary/)
   await replaceWords(page, 'Twice', 'Once')
-  await page.getByRole('button', { name: 'Send a revision' }).click()
-  await expect(page.getByRole('dialog', { name: 'Send for review' })).toContainText(/Rita\s*Everything · 1 min/)
+  await expect(await openSendDialog(page)).toContainText(/Rita\s*Everything · 1 min/)
 })
 
 test('the only member of a team is told how to get reviewers', async ({ team }) => {

@@ -1,7 +1,7 @@
 // Merge rules: set for a team, changed for a design, overridden for a revision and recorded in the decision.
 import type { Page } from '@playwright/test'
 import { audit, expect, test } from '../fixtures/quorum.ts'
-import { hydrated, submitReview } from '../fixtures/proposal.ts'
+import { act, hydrated, openChecks, submitReview } from '../fixtures/proposal.ts'
 
 test('an admin sets the merge rules for the team and for one design', async ({ team }) => {
   const { page } = await team.signInAs('Ada Admin', 'admin')
@@ -38,8 +38,8 @@ test('an admin overrides an unmet requirement, and the decision records it', asy
   await open(reviewer.page, review)
   await submitReview(reviewer.page, 'Request changes', 'Three times.')
   await open(page, review)
-  const gate = page.getByRole('region', { name: 'Gate' })
-  await expect(gate).toContainText('2 requirements not met')
+  const gate = (await openChecks(page)).getByRole('region', { name: 'Gate' })
+  await expect(gate).toContainText('2 things left before the merge')
   const demand = gate.getByRole('listitem').filter({ hasText: /Changes were requested|No changes requested/ })
   const approval = gate.getByRole('listitem').filter({ hasText: 'Nobody has approved revision 1 yet.' })
   await expect(demand).toContainText('Not met: Changes were requested')
@@ -51,16 +51,16 @@ test('an admin overrides an unmet requirement, and the decision records it', asy
     await expect(line).toContainText('Overridden by Ada Admin')
   }
   await audit(page)
-  await expect(gate).toContainText('2 requirements overridden, the rest met')
+  await expect(gate).toContainText('2 checks overridden, the rest met')
   await demand.getByRole('button', { name: 'Remove override' }).click()
-  await expect(gate).toContainText('1 requirement not met')
+  await expect(gate).toContainText('1 thing left before the merge')
   await submitReview(reviewer.page, 'Approve', 'Twice will do.')
-  await expect(gate).toContainText('All requirements met')
+  await expect(gate).toContainText('All checks are met')
 
-  await page.getByRole('button', { name: 'Merge', exact: true }).first().click()
+  await act(page, 'Merge')
   await page.getByRole('dialog', { name: 'Merge' }).getByRole('button', { name: 'Merge', exact: true }).click()
   await page.waitForURL(/\/decisions\/1$/)
-  await page.getByRole('region', { name: 'Gate' }).getByText('All requirements met').click()
+  await page.getByRole('region', { name: 'Gate' }).getByText('All checks are met').click()
   await expect(page.getByRole('region', { name: 'Gate' })).toContainText('The audit is tomorrow.')
 })
 

@@ -3,7 +3,7 @@ import type { Locator, Page } from '@playwright/test'
 import { REFUSED, test } from '../fixtures/company.ts'
 import type { MailServer } from '../fixtures/mail.ts'
 import type { Proposal, RestClient } from '../fixtures/program.ts'
-import { hydrated, openTab, saved, typeAtEnd } from '../fixtures/proposal.ts'
+import { chooseMode, hydrated, openChecks, saved, typeAtEnd } from '../fixtures/proposal.ts'
 import { audit, expect, type TestTeam } from '../fixtures/quorum.ts'
 
 const WORDS = 'Every payment is written twice.'
@@ -27,7 +27,7 @@ test('a named guest asks and signs off, and the link opens nothing for someone i
   await guest.getByRole('button', { name: 'Approve' }).click()
   await expect(guest.getByRole('status')).toHaveText('You approved revision 1.')
   await expect(guests(page)).toContainText(`Guest Rita Ray, ${rita}, approved revision 1`)
-  await expect(page.getByRole('region', { name: 'Gate' })).not.toContainText('All requirements met')
+  await expect(page.getByRole('region', { name: 'Gate' })).toContainText('1 thing left before the merge')
   await guest.goto(`/teams/${team.slug}/designs/1`)
   await expect(guest).toHaveURL(/\/sign-in\?next=/)
 
@@ -47,7 +47,7 @@ test('a newer revision closes the request, and one press asks again', async ({ t
   const { page, rita, api, proposal } = await openReview(team)
   await shareWithRita(page, rita)
   const guest = await enter(team, mail, await mail.take(rita, LINK), rita)
-  await openTab(page, 'Write')
+  await chooseMode(page, 'Edit')
   await typeAtEnd(page, 'And read once.')
   await saved(page)
   await api.send(proposal)
@@ -58,7 +58,7 @@ test('a newer revision closes the request, and one press asks again', async ({ t
   await expect(guest.getByLabel('What you typed')).toHaveValue('Too late.')
   await expect(guest.getByRole('article')).not.toContainText('And read once.')
 
-  await openTab(page, 'Review')
+  await openChecks(page)
   await guests(page).getByRole('button', { name: 'Ask again about revision 2' }).click()
   await guest.goto(await mail.take(rita, LINK))
   await expect(guest.getByRole('article')).toContainText('And read once.')
@@ -80,6 +80,7 @@ test('a read link works for anyone until it expires or is revoked', async ({ tea
   for (const end of ends) {
     await page.reload()
     await hydrated(page)
+    await openChecks(page)
     await guests(page).getByText('Share revision 1').click()
     await guests(page).getByRole('radio', { name: 'Anyone with the link can read' }).check()
     await guests(page).getByRole('button', { name: 'Create guest link' }).click()
@@ -93,10 +94,10 @@ test('a read link works for anyone until it expires or is revoked', async ({ tea
   }
 })
 
-/** The list of guest links on the Review tab. */
+/** The list of guest links in the checks. */
 const guests = (page: Page): Locator => page.getByRole('region', { name: 'Guests' })
 
-/** Allows guests, sends a design for review and opens its Review tab as the admin. */
+/** Allows guests, sends a design for review and opens its checks as the admin. */
 async function openReview (team: TestTeam): Promise<{ page: Page, rita: string, api: RestClient, proposal: Proposal }> {
   const { page, email } = await team.signInAs('Ada Admin', 'admin')
   const api = team.restClient(email)
@@ -108,6 +109,7 @@ async function openReview (team: TestTeam): Promise<{ page: Page, rita: string, 
   await expect(page.getByRole('button', { name: 'Turn off guests' })).toBeVisible()
   await page.goto(`/teams/${team.slug}/designs/1/proposals/1/review`)
   await hydrated(page)
+  await openChecks(page)
   return { page, rita: `rita@${team.slug}.bank.example`, api, proposal }
 }
 

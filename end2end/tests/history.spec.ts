@@ -1,6 +1,6 @@
-// The History tab: viewing, comparing and restoring versions, and authorship.
+// A proposal's history: viewing, comparing and restoring versions, and authorship.
 import { audit, expect, test, type Person, type TestTeam } from '../fixtures/quorum.ts'
-import { editor, exportedText, hydrated, openForTwo, openTab, saved, sendForReview, typeAtEnd } from '../fixtures/proposal.ts'
+import { chooseText, editor, exportedText, hydrated, openForTwo, saved, sendForReview, typeAtEnd } from '../fixtures/proposal.ts'
 
 const TEXT = '# Ledger\n\nEvery payment is written twice.\n'
 
@@ -14,7 +14,7 @@ test('two people write, view the history, compare, restore and undo the restore'
   await typeAtEnd(bo.page, '\nBo was here.\n')
   await saved(bo.page)
 
-  await openTab(ann.page, 'History')
+  await chooseText(ann.page, 'History')
   const timeline = ann.page.getByRole('region', { name: 'Timeline' })
   const lines = timeline.getByRole('listitem')
   await expect(lines).toHaveCount(3)
@@ -84,8 +84,8 @@ test('history URLs work without JavaScript, and a viewer gets no editing actions
   await expect(page.getByText('The texts are the same.')).toBeVisible()
 
   await page.goto(`/teams/${team.slug}/designs/1/proposals/1/review`)
-  await page.getByLabel('From').selectOption('Revision 1')
-  await page.getByRole('button', { name: 'Compare' }).click()
+  await chooseText(page, 'Compare with…')
+  await page.getByRole('group', { name: 'Compare with' }).getByRole('link', { name: 'Live text' }).click()
   await expect(page.getByText('The texts are the same.')).toBeVisible()
   await context.close()
 })

@@ -1,7 +1,7 @@
 // Malicious or malformed input is shown as text or rejected with a reason, and never executed.
 import type { Page } from '@playwright/test'
 import { expect, test, type Visitor } from '../fixtures/quorum.ts'
-import { editor, exportedText, hydrated, openTab, saved, selectPassage, typeAtEnd } from '../fixtures/proposal.ts'
+import { chooseMode, chooseText, editor, exportedText, hydrated, saved, selectPassage, sendForReview, typeAtEnd } from '../fixtures/proposal.ts'
 
 /** Each payload calls `hacked`, which the tests listen for. */
 const ATTACKS = [
@@ -60,7 +60,7 @@ test('no script in a text, title, name, comment or diagram runs on any page', as
   await selectPassage(rita.page, 'harmless')
   await rita.page.getByRole('button', { name: 'Comment', exact: true }).click()
   await rita.page.getByLabel('Your comment').fill(ATTACKS)
-  await rita.page.getByRole('form', { name: 'New thread' }).getByRole('button', { name: 'Comment' }).click()
+  await rita.page.getByRole('form', { name: 'New thread' }).getByRole('button', { name: 'Post now' }).click()
   await expect(rita.page.locator('.thread .comment').getByText('<script>hacked("script")</script>')).toBeVisible()
   await expectNoActiveContent(rita.page)
   await reviewer.review(proposal, revision, 'approve', ATTACKS)
@@ -71,7 +71,8 @@ test('no script in a text, title, name, comment or diagram runs on any page', as
   await typeAtEnd(eve.page, '\nNothing happened.\n')
   await saved(eve.page)
   await expect(eve.page.locator('.diagram img, .diagram-error').first()).toBeVisible()
-  await expectShownAsText(eve.page, `${page}/review?from=accepted&to=1`, '<script>hacked("script")</script>')
+  await expectShownAsText(eve.page, `${page}/read?text=1`, '<script>hacked("script")</script>')
+  await expectShownAsText(eve.page, `${page}/review?from=1&to=accepted`, '<script>hacked("script")</script>')
   await expectShownAsText(eve.page, `${page}/review?from=accepted&to=live&view=source`, '<script>hacked("script")</script>')
   await expectShownAsText(eve.page, '/', 'approved revision 1')
 
@@ -121,18 +122,17 @@ test('a hundred thousand nested quotes can be imported, edited, read and compare
   const { page } = await team.signInAs('Ann')
   const text = `# Deep\n\n${'>'.repeat(100_000)} bottom\n\nThe end.\n`
   const api = team.restClient(`ann@${team.slug}.example.org`)
-  await api.createDesign('Deep', text)
+  await api.send((await api.createDesign('Deep', text)).proposal)
   await page.goto(`/teams/${team.slug}/designs/1/proposals/1/write`)
   await expect(editor(page)).toContainText('Deep')
   await typeAtEnd(page, 'Still here.\n')
   await saved(page)
   expect(await exportedText(page)).toBe(`${text}Still here.\n`)
-  await openTab(page, 'Read')
+  await chooseMode(page, 'Read')
   await expect(page.locator('.prose')).toContainText('Still here.')
-  await page.getByRole('button', { name: 'Send for review' }).click()
-  await page.getByRole('dialog', { name: 'Send for review' }).getByRole('button', { name: 'Send for review' }).click()
-  await expect(page.getByText('In review').first()).toBeVisible()
-  await openTab(page, 'Review')
+  await sendForReview(page)
+  await chooseText(page, 'Revision 2')
+  await page.getByRole('switch', { name: 'Changes since revision 1' }).click()
   await expect(page.locator('.diff')).toContainText('Still here.')
 })
 

@@ -129,7 +129,7 @@ test('a design link shows its card on hover, on focus and in comments, and Escap
   await page.keyboard.press('Escape')
   await expect(card).toBeHidden()
   await page.mouse.move(0, 0)
-  await page.getByRole('navigation', { name: 'Views of this proposal' }).getByRole('link').last().focus()
+  await page.getByRole('button', { name: 'More about this proposal' }).focus()
   await tabTo(page, link)
   await expect(card).toBeVisible()
   await expect(link).toHaveAccessibleDescription(/Ledger.*Owner: Ann/)
@@ -180,7 +180,7 @@ test('a link reveals nothing about a design that you cannot read', async ({ team
   const asked: string[] = []
   ann.page.on('request', (request) => { if (request.url().includes('/rpc/designs/cards')) asked.push(request.postData() ?? '') })
   await ann.page.getByRole('link', { name: 'it', exact: true }).hover()
-  await ann.page.getByRole('link', { name: 'D-1', exact: true }).hover()
+  await ann.page.locator('.prose').getByRole('link', { name: 'D-1', exact: true }).hover()
   await expect(ann.page.getByRole('tooltip')).toContainText('Reading')
   expect(asked).toEqual([JSON.stringify({ team: team.slug, numbers: [1] })])
   team.allowErrors(/status of 404/)

@@ -1,6 +1,6 @@
 // Merging during further edits: later edits move to a new proposal, and other proposals show what arrived.
 import { audit, expect, test } from '../fixtures/quorum.ts'
-import { editor, hydrated, replaceWords, saved, typeAtEnd } from '../fixtures/proposal.ts'
+import { act, editor, hydrated, replaceWords, saved, typeAtEnd } from '../fixtures/proposal.ts'
 
 test('a merge leaves out later edits and arrives in another proposal that changed the same lines', async ({ team }) => {
   const [ann, rita] = [await team.signInAs('Ann'), await team.signInAs('Rita', 'commenter')]
@@ -9,7 +9,7 @@ test('a merge leaves out later edits and arrives in another proposal that change
   await api.send(proposal)
   await reviewer.review(proposal, 1, 'approve')
   await api.merge(proposal, 1)
-  const page = (number: number, tab: string) => `/teams/${team.slug}/designs/1/proposals/${number}/${tab}`
+  const page = (number: number, view: string) => `/teams/${team.slug}/designs/1/proposals/${number}/${view}`
   const [other, merged] = [await api.propose(1, 'Three times'), await api.propose(1, 'Four times')]
   for (const [changed, words] of [[other, 'three times'], [merged, 'four times']] as const) {
     await ann.page.goto(page(changed.number, 'write'))
@@ -22,7 +22,7 @@ test('a merge leaves out later edits and arrives in another proposal that change
 
   await typeAtEnd(ann.page, '\nAnd read once.\n')
   await saved(ann.page)
-  await ann.page.getByRole('button', { name: 'Merge', exact: true }).first().click()
+  await act(ann.page, 'Merge')
   await ann.page.getByRole('dialog', { name: 'Merge' }).getByRole('button', { name: 'Merge revision 1 without it' }).click()
   await ann.page.waitForURL(/\/decisions\/2$/)
   await expect(ann.page.getByText('Later changes moved to P-4.')).toBeVisible()
@@ -36,7 +36,9 @@ test('a merge leaves out later edits and arrives in another proposal that change
     await rita.page.goto(page(other.number, 'review'))
     await expect(rita.page.getByText(/Version 2 was accepted and is now part of this text/)).toBeVisible({ timeout: 1000 })
   }).toPass()
-  await expect(rita.page.getByText('One passage conflicts with the accepted text.').first()).toBeVisible()
+  await expect(rita.page.getByText('One passage conflicts with the accepted text.').filter({ visible: true })).toBeVisible()
   await expect(rita.page.getByText('The approval from Rita does not cover the current text.')).toBeVisible()
+  await hydrated(rita.page)
+  await expect(rita.page).toHaveTitle(/Three times · D-1 P-2/)
   await audit(rita.page)
 })

@@ -1,8 +1,8 @@
 // Architecture changes in a review: the diagram, the summary and the merge requirement.
 import { audit, expect, test } from '../fixtures/quorum.ts'
-import { hydrated, replaceWords, saved } from '../fixtures/proposal.ts'
+import { hydrated, openChecks, replaceWords, saved } from '../fixtures/proposal.ts'
 
-test('the Review tab shows architecture changes, and an error blocks the merge until it is accepted', async ({ team }) => {
+test('a comparison shows architecture changes, and an error blocks the merge until it is accepted', async ({ team }) => {
   const { page, email } = await team.signInAs('Ann')
   const api = team.restClient(email)
   const { proposal } = await api.createDesign('Ledger', '# Ledger\n\n```architecture\nzone a b\nflow "Book" ledger\ndatabase ledger postgres replicas 2 in a b\n```\n')
@@ -10,7 +10,7 @@ test('the Review tab shows architecture changes, and an error blocks the merge u
   const at = `/teams/${team.slug}/designs/1/proposals/1`
   await page.goto(`${at}/review`)
   await hydrated(page)
-  const gate = page.getByRole('region', { name: 'Gate' })
+  const gate = (await openChecks(page)).getByRole('region', { name: 'Gate' })
   await expect(gate).toContainText('Not fixed or accepted yet: No backup (F104, ledger).')
   await expect(gate.getByRole('link', { name: 'See the architecture' })).toBeVisible()
 
@@ -23,8 +23,9 @@ test('the Review tab shows architecture changes, and an error blocks the merge u
   await expect(page.getByText('Architecture: 2 changes, 1 new finding, 1 finding accepted')).toBeVisible()
   await expect(page.getByRole('img', { name: '~ component ledger: technology postgres → sqlite' })).toBeVisible()
   await expect(page.getByRole('listitem').filter({ hasText: 'accepted: F104 ledger: it can be computed anew' })).toBeVisible()
-  await expect(gate).toContainText('The architecture has no open errors.')
   const failures = page.getByRole('group', { name: 'What this changes when something fails' })
   await expect(failures).toContainText('With this change, “Book” stops when zone “b” fails; before, it did not.')
   await audit(page)
+  await openChecks(page)
+  await expect(gate).toContainText('The architecture has no open errors.')
 })

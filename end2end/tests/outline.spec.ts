@@ -18,13 +18,14 @@ test('the outline marks the current heading and collapses', async ({ team }) => 
   // In a collapsed part, the visible parent heading is marked.
   await expect(here).toHaveText('Storage')
   await audit(page)
-  // On a narrow screen the outline is above the text and opens on demand.
+  // On a narrow screen the outline is a drawer.
   await page.setViewportSize({ width: 390, height: 800 })
   await expect(outline.getByRole('link')).toHaveCount(0)
-  await page.getByRole('button', { name: 'Outline' }).click()
+  await page.getByRole('button', { name: 'Outline and checks' }).click()
   await expect(outline.getByRole('link')).toHaveText(['Ledger', 'Storage', 'Network'])
   await audit(page)
   await outline.getByRole('link', { name: 'Network' }).click()
+  await expect(outline).toBeHidden()
   await expect(page.getByRole('heading', { name: 'Network' })).toBeInViewport()
 })
 

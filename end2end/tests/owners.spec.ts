@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test'
 import { audit, expect, test } from '../fixtures/quorum.ts'
 import { createGroup } from '../fixtures/groups.ts'
-import { hydrated, submitReview, sendForReview } from '../fixtures/proposal.ts'
+import { hydrated, openChecks, submitReview, sendForReview } from '../fixtures/proposal.ts'
 
 test('a group that owns a section is asked automatically, and one member approves for it', async ({ team }) => {
   const { page } = await team.signInAs('Ada Admin', 'admin')
@@ -25,9 +25,9 @@ test('a group that owns a section is asked automatically, and one member approve
   const review = `/teams/${team.slug}/designs/1/proposals/1/review`
   await open(author.page, review)
   await sendForReview(author.page, '@security')
-  const gate = author.page.getByRole('region', { name: 'Gate' })
+  const gate = (await openChecks(author.page)).getByRole('region', { name: 'Gate' })
   await expect(gate).toContainText('Not approved yet: “Storage” (owned by @security).')
-  const reviewers = author.page.getByRole('region', { name: 'Reviewers' })
+  const reviewers = author.page.getByRole('region', { name: 'Reviewers', exact: true })
   await expect(reviewers.getByRole('listitem').filter({ hasText: 'Rita' })).toContainText('In @security, which owns “Storage”')
   await audit(author.page)
 
@@ -35,7 +35,7 @@ test('a group that owns a section is asked automatically, and one member approve
   await expect(sam.page.getByRole('link', { name: /asked you to review revision 1/ })).toBeVisible()
   await open(rita.page, review)
   await submitReview(rita.page, 'Approve', 'One table will do.')
-  await expect(gate).toContainText('All requirements met')
+  await expect(gate).toContainText('All checks are met')
   await expect(sam.page.getByRole('link', { name: /asked you to review revision 1/ })).toHaveCount(0)
 })
 

@@ -16,8 +16,9 @@ test('print shows the text without controls', async ({ team }) => {
   await expect(page.locator('.prose .maths:not(.drawn)')).toHaveCount(0)
   await page.emulateMedia({ media: 'print' })
   await expect(page.locator('.prose')).toBeVisible()
-  for (const hidden of ['.navigation', '.tabs', '.desk .margin', '.desk-bar']) await expect(page.locator(hidden).first()).toBeHidden()
-  await expect(page.getByRole('button').filter({ visible: true })).toHaveCount(0)
+  for (const hidden of ['.navigation', '#outline', '#threads', '.review-bar .segments']) await expect(page.locator(hidden)).toBeHidden()
+  // The text's menu stays as a label that says which text this is.
+  await expect(page.getByRole('button').filter({ visible: true })).toHaveText(['Text: Live text'])
 })
 
 test('print shows URLs after links unless the link text is the URL, and hides notes for writers', async ({ team }) => {
@@ -51,12 +52,12 @@ test('print identifies the text and hides the side panels', async ({ team }) => 
   await rita.review(proposal, 1, 'approve')
   await api.merge(proposal, 1)
   const design = `/teams/${team.slug}/designs/1`
-  for (const [path, which] of [[design, /^merged by Ann/], [`${design}/decisions/1`, /^P-1, revision 1$/], [`${design}/proposals/1/read?text=1`, /^Revision 1$/], [`${design}/proposals/1/history?at=1`, /^Revision 1$/]] as const) {
+  for (const [path, which] of [[design, /^merged by Ann/], [`${design}/decisions/1`, /^P-1, revision 1$/], [`${design}/proposals/1/read?text=1`, /^Text: Revision 1$/], [`${design}/proposals/1/history?at=1`, /^Revision 1$/]] as const) {
     await page.emulateMedia({ media: 'screen' })
     await page.goto(path)
     await hydrated(page)
     await page.emulateMedia({ media: 'print' })
     await expect(page.getByRole('main').getByText(which).filter({ visible: true })).toHaveCount(1)
-    await expect(page.locator('button, .button, summary, form').filter({ visible: true, hasNotText: 'All requirements met' })).toHaveCount(0)
+    await expect(page.locator(':is(button, .button, summary, form):not(.text-choice)').filter({ visible: true, hasNotText: 'All checks are met' })).toHaveCount(0)
   }
 })

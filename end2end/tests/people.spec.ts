@@ -109,7 +109,7 @@ test('a viewer can read everything and change nothing', async ({ team }) => {
   await expect(page.getByRole('group', { name: 'More about Vera' }).getByRole('button')).toHaveText(['Leave the team'])
 
   const writes = /New design|Propose|Rename|Archive|Delete|Send|Merge|Close…|Hold|Comment|Resolve$|Submit/
-  for (const path of ['', `/designs/${number}`, ...['write', 'read', 'review'].map((tab) => `/designs/${number}/proposals/1/${tab}`)]) {
+  for (const path of ['', `/designs/${number}`, ...['write', 'read', 'review'].map((view) => `/designs/${number}/proposals/1/${view}`)]) {
     await page.goto(`/teams/${team.slug}${path}`)
     await hydrated(page)
     await expect(page.getByText('A design').first()).toBeVisible()

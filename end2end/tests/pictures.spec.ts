@@ -2,7 +2,7 @@
 import type { Locator, Page } from '@playwright/test'
 import { audit, expect, test, type TestTeam } from '../fixtures/quorum.ts'
 import { insertFiles, delayUploads } from '../fixtures/picture.ts'
-import { createDesign, editor, exportedText, hydrated, openTab, saved, typeAtEnd, typeForMenu } from '../fixtures/proposal.ts'
+import { chooseMode, createDesign, editor, exportedText, hydrated, saved, typeAtEnd, typeForMenu } from '../fixtures/proposal.ts'
 
 const ADDRESS = /\/pictures\/[0-9a-f]{64}-900x400\.png/
 
@@ -48,7 +48,7 @@ test('in Read a picture can be enlarged and is printed', async ({ team }) => {
   await insertFiles(page, [{ name: 'a.png', width: 900, height: 400 }])
   await expect(editor(page).locator('.cm-picture-block img')).toBeVisible()
   await saved(page)
-  await openTab(page, 'Read')
+  await chooseMode(page, 'Read')
   const picture = page.locator('.prose img')
   await expect.poll(() => naturalWidth(picture)).toBe(900)
   await expect(picture).toHaveAttribute('alt', 'a')
@@ -61,7 +61,7 @@ test('in Read a picture can be enlarged and is printed', async ({ team }) => {
   await expect(dialog).toHaveCount(0)
   await page.emulateMedia({ media: 'print' })
   await expect(picture).toBeVisible()
-  await expect(page.getByRole('button').filter({ visible: true })).toHaveCount(0)
+  await expect(page.getByRole('button').filter({ visible: true })).toHaveText(['Text: Live text'])
   await page.emulateMedia({ media: null })
 
   const cora = await team.signInAs('Cora', 'viewer')
@@ -75,7 +75,7 @@ test('a comment on a picture stays on it', async ({ team }) => {
   await insertFiles(page, [{ name: 'a.png', width: 900, height: 400 }])
   await expect(editor(page).locator('.cm-picture-block img')).toBeVisible()
   await saved(page)
-  await openTab(page, 'Read')
+  await chooseMode(page, 'Read')
   await hydrated(page)
   await expect(page.locator('.diagram-frame')).toBeVisible()
   await page.locator('.prose p:has(img)').evaluate((element) => getSelection()!.selectAllChildren(element))

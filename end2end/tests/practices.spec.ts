@@ -1,7 +1,7 @@
 // Practices: a design's kind adds questions, its architecture contradicts an answer, and good answers meet the gate.
 import type { Locator } from '@playwright/test'
 import { audit, expect, test } from '../fixtures/quorum.ts'
-import { hydrated } from '../fixtures/proposal.ts'
+import { hydrated, openChecks } from '../fixtures/proposal.ts'
 
 const LEDGER = `# Ledger
 
@@ -24,8 +24,9 @@ test('a new service answers its questions, and its architecture contradicts one'
   await practices.getByRole('button', { name: 'Save' }).click()
   await expect(practices).toContainText('New service.')
 
-  await page.goto(`/teams/${team.slug}/designs/1/proposals/1/review`)
+  await page.goto(`/teams/${team.slug}/designs/1/proposals/1`)
   await hydrated(page)
+  await openChecks(page)
   // Once it is met, the requirement changes its title and is folded away.
   const needed = page.getByRole('region', { name: 'Gate' }).locator('li').filter({ hasText: /Needs answers to the checklist|Practices met/ })
   await expect(needed).toContainText('“Does it keep working if any one component or zone fails?” (not met)')

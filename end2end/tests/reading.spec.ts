@@ -1,4 +1,4 @@
-// The Read tab: formulas, footnote previews, glossary terms and enlarged diagrams.
+// A rendered text: formulas, footnote previews, glossary terms and enlarged diagrams.
 import type { Page } from '@playwright/test'
 import { audit, expect, delayRequests, test } from '../fixtures/quorum.ts'
 import { hydrated } from '../fixtures/proposal.ts'
@@ -33,8 +33,8 @@ test('a comment on a formula quotes its source and stays attached after renderin
   await expect(page.locator('.prose .tok-keyword')).toHaveText('fn')
   await expect.poll(() => highlightedPassages(page)).toEqual([expect.stringContaining('a^2 + b'), 'fn'])
   // Blocking threads differ from others by more than colour.
-  const line = async (kind: string) => await page.locator('.prose').first().evaluate((text, kind) => getComputedStyle(text, `::highlight(thread-${kind})`).textDecorationStyle, kind)
-  expect([await line('open'), await line('blocking')]).toEqual(['solid', 'double'])
+  const line = async (kind: string) => await page.locator('.prose').first().evaluate((text, kind) => getComputedStyle(text, `::highlight(thread-${kind})`).textDecorationLine, kind)
+  expect([await line('open'), await line('blocking')]).toEqual(['none', 'underline'])
 })
 
 test('a formula shows its source when the renderer fails to load', async ({ team }) => {
@@ -177,6 +177,8 @@ test('a text shows its reading time', async ({ team }) => {
   const { page, email } = await team.signInAs('Ann')
   await team.restClient(email).createDesign('Ledger', `# Ledger\n\n${'word '.repeat(439)}\n\n\`\`\`\n${'code '.repeat(500)}\n\`\`\`\n`)
   await page.goto(`/teams/${team.slug}/designs/1/proposals/1/read`)
+  await expect(page.getByText('2 min to read', { exact: true })).toBeVisible()
+  await page.goto(`/teams/${team.slug}/designs/1`)
   await expect(page.getByText('2 min to read · 440 words')).toBeVisible()
 })
 
@@ -185,6 +187,7 @@ test('the page reached by a link in the text is interactive', async ({ team }) =
   // The fault can occur only once the text's script is running.
   await select(page, 'p')
   await expect(page.getByRole('button', { name: 'Comment', exact: true })).toBeVisible()
+  await page.getByRole('button', { name: 'Menu', exact: true }).click()
   await page.getByRole('link', { name: 'Settings', exact: true }).click()
   await expect(page.getByRole('heading', { name: 'Settings' })).toBeVisible()
   await page.getByLabel('Name', { exact: true }).fill('Ann Other')

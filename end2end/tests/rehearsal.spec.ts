@@ -1,6 +1,6 @@
 // Rehearsing a component's failure on the architecture diagram, and saving the result in a thread.
 import { audit, expect, test } from '../fixtures/quorum.ts'
-import { hydrated, openTab } from '../fixtures/proposal.ts'
+import { chooseText, hydrated } from '../fixtures/proposal.ts'
 
 const TEXT = `# Shop
 
@@ -19,7 +19,7 @@ test('switching off the database shows which flow stops, and can be saved as an 
   await hydrated(page)
   await expect(page.locator('.prose svg').getByText('Web shop', { exact: true })).toBeVisible()
 
-  await openTab(page, 'Architecture')
+  await chooseText(page, 'Architecture')
   await page.getByRole('group', { name: 'Highlight a flow' }).getByRole('link', { name: 'Pay' }).click()
   const tour = page.getByRole('region', { name: 'Flow', exact: true })
   await expect(tour.getByRole('link', { name: 'Step through it' })).toBeFocused()
@@ -36,8 +36,6 @@ test('switching off the database shows which flow stops, and can be saved as an 
 
   await rehearsal.getByRole('button', { name: 'Add to a comment' }).click()
   await page.getByRole('form', { name: 'New thread' }).getByRole('button', { name: 'Comment' }).click()
-  await expect(page.getByText('Comment added.')).toBeVisible()
-  await openTab(page, 'Read')
   const exhibit = page.getByRole('region', { name: 'On the whole proposal' })
   await expect(exhibit).toContainText('“Pay” stops.')
   await exhibit.getByRole('link', { name: 'See it in the diagram' }).click()

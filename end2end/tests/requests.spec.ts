@@ -1,6 +1,6 @@
 // Requesting a review with a due date, and declining it.
 import { audit, expect, test } from '../fixtures/quorum.ts'
-import { hydrated } from '../fixtures/proposal.ts'
+import { hydrated, openChecks, openVerdict } from '../fixtures/proposal.ts'
 
 test('a review request with a due date is declined with a reason, and the author is told to ask someone else', async ({ team }) => {
   const [ed, rita] = [await team.signInAs('Ed'), await team.signInAs('Rita Reviewer', 'commenter')]
@@ -12,6 +12,7 @@ test('a review request with a due date is declined with a reason, and the author
   const dialog = ed.page.getByRole('dialog', { name: 'Send for review' })
   await dialog.getByRole('searchbox', { name: 'Reviewers' }).fill('Rita')
   await dialog.getByRole('list', { name: 'People who can review' }).getByRole('button', { name: /Rita/ }).click()
+  await dialog.getByText('No due date').click()
   await dialog.getByLabel(/^Due date/).fill('2099-01-31')
   await audit(ed.page)
   await dialog.getByRole('button', { name: 'Send for review' }).click()
@@ -20,14 +21,18 @@ test('a review request with a due date is declined with a reason, and the author
   await rita.page.goto('/')
   await hydrated(rita.page)
   await rita.page.getByRole('link', { name: /asked you to review revision 1 by 31 January 2099/ }).click()
-  const reviewers = rita.page.getByRole('region', { name: 'Reviewers' })
-  await expect(reviewers).toContainText('Asked by Ed; due 31 January 2099')
-  await rita.page.getByText('I cannot review this').click()
+  const reviewers = (await openChecks(rita.page)).getByRole('region', { name: 'Reviewers', exact: true })
+  await expect(reviewers).toContainText('Asked by Ed')
+  await expect(reviewers).toContainText('due 31 January 2099')
+  const form = await openVerdict(rita.page)
+  await form.getByText('Hand over or decline').click()
   await rita.page.getByLabel(/^Reason \(visible/).fill('On leave.')
   await audit(rita.page)
   await rita.page.getByRole('button', { name: 'Decline' }).click()
+  await expect(form).toBeHidden()
+  await openChecks(rita.page)
   await expect(reviewers).toContainText('Asked by Ed; declined: On leave.')
-  await expect(rita.page.getByText('I cannot review this')).toHaveCount(0)
+  await expect(rita.page.getByText('Hand over or decline')).toHaveCount(0)
 
   await ed.page.goto('/')
   await expect(ed.page.getByRole('link', { name: /declined to review revision 1, so it needs another reviewer: “On leave\.”/ })).toBeVisible()

@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises'
 import { audit, expect, freshServer, test as base } from '../fixtures/quorum.ts'
 import { storedCopies, writeUrl } from '../fixtures/device.ts'
-import { editor, exportedText, hydrated, saved, status, submitReview, typeAtEnd } from '../fixtures/proposal.ts'
+import { editor, exportedText, hydrated, openChecks, openVerdict, saved, status, submitReview, typeAtEnd } from '../fixtures/proposal.ts'
 
 // A restore replaces the whole database, so no other test shares this server.
 const test = base.extend({ quorum: [freshServer, { scope: 'worker' }] })
@@ -39,7 +39,7 @@ test('text written after the backup comes back, and approvals wait until an admi
   quorum.sql("update revisions set created_at = created_at - interval '1 minute'")
   await rita.page.goto(review)
   await hydrated(rita.page)
-  await expect(rita.page.getByRole('heading', { name: 'Your review of revision 1' })).toBeVisible()
+  await expect(await openVerdict(rita.page)).toContainText('Your review of revision 1')
 
   await servers.interrupt(quorum, 'SIGKILL')
   quorum.emptyDatabase()
@@ -63,18 +63,21 @@ test('text written after the backup comes back, and approvals wait until an admi
   expect(await exportedText(ann.page)).toBe('# Ledger\n\nIn the backup. By Ann. By Ben. Alone. And on.')
 
   // Another text is revision 1 now, and Rita has not seen it.
+  await expect(rita.page.locator('.bar-status')).toHaveText('Draft')
   expect(await api.send(ledger.proposal)).toBe(1)
-  await submitReview(rita.page, 'Approve', 'Fine.')
-  await expect(rita.page.getByRole('region', { name: 'Your review' })).toContainText('was lost when Quorum was restored')
+  const verdict = await openVerdict(rita.page)
+  await verdict.getByRole('radio', { name: /^Approve/ }).check()
+  await verdict.getByRole('button', { name: 'Approve' }).click()
+  await expect(verdict).toContainText('was lost when Quorum was restored')
   await rita.page.reload()
   await hydrated(rita.page)
   await submitReview(rita.page, 'Approve', 'Fine.')
-  await expect(rita.page.getByRole('region', { name: 'Gate' })).toContainText('Rita approved revision 1.')
+  await expect(await openChecks(rita.page)).toContainText('Rita approved revision 1.')
 
   await admin.page.goto(review)
   await hydrated(admin.page)
-  const gate = admin.page.getByRole('region', { name: 'Gate' })
-  await expect(gate).toContainText('1 requirement not met')
+  const gate = (await openChecks(admin.page)).getByRole('region', { name: 'Gate' })
+  await expect(gate).toContainText('1 thing left before the merge')
   await expect(gate).toContainText('the browser of Ben sent back text that the backup lacked')
   await expect(api.merge(ledger.proposal, 1)).rejects.toThrow('gate-not-met')
   await gate.getByText('Name the authors').click()
@@ -83,7 +86,7 @@ test('text written after the backup comes back, and approvals wait until an admi
   await emails.fill(`${ben.email}, ${ann.email}`)
   await audit(admin.page)
   await gate.getByRole('button', { name: 'Record as authors' }).click()
-  await expect(gate).toContainText('All requirements met')
+  await expect(gate).toContainText('All checks are met')
   await api.merge(ledger.proposal, 1)
   await admin.page.goto(`/teams/${team.slug}/designs/1/history`)
   await expect(admin.page.getByText('recorded that Ann and Ben wrote the text of P-1 that the backup lacked')).toBeVisible()

@@ -153,7 +153,7 @@ async function writeDesigns (team: TestTeam, ann: Person, bo: Person): Promise<R
   return {
     shows: [
       '/', t, `${t}?q=takeover`, `${t}/map`, `${t}/designs/1`, d, `${d}/history`, `${d}/decisions/1`, `${d}/proposals/1/read`,
-      ...['write', 'read', 'review', 'architecture', 'history'].map((tab) => `${d}/proposals/2/${tab}`),
+      ...['', '/write', '/read', '/review', '/architecture', '/history'].map((view) => `${d}/proposals/2${view}`),
     ],
     silent: ['/?list=waiting', '/?list=watching', '/?list=done', `${t}?archived=1`, `${t}/people`, `${t}/designs/1/history`, `${t}/designs/1/proposals/1/read`, '/settings'],
     rest: [`${d}/export`, `${d}/proposals/2/export`, v1, `${v1}/2/text`, `${v1}/2/proposals`, `/api/v1/proposals/${open.id}/text`],

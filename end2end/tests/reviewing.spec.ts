@@ -1,6 +1,7 @@
-// Reviewing a comparison: marking sections as viewed and commenting in place.
+// Reviewing a revision: marking sections as viewed and commenting in place.
 import { audit, expect, test } from '../fixtures/quorum.ts'
-import { exportedText, hydrated, openTab, replaceWords, saved, selectPassage } from '../fixtures/proposal.ts'
+import { button, card } from '../fixtures/points.ts'
+import { chooseText, exportedText, hydrated, replaceWords, saved, selectPassage } from '../fixtures/proposal.ts'
 import type { Page } from '@playwright/test'
 
 const TEXT = '# Ledger\n\nEvery payment is written twice.\n\n## Storage\n\nOne table holds the entries.\n\n## Costs\n\nA disk a year.\n'
@@ -12,11 +13,11 @@ test('a section stays marked as viewed until it changes', async ({ team }) => {
   const { proposal } = await api.createDesign('Ledger', TEXT)
   await api.send(proposal, rita.email)
   const at = `/teams/${team.slug}/designs/1/proposals/1`
-  await rita.page.goto(`${at}/review?from=accepted&to=1`)
+  await rita.page.goto(at)
   await hydrated(rita.page)
-  await expect(rita.page.getByText('3 sections changed, 0 viewed')).toBeVisible()
+  await expect(rita.page.getByText('0 of 3 viewed')).toBeVisible()
   for (const name of ['Storage', 'Costs']) await rita.page.getByRole('checkbox', { name: `Viewed: ${name}` }).check()
-  await expect(rita.page.getByText('3 sections changed, 2 viewed')).toBeVisible()
+  await expect(rita.page.getByText('2 of 3 viewed')).toBeVisible()
   await audit(rita.page)
 
   await ann.page.goto(`${at}/write`)
@@ -27,18 +28,24 @@ test('a section stays marked as viewed until it changes', async ({ team }) => {
   await saved(ann.page)
   expect(await exportedText(ann.page)).toContain('entries. For ever.')
   await api.send(proposal, rita.email)
-  await rita.page.goto(`${at}/review?from=accepted&to=2`)
+  await rita.page.goto(at)
   await hydrated(rita.page)
   await expect(rita.page.getByRole('checkbox', { name: 'Viewed: Costs' })).toBeChecked()
   await expect(rita.page.getByRole('checkbox', { name: 'Viewed: Storage' })).not.toBeChecked()
   await rita.page.getByRole('link', { name: 'Storage' }).click()
   await expect(rita.page.getByRole('heading', { name: 'Storage' })).toBeInViewport()
 
+  // In a comparison only the changed sections have a tick.
+  await rita.page.getByRole('switch', { name: 'Changes since revision 1' }).click()
+  await rita.page.getByRole('checkbox', { name: 'Viewed: Storage' }).check()
+  await expect(rita.page.getByText('1 of 1 changed section viewed')).toBeVisible()
+  await expect(rita.page.getByRole('checkbox', { name: /^Viewed/ })).toHaveCount(1)
+
   // Switch to the source view and back. Each view is fetched on demand.
-  await rita.page.getByRole('link', { name: 'Source' }).click()
+  await chooseText(rita.page, 'Source')
   await expect(rita.page.locator('.source-diff')).toContainText('For ever.')
-  await rita.page.getByRole('link', { name: 'Rendered' }).click()
-  await expect(rita.page.locator('.diff ins').filter({ hasText: 'For ever.' }).first()).toBeVisible()
+  await chooseText(rita.page, 'Rendered')
+  await expect(rita.page.locator('.diff.prose ins').filter({ hasText: 'For ever.' }).first()).toBeVisible()
 })
 
 test('comments on a comparison and on a revision attach to the same words in the live text', async ({ team }) => {
@@ -49,14 +56,19 @@ test('comments on a comparison and on a revision attach to the same words in the
   await api.send(proposal, rita.email)
   const { page } = rita
   const at = `/teams/${team.slug}/designs/1/proposals/1`
-  for (const [tab, passage, comment] of [['review', 'written twice', 'Why twice?'], ['read?text=1', 'A disk a year', 'Which disk?']] as const) {
-    await page.goto(`${at}/${tab}`)
+  await ann.page.goto(`${at}/write`)
+  await replaceWords(ann.page, 'Every', 'Each')
+  await saved(ann.page)
+  await api.send(proposal, rita.email)
+  for (const [view, passage, comment] of [['review?from=1&to=2', 'written twice', 'Why twice?'], ['read?text=1', 'A disk a year', 'Which disk?']] as const) {
+    await page.goto(`${at}/${view}`)
     await hydrated(page)
     await commentOn(page, passage, comment)
     await expect(page.locator('.margin-cards .thread').filter({ hasText: comment })).toBeVisible()
   }
-  await openTab(page, 'Read')
-  for (const comment of ['Why twice?', 'Which disk?']) await expect(page.locator('.thread').filter({ hasText: comment })).toBeVisible()
+  await chooseText(page, 'Live text')
+  await expect(page.locator('.prose').first()).toContainText('Each payment')
+  for (const comment of ['Why twice?', 'Which disk?']) await expect(card(page, comment)).toBeVisible()
   await expect(page.getByRole('region', { name: 'Detached' })).toHaveCount(0)
 })
 
@@ -85,12 +97,12 @@ test('every source line can be reached and commented on, including removed lines
   await commentOn(page, 'written twice', 'Why not any more?')
   await commentOn(page, 'kept once', 'Where?')
   await audit(page)
-  await openTab(page, 'Read')
+  await page.goto(`/teams/${team.slug}/designs/1/proposals/1/read`)
   // The thread on the removed words stands beside what replaced them.
-  const card = (comment: string) => page.locator('.margin .margin-cards .thread').filter({ hasText: comment })
-  await expect(card('Why not any more?').locator('.thread-note')).toHaveText(/^text changed since/)
-  await expect(card('Where?')).toBeVisible()
-  await expect(card('Where?').locator('.thread-note')).toHaveCount(0)
+  const beside = (comment: string) => page.locator('.margin .margin-cards .thread').filter({ hasText: comment })
+  await expect(beside('Why not any more?').locator('.thread-note')).toHaveText(/^text changed since/)
+  await expect(beside('Where?')).toBeVisible()
+  await expect(beside('Where?').locator('.thread-note')).toHaveCount(0)
   await expect(page.getByRole('region', { name: 'Detached' })).toHaveCount(0)
 })
 
@@ -102,6 +114,6 @@ async function commentOn (page: Page, passage: string, comment: string): Promise
   const form = page.getByRole('form', { name: 'New thread' })
   await expect(form.locator('blockquote')).toHaveText(passage)
   await form.getByLabel('Your comment').fill(comment)
-  await form.getByRole('button', { name: 'Comment' }).click()
+  await button(form, 'Post now').click()
   await expect(form).toBeHidden()
 }

@@ -1,7 +1,8 @@
 // The main workflow: two people write a proposal, two others review it, it is merged, the pipeline gate passes, and everything survives a restart.
 import { audit, expect, test } from '../fixtures/quorum.ts'
 import { createGroup } from '../fixtures/groups.ts'
-import { createDesign, editor, hydrated, submitReview, openTab, replaceWords, saved, selectPassage, sendForReview, typeAtEnd } from '../fixtures/proposal.ts'
+import { button, card, comment } from '../fixtures/points.ts'
+import { bar, chooseMode, createDesign, editor, hydrated, openChecks, submitReview, replaceWords, saved, sendForReview, typeAtEnd } from '../fixtures/proposal.ts'
 
 test('two people write a proposal, two others review it, it is merged and survives a restart', async ({ team, quorum, servers }) => {
   test.setTimeout(180_000)
@@ -25,7 +26,7 @@ test('two people write a proposal, two others review it, it is merged and surviv
 
   // 4. Send for review: one person by name, and a group.
   await sendForReview(author.page, 'Rita', '@security')
-  await expect(author.page.getByText('In review').first()).toBeVisible()
+  await expect(author.page.locator('.bar-status')).toHaveText('In review')
   await guard.page.goto('/')
   await expect(guard.page.getByRole('link', { name: /asked you to review revision 1/ })).toBeVisible()
 
@@ -34,27 +35,20 @@ test('two people write a proposal, two others review it, it is merged and surviv
   await hydrated(reviewer.page)
   await expect(reviewer.page).toHaveTitle(/\(1\)/)
   await reviewer.page.getByRole('link', { name: /asked you to review revision 1/ }).click()
-  await reviewer.page.waitForURL(/\/proposals\/1\//)
-  await openTab(reviewer.page, 'Read')
+  await reviewer.page.waitForURL(/\/proposals\/1\/read\?text=1$/)
   await expect(reviewer.page.locator('.prose')).toContainText('The ledger has one replica.')
-  await selectPassage(reviewer.page, 'one replica')
-  await reviewer.page.getByRole('button', { name: 'Comment', exact: true }).click()
-  const composer = reviewer.page.getByRole('form', { name: 'New thread' })
-  await composer.getByText('Blocking').click()
-  await composer.getByLabel('Your comment').fill('What happens when it is lost?')
-  await composer.getByRole('button', { name: 'Comment now' }).click()
-  await expect(reviewer.page.locator('article.thread, .thread').filter({ hasText: 'What happens when it is lost?' })).toBeVisible()
-  await openTab(reviewer.page, 'Write')
+  await comment(reviewer.page, 'one replica', 'What happens when it is lost?', { blocking: true })
+  await chooseMode(reviewer.page, 'Suggest')
   await replaceWords(reviewer.page, 'twice', 'three times')
   await saved(reviewer.page)
-  await openTab(reviewer.page, 'Review')
   await submitReview(reviewer.page, 'Request changes', 'One replica is not enough.')
-  await expect(reviewer.page.getByText('One replica is not enough.').first()).toBeVisible()
+  await expect(await openChecks(reviewer.page)).toContainText('One replica is not enough.')
 
-  // 6. The author sees both live beside the text, accepts, replies and sends revision 2.
+  // 6. The author sees all of it live beside the text, accepts, replies and sends revision 2.
+  await expect(author.page.getByRole('region', { name: 'Threads' })).toContainText('One replica is not enough.')
   await author.page.getByRole('article', { name: 'Suggestion by Rita' }).getByRole('button', { name: 'Accept' }).click()
   await expect(editor(author.page)).toContainText('Every payment is written three times.')
-  const asked = author.page.locator('.thread').filter({ hasText: 'What happens when it is lost?' })
+  const asked = card(author.page, 'What happens when it is lost?')
   await expect(asked).toBeVisible()
   await asked.getByLabel('Your answer').fill('It has three now.')
   await asked.getByRole('button', { name: 'Discuss' }).click()
@@ -64,23 +58,23 @@ test('two people write a proposal, two others review it, it is merged and surviv
   await sendForReview(author.page)
 
   // The reviewer sees only the changes since that review, resolves the thread and approves.
-  await reviewer.page.goto(link.replace(/write$/, 'review'))
+  await reviewer.page.goto(link.replace(/\/write$/, ''))
   await hydrated(reviewer.page)
   await expect(reviewer.page.locator('.diff ins')).toHaveText([/three times/, /three replicas/])
-  const thread = reviewer.page.locator('.thread').filter({ hasText: 'What happens when it is lost?' })
-  await thread.getByRole('button', { name: 'Satisfied' }).click()
-  await expect(thread).toHaveCount(0)
+  const thread = card(reviewer.page, 'What happens when it is lost?')
+  await button(thread, 'Satisfied').click()
+  await expect(thread).toHaveAttribute('data-resolved', 'true')
   await submitReview(reviewer.page, 'Approve', 'Three replicas will do.')
-  await expect(reviewer.page.getByRole('region', { name: 'Gate' })).toContainText('All requirements met')
+  await expect(await openChecks(reviewer.page)).toContainText('All checks are met')
 
-  await guard.page.goto(link.replace(/write$/, 'review'))
+  await guard.page.goto(link.replace(/\/write$/, ''))
   await hydrated(guard.page)
   await submitReview(guard.page, 'Approve', 'Nothing secret in it.')
 
   // 7. The author merges, and the decision survives a restart.
-  await author.page.getByRole('button', { name: 'Merge', exact: true }).first().click()
+  await button(bar(author.page), 'Merge').click()
   const dialog = author.page.getByRole('dialog', { name: 'Merge' })
-  await expect(dialog).toContainText('All requirements met')
+  await expect(dialog).toContainText('All checks are met')
   await dialog.getByRole('button', { name: 'Merge', exact: true }).click()
   await author.page.waitForURL(/\/decisions\/1$/)
   await expect(author.page.getByRole('main')).toContainText('It is written to three replicas.')
