@@ -115,6 +115,8 @@ export class PeopleBar {
 
   #onFollowEvent(person: Person, event: "in the text" | "elsewhere" | FollowEnd): void {
     if (event === "in the text" || event === "elsewhere") {
+      const isBack = event === "in the text" && this.#chipLabel.textContent?.endsWith("not in the text");
+      if (isBack) this.#announce(`Following ${person.name}. Press Escape to stop.`);
       this.#chipLabel.textContent = `Following ${person.name}${event === "elsewhere" ? ", not in the text" : ""}`;
       if (event === "elsewhere") this.#announce(`Following ${person.name}, who is not in the text right now.`);
       return;

@@ -15,7 +15,7 @@ mod tools;
 use leptos::ev::MouseEvent;
 use leptos::prelude::*;
 use leptos::web_sys::Element;
-use model::thread::{PointState, Thread};
+use model::thread::{Anchor, PointDiff, PointState, Thread};
 
 use self::actions::CardActions;
 use self::comment::CommentView;
@@ -36,7 +36,7 @@ pub fn ThreadCard(
     let (id, suggests) = (first.id, first.suggestion.is_some());
     let name = format!("{} by {}", kind_name(first.kind), first.started_by().map_or("", |by| by.name.as_str()));
     let thread = Memo::new(move |before: Option<&Thread>| {
-        let now = margin.threads.with(|all| all.iter().find(|thread| thread.id == id).map(|thread| margin.placed(thread)));
+        let now = margin.threads.with(|all| all.iter().find(|thread| thread.id == id).map(|thread| without_offsets(margin.placed(thread))));
         now.or_else(|| before.cloned()).unwrap_or_else(|| first.clone())
     });
     let state = Memo::new(move |_| thread.with(|thread| thread.point_state(margin.round.get())));
@@ -93,13 +93,21 @@ pub fn ThreadCard(
     .into_any()
 }
 
+/// Keeps only whether the passage is empty, so that typing above it does not render the card again.
+fn without_offsets(mut thread: Thread) -> Thread {
+    if let Anchor::At { from, to, .. } = &mut thread.anchor {
+        (*from, *to) = (0, u32::from(from != to));
+    }
+    thread
+}
+
 /// Who resolved it or has to answer. Whoever checks a point is told if its passage is the same.
 #[component]
 fn ThreadStatus(thread: Memo<Thread>, state: Memo<PointState>) -> impl IntoView {
     let margin = expect_context::<MarginState>();
     move || {
         thread.with(|thread| {
-            let is_same = |diffs: &Vec<model::thread::PointDiff>| diffs.iter().any(|diff| diff.thread == thread.id && !diff.changed);
+            let is_same = |diffs: &Vec<PointDiff>| diffs.iter().any(|diff| diff.thread == thread.id && !diff.changed);
             let is_unchanged = state.get() == PointState::ToCheck && margin.diffs.with(is_same);
             let (class, text) = match thread {
                 Thread { resolved: Some(resolved), .. } if is_unchanged => {

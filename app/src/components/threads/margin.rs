@@ -34,6 +34,10 @@ pub use self::pins::point_mark;
 pub use self::state::{MarginState, Permissions, ReadingAt, Selection, ThreadedText};
 use super::card::ThreadCard;
 use super::conflicts::ConflictCards;
+use crate::components::use_hydrated;
+
+/// Only this many cards of a group are rendered before hydration, because the text waits for the server to render them.
+const INITIAL_CARDS: usize = 100;
 
 /// Expects a [`MarginState`] in the context.
 #[component]
@@ -92,7 +96,11 @@ pub fn ThreadRail(
 #[component]
 fn ThreadCards(group: Group) -> impl IntoView {
     let margin = expect_context::<MarginState>();
-    let ids = move || margin.listed.with(|listed| listed.iter().filter(|one| one.group == group).map(|one| one.id).collect::<Vec<_>>());
+    let hydrated = use_hydrated();
+    let ids = move || {
+        let limit = if hydrated.get() { usize::MAX } else { INITIAL_CARDS };
+        margin.listed.with(|listed| listed.iter().filter(|one| one.group == group).take(limit).map(|one| one.id).collect::<Vec<_>>())
+    };
     let card = move |id| margin.threads.with_untracked(|all| all.iter().find(|thread| thread.id == id).cloned());
     view! {
         <For each=ids key=|id| *id let(id)>

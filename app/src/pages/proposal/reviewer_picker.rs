@@ -7,8 +7,11 @@ use model::request::{Candidate, Party};
 
 use super::context::ProposalPageContext;
 use crate::backend;
-use crate::components::{Avatar, CallError, Icon};
+use crate::components::{Avatar, CallError, Icon, focus_first};
 use crate::pages::links;
+
+/// Where the focus goes when a chosen or removed name takes its button along.
+const SEARCH_FIELD: &str = ":is(dialog[open], :popover-open) .chooser input";
 
 /// Searches while `open`, and adds the chosen person or group to `chosen`.
 #[component]
@@ -50,6 +53,7 @@ pub(super) fn ReviewerPicker(chosen: RwSignal<Vec<Candidate>>, open: RwSignal<bo
         chosen.update(|chosen| chosen.push(candidate));
         like.set(String::new());
         search();
+        focus_first(SEARCH_FIELD);
     };
     view! {
         <div class="chooser">
@@ -95,7 +99,10 @@ fn ReviewerChip(candidate: Candidate, chosen: RwSignal<Vec<Candidate>>) -> impl 
                 type="button"
                 class="chip"
                 aria-label=label
-                on:click=move |_| chosen.update(|chosen| chosen.retain(|other| other.who != who))
+                on:click=move |_| {
+                    chosen.update(|chosen| chosen.retain(|other| other.who != who));
+                    focus_first(SEARCH_FIELD);
+                }
             >
                 {name}
                 <Icon name="x"/>

@@ -6,6 +6,7 @@ mod outline;
 use leptos::html::Aside;
 use leptos::prelude::*;
 use model::proposal::ProposalState;
+use model::review::ReviewBoard;
 
 pub(super) use self::outline::listed_sections;
 use self::outline::{SideOutline, use_outline};
@@ -56,7 +57,7 @@ fn ThingsLeft() -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
     let state = Memo::new(move |_| ctx.page.with(|page| page.state));
     let needs = Memo::new(move |_| {
-        let words = |board: &model::review::ReviewBoard| board.needs.iter().map(|(_, words)| words.clone()).collect::<Vec<_>>();
+        let words = |board: &ReviewBoard| board.needs.iter().map(|(_, words)| words.clone()).collect::<Vec<_>>();
         ctx.board.with(|board| board.as_ref().filter(|_| state.get().is_open()).map(words))
     });
     let heading = move || match needs.with(|needs| needs.as_ref().map(Vec::len)) {

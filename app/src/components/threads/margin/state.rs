@@ -216,6 +216,7 @@ impl MarginState {
     /// Lists the user's points, with the first that waits for them open.
     pub fn list_points(&self) {
         self.as_list.set(true);
+        self.dealt_with.set_value(Vec::new());
         self.filter.set(ThreadFilter::Yours);
         self.active.set(self.listed.with_untracked(|listed| listed.iter().find(|one| one.state.is_pending()).map(|one| one.id)));
     }
