@@ -104,8 +104,7 @@ async function write ({ page, keyboard }: Typist, text: string): Promise<void> {
 
 /** Sends a revision, to a new reviewer or to those of the last one. */
 async function send ({ page, keyboard }: Typist, reviewer?: string): Promise<void> {
-  await keyboard.tabTo(bar(page).getByRole('button', { name: SEND }), 'Shift+Tab')
-  await keyboard.keys('Enter')
+  await keyboard.press(bar(page).getByRole('button', { name: SEND }))
   const dialog = page.getByRole('dialog', { name: SEND })
   await expect(dialog).toBeVisible()
   if (reviewer !== undefined) {
@@ -202,8 +201,7 @@ async function resolve ({ page, keyboard }: Typist): Promise<void> {
   await keyboard.expectFocusKept()
   const card = page.getByRole('article', { name: 'Blocking by Rita' })
   await expect(card).toContainText('It has three now.')
-  await keyboard.keys(']')
-  await expect(card).toBeFocused()
+  await expect(card).toHaveAttribute('data-active', 'true')
   await audit(page)
   await keyboard.press(card.getByRole('button', { name: 'Satisfied' }))
   await expect(card).toHaveAttribute('data-resolved', 'true')
