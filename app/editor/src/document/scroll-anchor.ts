@@ -44,7 +44,8 @@ function isRemote(tr: Transaction): boolean {
 /** Anchors to the caret's line if visible, otherwise the first visible line. Returns null if the text's start is visible or nothing above changes. */
 function anchorAbove(view: EditorView, { changes }: Transaction, covered: number): Anchor | null {
   const top = view.documentTop;
-  if (top >= covered) return null;
+  // An empty text has no line to keep in place, and at the top of the page the text starts close under the bar.
+  if (top >= covered || scrollY < 1 || changes.length === 0) return null;
   const visible = view.viewportLineBlocks.filter((line) => top + line.bottom > covered && top + line.top < innerHeight);
   const { head } = view.state.selection.main;
   const line = (view.hasFocus && visible.find(({ from, to }) => from <= head && head <= to)) || visible[0];
