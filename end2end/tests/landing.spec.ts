@@ -1,8 +1,8 @@
 // What a proposal's page shows first: for each person, and for the addresses in bookmarks and in e-mails that were sent.
 import type { Page } from '@playwright/test'
 import { card, comment } from '../fixtures/points.ts'
-import { bar, boxOf, editor, openSendDialog, replaceWords, saved, submitReview } from '../fixtures/proposal.ts'
-import { expect, test } from '../fixtures/quorum.ts'
+import { bar, boxOf, chooseText, editor, hydrated, openSendDialog, replaceWords, saved, submitReview } from '../fixtures/proposal.ts'
+import { delayRequests, expect, test } from '../fixtures/quorum.ts'
 import { LEDGER, open, openReview } from '../fixtures/review.ts'
 import { LONG_DESIGN } from '../fixtures/rounds.ts'
 
@@ -81,6 +81,20 @@ test('a link to a thread or a comment shows it with its passage, in the view of 
       await expect(page.locator('.text-column').getByText(passage)).toBeInViewport()
     })
   }
+})
+
+test('a link that is clicked while the page is still starting leads to a working page', async ({ team }) => {
+  const { rita } = await openReview(team)
+  const release = await delayRequests(rita, '**/pkg/parts.*.review.bin')
+  await rita.reload({ waitUntil: 'domcontentloaded' })
+  // The router starts before the page's chunk is there, and listens to the Back button from then on.
+  const devtools = await rita.context().newCDPSession(rita)
+  const listeners = { expression: 'getEventListeners(window).popstate?.length ?? 0', includeCommandLineAPI: true }
+  await expect.poll(async () => (await devtools.send('Runtime.evaluate', listeners)).result.value).toBeGreaterThan(0)
+  await chooseText(rita, 'Live text')
+  release()
+  await hydrated(rita)
+  await expectState(rita, ['read?text=live', 'Live text', 'Read', 'Finish review'])
 })
 
 test('on a small laptop the text begins within 200 px of the top, plus the request’s note', async ({ team }) => {
