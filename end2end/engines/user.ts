@@ -88,9 +88,9 @@ export class DriverUser implements User {
   /** Moves the pointer itself, because the driver's own click scrolls the page to a sticky bar. */
   async #click(target: Target, offset: Spot | null = null): Promise<void> {
     await expect(async () => {
-      const spot = await this.driver.executeScript<Spot | null>(clickableSpot, await this.#find(target), offset)
-      expect(spot, `a free spot on ${JSON.stringify(target)}`).not.toBeNull()
-      await this.driver.actions().move(moveTo(spot!)).click().perform()
+      const spot = await this.driver.executeScript<Spot | string>(clickableSpot, await this.#find(target), offset)
+      if (typeof spot === 'string') throw new Error(`${JSON.stringify(target)} is ${spot}`)
+      await this.driver.actions().move(moveTo(spot)).click().perform()
     }).toPass(PATIENCE)
   }
 }
@@ -106,16 +106,17 @@ function findAll(target: Target): Element[] {
   return found.filter((element) => element.textContent.includes(target.words ?? '') && element.checkVisibility())
 }
 
-/** Runs in the page. Returns null while the element is disabled, moving or covered, and then scrolls to it if it is covered. */
-async function clickableSpot(element: Element, offset: Spot | null): Promise<Spot | null> {
+/** Runs in the page. Returns where to click, or else why not yet. Scrolls to an element that is covered. */
+async function clickableSpot(element: Element, offset: Spot | null): Promise<Spot | string> {
   const before = element.getBoundingClientRect()
   for (let frame = 0; frame < 2; frame++) await new Promise(requestAnimationFrame)
   const { x, y, width, height } = element.getBoundingClientRect()
-  if (x !== before.x || y !== before.y || element.matches(':disabled')) return null
+  if (x !== before.x || y !== before.y || element.matches(':disabled')) return 'moving or disabled'
   const spot = { x: Math.round(x + (offset?.x ?? width / 2)), y: Math.round(y + (offset?.y ?? height / 2)) }
-  if (element.contains(document.elementFromPoint(spot.x, spot.y))) return spot
+  const hit = document.elementFromPoint(spot.x, spot.y)
+  if (element.contains(hit)) return spot
   element.scrollIntoView({ block: 'center' })
-  return null
+  return `${width}×${height} px at ${x}, ${y}, ${hit ? `under ${hit.outerHTML.slice(0, 200)}` : 'outside the window'}`
 }
 
 /** Runs in the page. Scrolls to a paragraph of one line, and returns that line's ends. */
