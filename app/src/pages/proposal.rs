@@ -4,6 +4,7 @@ mod address;
 mod architecture;
 mod author_notice;
 mod bar;
+mod board;
 mod checks;
 mod close_dialog;
 mod conflict_notice;
@@ -19,6 +20,7 @@ mod merge_dialog;
 mod mode;
 mod notices;
 mod options;
+mod part;
 mod rail;
 mod read;
 mod reading;
@@ -41,10 +43,11 @@ use self::context::{ProposalData, ProposalPageContext, load_proposal_data};
 use self::dialogs::Dialogs;
 use self::notices::Notices;
 use self::options::editor_options;
+use self::part::{LazyPart, Part};
 use self::view::PageView;
 use self::write::WriteView;
 use super::params::{number_param, text_param};
-use crate::components::{ErrorView, LazyView, ResourceView, page_resource, use_hydrated};
+use crate::components::{ErrorView, LazyView, ResourceView, page_resource};
 use crate::editor;
 
 /// Loads once per proposal. Switches and hints update the page in place, so that the editor stays mounted.
@@ -83,21 +86,18 @@ fn ProposalContent(first: ProposalData) -> impl IntoView {
     });
     let body = move || match kind.with(|_| ctx.view.get_untracked()) {
         PageView::Edit => view! { <WriteView/> }.into_any(),
-        PageView::Read(_) => view! { <LazyView view=lazy::read/> }.into_any(),
+        PageView::Read(_) => view! { <LazyPart part=Part::RenderedText/> }.into_any(),
         PageView::Architecture => view! { <LazyView view=lazy::architecture/> }.into_any(),
         PageView::History => view! { <LazyView view=lazy::history_view/> }.into_any(),
         PageView::Unknown => view! { <ErrorView error=AppError::not_found("page")/> }.into_any(),
     };
     let has_text = Memo::new(move |_| matches!(ctx.view.get(), PageView::Edit | PageView::Read(_)));
-    // Hydration cannot wait for a chunk, and only a reading page loads this one first.
-    let (hydrated, is_preloaded) = (use_hydrated(), matches!(ctx.view.get_untracked(), PageView::Read(_)));
-    let has_chunk = Memo::new(move |_| is_preloaded || hydrated.get());
     view! {
         <ReviewBar/>
         <div class="review-page" class:whole-width=move || !has_text.get()>
-            <div class="beside"><Show when=move || has_chunk.get()><LazyView view=lazy::side/></Show></div>
+            <div class="beside"><LazyPart part=Part::Side/></div>
             <div class="text-column"><Notices/> {body}</div>
-            <div class="beside"><Show when=move || has_chunk.get() && has_text.get()><LazyView view=lazy::rail/></Show></div>
+            <div class="beside">{move || has_text.get().then(|| view! { <LazyPart part=Part::Rail/> })}</div>
         </div>
         {dialogs.view()}
     }

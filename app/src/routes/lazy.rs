@@ -103,8 +103,10 @@ async fn preload_proposal_page() {
     match part {
         Some("architecture") => drop(preload_architecture().await),
         Some("history") => drop(preload_history_view().await),
-        Some("review") => drop(preload_review().await),
         _ => {}
+    }
+    if part.is_some_and(|part| part != EDITOR) {
+        drop(preload_review().await);
     }
 }
 

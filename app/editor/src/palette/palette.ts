@@ -26,6 +26,12 @@ class Palette {
   readonly #teams = teamsOnPage();
   /** Read once, because the page is inert while the palette is open. */
   readonly #pageItems: readonly PaletteItem[];
+  /** Read again when the bar changes, because a proposal's menus arrive after the page. */
+  #actions = actionsOnPage();
+  readonly #barChanges = new MutationObserver(() => {
+    this.#actions = actionsOnPage();
+    this.#render();
+  });
   readonly #designs: DesignSearch;
   readonly #people: PeopleSearch;
   readonly #closed = new AbortController();
@@ -39,7 +45,8 @@ class Palette {
     this.#dialog = dialog;
     this.#input = input;
     this.#view = new PaletteView(dialog, input, { onHover: (item) => this.#hover(item), onChoose: (item, event) => this.#choose(item, isMac ? event.metaKey : event.ctrlKey) });
-    this.#pageItems = [...actionsOnPage(), ...headingsOnPage(editor), ...navigationItems(this.#teams)];
+    this.#pageItems = [...headingsOnPage(editor), ...navigationItems(this.#teams)];
+    for (const bar of document.querySelectorAll(".review-bar, .review-page > .beside")) this.#barChanges.observe(bar, { childList: true, subtree: bar.matches(".review-bar") });
     this.#designs = new DesignSearch(this.#teams, () => this.#render());
     this.#people = new PeopleSearch(this.#teams, () => this.#render());
     input.addEventListener("input", () => this.#onInput());
@@ -58,6 +65,7 @@ class Palette {
 
   #stop(): void {
     this.#closed.abort();
+    this.#barChanges.disconnect();
     this.#designs.stop();
     this.#people.stop();
   }
@@ -82,7 +90,7 @@ class Palette {
 
   /** Returns all items without duplicates. */
   #items(): PaletteItem[] {
-    const items = [...this.#pageItems, ...this.#newDesignItems, ...globalActions(() => this.#showShortcuts()), ...this.#designs.known, ...this.#people.results, ...this.#recent.flatMap(fromChoice)];
+    const items = [...this.#actions, ...this.#pageItems, ...this.#newDesignItems, ...globalActions(() => this.#showShortcuts()), ...this.#designs.known, ...this.#people.results, ...this.#recent.flatMap(fromChoice)];
     return [...new Map(items.toReversed().map((item) => [item.id, item])).values()].reverse();
   }
 

@@ -10,20 +10,22 @@ use leptos::prelude::*;
 use leptos_meta::Title;
 use model::proposal::{ProposalPage, ProposalState};
 
-use self::actions::ActionsMenu;
-use self::changes_switch::ChangesSwitch;
+pub(super) use self::actions::ActionItems;
+pub(super) use self::changes_switch::ChangesSwitch;
 use self::main_button::MainButton;
-use self::modes::{ModeSegments, use_modes};
+use self::modes::ModeSegments;
+pub(super) use self::text_menu::TextItems;
 use self::text_menu::TextMenu;
 use super::context::ProposalPageContext;
+use super::part::{LazyPart, Part};
 use super::view::PageView;
-use crate::components::{Badge, Icon, StatusLine, Tone, focus_first};
+use crate::components::{Badge, Icon, Menu, StatusLine, Tone, focus_first};
 use crate::pages::links;
 
 #[component]
 pub(super) fn ReviewBar() -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
-    let (page, modes) = (ctx.page, use_modes());
+    let page = ctx.page;
     let (design, number) = page.with_untracked(|page| (page.design_number, page.number));
     let title = move || page.with(|page| page.title.clone());
     // An `ArcRwSignal`, because the server writes the title after rendering, when the thread's arena may belong to another request.
@@ -43,15 +45,15 @@ pub(super) fn ReviewBar() -> impl IntoView {
             <h1 title=title>{title}</h1>
             <Status/>
             <TextMenu/>
-            <ChangesSwitch/>
+            <div class="switch-place"><LazyPart part=Part::ChangesSwitch/></div>
             <div class="bar-state">
                 <Show when=move || ctx.save_state.with(Option::is_some)><StatusLine saving=ctx.save_state.into()/></Show>
                 <div class="presence" node_ref=ctx.presence></div>
             </div>
-            <ModeSegments modes/>
+            <ModeSegments/>
             <Show when=move || matches!(ctx.view.get(), PageView::Edit | PageView::Read(_))><ThreadsButton/></Show>
             <MainButton/>
-            <ActionsMenu modes/>
+            <Menu id="proposal-menu" label="More about this proposal"><LazyPart part=Part::ActionItems/></Menu>
         </header>
     }
     .into_any()

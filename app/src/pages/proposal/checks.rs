@@ -19,26 +19,26 @@ use self::excuse::ExcuseButton;
 use self::override_form::OverrideForm;
 use self::practices::PracticeChecklist;
 use self::requirement_links::requirement_link;
+use super::board::use_board;
 use super::context::ProposalPageContext;
 use crate::components::{ErrorView, GatePanel, GuestPanel, PendingReplies, ReviewList, ReviewerList, Skeleton, WatchButton};
 
 /// A popover, which opens without scripts.
 #[component]
 pub(super) fn Checks() -> impl IntoView {
-    let ctx = expect_context::<ProposalPageContext>();
-    let waiting =
-        move || ctx.board.error().map_or_else(|| view! { <Skeleton/> }.into_any(), |error| view! { <ErrorView error/> }.into_any());
+    let board = use_board();
+    let waiting = move || board.error().map_or_else(|| view! { <Skeleton/> }.into_any(), |error| view! { <ErrorView error/> }.into_any());
     view! {
         <section class="popover checks" id="checks" popover="auto" aria-label="Checks and reviewers">
-            <Show when=move || ctx.board.with(Option::is_some) fallback=waiting><LoadedChecks/></Show>
+            <Show when=move || board.with(Option::is_some) fallback=waiting><LoadedChecks/></Show>
         </section>
     }
     .into_any()
 }
 
 /// Returns a part of the board as a memo, so that text typed into a form survives changes of the other parts.
-fn part<T: Default + PartialEq + Send + Sync + 'static>(ctx: &ProposalPageContext, pick: fn(&ReviewBoard) -> T) -> Memo<T> {
-    let board = ctx.board;
+fn part<T: Default + PartialEq + Send + Sync + 'static>(pick: fn(&ReviewBoard) -> T) -> Memo<T> {
+    let board = use_board();
     Memo::new(move |_| board.with(|board| board.as_ref().map(pick).unwrap_or_default()))
 }
 
@@ -49,12 +49,12 @@ fn LoadedChecks() -> impl IntoView {
     let role = Memo::new(move |_| ctx.page.with(|page| page.role));
     let newest = Memo::new(move |_| ctx.newest_revision());
     let state = Memo::new(move |_| ctx.page.with(|page| page.state));
-    let reviewers = part(&ctx, |board| board.reviewers.clone());
-    let due = part(&ctx, |board| board.due.as_ref().map(|due| due.words.clone()));
-    let pending_turns = part(&ctx, |board| board.owed.clone());
-    let reviews = part(&ctx, |board| board.reviews.clone());
-    let shares = part(&ctx, |board| board.shares.clone());
-    let practices = part(&ctx, |board| board.practices.clone());
+    let reviewers = part(|board| board.reviewers.clone());
+    let due = part(|board| board.due.as_ref().map(|due| due.words.clone()));
+    let pending_turns = part(|board| board.owed.clone());
+    let reviews = part(|board| board.reviews.clone());
+    let shares = part(|board| board.shares.clone());
+    let practices = part(|board| board.practices.clone());
     let excusing = Callback::new(move |account: AccountId| {
         let may = ctx.margin.is_editor.get() && state.get().is_open() && account != me;
         may.then(|| view! { <ExcuseButton account proposal changed/> }).into_any()
@@ -79,8 +79,8 @@ fn LoadedChecks() -> impl IntoView {
 #[component]
 fn MergeRequirements(newest: Memo<i32>, changed: Callback<()>) -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
-    let gate = part(&ctx, |board| Some(board.gate.clone()));
-    let returned = part(&ctx, |board| board.returned.clone());
+    let gate = part(|board| Some(board.gate.clone()));
+    let returned = part(|board| board.returned.clone());
     let actions = Callback::new(move |requirement: Requirement| {
         if requirement.name == RequirementName::AuthorsKnown {
             return returned.get().map(|returned| view! { <AuthorsForm returned proposal=ctx.margin.proposal changed/> }).into_any();

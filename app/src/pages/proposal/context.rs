@@ -2,18 +2,16 @@
 
 use api::accounts::GetMe;
 use api::proposals::{CompareSides, GetProposal, ReadProposal};
-use api::reviews::GetReviewBoard;
 use api::threads::ListThreads;
 use leptos::html::Div;
 use leptos::prelude::*;
 use leptos_router::params::ParamsMap;
-use model::account::{Me, Membership};
+use model::account::{Me, Membership, Person};
 use model::diff::{Comparison, DiffMode};
 use model::error::{AppError, Result};
 use model::ids::AccountId;
-use model::outline::OutlineEntry;
 use model::proposal::{ProposalPage, ProposalState, RenderedText};
-use model::review::ReviewBoard;
+use model::review::Verdict;
 use model::revision::ComparisonSide;
 use model::role::Permission;
 use model::thread::Thread;
@@ -25,7 +23,7 @@ use super::landing::{Visit, has_points_in_hand, is_author, landing, may, round};
 use super::mode::{EditorMode, can_edit_text};
 use super::view::{PageView, Reading};
 use crate::backend;
-use crate::components::{MarginState, Permissions, Refetchable, SaveState, ThreadFilter, ThreadedText, Toasts};
+use crate::components::{MarginState, Permissions, Refetchable, SaveState, ThreadFilter, ThreadedText, Toasts, use_hydrated};
 use crate::live::{PageHint, on_hint};
 use crate::routes::lazy::add_preload_headers;
 use crate::shell::EDITOR;
@@ -62,8 +60,10 @@ pub(super) struct ProposalPageContext {
     pub team: StoredValue<String>,
     pub me: StoredValue<Me>,
     pub page: Refetchable<ProposalPage>,
-    /// `None` until it has loaded.
-    pub board: Refetchable<Option<ReviewBoard>>,
+    /// Whether the lazy parts may be rendered.
+    pub has_parts: Memo<bool>,
+    /// What the reviewers said of the newest revision as a whole, as HTML, for its authors.
+    pub summaries: RwSignal<Vec<(Person, Verdict, String)>>,
     pub margin: MarginState,
     pub view: Memo<PageView>,
     /// The rendered text, once it has loaded and for as long as it is on the screen.
@@ -85,12 +85,10 @@ pub(super) struct ProposalPageContext {
 
 impl ProposalPageContext {
     pub fn new(first: ProposalData) -> Self {
-        let ProposalData { team, me, page, threads, given: mut initial } = first;
+        let ProposalData { team, me, page, threads, given: initial } = first;
         let (id, design, number, slug, account) = (page.id, page.design_number, page.number, team.clone(), me.account);
         let page = Refetchable::new(page, move || backend::call(GetProposal { team: slug.clone(), design, number }));
         let threads = Refetchable::new(threads, move || backend::call(ListThreads { proposal: id }));
-        let board =
-            Refetchable::new(initial.board.take(), move || async move { backend::call(GetReviewBoard { proposal: id }).await.map(Some) });
         let (agreed, address) = (RwSignal::new(false), use_address());
         // The page is not tracked, so that a new revision does not replace the one being reviewed.
         let named = Memo::new(move |_| address.with(|(state, query)| page.with_untracked(|page| PageView::from_url(state, query, page))));
@@ -100,11 +98,13 @@ impl ProposalPageContext {
             PageView::Edit => address.with(|(_, query)| EditorMode::suggesting_from_query(query)),
             _ => before.copied().flatten(),
         });
+        let (hydrated, is_preloaded) = (use_hydrated(), !matches!(view.get_untracked(), PageView::Edit | PageView::Unknown));
         let ctx = Self {
             team: StoredValue::new(team),
             me: StoredValue::new(me),
             page,
-            board,
+            has_parts: Memo::new(move |_| is_preloaded || hydrated.get()),
+            summaries: RwSignal::default(),
             margin: new_margin(page, threads, account, agreed),
             view,
             on_screen: RwSignal::new(view.get_untracked().reading().filter(|_| initial.has_text)),
@@ -194,10 +194,9 @@ impl ProposalPageContext {
         });
     }
 
-    /// Refetches the proposal and its reviews. Thread changes count too, because they affect the gate.
+    /// Refetches the proposal and marks its reviews as stale. Thread changes count too, because they affect the gate.
     pub fn refresh(&self) {
         self.page.refetch();
-        self.board.refetch();
         self.reviews_stale.try_set(true);
     }
 
@@ -217,13 +216,9 @@ impl ProposalPageContext {
         }
     }
 
-    /// Returns the initial JSON of the architecture or the history.
+    /// Returns the view's initial data apart from its texts, as JSON.
     pub fn initial_json(&self) -> Option<String> {
         self.initial.with_value(|initial| initial.beside.clone())
-    }
-
-    pub fn initial_outline(&self) -> Option<Vec<OutlineEntry>> {
-        self.initial.with_value(|initial| initial.outline.clone())
     }
 
     /// Returns the address of one of the page's views, given its end.

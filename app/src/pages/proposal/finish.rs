@@ -15,6 +15,7 @@ use self::carry_approval::CarryApprovalForm;
 use self::decline::DeclineForm;
 use self::form::ReviewForm;
 use self::warnings::{UnviewedSections, VerdictWarnings};
+use super::board::use_board;
 use super::context::ProposalPageContext;
 use super::dialogs::Dialogs;
 use super::view::Reading;
@@ -46,7 +47,7 @@ pub(super) fn Finish(outline: Refetchable<Vec<OutlineEntry>>) -> impl IntoView {
 #[component]
 fn FinishPopover(revision: i32, sent: Option<i64>, outline: Refetchable<Vec<OutlineEntry>>) -> impl IntoView {
     let (ctx, finishing) = (expect_context::<ProposalPageContext>(), expect_context::<Dialogs>().finishing);
-    let element = NodeRef::<Section>::new();
+    let (board, element) = (use_board(), NodeRef::<Section>::new());
     let is_shown = Memo::new(move |_| ctx.on_screen.get().and_then(Reading::revision) == Some(revision));
     // Both fail harmlessly if the popover is in that state already.
     let close = move || drop(element.get_untracked().map(|element| element.hide_popover()));
@@ -70,10 +71,9 @@ fn FinishPopover(revision: i32, sent: Option<i64>, outline: Refetchable<Vec<Outl
         ctx.margin.threads.refetch();
     });
     let (proposal, me) = (ctx.margin.proposal, ctx.account());
-    let carriable =
-        Memo::new(move |_| ctx.board.with(|board| board.as_ref()?.carriable.clone().filter(|carriable| carriable.to == revision)));
+    let carriable = Memo::new(move |_| board.with(|board| board.as_ref()?.carriable.clone().filter(|carriable| carriable.to == revision)));
     let is_awaited =
-        move || ctx.board.with(|board| board.iter().flat_map(|board| &board.reviewers).any(|one| one.awaited && one.person.id == Some(me)));
+        move || board.with(|board| board.iter().flat_map(|board| &board.reviewers).any(|one| one.awaited && one.person.id == Some(me)));
     view! {
         <section class="popover verdict-form" id="judgement" popover="auto" aria-label="Your review" node_ref=element on:toggle=on_toggle>
             {move || carriable.get().map(|carriable| view! { <CarryApprovalForm carriable proposal here=ctx.url("review") changed/> })}

@@ -9,12 +9,11 @@ use leptos_router::params::ParamsMap;
 use model::diff::DiffMode;
 use model::error::Result;
 use model::ids::ProposalId;
-use model::outline::OutlineEntry;
 use model::proposal::RenderedText;
-use model::review::ReviewBoard;
 use model::revision::ComparisonSide;
 use serde::{Deserialize, Serialize, Serializer};
 
+use super::board::Surroundings;
 use super::initial_comparison::InitialComparison;
 use super::lazy;
 use super::view::{PageView, Reading};
@@ -31,9 +30,7 @@ pub(super) struct InitialData {
     pub comparison: Option<InitialComparison>,
     /// Whether the text or comparison to read has loaded.
     pub has_text: bool,
-    pub outline: Option<Vec<OutlineEntry>>,
-    pub board: Option<ReviewBoard>,
-    /// The other data of the architecture or the history, as JSON.
+    /// The view's other data, as JSON, so that only its chunk needs the types.
     pub beside: Option<String>,
 }
 
@@ -69,10 +66,10 @@ pub(super) async fn load_reading(proposal: ProposalId, Reading { from, to, view 
         text.as_ref().ok().map(|text| text.html.len())
     };
     initial.has_text = length.is_some();
-    if length.is_some_and(|length| length < LONG_HTML) {
-        initial.outline = backend::call(GetOutline { proposal, from, to }).await.ok();
-    }
-    initial.board = backend::call(GetReviewBoard { proposal }).await.ok();
+    let is_short = length.is_some_and(|length| length < LONG_HTML);
+    let outline = if is_short { backend::call(GetOutline { proposal, from, to }).await.ok() } else { None };
+    let surroundings: Surroundings = (backend::call(GetReviewBoard { proposal }).await.ok(), outline);
+    initial.beside = serde_json::to_string(&surroundings).ok();
     initial
 }
 

@@ -12,10 +12,12 @@ use model::ids::ProposalId;
 
 use super::architecture::ArchitectureView;
 use super::author_notice::AuthorNotice;
+use super::bar::{ActionItems, ChangesSwitch, TextItems};
 use super::close_dialog::CloseDialog;
 use super::history::HistoryView;
 use super::initial_data::{InitialData, load_reading};
 use super::merge_dialog::MergeDialog;
+use super::part::Part;
 use super::rail::Rail;
 use super::read::ReadView;
 use super::recovery::RecoveryPanel;
@@ -27,31 +29,26 @@ use crate::components::Loaded;
 
 type InitialDataFuture = Pin<Box<dyn Future<Output = InitialData> + Send>>;
 
-/// Loads what a reading page hydrates. Each function waits once for its chunk, even if that is there already.
-pub async fn preload_review() -> Loaded<()> {
-    preload_read().await?;
-    preload_side().await?;
-    Ok(preload_rail().await?)
+/// One function for all parts, because each function must be preloaded by itself before it can hydrate.
+#[wasm_split(review, wasm_split_path = leptos::wasm_split, preload(preload_part), fallible)]
+pub(super) fn part(part: Part) -> Loaded<AnyView> {
+    Ok(match part {
+        Part::RenderedText => view! { <ReadView/> }.into_any(),
+        Part::Side => view! { <Side/> }.into_any(),
+        Part::Rail => view! { <Rail/> }.into_any(),
+        Part::TextItems => view! { <TextItems/> }.into_any(),
+        Part::ChangesSwitch => view! { <ChangesSwitch/> }.into_any(),
+        Part::ActionItems => view! { <ActionItems/> }.into_any(),
+    })
 }
 
-#[wasm_split(review, wasm_split_path = leptos::wasm_split, preload(preload_read), fallible)]
-pub fn read() -> Loaded<AnyView> {
-    Ok(view! { <ReadView/> }.into_any())
+pub async fn preload_review() -> Loaded<()> {
+    Ok(preload_part().await?)
 }
 
 #[wasm_split(review, wasm_split_path = leptos::wasm_split, fallible)]
 pub(super) fn reading_initial_data(proposal: ProposalId, reading: Reading) -> Loaded<InitialDataFuture> {
     Ok(Box::pin(load_reading(proposal, reading)))
-}
-
-#[wasm_split(review, wasm_split_path = leptos::wasm_split, preload(preload_side), fallible)]
-pub fn side() -> Loaded<AnyView> {
-    Ok(view! { <Side/> }.into_any())
-}
-
-#[wasm_split(review, wasm_split_path = leptos::wasm_split, preload(preload_rail), fallible)]
-pub fn rail() -> Loaded<AnyView> {
-    Ok(view! { <Rail/> }.into_any())
 }
 
 #[wasm_split(architecture, wasm_split_path = leptos::wasm_split, preload(preload_architecture), fallible)]

@@ -4,6 +4,7 @@ use leptos::prelude::*;
 use model::review::RequestNote;
 use model::revision::ComparisonSide;
 
+use super::board::use_board;
 use super::context::ProposalPageContext;
 use super::view::Reading;
 use crate::components::Avatar;
@@ -13,13 +14,13 @@ use crate::components::Avatar;
 #[component]
 pub(super) fn RequestCard() -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
-    let me = ctx.account();
+    let (board, me) = (use_board(), ctx.account());
     let is_about = move |revision| match ctx.view.get().reading().map(|Reading { to, .. }| to) {
         None | Some(ComparisonSide::Live | ComparisonSide::Suggested) => true,
         Some(text) => text == ComparisonSide::Revision(revision),
     };
     let request = Memo::new(move |_| {
-        ctx.board.with(|board| {
+        board.with(|board| {
             let board = board.as_ref()?;
             let request = board.request.clone().filter(|request| request.by.id != Some(me) && is_about(request.revision))?;
             let is_awaited = board.reviewers.iter().any(|one| one.awaited && one.person.id == Some(me));

@@ -7,12 +7,12 @@ use api::proposals::{GetOutline, SendForReview};
 use leptos::prelude::*;
 use model::outline::OutlineEntry;
 use model::request::{Candidate, ReadingList};
-use model::review::ReviewBoard;
 use model::revision::ComparisonSide;
 use model::sentence::say_stored_date;
 
 use self::reading_lists::ReadingLists;
 use self::warnings::SendWarnings;
+use super::board::{Board, new_board};
 use super::context::ProposalPageContext;
 use super::dialogs::Dialogs;
 use super::landing::send_label;
@@ -66,9 +66,10 @@ pub(super) fn SendDialog() -> impl IntoView {
     });
     // Pending changes would be missing from the revision. `try_get`, because this runs once more after the page is disposed.
     let waiting = Memo::new(move |_| ctx.save_state.try_get().flatten().is_some_and(|saving| saving.pending > 0));
-    let (board, outline) = (ctx.board, load_while_open(&ctx, open, waiting));
+    let board = new_board(&ctx, None);
+    let outline = load_while_open(&ctx, board, open, waiting);
     let label = Signal::derive(move || ctx.with_visit(send_label));
-    let has_reviewers = Memo::new(move |_| board.with(|board| board.iter().flat_map(|board| &board.reviewers).any(|one| one.asked)));
+    let was_sent = Memo::new(move |_| ctx.newest_revision() > 0);
     let submit = move |event: leptos::ev::SubmitEvent| {
         event.prevent_default();
         if !waiting.get_untracked() && !send.pending().get_untracked() {
@@ -79,9 +80,9 @@ pub(super) fn SendDialog() -> impl IntoView {
         <Dialog open title=label>
             <form class="stack" on:submit=submit>
                 <NoteField note/>
-                <Show when=move || !has_reviewers.get()><ReviewerPicker chosen open/></Show>
+                <Show when=move || !was_sent.get()><ReviewerPicker chosen open/></Show>
                 <ReadingLists chosen lists board outline/>
-                <Show when=move || has_reviewers.get()>
+                <Show when=move || was_sent.get()>
                     <details class="fold"><summary>"Add a reviewer"</summary><ReviewerPicker chosen open/></details>
                 </Show>
                 <RequestOptions request board/>
@@ -100,8 +101,8 @@ pub(super) fn SendDialog() -> impl IntoView {
 }
 
 /// Fetches the reviewers and the live text's outline when the dialog opens, and again once the last changes are saved.
-fn load_while_open(ctx: &ProposalPageContext, open: RwSignal<bool>, waiting: Memo<bool>) -> Refetchable<Vec<OutlineEntry>> {
-    let (page, board, proposal) = (ctx.page, ctx.board, ctx.margin.proposal);
+fn load_while_open(ctx: &ProposalPageContext, board: Board, open: RwSignal<bool>, waiting: Memo<bool>) -> Refetchable<Vec<OutlineEntry>> {
+    let (page, proposal) = (ctx.page, ctx.margin.proposal);
     let outline = Refetchable::new(Vec::new(), move || {
         let from = page.with_untracked(|page| page.newest_revision().map(ComparisonSide::Revision));
         backend::call(GetOutline { proposal, from, to: ComparisonSide::Live })
@@ -135,7 +136,7 @@ fn NoteField(note: FieldDraft) -> impl IntoView {
 
 /// The due date and the "only wording changed" checkbox.
 #[component]
-fn RequestOptions(request: Request, board: Refetchable<Option<ReviewBoard>>) -> impl IntoView {
+fn RequestOptions(request: Request, board: Board) -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
     let Request { due, editorial, .. } = request;
     let summary = move || {

@@ -10,9 +10,11 @@ use model::review::ReviewBoard;
 
 pub(super) use self::outline::listed_sections;
 use self::outline::{SideOutline, use_outline};
+use super::board::{initial_surroundings, new_board, use_board};
 use super::checks::Checks;
 use super::context::ProposalPageContext;
 use super::finish::Finish;
+use super::rail::share_summaries;
 use super::request_note::RequestCard;
 use super::upstream_changes::UpstreamChangesNotice;
 use crate::components::Icon;
@@ -23,15 +25,18 @@ const MAX_NEEDS: usize = 4;
 #[component]
 pub(super) fn Side() -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
-    let (outline, element) = (use_outline(), NodeRef::<Aside>::new());
+    let (first, first_outline) = initial_surroundings(&ctx);
+    let (board, outline, element) = (new_board(&ctx, first), use_outline(first_outline), NodeRef::<Aside>::new());
+    provide_context(board);
     Effect::new(move || {
-        if ctx.board.with_untracked(Option::is_none) {
-            ctx.board.refetch();
+        if ctx.reviews_stale.get() || board.with_untracked(Option::is_none) {
+            board.refetch();
         }
     });
+    share_summaries(board);
     // What stands above the text moves the passages.
-    Effect::new(move || ctx.board.with(|_| ctx.page.with(|_| ctx.margin.relayout.notify())));
-    let arrived = Memo::new(move |_| ctx.board.with(|board| board.as_ref()?.arrived.clone()));
+    Effect::new(move || board.with(|_| ctx.page.with(|_| ctx.margin.relayout.notify())));
+    let arrived = Memo::new(move |_| board.with(|board| board.as_ref()?.arrived.clone()));
     // Fails harmlessly where it is no drawer.
     let close = Callback::new(move |()| drop(element.get_untracked().map(|element| element.hide_popover())));
     view! {
@@ -54,11 +59,11 @@ pub(super) fn Side() -> impl IntoView {
 /// "2 things left", which opens the checks.
 #[component]
 fn ThingsLeft() -> impl IntoView {
-    let ctx = expect_context::<ProposalPageContext>();
+    let (ctx, board) = (expect_context::<ProposalPageContext>(), use_board());
     let state = Memo::new(move |_| ctx.page.with(|page| page.state));
     let needs = Memo::new(move |_| {
         let words = |board: &ReviewBoard| board.needs.iter().map(|(_, words)| words.clone()).collect::<Vec<_>>();
-        ctx.board.with(|board| board.as_ref().filter(|_| state.get().is_open()).map(words))
+        board.with(|board| board.as_ref().filter(|_| state.get().is_open()).map(words))
     });
     let heading = move || match needs.with(|needs| needs.as_ref().map(Vec::len)) {
         Some(0) if state.get() == ProposalState::InReview => "Ready to merge".to_owned(),

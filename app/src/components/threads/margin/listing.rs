@@ -22,13 +22,14 @@ pub struct ListedThread {
 
 /// Returns the threads that match, in the order of their passages in the shown text. `places` is sorted by thread.
 pub fn list(threads: &[Thread], places: &[ThreadPlace], filter: ThreadFilter, round: Round) -> Vec<ListedThread> {
-    let mut listed: Vec<(u32, usize, ListedThread)> = Vec::new();
-    for (index, thread) in threads.iter().enumerate().filter(|(_, thread)| filter.matches(thread, round)) {
+    let mut listed: Vec<(u32, ListedThread)> = Vec::new();
+    // Inserting is quick for threads that come nearly in order, and spares the first load the code of a sort.
+    for thread in threads.iter().filter(|thread| filter.matches(thread, round)) {
         let (group, from) = locate(thread, places);
-        listed.push((from, index, ListedThread { id: thread.id, group, state: thread.point_state(round) }));
+        let at = listed.partition_point(|(other_from, other)| (other.group, *other_from) <= (group, from));
+        listed.insert(at, (from, ListedThread { id: thread.id, group, state: thread.point_state(round) }));
     }
-    listed.sort_unstable_by_key(|(from, index, one)| (one.group, *from, *index));
-    listed.into_iter().map(|(.., one)| one).collect()
+    listed.into_iter().map(|(_, one)| one).collect()
 }
 
 /// Returns a thread's group and where its passage starts: in the shown text, or in the live text until that is known.

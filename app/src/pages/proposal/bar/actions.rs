@@ -5,21 +5,22 @@ use leptos::prelude::*;
 use model::proposal::ProposalState;
 
 use super::main_button::FinishButton;
-use super::modes::ModeLink;
-use crate::components::{Call, CallError, CallForm, Icon, Menu};
+use super::modes::{ModeLink, use_modes};
+use crate::components::{Call, CallForm, Icon, Toasts};
 use crate::pages::links;
 use crate::pages::proposal::context::ProposalPageContext;
 use crate::pages::proposal::dialogs::Dialogs;
 use crate::pages::proposal::landing::{MainAction, main_action, send_label};
 
 #[component]
-pub(super) fn ActionsMenu(modes: Memo<Vec<ModeLink>>) -> impl IntoView {
+pub fn ActionItems() -> impl IntoView {
     let (ctx, dialogs) = (expect_context::<ProposalPageContext>(), expect_context::<Dialogs>());
-    let hold = Call::<HoldProposal>::new();
-    Effect::new(move |_| {
-        if matches!(hold.value().get(), Some(Ok(()))) {
-            ctx.refresh();
-        }
+    let (hold, modes, toasts) = (Call::<HoldProposal>::new(), use_modes(), expect_context::<Toasts>());
+    Effect::new(move |_| match hold.value().get() {
+        Some(Ok(())) => ctx.refresh(),
+        // The menu has closed by now.
+        Some(Err(error)) => toasts.show(error.to_string()),
+        None => {}
     });
     let main = Memo::new(move |_| ctx.with_visit(main_action));
     let may_change = move || ctx.margin.is_editor.get() && ctx.page.with(|page| page.state.is_open());
@@ -30,34 +31,31 @@ pub(super) fn ActionsMenu(modes: Memo<Vec<ModeLink>>) -> impl IntoView {
     let export = move |as_imported| ctx.team.with_value(|team| links::export_live(team, design, number, as_imported));
     let mode = |ModeLink { name, icon, url, is_usual, .. }| view! { <a class:phone-only=is_usual href=url data-noscroll=""><Icon name=icon/>{name}</a> };
     view! {
-        <Menu id="proposal-menu" label="More about this proposal">
-            {move || modes.get().into_iter().filter(|mode| !mode.is_current).map(mode).collect_view()}
-            <Show when=move || may_change() && is_other(MainAction::Send)>
-                <button type="button" on:click=move |_| dialogs.sending.set(true)><Icon name="send"/>{move || ctx.with_visit(send_label)}</button>
-            </Show>
-            <Show when=move || ctx.margin.may_discuss.get() && in_review() && is_other(MainAction::Finish)>
-                <FinishButton class="to-review" label="Review…".to_owned()/>
-            </Show>
-            <Show when=move || may_change() && in_review() && is_other(MainAction::Merge)>
-                <button type="button" on:click=move |_| dialogs.merging.set(true)><Icon name="git-merge"/>"Merge"</button>
-            </Show>
-            <Show when=move || may_change() && in_review()>
-                <CallForm to=hold>
-                    <input type="hidden" name="proposal" value=ctx.margin.proposal.to_string()/>
-                    <input type="hidden" name="held" value=move || (!is_held()).to_string()/>
-                    <button>
-                        <Icon name=Signal::derive(move || if is_held() { "lock-open" } else { "lock" })/>
-                        {move || if is_held() { "Release the text" } else { "Hold the text" }}
-                    </button>
-                </CallForm>
-            </Show>
-            <a href=export(false) rel="external" download=""><Icon name="download"/>"Export as Markdown"</a>
-            <a href=export(true) rel="external" download=""><Icon name="download"/>"Export as imported"</a>
-            <Show when=may_change>
-                <button type="button" class="danger" on:click=move |_| dialogs.closing.set(true)><Icon name="x"/>"Close…"</button>
-            </Show>
-        </Menu>
-        <CallError of=hold.value()/>
+        {move || modes.get().into_iter().filter(|mode| !mode.is_current).map(mode).collect_view()}
+        <Show when=move || may_change() && is_other(MainAction::Send)>
+            <button type="button" on:click=move |_| dialogs.sending.set(true)><Icon name="send"/>{move || ctx.with_visit(send_label)}</button>
+        </Show>
+        <Show when=move || ctx.margin.may_discuss.get() && in_review() && is_other(MainAction::Finish)>
+            <FinishButton class="to-review" label="Review…".to_owned()/>
+        </Show>
+        <Show when=move || may_change() && in_review() && is_other(MainAction::Merge)>
+            <button type="button" on:click=move |_| dialogs.merging.set(true)><Icon name="git-merge"/>"Merge"</button>
+        </Show>
+        <Show when=move || may_change() && in_review()>
+            <CallForm to=hold>
+                <input type="hidden" name="proposal" value=ctx.margin.proposal.to_string()/>
+                <input type="hidden" name="held" value=move || (!is_held()).to_string()/>
+                <button>
+                    <Icon name=Signal::derive(move || if is_held() { "lock-open" } else { "lock" })/>
+                    {move || if is_held() { "Release the text" } else { "Hold the text" }}
+                </button>
+            </CallForm>
+        </Show>
+        <a href=export(false) rel="external" download=""><Icon name="download"/>"Export as Markdown"</a>
+        <a href=export(true) rel="external" download=""><Icon name="download"/>"Export as imported"</a>
+        <Show when=may_change>
+            <button type="button" class="danger" on:click=move |_| dialogs.closing.set(true)><Icon name="x"/>"Close…"</button>
+        </Show>
     }
     .into_any()
 }

@@ -7,7 +7,7 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 
 use crate::pages::proposal::context::ProposalPageContext;
-use crate::pages::proposal::view::{Reading, preceding, text_name};
+use crate::pages::proposal::view::{Reading, preceding};
 
 /// The switch for the text on the screen.
 #[derive(Clone, Copy, PartialEq)]
@@ -29,7 +29,10 @@ impl Changes {
             ComparisonSide::Revision(number) => format!("Changes since revision {number}"),
             ComparisonSide::Version(number) => format!("Changes since version {number}"),
             ComparisonSide::Accepted if page.base == 0 => "Changes".into(),
-            from => format!("Changes from the {}", text_name(from, page).replace("With", "text with").to_lowercase()),
+            ComparisonSide::Accepted => "Changes from the accepted text".into(),
+            ComparisonSide::Live => "Changes from the live text".into(),
+            ComparisonSide::Suggested => "Changes from the text with suggestions".into(),
+            ComparisonSide::At(_) => "Changes from an earlier text".into(),
         }
     }
 }
@@ -46,7 +49,7 @@ pub(super) fn use_changes() -> Memo<Option<Changes>> {
 }
 
 #[component]
-pub(super) fn ChangesSwitch() -> impl IntoView {
+pub fn ChangesSwitch() -> impl IntoView {
     let (ctx, changes) = (expect_context::<ProposalPageContext>(), use_changes());
     // A switch takes the space bar, which a link does not.
     let on_key = |event: leptos::ev::KeyboardEvent| {

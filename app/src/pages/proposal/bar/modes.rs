@@ -61,7 +61,8 @@ pub(super) fn use_modes() -> Memo<Vec<ModeLink>> {
 }
 
 #[component]
-pub(super) fn ModeSegments(modes: Memo<Vec<ModeLink>>) -> impl IntoView {
+pub(super) fn ModeSegments() -> impl IntoView {
+    let modes = use_modes();
     // Each link stays in the page, so that it keeps the focus when it is chosen.
     let segment = move |name: &'static str| {
         let mode = Memo::new(move |_| modes.with(|modes| modes.iter().find(|mode| mode.name == name && mode.is_usual).cloned()));

@@ -9,18 +9,42 @@ use model::thread::Thread;
 use super::changes_switch::use_changes;
 use crate::components::Icon;
 use crate::pages::proposal::context::ProposalPageContext;
+use crate::pages::proposal::part::{LazyPart, Part};
 use crate::pages::proposal::view::{PageView, Reading, preceding, text_name};
 
 #[component]
 pub(super) fn TextMenu() -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
-    let reading = Memo::new(move |_| ctx.view.get().reading().unwrap_or(Reading::plain(Live)));
-    let texts = Memo::new(move |_| list_texts(&ctx));
+    let reading = use_reading();
     let name = move || match ctx.view.get() {
         PageView::Architecture => "Architecture".into(),
         PageView::History => "History".into(),
         _ => ctx.page.with(|page| text_name(reading.get().to, page)),
     };
+    view! {
+        <button type="button" class="button quiet text-choice" popovertarget="text-menu">
+            <span class="aside">"Text: "</span>
+            {name}
+            <span class="phone-only">{move || reading.get().from.map(|_| ", with changes")}</span>
+            <Icon name="chevron-down"/>
+        </button>
+        <div class="menu start" id="text-menu" popover="auto" role="group" aria-label="Text to show">
+            <LazyPart part=Part::TextItems/>
+        </div>
+    }
+    .into_any()
+}
+
+/// Returns what is read, which in the other views is the live text.
+fn use_reading() -> Memo<Reading> {
+    let view = expect_context::<ProposalPageContext>().view;
+    Memo::new(move |_| view.get().reading().unwrap_or(Reading::plain(Live)))
+}
+
+#[component]
+pub fn TextItems() -> impl IntoView {
+    let (ctx, reading) = (expect_context::<ProposalPageContext>(), use_reading());
+    let texts = Memo::new(move |_| list_texts(&ctx));
     // The changes stay on or off.
     let text = move |to: ComparisonSide| {
         let target =
@@ -35,26 +59,18 @@ pub(super) fn TextMenu() -> impl IntoView {
     let architecture =
         move || ctx.url(&if reading.get().to == Live { "architecture".into() } else { format!("architecture?text={}", reading.get().to) });
     view! {
-        <button type="button" class="button quiet text-choice" popovertarget="text-menu">
-            <span class="aside">"Text: "</span>
-            {name}
-            <span class="phone-only">{move || reading.get().from.map(|_| ", with changes")}</span>
-            <Icon name="chevron-down"/>
-        </button>
-        <div class="menu start" id="text-menu" popover="auto" role="group" aria-label="Text to show">
-            <For each=move || texts.get() key=|side| side.to_string() children=text/>
-            <hr/>
-            <PhoneChanges/>
-            <Show when=move || !others().is_empty()>
-                <button type="button" popovertarget="compare-menu"><Icon name="git-pull-request"/>"Compare with…"</button>
-                <div class="menu start" id="compare-menu" popover="auto" role="group" aria-label="Compare with">
-                    <For each=others key=|side| side.to_string() children=compared/>
-                </div>
-            </Show>
-            <Show when=move || reading.get() != Reading::plain(Accepted)><SourceItem reading/></Show>
-            <a href=architecture><Icon name="network"/>"Architecture"</a>
-            <a href=ctx.url("history")><Icon name="history"/>"History"</a>
-        </div>
+        <For each=move || texts.get() key=|side| side.to_string() children=text/>
+        <hr/>
+        <PhoneChanges/>
+        <Show when=move || !others().is_empty()>
+            <button type="button" popovertarget="compare-menu"><Icon name="git-pull-request"/>"Compare with…"</button>
+            <div class="menu start" id="compare-menu" popover="auto" role="group" aria-label="Compare with">
+                <For each=others key=|side| side.to_string() children=compared/>
+            </div>
+        </Show>
+        <Show when=move || reading.get() != Reading::plain(Accepted)><SourceItem reading/></Show>
+        <a href=architecture><Icon name="network"/>"Architecture"</a>
+        <a href=ctx.url("history")><Icon name="history"/>"History"</a>
     }
     .into_any()
 }

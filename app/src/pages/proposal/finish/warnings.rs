@@ -4,6 +4,7 @@ use leptos::prelude::*;
 use model::outline::OutlineEntry;
 
 use crate::components::{Icon, Notice, Refetchable, Tone};
+use crate::pages::proposal::board::use_board;
 use crate::pages::proposal::context::ProposalPageContext;
 use crate::pages::proposal::side::listed_sections;
 use crate::pages::proposal::view::Reading;
@@ -38,10 +39,10 @@ pub(super) fn VerdictWarnings(revision: i32) -> impl IntoView {
 #[component]
 pub(super) fn UnviewedSections(outline: Refetchable<Vec<OutlineEntry>>) -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
+    let board = use_board();
     let unviewed = Memo::new(move |_| {
         let is_compared = ctx.on_screen.get()?.from.is_some();
-        let asked = ctx
-            .board
+        let asked = board
             .with(|board| Some(board.as_ref()?.reviewers.iter().find(|one| one.person.id == Some(ctx.account()))?.sections.clone()))?;
         let is_due = |entry: &&OutlineEntry| asked.contains(&entry.path) && !entry.viewed && (entry.change.is_some() || !is_compared);
         outline.with(|outline| {

@@ -24,14 +24,13 @@ const PAUSE_PER_SECTION: Duration = Duration::from_millis(4);
 const HEADING_TOP: i32 = 72;
 
 /// Follows the text: on a switch, after typing, and when the live text is fetched again.
-pub(super) fn use_outline() -> Refetchable<Vec<OutlineEntry>> {
+pub(super) fn use_outline(initial: Option<Vec<OutlineEntry>>) -> Refetchable<Vec<OutlineEntry>> {
     let ctx = expect_context::<ProposalPageContext>();
     let texts = Memo::new(move |before: Option<&(Option<ComparisonSide>, ComparisonSide)>| match ctx.view.get() {
         PageView::Read(Reading { from, to, .. }) => (from, to),
         PageView::Edit => (ctx.page.with(|page| page.newest_revision().map(ComparisonSide::Revision)), ComparisonSide::Live),
         _ => before.copied().unwrap_or((None, ComparisonSide::Live)),
     });
-    let initial = ctx.initial_outline();
     let has_initial = initial.is_some();
     let outline = Refetchable::new(initial.unwrap_or_default(), move || {
         let (from, to) = texts.get_untracked();
