@@ -36,7 +36,7 @@ test('a group gives a role, another changes it, and losing the last one disconne
 
   await moveTo()
   await expect(status(page)).toContainText('You no longer have access')
-  await expect(page.getByRole('navigation', { name: 'Main' })).not.toContainText(team.slug)
+  await expect(page.getByRole('navigation', { name: 'Main', includeHidden: true })).not.toContainText(team.slug)
   expect(await tokenStatus(team.url, token)).toBe(401)
 })
 

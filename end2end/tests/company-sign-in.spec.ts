@@ -12,6 +12,7 @@ test('a mailed link leads through the first company sign-in to the proposal that
   await api.send(proposal, rita)
   quorum.sql("update inbox set at = at - interval '3 minutes', untold_since = untold_since - interval '3 minutes'")
   const link = await mail.take(rita, /http:\S+\/proposals\/1\/\S+/)
+  const revision = link.replace(/review$/, 'read?text=1')
 
   const { page } = await team.visit()
   await page.goto(link)
@@ -19,16 +20,16 @@ test('a mailed link leads through the first company sign-in to the proposal that
   await audit(page)
   await signInWithAcme(page, 'Rita')
   await linkByPassword(page, PASSWORD)
-  await expect(page).toHaveURL(link)
-  await expect(page.getByRole('group', { name: 'What changed' })).toContainText('Every payment is written twice.')
+  await expect(page).toHaveURL(revision)
+  await expect(page.getByRole('article', { name: 'Text' })).toContainText('Every payment is written twice.')
 
   // A colleague to whom she forwards it has no account yet. He gets one, and a rule lets him in.
   const rule = { team: team.slug, 'rule[provider]': 'acme', 'rule[value]': '*', 'rule[role]': 'viewer', 'rule[group]': '' }
   await expect(await call(team, await team.signInAs('Ada Admin', 'admin'), 'rules/add', rule)).toBeOK()
   hire(provider, team, 'Noah')
   const noah = await arrive(team, 'Noah', link)
-  await expect(noah.page).toHaveURL(link)
-  await expect(noah.page.getByRole('group', { name: 'What changed' })).toContainText('Every payment is written twice.')
+  await expect(noah.page).toHaveURL(revision)
+  await expect(noah.page.getByRole('article', { name: 'Text' })).toContainText('Every payment is written twice.')
 })
 
 test('an existing account is linked by its password, once, and keeps it', async ({ team, provider }) => {
