@@ -27,7 +27,7 @@ test('"Not yet" reopens a point when the review is submitted', async ({ team }) 
   await expect(point.getByLabel('What is missing?')).toBeFocused()
   await rita.keyboard.type('The reason.')
   await button(point, 'Add to my review').click()
-  await expect(point).toContainText('Only you see “The reason.”. It is sent with your review.')
+  await expect(point).toContainText('Only you see this. It is sent with your review.')
   await open(ann, team, 'read')
   await expect(ann.locator('.rail-filter')).toHaveText('No open threads')
 

@@ -85,6 +85,7 @@ test('signing out removes all of the account’s data from the device', async ({
     quorum.wipe = async (account) => await wipe(account).then(async () => await quorum.unsent(account))
   })
   await page.route('**/sign-in', async (route) => await route.fulfill({ contentType: 'text/html', body: '' }), { times: 1 })
+  await page.getByRole('button', { name: 'Menu' }).click()
   await page.getByRole('button', { name: 'Sign out' }).click()
   await page.waitForURL(/\/sign-in$/)
   expect(await storedCopies(page)).toEqual([])

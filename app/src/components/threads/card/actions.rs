@@ -5,7 +5,9 @@ mod check;
 mod draft;
 
 use leptos::prelude::*;
-use model::ids::ThreadId;
+use leptos::task::spawn_local;
+use model::error::Result;
+use model::ids::{CommentId, ThreadId};
 use model::thread::{PointState, Thread};
 
 use self::answer::AnswerForm;
@@ -30,6 +32,35 @@ pub(super) fn CardActions(thread: Memo<Thread>, state: Memo<PointState>, is_acti
         <For each=drafts key=key let((draft, reply))><DraftActions thread draft reply/></For>
     }
     .into_any()
+}
+
+/// The form that an answer comes from.
+struct Sending {
+    /// The key of its stored draft.
+    field: String,
+    text: RwSignal<String>,
+    busy: RwSignal<bool>,
+    failure: RwSignal<Option<Result<CommentId>>>,
+}
+
+/// Sends an answer and goes on. It is no effect of the form, because the server's hint can remove the form before the response arrives.
+fn send_answer(margin: &MarginState, thread: ThreadId, form: Sending, answer: impl Future<Output = Result<CommentId>> + 'static) {
+    let (margin, Sending { field, text, busy, failure }) = (*margin, form);
+    if busy.get_untracked() {
+        return;
+    }
+    busy.set(true);
+    spawn_local(async move {
+        let answer = answer.await;
+        if answer.is_ok() && !margin.active.is_disposed() {
+            editor::keep_field(&field, "");
+            text.try_set(String::new());
+            margin.threads.refetch();
+            advance(&margin, thread);
+        }
+        busy.try_set(false);
+        failure.try_set(Some(answer));
+    });
 }
 
 /// Goes to the next point that waits for the user, after the last to the first.

@@ -224,6 +224,8 @@ impl MarginState {
     /// Shows a thread's card and scrolls to its passage.
     pub fn go_to_thread(&self, thread: ThreadId) {
         self.active.set(Some(thread));
+        // A card that goes from under a finger never reports that the pointer has left.
+        self.hovered.set(None);
         self.scroll_target.set(Some(thread));
         self.drawer_open.set(true);
     }

@@ -22,14 +22,26 @@ pub async fn save_resolved_threads(db: &mut Writer, design: DesignId, version: i
             )
             from (
                 -- the open ones went on to the accepted text
-                select id, kind, quote, created_by, resolved_by, created_at
+                select id, kind, quote, created_by, resolved_by, answered_by, created_at
                 from threads
                 where threads.proposal = decisions.proposal and threads.resolved_at is not null
                 order by created_at desc, id desc
                 limit $3
             ) as threads
             left join accounts as makers on makers.id = threads.created_by
-            left join accounts as resolvers on resolvers.id = threads.resolved_by
+            left join suggestions on suggestions.thread = threads.id
+            -- a satisfied starter has become the resolver, but did not decide their suggestion
+            left join accounts as resolvers on resolvers.id = case
+                when threads.resolved_by <> threads.created_by then threads.resolved_by
+                when suggestions.state = 'rejected' then coalesce(threads.answered_by, threads.resolved_by)
+                when suggestions.state = 'accepted' then (
+                    select landed.account from landed
+                    where landed.document = decisions.proposal and landed.cause like 'suggestion ' || threads.id || ' %'
+                    order by landed.seq desc
+                    limit 1
+                )
+                else threads.resolved_by
+            end
             left join lateral (
                 select accounts.id, accounts.name, left(comments.body, 1000) as body
                 from comments

@@ -1,5 +1,7 @@
 //! "Satisfied", "Not yet", and approving with one's own points open.
 
+use api::designs::GetDecision;
+use api::proposals::MergeProposal;
 use api::reviews::{OverrideRequirement, SubmitReview};
 use api::suggestions::{AcceptSuggestion, RejectSuggestion};
 use api::threads::{ListThreads, ResolveThread, StartThread};
@@ -10,7 +12,7 @@ use model::thread::{Kind, NewThread, Outcome, ThreadTarget};
 use sqlx::PgPool;
 
 use super::{answer, seen_by};
-use crate::fixture::World;
+use crate::fixture::{SLUG, World};
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
 async fn not_yet_reopens_a_point_with_the_review_and_ends_an_override(db: PgPool) {
@@ -46,6 +48,23 @@ async fn a_satisfied_starter_becomes_the_resolver_and_no_one_loses_their_credit(
     assert_eq!(checked.drafted_outcome(), None);
     assert_eq!([checked.resolved.unwrap().by.name, checked.answered.unwrap().name], ["Bo", "Cy"]);
     assert_eq!(db::suggestions::list_credited(&world.db, proposal).await.unwrap()[0].name, "Bo");
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn the_decision_names_who_decided_a_suggestion_and_not_who_was_satisfied(db: PgPool) {
+    let world = World::new(db).await;
+    let proposal = world.sent_proposal().await;
+    let (accepted, rejected) = (world.suggest(proposal, "One table", "Two tables").await, world.suggest(proposal, "twice", "once").await);
+    world.service.call(&world.ada, AcceptSuggestion { thread: accepted, edition: 1 }).await.unwrap();
+    world.service.call(&world.ada, RejectSuggestion { thread: rejected, edition: 1 }).await.unwrap();
+    for thread in [accepted, rejected] {
+        world.service.call(&world.bo, ResolveThread { thread, resolved: true }).await.unwrap();
+    }
+    let revision = world.send(proposal).await.unwrap();
+    world.review(&world.cy, proposal, revision, Verdict::Approve).await.unwrap();
+    world.service.call(&world.ada, MergeProposal { proposal, revision }).await.unwrap();
+    let decision = world.service.call(&world.ada, GetDecision { team: SLUG.into(), number: 1, version: 1 }).await.unwrap();
+    assert_eq!(decision.settled.iter().map(|thread| thread.resolver.name.as_str()).collect::<Vec<_>>(), ["Ada", "Ada"]);
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]

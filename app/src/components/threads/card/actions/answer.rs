@@ -5,36 +5,32 @@ use leptos::ev::MouseEvent;
 use leptos::prelude::*;
 use model::thread::{Outcome, Thread};
 
-use super::{advance, key_if_active};
+use super::{Sending, key_if_active, send_answer};
+use crate::backend;
 use crate::components::threads::margin::MarginState;
-use crate::components::{Call, CallError, FieldDraft, Icon, focus_id};
+use crate::components::{CallError, FieldDraft, Icon, focus_id};
 
 #[component]
 pub(super) fn AnswerForm(thread: Memo<Thread>) -> impl IntoView {
     let margin = expect_context::<MarginState>();
     let id = thread.with_untracked(|thread| thread.id);
-    let (answer, discuss) = (Call::<AnswerPoint>::new(), Call::<Reply>::new());
     let (note, lacks_words) = (FieldDraft::new(format!("answer {id}"), String::new()), RwSignal::new(false));
-    for sent in [answer.value(), discuss.value()] {
-        Effect::new(move || {
-            if matches!(sent.get(), Some(Ok(_))) {
-                note.discard();
-                margin.threads.refetch();
-                advance(&margin, id);
-            }
-        });
-    }
+    let (busy, failure) = (RwSignal::new(false), RwSignal::new(None));
     let send = move |event: MouseEvent, outcome: Option<Outcome>| {
         event.stop_propagation();
         let body = note.text.get_untracked();
         lacks_words.set(body.trim().is_empty() && outcome != Some(Outcome::Done));
-        match outcome {
-            _ if lacks_words.get_untracked() => focus_id(format!("answer-{id}")),
-            Some(outcome) => answer.send(&AnswerPoint { thread: id, outcome, body }),
-            None => discuss.send(&Reply { thread: id, body }),
+        if lacks_words.get_untracked() {
+            return focus_id(format!("answer-{id}"));
         }
+        let answer = async move {
+            match outcome {
+                Some(outcome) => backend::call(AnswerPoint { thread: id, outcome, body }).await,
+                None => backend::call(Reply { thread: id, body }).await,
+            }
+        };
+        send_answer(&margin, id, Sending { field: format!("answer {id}"), text: note.text, busy, failure }, answer);
     };
-    let busy = move || answer.pending().get() || discuss.pending().get();
     view! {
         <div class="thread-form point-answer">
             <textarea
@@ -49,8 +45,7 @@ pub(super) fn AnswerForm(thread: Memo<Thread>) -> impl IntoView {
                 on:input=move |event| note.on_input(event)
             ></textarea>
             <Show when=move || lacks_words.get()><p class="thread-note" role="alert">"Write your reason first."</p></Show>
-            <CallError of=answer.value()/>
-            <CallError of=discuss.value()/>
+            <CallError of=failure.read_only()/>
             <div class="line">
                 <button
                     type="button"

@@ -7,10 +7,10 @@ use leptos::task::spawn_local;
 use model::ids::ThreadId;
 use model::thread::{Outcome, Thread};
 
-use super::{advance, key_if_active};
+use super::{Sending, advance, key_if_active, send_answer};
 use crate::backend;
 use crate::components::threads::margin::MarginState;
-use crate::components::{Call, CallError, FieldDraft, Icon, Toasts, focus_id, submit_on_enter};
+use crate::components::{CallError, FieldDraft, Icon, Toasts, focus_id, submit_on_enter};
 
 #[component]
 pub(super) fn CheckButtons(thread: Memo<Thread>) -> impl IntoView {
@@ -49,17 +49,11 @@ pub(super) fn CheckButtons(thread: Memo<Thread>) -> impl IntoView {
 #[component]
 fn NotYetForm(id: ThreadId, reason: FieldDraft, asked: RwSignal<bool>) -> impl IntoView {
     let margin = expect_context::<MarginState>();
-    let reopen = Call::<AnswerPoint>::new();
-    Effect::new(move || {
-        if matches!(reopen.value().get(), Some(Ok(_))) {
-            reason.discard();
-            margin.threads.refetch();
-            advance(&margin, id);
-        }
-    });
+    let (busy, failure) = (RwSignal::new(false), RwSignal::new(None));
     let submit = move |event: SubmitEvent| {
         event.prevent_default();
-        reopen.send(&AnswerPoint { thread: id, outcome: Outcome::NotYet, body: reason.text.get_untracked() });
+        let answer = backend::call(AnswerPoint { thread: id, outcome: Outcome::NotYet, body: reason.text.get_untracked() });
+        send_answer(&margin, id, Sending { field: format!("not yet {id}"), text: reason.text, busy, failure }, answer);
     };
     let cancel = move |_| {
         reason.discard();
@@ -78,9 +72,9 @@ fn NotYetForm(id: ThreadId, reason: FieldDraft, asked: RwSignal<bool>) -> impl I
                 on:input=move |event| reason.on_input(event)
                 on:keydown=submit_on_enter
             ></textarea>
-            <CallError of=reopen.value()/>
+            <CallError of=failure.read_only()/>
             <div class="line">
-                <button class="button soft compact" disabled=move || reopen.pending().get()>"Add to my review"</button>
+                <button class="button soft compact" disabled=busy>"Add to my review"</button>
                 <button type="button" class="button quiet compact" on:click=cancel>"Cancel"</button>
             </div>
         </form>

@@ -42,7 +42,7 @@ pub(super) fn DraftActions(
     });
     let is_answer = thread.with_untracked(|thread| thread.drafted_outcome().is_some_and(|outcome| outcome != Outcome::NotYet));
     let what = reply
-        .filter(|reply| !reply.is_empty())
+        .filter(|reply| !reply.is_empty() && thread.with_untracked(|thread| thread.drafted_outcome().is_none()))
         .map_or_else(|| "this".to_owned(), |excerpt| format!("“{}”", truncate_quote(&excerpt, QUOTE_CHARS)));
     let visibility_note = move || {
         let suffix = match (is_answer, margin.is_reviewer.get()) {
