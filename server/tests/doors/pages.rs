@@ -62,7 +62,7 @@ fn team() -> Vec<Row> {
         page("/teams/{team}/designs/{number}/proposals/{proposal}", Read, "shows written twice", |ids| {
             format!("/teams/{}/designs/1/proposals/1", ids.slug)
         }),
-        page("/teams/{team}/designs/{number}/proposals/{proposal}/{tab}", Read, "shows Kestrel ledger", |ids| {
+        page("/teams/{team}/designs/{number}/proposals/{proposal}/{state}", Read, "shows Kestrel ledger", |ids| {
             format!("/teams/{}/designs/1/proposals/1/review", ids.slug)
         }),
     ]

@@ -95,7 +95,7 @@ pub const WITH_SECRET: &[&str] = &[
     "/teams/{team}/designs/{number}/history",
     "/teams/{team}/designs/{number}/proposals/{proposal}",
     "/teams/{team}/designs/{number}/proposals/{proposal}/export",
-    "/teams/{team}/designs/{number}/proposals/{proposal}/{tab}",
+    "/teams/{team}/designs/{number}/proposals/{proposal}/{state}",
     "GET /api/v1/proposals/{id}/text",
     "GET /api/v1/teams/{slug}/designs",
     "GET /api/v1/teams/{slug}/designs/{number}/gate",
