@@ -219,7 +219,7 @@ async fn texts_and_comments_show_pictures(db: PgPool) {
     let markdown = format!("# Ledger\n\n![The *plan*]({address})\n");
     let form = serde_json::json!({ "team": "payments", "title": "", "markdown": markdown });
     TestResponse::send(ada.browser.request(Method::POST, "/rpc/designs/import").json(&form)).await.assert_ok();
-    let page = ada.browser.get("/teams/payments/designs/1/proposals/1").await;
+    let page = ada.browser.get("/teams/payments/designs/1/proposals/1/read").await;
     let shown = format!("<img src=\"{address}\" width=\"2\" height=\"1\" alt=\"The plan\" loading=\"lazy\" decoding=\"async\"");
     assert!(page.text.contains(&shown), "{}", page.text);
     let policy = page.header("content-security-policy");
