@@ -1,5 +1,6 @@
 // Two review rounds on a long design: ten points are made, answered, and checked with one key each.
-import { test } from '../fixtures/quorum.ts'
+import { expect, test } from '../fixtures/quorum.ts'
+import { open, openReview } from '../fixtures/review.ts'
 import { playTwoRounds } from '../fixtures/rounds.ts'
 import { KeyboardUser, MouseUser } from '../fixtures/user.ts'
 
@@ -13,3 +14,20 @@ for (const [how, User] of [
     await playTwoRounds(team, ann.email, new User(ann.page), new User(rita.page))
   })
 }
+
+test('steps through the text that are taken before the reader has loaded are not lost', async ({ team }) => {
+  const { rita } = await openReview(team)
+  let release = (): void => undefined
+  const released = new Promise<void>((resolve) => (release = resolve))
+  await rita.route(/\/pkg\/.*\.js$/, async (route) => {
+    const response = await route.fetch()
+    if ((await response.text()).includes('data-cursor')) await released
+    await route.fulfill({ response })
+  })
+  await open(rita, team, 'read')
+  for (const key of 'jjjjk') await rita.keyboard.press(key)
+  await expect(rita.locator('[data-cursor]')).toHaveCount(0)
+  release()
+  await expect(rita.locator('[data-cursor]:focus')).toHaveText('Storage')
+  await rita.unrouteAll({ behavior: 'ignoreErrors' })
+})

@@ -1,7 +1,7 @@
 /** The single keys of a proposal's page. They load with the frame, so that they keep their order with the keys that Rust handles. */
 import { PressQueue } from "./press-queue.ts";
 import { isField } from "./single-keys.ts";
-import { textCommands } from "./text-commands.ts";
+import { stepInText, textCommands } from "./text-commands.ts";
 
 /** The keys of the registry that click the element which names them in `data-key`. */
 export const BUTTON_KEYS = "ertvf";
@@ -12,7 +12,7 @@ const queue = new PressQueue({ act, isTyping: () => isField(document.activeEleme
 export function handleProposalKey(event: KeyboardEvent): boolean {
   const { key } = event;
   if (!document.querySelector("main.proposal")) return false;
-  if (key === "j" || key === "k") return textCommands()?.step?.(key === "j" ? 1 : -1) ?? false;
+  if (key === "j" || key === "k") return stepInText(key === "j" ? 1 : -1);
   if (!`cs${BUTTON_KEYS}`.includes(key)) return false;
   // A key that is held down would answer points unseen.
   if (!event.repeat) queue.press(key);
