@@ -1,5 +1,6 @@
 //! The components that pages are built from, by feature. They use native dialogs and popovers, and work without scripts where they can.
 
+mod decision_card;
 mod document;
 mod forms;
 mod gate;
@@ -8,13 +9,13 @@ mod reviews;
 mod threads;
 mod ui;
 
+pub use decision_card::DecisionCard;
 pub use document::diff_view::{DiffBody, DiffView};
 pub use document::mount_point::MountPoint;
 pub use document::outline::{Outline, OutlineState};
 pub use document::position::ReadingPosition;
-pub use document::reading_time::ReadingTime;
 pub use document::status_line::{RejectionReason, SaveState, SaveStatus, StatusLine};
-pub use document::text_event::{ShownTexts, TextEvent};
+pub use document::text_event::{RawSelection, ShownTexts, TextEvent};
 pub use forms::call::{Call, CallForm, submit_on_change};
 pub use forms::call_error::CallError;
 pub use forms::field::{DateInput, Field, FormError, PasswordField};
@@ -42,7 +43,7 @@ pub use threads::card::{KindTag, first_words, kind_name};
 pub use threads::margin::{MarginState, Permissions, ReadingAt, Selection, ThreadFilter, ThreadRail, ThreadedText};
 pub use threads::suggested_edit::suggested_edit;
 pub use ui::avatar::{Avatar, Avatars, ReviewerAvatars};
-pub use ui::badge::{Badge, DesignBadge, ProposalBadge, Tone};
+pub use ui::badge::{Badge, DesignBadge, StatusBadge, Tone};
 pub use ui::button::{SubmitButton, use_hydrated};
 pub use ui::copy::CopyButton;
 pub use ui::dialog::Dialog;

@@ -86,6 +86,25 @@ extern "C" {
     #[wasm_bindgen(method)]
     pub fn close(this: &Listening);
 
+    /// A place among the people on a proposal's page.
+    #[derive(Clone, Debug)]
+    pub type Attending;
+
+    /// Joins them once the page is idle. A meeting's commands are JSON.
+    #[wasm_bindgen(js_namespace = ["window", "quorum"])]
+    pub fn attend(on_command: &Function) -> Attending;
+
+    /// Reports what the page shows, as JSON.
+    #[wasm_bindgen(method, js_name = update)]
+    pub fn update_page(this: &Attending, page: &str);
+
+    /// Starts a meeting, or takes one over.
+    #[wasm_bindgen(method)]
+    pub fn present(this: &Attending);
+
+    #[wasm_bindgen(method, js_name = close)]
+    pub fn leave(this: &Attending);
+
     type Blob;
 
     #[wasm_bindgen(constructor)]

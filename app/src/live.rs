@@ -21,7 +21,7 @@ pub enum PageHint {
     Threads { id: Uuid },
     /// A team's list of designs.
     Designs { team: Uuid },
-    /// The user's inbox.
+    /// The user's turns.
     Inbox,
     /// The user's permissions.
     Access,

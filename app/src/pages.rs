@@ -3,12 +3,13 @@
 pub mod auth;
 pub mod confirm_identity;
 pub mod decision;
+pub mod decision_log;
 pub mod design;
 pub mod forgot_password;
 pub mod frame;
 pub mod help;
 pub mod history;
-pub mod inbox;
+pub mod home;
 pub mod lifecycle;
 pub mod links;
 pub mod map;

@@ -11,7 +11,7 @@ use leptos_router::components::{ParentRoute, Route, Router, Routes};
 use leptos_router::{PossibleRouteMatch, path};
 
 use crate::components::{Toaster, Toasts};
-use crate::pages::frame::{Frame, InboxCount};
+use crate::pages::frame::{Frame, TurnCount};
 use crate::pages::not_found::NotFound;
 
 /// The application. Pages are fully rendered (`Async`) before they are sent, so that they are readable without scripts.
@@ -19,7 +19,7 @@ use crate::pages::not_found::NotFound;
 pub fn App() -> impl IntoView {
     provide_meta_context();
     provide_context(Toasts::default());
-    let waiting = InboxCount::default();
+    let waiting = TurnCount::default();
     provide_context(waiting.clone());
     view! {
         <Title formatter={move |page: String| waiting.title(&page)}/>
@@ -32,7 +32,8 @@ pub fn App() -> impl IntoView {
                 <Route path=erased(path!("/forgotten")) view=lazy::FORGOTTEN ssr=Async/>
                 <Route path=erased(path!("/reset/:token")) view=lazy::RESET ssr=Async/>
                 <ParentRoute path=erased(path!("")) view=Frame ssr=Async>
-                    <Route path=erased(path!("/")) view=lazy::INBOX ssr=Async/>
+                    <Route path=erased(path!("/")) view=lazy::HOME ssr=Async/>
+                    <Route path=erased(path!("/decisions")) view=lazy::DECISION_LOG ssr=Async/>
                     <Route path=erased(path!("/settings")) view=lazy::SETTINGS ssr=Async/>
                     <Route path=erased(path!("/operator/:section?")) view=lazy::OPERATOR ssr=Async/>
                     <Route path=erased(path!("/help/:page")) view=lazy::HELP ssr=Async/>
@@ -45,6 +46,7 @@ pub fn App() -> impl IntoView {
                     <Route path=erased(path!("/teams/:team/settings/practices")) view=lazy::PRACTICES ssr=Async/>
                     <Route path=erased(path!("/teams/:team/settings/devices")) view=lazy::DEVICES ssr=Async/>
                     <Route path=erased(path!("/teams/:team/settings/access")) view=lazy::ACCESS ssr=Async/>
+                    <Route path=erased(path!("/teams/:team/settings/time-zone")) view=lazy::TIME_ZONE ssr=Async/>
                     <Route path=erased(path!("/teams/:team/map")) view=lazy::MAP ssr=Async/>
                     <Route path=erased(path!("/teams/:team/designs/new")) view=lazy::NEW_DESIGN ssr=Async/>
                     <Route path=erased(path!("/teams/:team/designs/:number")) view=lazy::DESIGN ssr=Async/>

@@ -30,9 +30,9 @@ test('prose is spell-checked and code is not', async ({ firefox, team }) => {
   await expect.poll(() => Promise.all(['Prose', 'inlne', 'fencd'].map(checked))).toEqual([true, false, false])
 })
 
-test('the inbox’s tab bar is not a tab stop, even when it scrolls', async ({ firefox, team }) => {
+test('a tab bar is not a tab stop, even when it scrolls', async ({ firefox, team }) => {
   await signInWithDesigns(firefox, team)
-  await open(firefox, `${team.url}/`)
+  await open(firefox, `${team.url}/teams/${team.slug}/settings`)
   await firefox.executeScript(() => {
     const tabs = document.querySelector<HTMLElement>('nav.tabs')!
     tabs.style.maxWidth = '100px'

@@ -24,10 +24,8 @@ const VISITOR: Screenshot[] = [
 ]
 
 const MEMBER: Screenshot[] = [
-  ['inbox', '/'],
-  ['inbox-waiting', '/?list=waiting'],
-  ['inbox-done', '/?list=done'],
-  ['inbox-watching', '/?list=watching'],
+  ['home', '/'],
+  ['home-all-teams', '/?teams=all'],
   ['team', '/teams/sample'],
   ['map', '/teams/sample/map'],
   ['team-empty', '/teams/platform'],

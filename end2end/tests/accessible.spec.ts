@@ -60,9 +60,7 @@ const SIGNED_OUT: PageCase[] = [
 
 const TEAM: PageCase[] = [
   ['/'],
-  ['/?list=waiting'],
-  ['/?list=watching'],
-  ['/?list=done'],
+  ['/?teams=all'],
   ['/teams/sample?q=ledger&proposal=in_review'],
   ['/teams/sample?q=nothing+like+it'],
   ['/teams/sample?archived=1'],
@@ -84,6 +82,7 @@ const TEAM: PageCase[] = [
   ['/teams/sample/people/groups'],
   ['/teams/sample/people/rules'],
   ['/teams/sample/settings/access'],
+  ['/decisions'],
   ['/teams/sample/settings/practices'],
   ['/settings', async (page) => {
     await page.getByLabel('What is it for?').fill('Trying it')
@@ -102,7 +101,8 @@ const DESIGNS: PageCase[] = [
   [`${D}/1`, opens('Propose a change', 'Propose a change')],
   [`${D}/1`, async (page) => { await page.getByRole('button', { name: 'More about this design' }).click() }],
   [`${D}/3`, chooses('More about this design', 'Delete…')],
-  [`${D}/3`, async (page) => { await page.getByRole('button', { name: 'Rename' }).click() }],
+  [`${D}/3`, chooses('More about this design', 'Rename…')],
+  [`${D}/1?details=open`],
   [`${D}/5`],
   [`${D}/6`],
   [`${D}/5/history`],
@@ -228,7 +228,7 @@ test('phone-only menus and panels are accessible', async ({ sample }) => {
   await auditPages(sample.page, PHONE, [390])
 })
 
-test('the first run, an invitation and an empty inbox are accessible', async ({ sample, servers }) => {
+test('the first run, an invitation and an empty Home are accessible', async ({ sample, servers }) => {
   const server = await servers.start()
   const context = await servers.newContext({ baseURL: server.url })
   const page = await context.newPage()

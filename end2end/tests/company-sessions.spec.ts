@@ -60,9 +60,9 @@ test.describe('with copies on the device', () => {
 
 test('people sign in at once after the provider has changed its key', async ({ team, provider }) => {
   hire(provider, team, 'Ann')
-  await expect((await arrive(team, 'Ann')).page.getByRole('heading', { name: 'Inbox' })).toBeVisible()
+  await expect((await arrive(team, 'Ann')).page.getByRole('heading', { name: 'Home' })).toBeVisible()
   provider.rotateKey()
-  await expect((await arrive(team, 'Ann')).page.getByRole('heading', { name: 'Inbox' })).toBeVisible()
+  await expect((await arrive(team, 'Ann')).page.getByRole('heading', { name: 'Home' })).toBeVisible()
 })
 
 test('while the provider is away a session is extended once, and the operator is told', async ({ team, quorum, provider }) => {

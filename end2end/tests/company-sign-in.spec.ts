@@ -1,5 +1,6 @@
 // The first sign-in through a company's provider, and whose account it opens.
 import type { Page } from '@playwright/test'
+import { openAccountMenu } from '../fixtures/account-menu.ts'
 import { arrive, call, hire, REFUSED, signInWithAcme, test, tokenStatus } from '../fixtures/company.ts'
 import { hydrated } from '../fixtures/proposal.ts'
 import { audit, expect, PASSWORD } from '../fixtures/quorum.ts'
@@ -101,10 +102,11 @@ test('after signing out, the provider asks again who it is', async ({ team, prov
   hire(provider, team, 'Ann')
   const { page } = await arrive(team, 'Ann')
   await hydrated(page)
+  await openAccountMenu(page)
   await page.getByRole('button', { name: 'Sign out', exact: true }).click()
   await page.waitForURL('/sign-in')
   await signInWithAcme(page, 'Ann')
-  await expect(page.getByRole('heading', { name: 'Inbox' })).toBeVisible()
+  await expect(page.getByRole('heading', { name: 'Home' })).toBeVisible()
   expect(provider.formsShown).toBe(2)
 })
 

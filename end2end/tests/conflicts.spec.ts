@@ -1,4 +1,5 @@
 // Two proposals that collide: the later one keeps its words, a person resolves the conflicts, and both are merged.
+import { confirmMerge } from '../fixtures/merge.ts'
 import type { Locator, Page } from '@playwright/test'
 import { audit, expect, test, type Person, type TestTeam } from '../fixtures/quorum.ts'
 import type { Proposal } from '../fixtures/program.ts'
@@ -70,8 +71,8 @@ test('conflicts appear beside their passages, and the proposal merges once they 
   await hydrated(bo.page)
   await submitReview(bo.page, 'Approve', 'Settled.')
   await act(page, 'Merge')
-  await page.getByRole('dialog', { name: 'Merge' }).getByRole('button', { name: /^Merge/ }).click()
-  await page.waitForURL(/\/decisions\/3$/)
+  await confirmMerge(page)
+  await expect(page.getByRole('link', { name: 'Full record' })).toHaveAttribute('href', /\/decisions\/3$/)
 })
 
 /** Ann types 60 over 30 offline and leaves, and Bo's 10 is merged into her proposal. Returns her page, online again, and its address. */

@@ -83,7 +83,7 @@ test('a row keeps the focus when other rows are added', async ({ team }) => {
   await api.createDesign('Ledger', '# Ledger\n')
   await page.goto(`/teams/${team.slug}`)
   await hydrated(page)
-  const link = await page.getByRole('link', { name: 'Ledger' }).elementHandle()
+  const link = await page.getByRole('main').getByRole('link', { name: 'Ledger' }).elementHandle()
   await link!.focus()
   await api.createDesign('Second', 'Words.\n')
   await expect(rows(page)).toHaveCount(2)

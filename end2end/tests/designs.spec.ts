@@ -83,7 +83,7 @@ test('a proposed design opens at its proposal, an accepted one at its accepted t
     await expect(breadcrumb).toHaveText(`Team ${team.slug}`)
     await expect(breadcrumb).toHaveAttribute('href', `/teams/${team.slug}`)
     if (title === 'Proposed') await page.getByRole('button', { name: 'Menu', exact: true }).click()
-    await expect(page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name: 'Designs' })).toHaveAttribute('aria-current', 'true')
+    await expect(page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name: `Team ${team.slug}` })).toHaveAttribute('aria-current', 'true')
   }
 })
 
@@ -96,11 +96,12 @@ test('a design is renamed in place, and its history keeps both names', async ({ 
   await hydrated(page)
   await rename(page, ' '.repeat(5))
   await expect(page.getByRole('alert')).toContainText('Enter a title.')
-  await page.getByRole('button', { name: 'Cancel' }).click()
+  await page.keyboard.press('Escape')
   await expect(page.getByRole('heading', { level: 1, name: 'Befor', exact: true })).toBeVisible()
   await rename(page, 'Before')
   await expect(page.getByRole('heading', { level: 1, name: 'Before', exact: true })).toBeVisible()
   await expect(page).toHaveTitle(/D-1 Before/)
+  await page.locator('.text-choice').click()
   await page.getByRole('link', { name: 'History' }).click()
   await expect(page.getByRole('main').getByRole('listitem')).toHaveText([/Ann renamed it from “Befor” to “Before”/, /Ann imported it as “Befor”/])
 })
@@ -151,7 +152,7 @@ test('deleting requires the title and works only without a decision', async ({ t
   await page.goto(`/teams/${team.slug}/designs/2`)
   await hydrated(page)
   await page.getByRole('button', { name: 'More about this design' }).click()
-  await expect(page.getByRole('group', { name: 'More about this design' }).getByRole('button')).toHaveText(['Change state…', 'Set review date…', 'Archive'])
+  await expect(page.getByRole('group', { name: 'More about this design' }).getByRole('button')).toHaveText(['Rename…', 'Change state…', 'Set re-check date…', 'Archive'])
 })
 
 test('a change to an accepted design is proposed, closed with a reason and reopened', async ({ team }) => {
@@ -185,8 +186,8 @@ test('a change to an accepted design is proposed, closed with a reason and reope
   await expect(editor(page)).toHaveAttribute('contenteditable', 'true')
   await typeAtEnd(page, 'After all.\n')
   await saved(page)
-  await page.goto(`/teams/${team.slug}/designs/1`)
-  await expect(page.getByRole('region', { name: 'Proposals' }).getByRole('listitem')).toHaveText([/Draft.*P-2.*Three replicas.*One is not enough/, /Merged.*P-1/])
+  await page.goto(`/teams/${team.slug}/designs/1?details=open`)
+  await expect(page.getByRole('region', { name: 'Proposals' }).getByRole('listitem')).toHaveText([/Draft.*P-2.*Three replicas.*One is not enough/, /Accepted.*P-1/])
 })
 
 test('a decision records the text, votes and dissent, and the history links to it', async ({ team }) => {
@@ -200,6 +201,7 @@ test('a decision records the text, votes and dissent, and the history links to i
   const { page } = ann
   await page.goto(`/teams/${team.slug}/designs/1`)
   await expect(page.getByRole('article', { name: 'Accepted text' })).toContainText('Every payment is written twice.')
+  await page.locator('.text-choice').click()
   await page.getByRole('link', { name: 'History' }).click()
   const lines = page.getByRole('main').getByRole('listitem')
   await expect(lines).toHaveText([
@@ -214,7 +216,7 @@ test('a decision records the text, votes and dissent, and the history links to i
   await expect(votes.filter({ hasText: 'Dan' })).toContainText('I would have used one entry.')
   await expect(votes.filter({ hasText: 'Dan' })).not.toContainText(/counted/)
   await expect(page.getByRole('region', { name: 'Accepted text' })).toContainText('Every payment is written twice.')
-  await expect(page.getByText('No thread was open at the merge.')).toBeVisible()
+  await expect(page.getByRole('region', { name: 'Accepted risks' })).toContainText('None.')
   await expect(page.getByText('Nobody objected in the end.')).toBeVisible()
 })
 
@@ -250,16 +252,16 @@ test('a design past its review-by date is listed as overdue', async ({ team }) =
   const { page } = ann
   await page.goto(`/teams/${team.slug}/designs/1`)
   await hydrated(page)
-  await chooseFromMenu(page, 'Set review date…')
-  const dialog = page.getByRole('dialog', { name: 'Set review date' })
+  await chooseFromMenu(page, 'Set re-check date…')
+  const dialog = page.getByRole('dialog', { name: 'Set re-check date' })
   await dialog.getByLabel('Review again by').fill('2020-01-31')
   await dialog.getByRole('button', { name: 'Save' }).click()
-  await expect(page.getByText('Review by 31 January 2020')).toBeVisible()
+  await expect(page.getByText('Re-check by 31 January 2020')).toBeVisible()
   await page.goto(`/teams/${team.slug}`)
   await hydrated(page)
-  await page.getByRole('group', { name: 'Filters' }).getByRole('link', { name: 'Review overdue' }).click()
+  await page.getByRole('group', { name: 'Filters' }).getByRole('link', { name: 'Re-check overdue' }).click()
   await expect(page).toHaveURL(/\?overdue=1$/)
-  await expect(rows(page)).toHaveText([/Old.*Review overdue/])
+  await expect(rows(page)).toHaveText([/Old.*Re-check overdue/])
 })
 
 /** Chooses an item in the design's menu. */
@@ -269,9 +271,9 @@ async function chooseFromMenu (page: Page, words: string): Promise<void> {
 }
 
 async function rename (page: Page, title: string): Promise<void> {
-  await page.getByRole('button', { name: 'Rename' }).click()
+  await chooseFromMenu(page, 'Rename…')
   await page.getByRole('textbox', { name: 'Title' }).fill(title)
-  await page.getByRole('button', { name: 'Rename' }).click()
+  await page.getByRole('button', { name: 'Rename', exact: true }).click()
 }
 
 /** Creates a design and merges its first proposal. */

@@ -1,5 +1,6 @@
 // The application opens offline, where a user can read and edit their own copies and no one else's.
 import type { Page } from '@playwright/test'
+import { openAccountMenu } from '../fixtures/account-menu.ts'
 import { audit, expect, signIn, test } from '../fixtures/quorum.ts'
 import { copyRows, waitForServerPage, waitForCopy, storedCopies, waitForServiceWorker, openAndCache, writeUrl } from '../fixtures/device.ts'
 import { bar, editor, exportedText, hydrated, saved, status, typeAtEnd } from '../fixtures/proposal.ts'
@@ -103,6 +104,7 @@ test('signing out removes all copies, and no one else sees them', async ({ team 
   const design = await team.restClient(email).createDesign('Ledger', TEXT)
   await openAndCache(page, team, design)
   await bar(page).getByRole('button', { name: 'Menu' }).click()
+  await openAccountMenu(page)
   await page.getByRole('button', { name: 'Sign out', exact: true }).click()
   await page.waitForURL(/\/sign-in$/)
   await context.setOffline(true)
@@ -223,6 +225,7 @@ test('turning off offline copies removes them and stores no more, without losing
   await audit(page)
   // After navigating within the application, the edits stay in memory until the server has them.
   await bar(page).getByRole('button', { name: 'Menu' }).click()
+  await openAccountMenu(page)
   await page.getByRole('link', { name: 'Settings', exact: true }).click()
   await expect(editor(page)).toHaveCount(0)
   const address = new URL(writeUrl(team, design), team.url).href

@@ -1,5 +1,6 @@
 // Text typed into a field is stored on the device or the server until it is sent or discarded, or the user signs out.
 import type { Page } from '@playwright/test'
+import { openAccountMenu } from '../fixtures/account-menu.ts'
 import { expect, signIn, test, type Person, type TestTeam } from '../fixtures/quorum.ts'
 import { bar, chooseText, hydrated, openChecks, openVerdict, selectPassage } from '../fixtures/proposal.ts'
 
@@ -50,6 +51,7 @@ test('an unsent thread, reply and summary survive a reload and a change of text'
   expect(await localDraftKeys(page)).toHaveLength(1)
 
   await bar(page).getByRole('button', { name: 'Menu' }).click()
+  await openAccountMenu(page)
   await page.getByRole('button', { name: 'Sign out' }).click()
   const warning = page.getByRole('dialog').filter({ hasText: 'only on this device' })
   await warning.getByRole('button', { name: /sign out/i }).click()

@@ -1,4 +1,5 @@
 // Merge rules: set for a team, changed for a design, overridden for a revision and recorded in the decision.
+import { confirmMerge, openRecord } from '../fixtures/merge.ts'
 import type { Page } from '@playwright/test'
 import { audit, expect, test } from '../fixtures/quorum.ts'
 import { act, hydrated, openChecks, submitReview } from '../fixtures/proposal.ts'
@@ -17,7 +18,7 @@ test('an admin sets the merge rules for the team and for one design', async ({ t
   await merging.getByRole('button', { name: 'Save' }).click()
   await expect(merging).toContainText('2 approvals of each changed section; requests for changes prevent merging, but blocking threads do not')
 
-  await open(page, `/teams/${team.slug}/designs/1`)
+  await open(page, `/teams/${team.slug}/designs/1?details=open`)
   await expect(merging).toContainText('These are the team’s rules.')
   await merging.getByText('Edit merge rules').click()
   await merging.getByRole('spinbutton', { name: 'Approvals' }).fill('3')
@@ -58,8 +59,8 @@ test('an admin overrides an unmet requirement, and the decision records it', asy
   await expect(gate).toContainText('All checks are met')
 
   await act(page, 'Merge')
-  await page.getByRole('dialog', { name: 'Merge' }).getByRole('button', { name: 'Merge', exact: true }).click()
-  await page.waitForURL(/\/decisions\/1$/)
+  await confirmMerge(page)
+  await openRecord(page)
   await page.getByRole('region', { name: 'Gate' }).getByText('All checks are met').click()
   await expect(page.getByRole('region', { name: 'Gate' })).toContainText('The audit is tomorrow.')
 })

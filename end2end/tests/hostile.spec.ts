@@ -65,7 +65,7 @@ test('no script in a text, title, name, comment or diagram runs on any page', as
   await expectNoActiveContent(rita.page)
   await reviewer.review(proposal, revision, 'approve', ATTACKS)
 
-  // The author sees everything in the editor, both comparison views and the inbox.
+  // The author sees everything in the editor, both comparison views and Home.
   await expectShownAsText(eve.page, `${page}/write`, '<script>hacked("script")</script>')
   await eve.page.locator('.cm-line').getByText('a Markdown link').click({ modifiers: ['Control'] })
   await typeAtEnd(eve.page, '\nNothing happened.\n')

@@ -67,7 +67,6 @@ async function signIn (team: TestTeam, name: string, role?: 'commenter'): Promis
 }
 
 async function createDesign ({ page, keyboard }: Typist): Promise<void> {
-  await keyboard.press(page.getByRole('link', { name: 'Designs' }))
   await keyboard.press(page.getByRole('link', { name: 'New design' }))
   const title = page.getByLabel('Title')
   await keyboard.tabTo(title)
@@ -122,7 +121,7 @@ async function send ({ page, keyboard }: Typist, reviewer?: string): Promise<voi
 }
 
 async function comment ({ page, keyboard }: Typist): Promise<void> {
-  await openFromInbox({ page, keyboard }, /asked you to review revision 1/)
+  await openFromHome({ page, keyboard }, /asked you to review revision 1/)
   await keyboard.press(bar(page).getByRole('link', { name: 'Suggest' }))
   await page.waitForURL(/\/write\?typing=suggesting$/)
   await expect(page.locator('.cm-content[contenteditable="true"]')).toContainText('The ledger has one replica.')
@@ -188,7 +187,7 @@ async function replyToThread ({ page, keyboard }: Typist): Promise<void> {
 }
 
 async function resolve ({ page, keyboard }: Typist): Promise<void> {
-  await openFromInbox({ page, keyboard }, /asked you to review revision 2/)
+  await openFromHome({ page, keyboard }, /asked you to review revision 2/)
   const text = page.getByRole('article', { name: 'Text', exact: true })
   await expect(text.locator('.diff')).toContainText('three replicas')
   await expect(page.getByRole('group', { name: 'Changes' })).toBeVisible()
@@ -212,18 +211,20 @@ async function merge ({ page, keyboard }: Typist): Promise<void> {
   await expect(bar(page).locator('.primary')).toHaveText('Merge')
   await keyboard.press(bar(page).getByRole('button', { name: 'Merge', exact: true }))
   const dialog = page.getByRole('dialog', { name: 'Merge' })
-  await expect(dialog).toContainText('All checks are met')
+  await expect(dialog.getByRole('button', { name: 'Merge', exact: true })).toBeEnabled()
+  await keyboard.tabTo(dialog.getByLabel('What was decided, and why?'))
+  await keyboard.type('Three replicas survive the loss of one.')
   await audit(page)
   await keyboard.press(dialog.getByRole('button', { name: 'Merge', exact: true }))
-  await page.waitForURL(/\/decisions\/1$/)
+  await page.waitForURL(/\/designs\/1$/)
   await expect(page.getByRole('main')).toContainText('It is written to three replicas.')
   await audit(page)
 }
 
-/** Goes to the inbox and opens the matching entry. */
-async function openFromInbox ({ page, keyboard }: Typist, what: RegExp): Promise<void> {
+/** Goes to Home and opens the matching entry. */
+async function openFromHome ({ page, keyboard }: Typist, what: RegExp): Promise<void> {
   if (await bar(page).isVisible()) await keyboard.press(bar(page).getByRole('button', { name: 'Menu' }))
-  await keyboard.press(page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name: /^Inbox/ }))
+  await keyboard.press(page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name: /^Home/ }))
   await page.waitForURL((at) => at.pathname === '/')
   const line = page.getByRole('link', { name: what })
   await expect(line).toBeVisible()

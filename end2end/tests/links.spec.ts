@@ -122,7 +122,7 @@ test('a design link shows its card on hover, on focus and in comments, and Escap
   await expect(page.getByRole('link', { name: 'D-9' })).toHaveCount(0)
   await link.hover()
   await expect(card).toContainText('Ledger')
-  await expect(card).toContainText('Proposed')
+  await expect(card).toContainText('Draft')
   await audit(page)
   await card.hover()
   await expect(card).toBeVisible()
@@ -199,15 +199,16 @@ test('a design lists the designs that mention it', async ({ team }) => {
   await api.createDesign('Cache', 'Beside D-1 and D-1.\n')
   await api.createDesign('Queue', '`D-1`\n')
   const { page } = ann
-  await page.goto(`/teams/${team.slug}/designs/1`)
+  await page.goto(`/teams/${team.slug}/designs/1?details=open`)
   await hydrated(page)
+  await expect(page.getByText('Linked from 1 design')).toBeVisible()
   const list = page.getByRole('region', { name: 'Linked from' })
   await expect(list.getByRole('listitem')).toHaveText([/Proposed.*D-2.*Cache.*in an open proposal/])
   await audit(page)
   await list.getByRole('link', { name: 'Cache' }).click()
   await page.waitForURL('**/designs/2')
   await expect(page.getByRole('heading', { name: 'Cache' })).toBeVisible()
-  await expect(page.getByRole('region', { name: 'Linked from' })).toHaveCount(0)
+  await expect(page.getByText('Linked from')).toHaveCount(0)
 })
 
 /** The options of the completion menu. */

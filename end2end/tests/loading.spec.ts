@@ -62,12 +62,12 @@ test('a revision sent while the history loads is shown', async ({ team }) => {
   await expect(page.getByRole('region', { name: 'Timeline' })).toContainText('Ann sent revision 1')
 })
 
-test('a review requested while the inbox loads is shown', async ({ team }) => {
+test('a review requested while Home loads is shown', async ({ team }) => {
   const { page, email } = await team.signInAs('Rita')
   const ann = team.restClient(team.addMember('Ann'))
   const { proposal } = await ann.createDesign('Ledger', '# Ledger\n')
   const told = await openAndListen(page, `/teams/${team.slug}`)
-  await beforeResponse(page, '**/rpc/inboxes/get', async () => await Promise.all([told('inbox'), ann.send(proposal, email)]))
-  await page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name: /^Inbox/ }).click()
+  await beforeResponse(page, '**/rpc/home/get', async () => await Promise.all([told('inbox'), ann.send(proposal, email)]))
+  await page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name: /^Home/ }).click()
   await expect(page.getByRole('link', { name: /asked you to review revision 1/ })).toBeVisible()
 })

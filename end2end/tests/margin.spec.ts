@@ -179,7 +179,7 @@ for (const width of [1440, 900, 390]) {
   })
 }
 
-test('an inbox entry links to its thread', async ({ team }) => {
+test('a row on Home links to its thread', async ({ team }) => {
   const [ann, ben] = [await openInRead(team, TEXT), await team.signInAs('Ben', 'commenter')]
   await ben.page.goto(ann.page.url())
   await hydrated(ben.page)

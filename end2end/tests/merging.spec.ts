@@ -1,4 +1,5 @@
 // Merging during further edits: later edits move to a new proposal, and other proposals show what arrived.
+import { confirmMerge } from '../fixtures/merge.ts'
 import { audit, expect, test } from '../fixtures/quorum.ts'
 import { act, editor, hydrated, replaceWords, saved, typeAtEnd } from '../fixtures/proposal.ts'
 
@@ -23,10 +24,9 @@ test('a merge leaves out later edits and arrives in another proposal that change
   await typeAtEnd(ann.page, '\nAnd read once.\n')
   await saved(ann.page)
   await act(ann.page, 'Merge')
-  await ann.page.getByRole('dialog', { name: 'Merge' }).getByRole('button', { name: 'Merge revision 1 without it' }).click()
-  await ann.page.waitForURL(/\/decisions\/2$/)
+  await confirmMerge(ann.page, 'Merge revision 1 without it')
   await expect(ann.page.getByText('Later changes moved to P-4.')).toBeVisible()
-  await expect(ann.page.getByRole('main')).not.toContainText('And read once.')
+  await expect(ann.page.getByRole('article', { name: 'Accepted text' })).not.toContainText('And read once.')
   await ann.page.goto(page(4, 'write'))
   await expect(editor(ann.page)).toContainText('Every payment is written four times.')
   await expect(editor(ann.page)).toContainText('And read once.')

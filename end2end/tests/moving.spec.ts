@@ -5,7 +5,7 @@ import { bar, editor, hydrated } from '../fixtures/proposal.ts'
 
 test('a new page is announced and focused, also when going back', async ({ team }) => {
   const { page } = await openAsAnn(team, '')
-  await page.getByRole('link', { name: 'Ledger' }).press('Enter')
+  await page.getByRole('main').getByRole('link', { name: 'Ledger' }).press('Enter')
   await expect(announcements(page)).toHaveText([/^Ledger · D-1 P-1 /])
   await expect(page.locator('#content')).toBeFocused()
   await page.keyboard.press('Tab')
@@ -17,7 +17,7 @@ test('a new page is announced and focused, also when going back', async ({ team 
 
 test('the focus stays in the navigation, or goes where the page puts it', async ({ team }) => {
   const { page } = await openAsAnn(team, '/people')
-  const designs = page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name: 'Designs' })
+  const designs = page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name: `Team ${team.slug}` })
   await designs.press('Enter')
   await expect(announcements(page)).toHaveText([/^Designs/])
   await expect(designs).toBeFocused()
@@ -56,7 +56,7 @@ test('a proposal’s mode keeps the focus when it is chosen', async ({ team }) =
 test('a loading indicator shows while a page’s code loads', async ({ team }) => {
   const { page } = await openAsAnn(team, '')
   const release = await delayRequests(page, '**/pkg/*.proposal.bin')
-  await page.getByRole('link', { name: 'Ledger' }).click()
+  await page.getByRole('main').getByRole('link', { name: 'Ledger' }).click()
   await expect(page.locator('#content')).toHaveAttribute('aria-busy', 'true')
   release()
   await expect(page.getByRole('heading', { name: 'Ledger', level: 1 })).toBeVisible()
@@ -68,9 +68,9 @@ test('a loading indicator shows during a refetch, and the old content stays', as
   const release = await delayRequests(page, '**/rpc/designs/list')
   await page.getByRole('link', { name: 'Accepted' }).click()
   await expect(page.locator('#content')).toHaveAttribute('aria-busy', 'true')
-  await expect(page.getByRole('link', { name: 'Ledger' })).toBeVisible()
+  await expect(page.getByRole('main').getByRole('link', { name: 'Ledger' })).toBeVisible()
   release()
-  await expect(page.getByRole('link', { name: 'Ledger' })).toHaveCount(0)
+  await expect(page.getByRole('main').getByRole('link', { name: 'Ledger' })).toHaveCount(0)
   await expect(page.locator('#content')).toHaveAttribute('aria-busy', 'false')
 })
 

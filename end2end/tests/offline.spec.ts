@@ -1,5 +1,6 @@
 // Offline edits survive the page, and rejected edits leave the device only when the user chooses.
 import type { Locator, Page } from '@playwright/test'
+import { openAccountMenu } from '../fixtures/account-menu.ts'
 import { audit, expect, test, type Person, type TestTeam } from '../fixtures/quorum.ts'
 import type { Design } from '../fixtures/program.ts'
 import { bar, chooseMode, createDesign, editor, exportedText, hydrated, replaceWords, saved, status, typeAtEnd } from '../fixtures/proposal.ts'
@@ -271,6 +272,7 @@ test('signing out warns about unsent changes first', async ({ team }) => {
   const dialog = page.getByRole('dialog', { name: 'Sign out and lose changes?' })
   const signOut = async (): Promise<void> => {
     if (await page.locator('#navigation').isHidden()) await bar(page).getByRole('button', { name: 'Menu' }).click()
+    await openAccountMenu(page)
     await page.getByRole('button', { name: 'Sign out', exact: true }).click()
   }
   await signOut()

@@ -57,7 +57,7 @@ for (const [answer, getsTeam] of [['Release the address', false], ['Same person'
     await expect(dispute).toHaveCount(0)
 
     const nia = await arrive(team, 'Nia')
-    await expect(nia.page.getByRole('heading', { name: 'Inbox' })).toBeVisible()
+    await expect(nia.page.getByRole('heading', { name: 'Home' })).toBeVisible()
     expect((await nia.context.request.get(`/teams/${team.slug}`)).ok()).toBe(getsTeam)
   })
 }

@@ -13,7 +13,7 @@ test('a group that owns a section is asked automatically, and one member approve
   await createGroup(page, team.slug, '@security', [rita, sam])
   await audit(page)
 
-  await open(page, `/teams/${team.slug}/designs/1`)
+  await open(page, `/teams/${team.slug}/designs/1?details=open`)
   const owners = page.getByRole('region', { name: 'Section owners' })
   await owners.getByText('Add owner').click()
   await owners.getByLabel('Heading').fill('Storage')

@@ -35,7 +35,8 @@ test('a design is found by number, title or text and opened', async ({ team }) =
   await retype(page, 'everything once')
   await expect(selected(palette)).toContainText('Everything, once.')
   await page.keyboard.press('Enter')
-  await page.waitForURL(`**/teams/${team.slug}/designs/1#found=Everything+once`)
+  await page.waitForURL(`**/teams/${team.slug}/designs/1/proposals/1/read#found=Everything+once&near=Everything+once`)
+  await expect(page.locator('.prose p', { hasText: 'Everything, once.' })).toBeInViewport()
   await expect(palette).toBeHidden()
 
   // The most recent choice comes first, also after a reload.
@@ -240,7 +241,7 @@ test('shortcuts move between pages and through lists, are listed and can be turn
   await page.waitForURL(`**/teams/${team.slug}`)
   await expect(page.getByRole('link', { name: 'Second' })).toBeVisible()
   await press(page, 'j', 'j')
-  await expect(page.getByRole('link', { name: 'Ledger' })).toBeFocused()
+  await expect(page.getByRole('main').getByRole('link', { name: 'Ledger' })).toBeFocused()
   await press(page, 'k')
   await expect(page.getByRole('link', { name: 'Second' })).toBeFocused()
   await press(page, 'j', 'Enter')
@@ -251,7 +252,7 @@ test('shortcuts move between pages and through lists, are listed and can be turn
   await press(page, '?')
   const list = page.getByRole('dialog', { name: 'Keyboard shortcuts' })
   await expect(list.getByRole('heading')).toHaveText(['Keyboard shortcuts', 'Everywhere', 'In lists', 'In a proposal', 'While writing', 'In a table', 'In an architecture'])
-  await expect(list.getByText('Go to the inbox').locator('..')).toHaveText(/G then I/)
+  await expect(list.getByText('Go to Home').locator('..')).toHaveText(/G then I/)
   const single = list.getByRole('checkbox', { name: /^Single-key shortcuts/ })
   await page.keyboard.press('Tab')
   await expect(single).toBeFocused()

@@ -52,7 +52,7 @@ test('print identifies the text and hides the side panels', async ({ team }) => 
   await rita.review(proposal, 1, 'approve')
   await api.merge(proposal, 1)
   const design = `/teams/${team.slug}/designs/1`
-  for (const [path, which] of [[design, /^merged by Ann/], [`${design}/decisions/1`, /^P-1, revision 1$/], [`${design}/proposals/1/read?text=1`, /^Text: Revision 1$/], [`${design}/proposals/1/history?at=1`, /^Revision 1$/]] as const) {
+  for (const [path, which] of [[design, /^Decided /], [`${design}/decisions/1`, /^P-1, revision 1$/], [`${design}/proposals/1/read?text=1`, /^Text: Revision 1$/], [`${design}/proposals/1/history?at=1`, /^Revision 1$/]] as const) {
     await page.emulateMedia({ media: 'screen' })
     await page.goto(path)
     await hydrated(page)

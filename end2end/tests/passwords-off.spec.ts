@@ -47,7 +47,7 @@ test('every use of a password is refused, the operator enters, and the command s
   expect(mail.mails.filter(({ to, text }) => to === ann.email && text.includes('/reset/'))).toEqual([])
 
   await signIn(page, OPERATOR)
-  await expect(page.getByRole('heading', { name: 'Inbox' })).toBeVisible()
+  await expect(page.getByRole('heading', { name: 'Home' })).toBeVisible()
   hire(provider, team, 'Nia')
   const nia = await team.visit()
   await nia.page.goto(invitation)
@@ -58,7 +58,7 @@ test('every use of a password is refused, the operator enters, and the command s
   const again = await team.visit()
   await again.page.goto('/sign-in')
   await signIn(again.page, ann.email)
-  await expect(again.page.getByRole('heading', { name: 'Inbox' })).toBeVisible()
+  await expect(again.page.getByRole('heading', { name: 'Home' })).toBeVisible()
 })
 
 test('a token sleeps seven days after its owner’s last company sign-in, and wakes with the next', async ({ team, quorum, provider }) => {

@@ -16,7 +16,7 @@ flow "Pay" web
 test('a new service answers its questions, and its architecture contradicts one', async ({ team }) => {
   const { page, email } = await team.signInAs('Ed')
   await team.restClient(email).createDesign('Ledger', LEDGER)
-  await page.goto(`/teams/${team.slug}/designs/1`)
+  await page.goto(`/teams/${team.slug}/designs/1?details=open`)
   await hydrated(page)
   const practices = page.getByRole('region', { name: 'Practices' })
   await practices.getByText('Change kind').click()

@@ -1,5 +1,6 @@
 // A rendered text: formulas, footnote previews, glossary terms and enlarged diagrams.
 import type { Page } from '@playwright/test'
+import { openAccountMenu } from '../fixtures/account-menu.ts'
 import { audit, expect, delayRequests, test } from '../fixtures/quorum.ts'
 import { hydrated } from '../fixtures/proposal.ts'
 import { CODE_AND_DIAGRAM, openInRead } from '../fixtures/reading.ts'
@@ -179,7 +180,7 @@ test('a text shows its reading time', async ({ team }) => {
   await page.goto(`/teams/${team.slug}/designs/1/proposals/1/read`)
   await expect(page.getByText('2 min to read', { exact: true })).toBeVisible()
   await page.goto(`/teams/${team.slug}/designs/1`)
-  await expect(page.getByText('2 min to read · 440 words')).toBeVisible()
+  await expect(page.getByText('2 min to read', { exact: true })).toBeVisible()
 })
 
 test('the page reached by a link in the text is interactive', async ({ team }) => {
@@ -188,6 +189,7 @@ test('the page reached by a link in the text is interactive', async ({ team }) =
   await select(page, 'p')
   await expect(page.getByRole('button', { name: 'Comment', exact: true })).toBeVisible()
   await page.getByRole('button', { name: 'Menu', exact: true }).click()
+  await openAccountMenu(page)
   await page.getByRole('link', { name: 'Settings', exact: true }).click()
   await expect(page.getByRole('heading', { name: 'Settings' })).toBeVisible()
   await page.getByLabel('Name', { exact: true }).fill('Ann Other')

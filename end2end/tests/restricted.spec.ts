@@ -152,17 +152,17 @@ async function writeDesigns (team: TestTeam, ann: Person, bo: Person): Promise<R
   const [d, v1] = [`${t}/designs/2`, `/api/v1${t}/designs`]
   return {
     shows: [
-      '/', t, `${t}?q=takeover`, `${t}/map`, `${t}/designs/1`, d, `${d}/history`, `${d}/decisions/1`, `${d}/proposals/1/read`,
+      '/', '/?teams=all', t, `${t}?q=takeover`, `${t}/map`, `${t}/designs/1`, d, `${d}/history`, `${d}/decisions/1`, `${d}/proposals/1/read`,
       ...['', '/write', '/read', '/review', '/architecture', '/history'].map((view) => `${d}/proposals/2${view}`),
     ],
-    silent: ['/?list=waiting', '/?list=watching', '/?list=done', `${t}?archived=1`, `${t}/people`, `${t}/designs/1/history`, `${t}/designs/1/proposals/1/read`, '/settings'],
+    silent: [`${t}?archived=1`, `${t}/people`, `${t}/designs/1/history`, `${t}/designs/1/proposals/1/read`, '/settings'],
     rest: [`${d}/export`, `${d}/proposals/2/export`, v1, `${v1}/2/text`, `${v1}/2/proposals`, `/api/v1/proposals/${open.id}/text`],
   }
 }
 
 /** Restricts D-2 on its page. */
 async function restrict (page: Page, team: TestTeam): Promise<void> {
-  await page.goto(`/teams/${team.slug}/designs/2`)
+  await page.goto(`/teams/${team.slug}/designs/2?details=open`)
   await hydrated(page)
   await page.getByText('Restrict this design').click()
   await page.getByRole('button', { name: 'Restrict', exact: true }).click()

@@ -1,5 +1,6 @@
 // Signing in and out: passwords, sessions and single-use links.
 import type { Locator, Page } from '@playwright/test'
+import { openAccountMenu } from '../fixtures/account-menu.ts'
 import { expect, PASSWORD, signIn, test, type Visitor } from '../fixtures/quorum.ts'
 import { createDesign, hydrated, saved, typeAtEnd } from '../fixtures/proposal.ts'
 
@@ -20,7 +21,7 @@ test('a wrong password and an unknown address get the same error', async ({ team
     await expect(page.getByLabel('E-mail')).toHaveValue(address)
   }
   await signIn(page, email)
-  await expect(page.getByRole('heading', { name: 'Inbox' })).toBeVisible()
+  await expect(page.getByRole('heading', { name: 'Home' })).toBeVisible()
 })
 
 test('signing in returns to the original page and never to another site', async ({ team }) => {
@@ -48,7 +49,7 @@ test('signing in returns to the original page and never to another site', async 
   }
 })
 
-test('signing out completes when an inbox entry arrives at the same time', async ({ team }) => {
+test('signing out completes when a request for review arrives at the same time', async ({ team }) => {
   team.allowErrors(REJECTED)
   const { page, email } = await team.signInAs('Ann')
   const api = team.restClient(team.addMember('Ben'))
@@ -64,9 +65,10 @@ test('signing out completes when an inbox entry arrives at the same time', async
       return await unsent(account)
     }
   })
+  await openAccountMenu(page)
   await page.getByRole('button', { name: 'Sign out' }).click()
   await api.send(design.proposal, email)
-  await expect(page.getByRole('link', { name: /Inbox 1 waiting/ })).toBeVisible()
+  await expect(page.getByRole('link', { name: /Home 1 waiting/ })).toBeVisible()
   await page.evaluate(() => dispatchEvent(new Event('go on')))
   await page.waitForURL('**/sign-in')
 })
@@ -86,6 +88,7 @@ test('signing out removes all of the account’s data from the device', async ({
   })
   await page.route('**/sign-in', async (route) => await route.fulfill({ contentType: 'text/html', body: '' }), { times: 1 })
   await page.getByRole('button', { name: 'Menu' }).click()
+  await openAccountMenu(page)
   await page.getByRole('button', { name: 'Sign out' }).click()
   await page.waitForURL(/\/sign-in$/)
   expect(await storedCopies(page)).toEqual([])

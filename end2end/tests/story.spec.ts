@@ -1,4 +1,5 @@
 // The main workflow: two people write a proposal, two others review it, it is merged, the pipeline gate passes, and everything survives a restart.
+import { confirmMerge, mergeDialog, openRecord } from '../fixtures/merge.ts'
 import { audit, expect, test } from '../fixtures/quorum.ts'
 import { createGroup } from '../fixtures/groups.ts'
 import { button, card, comment } from '../fixtures/points.ts'
@@ -30,7 +31,7 @@ test('two people write a proposal, two others review it, it is merged and surviv
   await guard.page.goto('/')
   await expect(guard.page.getByRole('link', { name: /asked you to review revision 1/ })).toBeVisible()
 
-  // 5. The reviewer finds it in the inbox, starts a blocking thread, makes a suggestion and requests changes.
+  // 5. The reviewer finds it on Home, starts a blocking thread, makes a suggestion and requests changes.
   await reviewer.page.goto('/')
   await hydrated(reviewer.page)
   await expect(reviewer.page).toHaveTitle(/\(1\)/)
@@ -73,10 +74,9 @@ test('two people write a proposal, two others review it, it is merged and surviv
 
   // 7. The author merges, and the decision survives a restart.
   await button(bar(author.page), 'Merge').click()
-  const dialog = author.page.getByRole('dialog', { name: 'Merge' })
-  await expect(dialog).toContainText('All checks are met')
-  await dialog.getByRole('button', { name: 'Merge', exact: true }).click()
-  await author.page.waitForURL(/\/decisions\/1$/)
+  await expect(mergeDialog(author.page)).toContainText('Approved by')
+  await confirmMerge(author.page)
+  await openRecord(author.page)
   await expect(author.page.getByRole('main')).toContainText('It is written to three replicas.')
   await expect(author.page.getByRole('main')).toContainText('Three replicas will do.')
   await expect(author.page.getByRole('main')).toContainText('Nothing secret in it.')

@@ -2,9 +2,11 @@
 
 mod codes;
 mod conflicts;
+mod decisions;
 mod fixture;
 mod input;
 mod lists;
 mod problems;
 mod story;
+mod time_zones;
 mod tokens;

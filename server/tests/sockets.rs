@@ -2,6 +2,7 @@
 
 mod events;
 mod other_server;
+mod readers;
 
 use std::time::Duration;
 
@@ -300,7 +301,7 @@ async fn a_held_merged_closed_archived_or_deleted_text_accepts_no_edits(db: PgPo
     service.call(&admin, ArchiveDesign { team: "payments".into(), number: 1, archived: true }).await.unwrap();
     refused(&mut editor, "closed").await;
     service.call(&admin, ArchiveDesign { team: "payments".into(), number: 1, archived: false }).await.unwrap();
-    service.call(&ada, CloseProposal { proposal, reason: "Not now.".into() }).await.unwrap();
+    service.call(&ada, CloseProposal::new(proposal, "Not now.")).await.unwrap();
     refused(&mut editor, "closed").await;
     service.call(&ada, ReopenProposal { proposal }).await.unwrap();
     service
@@ -310,7 +311,7 @@ async fn a_held_merged_closed_archived_or_deleted_text_accepts_no_edits(db: PgPo
         )
         .await
         .unwrap();
-    service.call(&ada, MergeProposal { proposal, revision: 1 }).await.unwrap();
+    service.call(&ada, MergeProposal::new(proposal, 1)).await.unwrap();
     refused(&mut editor, "closed").await;
 
     let import = DesignImport { title: "A mistake".into(), markdown: TEXT.into() };

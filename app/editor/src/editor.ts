@@ -116,8 +116,8 @@ class Editor implements EditorHandle {
     this.#place.scrollToThread(id, y);
   }
 
-  position(): string {
-    const position = this.#place.position();
+  position(evenAtTop?: boolean): string {
+    const position = this.#place.position(evenAtTop);
     return position ? JSON.stringify(position) : "";
   }
 

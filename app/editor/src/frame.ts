@@ -1,7 +1,8 @@
 /** The small entry point of every page. It sets `window.quorum` before wasm starts and loads everything else on demand. */
 import { syncThemeAcrossTabs, setTheme } from "./ui/color-scheme.ts";
-import type { EditorHandle, EditorOptions, ReaderOptions } from "./bridge/contract.ts";
+import type { EditorHandle, EditorOptions, ReaderHandle, ReaderOptions } from "./bridge/contract.ts";
 import { deferredEditor, deferredReader, type OnEvent } from "./bridge/deferred.ts";
+import { deferredMeeting } from "./bridge/deferred-meeting.ts";
 import type { SignedInUser } from "./offline/startup.ts";
 import { lockRelease } from "./offline/release-lock.ts";
 import { clearUser, storeUser } from "./offline/last-user.ts";
@@ -21,6 +22,7 @@ import { forgetChoices } from "./palette/recent-choices.ts";
 import { onSignOutElsewhere, broadcastSignOut } from "./page/session-expiry.ts";
 import { listenForShortcuts } from "./shortcuts/listen.ts";
 import { installLinkTargets } from "./page/link-targets.ts";
+import { sendBrowserZone } from "./page/browser-zone.ts";
 import { localiseTimes } from "./page/local-times.ts";
 import { shieldComposition } from "./page/composition.ts";
 import { holdBackRouter } from "./page/early-links.ts";
@@ -30,6 +32,8 @@ import { countMemoryOnlyChanges } from "./offline/memory-only.ts";
 
 /** The most recently mounted editor. Its text is empty once it is destroyed. */
 let editor: EditorHandle | null = null;
+/** The most recently mounted editor or reader. */
+let shownText: ReaderHandle | null = null;
 /** An editor that the app has not adopted yet. */
 let early: EarlyEditor | null = null;
 /** The last argument of `arrive`. */
@@ -57,6 +61,7 @@ const quorum = {
   mountEditor(element: HTMLElement, options: string, onEvent: OnEvent) {
     editor = early?.adopt(element, options, onEvent) ?? mount(element, options, onEvent);
     early = null;
+    shownText = editor;
     return editor;
   },
   /** Calls back once the early editor has its text or times out, or immediately if there is none. */
@@ -68,11 +73,14 @@ const quorum = {
   /** Enhances the rendered text in an element. Options: `ReaderOptions`; events: `PageEvent`; both JSON. */
   mountReader(element: HTMLElement, options: string, onEvent: OnEvent) {
     const parsed = JSON.parse(options) as ReaderOptions;
-    return deferredReader(async (emit) => {
+    shownText = deferredReader(async (emit) => {
       const { openReader } = (readerCode ??= await import("./reader/index.ts"));
       return () => openReader(element, parsed, emit);
     }, onEvent);
+    return shownText;
   },
+  /** Joins the people on a proposal's page. Commands: `MeetingCommand` as JSON. */
+  attend: (onCommand: OnEvent) => deferredMeeting(onCommand, () => shownText),
   focusInPlace,
   revealCard,
   topOf,
@@ -152,6 +160,7 @@ shieldComposition();
 syncThemeAcrossTabs();
 onSignOutElsewhere(() => userJson && drafts.wipe((JSON.parse(userJson) as SignedInUser).account));
 localiseTimes();
+sendBrowserZone();
 installFocusRecovery();
 installPointerCapture();
 announceNavigation();

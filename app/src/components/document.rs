@@ -5,6 +5,5 @@ mod marks;
 pub mod mount_point;
 pub mod outline;
 pub mod position;
-pub mod reading_time;
 pub mod status_line;
 pub mod text_event;

@@ -72,7 +72,7 @@ pub fn hard_navigate(path: &str) {
     let _ = window().location().set_href(path);
 }
 
-/// Returns where to go after signing in: `?next=` if it is a local path, otherwise the inbox.
+/// Returns where to go after signing in: `?next=` if it is a local path, otherwise Home.
 pub fn next_path() -> Memo<String> {
     let query = use_query_map();
     Memo::new(move |_| query.with(|query| query.get("next")).filter(|path| is_local_path(path)).unwrap_or_else(|| "/".into()))

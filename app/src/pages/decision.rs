@@ -17,7 +17,7 @@ use self::dissent::DissentSection;
 use self::guests::GuestsSection;
 use self::practices::PracticesSection;
 use self::text::{ArchitectureChanges, DecisionText, TextChanges};
-use self::threads::{OpenRisks, ResolvedThreads};
+use self::threads::{open_threads, resolved_threads};
 use self::votes::VotesSection;
 use super::frame::TeamCrumb;
 use super::lifecycle::{related_links, review_date};
@@ -44,6 +44,8 @@ pub fn DecisionRoute() -> impl IntoView {
 #[component]
 fn DecisionRecord(team: String, decision: decision::Decision) -> impl IntoView {
     let (number, proposal) = (decision.design_number, decision.proposal);
+    let open = open_threads(&decision.risks, &decision.outcomes, &decision.assignees, &decision.exchanges);
+    let resolved = resolved_threads(&decision.settled, &decision.exchanges, links::proposal(&team, number, proposal, "read"));
     view! {
         <Title text=format!("Decision: {}", decision.title)/>
         <header class="decision-head">
@@ -57,6 +59,7 @@ fn DecisionRecord(team: String, decision: decision::Decision) -> impl IntoView {
                 // Fails only if printing is disabled.
                 <div class="acts"><button type="button" class="button" on:click=move |_| drop(window().print())>"Print"</button></div>
             </div>
+            {decision.summary.clone().map(|summary| view! { <p class="decision-summary">{summary}</p> })}
             {merge_facts(&team, &decision)}
             {current_status(&team, &decision)}
             {(!decision.why.is_empty()).then(|| view! { <section aria-label="Why"><h2>"Why"</h2><p class="why">{decision.why}</p></section> })}
@@ -64,8 +67,8 @@ fn DecisionRecord(team: String, decision: decision::Decision) -> impl IntoView {
         <DissentSection votes=decision.votes.clone()/>
         <VotesSection votes=decision.votes/>
         {decision.shares.map(|first| view! { <GuestsSection first/> })}
-        <OpenRisks risks=decision.risks/>
-        <ResolvedThreads threads=decision.settled discussion=links::proposal(&team, number, proposal, "read")/>
+        {open}
+        {resolved}
         <GatePanel gate=decision.gate past=true/>
         <PracticesSection asked=decision.practices/>
         <dl class="facts"><div class="wide"><dt>"Content hash (SHA-256)"</dt><dd class="mono hash">{decision.content_hash}</dd></div></dl>

@@ -1,24 +1,28 @@
-//! The design page: its accepted text, decisions, proposals and actions.
+//! The design page: its decision, its accepted text with the debates behind it, and its details.
 
 mod accepted;
 mod actions;
 mod backlinks;
+mod bar;
 mod decisions;
 mod delete_dialog;
+mod details;
 mod fields;
+mod margin;
 mod owners;
 mod proposals;
 mod propose_dialog;
 mod readers;
+mod rename_dialog;
 mod review_date_dialog;
+mod side;
 mod sidebar;
 mod state_dialog;
-mod title;
 
-use api::designs::{GetDesign, ListBacklinks, ListDecisions, ListProposals, ReadAccepted};
+use api::designs::{GetDesign, GetLeadingDecision, ListBacklinks, ListDecisions, ListProposals, ReadAccepted};
 use api::proposals::ReadProposal;
 use leptos::prelude::*;
-use model::decision::DecisionSummary;
+use model::decision::{DecisionSummary, LeadingDecision};
 use model::design;
 use model::design::Backlink;
 use model::error::Result;
@@ -26,19 +30,21 @@ use model::page::Page;
 use model::proposal::{ProposalSummary, RenderedText};
 use model::revision::ComparisonSide;
 
-use self::accepted::AcceptedColumn;
-use self::actions::DesignActions;
+use self::accepted::DesignText;
 use self::backlinks::Backlinks;
+use self::bar::DesignBar;
 use self::decisions::DecisionsPanel;
+use self::details::Details;
 use self::fields::FieldPanels;
+use self::margin::Margin;
 use self::proposals::ProposalsPanel;
-use self::title::DesignTitle;
-use super::frame::TeamCrumb;
-use super::lifecycle::{related_links, review_date};
+use self::propose_dialog::Proposing;
+use self::side::{DesignSide, linked_from};
+use super::lifecycle::related_links;
 use super::links;
 use super::params::{number_param, text_param};
 use crate::backend;
-use crate::components::{Badge, DesignBadge, Notice, ResourceView, Timestamp, Tone, page_resource};
+use crate::components::{DecisionCard, EmptyState, Notice, ResourceView, page_resource};
 
 /// The page's initial data.
 #[derive(Clone, Debug, PartialEq, serde::Serialize, serde::Deserialize)]
@@ -48,6 +54,7 @@ struct DesignData {
     /// The accepted text, or until there is one that of the open proposal.
     #[serde(serialize_with = "beside_its_html")]
     text: Option<RenderedText>,
+    decision: Option<LeadingDecision>,
     proposals: Page<ProposalSummary>,
     decisions: Page<DecisionSummary>,
     backlinks: Page<Backlink>,
@@ -79,7 +86,8 @@ async fn load_design_data(team: String, number: i32) -> Result<DesignData> {
     let decisions =
         if design.decided { backend::call(ListDecisions { team: team.clone(), number, after: None }).await? } else { Page::default() };
     let backlinks = backend::call(ListBacklinks { team: team.clone(), number, after: None }).await?;
-    Ok(DesignData { team, design, text, proposals, decisions, backlinks })
+    let decision = backend::call(GetLeadingDecision { team: team.clone(), number }).await?;
+    Ok(DesignData { team, design, text, decision, proposals, decisions, backlinks })
 }
 
 #[component]
@@ -97,47 +105,52 @@ pub fn DesignRoute() -> impl IntoView {
 
 #[component]
 fn DesignContent(first: DesignData, changed: Callback<()>) -> impl IntoView {
-    let DesignData { team, design, text, proposals, decisions, backlinks } = first;
-    let open = proposals.items.iter().find(|proposal| proposal.state.is_open()).map(|proposal| proposal.number);
-    let accepted = decisions.items.first().filter(|newest| newest.version == design.version).map(|newest| newest.at);
-    let number = design.number;
-    let proposal = open.filter(|_| design.version == 0).map(|open| links::proposal(&team, number, open, ""));
-    let words = design.title.clone();
-    let headings = text.iter().flat_map(|text| &text.headings).map(|heading| heading.text.clone()).collect();
+    let DesignData { team, design, text, decision, proposals, decisions, backlinks } = first;
+    let open: Vec<ProposalSummary> = proposals.items.iter().filter(|proposal| proposal.state.is_open()).cloned().collect();
+    let (number, proposing, reading) = (design.number, Proposing::new(&design, !open.is_empty()), RwSignal::new(None::<String>));
+    let ids = proposals.items.iter().map(|proposal| proposal.id).collect();
+    let margin = (design.version > 0).then(|| Margin::new(team.clone(), &design, ids, proposing));
+    let (headings, minutes) = text.as_ref().map(|text| (text.headings.clone(), text.reading_minutes())).unwrap_or_default();
+    let sections: Vec<String> = headings.iter().map(|heading| heading.text.clone()).collect();
+    let (notes, linked, decided) = (notes(&team, &design, open.first()), linked_from(&backlinks), decision.is_some());
+    let decision = decision.map(|decision| view! { <DecisionCard team=team.clone() number decision/> }.into_any());
+    let text = match text {
+        Some(text) => view! { <DesignText text margin reading/> }.into_any(),
+        None => view! {
+            <EmptyState icon="git-pull-request" title="Nothing is accepted yet" text="Its proposals are closed. An editor can reopen one or start a new one."/>
+        }
+        .into_any(),
+    };
+    let bar =
+        view! { <DesignBar team=team.clone() design=design.clone() open decisions=decisions.items.clone() proposing changed/> }.into_any();
+    let side = view! { <DesignSide team=team.clone() design=design.clone() headings minutes decided linked reading/> }.into_any();
+    let slug = team.clone();
     view! {
-        <header class="design-head">
-            <nav class="crumbs" aria-label="Breadcrumb"><TeamCrumb slug=team.clone()/> <span>{format!("D-{number}")}</span></nav>
-            <div class="head-row">
-                <DesignTitle team=team.clone() number title=words role=design.role archived=design.archived changed/>
-                <DesignActions team=team.clone() design=design.clone() open=open.is_some() changed/>
-            </div>
-            <p class="line small muted">
-                <DesignBadge state=design.state/>
-                {design.readers.is_some().then(|| view! { <Badge tone=Tone::Warning text="Restricted"/> })}
-                {design.life.successor.as_ref().map(|successor| view! { <span>"by " {related_links(&team, std::slice::from_ref(successor))}</span> })}
-                {review_date(&design.life)}
-                <span>"Owner: " {design.owner.name.clone()}</span>
-                {(design.version > 0)
-                    .then(|| view! { <span>"Version " {design.version} {accepted.map(|at| view! { ", accepted " <Timestamp at/> })}</span> })}
-                // On narrow screens the list of proposals is far below the text, so the open proposal is linked here too.
-                {open
-                    .filter(|_| design.version > 0)
-                    .map(|open| view! { <a href=links::proposal(&team, number, open, "")>{format!("P-{open} is open")}</a> })}
-                <a href=links::history(&team, number)>"History"</a>
-            </p>
-            {(!design.life.replaced.is_empty())
-                .then(|| view! { <p class="line small muted">"Replaces " {related_links(&team, &design.life.replaced)}</p> })}
-            {design.archived.then(|| view! { <Notice>"This design is archived. It is read-only and hidden from lists."</Notice> })}
-        </header>
-        <div class="desk">
-            <AcceptedColumn text proposal/>
-            <div class="desk-facts">
-                <ProposalsPanel team=team.clone() number first=proposals/>
-                <DecisionsPanel team=team.clone() number first=decisions/>
-                <Backlinks team=team.clone() number first=backlinks/>
-                <FieldPanels team design headings changed/>
-            </div>
+        {bar}
+        <Details team=slug number>
+            <ProposalsPanel team=team.clone() number first=proposals/>
+            <DecisionsPanel team=team.clone() number first=decisions/>
+            <Backlinks team=team.clone() number first=backlinks/>
+            <FieldPanels team design headings=sections changed/>
+        </Details>
+        <div class="review-page">
+            <div class="beside">{side}</div>
+            <div class="text-column">{notes} {decision} {text}</div>
         </div>
+    }
+    .into_any()
+}
+
+/// What a reader must know before trusting the text.
+fn notes(team: &str, design: &design::DesignPage, open: Option<&ProposalSummary>) -> AnyView {
+    let proposed = open.filter(|_| design.version == 0).map(|open| links::proposal(team, design.number, open.number, ""));
+    let successor = design.life.successor.as_ref().map(|successor| related_links(team, std::slice::from_ref(successor)));
+    let replaced = (!design.life.replaced.is_empty()).then(|| related_links(team, &design.life.replaced));
+    view! {
+        {design.archived.then(|| view! { <Notice>"This design is archived. It is read-only and hidden from lists."</Notice> })}
+        {successor.map(|successor| view! { <Notice>"Superseded by " {successor}</Notice> })}
+        {proposed.map(|link| view! { <Notice>"Nothing is accepted yet. This is the proposed text. " <a href=link>"Open the proposal"</a></Notice> })}
+        {replaced.map(|replaced| view! { <p class="line small muted">"Replaces " {replaced}</p> })}
     }
     .into_any()
 }

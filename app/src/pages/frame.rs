@@ -1,4 +1,4 @@
-//! The layout of every signed-in page: navigation, inbox count and session.
+//! The layout of every signed-in page: navigation, count of turns and session.
 
 mod navigation;
 mod sign_out;
@@ -35,13 +35,13 @@ impl Session {
     }
 }
 
-/// The number of inbox items waiting for the user, shown in every page title.
+/// The number of proposals that wait for the user, shown in every page title.
 ///
 /// An `ArcRwSignal`, because the server writes the title after rendering, when the thread's arena may belong to another request.
 #[derive(Clone, Debug, Default)]
-pub struct InboxCount(ArcRwSignal<u32>);
+pub struct TurnCount(ArcRwSignal<u32>);
 
-impl InboxCount {
+impl TurnCount {
     /// Formats a page's title for the browser tab.
     pub fn title(&self, page: &str) -> String {
         match self.0.get() {
@@ -58,7 +58,7 @@ pub fn Frame() -> impl IntoView {
     let session = Session { me, signing_out: leaving };
     provide_context(session);
     provide_context(SignOutState::new(session));
-    let waiting = expect_context::<InboxCount>();
+    let waiting = expect_context::<TurnCount>();
     on_hint(move |hint| {
         if matches!(hint, PageHint::Inbox | PageHint::Access | PageHint::All) && !leaving.get_untracked() {
             me.refetch();

@@ -16,10 +16,15 @@ pub fn related_links(team: &str, designs: &[RelatedDesign]) -> AnyView {
     designs.iter().map(link).collect_view().into_any()
 }
 
-/// Renders the review date and whether it is overdue.
+#[component]
+pub fn RecheckOverdue() -> impl IntoView {
+    view! { <span title="The date for checking that this accepted design still holds has passed"><Badge tone=Tone::Warning text="Re-check overdue"/></span> }
+}
+
+/// Renders the re-check date and whether it is overdue.
 pub fn review_date(lifecycle: &Lifecycle) -> AnyView {
-    let late = lifecycle.overdue.then(|| view! { <Badge tone=Tone::Warning text="Review overdue"/> });
+    let late = lifecycle.overdue.then(|| view! { <RecheckOverdue/> });
     let words = |date: &str| api::input::parse_date("date", date).ok().flatten().map(say_date);
     let date = lifecycle.review_by.clone().map(|date| (words(&date), date));
-    date.map(|(words, date)| view! { <span>"Review by " <time datetime=date>{words}</time></span> {late} }).into_any()
+    date.map(|(words, date)| view! { <span>"Re-check by " <time datetime=date>{words}</time></span> {late} }).into_any()
 }

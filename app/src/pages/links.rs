@@ -4,6 +4,11 @@ pub fn design(team: &str, number: i32) -> String {
     format!("/teams/{team}/designs/{number}")
 }
 
+/// A design with its details open.
+pub fn design_details(team: &str, number: i32) -> String {
+    format!("/teams/{team}/designs/{number}?details=open")
+}
+
 pub fn history(team: &str, number: i32) -> String {
     format!("/teams/{team}/designs/{number}/history")
 }
@@ -63,16 +68,10 @@ pub fn rules(team: &str) -> String {
     format!("/teams/{team}/people/rules")
 }
 
-/// A section of the team settings: `merging`, `labels`, `practices`, `devices` or `access`.
+/// A section of the team settings: `merging`, `labels`, `practices`, `devices`, `access` or `time-zone`.
 pub fn team_settings(team: &str, subject: &str) -> String {
     match subject {
         "merging" => format!("/teams/{team}/settings"),
         _ => format!("/teams/{team}/settings/{subject}"),
     }
-}
-
-/// The fragment that makes a text open the collapsed sections with a search result's words. Empty if its snippet marks none.
-pub fn found(snippet: &str) -> String {
-    let words: Vec<&str> = snippet.split("<mark>").skip(1).filter_map(|rest| Some(rest.split_once("</mark>")?.0)).collect();
-    if words.is_empty() { String::new() } else { format!("#found={}", words.join("+")) }
 }

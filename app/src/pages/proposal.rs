@@ -16,6 +16,7 @@ mod initial_comparison;
 mod initial_data;
 mod landing;
 pub(crate) mod lazy;
+mod meeting;
 mod merge_dialog;
 mod mode;
 mod notices;

@@ -12,7 +12,7 @@ use crate::components::{
     Call, CallForm, ErrorView, Field, FormError, PasswordField, ResourceView, SubmitButton, field_errors, page_resource,
 };
 
-/// Shows the form, then offers the sample. Redirects everyone else to the inbox.
+/// Shows the form, then offers the sample. Redirects everyone else to Home.
 #[component]
 pub fn SetUp() -> impl IntoView {
     let action = Call::<SetUpAction>::new();
@@ -53,6 +53,7 @@ fn FirstAccount(action: Call<SetUpAction>) -> impl IntoView {
                     <Field name="email" label="E-mail" kind="email" autocomplete="username" problem=problem("email")/>
                     <PasswordField name="password" label="Password" autocomplete="new-password" hint=PASSWORD_HINT problem=problem("password")/>
                     <Field name="team" label="Team" hint="For example Payments. You can invite people to it next." problem=problem("team")/>
+                    <input type="hidden" name="time_zone" data-browser-zone=""/>
                     <SubmitButton class="primary large wide" pending=action.pending()>"Set up"</SubmitButton>
                 </div>
             </CallForm>

@@ -42,7 +42,7 @@ async fn load_invitation(token: String) -> Result<(InvitationPreview, SignInOpti
     Ok((backend::call(GetInvitation { invitation: token }).await?, backend::call(GetSignInOptions {}).await?))
 }
 
-/// Links to sign-in instead of the inbox, because the user may have no account.
+/// Links to sign-in instead of Home, because the user may have no account.
 #[component]
 fn InvalidInvitation(why: String) -> impl IntoView {
     if let Some(request_context) = use_context::<Arc<dyn RequestContext>>() {

@@ -73,7 +73,7 @@ fn FirstDesignLinks(slug: Memo<String>) -> impl IntoView {
     view! { <Transition>{show}</Transition> }
 }
 
-/// The title, the link to the map and, for users who may write, the "New design" button.
+/// The title, the links to the team's other pages and, for users who may write, the "New design" button.
 #[component]
 fn TeamHeader(slug: Memo<String>) -> impl IntoView {
     let session = expect_context::<Session>();
@@ -96,6 +96,10 @@ fn TeamHeader(slug: Memo<String>) -> impl IntoView {
                 <div class="line">
                     {(!membership.is_member).then(|| view! { <span class="small muted">"You are visiting this open team."</span> })}
                     <a class="button" href=links::map(&slug)>"Map"</a>
+                    {membership.is_member.then(|| view! {
+                        <a class="button" href=links::people(&slug)>"People"</a>
+                        <a class="button" href=links::team_settings(&slug, "merging")>"Team settings"</a>
+                    })}
                     {membership.role.may(Permission::Write).then_some(button)}
                 </div>
             }

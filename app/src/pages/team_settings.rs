@@ -5,11 +5,13 @@ mod devices;
 mod labels;
 mod merging;
 mod practices;
+mod time_zone;
 
 use api::labels::ListLabels;
 use api::practices::ListQuestions;
 use api::readers::ListHiddenDesigns;
 use api::teams::{AllowGuests, GetTeam, SetDeviceCopies, SetPolicy, SetTeamOpen};
+use api::time_zones::{GetTimeZone, ListTimeZones, SetTimeZone};
 use leptos::prelude::*;
 use leptos_meta::Title;
 use model::label::Label;
@@ -21,6 +23,7 @@ use self::devices::OfflineCopySettings;
 use self::labels::{LabelActions, LabelList};
 use self::merging::TeamPolicySection;
 use self::practices::{PracticeActions, PracticeList, QuestionWithKinds};
+use self::time_zone::TimeZoneSection;
 use super::links;
 use super::params::text_param;
 use crate::backend;
@@ -106,6 +109,24 @@ pub fn AccessSettings() -> impl IntoView {
     settings_page("Access", view! { <ResourceView page=true from render/> }.into_any())
 }
 
+/// The zone in which the team's days are counted.
+#[component]
+pub fn TimeZoneSettings() -> impl IntoView {
+    let (slug, call) = (text_param("team"), Call::<SetTimeZone>::new());
+    let from = page_resource(
+        move || (slug.get(), call.version().get()),
+        |(slug, _)| async move {
+            let team = backend::call(GetTeam { team: slug.clone() }).await?;
+            let zones = if team.role.may(Permission::Administer) { backend::call(ListTimeZones {}).await? } else { Vec::new() };
+            Ok((team, backend::call(GetTimeZone { team: slug }).await?, zones))
+        },
+    );
+    let render = move |(team, zone, zones): (Team, String, Vec<String>)| {
+        settings_section(&team, |team, is_admin| view! { <TimeZoneSection team zone zones is_admin call/> }.into_any())
+    };
+    settings_page("Time zone", view! { <ResourceView page=true from render/> }.into_any())
+}
+
 fn settings_page(title: &'static str, content: AnyView) -> AnyView {
     view! {
         <Title text=title/>
@@ -116,7 +137,14 @@ fn settings_page(title: &'static str, content: AnyView) -> AnyView {
 
 /// Renders a section below the shared heading and tabs. `content` gets the team's slug and whether the user is an admin.
 fn settings_section(team: &Team, content: impl FnOnce(String, bool) -> AnyView) -> AnyView {
-    let subjects = [("merging", "Merging"), ("labels", "Labels"), ("practices", "Practices"), ("devices", "Devices"), ("access", "Access")];
+    let subjects = [
+        ("merging", "Merging"),
+        ("labels", "Labels"),
+        ("practices", "Practices"),
+        ("devices", "Devices"),
+        ("access", "Access"),
+        ("time-zone", "Time zone"),
+    ];
     let tabs = subjects.map(|(subject, name)| (links::team_settings(&team.slug, subject), name));
     view! {
         <header class="head"><h1>{format!("Settings for {}", team.name)}</h1></header>

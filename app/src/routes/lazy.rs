@@ -73,7 +73,7 @@ parts! {
         OPERATOR: operator, preload_operator => pages::operator::OperatorRoute,
     }
     library {
-        INBOX: inbox, preload_inbox => pages::inbox::Inbox,
+        HOME: home, preload_home => pages::home::HomeRoute,
         SETTINGS: settings, preload_settings => pages::settings::Settings,
         TEAM: team, preload_team => pages::team::TeamRoute,
         PEOPLE: people, preload_people => pages::people::People,
@@ -84,6 +84,8 @@ parts! {
         PRACTICES: practices, preload_practices => pages::team_settings::PracticeSettings,
         DEVICES: devices, preload_devices => pages::team_settings::DeviceSettings,
         ACCESS: access, preload_access => pages::team_settings::AccessSettings,
+        TIME_ZONE: time_zone, preload_time_zone => pages::team_settings::TimeZoneSettings,
+        DECISION_LOG: decision_log, preload_decision_log => pages::decision_log::DecisionLog,
         NEW_DESIGN: new_design, preload_new_design => pages::new_design::NewDesignRoute,
         DESIGN: design, preload_design => pages::design::DesignRoute,
         HISTORY: history, preload_history => pages::history::DesignHistory,

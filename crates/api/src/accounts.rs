@@ -10,7 +10,15 @@ operations! {
     NeedsSetUp {} -> bool, rpc: "/rpc/accounts/empty";
 
     /// Creates the first account, as operator and admin of a new team. Needs the code printed at start. Conflicts: `already-set-up`.
-    SetUp { code: String, name: String, email: String, password: String, team: String } -> (), rpc: "/rpc/accounts/set_up";
+    SetUp {
+        code: String,
+        name: String,
+        email: String,
+        password: String,
+        team: String,
+        #[serde(default)]
+        time_zone: String,
+    } -> (), rpc: "/rpc/accounts/set_up";
 
     /// Creates the sample team (three accounts, six designs, a review in progress) and returns its slug. Operator only.
     /// Conflicts: `sample-loaded`.

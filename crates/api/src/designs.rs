@@ -1,6 +1,6 @@
 //! Designs: listing, searching, creating and changing them.
 
-use model::decision::{Decision, DecisionSummary};
+use model::decision::{Decision, DecisionSummary, LeadingDecision};
 use model::design::{Backlink, DesignCard, DesignFilter, DesignPage, DesignState, DesignSummary, HistoryEntry, NewDesignIds, Template};
 use model::ids::{OwnerId, ProposalId};
 use model::lifecycle::Clearance;
@@ -67,6 +67,9 @@ operations! {
 
     /// Returns the decision that created a version.
     GetDecision { team: String, number: i32, version: i32 } -> Decision, rpc: "/rpc/designs/decision";
+
+    /// Returns the decision that a design's page leads with, or `None` while nothing is decided.
+    GetLeadingDecision { team: String, number: i32 } -> Option<LeadingDecision>, rpc: "/rpc/designs/leading_decision";
 
     /// Returns the cards of up to 100 designs, ordered by number. Includes archived designs and skips unknown numbers.
     GetDesignCards { team: String, numbers: Vec<i32> } -> Vec<DesignCard>, rpc: "/rpc/designs/cards";
@@ -187,7 +190,7 @@ operations! {
     QueryDesigns {
         /// The team's slug
         team: String,
-        /// Words to find in titles and texts. The last word may be a prefix.
+        /// Words to find in titles, texts, decisions and threads. The last word may be a prefix.
         #[serde(default)]
         search: String,
         /// Only designs in this state.

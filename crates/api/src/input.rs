@@ -7,7 +7,7 @@ use std::str::FromStr;
 
 use model::design::DesignState;
 use model::error::{AppError, Result};
-use model::proposal::ProposalState;
+use model::proposal::{ClosedAs, ProposalState};
 use model::review::Verdict;
 use model::revision::ComparisonSide;
 use serde::de::{Error, SeqAccess, Visitor};
@@ -87,6 +87,10 @@ pub(crate) fn design_state<'de, D: Deserializer<'de>, T: From<DesignState>>(from
 
 pub(crate) fn proposal_state<'de, D: Deserializer<'de>>(from: D) -> Result<Option<ProposalState>, D::Error> {
     word("proposal", from).map(Some)
+}
+
+pub(crate) fn closed_as<'de, D: Deserializer<'de>>(from: D) -> Result<Option<ClosedAs>, D::Error> {
+    optional(from)?.map(|word| word.parse::<ClosedAs>().map_err(|reason| refuse("closed_as", reason))).transpose()
 }
 
 pub(crate) fn side<'de, D: Deserializer<'de>>(from: D) -> Result<ComparisonSide, D::Error> {

@@ -1,9 +1,10 @@
 //! Proposals: reading, sending for review, holding, merging, closing.
 
+use model::decision::{MergeChoices, ThreadOutcome};
 use model::diff::{Comparison, DiffMode};
 use model::ids::ProposalId;
 use model::outline::OutlineEntry;
-use model::proposal::{MergeResult, ProposalPage, RenderedText};
+use model::proposal::{ClosedAs, MergeResult, ProposalPage, RenderedText};
 use model::request::{Candidate, Party, ReadingList};
 use model::revision::ComparisonSide;
 use time::Date;
@@ -11,8 +12,8 @@ use utoipa::ToSchema;
 
 use self::answers::{MergedVersion, RevisionRef};
 use crate::input;
-use crate::rest::Answer;
 use crate::rest::Route::Post;
+use crate::rest::{Answer, enums};
 
 pub mod answers;
 
@@ -67,16 +68,27 @@ operations! {
     /// Puts the text on hold so that no one can edit it, or releases it. Role: editor. Conflicts: `not-in-review`.
     HoldProposal { proposal: ProposalId, held: bool } -> (), rpc: "/rpc/proposals/hold";
 
+    /// Lists the open points that a merge sorts, and the people who can take a follow-up. Role: editor.
+    GetMergeChoices { proposal: ProposalId } -> MergeChoices, rpc: "/rpc/proposals/merge_choices";
+
     /// Merges a revision. Role: editor.
     /// Conflicts: `text-moved-on`, `not-newest-revision`, `base-moved`, `gate-not-met`, `not-in-review`, `design-over`.
     #[derive(ToSchema)]
-    #[schema(as = RevisionRef, description = "A revision's number.")]
+    #[schema(as = Merging, description = "A request to merge a revision.")]
     MergeProposal {
         /// The proposal's id
         #[schema(value_type = Uuid)]
         proposal: ProposalId,
         /// Starts at 1.
         revision: i32,
+        /// What was decided and why, as plain text of at most 2,000 characters. The accepted design leads with it.
+        #[serde(default)]
+        summary: String,
+        /// What becomes of open threads. Each has `thread` (its id), `fate` (`risk`, `follow_up` or `dropped`) and optional `words`;
+        /// a follow-up also has `person` (an account's id) and `due` (a date). Others become risks, except that nits are dropped.
+        #[serde(default)]
+        #[schema(value_type = Vec<Object>)]
+        outcomes: Vec<ThreadOutcome>,
     } -> MergeResult, rpc: "/rpc/proposals/merge", rest: {
         route: Post("/proposals/{id}/merge"), id: "merge", tag: "proposals",
         summary: "Merge a revision. A 409 response says what blocks the merge.",
@@ -87,7 +99,14 @@ operations! {
     };
 
     /// Merges a revision and moves the later edits into a new proposal. Role: editor. Conflicts: as for [`MergeProposal`].
-    MergeRevisionOnly { proposal: ProposalId, revision: i32 } -> MergeResult, rpc: "/rpc/proposals/merge_without_rest";
+    MergeRevisionOnly {
+        proposal: ProposalId,
+        revision: i32,
+        #[serde(default)]
+        summary: String,
+        #[serde(default)]
+        outcomes: Vec<ThreadOutcome>,
+    } -> MergeResult, rpc: "/rpc/proposals/merge_without_rest";
 
     /// Restores the live text to a revision, as an ordinary edit that can be undone. Role: editor. Conflicts: `held`, `read-only`.
     RestoreRevision { proposal: ProposalId, revision: i32 } -> (), rpc: "/rpc/proposals/put_back";
@@ -101,6 +120,10 @@ operations! {
         proposal: ProposalId,
         /// Shown on the proposal's page.
         reason: String,
+        /// Records the closing as a decision, which the design then shows with the reason. Only before the design's first merge.
+        #[serde(default, deserialize_with = "input::closed_as")]
+        #[schema(value_type = enums::Closings, inline)]
+        closed_as: Option<ClosedAs>,
     } -> (), rpc: "/rpc/proposals/close", rest: {
         route: Post("/proposals/{id}/close"), id: "close_proposal", tag: "proposals",
         summary: "Close a proposal.",
@@ -146,4 +169,25 @@ operations! {
         answer: Answer::json::<Self, RevisionRef>(200, "The new or existing revision"),
         conflicts: Some("`not-open`; `base-moved`: a newly accepted version is being applied, so try again; `archived`"),
     };
+}
+
+impl MergeProposal {
+    /// A merge without a summary, which leaves each open point to its default.
+    pub fn new(proposal: ProposalId, revision: i32) -> Self {
+        Self { proposal, revision, summary: String::new(), outcomes: Vec::new() }
+    }
+}
+
+impl MergeRevisionOnly {
+    /// Like [`MergeProposal::new`].
+    pub fn new(proposal: ProposalId, revision: i32) -> Self {
+        Self { proposal, revision, summary: String::new(), outcomes: Vec::new() }
+    }
+}
+
+impl CloseProposal {
+    /// A closing that records no decision.
+    pub fn new(proposal: ProposalId, reason: &str) -> Self {
+        Self { proposal, reason: reason.into(), closed_as: None }
+    }
 }

@@ -10,7 +10,7 @@ use crate::input;
 
 operations! {
     /// Creates a team with the caller as its admin, and returns its slug. Operator only.
-    CreateTeam { slug: String, name: String } -> String, rpc: "/rpc/teams/create";
+    CreateTeam { slug: String, name: String, #[serde(default)] time_zone: String } -> String, rpc: "/rpc/teams/create";
 
     /// Returns a team's settings and the caller's role in it.
     GetTeam { team: String } -> Team, rpc: "/rpc/teams/get";

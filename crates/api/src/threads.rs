@@ -4,6 +4,9 @@ use model::ids::{AccountId, CommentId, ProposalId, ThreadId};
 use model::reaction::Reaction;
 use model::revision::ComparisonSide;
 use model::thread::{CommentVersion, Kind, NewThread, Outcome, PointDiff, Thread, ThreadPlace, ThreadTarget};
+use time::Date;
+
+use crate::input;
 
 operations! {
     /// Lists up to 500 threads of a proposal in text order, detached threads last. Includes the caller's drafts.
@@ -22,7 +25,7 @@ operations! {
     /// Attaches a detached thread to another passage. Role: commenter. Conflicts: `not-detached`, `passage-changed`, `merged`.
     AttachThread { thread: ThreadId, place: ThreadTarget, quote: String } -> (), rpc: "/rpc/threads/attach";
 
-    /// Adds a comment to a thread. Role: commenter. Conflicts: `too-many-comments`.
+    /// Adds a comment to a thread, also after its proposal was merged. Role: commenter. Conflicts: `too-many-comments`.
     Reply { thread: ThreadId, body: String } -> CommentId, rpc: "/rpc/threads/reply";
 
     /// Saves a reply as a private draft until the caller submits a review. Role: commenter.
@@ -32,6 +35,20 @@ operations! {
     /// Saves a draft reply that answers a point or reopens it, in place of the caller's earlier one. "Won't do" needs a body.
     /// Role: editor, or for "not yet" the commenter who started the thread. Conflicts: as for [`DraftReply`], and `resolved`, `undecided`.
     AnswerPoint { thread: ThreadId, outcome: Outcome, body: String } -> CommentId, rpc: "/rpc/threads/answer_point";
+
+    /// Posts what a meeting concluded about a point: agreed, parked, or a follow-up, which needs a body, a person and a date.
+    /// Role: commenter, or editor for a follow-up. Conflicts: `not-open`, `resolved`, `too-many-comments`.
+    ConcludePoint {
+        thread: ThreadId,
+        outcome: Outcome,
+        #[serde(default)]
+        body: String,
+        #[serde(default)]
+        to: Option<AccountId>,
+        /// In the team's time zone.
+        #[serde(default, deserialize_with = "input::due_date", serialize_with = "input::write_date")]
+        due: Option<Date>,
+    } -> CommentId, rpc: "/rpc/threads/conclude";
 
     /// Edits the caller's comment. Earlier versions stay visible, except for a draft. Role: commenter. Conflicts: `too-many-edits`.
     EditComment { comment: CommentId, body: String } -> (), rpc: "/rpc/threads/edit_comment";

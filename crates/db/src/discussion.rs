@@ -2,6 +2,7 @@
 
 pub mod comment_versions;
 pub mod comments;
+pub mod debates;
 pub mod drafts;
 pub mod mentions;
 pub mod reactions;

@@ -14,12 +14,15 @@ mod signing_in;
 mod writer;
 mod writing;
 
-pub use discussion::{comment_versions, comments, drafts, mentions, reactions, suggestions, threads};
+pub use discussion::{comment_versions, comments, debates, drafts, mentions, reactions, suggestions, threads};
 pub use library::{backlinks, designs, history, labels, maps, owners, pictures, policies, readers, search, versions};
-pub use notifications::{inbox, mailing, outgoing_mail};
+pub use notifications::{home, inbox, mailing, outgoing_mail};
 pub use operating::{audit, backup, changes, check, connection, instance, jobs, schema, security_events};
-pub use people::{access, accounts, groups, invitations, rules, teams, tokens};
-pub use review::{decisions, overrides, practices, reading_lists, request_notes, review_requests, reviews, revisions, shares, viewed};
+pub use people::{access, accounts, groups, invitations, rules, teams, time_zones, tokens};
+pub use review::{
+    comment_times, decision_log, decisions, overrides, practices, reading_lists, request_notes, review_requests, reviews, revisions,
+    shares, statuses, viewed,
+};
 pub use signing_in::{challenges, disputes, identities, passkeys, password_resets, providers, rate_limits, sessions};
 pub use writer::Writer;
 pub use writing::{authors, checkpoints, conflicts, context, documents, field_drafts, log, proposals, returned_edits, stored, timeline};

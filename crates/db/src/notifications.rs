@@ -1,5 +1,6 @@
-//! Telling people: the inbox and e-mail.
+//! Telling people: Home, its entries and e-mail.
 
+pub mod home;
 pub mod inbox;
 pub mod mailing;
 pub mod outgoing_mail;

@@ -6,4 +6,5 @@ pub mod groups;
 pub mod invitations;
 pub mod rules;
 pub mod teams;
+pub mod time_zones;
 pub mod tokens;

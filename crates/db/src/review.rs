@@ -1,5 +1,7 @@
 //! Revisions, reviews and the decision.
 
+pub mod comment_times;
+pub mod decision_log;
 pub mod decisions;
 pub mod overrides;
 pub mod practices;
@@ -9,4 +11,5 @@ pub mod review_requests;
 pub mod reviews;
 pub mod revisions;
 pub mod shares;
+pub mod statuses;
 pub mod viewed;

@@ -44,8 +44,18 @@ pub struct Me {
     pub operator: bool,
     /// Their own teams and then the open ones, each sorted by name.
     pub teams: Vec<Membership>,
-    /// The number of items under "Your turn", shown in the page title.
+    /// The number of proposals in which it is their turn or they have a follow-up, shown in the page title.
     pub waiting: u32,
+    /// The designs in which they acted last.
+    #[serde(default)]
+    pub recent: Vec<RecentDesign>,
+}
+
+/// A link in the sidebar.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RecentDesign {
+    pub title: String,
+    pub link: String,
 }
 
 /// A team that the user can read, and their role in it.

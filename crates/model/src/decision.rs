@@ -1,5 +1,10 @@
 //! Decisions: the permanent records of merges.
 
+mod leading;
+mod outcome;
+
+pub use leading::{Acceptance, AcceptedRisk, FollowUp, LeadingDecision, Refusal};
+pub use outcome::{Fate, MAX_SUMMARY, MAX_WORDS, MergeChoices, OpenPoint, ThreadOutcome};
 use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 
@@ -36,6 +41,9 @@ pub struct Decision {
     pub title: String,
     /// The proposal's reason for the change.
     pub why: String,
+    /// What was decided and why, if the merge said so.
+    #[serde(default)]
+    pub summary: Option<String>,
     /// The number of the merged proposal.
     pub proposal: i32,
     /// The number of the merged revision.
@@ -66,6 +74,15 @@ pub struct Decision {
     pub risks: Vec<OpenRisk>,
     /// Threads that were resolved before the merge.
     pub settled: Vec<ResolvedThread>,
+    /// What became of the open points. Empty in decisions from before they were sorted.
+    #[serde(default)]
+    pub outcomes: Vec<ThreadOutcome>,
+    /// The people of the follow-ups, with today's names, unless their account has been deleted.
+    #[serde(default)]
+    pub assignees: Vec<Person>,
+    /// What had been said in the open and the resolved threads.
+    #[serde(default)]
+    pub exchanges: Vec<Exchange>,
     pub by: Person,
     #[serde(with = "time::serde::rfc3339")]
     pub at: OffsetDateTime,
@@ -135,6 +152,18 @@ pub struct ResolvedThread {
     /// The outcome of the suggestion.
     #[serde(default)]
     pub outcome: Option<SuggestionState>,
+}
+
+/// The beginning and the end of a thread, as it read at the merge.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Exchange {
+    pub thread: ThreadId,
+    /// The question or the objection.
+    pub first: CommentExcerpt,
+    /// The number of replies that are left out before `replies`.
+    pub omitted: i64,
+    /// The last replies, oldest first.
+    pub replies: Vec<CommentExcerpt>,
 }
 
 /// The first 1,000 characters of a comment, as Markdown. The thread has the rest.

@@ -12,6 +12,7 @@ use super::practice::DesignKind;
 use super::proposal::{ProposalState, ProposalSummary};
 use super::review::Verdict;
 use super::role::Role;
+use super::search::SearchHit;
 
 /// A design's lifecycle state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -64,6 +65,16 @@ impl std::str::FromStr for DesignState {
     }
 }
 
+/// The proposal whose status a design's row shows.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CurrentProposal {
+    pub id: super::ids::ProposalId,
+    /// The 2 in P-2.
+    pub number: i32,
+    pub title: String,
+    pub status: super::status::Status,
+}
+
 /// A row in a team's list of designs.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct DesignSummary {
@@ -74,6 +85,12 @@ pub struct DesignSummary {
     pub state: DesignState,
     /// The number and state of the newest open proposal.
     pub proposal: Option<(i32, ProposalState)>,
+    /// The newest open proposal or, while nothing is accepted, the last one that was closed.
+    #[serde(default)]
+    pub current: Option<CurrentProposal>,
+    /// Set while nothing is accepted or open, and a proposal was rejected or deferred.
+    #[serde(default)]
+    pub closed_as: Option<super::proposal::ClosedAs>,
     /// The person who created it.
     pub owner: Person,
     /// The requested reviewers of the newest open proposal, with their current verdicts.
@@ -88,14 +105,15 @@ pub struct DesignSummary {
     /// The last change to its text or to any of these fields.
     #[serde(with = "time::serde::rfc3339")]
     pub changed: OffsetDateTime,
-    /// In search results, the best passage as escaped HTML with `<mark>`.
-    pub snippet: Option<String>,
+    /// In search results, the places that have the words: its title or else its text, a decision, and a thread.
+    #[serde(default)]
+    pub hits: Vec<SearchHit>,
 }
 
 /// The filter of a team's list of designs. All of it is stored in the URL.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DesignFilter {
-    /// Words to find in titles and texts; the last word may be a prefix.
+    /// Words to find in titles, texts, decisions and threads; the last word may be a prefix.
     #[serde(default)]
     pub search: String,
     /// Only designs in this state.
@@ -187,6 +205,9 @@ pub struct DesignCard {
     pub state: DesignState,
     /// The number and state of the newest open proposal.
     pub proposal: Option<(i32, ProposalState)>,
+    /// That proposal's id and status.
+    #[serde(default)]
+    pub status: Option<(super::ids::ProposalId, super::status::Status)>,
     /// The person who created it.
     pub owner: Person,
     pub archived: bool,

@@ -24,6 +24,7 @@ pub fn page(state: ProposalState, role: Role) -> ProposalPage {
         base: 1,
         held_by: None,
         close_reason: None,
+        closed_as: None,
         merged_version: None,
         archived: false,
         role,

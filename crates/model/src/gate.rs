@@ -17,10 +17,13 @@ use super::proposal::ProposalState;
 
 mod approved;
 mod architecture;
+mod comment_time;
 mod needs;
 mod owners;
 mod practices;
 mod requirements;
+
+pub use comment_time::CommentTimeFacts;
 
 /// The evaluated requirements of a proposal.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -40,6 +43,9 @@ pub struct Requirement {
     pub who: String,
     /// An admin's override for this revision, even if it is no longer needed.
     pub overridden: Option<Override>,
+    /// When it will be met, if only time is missing.
+    #[serde(default, with = "time::serde::rfc3339::option")]
+    pub until: Option<OffsetDateTime>,
 }
 
 /// The state of a requirement.
@@ -90,6 +96,8 @@ pub enum RequirementName {
     AuthorsKnown,
     /// Every conflict with the accepted text is resolved, and a revision was sent since. Listed only while it is unmet.
     ConflictsResolved,
+    /// The time for comments after the last approval has passed. Listed only if the policy has one.
+    CommentTime,
 }
 
 impl RequirementName {
@@ -120,6 +128,7 @@ impl RequirementName {
             Self::PracticesMet => "practices_met",
             Self::AuthorsKnown => "authors_known",
             Self::ConflictsResolved => "conflicts_resolved",
+            Self::CommentTime => "comment_time",
         }
     }
 
@@ -137,6 +146,7 @@ impl RequirementName {
             Self::PracticesMet => "Practices met",
             Self::AuthorsKnown => "Authors known",
             Self::ConflictsResolved => "Conflicts resolved",
+            Self::CommentTime => "Time for comments",
         }
     }
 
@@ -154,6 +164,7 @@ impl RequirementName {
             Self::PracticesMet => "Needs answers to the checklist",
             Self::AuthorsKnown => "Needs its authors named",
             Self::ConflictsResolved => "Needs its conflicts resolved and sent",
+            Self::CommentTime => "Needs time for comments",
         }
     }
 
@@ -167,7 +178,7 @@ impl std::str::FromStr for RequirementName {
     type Err = String;
 
     fn from_str(word: &str) -> Result<Self, String> {
-        let mut names = Self::ALL.into_iter().chain([Self::AuthorsKnown, Self::ConflictsResolved]);
+        let mut names = Self::ALL.into_iter().chain([Self::AuthorsKnown, Self::ConflictsResolved, Self::CommentTime]);
         names.find(|name| name.as_str() == word).ok_or_else(|| format!("“{word}” is not a requirement"))
     }
 }
@@ -197,6 +208,8 @@ pub struct GateFacts {
     /// The people whose browsers sent back text after a restore from a backup, as long as its authors are unknown.
     pub returned_by: Vec<Person>,
     pub conflicts: ConflictFacts,
+    /// `None` if the policy has no time for comments, or nothing was sent.
+    pub comment_time: Option<CommentTimeFacts>,
     /// The reviewers that the newest revision is waiting for.
     pub awaited_reviewers: Vec<Person>,
     /// The people who started open blocking threads, with the number of threads each.
@@ -286,6 +299,7 @@ impl Gate {
             practices::practices_met(facts),
         ];
         let evaluated = requirements::authors_known(facts).into_iter().chain(requirements::conflicts_resolved(facts)).chain(evaluated);
+        let evaluated = evaluated.chain(comment_time::comment_time(facts));
         Self { requirements: evaluated.map(|requirement| requirement.with_override(facts)).collect() }
     }
 

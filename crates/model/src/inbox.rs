@@ -1,4 +1,4 @@
-//! The inbox: whose turn it is, and why.
+//! The inbox: whose turn it is, and why. Home and e-mails are made from its entries.
 //!
 //! | event in a proposal | becomes the turn of | ends the turn of |
 //! |---|---|---|
@@ -19,7 +19,10 @@
 //! | an admin makes themselves a reader of a restricted design | its readers | |
 //! | an accepted version conflicts with it | the authors | |
 //! | its last conflict is resolved | | the authors |
-//! | a merge | | everyone |
+//! | someone nudges | every awaited reviewer again, or else the opener | |
+//! | a change to an accepted design is first sent, or merged | the design's owner, if they take no part in it | |
+//! | the time for comments passes | the authors | |
+//! | a merge | those who get a follow-up | everyone |
 //! | it is closed, or its design is archived | everyone again, once that is undone | everyone |
 //!
 //! No one is e-mailed about their own actions. Users can mark an entry as done and restore it. Watchers see the proposal's latest event,
@@ -58,10 +61,18 @@ pub enum InboxReason {
     ReaderJoined,
     /// An accepted version conflicts with their proposal.
     Conflict,
+    /// Someone sent or merged a change to a design that they own.
+    DesignChanged,
+    /// Someone reminded them of a proposal that they opened.
+    Nudged,
+    /// A merge gave them a follow-up.
+    FollowUp,
+    /// The time for comments on their proposal has passed.
+    CommentTime,
 }
 
 impl InboxReason {
-    pub const ALL: [Self; 9] = [
+    pub const ALL: [Self; 13] = [
         Self::ReviewRequested,
         Self::Reply,
         Self::Verdict,
@@ -71,6 +82,10 @@ impl InboxReason {
         Self::GuestAnswered,
         Self::ReaderJoined,
         Self::Conflict,
+        Self::DesignChanged,
+        Self::Nudged,
+        Self::FollowUp,
+        Self::CommentTime,
     ];
 
     /// Returns the value used in the database.
@@ -85,14 +100,25 @@ impl InboxReason {
             Self::GuestAnswered => "guest_answered",
             Self::ReaderJoined => "reader_joined",
             Self::Conflict => "conflict",
+            Self::DesignChanged => "design_changed",
+            Self::Nudged => "nudged",
+            Self::FollowUp => "follow_up",
+            Self::CommentTime => "comment_time",
         }
     }
 
     /// Returns the tab of the proposal's page that the entry links to.
     pub fn tab(self) -> &'static str {
         match self {
-            Self::ReviewRequested | Self::Verdict | Self::Declined | Self::Watched | Self::GuestAnswered => "review",
-            Self::Reply | Self::Mentioned | Self::ReaderJoined => "read",
+            Self::ReviewRequested
+            | Self::Verdict
+            | Self::Declined
+            | Self::Watched
+            | Self::GuestAnswered
+            | Self::DesignChanged
+            | Self::CommentTime
+            | Self::Nudged => "review",
+            Self::Reply | Self::Mentioned | Self::ReaderJoined | Self::FollowUp => "read",
             Self::Conflict => "write",
         }
     }
@@ -103,7 +129,7 @@ impl InboxReason {
             Self::ReviewRequested => Some(WatchEvent::Sent),
             Self::Verdict => Some(WatchEvent::Reviewed),
             Self::Reply => Some(WatchEvent::Discussed),
-            Self::Mentioned | Self::Declined | Self::Watched | Self::GuestAnswered | Self::ReaderJoined | Self::Conflict => None,
+            _ => None,
         }
     }
 }
@@ -185,6 +211,9 @@ pub struct InboxDetail {
     pub architecture: Option<String>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub reminder: Option<Reminder>,
+    /// Whether someone reminded them with Nudge.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub nudged: bool,
     /// The reviewer's reason for declining.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub declined: Option<String>,

@@ -66,6 +66,8 @@ pub struct Clearance {
     pub archived: bool,
     /// The newest accepted version, or 0 if there is none.
     pub version: i32,
+    /// Set while nothing is accepted or open, and a proposal was rejected or deferred.
+    pub closed_as: Option<super::proposal::ClosedAs>,
     /// Its open proposals, newest first.
     pub proposals: Vec<PendingProposal>,
 }
@@ -141,7 +143,7 @@ mod tests {
 
     fn clearance(state: DesignState, version: i32) -> Clearance {
         let lifecycle = Lifecycle { review_by: None, overdue: false, successor: None, replaced: vec![] };
-        Clearance { number: 12, title: "Ledger".into(), state, lifecycle, archived: false, version, proposals: vec![] }
+        Clearance { number: 12, title: "Ledger".into(), state, lifecycle, archived: false, version, closed_as: None, proposals: vec![] }
     }
 
     #[test]

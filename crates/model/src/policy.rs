@@ -21,6 +21,9 @@ pub struct Policy {
     /// Whether an architecture error that is neither fixed nor accepted blocks the merge.
     #[serde(default)]
     pub architecture: bool,
+    /// The days for comments between the last approval and the merge; 0 or `None` for none. Saving `None` keeps the stored value.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub comment_days: Option<u8>,
 }
 
 /// The policy that applies to a design, and where it comes from.
@@ -67,7 +70,15 @@ impl ApprovalScope {
 impl Default for Policy {
     /// Returns the policy of a new team.
     fn default() -> Self {
-        Self { approvals: 1, cover: ApprovalScope::Whole, changes_block: true, threads_block: true, owners: true, architecture: true }
+        Self {
+            approvals: 1,
+            cover: ApprovalScope::Whole,
+            changes_block: true,
+            threads_block: true,
+            owners: true,
+            architecture: true,
+            comment_days: None,
+        }
     }
 }
 
@@ -75,10 +86,26 @@ impl Policy {
     /// The maximum number of required approvals. No team waits for more, and a small team could never merge.
     pub const MAX_APPROVALS: u8 = 10;
 
-    /// Returns a message for the user if the policy is invalid.
-    pub fn validation_error(self) -> Option<&'static str> {
-        let fine = (1..=Self::MAX_APPROVALS).contains(&self.approvals);
-        (!fine).then_some("Choose a number of approvals from 1 to 10.")
+    /// The longest time for comments. A larger number is more likely a typing error.
+    pub const MAX_COMMENT_DAYS: u8 = 60;
+
+    /// Returns the field and a message for the user if the policy is invalid.
+    pub fn validation_error(self) -> Option<(&'static str, &'static str)> {
+        if !(1..=Self::MAX_APPROVALS).contains(&self.approvals) {
+            return Some(("approvals", "Choose a number of approvals from 1 to 10."));
+        }
+        (self.comment_days > Some(Self::MAX_COMMENT_DAYS)).then_some(("comment_days", "Choose a number of days from 0 to 60."))
+    }
+
+    /// Returns the days for comments, if that rule is on.
+    pub fn comment_time(self) -> Option<u8> {
+        self.comment_days.filter(|days| *days > 0)
+    }
+
+    /// Takes what an older client left out from the policy that applied before.
+    #[must_use]
+    pub fn replacing(self, before: Self) -> Self {
+        Self { comment_days: self.comment_days.or(before.comment_days), ..self }
     }
 
     /// Returns the policy that satisfies both: the stricter value of every setting.
@@ -90,6 +117,7 @@ impl Policy {
             threads_block: self.threads_block || other.threads_block,
             owners: self.owners || other.owners,
             architecture: self.architecture || other.architecture,
+            comment_days: self.comment_days.max(other.comment_days),
         }
     }
 
@@ -108,8 +136,14 @@ impl Policy {
         };
         let owners = if self.owners { "; owners must approve changes in their sections" } else { "" };
         let architecture = if self.architecture { "; architecture errors must be fixed or accepted" } else { "" };
-        format!("{approvals} {of}; {stops}{owners}{architecture}")
+        let wait = self.comment_time().map(|days| format!("; {} for comments must pass after the last approval", say_days(days)));
+        format!("{approvals} {of}; {stops}{owners}{architecture}{}", wait.unwrap_or_default())
     }
+}
+
+/// Returns "1 day" or "3 days".
+pub(crate) fn say_days(days: u8) -> String {
+    format!("{days} day{}", if days == 1 { "" } else { "s" })
 }
 
 #[cfg(test)]
@@ -128,6 +162,7 @@ mod tests {
             threads_block: false,
             owners: false,
             architecture: false,
+            comment_days: Some(0),
         };
         assert_eq!(
             loose.describe(),
@@ -157,6 +192,14 @@ mod tests {
         for (approvals, fine) in [(0, false), (1, true), (10, true), (11, false)] {
             assert_eq!(Policy { approvals, ..Policy::default() }.validation_error().is_none(), fine, "{approvals}");
         }
+    }
+
+    #[test]
+    fn the_longest_time_for_comments_among_labels_applies() {
+        let waiting = |comment_days| Policy { comment_days, ..Policy::default() };
+        let labels = [None, Some(10), Some(3)].map(|days| (String::new(), waiting(days)));
+        let policy = EffectivePolicy::resolve(None, labels.into(), None).policy;
+        assert!(policy.describe().ends_with("; 10 days for comments must pass after the last approval"));
     }
 
     #[test]

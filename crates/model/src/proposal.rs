@@ -10,6 +10,7 @@ use super::review::Verdict;
 use super::revision::RevisionSummary;
 use super::role::Role;
 use super::section::Heading;
+use super::status::Status;
 
 /// A proposal's state: draft → in review → merged or closed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -62,6 +63,45 @@ impl std::str::FromStr for ProposalState {
     }
 }
 
+/// The decision with which a proposal was closed, while its design had no accepted text.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum ClosedAs {
+    /// It will not be built.
+    Rejected,
+    /// Not now.
+    Deferred,
+}
+
+impl ClosedAs {
+    pub const ALL: [Self; 2] = [Self::Rejected, Self::Deferred];
+
+    /// Returns the label shown to users.
+    pub fn label(self) -> &'static str {
+        match self {
+            Self::Rejected => "Rejected",
+            Self::Deferred => "Deferred",
+        }
+    }
+
+    /// Returns the value used in the database and REST.
+    pub fn as_str(self) -> &'static str {
+        match self {
+            Self::Rejected => "rejected",
+            Self::Deferred => "deferred",
+        }
+    }
+}
+
+impl std::str::FromStr for ClosedAs {
+    type Err = String;
+
+    fn from_str(word: &str) -> Result<Self, String> {
+        let known = Self::ALL.into_iter().find(|closed| closed.as_str() == word);
+        known.ok_or_else(|| format!("“{word}” is not a way to close a proposal: choose rejected or deferred"))
+    }
+}
+
 /// A row in a design's list of proposals.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct ProposalSummary {
@@ -72,6 +112,9 @@ pub struct ProposalSummary {
     /// The reason for the change.
     pub why: String,
     pub state: ProposalState,
+    pub status: Status,
+    #[serde(default)]
+    pub closed_as: Option<ClosedAs>,
     /// The person who opened it.
     pub by: Person,
     #[serde(with = "time::serde::rfc3339")]
@@ -105,6 +148,8 @@ pub struct ProposalPage {
     /// The person who put the text on hold, if any.
     pub held_by: Option<Person>,
     pub close_reason: Option<String>,
+    #[serde(default)]
+    pub closed_as: Option<ClosedAs>,
     /// The version that it became, if merged.
     pub merged_version: Option<i32>,
     /// Whether the design is archived, which makes the proposal read-only.
@@ -143,6 +188,10 @@ pub struct ProposalPage {
 }
 
 impl ProposalPage {
+    pub fn status(&self) -> Status {
+        Status::of(self.state, self.closed_as).reviewed(self.ready && !self.edited, self.changes_requested)
+    }
+
     /// Returns the newest revision's number, or `None` if it was never sent for review.
     pub fn newest_revision(&self) -> Option<i32> {
         self.revisions.first().map(|revision| revision.number)

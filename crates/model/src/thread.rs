@@ -35,6 +35,11 @@ impl Kind {
     /// Every kind, in the order of the picker.
     pub const ALL: [Self; 5] = [Self::Question, Self::Blocking, Self::Suggestion, Self::Nit, Self::Praise];
 
+    /// Returns whether a thread of this kind asks for something.
+    pub fn is_point(self) -> bool {
+        self != Self::Praise
+    }
+
     /// Returns the value used in the database and REST.
     pub fn as_str(self) -> &'static str {
         match self {
@@ -126,6 +131,9 @@ pub struct Thread {
     /// The person who answered it. Once its starter is satisfied, the person who had resolved it or decided its suggestion.
     pub answered: Option<Person>,
     pub assignee: Option<Person>,
+    /// The date of a follow-up, such as `2027-01-31`.
+    #[serde(default)]
+    pub due: Option<String>,
     /// Whether it is the caller's turn.
     pub yours: bool,
     /// Set if the thread was created by suggesting an edit.
@@ -245,6 +253,7 @@ mod tests {
             resolved: None,
             answered: None,
             assignee: None,
+            due: None,
             yours: false,
             suggestion: None,
             comments: vec![],

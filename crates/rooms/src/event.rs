@@ -24,6 +24,8 @@ pub type AnchorRanges = Vec<Option<AnchorRange>>;
 pub enum RoomEvent {
     /// A peer connected.
     Join(JoinRequest),
+    /// A reader connected, for presence only. Its frames and its leaving arrive like a peer's.
+    Attend(JoinRequest),
     /// A peer sent a frame.
     Frame(u64, Bytes),
     /// A peer disconnected.
@@ -73,7 +75,7 @@ impl RoomEvent {
     /// Replies with an error to an event that cannot be served.
     pub fn fail(self, error: &RoomError) {
         match self {
-            Self::Join(join) => join.sink.0.close(match error {
+            Self::Join(join) | Self::Attend(join) => join.sink.0.close(match error {
                 RoomError::NotFound => CloseReason::NOT_FOUND,
                 RoomError::Damaged => CloseReason::INTERNAL_ERROR,
                 _ => CloseReason::TRY_LATER,

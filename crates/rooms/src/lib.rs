@@ -39,6 +39,7 @@ mod registry;
 mod remote_changes;
 mod remote_message;
 mod room;
+mod roster;
 pub mod scan;
 mod session;
 pub mod token_bucket;
@@ -238,6 +239,22 @@ impl Rooms {
         wants_acks: bool,
         sink: Arc<dyn PeerSink>,
     ) -> Result<Peer, CloseReason> {
+        self.admit(document, caller, wants_acks, sink, RoomEvent::Join).await
+    }
+
+    /// Like [`Self::connect`] and under the same rules, for a reader that exchanges only presence with other readers.
+    pub async fn attend(&self, document: ProposalId, caller: &Caller, sink: Arc<dyn PeerSink>) -> Result<Peer, CloseReason> {
+        self.admit(document, caller, false, sink, RoomEvent::Attend).await
+    }
+
+    async fn admit(
+        &self,
+        document: ProposalId,
+        caller: &Caller,
+        wants_acks: bool,
+        sink: Arc<dyn PeerSink>,
+        make_event: fn(JoinRequest) -> RoomEvent,
+    ) -> Result<Peer, CloseReason> {
         let slot = self.reserve_socket(caller.account).ok_or(CloseReason::TRY_LATER)?;
         let found = db::access::find_team_by_proposal(&self.0.db, document, caller.account).await.map_err(|_| CloseReason::TRY_LATER)?;
         let db::access::TeamAccess { team, role, .. } = found.ok_or(CloseReason::NOT_FOUND)?;
@@ -261,7 +278,7 @@ impl Rooms {
             acks: wants_acks,
             sink: SinkGuard(sink),
         };
-        let room = self.send(document, RoomEvent::Join(join)).await.ok_or(CloseReason::RESTART)?;
+        let room = self.send(document, make_event(join)).await.ok_or(CloseReason::RESTART)?;
         Ok(Peer { id: peer, room, _slot: slot })
     }
 

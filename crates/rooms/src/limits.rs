@@ -58,6 +58,11 @@ pub struct Limits {
     pub fast_broadcast: Duration,
     /// The cap on the cooldown after a slow broadcast.
     pub max_cooldown: Duration,
+    /// The delay between two rounds of the readers' presence, per reader. A send takes microseconds, so a room spends a hundredth of its
+    /// time on them.
+    pub gap_per_reader: Duration,
+    /// The least such delay, short enough that following a presenter looks immediate.
+    pub min_audience_gap: Duration,
     /// A commit that takes longer than this marks the process as degraded.
     pub slow_commit: Duration,
     /// A commit that takes longer than this is abandoned and retried on another connection.
@@ -69,6 +74,11 @@ impl Limits {
     pub fn batch_gap(&self, rows: usize) -> Duration {
         let rows = u32::try_from(rows).unwrap_or(u32::MAX);
         self.gap_per_row.saturating_mul(rows).min(self.max_gap)
+    }
+
+    /// Returns the minimum time between two rounds of presence to this many readers.
+    pub fn audience_gap(&self, readers: usize) -> Duration {
+        self.gap_per_reader.saturating_mul(u32::try_from(readers).unwrap_or(u32::MAX)).max(self.min_audience_gap)
     }
 
     /// Returns the number of rows between snapshots for a document of this size, at most ten times `snapshot_rows`.
@@ -113,6 +123,8 @@ impl Default for Limits {
             max_gap: Duration::from_millis(4),
             fast_broadcast: Duration::from_millis(2),
             max_cooldown: Duration::from_millis(35),
+            gap_per_reader: Duration::from_millis(1),
+            min_audience_gap: Duration::from_millis(50),
             slow_commit: Duration::from_secs(1),
             commit_timeout: Duration::from_secs(15),
         }

@@ -25,6 +25,36 @@ struct ClientState {
     account: AccountId,
     /// When it was last received.
     seen_at: Instant,
+    part: Part,
+}
+
+/// A client's part in a meeting. Presenters sort first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Part {
+    Presenter,
+    Follower,
+    Other,
+}
+
+impl Part {
+    fn of(state: &Value) -> Self {
+        if state["presenting"].is_object() {
+            Self::Presenter
+        } else if state["following"] == true {
+            Self::Follower
+        } else {
+            Self::Other
+        }
+    }
+}
+
+/// One client, as [`Presence::clients`] lists it.
+pub(crate) struct Client<'a> {
+    pub id: u64,
+    pub clock: u32,
+    pub json: &'a str,
+    pub account: AccountId,
+    pub part: Part,
 }
 
 /// The presence of everyone in one room.
@@ -79,7 +109,10 @@ impl Presence {
         let Some(fields) = state.as_object_mut() else { return Err(Malformed) };
         fields.insert("user".into(), json!({ "name": identity.name, "colour": identity.colour, "account": identity.account }));
         let seen_at = Instant::now();
-        self.states.insert(client, ClientState { clock, json: state.to_string(), peer, account: identity.account, seen_at });
+        self.states.insert(
+            client,
+            ClientState { clock, json: state.to_string(), peer, account: identity.account, seen_at, part: Part::of(&state) },
+        );
         self.changed.insert(client);
         Ok(())
     }
@@ -118,7 +151,8 @@ impl Presence {
             }
             let state: Value = serde_json::from_str(text).map_err(|_| Malformed)?;
             let account = state["user"]["account"].as_str().and_then(|id| id.parse().ok()).ok_or(Malformed)?;
-            self.states.insert(client, ClientState { clock, json: text.to_owned(), peer: REMOTE_PEER, account, seen_at });
+            self.states
+                .insert(client, ClientState { clock, json: text.to_owned(), peer: REMOTE_PEER, account, seen_at, part: Part::of(&state) });
             self.changed.insert(client);
         }
         Ok(())
@@ -132,6 +166,21 @@ impl Presence {
             self.states.remove(&client);
             self.left.push((client, clock, false));
         }
+    }
+
+    /// Returns whether [`Self::take_changes`] has anything to take.
+    pub(crate) fn has_changes(&self) -> bool {
+        !self.changed.is_empty() || !self.left.is_empty()
+    }
+
+    pub(crate) fn clients(&self) -> impl Iterator<Item = Client<'_>> {
+        self.states.iter().map(|(id, state)| Client {
+            id: *id,
+            clock: state.clock,
+            json: &state.json,
+            account: state.account,
+            part: state.part,
+        })
     }
 
     /// Takes the pending changes as two messages, for all peers and for local peers only. Each is `None` if it would be empty.
@@ -162,7 +211,7 @@ impl Presence {
 }
 
 /// Encodes an awareness message, or `None` if there are no states.
-fn encode<'a>(states: impl Iterator<Item = (u64, u32, &'a str, bool)>) -> Option<Vec<u8>> {
+pub(crate) fn encode<'a>(states: impl Iterator<Item = (u64, u32, &'a str, bool)>) -> Option<Vec<u8>> {
     let states: Vec<_> = states.collect();
     if states.is_empty() {
         return None;

@@ -23,6 +23,8 @@ pub enum RemoteMessage {
     Presence(Bytes),
     /// A room has opened and requests the presence of the other rooms' peers.
     QueryPresence,
+    /// The presence of readers, as an awareness message.
+    Audience(Bytes),
 }
 
 /// A log row sent over the bus.
@@ -53,6 +55,10 @@ impl RemoteMessage {
                 put_bytes(&mut out, states);
             }
             Self::QueryPresence => out.push(3),
+            Self::Audience(states) => {
+                out.push(4);
+                put_bytes(&mut out, states);
+            }
         }
         out.into()
     }
@@ -67,6 +73,7 @@ impl RemoteMessage {
             1 => Self::Head(read_seq(&mut reader)?),
             2 => Self::Presence(message.slice_ref(reader.bytes()?)),
             3 => Self::QueryPresence,
+            4 => Self::Audience(message.slice_ref(reader.bytes()?)),
             _ => return Err(Malformed),
         };
         if reader.is_at_end() { Ok(decoded) } else { Err(Malformed) }
@@ -108,6 +115,7 @@ mod tests {
             (1..1i64 << 50, proptest::collection::vec(row, 0..5)).prop_map(|(first, rows)| RemoteMessage::Rows(first, rows)),
             (0..1i64 << 50).prop_map(RemoteMessage::Head),
             any::<Vec<u8>>().prop_map(|states| RemoteMessage::Presence(states.into())),
+            any::<Vec<u8>>().prop_map(|states| RemoteMessage::Audience(states.into())),
             Just(RemoteMessage::QueryPresence),
         ]
     }

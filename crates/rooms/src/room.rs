@@ -4,6 +4,7 @@ use std::collections::HashMap;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicI64, Ordering};
 
+use audience::Audience;
 use db::log::DocumentState;
 use deletions::Deletions;
 use model::ids::ProposalId;
@@ -27,6 +28,7 @@ use super::remote_message::RemoteMessage;
 use super::session::WritingSession;
 use super::{RoomError, Rooms, log, wire};
 
+mod audience;
 mod committing;
 mod deletions;
 mod maintenance;
@@ -57,6 +59,7 @@ pub(super) struct Room {
     applied_causes: HashMap<String, i64>,
     peers: HashMap<u64, PeerState>,
     presence: Presence,
+    audience: Audience,
     remote: RemoteRooms,
     /// Peers whose edits depend on updates that this room lacks, possibly from another process.
     peers_to_resync: Vec<u64>,
@@ -131,6 +134,7 @@ impl Room {
             applied_causes: HashMap::new(),
             peers: HashMap::new(),
             presence: Presence::default(),
+            audience: Audience::default(),
             remote,
             peers_to_resync: Vec::new(),
             shared_seq,
@@ -179,7 +183,9 @@ impl Room {
                     }
                 }
                 () = sleep_until_some(self.cooldown_until) => self.cooldown_until = None,
+                () = sleep_until_some(self.audience.due()) => {}
                 _ = tick.tick() => {
+                    self.audience.presence.expire(Instant::now());
                     self.presence.expire(Instant::now());
                     if self.run_maintenance() && self.shared.unregister_if_idle(self.id, events) {
                         return RoomExit::Idle;
@@ -194,6 +200,7 @@ impl Room {
                 return self.end(error);
             }
             self.flush();
+            self.flush_audience();
             self.shared_seq.store(self.seq, Ordering::Relaxed);
         }
     }
@@ -202,6 +209,10 @@ impl Room {
         let result = match event {
             RoomEvent::Join(join) => {
                 self.join(join);
+                Ok(())
+            }
+            RoomEvent::Attend(join) => {
+                self.audience.join(join);
                 Ok(())
             }
             RoomEvent::Frame(peer, frame) => self.handle_frame(peer, &frame).await,
@@ -264,6 +275,7 @@ impl Room {
             _ if self.shared.stop.is_cancelled() => CloseReason::RESTART,
             _ => CloseReason::RESYNC,
         };
+        self.audience.close_all(close);
         for (_, connection) in self.peers.drain() {
             self.shared.metrics.peers.dec();
             connection.close(close);

@@ -1,4 +1,4 @@
-//! The y-protocols socket messages and Quorum's three extensions.
+//! The y-protocols socket messages and Quorum's four extensions.
 //! <https://github.com/yjs/y-protocols/blob/master/PROTOCOL.md>
 
 use bytes::Bytes;
@@ -14,6 +14,8 @@ const COMMITTED: u8 = 100;
 const MODE: u8 = 101;
 /// Reports a rejected write, with a one-word reason.
 const REFUSED: u8 = 102;
+/// Only with `presence=1`: how many people have the page open, and how many of them follow a presenter.
+const AUDIENCE: u8 = 103;
 
 /// An update with no insertions or deletions.
 pub const EMPTY_UPDATE: &[u8] = &[0, 0];
@@ -74,6 +76,13 @@ pub fn awareness(states: &[u8]) -> Bytes {
 pub fn committed(n: u64) -> Bytes {
     let mut out = vec![COMMITTED];
     put(&mut out, n);
+    out.into()
+}
+
+pub fn audience(present: usize, following: usize) -> Bytes {
+    let mut out = vec![AUDIENCE];
+    put(&mut out, present as u64);
+    put(&mut out, following as u64);
     out.into()
 }
 

@@ -1,4 +1,4 @@
-//! Latency benchmark for lists, filters and searches in a team of 10,000 designs, and for an inbox with 2,000 entries per list (100 ms at
+//! Latency benchmark for lists, filters and searches in a team of 10,000 designs, and for Home and an inbox with 2,000 entries per list (100 ms at
 //! the 95th percentile each), and for the gate of a proposal with 50 reviewers and 500 threads (20 ms).
 //!
 //! `DATABASE_URL=postgres://… cargo bench -p service --bench designs` creates a temporary database on that server, fills it (about two
@@ -12,6 +12,7 @@ mod fill;
 use std::time::{Duration, Instant};
 
 use api::designs::ListDesigns;
+use api::home::GetHome;
 use api::inboxes::GetInbox;
 use api::reviews::GetGate;
 use model::design::{DesignFilter, DesignState};
@@ -60,7 +61,7 @@ async fn drop_database(maintenance: &PgPool) {
 async fn measure(db: &PgPool) -> bool {
     let began = Instant::now();
     let caller = fill::fill(db).await;
-    println!("{} designs filled in {:.0?}", fill::DESIGNS, began.elapsed());
+    println!("{} designs and {} comments filled in {:.0?}", fill::DESIGNS, fill::COMMENTS, began.elapsed());
     let config = || ServiceConfig {
         links: Links::new("http://127.0.0.1:3000".parse().expect("an address")),
         mail: None,
@@ -78,6 +79,10 @@ async fn measure(db: &PgPool) -> bool {
             service.call(&caller, ListDesigns { team: fill::SLUG.into(), filter: filter.clone() }).await.expect("an answer").items.len()
         };
         within_target &= time_query(&question, LIST_TARGET, list).await;
+    }
+    for (question, all_teams) in [("home: mine", false), ("home: all my teams", true)] {
+        let home = async || service.call(&caller, GetHome { all_teams, rows: 0 }).await.expect("an answer").rows.len();
+        within_target &= time_query(question, LIST_TARGET, home).await;
     }
     for list in InboxList::ALL {
         let question = format!("inbox: {}", list.name());
@@ -127,6 +132,7 @@ fn list_queries() -> Vec<(String, DesignFilter)> {
         search("the service"),
         search(&fill::word(5_900)),
         search(&format!("{} {}", fill::word(40), fill::word(300))),
+        search(fill::OBJECTION),
         search("qqqq"),
         ("search “the”, in review".into(), DesignFilter { search: "the".into(), proposal: Some(ProposalState::InReview), ..none() }),
     ]

@@ -11,6 +11,7 @@ use tokio_util::sync::CancellationToken;
 use super::{Result, Service};
 
 mod arrive;
+mod comment_time;
 mod conflicts;
 mod remind;
 mod review_requests;
@@ -41,6 +42,8 @@ pub(crate) enum Job {
     Arrive { design: DesignId },
     /// Tells a proposal's authors about its conflicts. The log queues it together with them.
     Conflicts { proposal: ProposalId },
+    /// Tells a proposal's authors that the time for comments has passed, or schedules itself for then.
+    CommentTime { proposal: ProposalId },
     /// Updates a design's search index.
     Index { design: DesignId },
     /// Updates whom a team's proposals wait for. Database triggers queue it.
@@ -54,10 +57,10 @@ pub(crate) enum Job {
 
 impl Job {
     /// One queue for each kind, so that a slow kind delays no other. Kinds that only a newer version knows are left to it.
-    const QUEUES: [&str; 6] = ["arrive", "conflicts", "ask", "remind", "index", "mail_guest"];
+    const QUEUES: [&str; 7] = ["arrive", "conflicts", "ask", "remind", "index", "mail_guest", "comment_time"];
 
     pub(super) fn queue(&self) -> &'static str {
-        let [arrive, conflicts, ask, remind, index, mail_guest] = Self::QUEUES;
+        let [arrive, conflicts, ask, remind, index, mail_guest, comment_time] = Self::QUEUES;
         match self {
             Self::Arrive { .. } => arrive,
             Self::Conflicts { .. } => conflicts,
@@ -65,6 +68,7 @@ impl Job {
             Self::Remind { .. } => remind,
             Self::Index { .. } => index,
             Self::MailGuest { .. } => mail_guest,
+            Self::CommentTime { .. } => comment_time,
         }
     }
 
@@ -119,6 +123,7 @@ impl Service {
     async fn run_job(&self, kind: &str, payload: &Value) -> Result<()> {
         match serde_json::from_value(json!({ "kind": kind, "payload": payload }))? {
             Job::Arrive { design } => self.apply_accepted_versions(design).await,
+            Job::CommentTime { proposal } => Box::pin(self.announce_comment_time(proposal)).await,
             Job::Conflicts { proposal } => self.announce_conflicts(proposal).await,
             Job::Index { design } => self.index_design(design).await,
             Job::SyncReviewRequests { team } => self.sync_team_review_requests(team).await,

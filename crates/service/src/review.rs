@@ -1,5 +1,6 @@
 //! Revisions, reviews and the decision.
 
+mod decision_log;
 pub(crate) mod decisions;
 pub(crate) mod gate_input;
 pub(crate) mod guests;
@@ -9,3 +10,4 @@ pub(crate) mod reviewers;
 pub(crate) mod reviews;
 pub(crate) mod revisions;
 pub(crate) mod shares;
+pub(crate) mod statuses;

@@ -94,6 +94,34 @@ test('key press to paint with a hundred readers', async ({ team }) => {
   for (const reader of readers) reader.kill()
 })
 
+test('key press to paint with a thousand readers', async ({ team }) => {
+  const ann = await team.signInAs('Ann')
+  const design = await team.restClient(ann.email).createDesign('Long', longText(100))
+  // More accounts than the server lists, so that the page gets as many states as it ever does.
+  const tokens = Array.from({ length: 40 }, (_, n) => team.restClient(team.addMember(`Reader ${n}`, 'viewer')).token)
+  await ann.page.goto(`/teams/${team.slug}/designs/1/proposals/1/write`)
+  await ann.page.locator('.cm-content[contenteditable="true"]').waitFor()
+  await timeTyping(ann.page, 'middle')
+  const [alone, read]: [number[], number[]] = [[], []]
+  // In turn, so that a busy machine slows both alike.
+  for (let run = 0; run < RUNS; run++) {
+    alone.push(...(await timeTyping(ann.page, 'middle')).painted)
+    const script = path.join(import.meta.dirname, 'audience.mjs')
+    const readers = spawn(process.execPath, [script, team.url, design.proposal.id, '25', ...tokens], { stdio: ['ignore', 'pipe', 'inherit'] })
+    const everyone = ann.page.getByRole('button', { name: '40 other people are here' })
+    await new Promise((resolve, reject) => {
+      readers.stdout.once('data', resolve)
+      readers.once('exit', () => reject(new Error('the readers could not connect')))
+    })
+    await everyone.waitFor()
+    read.push(...(await timeTyping(ann.page, 'middle')).painted)
+    readers.kill()
+    await ann.page.locator('.audience:empty').waitFor({ state: 'attached' })
+  }
+  printRow('a key, 100 KB, alone: until painted', alone)
+  printRow('  while a thousand have the page open', read)
+})
+
 test('applying remote edits', async ({ team }) => {
   const ann = await team.signInAs('Ann')
   const design = await team.restClient(ann.email).createDesign('Long', longText(1000))

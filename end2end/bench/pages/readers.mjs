@@ -1,6 +1,7 @@
 // Simulates readers: `node readers.mjs <origin> <proposal> <token> <how many>`. Each socket requests the text, shows a caret and discards what it
 // receives, because the readers share the CPU with the page being measured.
 import { createRequire } from 'node:module'
+import { presence } from './presence.mjs'
 
 const require = createRequire(new URL('../../../server/tests/sync/package.json', import.meta.url))
 const { WebSocket } = require('ws')
@@ -10,27 +11,12 @@ const [origin, proposal, token, count] = process.argv.slice(2)
 /** Sync step 1 of y-protocols with an empty state vector. */
 const SYNC_STEP_1 = Buffer.from([0, 0, 1, 0])
 
-/** Encodes an awareness state. The server fills in the name and colour. */
-function presence (client) {
-  const state = Buffer.from('{}')
-  const states = Buffer.from([1, ...varint(client), 1, state.length, ...state])
-  return Buffer.from([1, ...varint(states.length), ...states])
-}
-
-function varint (number) {
-  const bytes = []
-  for (let rest = number; ; rest = Math.floor(rest / 128)) {
-    if (rest < 128) return [...bytes, rest]
-    bytes.push(rest % 128 + 128)
-  }
-}
-
 let open = 0
 for (let n = 0; n < Number(count); n++) {
   const socket = new WebSocket(`${origin.replace(/^http/, 'ws')}/sync/${proposal}?token=${token}`)
   socket.on('open', () => {
     socket.send(SYNC_STEP_1)
-    socket.send(presence(Math.floor(Math.random() * 2 ** 31)))
+    socket.send(presence(Math.floor(Math.random() * 2 ** 31), 1, {}))
     if (++open === Number(count)) console.log('reading')
   })
   socket.on('close', (code) => { throw new Error(`closed with ${code}`) })

@@ -33,6 +33,9 @@ pub struct SyncQuery {
     /// `acks=1` opts in to messages 100 to 102.
     #[serde(default)]
     pub acks: u8,
+    /// `presence=1` joins the page's readers instead of the text's peers.
+    #[serde(default)]
+    pub presence: u8,
 }
 
 /// Authenticates the caller again with the cookie or token that opened the socket.
@@ -80,7 +83,12 @@ impl SyncConnection {
     /// Joins the room and reads until the connection should end. Returns the close frame to send, if any.
     async fn join_and_read(&self, messages: &mut MessageReader, outgoing: &Arc<Outgoing>) -> Option<CloseReason> {
         // Boxed, or this short-lived future's memory would be held for the whole connection.
-        match Box::pin(self.rooms.connect(self.document, &self.caller, self.query.acks == 1, outgoing.clone())).await {
+        let joined = if self.query.presence == 1 {
+            Box::pin(self.rooms.attend(self.document, &self.caller, outgoing.clone())).await
+        } else {
+            Box::pin(self.rooms.connect(self.document, &self.caller, self.query.acks == 1, outgoing.clone())).await
+        };
+        match joined {
             Ok(peer) => self.read(messages, outgoing, &peer).await,
             Err(close) => Some(close),
         }

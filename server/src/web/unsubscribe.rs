@@ -1,4 +1,4 @@
-//! One-click unsubscribe from inbox e-mails, without signing in (RFC 8058). A POST unsubscribes. A GET only shows a button, because link
+//! One-click unsubscribe from notification e-mails, without signing in (RFC 8058). A POST unsubscribes. A GET only shows a button, because link
 //! scanners fetch URLs that no one clicked.
 //!
 //! It bypasses sessions and the Origin check: the secret in the URL is enough, from any origin, and grants nothing else.
@@ -13,13 +13,13 @@ use super::error::status;
 use super::plain;
 use super::state::AppState;
 
-const TITLE: &str = "Inbox e-mails";
+const TITLE: &str = "Notification e-mails";
 
 /// The confirmation form. Its hidden field is the same that e-mail clients send.
 const CONFIRM_FORM: &str = r#"<p>Quorum e-mails you when it is your turn.</p>
 <form method="post"><input type="hidden" name="List-Unsubscribe" value="One-Click"/><button class="button primary large wide">Unsubscribe</button></form>"#;
 
-const DONE: &str = r#"<p role="status">You are unsubscribed. Anything that needs you still appears in your inbox.</p>
+const DONE: &str = r#"<p role="status">You are unsubscribed. Anything that needs you still appears on Home.</p>
 <p><a href="/settings">Change e-mail settings</a></p>"#;
 
 pub fn routes() -> Router<AppState> {

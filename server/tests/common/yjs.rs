@@ -42,6 +42,8 @@ pub struct Client {
     pub updates: u32,
     /// Presence: client → (clock, state).
     pub presence: HashMap<u64, (u32, serde_json::Value)>,
+    /// The counts of message 103: how many are present, and how many follow.
+    pub audience: Option<(u64, u64)>,
     /// The close code.
     pub closed: Option<u16>,
     /// Whether it answers sync step 1.
@@ -74,6 +76,7 @@ impl Client {
             step2_received: 0,
             updates: 0,
             presence: HashMap::new(),
+            audience: None,
             closed: None,
             answers_step1: true,
         };
@@ -210,6 +213,7 @@ impl Client {
                     100 => self.acked = reader.number().unwrap(),
                     101 => self.modes.push(reader.number().unwrap()),
                     102 => self.refused.push(reader.text().unwrap().into()),
+                    103 => self.audience = Some((reader.number().unwrap(), reader.number().unwrap())),
                     other => panic!("an unknown message {other}"),
                 }
             }

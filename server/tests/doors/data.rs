@@ -48,7 +48,10 @@ pub async fn create_data(server: &Server, team: TeamId, ada: &Person) -> (Propos
     let picture = service.add_picture(&author, SLUG, picture(7)).await.expect("a picture").to_string();
     let cache = import(server, &author, &format!("{CACHE}\n![A kestrel](/pictures/{picture})\n")).await;
     send_and_review(cache, Verdict::Approve, "Kestrels fly.").await;
-    service.call(&author, MergeProposal { proposal: cache, revision: 1 }).await.expect("version 1");
+    service
+        .call(&author, MergeProposal { summary: "Kestrels may forget.".into(), ..MergeProposal::new(cache, 1) })
+        .await
+        .expect("version 1");
     let link = service.call(&root.caller(), Invite { team: SLUG.into(), email: None, role: Role::Viewer }).await.expect("a link").link;
     service.call(&root.caller(), AllowGuests { team: SLUG.into(), allowed: true }).await.expect("guests");
     let share = NewShare { proposal: cache, revision: 1, kind: ShareKind::Read, name: String::new(), email: String::new(), days: 14 };

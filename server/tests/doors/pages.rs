@@ -22,7 +22,8 @@ fn general() -> Vec<Row> {
         page("/invitations/{token}", Public, "shows Join Team payments", |ids| format!("/invitations/{}", ids.invitation)),
         page("/forgotten", Public, "shows Send me a link", |_| "/forgotten".into()),
         page("/reset/{token}", Public, "shows Set password", |_| "/reset/unknown".into()),
-        page("/", Account, "shows Your turn", |_| "/".into()),
+        page("/", Account, "shows All my teams", |_| "/".into()),
+        page("/decisions", Account, "shows Decisions", |_| "/decisions".into()),
         page("/settings", Account, "shows Settings", |_| "/settings".into()),
         page("/help/{page}", Account, "shows The architecture in a design", |_| "/help/architecture".into()),
     ]
@@ -51,6 +52,7 @@ fn team() -> Vec<Row> {
         page("/teams/{team}/settings/labels", Read, "shows Settings for", |ids| format!("/teams/{}/settings/labels", ids.slug)),
         page("/teams/{team}/settings/practices", Read, "shows Settings for", |ids| format!("/teams/{}/settings/practices", ids.slug)),
         page("/teams/{team}/settings/devices", Read, "shows Settings for", |ids| format!("/teams/{}/settings/devices", ids.slug)),
+        page("/teams/{team}/settings/time-zone", Read, "shows counted in UTC", |ids| format!("/teams/{}/settings/time-zone", ids.slug)),
         page("/teams/{team}/map", Read, "shows kestrel-store", |ids| format!("/teams/{}/map", ids.slug)),
         // The form shows no team data. Submitting it requires write permission.
         page("/teams/{team}/designs/new", Account, "shows New design", |ids| format!("/teams/{}/designs/new", ids.slug)),

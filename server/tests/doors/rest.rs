@@ -9,7 +9,7 @@ use sqlx::PgPool;
 use crate::doors::fixture::Fixture;
 use crate::doors::ids::FixtureIds;
 use crate::doors::matrix::{Body, Column, Credential, Row, TestRequest, check};
-use crate::doors::table::Requirement::{Account, Discuss, Judge, Propose, Read, Write};
+use crate::doors::table::Requirement::{Account, Administer, Discuss, Judge, Propose, Read, Write};
 use crate::doors::table::{Actor, Requirement};
 
 pub fn rows() -> Vec<Row> {
@@ -28,6 +28,8 @@ pub fn rows() -> Vec<Row> {
         post("/teams/{slug}/designs/1/review-by", Write, "conflict not-accepted", |ids| (ids.slug.clone(), json!({ "date": null }))),
         get("/teams/{slug}/designs/1/proposals", Read, "shows in_review", |ids| ids.slug.clone()),
         post("/teams/{slug}/designs/2/proposals", Propose, "invalid title", |ids| (ids.slug.clone(), json!({ "title": "" }))),
+        get("/teams/{slug}/time-zone", Read, "shows UTC", |ids| ids.slug.clone()),
+        post("/teams/{slug}/time-zone", Administer, "invalid time_zone", |ids| (ids.slug.clone(), json!({ "time_zone": "" }))),
         post("/teams/{slug}/pictures", Discuss, "invalid picture", |ids| (ids.slug.clone(), json!({}))),
         get("/pictures/{name}", Read, "done", |ids| ids.picture.clone()),
         get("/proposals/{id}/text", Read, "shows written twice", |ids| ids.proposal.clone()),

@@ -3,6 +3,9 @@
 use std::io::Read;
 use std::path::{Path, PathBuf};
 
+use model::decision::{Decision, LeadingDecision};
+use model::design::DesignSummary;
+use model::page::Page;
 use model::review::ReviewBoard;
 use model::thread::Thread;
 use reqwest::Method;
@@ -11,6 +14,7 @@ use sha2::{Digest, Sha256};
 use sqlx::PgPool;
 use tokio::process::Command;
 
+use crate::common::TestResponse;
 use crate::common::browser::Browser;
 use crate::operations::support::{Running, empty_database, quorum, succeed};
 
@@ -103,12 +107,57 @@ async fn assert_serves(url: &str, facts: &Facts) {
     for comment in &facts.comments {
         let threads: Vec<Thread> = browser.rpc("threads/list", &[("proposal", &comment.proposal)]).await.json();
         assert!(threads.iter().flat_map(|thread| &thread.comments).any(|found| found.body == comment.body), "{comment:?}");
+        assert_found(&browser, facts, comment, &threads).await;
     }
+    assert_shows_decisions(url, &browser).await;
     Browser::new(&server.url, &server.url).sign_in(&facts.email, &facts.password).await.assert_ok();
     for head in &facts.heads {
         succeed(&mut quorum(url, &["audit", "verify", "--team", &head.team, "--head", &head.hash])).await;
     }
     server.child.kill().await.expect("it ends");
+}
+
+/// Searches the teams for a comment, and expects a link to its thread.
+async fn assert_found(browser: &Browser, facts: &Facts, comment: &Comment, threads: &[Thread]) {
+    let thread = threads.iter().find(|thread| thread.comments.iter().any(|found| found.body == comment.body)).expect("its thread");
+    let mut links = Vec::new();
+    for head in &facts.heads {
+        let search = serde_json::json!({ "team": head.team, "filter": { "search": comment.body } });
+        let page: Page<DesignSummary> = TestResponse::send(browser.request(Method::POST, "/rpc/designs/list").json(&search)).await.json();
+        links.extend(page.items.into_iter().flat_map(|design| design.hits).map(|hit| hit.link));
+    }
+    assert!(links.iter().any(|link| link.ends_with(&thread.id.to_string())), "{comment:?} is not among {links:?}");
+}
+
+/// Every decision leads its design, and its record has the words that its threads began with.
+async fn assert_shows_decisions(url: &str, browser: &Browser) {
+    let db = PgPool::connect(url).await.expect("a connection");
+    let decisions: Vec<(String, i32, i32, Vec<String>)> = sqlx::query_as(
+        "select teams.slug, designs.number, decisions.version, array(
+            select distinct on (threads.id) left(comments.body, 20)
+            from threads join comments on comments.thread = threads.id
+            where threads.origin = decisions.proposal and comments.created_at <= decisions.merged_at
+            order by threads.id, comments.created_at, comments.id
+        )
+        from decisions join designs on designs.id = decisions.design join teams on teams.id = designs.team",
+    )
+    .fetch_all(&db)
+    .await
+    .expect("decisions");
+    db.close().await;
+    let mut threads = 0;
+    for (team, number, version, beginnings) in decisions {
+        let (number, version) = (number.to_string(), version.to_string());
+        let design = [("team", team.as_str()), ("number", number.as_str()), ("version", version.as_str())];
+        let leading: Option<LeadingDecision> = browser.rpc("designs/leading_decision", &design[..2]).await.json();
+        assert!(matches!(leading, Some(LeadingDecision::Accepted(_))), "{design:?}");
+        let record: Decision = browser.rpc("designs/decision", &design).await.json();
+        for words in beginnings {
+            assert!(record.exchanges.iter().any(|exchange| exchange.first.body.starts_with(&words)), "{design:?} lacks {words}");
+            threads += 1;
+        }
+    }
+    assert!(threads > 0, "no decision has a thread");
 }
 
 async fn assert_comes_back(beside: &PgPool, url: &str, file: &Path, facts: &Facts) {

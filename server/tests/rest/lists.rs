@@ -58,7 +58,22 @@ async fn pagination_lists_each_design_once(db: PgPool) {
     let changed = |item: &Value| OffsetDateTime::parse(item["changed"].as_str().expect("an instant"), &Rfc3339).expect("RFC 3339");
     assert!(items.windows(2).all(|pair| changed(&pair[0]) >= changed(&pair[1])), "last changed first");
     let names: HashSet<&str> = items[0].as_object().expect("an item").keys().map(String::as_str).collect();
-    assert_eq!(names, HashSet::from(["number", "title", "state", "owner", "open_threads", "archived", "changed", "labels", "overdue"]));
+    assert_eq!(
+        names,
+        HashSet::from([
+            "number",
+            "title",
+            "state",
+            "owner",
+            "open_threads",
+            "archived",
+            "changed",
+            "labels",
+            "overdue",
+            "hits",
+            "closed_as"
+        ])
+    );
     assert_eq!((&items[0]["owner"], &items[0]["open_threads"], &items[0]["archived"]), (&"ada".into(), &0.into(), &false.into()));
 }
 
@@ -83,6 +98,11 @@ async fn filters_narrow_the_list(db: PgPool) {
     }
     let (accepted, _) = fetch_all_pages(&world, &[("state", "accepted")]).await;
     assert!(accepted.iter().all(|item| item["state"] == "accepted"));
+    let (found, _) = fetch_all_pages(&world, &[("search", "stripes")]).await;
+    let hit = &found[0]["hits"][0];
+    assert_eq!(hit["kind"], "text");
+    assert!(hit["snippet"].as_str().expect("a snippet").contains("<mark>Stripes</mark> of paint."), "{hit}");
+    assert!(hit["link"].as_str().expect("a link").ends_with("/proposals/1/read#found=Stripes&near=Stripes+of+paint"), "{hit}");
     let mine: Value = world.ada.get("/teams/payments/designs?mine=true&search=zebra").await.json();
     assert_eq!(mine["items"].as_array().expect("items").len(), 1);
     for (name, wrong) in [("state", "done"), ("proposal", "merging"), ("after", "nonsense"), ("mine", "perhaps"), ("archived", "2")] {

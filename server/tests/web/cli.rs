@@ -230,7 +230,7 @@ async fn server_with_accepted_design(db: &PgPool) -> (crate::common::Server, cra
         )
         .await
         .expect("an approval");
-    service.call(&author, MergeProposal { proposal, revision: 1 }).await.expect("version 1");
+    service.call(&author, MergeProposal::new(proposal, 1)).await.expect("version 1");
     let token = server.create_token(&ada, team, Scope::Read).await;
     (server, ada, token)
 }

@@ -39,7 +39,7 @@ async fn an_answer_is_no_approval_even_from_a_members_address(db: PgPool) {
         assert_eq!(review.admit("sign_off", guest).await.answer("approve", "").await, 303);
     }
     assert_eq!(service.call(&ada, GetGate { proposal: review.proposal }).await.unwrap(), before);
-    let merge = service.call(&ada, MergeProposal { proposal: review.proposal, revision: 1 }).await;
+    let merge = service.call(&ada, MergeProposal::new(review.proposal, 1)).await;
     assert_eq!(review.server.count_rows("decisions").await, 0, "{merge:?}");
 }
 
@@ -62,7 +62,7 @@ async fn a_guest_blocks_no_merge_and_the_decision_keeps_their_answer(db: PgPool)
         )
         .await
         .unwrap();
-    service.call(&review.ada.caller(), MergeProposal { proposal: review.proposal, revision: 1 }).await.unwrap();
+    service.call(&review.ada.caller(), MergeProposal::new(review.proposal, 1)).await.unwrap();
     assert_eq!(review.server.count_rows("decisions").await, 1);
     assert_eq!(review.shares().await.links[0].answer, "Once is enough.");
     assert_eq!(rita.post(&[("action", "ask"), ("section", "1"), ("body", "Which table?")]).await.status, 303);

@@ -204,12 +204,7 @@ async fn entries_handled_before_an_email_is_sent_are_left_out(db: PgPool) {
     let mail = fixture.next_email().await;
     assert_eq!((mail.to.as_str(), header(&mail, "Subject").as_str()), ("ada@example.org", "D-1 Ledger: bo approved revision 1"));
     fixture.start_thread(&fixture.bo, false).await;
-    fixture
-        .server
-        .service
-        .call(&fixture.ada.caller(), CloseProposal { proposal: fixture.proposal, reason: "Later.".into() })
-        .await
-        .unwrap();
+    fixture.server.service.call(&fixture.ada.caller(), CloseProposal::new(fixture.proposal, "Later.")).await.unwrap();
     assert_eq!(fixture.send_due_after(2).await, 0, "nobody can do anything there");
 }
 

@@ -45,7 +45,7 @@ class Deferred<H extends ReaderHandle> {
       setThreads: (json) => this.call((handle) => handle.setThreads(json)),
       setActiveThread: (id) => this.call((handle) => handle.setActiveThread(id)),
       scrollToThread: (id, y) => this.call((handle) => handle.scrollToThread(id, y)),
-      position: () => this.#handle?.position() ?? this.#wanted,
+      position: (evenAtTop) => this.#handle?.position(evenAtTop) ?? this.#wanted,
       scrollTo: (offset, y) => {
         this.#wanted = JSON.stringify({ offset, y });
         this.call((handle) => handle.scrollTo(offset, y));

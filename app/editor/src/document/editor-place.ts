@@ -57,8 +57,8 @@ export class EditorPlace {
     this.#keeper.release();
   }
 
-  position(): Position | null {
-    if (this.#isReady) return this.#keeper.position();
+  position(evenAtTop?: boolean): Position | null {
+    if (this.#isReady) return this.#keeper.position(evenAtTop);
     return this.#waiting && "offset" in this.#waiting ? this.#waiting : null;
   }
 

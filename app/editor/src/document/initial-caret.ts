@@ -1,14 +1,27 @@
-/** Focuses a new design so that the user can start typing immediately. */
-import type { EditorView } from "@codemirror/view";
+/** Focuses a new design, or the passage that a change was proposed at, so that the user can start typing immediately. */
+import { EditorView } from "@codemirror/view";
 
 /** In UTF-16 units. */
 const MAX_TEMPLATE_LENGTH = 1_000;
 
 /** Places the caret in a text that is empty or has only template headings, unless another control has focus. */
 export function placeInitialCaret(view: EditorView): void {
+  if (placeAtLinkedOffset(view)) return;
   const { doc, readOnly } = view.state;
   if (readOnly || doc.length > MAX_TEMPLATE_LENGTH || !document.activeElement?.matches("body, #content")) return;
   if (!/^(#.*\n\n\n\n(#.*\n|\n)*)?$/.test(doc.toString())) return;
   view.dispatch({ selection: { anchor: doc.length === 0 ? 0 : doc.line(3).from } });
   view.focus();
+}
+
+/** Follows `#at=N`, a UTF-16 offset, once the text has arrived. Returns whether the address has one. */
+function placeAtLinkedOffset(view: EditorView): boolean {
+  const offset = /^#at=(\d+)$/.exec(location.hash)?.[1];
+  if (offset === undefined) return false;
+  const anchor = Math.min(Number(offset), view.state.doc.length);
+  view.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { y: "center" }) });
+  view.focus();
+  // The offset is soon out of date, so a reload or another mode must not return to it.
+  history.replaceState(history.state, "", location.pathname + location.search);
+  return true;
 }

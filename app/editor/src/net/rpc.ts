@@ -5,7 +5,11 @@ import { reportProxyLimit } from "./proxy-limit.ts";
 export type RpcFailure = "offline" | "signed-out" | "failed";
 
 export class RpcError extends Error {
-  constructor(readonly failure: RpcFailure) {
+  /** `reason` is the server's sentence about input or a state that it refused. */
+  constructor(
+    readonly failure: RpcFailure,
+    readonly reason?: string,
+  ) {
     super(failure);
   }
 }
@@ -32,5 +36,12 @@ export async function rpc<T>(name: string, params: URLSearchParams | object, sig
     throw new RpcError("offline");
   }
   reportProxyLimit(response);
-  throw new RpcError(response.status === 401 ? "signed-out" : "failed");
+  throw new RpcError(response.status === 401 ? "signed-out" : "failed", await reasonOf(response));
+}
+
+/** Reads `AppError` in `crates/model/src/error.rs`. */
+async function reasonOf(response: Response): Promise<string | undefined> {
+  if (![403, 409, 422].includes(response.status)) return undefined;
+  const error = (await response.json().catch(() => null)) as { forbidden?: string; invalid?: { message: string }; conflict?: { message: string } } | null;
+  return error?.forbidden ?? (error?.invalid ?? error?.conflict)?.message;
 }

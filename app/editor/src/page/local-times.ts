@@ -1,5 +1,5 @@
 /** Shows every `<time datetime>` in the user's time zone. The server writes UTC, and the text is replaced only after hydration, which compares it. */
-import { formatAge, formatAgo, formatDate, formatDateTime } from "./relative-time.ts";
+import { formatAge, formatAgo, formatDate, formatDateTime, formatRecord } from "./relative-time.ts";
 
 const REFRESH_MS = 30_000;
 
@@ -26,12 +26,13 @@ export function localiseTimes(): void {
 
 function localise(time: HTMLTimeElement): void {
   // A date without a time is already in the team's time zone.
-  if (!time.dateTime.includes("T")) return;
-  const then = Date.parse(time.dateTime);
+  if (!time.dateTime.includes(":")) return;
+  const then = Date.parse(time.dateTime.replace(" ", "T"));
   if (Number.isNaN(then)) return;
   const locale = document.documentElement.lang || "en-GB";
   const now = Date.now();
-  const text = (time.closest(".thread") ? formatAge : formatAgo)(then, now) ?? formatDate(then, now, locale);
+  const isRecord = time.dateTime.includes(" ");
+  const text = isRecord ? formatRecord(then, locale) : ((time.closest(".thread") ? formatAge : formatAgo)(then, now) ?? formatDate(then, now, locale));
   const title = formatDateTime(then, locale);
   if (time.title !== title) time.title = title;
   if (time.textContent === text) return;

@@ -40,7 +40,7 @@ function proposalOf(path: string): string | undefined {
   return /^.*\/proposals\/\d+(?=\/|$)/.exec(path)?.[0];
 }
 
-/** Omits the inbox count, which can change on any page. */
+/** Omits the count of turns, which can change on any page. */
 function pageTitle(): string {
   return document.title.replace(/^\(\d+\) /, "");
 }

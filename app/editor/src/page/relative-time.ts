@@ -33,3 +33,9 @@ export function formatDateTime(then: number, locale: string, timeZone?: string):
   const zone = timeZone === undefined ? {} : { timeZone };
   return new Intl.DateTimeFormat(locale, { dateStyle: "full", timeStyle: "long", ...zone }).format(then);
 }
+
+/** Formats a time for a record that is printed or read years later: with its year and its time zone. */
+export function formatRecord(then: number, locale: string): string {
+  const parts = { day: "numeric", month: "short", year: "numeric", hour: "2-digit", minute: "2-digit", timeZoneName: "short" } as const;
+  return new Intl.DateTimeFormat(locale, parts).format(then);
+}

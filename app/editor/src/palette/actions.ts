@@ -2,7 +2,7 @@
 import type { PaletteItem } from "./item.ts";
 
 /** Containers of page-level actions. Actions of a row, thread or form are not offered. */
-const CONTAINERS = ".review-bar, .rail-head, .head, .acts, .tabs, .chips, .notices, .design-title, .design-head > .line, .diff-steps, .whole";
+const CONTAINERS = ".review-bar, .rail-head, .head, .acts, .tabs, .chips, .notices, .diff-steps, .whole";
 const CLICKABLE = "a[href], button";
 const OFFERED = `main :is(${CONTAINERS}) :is(${CLICKABLE}), main .whole, main .menu :is(${CLICKABLE}), main [data-command]`;
 

@@ -1,6 +1,6 @@
 /** Searches the designs of the user's teams as they type. */
 import { rpc, RpcError, type Page, type RpcFailure } from "../net/rpc.ts";
-import { proposalLabel, stateLabel } from "../references/cards.ts";
+import { stateLabel } from "../references/cards.ts";
 import { designUrl, designName } from "../references/names.ts";
 import { navigate } from "./navigate.ts";
 import type { PaletteItem, Segment } from "./item.ts";
@@ -16,9 +16,11 @@ interface DesignSummary {
   number: number;
   title: string;
   state: string;
-  proposal: [number: number, state: string] | null;
-  snippet: string | null;
+  current: { status: string } | null;
+  hits: { kind: "title" | "text" | "decision" | "thread"; snippet: string; link: string }[];
 }
+
+const HIT_LABELS = { title: "", text: "", decision: "Decision: ", thread: "Thread: " } as const;
 
 export class DesignSearch {
   /** The latest results, best first. */
@@ -41,8 +43,8 @@ export class DesignSearch {
   /** All designs found so far. */
   get known(): PaletteItem[] {
     const known = new Map<string, PaletteItem>();
-    // A snippet applies only to the query that found it.
-    for (const items of this.#cache.values()) for (const { snippet: _, ...item } of items) known.set(item.id, item);
+    // A snippet and its place apply only to the query that found them.
+    for (const items of this.#cache.values()) for (const { snippet: _, ...item } of items) known.set(item.id, { ...item, run: () => navigate(item.id) });
     for (const item of this.results) known.set(item.id, item);
     return [...known.values()];
   }
@@ -81,11 +83,9 @@ export class DesignSearch {
   }
 }
 
-function toItem({ number, title, state, proposal, snippet }: DesignSummary, team: Team, several: boolean): PaletteItem {
+function toItem({ number, title, state, current, hits: [hit] }: DesignSummary, team: Team, several: boolean): PaletteItem {
   const href = designUrl(team.slug, number);
-  const word = proposalLabel({ proposal }) ?? stateLabel({ state });
-  const segments = snippet === null ? null : parseSnippet(snippet);
-  const found = [...new Set(segments?.filter(({ marked }) => marked).map(({ text }) => text))].join("+");
+  const word = stateLabel({ state }, current?.status);
   return {
     id: href,
     group: "Designs",
@@ -93,9 +93,9 @@ function toItem({ number, title, state, proposal, snippet }: DesignSummary, team
     before: designName(number),
     detail: several ? `${word} · ${team.name}` : word,
     icon: "file-text",
-    ...(segments === null ? {} : { snippet: segments }),
+    ...(hit ? { snippet: parseSnippet(HIT_LABELS[hit.kind] + hit.snippet) } : {}),
     href,
-    run: () => navigate(found === "" ? href : `${href}#found=${found}`),
+    run: () => navigate(hit?.link ?? href),
   };
 }
 

@@ -20,7 +20,8 @@ export async function fetchWritableTeams(signal: AbortSignal): Promise<Team[]> {
 export function navigationItems(teams: readonly Team[]): PaletteItem[] {
   const about = (team: Team) => (teams.length > 1 ? { detail: team.name } : { keywords: team.name });
   return [
-    linkItem({ label: "Inbox", href: "/", icon: "inbox", keywords: "your turn waiting home", keys: SHORTCUTS.inbox.keys[0] }),
+    linkItem({ label: "Home", href: "/", icon: "inbox", keywords: "inbox needs you stuck waiting", keys: SHORTCUTS.home.keys[0] }),
+    linkItem({ label: "Decisions", href: "/decisions", icon: "scale", keywords: "log accepted rejected deferred" }),
     ...teams.flatMap((team, index) => [
       linkItem({ label: "Designs", href: `/teams/${team.slug}`, icon: "layers", ...about(team), ...(index === 0 ? { keys: SHORTCUTS.designs.keys[0] } : {}) }),
       linkItem({ label: "Map", href: `/teams/${team.slug}/map`, icon: "network", ...about(team), keywords: `architecture components ${team.name}` }),
@@ -46,7 +47,7 @@ export function globalActions(showShortcuts: () => void): PaletteItem[] {
     action("Dark theme", "moon", "theme mode night", () => chooseTheme("dark", 2)),
     action("Light theme", "sun", "theme mode day", () => chooseTheme("light", 1)),
     action("System theme", "monitor", "theme mode auto", () => chooseTheme("system", 0)),
-    ...(signOutButton ? [action("Sign out", "log-out", "log out leave", () => signOut(signOutButton))] : []),
+    ...(signOutButton ? [action("Sign out", "log-out", "log out leave", () => signOutButton.click())] : []),
   ];
 }
 
@@ -59,10 +60,4 @@ function chooseTheme(theme: Theme, button: number): void {
   const buttons = document.querySelectorAll<HTMLButtonElement>("[role=group][aria-labelledby=look] button");
   if (buttons[button]) buttons[button].click();
   else setTheme(theme);
-}
-
-/** The navigation warns about unsent changes, so it must be open. */
-function signOut(button: HTMLButtonElement): void {
-  if (!button.checkVisibility()) button.closest<HTMLElement>("[popover]")?.showPopover();
-  button.click();
 }

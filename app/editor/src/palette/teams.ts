@@ -6,9 +6,9 @@ export interface Team {
 }
 
 export function teamsOnPage(): Team[] {
-  const teams = [...document.querySelectorAll<HTMLElement>(".navigation .places")].flatMap((group) => {
-    const slug = /^\/teams\/([^/]+)$/.exec(group.querySelector("a")?.getAttribute("href") ?? "")?.[1];
-    return slug === undefined ? [] : [{ slug, name: group.getAttribute("aria-label") ?? slug }];
+  const teams = [...document.querySelectorAll<HTMLElement>(".navigation .places a")].flatMap((link) => {
+    const slug = /^\/teams\/([^/]+)$/.exec(link.getAttribute("href") ?? "")?.[1];
+    return slug === undefined ? [] : [{ slug, name: link.textContent?.trim() || slug }];
   });
   const current = currentTeam();
   return teams.sort((a, b) => Number(b.slug === current) - Number(a.slug === current));

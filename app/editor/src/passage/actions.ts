@@ -23,10 +23,12 @@ export function mayCompose(text: Element, suggest: boolean): boolean {
 /** Returns the buttons that the page and the passage allow. */
 export function passageButtons(text: Element, actions: PassageActions): HTMLButtonElement[] {
   adoptStyles("passage-actions", STYLE);
-  const key = (letter: string): string => (actions.showsKeys ? letter : "");
-  const comment = renderButton("Comment", "message-square", key("C"), () => actions.compose(false));
+  // An accepted text is asked about and changed by a proposal. Its page has no single keys.
+  const isAccepted = text.closest("[data-accepted]") !== null;
+  const key = (letter: string): string => (actions.showsKeys && !isAccepted ? letter : "");
+  const comment = renderButton(isAccepted ? "Ask" : "Comment", "message-square", key("C"), () => actions.compose(false));
   comment.classList.add("comment-button");
-  const suggest = renderButton("Suggest", "pencil", key("S"), () => actions.compose(true));
+  const suggest = renderButton(isAccepted ? "Propose a change here" : "Suggest", "pencil", key("S"), () => actions.compose(true));
   const link = renderButton("Link", "link", "", () => actions.copyLink());
   link.title = "Copy a link to this passage";
   return [

@@ -5,11 +5,12 @@ import { FRAME, rangeAround } from "./geometry.ts";
 
 /** Adds the button to every frame under `root`. It goes when its frame does. */
 export function offerDrawingComments(root: HTMLElement, comment: (drawing: Range) => void): void {
+  const [label, action] = root.closest("[data-accepted]") ? ["Ask", "Ask about"] : ["Comment", "Comment on"];
   for (const frame of root.querySelectorAll(FRAME)) {
     adoptStyles("drawing-comments", STYLE);
-    const button = createEl("button", "button compact diagram-comment", "Comment");
+    const button = createEl("button", "button compact diagram-comment", label);
     button.type = "button";
-    button.setAttribute("aria-label", frame.matches("div") ? "Comment on the diagram" : "Comment on the picture");
+    button.setAttribute("aria-label", `${action} the ${frame.matches("div") ? "diagram" : "picture"}`);
     button.addEventListener("click", () => comment(rangeAround(frame)));
     frame.querySelector(".diagram-buttons")?.prepend(button);
   }

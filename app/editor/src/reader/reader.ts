@@ -92,8 +92,8 @@ class Reader implements ReaderHandle {
     this.#place.scrollToThread(id, y);
   }
 
-  position(): string {
-    const position = this.#place.position();
+  position(evenAtTop?: boolean): string {
+    const position = this.#place.position(evenAtTop);
     return position ? JSON.stringify(position) : "";
   }
 

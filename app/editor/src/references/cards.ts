@@ -8,6 +8,8 @@ export interface DesignCard {
   state: string;
   /** The newest open proposal: its number and state. */
   proposal: [number: number, state: string] | null;
+  /** That proposal's id and status. */
+  status?: [id: string, status: string] | null;
   owner: { name: string };
   archived: boolean;
 }
@@ -74,11 +76,16 @@ export class DesignCardCache {
   }
 }
 
-export function stateLabel({ state, archived = false }: Pick<DesignCard, "state"> & Partial<Pick<DesignCard, "archived">>): string {
-  return archived ? "Archived" : state.charAt(0).toUpperCase() + state.slice(1);
+export function stateLabel({ state, archived = false }: Pick<DesignCard, "state"> & Partial<Pick<DesignCard, "archived">>, status?: string): string {
+  // A design that is only proposed has its proposal's status.
+  return archived ? "Archived" : toLabel(state === "proposed" ? (status ?? state) : state);
 }
 
-/** Returns the state label of the newest open proposal, or null if there is none. */
-export function proposalLabel({ proposal }: Pick<DesignCard, "proposal">): string | null {
-  return proposal && (proposal[1] === "in_review" ? "In review" : "Draft");
+/** Returns the status label of the newest open proposal, or null if there is none. */
+export function proposalLabel({ proposal, status }: Pick<DesignCard, "proposal" | "status">): string | null {
+  return proposal && toLabel(status?.[1] ?? proposal[1]);
+}
+
+function toLabel(word: string): string {
+  return word.charAt(0).toUpperCase() + word.slice(1).replace("_", " ");
 }

@@ -53,16 +53,17 @@ async function fill(reference: Element, place: HTMLElement): Promise<boolean> {
   return card !== null;
 }
 
-const TONES: Readonly<Record<string, string>> = { proposed: "accent", accepted: "success", implemented: "success" };
+const TONES: Readonly<Record<string, string>> = { Proposed: "accent", "In review": "warning", "Changes requested": "danger", Ready: "accent", Accepted: "success", Implemented: "success" };
 
 function renderCard(card: DesignCard, place: HTMLElement): void {
   place.className = "design-card";
+  const label = stateLabel(card, card.status?.[1]);
   const head = place.appendChild(createEl("p", "line"));
-  head.append(createEl("span", "muted small", `D-${card.number}`), badge(stateLabel(card), card.archived ? "" : (TONES[card.state] ?? "")));
+  head.append(createEl("span", "muted small", `D-${card.number}`), badge(label, TONES[label] ?? ""));
   place.append(createEl("p", "title", card.title));
   const proposal = proposalLabel(card);
   const facts = place.appendChild(createEl("p", "muted small", `Owner: ${card.owner.name}`));
-  if (proposal !== null) facts.append(` · P-${card.proposal![0]}: ${proposal.toLowerCase()}`);
+  if (proposal !== null && card.state !== "proposed") facts.append(` · P-${card.proposal![0]}: ${proposal.toLowerCase()}`);
 }
 
 function badge(text: string, tone: string): HTMLElement {

@@ -31,9 +31,9 @@ export class PlaceKeeper {
     this.#text = text;
   }
 
-  /** Returns null at the top of the page. */
-  position(): Position | null {
-    if (scrollY < 1) return null;
+  /** Returns null at the top of the page, unless `evenAtTop`. */
+  position(evenAtTop = false): Position | null {
+    if (scrollY < 1 && !evenAtTop) return null;
     const text = this.#text;
     for (const offset of text.landmarks()) {
       const y = text.topAt(offset);

@@ -5,12 +5,12 @@ import { KeySequence } from "./sequence.ts";
 /** The other shortcuts in the registry are handled by the Rust pages and the editor. */
 const HANDLERS = {
   list: () => void import("./list.ts").then(({ showShortcuts }) => showShortcuts()),
-  inbox: () => click('.navigation a[href="/"].place'),
+  home: () => click('.navigation a[href="/"].place'),
   designs: () => click(`.navigation .places a[href="${teamPath() ?? ""}"]`) || click(".navigation .places a"),
   nextLine: () => moveFocus(1),
   previousLine: () => moveFocus(-1),
   markDone: () => clickRowButton(SHORTCUTS.markDone.keys[0]),
-  restore: () => clickRowButton(SHORTCUTS.restore.keys[0]),
+  restore: () => click(`.home button[aria-keyshortcuts="${SHORTCUTS.restore.keys[0].toUpperCase()}"]`),
 } satisfies Partial<Record<keyof typeof SHORTCUTS, () => unknown>>;
 
 const sequence = new KeySequence(new Map(Object.entries(HANDLERS).map(([name, action]) => [SHORTCUTS[name as keyof typeof HANDLERS].keys[0], action])));
@@ -37,7 +37,7 @@ function moveFocus(by: 1 | -1): void {
   next?.focus();
 }
 
-/** Clicks the focused row's button for this key. The inbox page then moves focus. */
+/** Clicks the focused row's button for this key. */
 function clickRowButton(key: string): void {
   const row = document.activeElement?.closest("main .rows.linked li");
   row?.querySelector<HTMLElement>(`button[aria-keyshortcuts="${key.toUpperCase()}"]`)?.click();

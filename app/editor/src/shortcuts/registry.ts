@@ -17,15 +17,15 @@ export interface Shortcut {
 export const SHORTCUTS = {
   palette: { in: "Everywhere", description: "Search or run a command", keys: ["Mod-k"] },
   list: { in: "Everywhere", description: "Show these shortcuts", keys: ["?"] },
-  inbox: { in: "Everywhere", description: "Go to the inbox", keys: ["g i"] },
+  home: { in: "Everywhere", description: "Go to Home", keys: ["g i"] },
   designs: { in: "Everywhere", description: "Go to the team’s designs", keys: ["g d"] },
   close: { in: "Everywhere", description: "Close the open dialog or menu", keys: ["Escape"] },
 
   nextLine: { in: "In lists", description: "Go to the next item", keys: ["j"] },
   previousLine: { in: "In lists", description: "Go to the previous item", keys: ["k"] },
   openLine: { in: "In lists", description: "Open the item", keys: ["Enter"] },
-  markDone: { in: "In lists", description: "Mark the inbox item as done", keys: ["e"] },
-  restore: { in: "In lists", description: "Restore the inbox item from Done", keys: ["u"] },
+  markDone: { in: "In lists", description: "Mark your turn as done, on Home", keys: ["e"] },
+  restore: { in: "In lists", description: "Undo marking it as done", keys: ["u"] },
 
   nextThread: { in: "In a proposal", description: "Go to the next thread", keys: ["]"] },
   previousThread: { in: "In a proposal", description: "Go to the previous thread", keys: ["["] },

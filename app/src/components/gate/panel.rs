@@ -49,7 +49,7 @@ pub fn GatePanel(
 
 fn requirement_row(requirement: Requirement, past: bool, actions: Option<Callback<Requirement, AnyView>>) -> impl IntoView {
     let actions = actions.map(|actions| actions.run(requirement.clone()));
-    let Requirement { name, state, why, who, overridden } = requirement;
+    let Requirement { name, state, why, who, overridden, until } = requirement;
     let (word, icon, status_text) = match state {
         RequirementStatus::Unmet => ("unmet", "circle-dot", "Not met"),
         RequirementStatus::Overridden => ("overridden", "shield", "Overridden"),
@@ -62,6 +62,7 @@ fn requirement_row(requirement: Requirement, past: bool, actions: Option<Callbac
             <div>
                 <strong>{if state == RequirementStatus::Unmet { name.unmet_title() } else { name.title() }}</strong>
                 <p>{why}</p>
+                {until.map(|at| view! { <p>"For you, that is " <Timestamp at record=true/> "."</p> })}
                 {(!who.is_empty()).then(|| view! { <p class="muted">{who}</p> })}
                 {overridden.map(|applied| override_note(applied, past))}
                 {actions}

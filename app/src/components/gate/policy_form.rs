@@ -24,7 +24,7 @@ pub fn PolicyForm<F: Operation>(
     #[prop(optional)]
     children: Option<Children>,
 ) -> impl IntoView {
-    let problem = field_errors(move || to.value().get(), &["approvals"]);
+    let problem = field_errors(move || to.value().get(), &["approvals", "comment_days"]);
     let of = of.into_iter().map(|(name, value)| view! { <input type="hidden" name=name value=value/> }).collect_view();
     view! {
         <details class="fold">
@@ -56,6 +56,15 @@ pub fn PolicyForm<F: Operation>(
                     {checkbox("policy[threads_block]", policy.threads_block, "An open blocking thread")}
                     {checkbox("policy[architecture]", policy.architecture, "An architecture error that is not fixed or accepted")}
                 </fieldset>
+                <Field
+                    name="policy[comment_days]"
+                    id="comment-days"
+                    label="Days for comments"
+                    kind="number"
+                    value=policy.comment_days.unwrap_or_default().to_string()
+                    hint="How long a merge waits once the proposal is approved, up to 60 days. With 0 it does not wait."
+                    problem=problem("comment_days")
+                />
                 <div class="line"><SubmitButton pending=to.pending()>"Save"</SubmitButton></div>
             </CallForm>
         </details>

@@ -31,7 +31,7 @@ pub fn ErrorView(
     let body = match &error {
         AppError::NotFound(_) => view! {
             <EmptyState icon="search" title=heading text=error.to_string() page>
-                <a class="button" href="/">"Go to your inbox"</a>
+                <a class="button" href="/">"Go to Home"</a>
             </EmptyState>
         }
         .into_any(),

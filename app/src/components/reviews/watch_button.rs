@@ -32,7 +32,7 @@ pub fn WatchButton(proposal: ProposalId) -> impl IntoView {
                 <button
                     type="submit"
                     class="button compact"
-                    title="See its activity in your inbox, under Watching"
+                    title="Keep it on your Home"
                     disabled=move || watched.get().is_none()
                 >
                     <Icon name=Signal::derive(move || if on() { "eye-off" } else { "eye" })/>

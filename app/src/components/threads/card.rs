@@ -15,6 +15,7 @@ mod tools;
 use leptos::ev::MouseEvent;
 use leptos::prelude::*;
 use leptos::web_sys::Element;
+use model::sentence::say_stored_date;
 use model::thread::{Anchor, PointDiff, PointState, Thread};
 
 use self::actions::CardActions;
@@ -115,6 +116,9 @@ fn ThreadStatus(thread: Memo<Thread>, state: Memo<PointState>) -> impl IntoView 
                 }
                 _ if is_unchanged => ("thread-status", "Text unchanged".to_owned()),
                 Thread { resolved: Some(resolved), .. } => ("thread-status", format!("Resolved by {}", resolved.by.name)),
+                Thread { assignee: Some(to), due: Some(due), .. } => {
+                    ("thread-status", format!("Follow-up for {}, due {}", to.name, say_stored_date(due)))
+                }
                 Thread { assignee: Some(to), answered: None, .. } => ("thread-status", format!("Assigned to {}", to.name)),
                 _ => return None,
             };

@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 use model::design::DesignState;
-use model::proposal::ProposalState;
+use model::status::Status;
 
 /// The meaning of a colour. The text always conveys it too.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -53,17 +53,13 @@ pub fn DesignBadge(state: DesignState) -> impl IntoView {
 }
 
 #[component]
-pub fn ProposalBadge(
-    state: ProposalState,
-    /// The proposal's number, for lists that do not show it elsewhere.
-    #[prop(optional)]
-    number: Option<i32>,
-) -> impl IntoView {
-    let text = number.map_or_else(|| state.label().to_owned(), |number| format!("P-{number} · {}", state.label()));
-    let tone = match state {
-        ProposalState::Draft | ProposalState::Closed => Tone::Plain,
-        ProposalState::InReview => Tone::Warning,
-        ProposalState::Merged => Tone::Success,
+pub fn StatusBadge(status: Status) -> impl IntoView {
+    let tone = match status {
+        Status::Draft | Status::Closed | Status::Rejected | Status::Deferred => Tone::Plain,
+        Status::InReview => Tone::Warning,
+        Status::ChangesRequested => Tone::Danger,
+        Status::Ready => Tone::Accent,
+        Status::Accepted => Tone::Success,
     };
-    view! { <Badge tone dotted=true text/> }
+    view! { <Badge tone dotted=true text=status.label()/> }
 }

@@ -6,12 +6,12 @@ use time::{Duration, OffsetDateTime, UtcOffset};
 #[component]
 pub fn Timestamp(
     at: OffsetDateTime,
-    /// Keeps the absolute UTC time, for records that are printed or read years later.
+    /// Shows the whole date, time and zone instead of "5 min ago", for records that are printed or read years later.
     #[prop(optional)]
     record: bool,
 ) -> impl IntoView {
     let (day, minute) = date_and_time(at);
-    // The script only converts values that contain a "T"; a space is equally valid HTML.
+    // The script knows a record by the space, which is as valid in HTML as the "T".
     let machine = format!("{day}{}{minute}:{:02}Z", if record { ' ' } else { 'T' }, at.second());
     view! { <time datetime=machine>{format_utc(at)}</time> }
 }

@@ -1,69 +1,112 @@
-//! The threads that were open at the merge, and the outcome of the others.
+//! The threads of a merge with what was said in them: those that were open, by their fate, and the resolved ones.
 
 use leptos::prelude::*;
-use model::decision::{OpenRisk, ResolvedThread};
+use model::account::Person;
+use model::decision::{CommentExcerpt, Exchange, Fate, OpenRisk, ResolvedThread, ThreadOutcome};
+use model::ids::ThreadId;
+use model::sentence::say_stored_date;
 use model::suggestion::{AnchoredEdit, SuggestionState};
 
 use crate::components::{kind_name, suggested_edit};
 
-/// The threads that were still open at the merge.
-#[component]
-pub(super) fn OpenRisks(risks: Vec<OpenRisk>) -> impl IntoView {
-    let item = |OpenRisk { kind, quote, by, edits, .. }: OpenRisk| {
-        view! {
-            <li>
-                <strong>{kind_name(kind)}</strong>
-                " by "
-                {by}
-                {suggestion_or_quote(quote, &edits)}
-            </li>
-        }
+/// The threads that were still open at the merge. Those that it did not sort are listed as risks, except praise.
+pub(super) fn open_threads(threads: &[OpenRisk], outcomes: &[ThreadOutcome], assignees: &[Person], exchanges: &[Exchange]) -> AnyView {
+    let items = |fate: Option<Fate>| -> Vec<AnyView> {
+        let item = |open: &OpenRisk| {
+            let outcome = outcomes.iter().find(|outcome| outcome.thread == open.thread);
+            let own = outcome.map(|outcome| outcome.fate).or(open.kind.is_point().then_some(Fate::Risk));
+            (own == fate).then(|| open_thread(open, outcome, assignees, exchanges))
+        };
+        // The record lists the newest thread first.
+        threads.iter().rev().filter_map(item).collect()
     };
+    let risks = items(Some(Fate::Risk));
     view! {
-        <section class="risks" aria-label="Open risks">
-            <h2>"Open risks"</h2>
-            {risks.is_empty().then(|| view! { <p class="muted">"No thread was open at the merge."</p> })}
-            <ul class="plain">{risks.into_iter().map(item).collect_view()}</ul>
+        <section class="risks" aria-label="Accepted risks">
+            <h2>"Accepted risks"</h2>
+            {risks.is_empty().then(|| view! { <p class="muted">"None."</p> })}
+            <ul class="plain">{risks}</ul>
         </section>
+        {section("Follow-ups", items(Some(Fate::FollowUp)))}
+        {section("Dropped", items(Some(Fate::Dropped)))}
+        {section("Praise", items(None))}
     }
     .into_any()
 }
 
-/// The resolved threads, each with who resolved it and its last comment.
-#[component]
-pub(super) fn ResolvedThreads(threads: Vec<ResolvedThread>, discussion: String) -> impl IntoView {
-    let item = |ResolvedThread { kind, quote, by, resolver, last, edits, outcome, .. }: ResolvedThread| {
+fn section(title: &'static str, items: Vec<AnyView>) -> Option<AnyView> {
+    (!items.is_empty())
+        .then(|| view! { <section class="risks" aria-label=title><h2>{title}</h2><ul class="plain">{items}</ul></section> }.into_any())
+}
+
+fn open_thread(open: &OpenRisk, outcome: Option<&ThreadOutcome>, assignees: &[Person], exchanges: &[Exchange]) -> AnyView {
+    let words = outcome.map(|outcome| outcome.words.clone()).filter(|words| !words.is_empty());
+    let task = outcome.and_then(|outcome| {
+        let person = assignees.iter().find(|person| person.id == outcome.person).map_or("a former member", |person| person.name.as_str());
+        Some(format!("; given to {person}, due {}", say_stored_date(outcome.due.as_deref()?)))
+    });
+    view! {
+        <li>
+            {words.map(|words| view! { <p class="outcome-words">{words}</p> })}
+            <strong>{kind_name(open.kind)}</strong>
+            {format!(" by {}{}", open.by, task.unwrap_or_default())}
+            {suggestion_or_quote(&open.quote, &open.edits)}
+            {exchange_of(open.thread, exchanges)}
+        </li>
+    }
+    .into_any()
+}
+
+/// The resolved threads, each with who resolved it. `discussion` is the address of the proposal.
+pub(super) fn resolved_threads(threads: &[ResolvedThread], exchanges: &[Exchange], discussion: String) -> Option<AnyView> {
+    let item = |ResolvedThread { thread, kind, quote, by, resolver, last, edits, outcome }: &ResolvedThread| {
         let ended = match outcome {
             Some(SuggestionState::Accepted) => "accepted",
             Some(SuggestionState::Rejected) => "rejected",
             Some(SuggestionState::Withdrawn) => "withdrawn",
             Some(SuggestionState::Open) | None => "resolved",
         };
-        let has_comment = !last.body.is_empty();
+        let said = exchange_of(*thread, exchanges).or_else(|| (!last.body.is_empty()).then(|| comment(last)));
         view! {
             <li>
-                <strong>{kind_name(kind)}</strong>
+                <strong>{kind_name(*kind)}</strong>
                 {format!(" by {}, {ended} by {}", by.name, resolver.name)}
-                {suggestion_or_quote(quote, &edits)}
-                {has_comment.then(|| view! { <p class="last-word"><span class="muted">{last.by.name} ": "</span>{last.body}</p> })}
+                {suggestion_or_quote(quote, edits)}
+                {said}
             </li>
         }
+        .into_any()
     };
-    (!threads.is_empty()).then(|| {
+    let items: Vec<AnyView> = threads.iter().map(item).collect();
+    (!items.is_empty()).then(|| {
         view! {
             <section class="risks" aria-label="Resolved threads">
                 <h2>"Resolved threads"</h2>
-                <ul class="plain">{threads.into_iter().map(item).collect_view()}</ul>
+                <ul class="plain">{items}</ul>
                 <p class="small acts"><a href=discussion>"Read the whole discussion"</a></p>
             </section>
         }
+        .into_any()
     })
 }
 
+fn exchange_of(thread: ThreadId, exchanges: &[Exchange]) -> Option<AnyView> {
+    let Exchange { first, omitted, replies, .. } = exchanges.iter().find(|exchange| exchange.thread == thread)?;
+    let gap = (*omitted > 0).then(|| format!("{omitted} more {}", if *omitted == 1 { "reply" } else { "replies" }));
+    let gap = gap.map(|gap| view! { <p class="last-word small muted">{gap}</p> });
+    let (first, replies) = (comment(first), replies.iter().map(comment).collect::<Vec<_>>());
+    Some(view! { {first} {gap} {replies} }.into_any())
+}
+
+fn comment(CommentExcerpt { by, body }: &CommentExcerpt) -> AnyView {
+    let (name, body) = (format!("{}: ", by.name), body.clone());
+    view! { <p class="last-word"><span class="muted">{name}</span>{body}</p> }.into_any()
+}
+
 /// Renders a thread's suggestion, or else its quoted passage.
-fn suggestion_or_quote(quote: String, edits: &[AnchoredEdit]) -> AnyView {
+fn suggestion_or_quote(quote: &str, edits: &[AnchoredEdit]) -> AnyView {
     if !edits.is_empty() {
         return view! { <div class="last-word">{edits.iter().map(suggested_edit).collect_view()}</div> }.into_any();
     }
-    (!quote.is_empty()).then(|| view! { <blockquote class="quote">{quote}</blockquote> }).into_any()
+    (!quote.is_empty()).then(|| view! { <blockquote class="quote">{quote.to_owned()}</blockquote> }).into_any()
 }

@@ -1,62 +1,46 @@
-//! The accepted text with its outline, or the open proposal's text if nothing is accepted yet.
+//! The accepted text with its margin, or the open proposal's text if nothing is accepted yet.
 
 use leptos::html::Div;
 use leptos::prelude::*;
 use model::proposal::RenderedText;
 
-use crate::components::{EmptyState, MountPoint, Notice, Outline, OutlineState, ReadingTime, TextEvent};
+use super::margin::{DesignMargin, Margin};
+use crate::components::{MountPoint, TextEvent};
 use crate::editor;
 
 #[component]
-pub(super) fn AcceptedColumn(
-    text: Option<RenderedText>,
-    /// The address of the proposal, if the text is only proposed.
-    proposal: Option<String>,
+pub(super) fn DesignText(
+    text: RenderedText,
+    /// `None` if the text is only proposed.
+    margin: Option<Margin>,
+    /// Set to the `id` of the heading being read.
+    reading: RwSignal<Option<String>>,
 ) -> impl IntoView {
-    match text {
-        Some(text) => view! { <DesignText text proposal/> }.into_any(),
-        None => view! { <NothingAccepted/> }.into_any(),
-    }
-}
-
-#[component]
-fn DesignText(text: RenderedText, proposal: Option<String>) -> impl IntoView {
-    let container = NodeRef::<Div>::new();
-    let current = RwSignal::new(None::<String>);
-    let mount_point = MountPoint::new();
+    let (container, mount_point) = (NodeRef::<Div>::new(), MountPoint::new());
+    let handle_event = move |event| match (event, margin) {
+        (TextEvent::Heading { anchor }, _) => reading.set(Some(anchor)),
+        (event, Some(margin)) => margin.apply(event),
+        (_, None) => {}
+    };
     Effect::new(move |_| {
         if let Some(container) = container.get() {
-            let handle_event = move |event| {
-                if let TextEvent::Heading { anchor } = event {
-                    current.set(Some(anchor));
-                }
-            };
             mount_point.mount(|on_event| editor::mount_reader(&container, "{}", on_event), handle_event);
         }
     });
-    let (long, words, minutes) = (text.is_long(), text.words, text.reading_minutes());
-    let name = if proposal.is_some() { "Proposed text" } else { "Accepted text" };
-    let notice = proposal
-        .map(|link| view! { <Notice>"Nothing is accepted yet. This is the proposed text. " <a href=link>"Open the proposal"</a></Notice> });
+    let (long, is_accepted) = (text.is_long(), margin.is_some());
+    let (may_ask, may_propose) = margin.map_or((false, false), |margin| (margin.may_ask, margin.proposing.allowed));
     view! {
-        <div class="desk-side"><Outline headings=text.headings current folds=OutlineState::default()/></div>
-        <div class="desk-column">
-            {notice}
-            <ReadingTime words minutes/>
-            <article class="desk-text" aria-label=name>
+        <div class="design-text">
+            <article
+                class="desk-text"
+                aria-label=if is_accepted { "Accepted text" } else { "Proposed text" }
+                data-accepted=is_accepted
+                data-may-comment=may_ask
+                data-may-suggest=may_propose
+            >
                 <div class="prose" class:long=long node_ref=container inner_html=text.html.inner()></div>
             </article>
-        </div>
-    }
-    .into_any()
-}
-
-#[component]
-fn NothingAccepted() -> impl IntoView {
-    view! {
-        <div class="desk-side"></div>
-        <div class="desk-text">
-            <EmptyState icon="git-pull-request" title="Nothing is accepted yet" text="Its proposals are closed. An editor can reopen one or start a new one."/>
+            {margin.map(|margin| view! { <DesignMargin margin mount_point/> })}
         </div>
     }
     .into_any()

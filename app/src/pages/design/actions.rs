@@ -4,19 +4,20 @@ use api::designs::ArchiveDesign;
 use leptos::prelude::*;
 use leptos_router::hooks::use_location;
 use model::design::DesignPage;
-use model::lifecycle::{is_in_effect, is_retired};
+use model::lifecycle::is_in_effect;
 use model::role::Permission;
 
 use super::delete_dialog::DeleteDialog;
-use super::propose_dialog::ProposeDialog;
+use super::propose_dialog::{ProposeDialog, Proposing};
+use super::rename_dialog::RenameDialog;
 use super::review_date_dialog::ReviewDateDialog;
 use super::state_dialog::{StateDialog, allowed_states};
 use crate::components::{Call, CallError, CallForm, Icon, Menu};
 use crate::pages::links;
 
-/// The buttons to the right of the title.
+/// The buttons at the end of the bar.
 #[component]
-pub(super) fn DesignActions(team: String, design: DesignPage, open: bool, changed: Callback<()>) -> impl IntoView {
+pub(super) fn DesignActions(team: String, design: DesignPage, proposing: Proposing, changed: Callback<()>) -> impl IntoView {
     let choices = allowed_states(&design);
     let DesignPage { number, title, state, life: lifecycle, version, archived, role, decided, imported, .. } = design;
     let archive = Call::<ArchiveDesign>::new();
@@ -25,24 +26,24 @@ pub(super) fn DesignActions(team: String, design: DesignPage, open: bool, change
             changed.run(());
         }
     });
-    let (proposing, deleting) = (RwSignal::new(false), RwSignal::new(false));
+    let (renaming, deleting) = (RwSignal::new(false), RwSignal::new(false));
     let hash = use_location().hash;
-    Effect::new(move || proposing.set(hash.get_untracked().trim_start_matches('#') == "propose"));
+    Effect::new(move || proposing.open.set(hash.get_untracked().trim_start_matches('#') == "propose"));
     let (moving, dating) = (RwSignal::new(false), RwSignal::new(false));
-    // Until a text is accepted, changes belong in the open proposal.
-    let may_propose = role.may(Permission::Write) && !archived && !is_retired(state) && (version > 0 || !open);
+    let may_rename = role.may(Permission::Write) && !archived;
     let (may_change_state, may_set_review_date) = (!choices.is_empty(), role.may(Permission::Write) && !archived && is_in_effect(state));
     let may_manage = role.may(Permission::Administer);
     let export = (version > 0).then(|| export_links(&team, number, imported));
     let lifecycle_items = view! {
+        {may_rename.then(|| view! { <button type="button" on:click=move |_| renaming.set(true)><Icon name="pencil"/>"Rename…"</button> })}
         {may_change_state.then(|| view! {
             <button type="button" on:click=move |_| moving.set(true)><Icon name="circle-dot"/>"Change state…"</button>
         })}
         {may_set_review_date.then(|| view! {
-            <button type="button" on:click=move |_| dating.set(true)><Icon name="clock"/>"Set review date…"</button>
+            <button type="button" on:click=move |_| dating.set(true)><Icon name="clock"/>"Set re-check date…"</button>
         })}
     };
-    let slug = team.clone();
+    let (slug, details) = (team.clone(), links::design_details(&team, number));
     let manage = may_manage.then(|| {
         view! {
             <CallForm to=archive>
@@ -57,16 +58,18 @@ pub(super) fn DesignActions(team: String, design: DesignPage, open: bool, change
         }
     });
     view! {
-        <div class="line acts">
-            {may_propose.then(|| view! {
-                <button type="button" class="button primary" on:click=move |_| proposing.set(true)>"Propose a change"</button>
-            })}
-            {(version > 0 || may_manage || may_change_state).then(|| view! {
-                <Menu id="design-menu" label="More about this design">{export}{lifecycle_items}{manage}</Menu>
+        <div class="acts">
+            {proposing.allowed.then(|| view! {
+                <button type="button" class="button primary" on:click=move |_| proposing.start(None)>"Propose a change"</button>
             })}
         </div>
+        <Menu id="design-menu" label="More about this design">
+            <a href=details data-noscroll=""><Icon name="info"/>"Details"</a>
+            {export}{lifecycle_items}{manage}
+        </Menu>
         <CallError of=archive.value()/>
-        {may_propose.then(|| view! { <ProposeDialog open=proposing team=team.clone() number/> })}
+        {proposing.allowed.then(|| view! { <ProposeDialog proposing team=team.clone() number/> })}
+        {may_rename.then(|| view! { <RenameDialog open=renaming team=team.clone() number title=title.clone() changed/> })}
         {may_change_state.then(|| view! { <StateDialog open=moving team=team.clone() number choices changed/> })}
         {may_set_review_date.then(|| view! { <ReviewDateDialog open=dating team=team.clone() number date=lifecycle.review_by changed/> })}
         {may_manage.then(|| view! { <DeleteDialog open=deleting team number title/> })}

@@ -7,7 +7,7 @@ use model::proposal::ProposalSummary;
 
 use super::sidebar::sidebar_list;
 use crate::backend;
-use crate::components::{ProposalBadge, Timestamp, WatchButton};
+use crate::components::{StatusBadge, Timestamp, WatchButton};
 use crate::pages::links;
 
 #[component]
@@ -18,10 +18,10 @@ pub(super) fn ProposalsPanel(team: String, number: i32, first: Page<ProposalSumm
 }
 
 fn entry(team: &str, design: i32, line: ProposalSummary) -> AnyView {
-    let ProposalSummary { id, number, title, why, state, by, created, .. } = line;
+    let ProposalSummary { id, number, title, why, state, status, by, created, .. } = line;
     view! {
         <li>
-            <div class="line"><ProposalBadge state/> <span class="muted small">{format!("P-{number}")}</span></div>
+            <div class="line"><StatusBadge status/> <span class="muted small">{format!("P-{number}")}</span></div>
             <a href=links::proposal(team, design, number, "")>{title}</a>
             {(!why.is_empty()).then(|| view! { <p class="small clamp">{why}</p> })}
             <p class="muted small">{by.name} " · " <Timestamp at=created/></p>

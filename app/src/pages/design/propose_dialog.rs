@@ -4,13 +4,39 @@ use api::designs::CreateProposal;
 use leptos::prelude::*;
 use leptos_router::NavigateOptions;
 use leptos_router::hooks::use_navigate;
+use model::design::DesignPage;
+use model::lifecycle::is_retired;
+use model::role::Permission;
 
 use crate::components::{Call, CallError, CallForm, Dialog, FieldDraft, SubmitButton};
 use crate::pages::links;
 
+/// The dialog's state, which the bar and the margin share.
+#[derive(Clone, Copy)]
+pub(super) struct Proposing {
+    pub allowed: bool,
+    pub open: RwSignal<bool>,
+    /// The UTF-16 offset at which the editor opens.
+    at: StoredValue<Option<u32>>,
+}
+
+impl Proposing {
+    pub fn new(design: &DesignPage, has_open_proposal: bool) -> Self {
+        let may_write = design.role.may(Permission::Write) && !design.archived && !is_retired(design.state);
+        // Until a text is accepted, changes belong in the open proposal.
+        Self { allowed: may_write && (design.version > 0 || !has_open_proposal), open: RwSignal::new(false), at: StoredValue::new(None) }
+    }
+
+    pub fn start(self, at: Option<u32>) {
+        self.at.set_value(at);
+        self.open.set(true);
+    }
+}
+
 /// Opens the new proposal in the editor on success.
 #[component]
-pub(super) fn ProposeDialog(open: RwSignal<bool>, team: String, number: i32) -> impl IntoView {
+pub(super) fn ProposeDialog(proposing: Proposing, team: String, number: i32) -> impl IntoView {
+    let Proposing { open, at, .. } = proposing;
     let propose = Call::<CreateProposal>::new();
     let navigate = use_navigate();
     let slug = team.clone();
@@ -18,7 +44,8 @@ pub(super) fn ProposeDialog(open: RwSignal<bool>, team: String, number: i32) -> 
     Effect::new(move |_| {
         if let Some(Ok((_, proposal))) = propose.value().get() {
             why.discard();
-            navigate(&links::proposal(&slug, number, proposal, "write"), NavigateOptions::default());
+            let view = at.get_value().map_or_else(|| "write".to_owned(), |at| format!("write#at={at}"));
+            navigate(&links::proposal(&slug, number, proposal, &view), NavigateOptions::default());
         }
     });
     view! {

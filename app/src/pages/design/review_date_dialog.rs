@@ -21,7 +21,7 @@ pub(super) fn ReviewDateDialog(
         }
     });
     view! {
-        <Dialog open title="Set review date">
+        <Dialog open title="Set re-check date">
             <CallForm to=set class="stack">
                 <input type="hidden" name="team" value=team/>
                 <input type="hidden" name="number" value=number.to_string()/>
@@ -29,7 +29,7 @@ pub(super) fn ReviewDateDialog(
                     <span class="label">"Review again by"</span>
                     <DateInput name="date" day=RwSignal::new(date.unwrap_or_default())/>
                     <span class="hint">
-                        "After this date the design is overdue, and pipelines that depend on it stop. Leave empty for no review date."
+                        "By this date somebody should check that the design still holds. After it, pipelines that depend on the design stop. Leave empty for none."
                     </span>
                 </label>
                 <CallError of=set.value()/>

@@ -1,4 +1,4 @@
-//! A paginated list in the design page's sidebar.
+//! A paginated list in the design's details.
 
 use std::pin::Pin;
 

@@ -3,7 +3,7 @@
 use leptos::html;
 use leptos::prelude::*;
 use leptos_router::hooks::use_location;
-use model::account::{Me, Membership, Person};
+use model::account::{Me, Membership, Person, RecentDesign};
 use model::ids::AccountId;
 use serde::Serialize;
 
@@ -23,7 +23,7 @@ pub fn Navigation(me: Me) -> impl IntoView {
             let _ = nav.hide_popover();
         }
     });
-    let Me { account, name, operator, teams, waiting, .. } = me;
+    let Me { account, name, operator, teams, waiting, recent, .. } = me;
     let arrival = DeviceUser::to_json(account, &name, &teams);
     Effect::new(move || editor::arrive(&arrival));
     let (own, open): (Vec<_>, Vec<_>) = teams.into_iter().partition(|team| team.is_member);
@@ -37,9 +37,9 @@ pub fn Navigation(me: Me) -> impl IntoView {
             {(waiting > 0)
                 .then(|| {
                     view! {
-                        <a class="button quiet square waits" href="/" title="Inbox">
+                        <a class="button quiet square waits" href="/" title="Home">
                             <Icon name="inbox"/>
-                            <InboxBadge waiting/>
+                            <TurnBadge waiting/>
                         </a>
                     }
                 })}
@@ -48,21 +48,26 @@ pub fn Navigation(me: Me) -> impl IntoView {
             <Brand/>
             <SearchButton/>
             <NavLink href="/".to_owned() icon="inbox">
-                <span class="grow">"Inbox"</span>
-                {(waiting > 0).then(|| view! { <InboxBadge waiting/> })}
+                <span class="grow">"Home"</span>
+                {(waiting > 0).then(|| view! { <TurnBadge waiting/> })}
             </NavLink>
+            <NavLink href="/decisions".to_owned() icon="scale">"Decisions"</NavLink>
             <div class="teams">
-                {own.into_iter().map(|team| view! { <TeamLinks team/> }).collect_view()}
-                {(!open.is_empty()).then(|| view! { <OpenTeamLinks teams=open/> })}
+                {link_group("places", "Teams", own.into_iter().map(team_link).collect())}
+                {link_group("places", "Open teams", open.into_iter().map(team_link).collect())}
+                {link_group("recent", "Recent", recent.into_iter().map(recent_link).collect())}
             </div>
             <div class="self">
-                {operator.then(|| view! { <NavLink href="/operator".to_owned() icon="shield">"Operator"</NavLink> })}
-                <NavLink href="/settings".to_owned() icon="settings">"Settings"</NavLink>
-                <SignOutButton account/>
-                <p class="who">
+                <button type="button" class="place who" popovertarget="account-menu">
                     <Avatar person=Person { id: Some(account), name: name.clone() }/>
-                    <span>{name}</span>
-                </p>
+                    <span class="grow"><span class="aside">"Account: "</span>{name}</span>
+                    <Icon name="chevron-down"/>
+                </button>
+                <div class="menu start" id="account-menu" popover="auto" role="group" aria-label="Account">
+                    {operator.then(|| view! { <NavLink href="/operator".to_owned() icon="shield">"Operator"</NavLink> })}
+                    <NavLink href="/settings".to_owned() icon="settings">"Settings"</NavLink>
+                    <SignOutButton account/>
+                </div>
             </div>
         </nav>
     }
@@ -108,46 +113,32 @@ fn SearchButton() -> impl IntoView {
 }
 
 #[component]
-fn InboxBadge(waiting: u32) -> impl IntoView {
+fn TurnBadge(waiting: u32) -> impl IntoView {
     view! { <span class="count">{waiting} <span class="aside">" waiting for you"</span></span> }
 }
 
-#[component]
-fn TeamLinks(team: Membership) -> impl IntoView {
-    let designs = format!("/teams/{}", team.slug);
-    let (people, settings) = (format!("{designs}/people"), format!("{designs}/settings"));
-    let name = team.name.clone();
-    view! {
-        <div class="places" role="group" aria-label=team.name>
-            <p class="name">{name}</p>
-            <NavLink href=designs icon="layers">"Designs"</NavLink>
-            <NavLink href=people icon="users">"People"</NavLink>
-            <NavLink href=settings icon="scale">"Team settings"</NavLink>
-        </div>
-    }
+/// Shows nothing without links.
+fn link_group(class: &'static str, name: &'static str, links: Vec<AnyView>) -> AnyView {
+    (!links.is_empty()).then(|| view! { <div class=class role="group" aria-label=name><p class="name">{name}</p> {links}</div> }).into_any()
 }
 
-/// The teams that the user can read without being a member.
-#[component]
-fn OpenTeamLinks(teams: Vec<Membership>) -> impl IntoView {
-    let link = |Membership { slug, name, .. }| view! { <NavLink href=format!("/teams/{slug}") icon="layers">{name}</NavLink> };
-    view! {
-        <div class="places" role="group" aria-label="Open teams">
-            <p class="name">"Open teams"</p>
-            {teams.into_iter().map(link).collect_view()}
-        </div>
-    }
+fn team_link(Membership { slug, name, .. }: Membership) -> AnyView {
+    view! { <NavLink href=format!("/teams/{slug}") icon="layers">{name}</NavLink> }.into_any()
+}
+
+fn recent_link(RecentDesign { title, link }: RecentDesign) -> AnyView {
+    view! { <a class="place" href=link>{title}</a> }.into_any()
 }
 
 #[component]
 fn NavLink(href: String, icon: &'static str, children: Children) -> impl IntoView {
     let pathname = use_location().pathname;
     let path = href.clone();
-    // A link is also current on the pages below it, except that People and Team settings do not count as Designs.
+    // A link is also current on the pages below it.
     let current = move || {
         pathname.with(|pathname| match pathname.strip_prefix(path.as_str())? {
             "" => Some("page"),
-            below => (below.starts_with('/') && !below.starts_with("/people") && !below.starts_with("/settings")).then_some("true"),
+            below => below.starts_with('/').then_some("true"),
         })
     };
     view! {

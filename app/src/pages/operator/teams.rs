@@ -63,6 +63,7 @@ fn team_form(prompt: Prompt) -> AnyView {
             <FormError problem=problem("")/>
             <Field name="name" label="Team name" problem=problem("name")/>
             <Field name="slug" label="Name in URLs" hint="Lower-case letters, digits and hyphens." maxlength=39 problem=problem("slug")/>
+            <input type="hidden" name="time_zone" data-browser-zone=""/>
             {prompt.buttons("Create team", false, call.pending())}
         </CallForm>
     }

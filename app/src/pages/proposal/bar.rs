@@ -8,7 +8,7 @@ mod text_menu;
 
 use leptos::prelude::*;
 use leptos_meta::Title;
-use model::proposal::{ProposalPage, ProposalState};
+use model::proposal::ProposalPage;
 
 pub(super) use self::actions::ActionItems;
 pub(super) use self::changes_switch::ChangesSwitch;
@@ -19,7 +19,7 @@ use self::text_menu::TextMenu;
 use super::context::ProposalPageContext;
 use super::part::{LazyPart, Part};
 use super::view::PageView;
-use crate::components::{Badge, Icon, Menu, StatusLine, Tone, focus_first};
+use crate::components::{Badge, Icon, Menu, StatusBadge, StatusLine, Tone, focus_first};
 use crate::pages::links;
 
 #[component]
@@ -50,6 +50,8 @@ pub(super) fn ReviewBar() -> impl IntoView {
                 <Show when=move || ctx.save_state.with(Option::is_some)><StatusLine saving=ctx.save_state.into()/></Show>
                 <div class="presence" node_ref=ctx.presence></div>
             </div>
+            // `app/editor/src/meeting` renders the readers and a meeting's buttons into it.
+            <div class="audience"></div>
             <ModeSegments/>
             <Show when=move || matches!(ctx.view.get(), PageView::Edit | PageView::Read(_))><ThreadsButton/></Show>
             <MainButton/>
@@ -74,24 +76,14 @@ fn Breadcrumbs() -> impl IntoView {
     .into_any()
 }
 
-fn status(page: &ProposalPage) -> (Tone, &'static str) {
-    match page.state {
-        ProposalState::InReview if page.ready && !page.edited => (Tone::Accent, "Ready"),
-        ProposalState::InReview if page.changes_requested => (Tone::Danger, "Changes requested"),
-        ProposalState::InReview => (Tone::Warning, page.state.label()),
-        ProposalState::Merged => (Tone::Success, page.state.label()),
-        ProposalState::Draft | ProposalState::Closed => (Tone::Plain, page.state.label()),
-    }
-}
-
 /// The status, which opens the checks.
 #[component]
 fn Status() -> impl IntoView {
     let page = expect_context::<ProposalPageContext>().page;
-    let status = Memo::new(move |_| page.with(status));
+    let status = Memo::new(move |_| page.with(ProposalPage::status));
     view! {
         <button type="button" class="bar-status" popovertarget="checks" title="Checks and reviewers" data-command="Checks and reviewers">
-            <span class=move || format!("badge dotted {}", status.get().0.class())>{move || status.get().1}</span>
+            {move || view! { <StatusBadge status=status.get()/> }}
         </button>
         <Show when=move || page.with(|page| page.restricted)><Badge tone=Tone::Warning text="Restricted"/></Show>
     }

@@ -1,4 +1,4 @@
-//! The dialog that closes a proposal, with a reason.
+//! The dialog that closes a proposal, with a reason, and before the first merge as a rejection or a deferral.
 
 use api::proposals::CloseProposal;
 use leptos::prelude::*;
@@ -25,6 +25,16 @@ pub(super) fn CloseDialog() -> impl IntoView {
             <CallForm to=close class="stack">
                 <input type="hidden" name="proposal" value=ctx.margin.proposal.to_string()/>
                 <p>"The text becomes read-only. Nothing is deleted, and it can be reopened."</p>
+                <Show when=move || ctx.page.with(|page| page.version == 0)>
+                    <label class="field">
+                        <span class="label">"Decision"</span>
+                        <select class="input" name="closed_as">
+                            <option value="">"None: just close it"</option>
+                            <option value="rejected">"Rejected: we will not do this"</option>
+                            <option value="deferred">"Deferred: not now"</option>
+                        </select>
+                    </label>
+                </Show>
                 <label class="field">
                     <span class="label">"Reason"</span>
                     <textarea

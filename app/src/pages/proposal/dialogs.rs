@@ -13,6 +13,8 @@ pub(super) struct Dialogs {
     pub closing: RwSignal<bool>,
     /// Asks for the verdict's popover, which opens once a revision is on the screen.
     pub finishing: RwSignal<bool>,
+    /// Asks to start a meeting, or to take one over.
+    pub presenting: RwSignal<bool>,
 }
 
 impl Dialogs {
@@ -22,6 +24,7 @@ impl Dialogs {
             merging: RwSignal::new(false),
             closing: RwSignal::new(false),
             finishing: RwSignal::new(false),
+            presenting: RwSignal::new(false),
         }
     }
 

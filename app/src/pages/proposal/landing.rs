@@ -66,7 +66,9 @@ pub(super) fn main_action(visit: Visit<'_>) -> Option<MainAction> {
 fn has_sent_answers(Visit { page, threads, me }: Visit<'_>) -> bool {
     let sent = round(page, me).sent;
     let mut comments = threads.iter().flat_map(|thread| &thread.comments);
-    comments.any(|comment| comment.mine && !comment.draft && comment.outcome.is_some() && Some(comment.at) > sent)
+    comments.any(|comment| {
+        comment.mine && !comment.draft && comment.outcome.is_some_and(|outcome| !outcome.is_from_meeting()) && Some(comment.at) > sent
+    })
 }
 
 /// Returns the view for an address that names none.

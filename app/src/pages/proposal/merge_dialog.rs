@@ -1,146 +1,179 @@
-//! The merge dialog: the gate, what merging does, and the options if the text has changed.
+//! The merge dialog: who approved, what was decided, and what becomes of the open points.
 
-use api::proposals::{MergeProposal, MergeRevisionOnly, RestoreRevision};
+mod points;
+mod text_changed;
+
+use api::proposals::{GetMergeChoices, MergeProposal, MergeRevisionOnly};
 use api::reviews::GetReviewBoard;
+use leptos::ev::{KeyboardEvent, SubmitEvent};
 use leptos::prelude::*;
 use leptos_router::NavigateOptions;
 use leptos_router::hooks::use_navigate;
+use model::account::Person;
+use model::decision::MAX_SUMMARY;
 use model::error::AppError;
-use model::gate::{Gate, RequirementName};
+use model::gate::{Gate, RequirementName, RequirementStatus};
 use model::proposal::MergeResult;
+use model::review::{ReviewBoard, ReviewStatus, Verdict};
+use model::sentence::list_names;
 
+use self::points::{OpenPoints, Sorting};
+use self::text_changed::{TextChangedOptions, WITHOUT_LATER_CHANGES};
 use super::context::ProposalPageContext;
 use super::dialogs::Dialogs;
 use crate::backend;
-use crate::components::{Call, CallError, CallForm, Dialog, GatePanel, Skeleton, SubmitButton, Toasts};
+use crate::components::{Call, CallError, Dialog, FieldDraft, GatePanel, Skeleton, SubmitButton, Toasts};
 use crate::pages::links;
 
-/// Navigates to the decision on success.
+/// What the person enters, and the two ways to send it.
+#[derive(Clone, Copy)]
+struct MergeForm {
+    summary: FieldDraft,
+    sorting: Sorting,
+    merge: Call<MergeProposal>,
+    /// It lives here because `TextChangedOptions` unmounts when the text is reverted, before this merge completes.
+    apart: Call<MergeRevisionOnly>,
+}
+
+impl MergeForm {
+    fn new(ctx: &ProposalPageContext) -> Self {
+        let summary = FieldDraft::new(format!("merge {}", ctx.margin.proposal), String::new());
+        let form = Self { summary, sorting: Sorting::new(), merge: Call::new(), apart: Call::new() };
+        let (ctx, on_merged) = (*ctx, open_design(summary));
+        Effect::new(move |_| match form.merge.value().get() {
+            Some(Ok(merged)) => on_merged.run(merged),
+            Some(Err(AppError::Conflict { .. })) => ctx.refresh(),
+            _ => {}
+        });
+        Effect::new(move |_| {
+            if let Some(Ok(merged)) = form.apart.value().get() {
+                on_merged.run(merged);
+            }
+        });
+        form
+    }
+
+    fn submit(self, ctx: &ProposalPageContext, event: &SubmitEvent) {
+        event.prevent_default();
+        let (proposal, revision) = (ctx.margin.proposal, untrack(|| ctx.newest_revision()));
+        let (summary, outcomes) = (self.summary.text.get_untracked(), self.sorting.outcomes());
+        if event.submitter().and_then(|button| button.get_attribute("name")).is_some_and(|name| name == WITHOUT_LATER_CHANGES) {
+            self.apart.send(&MergeRevisionOnly { proposal, revision, summary, outcomes });
+        } else {
+            self.merge.send(&MergeProposal { proposal, revision, summary, outcomes });
+        }
+    }
+}
+
+/// Navigates to the design on success.
 #[component]
 pub(super) fn MergeDialog() -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
     let open = expect_context::<Dialogs>().merging;
-    // `apart` lives here because `TextChangedOptions` unmounts when the text is reverted, before that merge completes.
-    let (merge, apart, board) = (
-        Call::<MergeProposal>::new(),
-        Call::<MergeRevisionOnly>::new(),
-        Action::new(|operation: &GetReviewBoard| backend::call(operation.clone())),
-    );
-    let on_merged = open_decision();
+    let form = MergeForm::new(&ctx);
+    let board = Action::new(|operation: &GetReviewBoard| backend::call(operation.clone()));
+    let choices = Action::new(|operation: &GetMergeChoices| backend::call(operation.clone()));
     Effect::new(move |_| {
-        ctx.reviews_stale.track();
         if open.get() {
+            ctx.reviews_stale.track();
+            ctx.margin.threads.with(|_| ());
             board.dispatch(GetReviewBoard { proposal: ctx.margin.proposal });
+            choices.dispatch(GetMergeChoices { proposal: ctx.margin.proposal });
         }
     });
-    Effect::new(move |_| match merge.value().get() {
-        Some(Ok(merged)) => on_merged.run(merged),
-        Some(Err(AppError::Conflict { .. })) => ctx.refresh(),
-        _ => {}
-    });
-    Effect::new(move |_| {
-        if let Some(Ok(merged)) = apart.value().get() {
-            on_merged.run(merged);
-        }
-    });
+    // A failed fetch keeps the rows, and what was typed in them.
+    let loaded =
+        Memo::new(move |before: Option<&Option<_>>| choices.value().get().and_then(Result::ok).or_else(|| before.cloned().flatten()));
     let gate = Memo::new(move |_| board.value().get().and_then(Result::ok).map(|board| board.gate));
-    let met = move || gate.with(|gate| gate.as_ref().is_some_and(Gate::is_met));
+    let blocked = Signal::derive(move || loaded.with(Option::is_none) || !gate.with(|gate| gate.as_ref().is_some_and(Gate::is_met)));
     let text_changed = move || {
-        let refused = matches!(merge.value().get(), Some(Err(AppError::Conflict { code, .. })) if code == "text-moved-on");
+        let refused = matches!(form.merge.value().get(), Some(Err(AppError::Conflict { code, .. })) if code == "text-moved-on");
         refused || gate.with(|gate| gate.as_ref().is_some_and(text_differs_from_revision))
     };
     view! {
-        <Dialog open title="Merge">
-            <div class="stack">
-                <p>
-                    <strong>"Revision " {move || ctx.newest_revision()}</strong>
-                    " becomes the accepted text. The decision is kept for good: who reviewed which revision, and what they said."
-                </p>
-                <Show when=move || board.value().with(Option::is_none)><Skeleton/></Show>
-                {move || gate.get().map(|gate| view! { <GatePanel gate/> })}
+        <Dialog open wide=true title=Signal::derive(move || format!("Merge revision {}", ctx.newest_revision()))>
+            <form class="stack merge-form" on:submit=move |event| form.submit(&ctx, &event) on:keydown=|event| ignore_enter(&event)>
+                <p class="muted small">{move || board.value().get().and_then(Result::ok).map(|board| who_answered(&board))}</p>
+                {move || gate.get().filter(needs_attention).map(|gate| view! { <GatePanel gate/> })}
+                <SummaryField summary=form.summary/>
+                <Show when=move || choices.value().with(Option::is_none)><Skeleton/></Show>
+                <OpenPoints choices=loaded sorting=form.sorting/>
                 <CallError of=board.value()/>
-                <CallError of=merge.value()/>
-                <CallError of=apart.value()/>
-                <Show when=text_changed><TextChangedOptions apart/></Show>
-                <CallForm to=merge>
-                    <input type="hidden" name="proposal" value=ctx.margin.proposal.to_string()/>
-                    <input type="hidden" name="revision" value=move || ctx.newest_revision().to_string()/>
-                    <div class="actions">
-                        <SubmitButton pending=merge.pending() blocked=Signal::derive(move || !met())>"Merge"</SubmitButton>
-                    </div>
-                </CallForm>
-            </div>
+                <CallError of=choices.value()/>
+                <CallError of=form.merge.value()/>
+                <CallError of=form.apart.value()/>
+                <Show when=text_changed><TextChangedOptions pending=form.apart.pending()/></Show>
+                <div class="actions">
+                    <p class="muted small">"The decision cannot be edited afterwards."</p>
+                    <button type="button" class="button quiet" on:click=move |_| open.set(false)>"Cancel"</button>
+                    <SubmitButton pending=form.merge.pending() blocked>"Merge"</SubmitButton>
+                </div>
+            </form>
         </Dialog>
     }
     .into_any()
 }
 
-/// Returns the callback that opens the decision after a merge.
-fn open_decision() -> Callback<MergeResult> {
+#[component]
+fn SummaryField(summary: FieldDraft) -> impl IntoView {
+    view! {
+        <label class="field">
+            <span class="label">"What was decided, and why? Readers see this first."</span>
+            <textarea
+                class="input"
+                required=true
+                autofocus=true
+                maxlength=MAX_SUMMARY.to_string()
+                placeholder="Two sentences are enough."
+                prop:value=summary.text
+                on:input=move |event| summary.on_input(event)
+            ></textarea>
+        </label>
+    }
+    .into_any()
+}
+
+/// A merge cannot be undone, so Enter in a one-line field does not submit it.
+fn ignore_enter(event: &KeyboardEvent) {
+    if event.key() == "Enter" && event_target::<web_sys::Element>(event).tag_name() == "INPUT" {
+        event.prevent_default();
+    }
+}
+
+/// Returns "Approved by Jonas and Fay. Tomas was asked and has not answered."
+fn who_answered(board: &ReviewBoard) -> String {
+    let approvals = board.reviews.iter().rev().filter(|review| review.verdict == Verdict::Approve && !review.author);
+    let approvers = list_names(approvals.filter(|review| review.standing == ReviewStatus::Stands).map(|review| &review.by));
+    let silent: Vec<&Person> =
+        board.reviewers.iter().filter(|reviewer| reviewer.awaited && reviewer.verdict.is_none()).map(|reviewer| &reviewer.person).collect();
+    let approved = if approvers.is_empty() { "Nobody has approved.".to_owned() } else { format!("Approved by {approvers}.") };
+    match silent.len() {
+        0 => approved,
+        1 => format!("{approved} {} was asked and has not answered.", list_names(silent)),
+        _ => format!("{approved} {} were asked and have not answered.", list_names(silent)),
+    }
+}
+
+/// Returns the callback that opens the design after a merge.
+fn open_design(summary: FieldDraft) -> Callback<MergeResult> {
     let (ctx, open, toasts) = (expect_context::<ProposalPageContext>(), expect_context::<Dialogs>().merging, expect_context::<Toasts>());
     let navigate = use_navigate();
-    Callback::new(move |MergeResult { version, rest }| {
+    Callback::new(move |MergeResult { rest, .. }| {
+        summary.discard();
         open.set(false);
         ctx.refresh();
         if let Some(rest) = rest {
             toasts.show(format!("Later changes moved to P-{rest}."));
         }
         let design = ctx.page.with_untracked(|page| page.design_number);
-        navigate(&ctx.team.with_value(|team| links::decision(team, design, version)), NavigateOptions::default());
+        navigate(&ctx.team.with_value(|team| links::design(team, design)), NavigateOptions::default());
     })
+}
+
+fn needs_attention(gate: &Gate) -> bool {
+    gate.requirements.iter().any(|requirement| matches!(requirement.state, RequirementStatus::Unmet | RequirementStatus::Overridden))
 }
 
 fn text_differs_from_revision(gate: &Gate) -> bool {
     gate.requirements.iter().any(|requirement| requirement.name == RequirementName::TextAsRevised && !requirement.passes())
-}
-
-/// The options when the text was edited after the revision: send it, revert it, or merge without the edits.
-#[component]
-fn TextChangedOptions(apart: Call<MergeRevisionOnly>) -> impl IntoView {
-    let ctx = expect_context::<ProposalPageContext>();
-    let dialogs = expect_context::<Dialogs>();
-    let revert = Call::<RestoreRevision>::new();
-    Effect::new(move |_| {
-        if matches!(revert.value().get(), Some(Ok(()))) {
-            ctx.refresh();
-        }
-    });
-    let newest = move || ctx.newest_revision();
-    let changes = move || {
-        let (design, number) = ctx.page.with(|page| (page.design_number, page.number));
-        ctx.team.with_value(|team| links::comparison(team, design, number, &newest().to_string(), "live"))
-    };
-    view! {
-        <section class="moved-on" aria-label="The text has changed">
-            <p>
-                "The text or title changed after revision " {newest} ". " <a href=changes on:click=move |_| dialogs.merging.set(false)>"See what changed"</a> ", then either:"
-            </p>
-            <div class="line">
-                <button
-                    type="button"
-                    class="button"
-                    on:click=move |_| {
-                        dialogs.merging.set(false);
-                        dialogs.sending.set(true);
-                    }
-                >
-                    "Send it as revision " {move || newest() + 1}
-                </button>
-                <CallForm to=revert>
-                    <input type="hidden" name="proposal" value=ctx.margin.proposal.to_string()/>
-                    <input type="hidden" name="revision" value=move || newest().to_string()/>
-                    <button class="button" disabled=move || revert.pending().get()>"Restore revision " {newest}</button>
-                </CallForm>
-                <CallForm to=apart>
-                    <input type="hidden" name="proposal" value=ctx.margin.proposal.to_string()/>
-                    <input type="hidden" name="revision" value=move || newest().to_string()/>
-                    <button class="button" disabled=move || apart.pending().get() title="Later changes move to a new proposal">
-                        "Merge revision " {newest} " without it"
-                    </button>
-                </CallForm>
-            </div>
-            <CallError of=revert.value()/>
-        </section>
-    }
-    .into_any()
 }

@@ -71,7 +71,8 @@ fn status_messages(page: &ProposalPage) -> Vec<String> {
     let archived = "The design is archived and read-only.";
     if page.state == ProposalState::Closed {
         let reason = page.close_reason.as_deref().filter(|reason| !reason.is_empty());
-        let closed = reason.map_or("Closed.".into(), |reason| format!("Closed: {}.", reason.trim_end_matches('.')));
+        let how = page.closed_as.map_or("Closed", model::proposal::ClosedAs::label);
+        let closed = reason.map_or("Closed.".into(), |reason| format!("{how}: {}.", reason.trim_end_matches('.')));
         sentences.push(format!("{closed} {}", if page.archived { archived } else { "It can be reopened." }));
     } else if page.archived {
         sentences.push(archived.into());

@@ -14,6 +14,7 @@ use super::board::{initial_surroundings, new_board, use_board};
 use super::checks::Checks;
 use super::context::ProposalPageContext;
 use super::finish::Finish;
+use super::meeting::Meeting;
 use super::rail::share_summaries;
 use super::request_note::RequestCard;
 use super::upstream_changes::UpstreamChangesNotice;
@@ -47,6 +48,7 @@ pub(super) fn Side() -> impl IntoView {
             <button type="button" class="button quiet phone-only" popovertarget="navigation"><Icon name="panel-left"/>"Menu"</button>
             <SideOutline outline close/>
             <ThingsLeft/>
+            <Meeting/>
         </aside>
         <div class="page-notes">
             <RequestCard/>

@@ -13,7 +13,7 @@ pub fn EmailSection() -> impl IntoView {
     let mailing = page_resource(|| (), |()| backend::call(GetMailing {}));
     let render = |mailing: Option<EmailPreference>| match mailing {
         Some(chosen) => view! { <EmailForm chosen/> }.into_any(),
-        None => view! { <p class="muted">"This server does not send e-mail. Notifications appear in your inbox."</p> }.into_any(),
+        None => view! { <p class="muted">"This server does not send e-mail. Notifications appear on Home."</p> }.into_any(),
     };
     view! {
         <section class="stack" aria-labelledby="mail">
@@ -29,7 +29,7 @@ fn EmailForm(chosen: EmailPreference) -> impl IntoView {
     let problem = field_errors(move || choose.value().get(), &[]);
     let choice = move |mailing: EmailPreference| {
         let (caption, hint) = match mailing {
-            EmailPreference::Never => ("Never", "Notifications appear only in your inbox."),
+            EmailPreference::Never => ("Never", "Notifications appear only on Home."),
             EmailPreference::Turn => ("When it is my turn", "A few minutes later, in one e-mail with everything new."),
             EmailPreference::Watched => ("Also about proposals I watch", "In the same e-mails."),
         };

@@ -128,7 +128,7 @@ fn FilterChips(filter: Memo<DesignFilter>) -> impl IntoView {
             {move || chip("Draft", |filter| toggle(&mut filter.proposal, ProposalState::Draft))}
             {move || chip("Proposed", |filter| toggle(&mut filter.state, DesignState::Proposed))}
             {move || chip("Accepted", |filter| toggle(&mut filter.state, DesignState::Accepted))}
-            {move || chip("Review overdue", |filter| flip(&mut filter.overdue))}
+            {move || chip("Re-check overdue", |filter| flip(&mut filter.overdue))}
             {move || chip("Archived", |filter| flip(&mut filter.archived))}
             {labelled}
         </div>

@@ -4,7 +4,8 @@ use model::design::DesignSummary;
 use model::ids::ProposalId;
 use model::lifecycle::{Clearance, PendingProposal};
 use model::page::Page;
-use model::proposal::ProposalSummary;
+use model::proposal::{ClosedAs, ProposalSummary};
+use model::search::SearchHit;
 use serde::Serialize;
 use time::OffsetDateTime;
 use utoipa::ToSchema;
@@ -28,12 +29,14 @@ impl From<Page<DesignSummary>> for DesignList {
             number: summary.number,
             title: summary.title,
             state: summary.state.as_str(),
+            closed_as: summary.closed_as.map(ClosedAs::as_str),
             owner: summary.owner.name,
             open_threads: summary.open_threads,
             labels: summary.labels,
             archived: summary.archived,
             overdue: summary.overdue,
             changed: summary.changed,
+            hits: summary.hits.into_iter().map(DesignHit::from).collect(),
         });
         Self { items: items.collect(), next: page.next }
     }
@@ -48,6 +51,8 @@ pub struct DesignItem {
     title: String,
     #[schema(value_type = enums::DesignStates, inline)]
     state: &'static str,
+    /// `rejected` or `deferred` if nothing is accepted or open and a proposal was closed that way, otherwise null.
+    closed_as: Option<&'static str>,
     /// The owner's name.
     owner: String,
     /// The number of open threads.
@@ -61,6 +66,25 @@ pub struct DesignItem {
     /// When it last changed.
     #[serde(with = "time::serde::rfc3339")]
     changed: OffsetDateTime,
+    /// When searching, the places that have the words: its title or else its text, a decision, and a thread. Otherwise empty.
+    hits: Vec<DesignHit>,
+}
+
+/// A place in a design that has the words of a search.
+#[derive(Serialize, ToSchema)]
+pub struct DesignHit {
+    #[schema(value_type = enums::HitKinds, inline)]
+    kind: &'static str,
+    /// The words in their context, as escaped HTML whose only element is `<mark>`.
+    snippet: String,
+    /// The path of the page that opens at this place.
+    link: String,
+}
+
+impl From<SearchHit> for DesignHit {
+    fn from(SearchHit { kind, snippet, link }: SearchHit) -> Self {
+        Self { kind: kind.as_str(), snippet, link }
+    }
 }
 
 /// A proposal's id and number.
@@ -89,12 +113,13 @@ pub struct ProposalList {
 
 impl From<Page<ProposalSummary>> for ProposalList {
     fn from(page: Page<ProposalSummary>) -> Self {
-        let item = |ProposalSummary { id, number, title, why, state, by, created, revision }| ProposalItem {
+        let item = |ProposalSummary { id, number, title, why, state, closed_as, by, created, revision, .. }| ProposalItem {
             id: id.0,
             number,
             title,
             why,
             state: state.as_str(),
+            closed_as: closed_as.map(ClosedAs::as_str),
             by: by.name,
             created,
             revision,
@@ -116,6 +141,8 @@ pub struct ProposalItem {
     why: String,
     #[schema(value_type = enums::ProposalStates, inline)]
     state: &'static str,
+    /// `rejected` or `deferred` if it was closed that way, otherwise null.
+    closed_as: Option<&'static str>,
     /// Who opened it.
     by: String,
     /// When it was opened.
@@ -138,6 +165,8 @@ pub struct DesignGate {
     why: String,
     #[schema(value_type = enums::DesignStates, inline)]
     state: &'static str,
+    /// `rejected` or `deferred` if nothing is accepted or open and a proposal was closed that way, otherwise null.
+    closed_as: Option<&'static str>,
     /// The latest accepted version, or 0 if there is none.
     version: i32,
     /// The date by which it should be reviewed again, in the team's time zone.
@@ -151,7 +180,7 @@ pub struct DesignGate {
 impl From<Clearance> for DesignGate {
     fn from(design: Clearance) -> Self {
         let blocker = design.blocker();
-        let Clearance { number, title, state, lifecycle, version, proposals, .. } = design;
+        let Clearance { number, title, state, lifecycle, version, closed_as, proposals, .. } = design;
         let open = |PendingProposal { id, number, title, state, gate }: PendingProposal| OpenProposal {
             id: id.0,
             number,
@@ -165,6 +194,7 @@ impl From<Clearance> for DesignGate {
             number,
             title,
             state: state.as_str(),
+            closed_as: closed_as.map(ClosedAs::as_str),
             version,
             review_by: lifecycle.review_by,
             successor: lifecycle.successor.map(|successor| successor.number),

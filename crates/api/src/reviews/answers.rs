@@ -40,7 +40,7 @@ impl From<Gate> for GateState {
 pub struct RequirementState {
     /// `in_review`, `approved`, `owners_approved`, `no_changes_requested`, `no_blocking_thread`, `no_architecture_error`,
     /// `text_as_revised`, `base_current` or `practices_met`. `conflicts_resolved` and, after a restore from a backup, `authors_known` are
-    /// listed while they are unmet.
+    /// listed while they are unmet, and `comment_time` if the rules have a time for comments.
     #[schema(value_type = String)]
     name: model::gate::RequirementName,
     /// True in every state except `unmet`.
@@ -54,14 +54,18 @@ pub struct RequirementState {
     who: String,
     /// The admin's override for this revision, if any.
     overridden: Option<OverrideState>,
+    /// For `comment_time` while it runs: when it ends, in RFC 3339 format.
+    #[serde(with = "time::serde::rfc3339::option", skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    until: Option<time::OffsetDateTime>,
 }
 
 impl From<Requirement> for RequirementState {
     fn from(requirement: Requirement) -> Self {
         let met = requirement.passes();
-        let Requirement { name, state, why, who, overridden } = requirement;
+        let Requirement { name, state, why, who, overridden, until } = requirement;
         let overridden = overridden.map(|Override { by, reason, at }| OverrideState { by: by.name, reason, at });
-        Self { name, met, state, why, who, overridden }
+        Self { name, met, state, why, who, overridden, until }
     }
 }
 

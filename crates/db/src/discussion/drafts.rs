@@ -121,6 +121,7 @@ pub async fn list(
             created: row.created_at,
             answered: None,
             assignee: None,
+            due: None,
         });
     }
     Ok((thread_rows, comment_rows))

@@ -5,14 +5,14 @@ use model::anchor::{AnchorRange, Passage};
 use model::ids::{AccountId, DesignId, ProposalId, TeamId, ThreadId};
 use model::thread::{Kind, TurnState};
 use sqlx::PgExecutor;
-use time::OffsetDateTime;
+use time::{Date, OffsetDateTime};
 
 use crate::Writer;
 
 mod list;
 mod turns;
 
-pub use list::{count_blocking_by_creator, count_open, filter_orphaned, list_by_proposal, list_on_accepted};
+pub use list::{count_blocking_by_creator, count_open, filter_orphaned, list_by_ids, list_by_proposal};
 pub use turns::{assign, confirm_resolved, list_own_points, mark_answered, reopen, resolve};
 
 pub struct NewThreadRow<'a> {
@@ -86,6 +86,8 @@ pub struct ThreadRow {
     pub answered: Option<Person>,
     /// The assignee, as long as they are in the team.
     pub assignee: Option<Person>,
+    /// The date of a follow-up.
+    pub due: Option<Date>,
 }
 
 impl ThreadRow {
@@ -114,7 +116,7 @@ pub async fn find(db: impl PgExecutor<'_>, thread: ThreadId) -> sqlx::Result<Opt
             threads.quote_before, threads.quote_after, threads.revision, threads.detached, threads.created_at, threads.resolved_at,
             makers.id as "by?", makers.name as "by_name?", resolvers.id as "resolver?", resolvers.name as "resolver_name?",
             threads.answered_at, answerers.id as "answerer?", answerers.name as "answerer_name?",
-            assignees.id as "assignee?", assignees.name as "assignee_name?"
+            assignees.id as "assignee?", assignees.name as "assignee_name?", threads.due
         from threads
         left join accounts as makers on makers.id = threads.created_by
         left join accounts as resolvers on resolvers.id = threads.resolved_by

@@ -8,9 +8,9 @@ use crate::Writer;
 
 mod query;
 
-pub use query::{SearchHit, SearchQuery, is_too_common, list_ranked, load_bodies};
+pub use query::{RankedDesign, SearchPlace, SearchQuery, SearchTier, list_places, list_ranked};
 
-/// A section to index. Row 0 is the title.
+/// A section to index. Row 0 is the title, which only processes from before format 0051 read there.
 pub struct IndexSection<'a> {
     pub heading: &'a str,
     /// The section's source, truncated.

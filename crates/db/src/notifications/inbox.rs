@@ -42,7 +42,8 @@ pub struct Notification<'a> {
 
 /// Adds the entry for those of `accounts` that are members who can read the design, and notifies the proposal's watchers. Returns whose inboxes changed.
 pub async fn upsert(db: &mut Writer, accounts: &[AccountId], turn: Notification<'_>) -> sqlx::Result<Vec<AccountId>> {
-    let mut notified = match turn.reason.watch_event().filter(|_| turn.detail.reminder.is_none() && turn.detail.answers.is_none()) {
+    let is_news = turn.detail.reminder.is_none() && !turn.detail.nudged && turn.detail.answers.is_none();
+    let mut notified = match turn.reason.watch_event().filter(|_| is_news) {
         Some(event) => {
             let detail = InboxDetail { news: Some(event), ..turn.detail.clone() };
             notify_watchers(db, WatcherUpdate { proposal: turn.proposal, actor: turn.actor, detail: &detail, at: turn.at }).await?

@@ -220,11 +220,6 @@ pub async fn list_memberships(db: impl PgExecutor<'_>, account: AccountId) -> sq
         .collect()
 }
 
-/// Counts the account's "Your turn" entries in teams it still belongs to.
-pub async fn count_turns(db: impl PgExecutor<'_>, account: AccountId) -> sqlx::Result<i64> {
-    sqlx::query_scalar!(r#"select count(*) as "count!" from turns where account = $1"#, account.0).fetch_one(db).await
-}
-
 /// Loads the public names of these accounts.
 pub async fn load_people(db: impl PgExecutor<'_>, accounts: &[AccountId]) -> sqlx::Result<HashMap<AccountId, Person>> {
     let ids: Vec<Uuid> = accounts.iter().map(|account| account.0).collect();

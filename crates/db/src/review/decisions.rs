@@ -1,7 +1,7 @@
 //! Accepted versions and their decisions, written by a merge and never updated.
 
 use model::account::Person;
-use model::decision::{DecisionSummary, OpenRisk, ResolvedThread, Vote};
+use model::decision::{DecisionSummary, OpenRisk, ResolvedThread, ThreadOutcome, Vote};
 use model::gate::Requirement;
 use model::ids::{AccountId, DesignId, ProposalId};
 use model::practice::QuestionStatus;
@@ -13,9 +13,17 @@ use time::OffsetDateTime;
 use crate::Writer;
 use crate::decode::person;
 
+mod exchanges;
+mod follow_ups;
 mod gate;
+mod leading;
 mod resolved_threads;
 
+pub use exchanges::{list_conclusions, list_exchanges};
+pub use follow_ups::{
+    NewFollowUp, cancel_follow_ups, is_follow_up, list_agreed_follow_ups, list_assignable, list_follow_ups, save_follow_up,
+};
+pub use leading::{NewestDecision, filter_resolved, find_newest, find_refusal, list_people};
 pub use resolved_threads::save_resolved_threads;
 
 pub struct NewVersion<'a> {
@@ -74,6 +82,9 @@ pub struct NewDecision<'a> {
     pub practices: &'a [QuestionStatus],
     /// The threads that are still open.
     pub risks: &'a [OpenRisk],
+    /// What was decided and why; can be empty.
+    pub summary: &'a str,
+    pub outcomes: &'a [ThreadOutcome],
     pub by: AccountId,
     pub at: OffsetDateTime,
 }
@@ -81,8 +92,11 @@ pub struct NewDecision<'a> {
 pub async fn insert(db: &mut Writer, new: NewDecision<'_>) -> sqlx::Result<()> {
     sqlx::query!(
         "
-        insert into decisions (design, version, proposal, revision, why, authors, suggesters, votes, gate, practices, risks, merged_by, merged_at)
-        values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13)
+        insert into decisions (
+            design, version, proposal, revision, why, authors, suggesters, votes, gate, practices, risks, merged_by, merged_at,
+            summary, outcomes
+        )
+        values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, nullif($14, ''), nullif($15::jsonb, '[]'))
         ",
         new.design.0,
         new.version,
@@ -97,6 +111,8 @@ pub async fn insert(db: &mut Writer, new: NewDecision<'_>) -> sqlx::Result<()> {
         Json(new.risks) as _,
         new.by.0,
         new.at,
+        new.summary,
+        Json(new.outcomes) as _,
     )
     .execute(&mut **db)
     .await?;
@@ -152,6 +168,8 @@ pub struct DecisionRow {
     pub risks: Vec<OpenRisk>,
     /// The threads that were resolved before the merge.
     pub settled: Vec<ResolvedThread>,
+    pub summary: Option<String>,
+    pub outcomes: Vec<ThreadOutcome>,
     /// Who merged.
     pub by: Person,
     pub at: OffsetDateTime,
@@ -165,7 +183,8 @@ pub async fn find(db: impl PgExecutor<'_>, design: DesignId, version: i32) -> sq
             decisions.authors as "authors: Json<Vec<Person>>", decisions.suggesters as "suggesters: Json<Vec<Person>>",
             decisions.votes as "votes: Json<Vec<Vote>>", decisions.gate as "gate: Json<Vec<gate::StoredRequirement>>",
             decisions.practices as "practices: Json<Vec<QuestionStatus>>", decisions.risks as "risks: Json<Vec<OpenRisk>>",
-            decisions.settled as "settled: Json<Vec<ResolvedThread>>",
+            decisions.settled as "settled: Json<Vec<ResolvedThread>>", decisions.summary,
+            coalesce(decisions.outcomes, '[]') as "outcomes!: Json<Vec<ThreadOutcome>>",
             proposals.number as proposal, accounts.id as "by?", accounts.name as "by_name?"
         from decisions
         join versions on versions.design = decisions.design and versions.number = decisions.version
@@ -192,6 +211,8 @@ pub async fn find(db: impl PgExecutor<'_>, design: DesignId, version: i32) -> sq
         practices: row.practices.0,
         risks: row.risks.0,
         settled: row.settled.0,
+        summary: row.summary,
+        outcomes: row.outcomes.0,
         by: person(row.by, row.by_name),
         at: row.merged_at,
     }))

@@ -3,6 +3,7 @@
 use model::account::Person;
 use model::ids::{AccountId, DesignId, ProposalId, TeamId};
 use model::proposal::{ProposalState, ProposalSummary};
+use model::status::Status;
 use sqlx::PgExecutor;
 use time::OffsetDateTime;
 
@@ -51,11 +52,11 @@ pub async fn insert(db: &mut Writer, new: NewProposal<'_>) -> sqlx::Result<()> {
     Ok(())
 }
 
-/// Lists a design's proposals, newest first, with numbers below `before`.
+/// Lists a design's proposals, newest first, with numbers below `before`. Their statuses leave reviews aside.
 pub async fn list(db: impl PgExecutor<'_>, design: DesignId, before: Option<i32>, limit: i64) -> sqlx::Result<Vec<ProposalSummary>> {
     let rows = sqlx::query!(
         r#"
-        select proposals.id, proposals.number, proposals.title, proposals.why, proposals.state, proposals.created_at,
+        select proposals.id, proposals.number, proposals.title, proposals.why, proposals.state, proposals.closed_as, proposals.created_at,
             accounts.id as "by?", accounts.name as "by_name?",
             coalesce((select max(revisions.number) from revisions where revisions.proposal = proposals.id), 0) as "revision!"
         from proposals
@@ -78,6 +79,8 @@ pub async fn list(db: impl PgExecutor<'_>, design: DesignId, before: Option<i32>
                 title: row.title,
                 why: row.why,
                 state: parse_enum(&row.state)?,
+                status: Status::of(parse_enum(&row.state)?, row.closed_as.as_deref().map(parse_enum).transpose()?),
+                closed_as: row.closed_as.as_deref().map(parse_enum).transpose()?,
                 by: person(row.by, row.by_name),
                 created: row.created_at,
                 revision: row.revision,

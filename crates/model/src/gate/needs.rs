@@ -1,6 +1,7 @@
 //! What a merge still needs, in a few words each, as one person reads it.
 
 use super::approved::missing_approvals;
+use super::comment_time::describe_wait;
 use super::owners::pending_owners;
 use super::{Gate, GateFacts, RequirementName};
 use crate::approval::current_verdicts;
@@ -9,7 +10,7 @@ use crate::proposal::ProposalState;
 use crate::review::Verdict;
 
 /// What changes the text comes first, because it asks for new approvals.
-const ORDER: [RequirementName; 10] = [
+const ORDER: [RequirementName; 11] = [
     RequirementName::AuthorsKnown,
     RequirementName::BaseCurrent,
     RequirementName::ConflictsResolved,
@@ -20,6 +21,7 @@ const ORDER: [RequirementName; 10] = [
     RequirementName::OwnersApproved,
     RequirementName::NoArchitectureError,
     RequirementName::PracticesMet,
+    RequirementName::CommentTime,
 ];
 
 /// A person or group whose own approval is needed.
@@ -119,6 +121,7 @@ fn describe(name: RequirementName, facts: &GateFacts, me: AccountId, is_author: 
         RequirementName::PracticesMet => {
             counted(facts.practices.iter().flatten().filter(|question| question.blocker().is_some()).count(), "checklist answer")
         }
+        RequirementName::CommentTime => describe_wait(facts),
         _ => name.unmet_title().into(),
     }
 }

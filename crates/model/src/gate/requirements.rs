@@ -8,7 +8,7 @@ use crate::review::Verdict;
 use crate::sentence::list_names;
 
 pub(super) fn met(name: RequirementName, why: impl Into<String>) -> Requirement {
-    Requirement { name, state: RequirementStatus::Met, why: why.into(), who: String::new(), overridden: None }
+    Requirement { name, state: RequirementStatus::Met, why: why.into(), who: String::new(), overridden: None, until: None }
 }
 
 pub(super) fn not_applicable(name: RequirementName, why: impl Into<String>) -> Requirement {

@@ -12,6 +12,7 @@ use crate::review::Verdict;
 use crate::section::Section;
 
 mod architecture;
+mod comment_time;
 mod needs;
 mod owners;
 mod practices;
@@ -52,6 +53,7 @@ fn ready() -> GateFacts {
         after_operator_link: Vec::new(),
         returned_by: Vec::new(),
         conflicts: ConflictFacts::default(),
+        comment_time: None,
         policy: Policy::default(),
         editorial: vec![],
         accepted: vec![],

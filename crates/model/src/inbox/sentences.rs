@@ -19,6 +19,11 @@ impl InboxDetail {
         let revision = self.revision.map_or_else(|| "it".into(), |number| format!("revision {number}"));
         let architecture = self.architecture.as_ref().map(|changes| format!(" (architecture: {changes})")).unwrap_or_default();
         match (reason, self.verdict) {
+            (InboxReason::ReviewRequested, _) if self.nudged => format!("nudged you to review {revision}"),
+            (InboxReason::Nudged, _) => format!("is waiting for the next step on {revision}"),
+            (InboxReason::DesignChanged, _) if self.news == Some(WatchEvent::Merged) => "merged a change to your design".into(),
+            (InboxReason::DesignChanged, _) => "sent a change to your design for review".into(),
+            (InboxReason::FollowUp, _) => self.describe_follow_up(),
             (InboxReason::ReviewRequested, _) => {
                 let answered =
                     self.answers.filter(|count| *count > 0).map(|count| describe_answers(count, "your") + " and ").unwrap_or_default();
@@ -35,6 +40,9 @@ impl InboxDetail {
             }
             (InboxReason::Conflict, _) => {
                 format!("merged version {}, which conflicts with this proposal", self.version.unwrap_or_default())
+            }
+            (InboxReason::CommentTime, verdict) => {
+                format!("{} {revision}, and the time for comments has passed", verdict.map_or("sent", Verdict::past_tense))
             }
             (InboxReason::ReaderJoined, _) => "added themselves as a reader of this restricted design".into(),
             (InboxReason::Verdict | InboxReason::GuestAnswered, verdict) => {
@@ -87,6 +95,11 @@ impl InboxDetail {
             (None, Some(revision)) => format!("mentioned {who} in revision {revision}"),
             (None, None) => format!("mentioned {who} {}", self.describe_subject()),
         }
+    }
+
+    fn describe_follow_up(&self) -> String {
+        let due = self.due.as_deref().map(|due| format!(", due on {}", say_stored_date(due))).unwrap_or_default();
+        format!("gave you a follow-up{due}: “{}”", truncate_quote(self.quote.as_deref().unwrap_or_default(), MAX_QUOTE_CHARS))
     }
 
     /// Describes what a thread is about: "on “the ledger”".

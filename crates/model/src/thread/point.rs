@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 
-use super::{Kind, Thread};
+use super::{Comment, Thread};
 use crate::ids::AccountId;
 use crate::suggestion::SuggestionState;
 
@@ -17,10 +17,21 @@ pub enum Outcome {
     WontDo,
     /// The person who started it is not satisfied, which reopens it.
     NotYet,
+    /// A meeting agreed on what the authors will do.
+    Agreed,
+    /// A meeting gave it to one person, with a date.
+    FollowUp,
+    /// A meeting left it for later.
+    Parked,
 }
 
 impl Outcome {
-    const ALL: [Self; 3] = [Self::Done, Self::WontDo, Self::NotYet];
+    const ALL: [Self; 6] = [Self::Done, Self::WontDo, Self::NotYet, Self::Agreed, Self::FollowUp, Self::Parked];
+
+    /// Returns whether it is posted at once in a meeting, and is never a draft.
+    pub fn is_from_meeting(self) -> bool {
+        matches!(self, Self::Agreed | Self::FollowUp | Self::Parked)
+    }
 
     /// Returns the value used in the database.
     pub fn as_str(self) -> &'static str {
@@ -28,6 +39,9 @@ impl Outcome {
             Self::Done => "done",
             Self::WontDo => "wont_do",
             Self::NotYet => "not_yet",
+            Self::Agreed => "agreed",
+            Self::FollowUp => "follow_up",
+            Self::Parked => "parked",
         }
     }
 
@@ -37,6 +51,9 @@ impl Outcome {
             Self::Done => "Done",
             Self::WontDo => "Won’t do",
             Self::NotYet => "Not yet",
+            Self::Agreed => "Agreed",
+            Self::FollowUp => "Follow-up",
+            Self::Parked => "Parked",
         }
     }
 
@@ -87,12 +104,18 @@ impl PointState {
 
 impl Thread {
     pub fn is_point(&self) -> bool {
-        self.kind != Kind::Praise
+        self.kind.is_point()
     }
 
     /// Returns the outcome of the caller's draft answer.
     pub fn drafted_outcome(&self) -> Option<Outcome> {
         self.comments.iter().rev().filter(|comment| comment.draft).find_map(|comment| comment.outcome)
+    }
+
+    /// Returns the comment with a meeting's outcome, unless the point has been answered or checked since.
+    pub fn meeting_outcome(&self) -> Option<&Comment> {
+        let latest = self.comments.iter().rfind(|comment| !comment.draft && comment.outcome.is_some());
+        latest.filter(|comment| comment.outcome.is_some_and(Outcome::is_from_meeting))
     }
 
     pub fn point_state(&self, Round { me, sent }: Round) -> PointState {

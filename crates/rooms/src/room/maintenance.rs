@@ -24,7 +24,7 @@ impl Room {
             return false;
         }
         let limits = self.shared.limits.clone();
-        let unused = self.peers.is_empty() && self.last_event.elapsed() >= limits.unload_after;
+        let unused = self.peers.is_empty() && self.audience.is_empty() && self.last_event.elapsed() >= limits.unload_after;
         if (unused && self.session.has_edits()) || self.session.is_over(self.last_edit.elapsed(), self.shared.clock.now()) {
             match self.try_save_permit() {
                 Some(permit) => self.save_checkpoint(Some(permit)),

@@ -30,6 +30,7 @@ impl Room {
 
     /// Removes a peer that has disconnected.
     pub(super) fn leave(&mut self, peer: u64) {
+        self.audience.close(peer, CloseReason::RESYNC);
         if self.peers.remove(&peer).is_some() {
             self.shared.metrics.peers.dec();
             self.presence.leave(peer);
@@ -48,8 +49,11 @@ impl Room {
 
     /// Handles a frame from a peer.
     pub(super) async fn handle_frame(&mut self, peer: u64, frame: &Bytes) -> Result<(), Damaged> {
-        let Some(connection) = self.peers.get(&peer) else { return Ok(()) };
         self.shared.metrics.received.inc_by(frame.len() as u64);
+        let Some(connection) = self.peers.get(&peer) else {
+            self.audience.handle_frame(peer, frame, self.shared.limits.presence_bytes);
+            return Ok(());
+        };
         match wire::parse(frame) {
             Ok(Message::Step1(state_vector)) => self.handle_step1(peer, state_vector),
             Ok(Message::Step2(update)) => {
@@ -120,6 +124,7 @@ impl Room {
     /// Applies the document's state from the database. `None` means that it was deleted.
     pub(super) fn set_state(&mut self, state: Option<DocumentState>) {
         let Some(state) = state else {
+            self.audience.close_all(CloseReason::NOT_FOUND);
             let all: Vec<u64> = self.peers.keys().copied().collect();
             for peer in all {
                 self.close(peer, CloseReason::NOT_FOUND);
@@ -132,6 +137,7 @@ impl Room {
 
     /// Applies an account's current access to its peers.
     pub(super) fn set_access(&mut self, account: AccountId, access: DocumentAccess) {
+        self.audience.set_access(account, access);
         let theirs: Vec<u64> =
             self.peers.iter().filter(|(_, connection)| connection.identity.account == account).map(|(peer, _)| *peer).collect();
         for peer in theirs {

@@ -17,6 +17,13 @@ const SECTIONS: i32 = 12;
 /// Words per section.
 const WORDS: usize = 150;
 
+pub const COMMENTS: usize = 100_000;
+/// Words per comment.
+const COMMENT_WORDS: usize = 30;
+
+/// A word that is in one comment of a hundred, and in no text.
+pub const OBJECTION: &str = "objection";
+
 /// The number of distinct words besides the common words.
 const VOCABULARY: usize = 6_000;
 
@@ -48,7 +55,9 @@ pub async fn fill(db: &PgPool) -> Caller {
         insert_designs(db, team, &people, first, &mut random).await;
     }
     insert_proposals(db).await;
+    insert_comments(db, &people, &mut random).await;
     insert_inbox_entries(db, &people).await;
+    insert_outcomes(db).await;
     sqlx::query("vacuum analyze").execute(db).await.expect("statistics");
     Caller {
         account: AccountId(people[0]),
@@ -129,6 +138,25 @@ async fn insert_proposals(db: &PgPool) {
     }
 }
 
+/// Approves a twentieth of the proposals in review, and gives the merged ones their decisions, so that Home has every section.
+async fn insert_outcomes(db: &PgPool) {
+    for statement in [
+        "insert into reviews (id, proposal, revision, account, verdict, at)
+         select gen_random_uuid(), proposals.id, 1, (select id from accounts where id <> proposals.created_by limit 1), 'approve', now()
+         from proposals join designs on designs.id = proposals.design
+         where proposals.state = 'in_review' and designs.number % 20 = 1",
+        "insert into revisions (proposal, number, title, text, content_hash, sections, state, seq, base, created_by, created_at)
+         select id, 1, title, '', '', '[]', '', 0, 0, created_by, now() from proposals where state = 'merged'",
+        "insert into versions (design, number, title, text, content_hash, sections, update, state, created_at)
+         select design, 1, title, '', '', '[]', '', '', now() from proposals where state = 'merged'",
+        "insert into decisions (design, version, proposal, revision, why, votes, gate, risks, merged_at)
+         select design, 1, id, 1, '', '[]', '[]', '[]', now() - (hashtext(id::text) & 8388607) * interval '1 second'
+         from proposals where state = 'merged'",
+    ] {
+        sqlx::query(statement).execute(db).await.expect("outcomes");
+    }
+}
+
 /// Inserts 2,000 entries into each stored list of every inbox, about proposals from the whole team.
 async fn insert_inbox_entries(db: &PgPool, people: &[Uuid]) {
     let insert = "insert into inbox (id, account, team, proposal, reason, actor, at, done_at)
@@ -139,6 +167,19 @@ async fn insert_inbox_entries(db: &PgPool, people: &[Uuid]) {
             (select *, row_number() over (order by id) as place from proposals where state in ('draft', 'in_review') limit 2000) as proposals
         join designs on designs.id = proposals.design";
     sqlx::query(insert).bind(people).execute(db).await.expect("entries");
+}
+
+/// Inserts the comments, spread evenly over the threads.
+async fn insert_comments(db: &PgPool, people: &[Uuid], random: &mut StdRng) {
+    let body =
+        |number: usize| format!("{} {}", random_text(random, COMMENT_WORDS), if number.is_multiple_of(100) { OBJECTION } else { "" });
+    let bodies: Vec<String> = (0..COMMENTS).map(body).collect();
+    let insert = "insert into comments (id, thread, author, body, created_at)
+        select gen_random_uuid(), threads.id, $1, body, now()
+        from unnest($2::text[]) with ordinality as made (body, place)
+        join (select id, row_number() over (order by id) - 1 as place from threads) as threads
+            on threads.place = made.place % (select count(*) from threads)";
+    sqlx::query(insert).bind(people[1]).bind(&bodies).execute(db).await.expect("comments");
 }
 
 /// Returns random words, with common words more frequent.

@@ -77,6 +77,19 @@ impl Service {
 
     /// Begins a change of a thread on an open proposal or on an accepted text.
     pub(crate) async fn change_thread(&self, grant: Grant, thread: ThreadId) -> Result<(Change, ProposalContext, db::threads::ThreadRow)> {
+        let (change, context, row) = self.change_thread_in_any_state(grant, thread).await?;
+        if row.proposal.is_some() {
+            require_open(context.state)?;
+        }
+        Ok((change, context, row))
+    }
+
+    /// Begins a change of a thread, whatever its proposal's state is.
+    pub(crate) async fn change_thread_in_any_state(
+        &self,
+        grant: Grant,
+        thread: ThreadId,
+    ) -> Result<(Change, ProposalContext, db::threads::ThreadRow)> {
         let not_found = || Error::not_found("thread");
         let mut change = self.change_without_role().await?;
         let proposal = db::threads::find(&mut *change.tx, thread).await?.and_then(|row| row.page_proposal()).ok_or_else(not_found)?;
@@ -84,9 +97,6 @@ impl Service {
         let (mut change, context) = change.confirm_proposal(grant, proposal).await?;
         // A merge may have moved the thread to the accepted text while this waited for the lock.
         let row = db::threads::find(&mut *change.tx, thread).await?.ok_or_else(not_found)?;
-        if row.proposal.is_some() {
-            require_open(context.state)?;
-        }
         change.broadcast(Hint::Threads { team: grant.team, id: proposal });
         Ok((change, context, row))
     }

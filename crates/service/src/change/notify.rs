@@ -51,6 +51,8 @@ impl<By> Change<By> {
 
     /// Makes the review requests in inboxes match the people that the proposal now waits for.
     pub async fn sync_review_requests(&mut self, proposal: ProposalId, actor: Option<AccountId>) -> Result<()> {
+        // Whatever changes whom it waits for can also start the time for comments.
+        self.check_comment_time(proposal).await?;
         let changed = db::inbox::sync_review_requests(&mut self.tx, proposal, actor, self.at).await?;
         self.inboxes_changed(changed);
         Ok(())

@@ -10,7 +10,10 @@ use crate::access::Grant;
 use crate::{Error, Result, Service};
 
 mod answers;
+mod ask;
 mod assign;
+mod conclude;
+mod debates;
 pub(crate) mod drafts;
 mod edit;
 pub(crate) mod list;

@@ -43,6 +43,14 @@ pub(crate) fn reason(text: &str) -> Result<&str> {
     if reason.is_empty() { Err(Error::invalid("reason", "Give a short reason.")) } else { Ok(reason) }
 }
 
+/// Validates a text that may be empty and has at most `max` characters.
+pub(crate) fn limited<'a>(field: &str, text: &'a str, max: usize) -> Result<&'a str> {
+    if text.trim().chars().count() > max {
+        return Err(Error::invalid(field, format!("Use at most {max} characters.")));
+    }
+    long_text(field, text)
+}
+
 fn long_text<'a>(field: &str, text: &'a str) -> Result<&'a str> {
     let prose = text.trim();
     if prose.contains('\0') {

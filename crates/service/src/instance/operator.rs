@@ -55,7 +55,7 @@ impl Service {
     pub async fn ensure_team(&self, slug: &str, name: &str, admin: &str) -> Result<bool> {
         let admin = self.account_by_email(admin).await?;
         let Some(team) = db::teams::find_by_slug(&self.db, slug).await? else {
-            self.create_team_with_admin(slug, name, admin, Actor::default()).await?;
+            self.create_team_with_admin(slug, name, "", admin, Actor::default()).await?;
             return Ok(true);
         };
         let role = db::teams::find_role(&self.db, team.id, admin).await?;

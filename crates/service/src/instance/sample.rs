@@ -57,7 +57,7 @@ impl Handle<LoadSample> for Service {
         }
         let author = self.sample_person("Mira Lindqvist", "mira@sample.invalid").await?;
         let reviewer = self.sample_person("Jonas Weber", "jonas@sample.invalid").await?;
-        let team = self.create_team_with_admin(SLUG, "Payments (sample)", caller.account, Actor::default()).await?;
+        let team = self.create_team_with_admin(SLUG, "Payments (sample)", "", caller.account, Actor::default()).await?;
         self.set_member(team, author.account, Role::Editor, Actor::default()).await?;
         self.set_member(team, reviewer.account, Role::Editor, Actor::default()).await?;
         let members = SampleMembers { admin: caller, author, reviewer };
@@ -116,7 +116,7 @@ impl Service {
             }
             SampleStage::Withdrawn { reason } => {
                 self.sample_threads(members, created.proposal, design.threads).await?;
-                self.handle(&members.author, CloseProposal { proposal: created.proposal, reason: reason.into() }).await?;
+                self.handle(&members.author, CloseProposal::new(created.proposal, reason)).await?;
                 self.handle(members.admin, ArchiveDesign { team: SLUG.into(), number: created.number, archived: true }).await
             }
         }
@@ -146,7 +146,7 @@ impl Service {
 
     async fn sample_merge(&self, members: &SampleMembers<'_>, proposal: ProposalId, summary: &str) -> Result<()> {
         let revision = self.sample_approval(members, proposal, summary).await?;
-        self.handle(&members.author, MergeProposal { proposal, revision }).await.map(drop)
+        self.handle(&members.author, MergeProposal::new(proposal, revision)).await.map(drop)
     }
 
     async fn sample_text(&self, members: &SampleMembers<'_>, proposal: ProposalId, text: &str) -> Result<()> {

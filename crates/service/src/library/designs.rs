@@ -24,6 +24,7 @@ mod lifecycle;
 mod list;
 mod owners;
 mod propose;
+mod proposed_changes;
 mod references;
 mod rename;
 mod seed;
@@ -56,7 +57,7 @@ impl Handle<GetDesign> for Service {
             policy: db::policies::find_by_design(&self.db, id).await?,
             owners: db::owners::list_by_design(&self.db, id).await?,
             readers: db::readers::list(&self.db, id).await?,
-            proposals: db::proposals::list(&self.db, id, None, PROPOSALS_PER_PAGE).await?,
+            proposals: self.with_statuses(db::proposals::list(&self.db, id, None, PROPOSALS_PER_PAGE).await?).await?,
         })
     }
 }
@@ -68,7 +69,7 @@ impl Handle<ListProposals> for Service {
         let before = after.as_deref().map(keyset::parse_number).transpose()?;
         let rows = db::proposals::list(&self.db, design, before, PROPOSALS_PER_PAGE + 1).await?;
         let (items, next) = keyset::page(rows, PROPOSALS_PER_PAGE, |last| last.number.to_string());
-        Ok(Page { items, next })
+        Ok(Page { items: self.with_statuses(items).await?, next })
     }
 }
 
@@ -97,10 +98,12 @@ impl Handle<SetDesignPolicy> for Service {
         let (mut change, _) = self.change_design(grant, design).await?;
         policy.map_or(Ok(()), validate_policy)?;
         let before = db::policies::find_by_design(&mut *change.tx, design).await?;
+        let policy = policy.map(|policy| policy.replacing(before.policy));
         if before.own.then_some(before.policy) == policy {
             return Ok(());
         }
         db::policies::update_for_design(&mut change.tx, design, policy, change.at).await?;
+        change.check_comment_times(grant.team).await?;
         change.record(design, &Event::PolicySet { own: policy });
         change.commit().await
     }

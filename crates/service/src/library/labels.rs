@@ -31,6 +31,7 @@ impl Handle<SetLabelPolicy> for Service {
         policy.map_or(Ok(()), validate_policy)?;
         let mut change = self.change_team(grant, TeamLock::Exclusive).await?;
         db::labels::update_policy(&mut change.tx, grant.team, &label, policy).await?;
+        change.check_comment_times(grant.team).await?;
         commit(change, &label).await
     }
 }

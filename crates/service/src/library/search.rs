@@ -1,5 +1,6 @@
-//! Full-text search: finds designs, each with its best passage.
+//! Full-text search: finds designs, each with the places that have the words.
 
+use db::search::{RankedDesign, SearchQuery, SearchTier};
 use model::account::Caller;
 use model::design::{DesignFilter, DesignSummary};
 use model::ids::TeamId;
@@ -9,40 +10,58 @@ use uuid::Uuid;
 use crate::input::keyset;
 use crate::{Result, Service};
 
+mod hit;
 mod indexer;
 mod snippet;
 mod terms;
+mod words;
 
 pub(crate) use terms::SearchTerms;
 
 impl Service {
-    /// Returns the designs that contain every word, best match first. If the query is a design's number, that design comes first.
+    /// Returns the designs that have every word in one place, best match first. If the query is a design's number, that design comes first.
     pub(crate) async fn search_page(
         &self,
         caller: &Caller,
         team: TeamId,
+        slug: &str,
         filter: &DesignFilter,
         terms: &SearchTerms,
         limit: i64,
     ) -> Result<Page<DesignSummary>> {
         let after = filter.after.as_deref().map(keyset::parse_rank).transpose()?;
-        let (titles, texts, at) = (terms.for_titles(), terms.for_texts(), self.clock.now());
+        let (titles, texts, pairs, at) = (terms.for_titles(), terms.for_texts(), terms.pairs(), self.clock.now());
         let query =
-            db::search::SearchQuery { team, viewer: caller.account, filter, titles: &titles, texts: &texts, number: terms.number(), at };
-        let common = db::search::is_too_common(&self.db, &query).await?;
-        let found = db::search::list_ranked(&self.db, &query, common, after, limit + 1).await?;
+            SearchQuery { team, viewer: caller.account, filter, titles: &titles, texts: &texts, pairs: &pairs, number: terms.number(), at };
+        let found = self.rank_designs(&query, after, limit + 1).await?;
         let (found, next) = keyset::page(found, limit, |last| keyset::rank_cursor(last.rank, last.design));
+        if found.is_empty() {
+            return Ok(Page::default());
+        }
 
         let designs: Vec<Uuid> = found.iter().map(|found| found.design).collect();
-        let ordinals: Vec<i32> = found.iter().map(|found| found.ordinal).collect();
         let mut items = db::designs::load_summaries(&self.db, &designs, at).await?;
-        let bodies = db::search::load_bodies(&self.db, &designs, &ordinals).await?;
-        // If a design was deleted between the queries, the passages no longer line up and are left out.
-        if bodies.len() == items.len() {
-            for (line, body) in items.iter_mut().zip(bodies) {
-                line.snippet = Some(snippet::render(&body, terms));
-            }
+        let places = db::search::list_places(&self.db, &query, &designs).await?;
+        for item in &mut items {
+            let own = places.iter().filter(|place| place.design == item.id);
+            item.hits = own.map(|place| hit::build(slug, item.number, place, terms)).collect();
         }
         Ok(Page { items, next })
+    }
+
+    /// Returns the best designs after the cursor. It reads tiers until it has `wanted` of them.
+    async fn rank_designs(&self, query: &SearchQuery<'_>, after: Option<(f32, Uuid)>, wanted: i64) -> Result<Vec<RankedDesign>> {
+        let (mut found, mut seen) = (Vec::new(), Vec::new());
+        for tier in SearchTier::ALL {
+            let missing = wanted - i64::try_from(found.len()).unwrap_or(wanted);
+            if missing <= 0 {
+                break;
+            }
+            // A later page reads whole tiers, because a design of an earlier page must not come again in a lower tier.
+            let ranked = db::search::list_ranked(&self.db, query, tier, &seen, after.is_none().then_some(missing)).await?;
+            seen.extend(ranked.iter().map(|ranked| ranked.design));
+            found.extend(ranked.into_iter().filter(|ranked| after.is_none_or(|after| (ranked.rank, ranked.design) < after)));
+        }
+        Ok(found)
     }
 }

@@ -1,4 +1,4 @@
-//! The inbox: its lists, and the actions on their items.
+//! The entries behind Home, one by one, for programs and pages of earlier releases. Also watching, and the e-mail preference.
 
 use api::inboxes::{GetInbox, GetMailing, IsWatching, MarkInboxItemDone, RestoreInboxItem, SetMailing, SetWatching};
 use async_trait::async_trait;
@@ -7,7 +7,7 @@ use db::inbox::{InboxRow, WaitingProposal};
 use db::locks::TeamLock;
 use model::account::{Caller, Person};
 use model::error::AppError;
-use model::inbox::{InboxItem, InboxList, MentionContext, describe_awaited};
+use model::inbox::{InboxItem, InboxList, InboxReason, MentionContext, describe_awaited};
 use model::mailing::EmailPreference;
 use model::page::Page;
 use model::role::Permission;
@@ -112,7 +112,7 @@ impl Handle<SetMailing> for Service {
 }
 
 fn not_in_inbox() -> Error {
-    Error::missing("This item is not in your inbox.")
+    Error::missing("This notification is not yours, or no longer exists.")
 }
 
 /// Converts a row for display. Links use numbers, so they survive a rename.
@@ -123,7 +123,11 @@ pub(crate) fn inbox_item(entry: InboxRow) -> InboxItem {
         None if entry.detail.answers.is_none() => format!("{design}/proposals/{}/{}", entry.proposal, entry.reason.tab()),
         _ => format!("{design}/proposals/{}/review", entry.proposal),
     };
-    let link = entry.thread.map_or_else(|| page.clone(), |thread| format!("{page}?thread={thread}"));
+    let link = match (entry.reason, entry.thread) {
+        (InboxReason::FollowUp, _) => format!("{design}#decision"),
+        (_, Some(thread)) => format!("{page}?thread={thread}"),
+        (_, None) => page,
+    };
     InboxItem {
         id: Some(entry.id),
         what: entry.detail.sentence(entry.reason),

@@ -76,7 +76,9 @@ impl Service {
 
     pub async fn get_me(&self, caller: &Caller) -> Result<Me> {
         let teams = db::accounts::list_memberships(&self.db, caller.account).await?;
-        let waiting = db::accounts::count_turns(&self.db, caller.account).await?;
+        let waiting = db::home::count_needing(&self.db, caller.account).await?;
+        // A token is limited to one team.
+        let recent = if caller.token.is_none() { db::home::list_recent(&self.db, caller.account).await? } else { Vec::new() };
         Ok(Me {
             account: caller.account,
             name: caller.name.clone(),
@@ -84,6 +86,7 @@ impl Service {
             operator: caller.operator,
             teams,
             waiting: waiting.try_into().unwrap_or(u32::MAX),
+            recent,
         })
     }
 }

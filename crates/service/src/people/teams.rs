@@ -17,6 +17,7 @@ mod membership;
 mod outsiders;
 mod paging;
 mod policy;
+mod time_zone;
 
 pub(crate) use invitations::insert_team;
 pub(crate) use membership::{add_member, remove, set_role, set_suspension};

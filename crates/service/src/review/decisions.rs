@@ -4,7 +4,7 @@ use api::designs::{GetDecision, ListDecisions};
 use async_trait::async_trait;
 use db::decode::former_member;
 use model::account::{Caller, Person};
-use model::decision::{Decision, DecisionSummary};
+use model::decision::{Decision, DecisionSummary, Exchange};
 use model::gate::Gate;
 use model::ids::{AccountId, ThreadId};
 use model::page::Page;
@@ -21,7 +21,13 @@ use crate::library::references::referenced_numbers;
 use crate::writing::texts::Audience;
 use crate::{Error, Handle, Result, Service};
 
+mod leading;
+pub(super) mod words;
+
 const PAGE_SIZE: i64 = 50;
+
+/// The replies that the record shows of each thread: enough for an answer, a doubt and a last word.
+const MAX_REPLIES: i64 = 4;
 
 #[async_trait]
 impl Handle<ListDecisions> for Service {
@@ -42,9 +48,8 @@ impl Handle<GetDecision> for Service {
         let mut row = found.ok_or_else(|| Error::missing(format!("There is no version {version} of D-{number}.")))?;
         self.anonymise_deleted(&mut row).await?;
         self.add_suggestions(&mut row).await?;
-        for thread in &mut row.settled {
-            thread.last.body = render::strip_mentions(&thread.last.body);
-        }
+        let exchanges = self.load_exchanges(&mut row).await?;
+        let assignees: Vec<AccountId> = row.outcomes.iter().filter_map(|outcome| outcome.person).collect();
         let before = if version > 1 { db::versions::find_by_number(&self.db, design, version - 1).await? } else { None };
         let texts = before.iter().map(|before| before.text.as_str()).chain([row.text.as_str()]);
         let known_designs = self.known_designs(grant.team, referenced_numbers(texts)).await?;
@@ -64,6 +69,7 @@ impl Handle<GetDecision> for Service {
             version,
             title: row.title,
             why: row.why,
+            summary: row.summary,
             proposal: row.proposal,
             revision: row.revision,
             content_hash: data_encoding::HEXLOWER.encode(&row.content_hash),
@@ -80,6 +86,9 @@ impl Handle<GetDecision> for Service {
             practices,
             risks: row.risks,
             settled: row.settled,
+            outcomes: row.outcomes,
+            assignees: db::decisions::list_people(&self.db, &assignees).await?,
+            exchanges,
             by: row.by,
             at: row.at,
         })
@@ -87,9 +96,19 @@ impl Handle<GetDecision> for Service {
 }
 
 impl Service {
+    /// Loads what was said in its threads, and turns the mentions there and in the record into plain names.
+    async fn load_exchanges(&self, row: &mut db::decisions::DecisionRow) -> sqlx::Result<Vec<Exchange>> {
+        let mut exchanges = db::decisions::list_exchanges(&self.db, &threads_of(row), row.at, MAX_REPLIES).await?;
+        let said = exchanges.iter_mut().flat_map(|exchange| std::iter::once(&mut exchange.first).chain(&mut exchange.replies));
+        for comment in said.chain(row.settled.iter_mut().map(|thread| &mut thread.last)) {
+            comment.body = render::strip_mentions(&comment.body);
+        }
+        Ok(exchanges)
+    }
+
     /// Adds the edits that its threads suggested. The record does not store them, because they cannot change after the merge.
     async fn add_suggestions(&self, row: &mut db::decisions::DecisionRow) -> sqlx::Result<()> {
-        let threads: Vec<ThreadId> = row.settled.iter().map(|one| one.thread).chain(row.risks.iter().map(|one| one.thread)).collect();
+        let threads = threads_of(row);
         let (states, edits) =
             (db::suggestions::list_by_threads(&self.db, &threads).await?, db::suggestions::list_edits(&self.db, &threads).await?);
         let edits = |thread: ThreadId| {
@@ -133,6 +152,10 @@ impl Service {
         }
         Ok(())
     }
+}
+
+fn threads_of(row: &db::decisions::DecisionRow) -> Vec<ThreadId> {
+    row.settled.iter().map(|one| one.thread).chain(row.risks.iter().map(|one| one.thread)).collect()
 }
 
 /// Returns who dismissed a vote, if anyone did.

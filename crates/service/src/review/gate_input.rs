@@ -3,12 +3,13 @@
 use db::context::ProposalContext;
 use db::revisions::RevisionRow;
 use model::approval::{AcceptedSnapshot, RevisionSnapshot, SubmittedVerdict};
-use model::gate::{Gate, GateFacts};
+use model::gate::{CommentTimeFacts, Gate, GateFacts};
 use model::ids::{AccountId, ProposalId};
 use model::policy::ApprovalScope;
 use model::practice::QuestionStatus;
 use model::proposal::ProposalState;
 use sqlx::PgConnection;
+use time::{OffsetDateTime, UtcOffset};
 
 use super::practices::question_statuses;
 use super::revisions::has_content;
@@ -36,6 +37,7 @@ pub(crate) async fn load_gate_input(
     newest: Option<&RevisionRow>,
     text_as_revised: bool,
     practices: Option<Vec<QuestionStatus>>,
+    now: OffsetDateTime,
 ) -> sqlx::Result<GateInput> {
     let proposal = context.proposal;
     let reviews = db::reviews::list(&mut *db, proposal).await?;
@@ -52,7 +54,7 @@ pub(crate) async fn load_gate_input(
     let owners = db::owners::list_by_design(&mut *db, context.design).await?;
     let by_section = policy.cover == ApprovalScope::BySection || !owners.is_empty();
     let senders = db::returned_edits::list_senders(&mut *db, proposal).await?;
-    let facts = GateFacts {
+    let mut facts = GateFacts {
         policy,
         accepted: if by_section { load_bases(&mut *db, context, &revisions).await? } else { Vec::new() },
         editorial,
@@ -66,6 +68,7 @@ pub(crate) async fn load_gate_input(
         authors: authors.iter().filter_map(|author| author.id).collect::<Vec<AccountId>>(),
         returned_by: senders.iter().map(|sender| sender.person.clone()).collect(),
         conflicts: db::conflicts::find_facts(&mut *db, proposal).await?,
+        comment_time: None,
         awaited_reviewers: db::reviews::list_awaited(&mut *db, proposal).await?,
         blocking: db::threads::count_blocking_by_creator(&mut *db, proposal).await?,
         practices,
@@ -75,13 +78,39 @@ pub(crate) async fn load_gate_input(
         base: context.base,
         version: context.version,
     };
+    if let Some(newest) = newest.filter(|_| policy.comment_time().is_some()) {
+        add_comment_time(db, context, &mut facts, (newest, &reviews), now).await?;
+    }
     Ok(GateInput { facts, reviews, senders })
 }
 
+/// Adds the times that the time for comments depends on.
+async fn add_comment_time(
+    db: &mut PgConnection,
+    context: &ProposalContext,
+    facts: &mut GateFacts,
+    (newest, reviews): (&RevisionRow, &[db::reviews::ReviewRow]),
+    now: OffsetDateTime,
+) -> sqlx::Result<()> {
+    let sent = db::revisions::find_sender(&mut *db, context.proposal, newest.number).await?.map_or(now, |(_, at)| at);
+    let submitted = reviews.iter().map(|review| review.at).collect();
+    facts.comment_time = Some(CommentTimeFacts { now, sent, submitted, time_zone: "UTC".into(), offset: UtcOffset::UTC });
+    // Summer time can begin or end in between, so the offset is known only once the end is.
+    if let Some((end, times)) = facts.comment_time_end().zip(facts.comment_time.as_mut()) {
+        (times.time_zone, times.offset) = db::time_zones::find_offset(db, context.team, end).await?;
+    }
+    Ok(())
+}
+
 /// Loads the gate's input as if the live text equalled the newest revision, without reading the live text.
-pub(crate) async fn gate_input_as_revised(db: &mut PgConnection, context: &ProposalContext, newest: &RevisionRow) -> Result<GateInput> {
+pub(crate) async fn gate_input_as_revised(
+    db: &mut PgConnection,
+    context: &ProposalContext,
+    newest: &RevisionRow,
+    now: OffsetDateTime,
+) -> Result<GateInput> {
     let practices = question_statuses(db, context, &newest.text).await?;
-    Ok(load_gate_input(db, context, Some(newest), true, practices).await?)
+    Ok(load_gate_input(db, context, Some(newest), true, practices, now).await?)
 }
 
 /// Loads the accepted versions that the revisions are based on.
@@ -104,7 +133,7 @@ impl Service {
         let same =
             newest.as_ref().is_some_and(|newest| context.state == ProposalState::Merged || has_content(newest, &context.title, &live));
         let practices = question_statuses(&mut db, &context, &live).await?;
-        Ok(load_gate_input(&mut db, &context, newest.as_ref(), same, practices).await?)
+        Ok(load_gate_input(&mut db, &context, newest.as_ref(), same, practices, self.clock.now()).await?)
     }
 
     /// Reads the committed live text. Call it before taking a connection, because the room may need one itself.

@@ -11,6 +11,7 @@ use db::decisions::NewVersion;
 use db::inbox::DoneFilter;
 use db::revisions::RevisionRow;
 use model::account::Caller;
+use model::decision::MAX_SUMMARY;
 use model::inbox::{InboxDetail, WatchEvent};
 use model::proposal::MergeResult;
 use model::role::Permission;
@@ -19,11 +20,14 @@ use rooms::lineage;
 use super::gate_input::GateInput;
 use crate::blocking::run_cpu;
 use crate::change::Change;
+use crate::input::text_fields;
 use crate::jobs::Job;
 use crate::library::history::Event;
 use crate::{Handle, Result, Service};
 
+mod choices;
 mod judge;
+mod outcomes;
 mod record;
 mod revision_only;
 mod threads;
@@ -39,15 +43,23 @@ struct PreparedMerge {
 
 #[async_trait]
 impl Handle<MergeProposal> for Service {
-    async fn handle(&self, caller: &Caller, MergeProposal { proposal, revision }: MergeProposal) -> Result<MergeResult> {
+    async fn handle(
+        &self,
+        caller: &Caller,
+        MergeProposal { proposal, revision, summary, outcomes: given }: MergeProposal,
+    ) -> Result<MergeResult> {
         let grant = self.authorize_proposal(caller, proposal, Permission::Write).await?;
+        let summary = text_fields::limited("summary", &summary, MAX_SUMMARY)?;
         let (mut change, context) = self.change_proposal_state(grant, proposal).await?;
-        let (newest, gate_input, document) = judge::require_mergeable(&mut change.tx, &context, revision).await?;
+        let (newest, gate_input, document) = judge::require_mergeable(&mut change.tx, &context, revision, change.at).await?;
         let merge = PreparedMerge { version: context.version + 1, context, newest, gate_input };
         let state = store_version(&mut change, &merge).await?;
+        let agreed = db::decisions::list_agreed_follow_ups(&mut *change.tx, proposal).await?;
         let open = threads::move_to_accepted(&mut change, &merge, document, state).await?;
-        record::decision(&mut change, &merge, &open).await?;
+        let decided = outcomes::decide(&mut change, &merge.context, &open, &agreed, &given).await?;
+        record::decision(&mut change, &merge, summary, &open, &decided).await?;
         finish(&mut change, &merge).await?;
+        outcomes::apply(&mut change, &merge.context, &decided).await?;
         change.commit().await?;
         Ok(MergeResult { version: merge.version, rest: None })
     }
@@ -83,6 +95,7 @@ async fn finish(change: &mut Change, PreparedMerge { context, newest, version, .
     change
         .notify_watchers(proposal, &InboxDetail { news: Some(WatchEvent::Merged), revision: Some(newest.number), ..InboxDetail::default() })
         .await?;
+    change.tell_owner(context, WatchEvent::Merged).await?;
     change.broadcast(Hint::Threads { team, id: proposal });
     change.queue(Job::Arrive { design });
     change.record(context, &Event::Merged { revision: newest.number, version: *version });

@@ -89,6 +89,7 @@ impl Service {
         let mentions =
             DoneFilter { account: Some(by), reason: Some(InboxReason::Mentioned), proposal: Some(proposal), ..DoneFilter::default() };
         change.clear_notifications(mentions).await?;
+        change.clear_notifications(DoneFilter { reason: Some(InboxReason::DesignChanged), ..mentions }).await?;
         change.end_answers(proposal, &[by]).await?;
         change.sync_review_requests(proposal, Some(by)).await?;
         change.notify_named(proposal, MentionContext::Review, summary, &authors).await?;

@@ -8,7 +8,7 @@ use db::inbox::DoneFilter;
 use model::account::Caller;
 use model::diff::DiffMode;
 use model::ids::{AccountId, ProposalId};
-use model::inbox::{InboxDetail, InboxReason};
+use model::inbox::{InboxDetail, InboxReason, WatchEvent};
 use model::revision::ComparisonSide;
 use model::role::Permission;
 use model::section::Section;
@@ -72,6 +72,11 @@ impl Handle<SendForReview> for Service {
             }
             requests::request(&mut change, &context, &reviewers, &draft.architecture.touched).await?;
             requests::notify_reviewers(&mut change, proposal, is_new, &detail).await?;
+            let nudges = DoneFilter { reason: Some(InboxReason::Nudged), proposal: Some(proposal), ..DoneFilter::default() };
+            change.clear_notifications(nudges).await?;
+            if is_new && number == 1 {
+                change.tell_owner(&context, WatchEvent::Sent).await?;
+            }
             // A token leaves the drafts alone, because its owner may still be writing them.
             let answered = if caller.token.is_none() { publish_answers(&mut change, &context, &detail).await? } else { Vec::new() };
             wishes::save(&mut change, (proposal, number), note, &sections, answered).await?;

@@ -54,7 +54,7 @@ async fn threads_keep_their_exact_range_after_the_merge_and_in_later_versions(db
     }
     world.send(proposal).await.unwrap();
     world.review(&world.cy, proposal, 1, Verdict::Approve).await.unwrap();
-    world.service.call(&world.ada, MergeProposal { proposal, revision: 1 }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await.unwrap();
     for (thread, words) in &threads {
         assert_eq!(anchored_text(&world, *thread, 1).await.as_deref(), Some(*words));
     }
@@ -67,7 +67,7 @@ async fn threads_keep_their_exact_range_after_the_merge_and_in_later_versions(db
     world.write(&world.ada, second, &format!("Preface 💡.\n\n{}", text.replace(" twice", ""))).await;
     world.send(second).await.unwrap();
     world.review(&world.bo, second, 1, Verdict::Approve).await.unwrap();
-    world.service.call(&world.ada, MergeProposal { proposal: second, revision: 1 }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(second, 1)).await.unwrap();
     for (thread, words) in &threads {
         let expected = if *words == "twice" { "" } else { words };
         assert_eq!(anchored_text(&world, *thread, 2).await.as_deref(), Some(expected), "the versions are one lineage");
@@ -84,7 +84,7 @@ async fn whole_document_and_detached_threads_stay_as_they_are(db: PgPool) {
     world.write(&world.ada, proposal, &text).await;
     world.send(proposal).await.unwrap();
     world.review(&world.cy, proposal, 1, Verdict::Approve).await.unwrap();
-    world.service.call(&world.ada, MergeProposal { proposal, revision: 1 }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await.unwrap();
     let rows: Vec<(uuid::Uuid, bool, bool, bool)> =
         sqlx::query_as("select id, proposal is null, anchor_start is null, detached from threads order by created_at")
             .fetch_all(&world.db)
@@ -108,6 +108,6 @@ async fn a_thread_whose_text_was_deleted_and_retyped_is_reattached_at_the_merge(
     world.write(&world.ada, proposal, TEXT).await;
     world.send(proposal).await.unwrap();
     world.review(&world.cy, proposal, 1, Verdict::Approve).await.unwrap();
-    world.service.call(&world.ada, MergeProposal { proposal, revision: 1 }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await.unwrap();
     assert_eq!(anchored_text(&world, thread, 1).await.as_deref(), Some("Every payment is written twice."));
 }

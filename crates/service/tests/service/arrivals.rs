@@ -16,7 +16,7 @@ use crate::fixture::{SLUG, TEXT, World, conflict_code, wait_for_blocked_queries}
 /// Creates a design with an accepted text and no open proposal.
 async fn create_accepted_design(world: &World) {
     let proposal = world.approved_proposal().await;
-    world.service.call(&world.ada, MergeProposal { proposal, revision: 1 }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await.unwrap();
     world.service.run_due_jobs().await.unwrap();
 }
 
@@ -36,7 +36,7 @@ async fn merge_change(world: &World, from: &str, to: &str) {
     world.write(&world.ada, proposal, &text).await;
     let revision = world.send(proposal).await.unwrap();
     world.review(&world.bo, proposal, revision, Verdict::Approve).await.unwrap();
-    world.service.call(&world.ada, MergeProposal { proposal, revision }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(proposal, revision)).await.unwrap();
 }
 
 async fn base(world: &World, proposal: ProposalId) -> i32 {
@@ -62,7 +62,7 @@ async fn several_versions_are_applied_in_order_alongside_local_edits(db: PgPool)
 
     let revision = world.send(open).await.unwrap();
     world.review(&world.bo, open, revision, Verdict::Approve).await.unwrap();
-    world.service.call(&world.ada, MergeProposal { proposal: open, revision }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(open, revision)).await.unwrap();
     assert_eq!(world.service.export_accepted(&world.vi, SLUG, 1, false).await.unwrap(), expected.as_bytes());
 }
 
@@ -77,7 +77,7 @@ async fn a_version_is_applied_to_a_held_proposal_too(db: PgPool) {
     merge_change(&world, "twice", "once").await;
     world.service.run_due_jobs().await.unwrap();
     assert_eq!((world.text(held).await, base(&world, held).await), (TEXT.replace("entries", "rows").replace("twice", "once"), 2));
-    assert_eq!(conflict_code(world.service.call(&world.ada, MergeProposal { proposal: held, revision: 1 }).await), "text-moved-on");
+    assert_eq!(conflict_code(world.service.call(&world.ada, MergeProposal::new(held, 1)).await), "text-moved-on");
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
@@ -85,7 +85,7 @@ async fn a_merged_or_closed_proposal_keeps_its_text(db: PgPool) {
     let world = World::new(db).await;
     create_accepted_design(&world).await;
     let closed = propose(&world, "Closed").await;
-    world.service.call(&world.ada, CloseProposal { proposal: closed, reason: "Not now.".into() }).await.unwrap();
+    world.service.call(&world.ada, CloseProposal::new(closed, "Not now.")).await.unwrap();
     let merged: uuid::Uuid = sqlx::query_scalar("select id from proposals where state = 'merged'").fetch_one(&world.db).await.unwrap();
     merge_change(&world, "twice", "once").await;
     world.service.run_due_jobs().await.unwrap();

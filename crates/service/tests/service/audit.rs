@@ -38,7 +38,7 @@ async fn world_with_history(db: PgPool) -> World {
     let proposal = world.approved_proposal().await;
     let against = world.review(&world.cy, proposal, 1, Verdict::RequestChanges).await.unwrap();
     world.service.call(&world.di, DismissReview { review: against, reason: "Belongs into D-2.".into() }).await.unwrap();
-    world.service.call(&world.ada, MergeProposal { proposal, revision: 1 }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await.unwrap();
     world.service.call(&world.di, ArchiveDesign { team: SLUG.into(), number: 1, archived: true }).await.unwrap();
     world
 }
@@ -66,7 +66,8 @@ const BACK_UP: &str = "create schema kept; create table kept.audit as table audi
     create table kept.decisions as table decisions";
 const RESTORE: &str = "delete from audit; insert into audit table kept.audit;
     update versions set text = kept.text, content_hash = kept.content_hash from kept.versions as kept where versions.number = kept.number;
-    update decisions set why = kept.why, votes = kept.votes from kept.decisions as kept where decisions.version = kept.version";
+    update decisions set why = kept.why, votes = kept.votes, summary = kept.summary
+        from kept.decisions as kept where decisions.version = kept.version";
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
 async fn tampering_is_detected_and_described(db: PgPool) {
@@ -76,6 +77,7 @@ async fn tampering_is_detected_and_described(db: PgPool) {
         ("update versions set text = text || ' Not.'", 3, "the text of version 1 of D-1"),
         ("update versions set content_hash = '\\x00'", 3, "the text of version 1 of D-1"),
         ("update decisions set why = 'Because.'", 3, "“why”"),
+        ("update decisions set summary = 'Added later.'", 3, "“summary”"),
         ("update decisions set votes = '[]'", 3, "“votes”"),
         ("update audit set entry = replace(entry, 'Belongs', 'Fits') where nth = 2", 2, "its hash"),
         ("delete from audit where nth = 2", 2, "it is missing"),
@@ -115,7 +117,7 @@ async fn decisions_that_predate_the_audit_log_are_added_with_the_next_entry(db: 
     let world = World::new(db).await;
     for number in 1..=2 {
         let proposal = world.approved_proposal().await;
-        world.service.call(&world.ada, MergeProposal { proposal, revision: 1 }).await.unwrap();
+        world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await.unwrap();
         assert_eq!(actions(&world).await.len(), number);
     }
     run(&world, "delete from audit; update decisions set recorded = null").await;
@@ -138,7 +140,7 @@ async fn concurrent_entries_form_a_single_chain(db: PgPool) {
     };
     let merging = {
         let (world, proposal) = (world.clone(), world.approved_proposal().await);
-        tokio::spawn(async move { world.service.call(&world.ada, MergeProposal { proposal, revision: 1 }).await.map(drop) })
+        tokio::spawn(async move { world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await.map(drop) })
     };
     let running: Vec<_> = newcomers.into_iter().map(promote).chain([merging]).collect();
     for done in running {
@@ -178,7 +180,7 @@ async fn a_decision_records_resolved_threads_and_dismissed_reviews(db: PgPool) {
         .await
         .unwrap();
     world.service.call(&world.di, DismissReview { review: against, reason: "It is paid for.".into() }).await.unwrap();
-    world.service.call(&world.ada, MergeProposal { proposal, revision: 1 }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await.unwrap();
 
     let decision = world.service.call(&world.vi, GetDecision { team: SLUG.into(), number: 1, version: 1 }).await.unwrap();
     let settled = &decision.settled[0];

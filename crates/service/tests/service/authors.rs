@@ -97,7 +97,7 @@ async fn editing_after_a_revision_was_sent_does_not_make_a_person_its_author(db:
 async fn an_applied_version_does_not_change_the_authors(db: PgPool) {
     let world = World::new(db).await;
     let first = world.approved_proposal().await;
-    world.service.call(&world.ada, MergeProposal { proposal: first, revision: 1 }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(first, 1)).await.unwrap();
     let (left, _) = world
         .service
         .call(&world.ada, CreateProposal { team: SLUG.into(), number: 1, title: "Left".into(), why: String::new() })
@@ -112,7 +112,7 @@ async fn an_applied_version_does_not_change_the_authors(db: PgPool) {
     world.write(&world.ada, left, &TEXT.replace("twice", "once")).await;
     world.send(left).await.unwrap();
     world.review(&world.bo, left, 1, Verdict::Approve).await.unwrap();
-    world.service.call(&world.ada, MergeProposal { proposal: left, revision: 1 }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(left, 1)).await.unwrap();
     world.service.run_due_jobs().await.unwrap();
     world.send(right).await.unwrap();
     assert_eq!(authors(&world, right).await, ["Di"], "neither Cy, who forked it, nor Ada, whose version arrived");

@@ -130,7 +130,7 @@ async fn reactions_are_still_allowed_after_the_merge(db: PgPool) {
     world.start_thread(&world.bo, proposal, "twice", Kind::Nit).await;
     let comment = first_comment(&world, &world.bo, proposal).await.id;
     world.review(&world.bo, proposal, 1, Verdict::Approve).await.unwrap();
-    world.service.call(&world.ada, MergeProposal { proposal, revision: 1 }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await.unwrap();
     world.service.call(&world.ada, React { comment, reaction: Reaction::Heart, on: true }).await.unwrap();
     assert_eq!(first_comment(&world, &world.bo, proposal).await.reactions, [reacted(Reaction::Heart, 1, "Ada", false)]);
 }

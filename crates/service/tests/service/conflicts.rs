@@ -53,7 +53,7 @@ async fn approve(world: &World, proposal: ProposalId) -> i32 {
 /// Merges as Di, and waits until the other proposals have the version.
 async fn merge(world: &World, proposal: ProposalId) {
     let revision = approve(world, proposal).await;
-    world.service.call(&world.di, MergeProposal { proposal, revision }).await.unwrap();
+    world.service.call(&world.di, MergeProposal::new(proposal, revision)).await.unwrap();
     world.service.run_due_jobs().await.unwrap();
 }
 
@@ -135,8 +135,8 @@ async fn neither_an_approval_nor_an_override_merges_an_open_conflict(db: PgPool)
         "requirement"
     );
     assert_eq!(world.unmet_requirements(proposal).await, [ConflictsResolved]);
-    assert_eq!(conflict_code(world.service.call(&world.di, MergeProposal { proposal, revision }).await), "gate-not-met");
-    assert_eq!(conflict_code(world.service.call(&world.di, MergeRevisionOnly { proposal, revision }).await), "gate-not-met");
+    assert_eq!(conflict_code(world.service.call(&world.di, MergeProposal::new(proposal, revision)).await), "gate-not-met");
+    assert_eq!(conflict_code(world.service.call(&world.di, MergeRevisionOnly::new(proposal, revision)).await), "gate-not-met");
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]

@@ -38,7 +38,7 @@ async fn a_decision_keeps_votes_gate_risks_and_text(db: PgPool) {
     world.send(proposal).await.unwrap();
     world.review(&world.cy, proposal, 2, Verdict::Approve).await.unwrap();
     world.start_thread(&world.bo, proposal, "twice", Kind::Question).await;
-    world.service.call(&world.ada, MergeProposal { proposal, revision: 2 }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(proposal, 2)).await.unwrap();
 
     let decision = world.service.call(&world.vi, GetDecision { team: SLUG.into(), number: 1, version: 1 }).await.unwrap();
     let votes: Vec<_> = decision.votes.iter().map(|vote| (vote.by.name.as_str(), vote.revision, vote.verdict, vote.counted)).collect();
@@ -55,7 +55,7 @@ async fn a_decision_keeps_votes_gate_risks_and_text(db: PgPool) {
 async fn a_decision_keeps_the_names_that_people_had_at_the_merge(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
-    world.service.call(&world.ada, MergeProposal { proposal, revision: 1 }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await.unwrap();
     sqlx::query("update accounts set name = 'Somebody else'").execute(&world.db).await.unwrap();
     let decision = world.service.call(&world.vi, GetDecision { team: SLUG.into(), number: 1, version: 1 }).await.unwrap();
     assert_eq!((decision.votes[0].by.name.as_str(), decision.votes[0].by.id), ("Bo", Some(world.bo.account)));
@@ -66,7 +66,7 @@ async fn decisions_are_listed_newest_first_for_members_only(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
     assert!(world.service.call(&world.vi, ListDecisions { team: SLUG.into(), number: 1, after: None }).await.unwrap().items.is_empty());
-    world.service.call(&world.ada, MergeProposal { proposal, revision: 1 }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await.unwrap();
     let (second, _) = world
         .service
         .call(&world.ada, CreateProposal { team: SLUG.into(), number: 1, title: "Shorter".into(), why: String::new() })
@@ -75,7 +75,7 @@ async fn decisions_are_listed_newest_first_for_members_only(db: PgPool) {
     world.write(&world.ada, second, "# Ledger\n\nShort.\n").await;
     world.send(second).await.unwrap();
     world.review(&world.bo, second, 1, Verdict::Approve).await.unwrap();
-    world.service.call(&world.ada, MergeProposal { proposal: second, revision: 1 }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(second, 1)).await.unwrap();
     let page = world.service.call(&world.vi, ListDecisions { team: SLUG.into(), number: 1, after: None }).await.unwrap();
     assert_eq!(page.items.iter().map(|line| line.version).collect::<Vec<_>>(), [2, 1]);
     assert_eq!(page.next, None);
@@ -97,7 +97,7 @@ async fn decisions_are_listed_newest_first_for_members_only(db: PgPool) {
 async fn a_design_with_a_decision_cannot_be_deleted(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
-    world.service.call(&world.ada, MergeProposal { proposal, revision: 1 }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await.unwrap();
     assert!(world.service.call(&world.di, DeleteDesign { team: SLUG.into(), number: 1, title: "Ledger".into() }).await.is_err());
     assert!(world.service.call(&world.di, GetDecision { team: SLUG.into(), number: 1, version: 1 }).await.is_ok());
 }
@@ -114,7 +114,7 @@ async fn a_decision_shows_suggestions_and_their_outcomes(db: PgPool) {
         .unwrap();
     world.send(proposal).await.unwrap();
     world.review(&world.bo, proposal, 1, Verdict::Approve).await.unwrap();
-    world.service.call(&world.ada, MergeProposal { proposal, revision: 1 }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await.unwrap();
     let settled = world.service.call(&world.vi, GetDecision { team: SLUG.into(), number: 1, version: 1 }).await.unwrap().settled;
     let shown: Vec<_> = settled.iter().map(|one| (one.by.name.as_str(), one.edits[0].replacement.as_str(), one.outcome)).collect();
     assert_eq!(shown, [("Bo", "once", Some(SuggestionState::Accepted)), ("Bo", "rows", Some(SuggestionState::Rejected))]);

@@ -42,7 +42,7 @@ async fn history(world: &World, number: i32) -> Vec<String> {
 
 async fn merged_proposal(world: &World) -> ProposalId {
     let proposal = world.approved_proposal().await;
-    world.service.call(&world.ada, MergeProposal { proposal, revision: 1 }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await.unwrap();
     proposal
 }
 
@@ -226,7 +226,7 @@ async fn an_archived_design_is_hidden_and_read_only_until_an_admin_restores_it(d
         conflict_code(world.service.call(&world.ada, RenameDesign { team: SLUG.into(), number: 1, title: "Other".into() }).await),
         "archived"
     );
-    assert_eq!(conflict_code(world.service.call(&world.ada, CloseProposal { proposal, reason: "No.".into() }).await), "archived");
+    assert_eq!(conflict_code(world.service.call(&world.ada, CloseProposal::new(proposal, "No.")).await), "archived");
     let edit =
         |text: &str| rooms::ServerEdit { account: Some(world.ada.account), cause: None, change: rooms::TextChange::Text(text.into()) };
     assert_eq!(world.service.rooms().edit(proposal, edit("Changed.")).await, Err(rooms::RoomError::ReadOnly));

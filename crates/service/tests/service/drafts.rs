@@ -209,7 +209,7 @@ async fn an_unpublished_draft_is_not_in_the_decision(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
     save_draft(&world, &world.cy, proposal, "One table", Kind::Blocking).await.unwrap();
-    world.service.call(&world.ada, MergeProposal { proposal, revision: 1 }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await.unwrap();
     assert_eq!(world.service.call(&world.vi, GetDecision { team: SLUG.into(), number: 1, version: 1 }).await.unwrap().risks.len(), 0);
     assert_eq!(conflict_code(save_draft(&world, &world.cy, proposal, "", Kind::Nit).await), "not-open");
     assert_eq!(threads(&world, &world.cy, proposal).await.len(), 1, "its words are still there to be taken elsewhere");

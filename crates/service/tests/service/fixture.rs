@@ -69,6 +69,11 @@ impl World {
         }
     }
 
+    /// Returns the same world with a service whose clock stands at `now`.
+    pub fn at(&self, now: time::OffsetDateTime) -> Self {
+        Self { service: service(&self.db, Clock::from_fn(move || now)), ..self.clone() }
+    }
+
     pub async fn make_operator(&self, person: &Caller) -> Caller {
         sqlx::query("update accounts set operator = true where id = $1").bind(person.account.0).execute(&self.db).await.unwrap();
         Caller { operator: true, ..person.clone() }

@@ -183,8 +183,15 @@ async fn requirement(world: &World, proposal: ProposalId, name: RequirementName)
     gate.requirements.into_iter().find(|line| line.name == name).unwrap()
 }
 
-const BY_SECTION: Policy =
-    Policy { approvals: 1, cover: ApprovalScope::BySection, changes_block: true, threads_block: true, owners: true, architecture: true };
+const BY_SECTION: Policy = Policy {
+    approvals: 1,
+    cover: ApprovalScope::BySection,
+    changes_block: true,
+    threads_block: true,
+    owners: true,
+    architecture: true,
+    comment_days: None,
+};
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
 async fn an_admin_sets_the_teams_policy_and_can_replace_it_for_one_design(db: PgPool) {
@@ -193,7 +200,7 @@ async fn an_admin_sets_the_teams_policy_and_can_replace_it_for_one_design(db: Pg
     let two = Policy { approvals: 2, ..Policy::default() };
     world.service.call(&world.di, SetPolicy { team: SLUG.into(), policy: two }).await.unwrap();
     assert_eq!((world.unmet_requirements(proposal).await, world.unmet_requirements(other).await), (vec![Approved], vec![Approved]));
-    assert_eq!(conflict_code(world.service.call(&world.ada, MergeProposal { proposal, revision: 1 }).await), "gate-not-met");
+    assert_eq!(conflict_code(world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await), "gate-not-met");
     world.service.call(&world.di, SetDesignPolicy { team: SLUG.into(), number: 1, policy: Some(Policy::default()) }).await.unwrap();
     assert_eq!((world.unmet_requirements(proposal).await, world.unmet_requirements(other).await), (vec![], vec![Approved]));
     let design = world.service.call(&world.vi, GetDesign { team: SLUG.into(), number: 1 }).await.unwrap();
@@ -227,7 +234,7 @@ async fn a_per_section_approval_stays_valid_for_unchanged_sections(db: PgPool) {
     assert_eq!(requirement(&world, proposal, Approved).await.why, why);
     world.review(&world.di, proposal, 2, Verdict::Approve).await.unwrap();
     assert_eq!(requirement(&world, proposal, Approved).await.why, "Bo and Di approved all changes in revision 2.");
-    world.service.call(&world.ada, MergeProposal { proposal, revision: 2 }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(proposal, 2)).await.unwrap();
     let decision = world.service.call(&world.vi, GetDecision { team: SLUG.into(), number: 1, version: 1 }).await.unwrap();
     assert!(decision.votes.iter().all(|vote| vote.counted), "{:?}", decision.votes);
 }
@@ -237,7 +244,7 @@ async fn per_section_approval_is_needed_only_for_changes_to_the_accepted_text(db
     let world = World::new(db).await;
     world.service.call(&world.di, SetPolicy { team: SLUG.into(), policy: BY_SECTION }).await.unwrap();
     let first = world.approved_proposal().await;
-    world.service.call(&world.ada, MergeProposal { proposal: first, revision: 1 }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(first, 1)).await.unwrap();
     let (proposal, _) = world
         .service
         .call(&world.ada, CreateProposal { team: SLUG.into(), number: 1, title: "Shorter".into(), why: String::new() })
@@ -284,7 +291,7 @@ async fn an_admins_override_applies_to_one_revision_and_is_recorded(db: PgPool) 
     assert_eq!(world.unmet_requirements(proposal).await, [Approved], "another revision needs another override");
     assert_eq!(conflict_code(pass(di, 1, Approved).await), "not-newest-revision");
     pass(di, 2, Approved).await.unwrap();
-    service.call(&world.ada, MergeProposal { proposal, revision: 2 }).await.unwrap();
+    service.call(&world.ada, MergeProposal::new(proposal, 2)).await.unwrap();
 
     let decision = service.call(&world.vi, GetDecision { team: SLUG.into(), number: 1, version: 1 }).await.unwrap();
     let kept = &decision.gate.requirements[1];
@@ -357,7 +364,7 @@ async fn an_architecture_error_closes_the_gate_until_it_is_fixed_accepted_or_ove
     revise(3, "postgres backup daily").await;
     assert_eq!(world.unmet_requirements(proposal).await, []);
     revise(4, "postgres  # accept F104: it can be computed anew").await;
-    world.service.call(&world.ada, MergeProposal { proposal, revision: 4 }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(proposal, 4)).await.unwrap();
     let decision = world.service.call(&world.vi, GetDecision { team: SLUG.into(), number: 1, version: 1 }).await.unwrap();
     assert!(decision.architecture.unwrap().contains("accepted: F104 ledger: it can be computed anew"));
 }

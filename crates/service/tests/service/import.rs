@@ -63,7 +63,7 @@ async fn an_accepted_text_can_be_exported_in_its_original_form(db: PgPool) {
     let proposal = import(&world, bytes).await.unwrap();
     world.send(proposal).await.unwrap();
     world.review(&world.bo, proposal, 1, Verdict::Approve).await.unwrap();
-    world.service.call(&world.ada, MergeProposal { proposal, revision: 1 }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await.unwrap();
     assert_eq!(world.service.export_accepted(&world.vi, SLUG, 1, true).await.unwrap(), bytes);
     assert_eq!(world.service.export_accepted(&world.vi, SLUG, 1, false).await.unwrap(), b"# Mixed\nlines\nof all\nkinds");
     // A proposal forked from it is exported in the same form.

@@ -99,7 +99,7 @@ async fn a_merge_clears_every_inbox(db: PgPool) {
     let proposal = world.sent_proposal().await;
     world.start_thread(&world.cy, proposal, "twice", Kind::Nit).await;
     world.review(&world.di, proposal, 1, Verdict::Approve).await.unwrap();
-    world.service.call(&world.ada, MergeProposal { proposal, revision: 1 }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await.unwrap();
     for who in [&world.ada, &world.bo, &world.cy, &world.di] {
         assert_eq!(world.your_turn(who).await, [] as [String; 0]);
     }
@@ -130,7 +130,7 @@ async fn entries_are_hidden_after_leaving_their_team(db: PgPool) {
     world.sent_proposal().await;
     sqlx::query("delete from members where account = $1").bind(world.bo.account.0).execute(&world.db).await.unwrap();
     assert_eq!(world.your_turn(&world.bo).await, [] as [String; 0]);
-    assert_eq!(db::accounts::count_turns(&world.db, world.bo.account).await.unwrap(), 0);
+    assert_eq!(db::home::count_needing(&world.db, world.bo.account).await.unwrap(), 0);
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
@@ -147,7 +147,7 @@ async fn a_long_inbox_comes_in_pages_newest_first(db: PgPool) {
     let second = world.service.call(&world.bo, GetInbox { list: Turn, after: first.next.clone() }).await.unwrap();
     assert_eq!((first.items.len(), second.items.len(), second.next), (50, 10, None));
     assert!(first.items.iter().all(|item| second.items.iter().all(|other| other.id != item.id)));
-    assert_eq!(db::accounts::count_turns(&world.db, world.bo.account).await.unwrap(), 60);
+    assert_eq!(db::home::count_needing(&world.db, world.bo.account).await.unwrap(), 1, "they are all in one proposal");
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
@@ -199,8 +199,8 @@ async fn a_review_clears_the_reviewers_mention(db: PgPool) {
 async fn entries_are_hidden_while_a_proposal_is_closed_or_its_design_is_archived(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
-    let count = async || db::accounts::count_turns(&world.db, world.bo.account).await.unwrap();
-    world.service.call(&world.ada, CloseProposal { proposal, reason: "Later.".into() }).await.unwrap();
+    let count = async || db::home::count_needing(&world.db, world.bo.account).await.unwrap();
+    world.service.call(&world.ada, CloseProposal::new(proposal, "Later.")).await.unwrap();
     assert_eq!((world.your_turn(&world.bo).await.len(), count().await), (0, 0));
     world.service.call(&world.ada, ReopenProposal { proposal }).await.unwrap();
     assert_eq!((world.your_turn(&world.bo).await.len(), count().await), (1, 1));
@@ -281,12 +281,12 @@ async fn a_watcher_sees_the_latest_event_without_it_being_their_turn(db: PgPool)
     world.review(&world.bo, proposal, 1, Verdict::Approve).await.unwrap();
     assert_eq!(world.inbox(&world.vi, Watching).await, ["Bo approved revision 1"]);
     assert_eq!(world.your_turn(&world.vi).await, NOTHING);
-    assert_eq!(db::accounts::count_turns(&world.db, world.vi.account).await.unwrap(), 0);
+    assert_eq!(db::home::count_needing(&world.db, world.vi.account).await.unwrap(), 0);
     watch(false).await;
     assert_eq!((world.inbox(&world.vi, Watching).await, world.inbox(&world.vi, Done).await), (vec![], vec![]));
     watch(true).await;
     assert_eq!(world.inbox(&world.vi, Watching).await, ["Ada sent revision 1"], "what is known of the time before");
-    world.service.call(&world.ada, CloseProposal { proposal, reason: "Later.".into() }).await.unwrap();
+    world.service.call(&world.ada, CloseProposal::new(proposal, "Later.")).await.unwrap();
     assert_eq!(world.inbox(&world.vi, Watching).await, NOTHING);
     world.service.call(&world.cy, ReopenProposal { proposal }).await.unwrap();
     assert_eq!(world.inbox(&world.vi, Watching).await, ["Cy reopened it"]);
@@ -328,12 +328,12 @@ async fn the_count_is_correct_under_concurrent_changes(db: PgPool) {
     for _ in 0..6 {
         threads.push(world.start_thread(&world.ada, proposal, "twice", Kind::Nit).await);
     }
-    let count = async || db::accounts::count_turns(&world.db, world.ada.account).await.unwrap();
+    let count = async || db::home::count_needing(&world.db, world.ada.account).await.unwrap();
     let both = threads.iter().flat_map(|thread| [(&world.bo, *thread), (&world.cy, *thread)]);
     let replies =
         futures::future::join_all(both.map(|(who, thread)| world.service.call(who, Reply { thread, body: "Well.".into() }))).await;
     assert!(replies.iter().all(Result::is_ok), "{replies:?}");
-    assert_eq!((count().await, world.your_turn(&world.ada).await.len()), (6, 6), "one a thread, whoever was first");
+    assert_eq!((count().await, world.your_turn(&world.ada).await.len()), (1, 6), "one a thread, whoever was first");
     // Archives from two tabs while someone replies again in the first thread.
     let items = world.service.call(&world.ada, GetInbox { list: Turn, after: None }).await.unwrap().items;
     let twice = items.iter().chain(&items).map(|item| world.service.call(&world.ada, MarkInboxItemDone { item: item.id.unwrap() }));
@@ -341,7 +341,7 @@ async fn the_count_is_correct_under_concurrent_changes(db: PgPool) {
         tokio::join!(futures::future::join_all(twice), world.service.call(&world.bo, Reply { thread: threads[0], body: "And?".into() }));
     assert!(away.iter().all(Result::is_ok) && reply.is_ok());
     // If archiving came first, the reply created a new entry. Otherwise nothing is left.
-    let left = count().await;
+    let left = world.your_turn(&world.ada).await.len();
     assert!(left <= 1, "{left} wait");
-    assert_eq!(world.your_turn(&world.ada).await.len(), usize::try_from(left).unwrap());
+    assert_eq!(count().await, i64::try_from(left).unwrap());
 }

@@ -22,7 +22,7 @@ async fn world_with_accepted_designs(db: PgPool, designs: i32) -> World {
     let world = World::new(db).await;
     for _ in 0..designs {
         let proposal = world.approved_proposal().await;
-        world.service.call(&world.ada, MergeProposal { proposal, revision: 1 }).await.unwrap();
+        world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await.unwrap();
     }
     world
 }
@@ -66,7 +66,7 @@ async fn a_withdrawn_design_cannot_change_until_an_admin_restores_it(db: PgPool)
     world.send(open).await.unwrap();
     world.review(&world.bo, open, 1, model::review::Verdict::Approve).await.unwrap();
     change_state(&world, &world.ada, 1, DesignState::Withdrawn, None).await.unwrap();
-    assert_eq!(conflict_code(world.service.call(&world.ada, MergeProposal { proposal: open, revision: 1 }).await), "design-over");
+    assert_eq!(conflict_code(world.service.call(&world.ada, MergeProposal::new(open, 1)).await), "design-over");
     assert_eq!(
         conflict_code(
             world
@@ -78,7 +78,7 @@ async fn a_withdrawn_design_cannot_change_until_an_admin_restores_it(db: PgPool)
     );
     assert!(matches!(change_state(&world, &world.ada, 1, DesignState::Accepted, None).await, Err(AppError::Forbidden(_))));
     change_state(&world, &world.di, 1, DesignState::Accepted, None).await.unwrap();
-    world.service.call(&world.ada, MergeProposal { proposal: open, revision: 1 }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(open, 1)).await.unwrap();
     assert!(
         world
             .service
@@ -122,7 +122,7 @@ async fn a_review_date_uses_the_teams_time_zone_and_overdue_designs_are_listed(d
             .await
             .unwrap()
             .items;
-        assert_eq!(listed, found.into_iter().map(|line| model::design::DesignSummary { snippet: None, ..line }).collect::<Vec<_>>());
+        assert_eq!(listed, found.into_iter().map(|line| model::design::DesignSummary { hits: Vec::new(), ..line }).collect::<Vec<_>>());
         listed.into_iter().map(|line| (line.number, line.overdue)).collect::<Vec<_>>()
     };
     world

@@ -7,6 +7,7 @@ use api::designs::{
 };
 use api::fields::SaveFieldDraft;
 use api::groups::{AddGroupMember, CreateGroup, RemoveGroup, RemoveGroupMember, RenameGroup};
+use api::home::{Nudge, SetTurnDone};
 use api::inboxes::SetWatching;
 use api::labels::{AddLabelOwner, RemoveLabelOwner, SetLabelPolicy};
 use api::practices::{AddQuestion, AnswerQuestion, ChooseQuestions, RemoveQuestion};
@@ -23,8 +24,8 @@ use api::shares::{CreateShare, RevokeShare};
 use api::suggestions::{AcceptAllSuggestions, AcceptSuggestion, MoveSuggestionToDrafts, RejectSuggestion, Suggest, SuggestReplacement};
 use api::teams::{AllowGuests, ChangeRole, Invite, RemoveMember, RevokeInvitation, SetDeviceCopies, SetPolicy, SetTeamOpen};
 use api::threads::{
-    AnswerPoint, AnswerThread, AssignThread, AttachThread, DiscardDraft, DraftReply, EditComment, PublishDraft, React, Reply,
-    ResolveThread, SetThreadKind, StartThread,
+    AnswerPoint, AnswerThread, AssignThread, AttachThread, ConcludePoint, DiscardDraft, DraftReply, EditComment, PublishDraft, React,
+    Reply, ResolveThread, SetThreadKind, StartThread,
 };
 use api::timelines::RestoreText;
 use api::tokens::CreateToken;
@@ -87,10 +88,10 @@ refused! { &[Loss::Demoted, Loss::Removed], |scene|
     };
     add_reviewers: AddReviewers { proposal: scene.proposal, reviewers: vec![scene.world.cy.account.into()] };
     hold_proposal: HoldProposal { proposal: scene.proposal, held: true };
-    close_proposal: CloseProposal { proposal: scene.proposal, reason: "Overtaken.".into() };
+    close_proposal: CloseProposal::new(scene.proposal, "Overtaken.");
     reopen_proposal: ReopenProposal { proposal: scene.proposal }, after scene.closed();
-    merge_proposal: MergeProposal { proposal: scene.proposal, revision: 1 }, after scene.approval();
-    merge_revision_only: MergeRevisionOnly { proposal: scene.proposal, revision: 1 }, after scene.approved_and_edited();
+    merge_proposal: MergeProposal::new(scene.proposal, 1), after scene.approval();
+    merge_revision_only: MergeRevisionOnly::new(scene.proposal, 1), after scene.approved_and_edited();
     restore_revision: RestoreRevision { proposal: scene.proposal, revision: 1 }, after scene.edited();
     restore_text: RestoreText { proposal: scene.proposal, text: ComparisonSide::Revision(1) }, after scene.edited();
     resolve_conflict: ResolveConflict {
@@ -105,6 +106,7 @@ refused! { &[Loss::Demoted, Loss::Removed], |scene|
     };
     carry_approval: CarryApproval { proposal: scene.proposal, revision: 2 }, after scene.reworded();
     decline_review: DeclineReview { proposal: scene.proposal, reason: "On leave.".into(), instead: None };
+    nudge: Nudge { proposal: scene.proposal };
     excuse_reviewer: ExcuseReviewer { proposal: scene.proposal, account: scene.world.bo.account };
     withdraw_review: WithdrawReview { review: scene.id("reviews").await }, after scene.own_approval();
     dismiss_review: DismissReview { review: scene.id("reviews").await, reason: "On leave.".into() }, after scene.approval();
@@ -121,8 +123,12 @@ refused! { &[Loss::Demoted, Loss::Removed], |scene|
     attach_thread: AttachThread { thread: scene.id("threads").await, place: scene.place().await, quote: "Ledger".into() },
         after scene.detached_thread();
     reply: Reply { thread: scene.id("threads").await, body: "Yes.".into() }, after scene.own_thread();
+    ask_about_passage: api::debates::AskAboutPassage { team: SLUG.into(), number: 1, version: 1, from: 2, to: 8, body: "Why?".into() },
+        after scene.merged();
     draft_reply: DraftReply { thread: scene.id("threads").await, body: "Yes.".into() }, after scene.own_thread();
     answer_point: AnswerPoint { thread: scene.id("threads").await, outcome: Outcome::Done, body: String::new() }, after scene.own_thread();
+    conclude_point: ConcludePoint { thread: scene.id("threads").await, outcome: Outcome::Parked, body: String::new(), to: None, due: None },
+        after scene.own_thread();
     edit_comment: EditComment { comment: scene.id("comments").await, body: "How?".into() }, after scene.own_thread();
     react: React { comment: scene.id("comments").await, reaction: Reaction::ThumbsUp, on: true }, after scene.own_thread();
     set_thread_kind: SetThreadKind { thread: scene.id("threads").await, kind: Blocking }, after scene.own_thread();
@@ -142,6 +148,7 @@ refused! { &[Loss::Demoted, Loss::Removed], |scene|
     move_suggestion_to_drafts: MoveSuggestionToDrafts { thread: scene.id("threads").await }, after scene.own_suggestion();
 
     set_device_copies: SetDeviceCopies { team: SLUG.into(), allowed: false };
+    set_time_zone: api::time_zones::SetTimeZone { team: SLUG.into(), time_zone: "Asia/Tokyo".into() };
     set_policy: SetPolicy { team: SLUG.into(), policy: Policy { approvals: 2, ..Policy::default() } };
     invite: Invite { team: SLUG.into(), email: None, role: Role::Admin };
     revoke_invitation: RevokeInvitation { team: SLUG.into(), invitation: scene.id("invitations").await }, after scene.invitation();
@@ -180,6 +187,7 @@ refused! { &[Loss::Demoted], |scene|
 // A viewer may do these.
 refused! { &[Loss::Removed], |scene|
     set_section_viewed: SetSectionViewed { proposal: scene.proposal, wording: "0".repeat(64), viewed: true };
+    set_turn_done: SetTurnDone { proposal: scene.proposal, done: true };
     set_watching: SetWatching { proposal: scene.proposal, watched: true };
     save_field_draft: SaveFieldDraft { team: SLUG.into(), field: "summary".into(), text: "Looks good".into() };
     create_token: CreateToken { team: SLUG.into(), name: "ci".into(), scope: Scope::Read, days: None };

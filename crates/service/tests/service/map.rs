@@ -28,7 +28,7 @@ async fn accepted(world: &World, text: &str) -> i32 {
     let (number, proposal) = design(world, text).await;
     let revision = world.send(proposal).await.unwrap();
     world.review(&world.bo, proposal, revision, Verdict::Approve).await.unwrap();
-    world.service.call(&world.ada, MergeProposal { proposal, revision }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(proposal, revision)).await.unwrap();
     number
 }
 
@@ -91,7 +91,7 @@ async fn a_component_lists_the_open_proposals_that_touch_it(db: PgPool) {
     let told = "D-2 P-2: Reports It adds reports -> ledger. Blast radius after the merge: ledger: 3 components in 2 designs.";
     assert_eq!(touching(&world, "ledger").await, [told]);
     assert!(touching(&world, "web").await.is_empty());
-    world.service.call(&world.ada, CloseProposal { proposal: change, reason: "Nobody reads them.".into() }).await.unwrap();
+    world.service.call(&world.ada, CloseProposal::new(change, "Nobody reads them.")).await.unwrap();
     assert!(touching(&world, "ledger").await.is_empty());
 }
 

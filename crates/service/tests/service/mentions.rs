@@ -75,7 +75,7 @@ async fn every_reason_notifies_the_people_it_mentions(db: PgPool) {
         )
         .await
         .unwrap();
-    service.call(&world.ada, CloseProposal { proposal: world.sent_proposal().await, reason: reason.into() }).await.unwrap();
+    service.call(&world.ada, CloseProposal::new(world.sent_proposal().await, reason)).await.unwrap();
     let told = ["Ada", "Di", "Di", "Bo"].map(|who| format!("{who} mentioned you: “{reason}”"));
     assert_eq!(world.your_turn(&world.cy).await, told);
 }

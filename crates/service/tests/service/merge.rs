@@ -19,7 +19,7 @@ use crate::fixture::{SLUG, TEXT, World, conflict_code};
 async fn a_merge_makes_the_revision_the_accepted_text_byte_for_byte(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
-    let merged = world.service.call(&world.cy, MergeProposal { proposal, revision: 1 }).await.unwrap();
+    let merged = world.service.call(&world.cy, MergeProposal::new(proposal, 1)).await.unwrap();
     assert_eq!(merged.version, 1);
     let accepted = world.service.export_accepted(&world.vi, SLUG, 1, false).await.unwrap();
     assert_eq!(accepted, TEXT.as_bytes());
@@ -38,7 +38,7 @@ async fn a_merge_makes_the_revision_the_accepted_text_byte_for_byte(db: PgPool) 
 async fn a_second_version_builds_on_the_first_under_another_client(db: PgPool) {
     let world = World::new(db).await;
     let first = world.approved_proposal().await;
-    world.service.call(&world.ada, MergeProposal { proposal: first, revision: 1 }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(first, 1)).await.unwrap();
     let (second, _) = world
         .service
         .call(&world.ada, CreateProposal { team: SLUG.into(), number: 1, title: "Three times".into(), why: "Safer.".into() })
@@ -48,7 +48,7 @@ async fn a_second_version_builds_on_the_first_under_another_client(db: PgPool) {
     world.write(&world.ada, second, &text).await;
     world.send(second).await.unwrap();
     world.review(&world.bo, second, 1, Verdict::Approve).await.unwrap();
-    assert_eq!(world.service.call(&world.ada, MergeProposal { proposal: second, revision: 1 }).await.unwrap().version, 2);
+    assert_eq!(world.service.call(&world.ada, MergeProposal::new(second, 1)).await.unwrap().version, 2);
     let rows: Vec<(Vec<u8>, Vec<u8>)> =
         sqlx::query_as("select update, state from versions order by number").fetch_all(&world.db).await.unwrap();
     let clients = |state: &[u8]| lineage::clients(state).unwrap().len();
@@ -60,11 +60,11 @@ async fn a_second_version_builds_on_the_first_under_another_client(db: PgPool) {
 async fn a_merged_text_is_permanently_read_only(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
-    world.service.call(&world.ada, MergeProposal { proposal, revision: 1 }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await.unwrap();
     let edit = rooms::ServerEdit { account: Some(world.ada.account), cause: None, change: rooms::TextChange::Text("Gone.".into()) };
     assert_eq!(world.service.rooms().edit(proposal, edit).await, Err(RoomError::ReadOnly));
     assert_eq!(world.text(proposal).await, TEXT);
-    assert_eq!(conflict_code(world.service.call(&world.ada, MergeProposal { proposal, revision: 1 }).await), "not-in-review");
+    assert_eq!(conflict_code(world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await), "not-in-review");
     assert_eq!(conflict_code(world.send(proposal).await), "not-open");
     assert!(world.service.call(&world.ada, ReopenProposal { proposal }).await.is_err());
 }
@@ -73,7 +73,7 @@ async fn a_merged_text_is_permanently_read_only(db: PgPool) {
 async fn every_refusal_has_its_code_and_says_what_can_be_done(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
-    let merge = async |revision: i32| world.service.call(&world.ada, MergeProposal { proposal, revision }).await;
+    let merge = async |revision: i32| world.service.call(&world.ada, MergeProposal::new(proposal, revision)).await;
     assert_eq!(conflict_code(merge(1).await), "not-in-review");
     world.send(proposal).await.unwrap();
     let refused = merge(1).await;
@@ -91,7 +91,7 @@ async fn every_refusal_has_its_code_and_says_what_can_be_done(db: PgPool) {
     sqlx::query("update designs set version = 1").execute(&world.db).await.unwrap();
     assert_eq!(conflict_code(merge(2).await), "base-moved");
     sqlx::query("update designs set version = 0").execute(&world.db).await.unwrap();
-    world.service.call(&world.ada, CloseProposal { proposal, reason: "Not now.".into() }).await.unwrap();
+    world.service.call(&world.ada, CloseProposal::new(proposal, "Not now.")).await.unwrap();
     assert_eq!(conflict_code(merge(2).await), "not-in-review");
     world.service.call(&world.ada, ReopenProposal { proposal }).await.unwrap();
     world.service.call(&world.di, ArchiveDesign { team: SLUG.into(), number: 1, archived: true }).await.unwrap();
@@ -108,7 +108,7 @@ async fn a_refused_merge_changes_nothing(db: PgPool) {
         let ask = "select (select count(*) from versions), (select count(*) from decisions), (select count(*) from jobs)";
         sqlx::query_as(ask).fetch_one(&world.db).await.unwrap()
     };
-    world.service.call(&world.ada, MergeProposal { proposal, revision: 1 }).await.unwrap_err();
+    world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await.unwrap_err();
     assert_eq!(counts().await, (0, 0, 0));
     world.write(&world.ada, proposal, "Still open.").await;
 }
@@ -120,7 +120,7 @@ async fn only_editors_and_admins_merge(db: PgPool) {
         let (_, proposal) = world.create_design().await;
         world.send(proposal).await.unwrap();
         world.review(&world.bo, proposal, 1, Verdict::Approve).await.unwrap();
-        let answer = world.service.call(who, MergeProposal { proposal, revision: 1 }).await;
+        let answer = world.service.call(who, MergeProposal::new(proposal, 1)).await;
         assert_eq!(answer.as_ref().map_or_else(AppError::status, |_| 200), status, "{} {answer:?}", who.name);
     }
 }
@@ -130,7 +130,7 @@ async fn a_held_proposal_can_be_merged_which_releases_the_hold(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
     world.service.call(&world.ada, HoldProposal { proposal, held: true }).await.unwrap();
-    world.service.call(&world.ada, MergeProposal { proposal, revision: 1 }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await.unwrap();
     assert_eq!(world.service.call(&world.ada, GetProposal { team: SLUG.into(), design: 1, number: 1 }).await.unwrap().held_by, None);
 }
 
@@ -142,7 +142,7 @@ async fn open_threads_move_to_the_accepted_text_and_resolved_threads_stay(db: Pg
     let settled = world.start_thread(&world.bo, proposal, "twice", Kind::Blocking).await;
     world.service.call(&world.ada, ResolveThread { thread: settled, resolved: true }).await.unwrap();
     let before = world.service.call(&world.bo, ListThreads { proposal }).await.unwrap();
-    world.service.call(&world.ada, MergeProposal { proposal, revision: 1 }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await.unwrap();
     let homes: Vec<(uuid::Uuid, bool, Vec<u8>, Vec<u8>)> =
         sqlx::query_as("select id, proposal is null, anchor_start, anchor_end from threads order by id")
             .fetch_all(&world.db)
@@ -173,7 +173,7 @@ fn offsets(anchor: &Anchor) -> Option<(u32, u32)> {
 async fn a_merge_queues_a_job_to_apply_the_version_to_other_proposals(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
-    world.service.call(&world.ada, MergeProposal { proposal, revision: 1 }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await.unwrap();
     let (kind, design): (String, String) = sqlx::query_as("select kind, payload->>'design' from jobs").fetch_one(&world.db).await.unwrap();
     let page = world.service.call(&world.ada, GetDesign { team: SLUG.into(), number: 1 }).await.unwrap();
     assert_eq!((kind.as_str(), design), ("arrive", page.id.to_string()));
@@ -185,7 +185,7 @@ async fn an_unapproved_title_is_not_merged(db: PgPool) {
     let proposal = world.approved_proposal().await;
     world.service.call(&world.ada, RenameDesign { team: SLUG.into(), number: 1, title: "Something else".into() }).await.unwrap();
     assert_eq!(world.unmet_requirements(proposal).await, [RequirementName::TextAsRevised]);
-    assert_eq!(conflict_code(world.service.call(&world.ada, MergeProposal { proposal, revision: 1 }).await), "text-moved-on");
+    assert_eq!(conflict_code(world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await), "text-moved-on");
     assert_eq!(world.send(proposal).await, Ok(2), "the title is part of what is frozen");
     assert_eq!(world.unmet_requirements(proposal).await, [RequirementName::Approved]);
     world.service.call(&world.ada, RenameDesign { team: SLUG.into(), number: 1, title: "Ledger".into() }).await.unwrap();
@@ -196,7 +196,7 @@ async fn an_unapproved_title_is_not_merged(db: PgPool) {
 async fn two_proposals_merged_one_after_the_other_never_undo_each_other(db: PgPool) {
     let world = World::new(db).await;
     let first = world.approved_proposal().await;
-    world.service.call(&world.ada, MergeProposal { proposal: first, revision: 1 }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(first, 1)).await.unwrap();
     let mut open = Vec::new();
     for (from, to) in [("twice", "three times"), ("One table", "Two tables")] {
         let (proposal, _) = world
@@ -209,18 +209,18 @@ async fn two_proposals_merged_one_after_the_other_never_undo_each_other(db: PgPo
         world.review(&world.bo, proposal, 1, Verdict::Approve).await.unwrap();
         open.push(proposal);
     }
-    world.service.call(&world.ada, MergeProposal { proposal: open[0], revision: 1 }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(open[0], 1)).await.unwrap();
     // No worker runs in this test, so the job is still queued.
-    assert_eq!(conflict_code(world.service.call(&world.ada, MergeProposal { proposal: open[1], revision: 1 }).await), "base-moved");
+    assert_eq!(conflict_code(world.service.call(&world.ada, MergeProposal::new(open[1], 1)).await), "base-moved");
     let gate = world.service.call(&world.ada, GetGate { proposal: open[1] }).await.unwrap();
     assert_eq!(gate.unmet_reasons(), "Version 2 was accepted in the meantime and is not in this proposal yet.");
 
     world.service.run_due_jobs().await.unwrap();
-    assert_eq!(conflict_code(world.service.call(&world.ada, MergeProposal { proposal: open[1], revision: 1 }).await), "text-moved-on");
+    assert_eq!(conflict_code(world.service.call(&world.ada, MergeProposal::new(open[1], 1)).await), "text-moved-on");
     assert_eq!(world.send(open[1]).await, Ok(2));
-    assert_eq!(conflict_code(world.service.call(&world.ada, MergeProposal { proposal: open[1], revision: 2 }).await), "gate-not-met");
+    assert_eq!(conflict_code(world.service.call(&world.ada, MergeProposal::new(open[1], 2)).await), "gate-not-met");
     world.review(&world.bo, open[1], 2, Verdict::Approve).await.unwrap();
-    assert_eq!(world.service.call(&world.ada, MergeProposal { proposal: open[1], revision: 2 }).await.unwrap().version, 3);
+    assert_eq!(world.service.call(&world.ada, MergeProposal::new(open[1], 2)).await.unwrap().version, 3);
     let both = TEXT.replace("twice", "three times").replace("One table", "Two tables");
     assert_eq!(world.service.export_accepted(&world.vi, SLUG, 1, false).await.unwrap(), both.as_bytes());
 }
@@ -231,10 +231,10 @@ async fn merging_without_later_edits_moves_them_to_a_new_proposal(db: PgPool) {
     let proposal = world.sent_proposal().await;
     let later = TEXT.replace("One table", "Two tables");
     world.write(&world.cy, proposal, &later).await;
-    assert_eq!(conflict_code(world.service.call(&world.ada, MergeRevisionOnly { proposal, revision: 1 }).await), "gate-not-met");
+    assert_eq!(conflict_code(world.service.call(&world.ada, MergeRevisionOnly::new(proposal, 1)).await), "gate-not-met");
     assert_eq!(world.text(proposal).await, later, "a refused merge leaves the text as it was");
     world.review(&world.bo, proposal, 1, Verdict::Approve).await.unwrap();
-    let merged = world.service.call(&world.ada, MergeRevisionOnly { proposal, revision: 1 }).await.unwrap();
+    let merged = world.service.call(&world.ada, MergeRevisionOnly::new(proposal, 1)).await.unwrap();
     assert_eq!((merged.version, merged.rest), (1, Some(2)));
     assert_eq!(world.service.export_accepted(&world.vi, SLUG, 1, false).await.unwrap(), TEXT.as_bytes());
     let rest = world.service.call(&world.vi, GetProposal { team: SLUG.into(), design: 1, number: 2 }).await.unwrap();

@@ -38,7 +38,7 @@ async fn an_edit_that_commits_while_a_merge_waits_fails_the_merge(db: PgPool) {
     append_edit(&world, &mut tx, proposal, "Faster than you.").await;
     let merging = tokio::spawn({
         let world = world.clone();
-        async move { world.service.call(&world.ada, MergeProposal { proposal, revision: 1 }).await }
+        async move { world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await }
     });
     wait_for_blocked_queries(&world.db, 1).await;
     tx.commit().await.unwrap();
@@ -73,7 +73,7 @@ async fn a_review_that_commits_while_a_merge_waits_counts(db: PgPool) {
     sqlx::query("update designs set changed_at = now()").execute(&mut *tx).await.unwrap();
     let merging = tokio::spawn({
         let world = world.clone();
-        async move { world.service.call(&world.ada, MergeProposal { proposal, revision: 1 }).await }
+        async move { world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await }
     });
     wait_for_blocked_queries(&world.db, 1).await;
     let vote = "insert into reviews (id, proposal, revision, account, verdict, at) values (gen_random_uuid(), $1, 1, $2, 'request_changes', now())";
@@ -92,7 +92,7 @@ async fn reviews_and_thread_changes_that_wait_for_a_merge_do_not_affect_it(db: P
     sqlx::query("select id from documents where id = $1 for update").bind(proposal.0).execute(&mut *tx).await.unwrap();
     let merging = tokio::spawn({
         let world = world.clone();
-        async move { world.service.call(&world.ada, MergeProposal { proposal, revision: 1 }).await }
+        async move { world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await }
     });
     wait_for_blocked_queries(&world.db, 1).await;
     let voting = tokio::spawn({
@@ -121,12 +121,12 @@ async fn a_close_that_commits_while_a_merge_waits_fails_the_merge(db: PgPool) {
     sqlx::query("select id from documents where id = $1 for update").bind(proposal.0).execute(&mut *tx).await.unwrap();
     let closing = tokio::spawn({
         let world = world.clone();
-        async move { world.service.call(&world.ada, CloseProposal { proposal, reason: "Overtaken.".into() }).await }
+        async move { world.service.call(&world.ada, CloseProposal::new(proposal, "Overtaken.")).await }
     });
     wait_for_blocked_queries(&world.db, 1).await;
     let merging = tokio::spawn({
         let world = world.clone();
-        async move { world.service.call(&world.ada, MergeProposal { proposal, revision: 1 }).await }
+        async move { world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await }
     });
     wait_for_blocked_queries(&world.db, 2).await;
     tx.commit().await.unwrap();
@@ -138,7 +138,7 @@ async fn a_close_that_commits_while_a_merge_waits_fails_the_merge(db: PgPool) {
 async fn two_concurrent_merges_create_one_version(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
-    let merge = || world.service.call(&world.ada, MergeProposal { proposal, revision: 1 });
+    let merge = || world.service.call(&world.ada, MergeProposal::new(proposal, 1));
     let (one, other) = tokio::join!(merge(), merge());
     let (won, lost) = if one.is_ok() { (one, other) } else { (other, one) };
     assert_eq!(won.unwrap().version, 1);
@@ -153,7 +153,7 @@ async fn a_role_lost_while_waiting_for_the_lock_prevents_reviewing_sending_and_m
     sqlx::query("update designs set changed_at = now()").execute(&mut *tx).await.unwrap();
     let merging = tokio::spawn({
         let world = world.clone();
-        async move { world.service.call(&world.ada, MergeProposal { proposal, revision: 1 }).await }
+        async move { world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await }
     });
     let voting = tokio::spawn({
         let world = world.clone();
@@ -179,6 +179,7 @@ const STRICTER: Policy = Policy {
     threads_block: true,
     owners: true,
     architecture: true,
+    comment_days: None,
 };
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
@@ -191,13 +192,13 @@ async fn a_policy_that_commits_while_a_merge_waits_applies_to_the_merge(db: PgPo
     db::locks::team(&mut *tx, world.team, db::locks::TeamLock::Exclusive).await.unwrap();
     let merging = tokio::spawn({
         let world = world.clone();
-        async move { world.service.call(&world.ada, MergeProposal { proposal: one, revision: 1 }).await }
+        async move { world.service.call(&world.ada, MergeProposal::new(one, 1)).await }
     });
     wait_for_blocked_queries(&world.db, 1).await;
     db::policies::update_for_team(&mut tx, world.team, STRICTER).await.unwrap();
     tx.commit().await.unwrap();
     assert_eq!(conflict_code(merging.await.unwrap()), "gate-not-met");
-    assert_eq!(conflict_code(world.service.call(&world.ada, MergeProposal { proposal: other, revision: 1 }).await), "gate-not-met");
+    assert_eq!(conflict_code(world.service.call(&world.ada, MergeProposal::new(other, 1)).await), "gate-not-met");
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
@@ -209,7 +210,7 @@ async fn policy_changes_wait_for_a_merge_in_progress(db: PgPool) {
     sqlx::query("lock table versions in share mode").execute(&mut *tx).await.unwrap();
     let merging = tokio::spawn({
         let world = world.clone();
-        async move { world.service.call(&world.ada, MergeProposal { proposal, revision: 1 }).await }
+        async move { world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await }
     });
     wait_for_blocked_queries(&world.db, 1).await;
     let of_team = tokio::spawn({
@@ -244,7 +245,7 @@ async fn a_merge_and_the_search_indexer_do_not_deadlock(db: PgPool) {
     sqlx::query(index).execute(&world.db).await.unwrap();
     let mut blocker = world.db.begin().await.unwrap();
     sqlx::query("select from designs for no key update").execute(&mut *blocker).await.unwrap();
-    let merge = world.service.call(&world.ada, MergeProposal { proposal, revision: 1 });
+    let merge = world.service.call(&world.ada, MergeProposal::new(proposal, 1));
     let (merged, indexed) = Box::pin(in_order(&world, blocker, merge, world.service.run_due_jobs())).await;
     assert!(merged.is_ok() && indexed.is_ok(), "{merged:?} {indexed:?}");
     let failures: Vec<String> =

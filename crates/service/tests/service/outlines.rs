@@ -47,7 +47,7 @@ async fn a_revision_shows_the_html_comments_that_the_accepted_design_hides(db: P
     let read = async |side| world.service.call(&world.vi, ReadProposal { proposal, side }).await.unwrap().html;
     assert!(read(Accepted).await.is_empty());
     world.review(&world.bo, proposal, 1, Verdict::Approve).await.unwrap();
-    world.service.call(&world.ada, MergeProposal { proposal, revision: 1 }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await.unwrap();
     assert!(read(Revision(1)).await.contains("Ask the bank"));
     assert!(!world.service.call(&world.vi, ReadAccepted { team: SLUG.into(), number }).await.unwrap().html.contains("Ask the bank"));
 }

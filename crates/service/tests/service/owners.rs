@@ -78,7 +78,7 @@ async fn an_admin_assigns_section_owners_and_the_history_records_it(db: PgPool) 
 async fn a_revision_requests_only_the_owners_of_changed_sections(db: PgPool) {
     let world = World::new(db).await;
     let first = world.approved_proposal().await;
-    world.service.call(&world.ada, MergeProposal { proposal: first, revision: 1 }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(first, 1)).await.unwrap();
     world.create_group("security", &["ada@example.org", "di@example.org"]).await;
     add_owner(&world, "Storage", "@security").await;
     add_owner(&world, "Rollout", "cy@example.org").await;
@@ -143,7 +143,7 @@ async fn a_revision_requests_the_group_that_owns_a_changed_component(db: PgPool)
     let told = world.your_turn(&world.bo).await;
     assert!(told[0].starts_with("Ada asked you to review revision 1 (architecture: 2 changes, "), "{told:?}");
     world.review(&world.bo, first, 1, Verdict::Approve).await.unwrap();
-    world.service.call(&world.ada, MergeProposal { proposal: first, revision: 1 }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(first, 1)).await.unwrap();
 
     let (proposal, _) = world
         .service
@@ -207,7 +207,7 @@ async fn a_merge_needs_an_approval_of_each_owner_whose_section_changes(db: PgPoo
     let security = world.create_group("security", &["ada@example.org", "cy@example.org"]).await;
     add_owner(&world, "Storage", "@security").await;
     assert_eq!(world.unmet_requirements(proposal).await, [OwnersApproved]);
-    assert_eq!(conflict_code(world.service.call(&world.ada, MergeProposal { proposal, revision: 1 }).await), "gate-not-met");
+    assert_eq!(conflict_code(world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await), "gate-not-met");
     world.review(&world.ada, proposal, 1, Verdict::Approve).await.unwrap();
     assert_eq!(world.unmet_requirements(proposal).await, [OwnersApproved], "an owner who is an author does not count");
 
@@ -231,5 +231,5 @@ async fn a_merge_needs_an_approval_of_each_owner_whose_section_changes(db: PgPoo
     world.send(proposal).await.unwrap();
     assert_eq!(world.unmet_requirements(proposal).await, [Approved, OwnersApproved]);
     world.review(&world.cy, proposal, 2, Verdict::Approve).await.unwrap();
-    world.service.call(&world.ada, MergeProposal { proposal, revision: 2 }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(proposal, 2)).await.unwrap();
 }

@@ -55,7 +55,7 @@ async fn proposals_are_listed_fifty_per_page_newest_first(db: PgPool) {
 async fn decisions_are_listed_fifty_per_page_newest_first(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
-    world.service.call(&world.ada, MergeProposal { proposal, revision: 1 }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await.unwrap();
     sqlx::raw_sql(
         "insert into versions (design, number, title, text, content_hash, sections, update, state, created_at)
              select design, n, title, text, content_hash, sections, update, state, now() from versions, generate_series(2, 101) n;

@@ -122,7 +122,7 @@ async fn the_approval_of_a_viewer_or_suspended_account_is_kept_but_does_not_coun
             world.service.call(&world.vi, GetReviewBoard { proposal }).await.unwrap().reviews[0].standing,
             ReviewStatus::Barred(why)
         );
-        assert!(world.service.call(&world.ada, MergeProposal { proposal, revision: 1 }).await.is_err());
+        assert!(world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await.is_err());
         bar(why, false).await.unwrap();
         assert!(!world.unmet_requirements(proposal).await.contains(&Approved));
     }

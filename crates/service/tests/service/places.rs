@@ -68,7 +68,7 @@ async fn a_rewritten_sentence_keeps_its_thread_in_every_text(db: PgPool) {
     assert_eq!(place(&world, proposal, thread, Some(Accepted), Revision(1)).await.old, None, "nothing is accepted yet");
 
     world.review(&world.bo, proposal, 2, Verdict::Approve).await.unwrap();
-    world.service.call(&world.ada, MergeProposal { proposal, revision: 2 }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(proposal, 2)).await.unwrap();
     for to in [Revision(2), Version(1), Live] {
         assert_eq!(held(&text, place(&world, proposal, thread, None, to).await.new), Some(REWRITTEN), "{to}");
     }

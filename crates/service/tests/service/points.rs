@@ -1,6 +1,7 @@
 //! The round trip of a point: the author answers it, and its starter checks the answer.
 
 mod checking;
+mod meetings;
 
 use api::inboxes::GetInbox;
 use api::proposals::SendForReview;

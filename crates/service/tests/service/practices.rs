@@ -78,13 +78,13 @@ async fn high_risk_questions_need_good_answers_which_the_next_proposal_inherits(
     let contradicted = checklist_item(&world, proposal, "Q101").await;
     assert_eq!(contradicted.model, "The answer says there is no single point of failure, but the model has one: ledger.");
     assert_eq!((contradicted.contradicted, contradicted.answers[0].link.as_deref()), (true, Some("#s-storage")));
-    assert_eq!(conflict_code(world.service.call(&world.ada, MergeProposal { proposal, revision: 1 }).await), "gate-not-met");
+    assert_eq!(conflict_code(world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await), "gate-not-met");
 
     answer(&world, &world.cy, proposal, "Q101", AnswerChoice::NotApplicable, "").await.unwrap();
     let board = world.service.call(&world.vi, GetReviewBoard { proposal }).await.unwrap();
     assert_eq!(board.practices.as_deref(), Some("9 of 11 answered"));
     assert_eq!(world.unmet_requirements(proposal).await, []);
-    world.service.call(&world.ada, MergeProposal { proposal, revision: 1 }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await.unwrap();
     let kept = world.service.call(&world.vi, GetDecision { team: SLUG.into(), number: 1, version: 1 }).await.unwrap().practices;
     let given: Vec<&str> = kept[0].answers.iter().map(|answer| answer.by.name.as_str()).collect();
     assert_eq!((kept.len(), given), (11, vec!["Cy", "Ada"]), "the last one first");

@@ -43,7 +43,7 @@ async fn state(world: &World, number: i32) -> ProposalState {
 async fn approve_and_merge(world: &World, proposal: ProposalId) {
     let revision = world.send(proposal).await.unwrap();
     world.review(&world.bo, proposal, revision, Verdict::Approve).await.unwrap();
-    world.service.call(&world.ada, MergeProposal { proposal, revision }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(proposal, revision)).await.unwrap();
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
@@ -118,9 +118,9 @@ async fn restoring_a_revision_is_a_new_edit_that_makes_a_person_an_author(db: Pg
 async fn a_closed_proposal_is_read_only_until_it_is_reopened_as_it_was(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
-    assert_eq!(invalid_field(world.service.call(&world.ada, CloseProposal { proposal, reason: " ".into() }).await), "reason");
-    world.service.call(&world.cy, CloseProposal { proposal, reason: "Overtaken by events.".into() }).await.unwrap();
-    assert_eq!(conflict_code(world.service.call(&world.cy, CloseProposal { proposal, reason: "Again.".into() }).await), "not-open");
+    assert_eq!(invalid_field(world.service.call(&world.ada, CloseProposal::new(proposal, " ")).await), "reason");
+    world.service.call(&world.cy, CloseProposal::new(proposal, "Overtaken by events.")).await.unwrap();
+    assert_eq!(conflict_code(world.service.call(&world.cy, CloseProposal::new(proposal, "Again.")).await), "not-open");
     let page = world.service.call(&world.vi, GetProposal { team: SLUG.into(), design: 1, number: 1 }).await.unwrap();
     assert_eq!((page.state, page.close_reason.as_deref()), (ProposalState::Closed, Some("Overtaken by events.")));
     assert_eq!(world.service.rooms().edit(proposal, edit(&world.ada, "No.")).await, Err(RoomError::ReadOnly));
@@ -153,7 +153,7 @@ async fn two_proposals_merged_one_after_the_other_never_undo_each_other(db: PgPo
     // The job has not run, so `right` is still based on version 1 and cannot be merged.
     let revision = world.send(right).await.unwrap();
     world.review(&world.bo, right, revision, Verdict::Approve).await.unwrap();
-    assert_eq!(conflict_code(world.service.call(&world.ada, MergeProposal { proposal: right, revision }).await), "base-moved");
+    assert_eq!(conflict_code(world.service.call(&world.ada, MergeProposal::new(right, revision)).await), "base-moved");
     let page = world.service.call(&world.vi, GetProposal { team: SLUG.into(), design: 1, number: 3 }).await.unwrap();
     assert_eq!((page.base, page.version), (1, 2));
 
@@ -203,7 +203,7 @@ async fn a_reopened_proposal_catches_up_with_every_version_it_missed(db: PgPool)
         .call(&world.ada, CreateProposal { team: SLUG.into(), number: 1, title: "Closed".into(), why: String::new() })
         .await
         .unwrap();
-    world.service.call(&world.ada, CloseProposal { proposal: closed, reason: "Later.".into() }).await.unwrap();
+    world.service.call(&world.ada, CloseProposal::new(closed, "Later.")).await.unwrap();
     for word in ["three times", "four times"] {
         let (other, _) = world
             .service

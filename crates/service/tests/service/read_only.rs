@@ -67,13 +67,12 @@ async fn attempt_every_change(world: &World, populated: &PopulatedProposal) -> V
         ("release", service.call(ada, HoldProposal { proposal, held: false }).await.err()),
         ("put back", service.call(ada, RestoreRevision { proposal, revision: 1 }).await.err()),
         ("restore", service.call(ada, RestoreText { proposal, text: ComparisonSide::Version(0) }).await.err()),
-        ("merge", service.call(ada, MergeProposal { proposal, revision: 1 }).await.err()),
-        ("close", service.call(ada, CloseProposal { proposal, reason: "Done with it.".into() }).await.err()),
+        ("merge", service.call(ada, MergeProposal::new(proposal, 1)).await.err()),
+        ("close", service.call(ada, CloseProposal::new(proposal, "Done with it.")).await.err()),
         ("review", world.review(&world.cy, proposal, 1, Verdict::RequestChanges).await.err()),
         ("withdraw", service.call(bo, WithdrawReview { review }).await.err()),
         ("dismiss", service.call(di, DismissReview { review, reason: "No longer here.".into() }).await.err()),
         ("start a thread", service.call(bo, StartThread { thread: new }).await.err()),
-        ("reply", service.call(bo, Reply { thread: resolved, body: "And?".into() }).await.err()),
         ("reopen a thread", service.call(bo, ResolveThread { thread: resolved, resolved: false }).await.err()),
         ("change its kind", service.call(bo, SetThreadKind { thread: resolved, kind: Kind::Blocking }).await.err()),
         ("react", service.call(bo, React { comment, reaction: Reaction::Heart, on: true }).await.err()),
@@ -129,24 +128,26 @@ async fn assert_read_only(world: &World, populated: &PopulatedProposal, code: &s
 async fn a_closed_proposal_refuses_every_change_until_it_is_reopened(db: PgPool) {
     let world = World::new(db).await;
     let populated = populate(&world).await;
-    world.service.call(&world.ada, CloseProposal { proposal: populated.proposal, reason: "Not now.".into() }).await.unwrap();
+    world.service.call(&world.ada, CloseProposal::new(populated.proposal, "Not now.")).await.unwrap();
     assert_read_only(&world, &populated, "not-open").await;
+    let reply = Reply { thread: populated.resolved, body: "And?".into() };
+    assert_eq!(crate::fixture::conflict_code(world.service.call(&world.bo, reply).await), "not-open");
     let page = world.service.call(&world.ada, GetProposal { team: SLUG.into(), design: 1, number: 1 }).await.unwrap();
     assert!(!page.can_write() && page.close_reason.as_deref() == Some("Not now."));
     world.service.call(&world.ada, ReopenProposal { proposal: populated.proposal }).await.unwrap();
     assert_eq!(world.unmet_requirements(populated.proposal).await, [], "votes and threads are as they were");
-    world.service.call(&world.ada, MergeProposal { proposal: populated.proposal, revision: 1 }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(populated.proposal, 1)).await.unwrap();
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
 async fn a_merged_proposal_refuses_every_change_permanently(db: PgPool) {
     let world = World::new(db).await;
     let populated = populate(&world).await;
-    world.service.call(&world.ada, MergeProposal { proposal: populated.proposal, revision: 1 }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(populated.proposal, 1)).await.unwrap();
     assert_read_only(&world, &populated, "not-open").await;
     let reopened = world.service.call(&world.ada, ReopenProposal { proposal: populated.proposal }).await;
     assert_eq!(crate::fixture::conflict_code(reopened), "not-open");
-    // Only open threads continue, in the accepted text.
+    // Open threads continue in the accepted text, and resolved ones still take replies (see `debates.rs`).
     world.service.call(&world.ada, Reply { thread: populated.open, body: "Two, later.".into() }).await.unwrap();
     world.service.call(&world.bo, ResolveThread { thread: populated.open, resolved: true }).await.unwrap();
     assert_eq!(world.service.call(&world.vi, GetProposal { team: SLUG.into(), design: 1, number: 1 }).await.unwrap().open_threads, 0);
@@ -165,7 +166,7 @@ async fn an_archived_design_refuses_every_change_until_it_is_restored(db: PgPool
         "archived"
     );
     world.service.call(&world.di, ArchiveDesign { team: SLUG.into(), number: 1, archived: false }).await.unwrap();
-    world.service.call(&world.ada, MergeProposal { proposal: populated.proposal, revision: 1 }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(populated.proposal, 1)).await.unwrap();
     world.service.call(&world.di, ArchiveDesign { team: SLUG.into(), number: 1, archived: true }).await.unwrap();
     assert_eq!(
         crate::fixture::conflict_code(

@@ -46,7 +46,7 @@ async fn index(world: &World) {
 async fn merge(world: &World, proposal: ProposalId) {
     let revision = world.send(proposal).await.unwrap();
     world.review(&world.bo, proposal, revision, Verdict::Approve).await.unwrap();
-    world.service.call(&world.ada, MergeProposal { proposal, revision }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(proposal, revision)).await.unwrap();
 }
 
 fn mention(account: AccountId) -> String {
@@ -198,7 +198,7 @@ async fn references_to_existing_designs_are_linked_in_texts_comments_and_summari
         .await
         .unwrap();
     assert!(leads(&compared.html));
-    world.service.call(&world.ada, MergeProposal { proposal, revision: 1 }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await.unwrap();
     assert!(leads(&world.service.call(&world.vi, ReadAccepted { team: SLUG.into(), number: 2 }).await.unwrap().html));
     assert!(leads(&world.service.call(&world.vi, GetDecision { team: SLUG.into(), number: 2, version: 1 }).await.unwrap().text.html));
 }

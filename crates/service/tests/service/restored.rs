@@ -51,7 +51,7 @@ async fn approved_with_unknown_authors(db: PgPool) -> (World, ProposalId, i64) {
 async fn a_merge_waits_until_an_admin_has_named_the_authors(db: PgPool) {
     let (world, proposal, seq) = approved_with_unknown_authors(db).await;
     assert_eq!(world.unmet_requirements(proposal).await, [AuthorsKnown]);
-    assert_eq!(conflict_code(world.service.call(&world.ada, MergeProposal { proposal, revision: 1 }).await), "gate-not-met");
+    assert_eq!(conflict_code(world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await), "gate-not-met");
     assert_eq!(
         invalid_field(
             world
@@ -69,7 +69,7 @@ async fn a_merge_waits_until_an_admin_has_named_the_authors(db: PgPool) {
         conflict_code(world.service.call(&world.di, NameAuthors { proposal, seq, emails: vec!["cy@example.org".into()] }).await),
         "authors-known"
     );
-    world.service.call(&world.ada, MergeProposal { proposal, revision: 1 }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await.unwrap();
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]

@@ -172,7 +172,7 @@ async fn only_its_reviewer_can_carry_an_approval_over_an_editorial_revision(db: 
     assert_eq!((newest.verdict, newest.revision, newest.carried_from), (Verdict::Approve, 3, Some(2)));
     assert_eq!((offered(&world.bo).await, world.your_turn(&world.bo).await), (None, vec![]));
 
-    world.service.call(&world.ada, MergeProposal { proposal, revision: 3 }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(proposal, 3)).await.unwrap();
     let votes = world.service.call(&world.vi, GetDecision { team: SLUG.into(), number: 1, version: 1 }).await.unwrap().votes;
     assert_eq!(
         votes.iter().map(|vote| (vote.carried_from, vote.counted)).collect::<Vec<_>>(),
@@ -321,7 +321,7 @@ async fn a_closed_proposal_accepts_no_reviews(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
     let review = world.review(&world.bo, proposal, 1, Verdict::RequestChanges).await.unwrap();
-    world.service.call(&world.ada, CloseProposal { proposal, reason: "Overtaken.".into() }).await.unwrap();
+    world.service.call(&world.ada, CloseProposal::new(proposal, "Overtaken.")).await.unwrap();
     assert_eq!(conflict_code(world.review(&world.bo, proposal, 1, Verdict::Approve).await), "not-open");
     assert_eq!(conflict_code(world.service.call(&world.bo, WithdrawReview { review }).await), "not-open");
     assert_eq!(conflict_code(world.send(proposal).await), "not-open");

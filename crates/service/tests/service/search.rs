@@ -14,16 +14,16 @@ use time::Duration;
 
 use crate::fixture::{SLUG, TEXT, World, service};
 
-async fn search(world: &World, words: &str) -> Page<DesignSummary> {
+pub async fn search(world: &World, words: &str) -> Page<DesignSummary> {
     let filter = DesignFilter { search: words.into(), ..Default::default() };
     world.service.call(&world.vi, ListDesigns { team: SLUG.into(), filter }).await.unwrap()
 }
 
-async fn matching_numbers(world: &World, words: &str) -> Vec<i32> {
+pub async fn matching_numbers(world: &World, words: &str) -> Vec<i32> {
     search(world, words).await.items.into_iter().map(|line| line.number).collect()
 }
 
-async fn import(world: &World, title: &str, text: &str) {
+pub async fn import(world: &World, title: &str, text: &str) {
     let import = DesignImport { title: title.into(), markdown: text.into() };
     world.service.import_design(&world.ada, SLUG, import).await.unwrap();
 }
@@ -66,7 +66,7 @@ async fn a_number_finds_its_design_before_all_that_mention_it(db: PgPool) {
 async fn the_best_passage_is_shown_escaped_with_marks(db: PgPool) {
     let world = World::new(db).await;
     import(&world, "Ledger", "# One\n\nNothing here.\n\n# Two\n\nA <b>needle</b> & 'hay'.\n").await;
-    let snippet = search(&world, "needle").await.items.remove(0).snippet.unwrap();
+    let snippet = search(&world, "needle").await.items.remove(0).hits.remove(0).snippet;
     assert!(snippet.contains("A &lt;b&gt;<mark>needle</mark>&lt;/b&gt; &amp; &#39;hay&#39;."), "{snippet}");
 }
 
@@ -126,18 +126,18 @@ async fn an_edit_just_before_archiving_is_found_in_the_archive(db: PgPool) {
 async fn when_a_proposal_is_closed_the_accepted_text_is_found_again(db: PgPool) {
     let world = World::new(db).await;
     let first = world.approved_proposal().await;
-    world.service.call(&world.ada, MergeProposal { proposal: first, revision: 1 }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(first, 1)).await.unwrap();
     let (second, _) = world
         .service
         .call(&world.ada, CreateProposal { team: SLUG.into(), number: 1, title: "Shards".into(), why: String::new() })
         .await
         .unwrap();
     world.write(&world.ada, second, "Sharding instead.\n").await;
-    world.service.call(&world.ada, CloseProposal { proposal: second, reason: "Not now.".into() }).await.unwrap();
+    world.service.call(&world.ada, CloseProposal::new(second, "Not now.")).await.unwrap();
     world.service.call(&world.ada, ReopenProposal { proposal: second }).await.unwrap();
     world.service.run_due_jobs().await.unwrap();
     assert_eq!((matching_numbers(&world, "sharding").await, matching_numbers(&world, "entries").await), (vec![1], vec![]));
-    world.service.call(&world.ada, CloseProposal { proposal: second, reason: "Not now.".into() }).await.unwrap();
+    world.service.call(&world.ada, CloseProposal::new(second, "Not now.")).await.unwrap();
     world.service.run_due_jobs().await.unwrap();
     assert_eq!((matching_numbers(&world, "sharding").await, matching_numbers(&world, "entries").await), (vec![], vec![1]));
 }
@@ -191,7 +191,7 @@ async fn words_are_found_and_marked_with_or_without_their_accents(db: PgPool) {
     let world = World::new(db).await;
     import(&world, "Łódź", "A naïve café in the Straße.\n").await;
     for (words, marked) in [("cafe", "café"), ("CAFÉ", "café"), ("naive", "naïve"), ("strasse", "Straße")] {
-        let snippet = search(&world, words).await.items.remove(0).snippet.unwrap();
+        let snippet = search(&world, words).await.items.remove(0).hits.remove(0).snippet;
         assert!(snippet.contains(&format!("<mark>{marked}</mark>")), "{snippet}");
     }
     assert_eq!(matching_numbers(&world, "lodz").await, [1]);
@@ -210,5 +210,37 @@ async fn database_and_server_fold_words_as_the_palette_does(db: PgPool) {
     for (words, folded) in cases {
         let stored: String = sqlx::query_scalar("select fold($1)").bind(&words).fetch_one(&db).await.unwrap();
         assert_eq!((&service::input::fold::fold(&words), &stored), (&folded, &folded), "{words}");
+    }
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn words_are_found_in_scripts_without_spaces(db: PgPool) {
+    let world = World::new(db).await;
+    import(&world, "Chinese", "订单服务使用消息队列保存数据。使用Redis集群\n").await;
+    import(&world, "Japanese", "注文サービスはメッセージキューにデータを保存します。\n").await;
+    import(&world, "Korean", "주문 서비스는 데이터베이스에 저장합니다.\n").await;
+    import(&world, "Thai", "ระบบใช้คิวข้อความเพื่อเก็บข้อมูล\n").await;
+    import(&world, "支付网关的Kafka设计", "Words.\n").await;
+    let found =
+        [("消息队列", 1), ("Redis", 1), ("群", 1), ("キュー", 2), ("データ", 2), ("베이스", 3), ("ข้อความ", 4), ("网关", 5), ("Kafka", 5)];
+    for (words, number) in found {
+        let items = search(&world, words).await.items;
+        assert_eq!(items.iter().map(|line| line.number).collect::<Vec<_>>(), [number], "{words}");
+        assert!(items[0].hits[0].snippet.contains(&format!("<mark>{words}</mark>")), "{:?}", items[0].hits);
+    }
+    assert_eq!(matching_numbers(&world, "redis集群 订单").await, [1]);
+    for words in ["队消", "消息 kafka", "据使"] {
+        assert_eq!(matching_numbers(&world, words).await, [0_i32; 0], "{words}");
+    }
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn a_text_without_spaces_is_found_as_it_is_now(db: PgPool) {
+    let world = World::new(db).await;
+    import(&world, "Orders", "# One\n\n使用消息队列\n\n# Two\n\n保存数据\n").await;
+    let edit = "update search_sections set body = '使用缓存' where ordinal = 1; delete from search_sections where ordinal = 2";
+    sqlx::raw_sql(edit).execute(&world.db).await.unwrap();
+    for (words, count) in [("缓存", 1), ("队列", 0), ("数据", 0)] {
+        assert_eq!(matching_numbers(&world, words).await.len(), count, "{words}");
     }
 }

@@ -82,7 +82,7 @@ async fn accepting_applies_all_edits_and_makes_the_accepter_an_author_but_not_th
     world.review(&world.bo, proposal, revision, Verdict::Approve).await.unwrap();
     assert_eq!(world.unmet_requirements(proposal).await, []);
     // The decision credits each for their part, under the names they had at the merge.
-    world.service.call(&world.ada, MergeProposal { proposal, revision }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(proposal, revision)).await.unwrap();
     sqlx::query("update accounts set name = 'Somebody else' where id = $1").bind(world.bo.account.0).execute(&world.db).await.unwrap();
     let decision = world.service.call(&world.vi, GetDecision { team: SLUG.into(), number: 1, version: 1 }).await.unwrap();
     let names = |people: &[Person]| people.iter().map(|person| person.name.clone()).collect::<Vec<_>>();
@@ -254,7 +254,7 @@ async fn a_merge_leaves_open_suggestions_undecided(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
     let id = world.suggest(proposal, "twice", "once").await;
-    world.service.call(&world.ada, MergeProposal { proposal, revision: 1 }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await.unwrap();
     assert_eq!(conflict_code(world.service.call(&world.ada, AcceptSuggestion { thread: id, edition: 1 }).await), "merged");
     assert_eq!(suggestion(&world, proposal, id).await.state, SuggestionState::Open);
     let late = SuggestedEdit { start: "AA==".into(), end: "AA==".into(), original: "a".into(), replacement: "b".into() };

@@ -104,7 +104,7 @@ async fn a_thread_on_text_that_was_since_deleted_is_created_detached(db: PgPool)
 async fn text_that_a_proposal_removes_can_be_commented_on(db: PgPool) {
     let world = World::new(db).await;
     let first = world.approved_proposal().await;
-    world.service.call(&world.ada, MergeProposal { proposal: first, revision: 1 }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(first, 1)).await.unwrap();
     let (proposal, _) = world
         .service
         .call(&world.ada, CreateProposal { team: SLUG.into(), number: 1, title: "Shorter".into(), why: String::new() })
@@ -291,7 +291,7 @@ async fn a_closed_proposals_threads_are_read_only(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
     let thread = world.start_thread(&world.bo, proposal, "twice", Kind::Nit).await;
-    world.service.call(&world.ada, CloseProposal { proposal, reason: "Overtaken.".into() }).await.unwrap();
+    world.service.call(&world.ada, CloseProposal::new(proposal, "Overtaken.")).await.unwrap();
     assert_eq!(anchored_text(&only_thread(&world, proposal).await, TEXT).0, "twice");
     assert_eq!(conflict_code(world.service.call(&world.bo, Reply { thread, body: "But why?".into() }).await), "not-open");
     assert_eq!(conflict_code(world.service.call(&world.bo, ResolveThread { thread, resolved: true }).await), "not-open");

@@ -198,7 +198,7 @@ async fn pagination_lists_each_timeline_entry_once(db: PgPool) {
 async fn a_forked_proposals_timeline_starts_with_its_version_and_lists_applied_versions(db: PgPool) {
     let world = World::new(db).await;
     let first = world.approved_proposal().await;
-    world.service.call(&world.ada, MergeProposal { proposal: first, revision: 1 }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(first, 1)).await.unwrap();
     let (left, _) = world
         .service
         .call(&world.ada, CreateProposal { team: SLUG.into(), number: 1, title: "Left".into(), why: String::new() })
@@ -212,7 +212,7 @@ async fn a_forked_proposals_timeline_starts_with_its_version_and_lists_applied_v
     world.write(&world.ada, left, &TEXT.replace("twice", "once")).await;
     world.send(left).await.unwrap();
     world.review(&world.bo, left, 1, Verdict::Approve).await.unwrap();
-    world.service.call(&world.ada, MergeProposal { proposal: left, revision: 1 }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(left, 1)).await.unwrap();
     world.service.run_due_jobs().await.unwrap();
 
     let merged = entries(&world, left).await;

@@ -62,7 +62,7 @@ impl Device {
 async fn approve_and_merge(world: &World, proposal: ProposalId) {
     let revision = world.send(proposal).await.unwrap();
     world.review(&world.bo, proposal, revision, Verdict::Approve).await.unwrap();
-    world.service.call(&world.di, MergeProposal { proposal, revision }).await.unwrap();
+    world.service.call(&world.di, MergeProposal::new(proposal, revision)).await.unwrap();
 }
 
 /// Returns a proposal of D-1 as a person sees it.
@@ -128,7 +128,7 @@ async fn only_the_unsent_changes_are_taken_from_a_closed_proposal(db: PgPool) {
     world.write(&world.cy, proposal, &TEXT.replace("One table", "One wide table")).await;
     let device = Device::open(&world, proposal).await;
     device.replace("twice", "three times");
-    world.service.call(&world.cy, CloseProposal { proposal, reason: "Not now.".into() }).await.unwrap();
+    world.service.call(&world.cy, CloseProposal::new(proposal, "Not now.")).await.unwrap();
 
     world.service.call(&world.ada, ProposeUnsent { proposal, changes: device.changes() }).await.unwrap();
     let new = load_proposal(&world, &world.ada, 3).await;
@@ -188,7 +188,7 @@ async fn changes_to_a_closed_first_proposal_cannot_become_a_proposal(db: PgPool)
     let proposal = world.draft_proposal().await;
     let device = Device::open(&world, proposal).await;
     device.replace("twice", "three times");
-    world.service.call(&world.ada, CloseProposal { proposal, reason: "Not now.".into() }).await.unwrap();
+    world.service.call(&world.ada, CloseProposal::new(proposal, "Not now.")).await.unwrap();
     assert_eq!(
         conflict_code(world.service.call(&world.ada, ProposeUnsent { proposal, changes: device.changes() }).await),
         "not-accepted-yet"

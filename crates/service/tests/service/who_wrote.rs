@@ -63,7 +63,7 @@ async fn a_passage_is_attributed_to_its_authors_and_origins(db: PgPool) {
 async fn accepted_text_has_no_author_and_a_suggestion_names_suggester_and_accepter(db: PgPool) {
     let world = World::new(db).await;
     let first = world.approved_proposal().await;
-    world.service.call(&world.ada, MergeProposal { proposal: first, revision: 1 }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(first, 1)).await.unwrap();
     let (fork, _) = world
         .service
         .call(&world.ada, CreateProposal { team: SLUG.into(), number: 1, title: "More".into(), why: String::new() })

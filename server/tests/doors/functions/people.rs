@@ -3,7 +3,7 @@
 use super::{empty_form, form, function, team_form};
 use crate::doors::matrix::Row;
 use crate::doors::table::Actor::Visitor;
-use crate::doors::table::Requirement::{Account, Administer, Operate, Public, Read};
+use crate::doors::table::Requirement::{Account, Administer, Discuss, Operate, Public, Read};
 
 pub fn rows() -> Vec<Row> {
     [signing_in(), own_account(), tokens_and_inbox(), teams(), members(), groups(), labels(), questions()].into_iter().flatten().collect()
@@ -51,6 +51,9 @@ fn tokens_and_inbox() -> Vec<Row> {
         .except(Visitor, "forbidden"),
         // The token belongs to someone else for every caller.
         function("tokens/revoke", Account, "missing", |ids| form(&[("token", &ids.token)])),
+        function("home/get", Account, "done", |_| form(&[("all_teams", "true")])),
+        function("home/done", Read, "done", |ids| form(&[("proposal", &ids.proposal), ("done", "false")])).except(Visitor, "forbidden"),
+        function("home/nudge", Discuss, "conflict not-open", |ids| form(&[("proposal", &ids.merged)])),
         function("inboxes/get", Account, "done", |_| form(&[("list", "turn")])),
         function("inboxes/put_away", Account, "missing", |ids| form(&[("item", &ids.item)])),
         function("inboxes/bring_back", Account, "missing", |ids| form(&[("item", &ids.item)])),
@@ -72,6 +75,11 @@ fn teams() -> Vec<Row> {
         function("teams/policy", Administer, "invalid approvals", |ids| {
             form(&[("team", &ids.slug), ("policy[approvals]", "0"), ("policy[cover]", "whole")])
         }),
+        function("time_zones/list", Account, "shows Tokyo", empty_form),
+        function("time_zones/get", Read, "shows UTC", team_form),
+        function("time_zones/set", Administer, "invalid time_zone", |ids| form(&[("team", &ids.slug), ("time_zone", "")])),
+        function("decision_log/list", Account, "shows items", empty_form),
+        function("decision_log/chart", Account, "shows weeks", empty_form),
         function("teams/device_copies", Administer, "done", |ids| form(&[("team", &ids.slug), ("allowed", "true")])),
     ]
 }

@@ -18,6 +18,7 @@ pub fn rows() -> Vec<Row> {
         reviews(),
         practices(),
         threads(),
+        debates(),
         suggestions(),
         unsent(),
         conflicts(),
@@ -54,6 +55,7 @@ fn designs_read() -> Vec<Row> {
         function("designs/history", Read, "shows ada", ledger),
         function("designs/read", Read, "shows It forgets.", cache),
         function("designs/decisions", Read, "shows ada", cache),
+        function("designs/leading_decision", Read, "shows Kestrels may forget.", cache),
         function("designs/decision", Read, "shows It forgets.", |ids| form(&[("team", &ids.slug), ("number", "2"), ("version", "1")])),
         function("maps/get", Read, "done", |ids| form(&[("team", &ids.slug), ("component", "")])),
     ]
@@ -112,6 +114,7 @@ fn proposals_changed() -> Vec<Row> {
         }),
         function("proposals/ask", Write, "invalid reviewers", |ids| Body::Json(json!({ "proposal": ids.proposal, "reviewers": [] }))),
         function("proposals/hold", Write, "done", |ids| form(&[("proposal", &ids.proposal), ("held", "false")])),
+        function("proposals/merge_choices", Write, "shows Why kestrels?", proposal),
         function("proposals/merge", Write, "conflict gate-not-met", |ids| form(&[("proposal", &ids.proposal), ("revision", "1")])),
         function("proposals/merge_without_rest", Write, "conflict gate-not-met", |ids| {
             form(&[("proposal", &ids.proposal), ("revision", "1")])
@@ -181,6 +184,8 @@ fn threads() -> Vec<Row> {
         function("threads/answer_point", Write, "invalid body", |ids| {
             form(&[("thread", &ids.thread), ("outcome", "wont_do"), ("body", "")])
         }),
+        function("threads/conclude", Discuss, "invalid outcome", |ids| form(&[("thread", &ids.thread), ("outcome", "done")])),
+        function("threads/conclude", Write, "invalid to", |ids| form(&[("thread", &ids.thread), ("outcome", "follow_up")])),
         function("threads/start", Discuss, "conflict not-open", |ids| {
             let thread = json!({ "proposal": ids.merged, "place": "whole", "quote": "", "kind": "nit", "body": "Why?" });
             Body::Json(json!({ "thread": thread }))
@@ -249,5 +254,19 @@ fn unsent() -> Vec<Row> {
         function("fields/list", Read, "done", |ids| Body::Json(json!({ "team": ids.slug }))),
         function("fields/keep", Read, "done", |ids| Body::Json(json!({ "team": ids.slug, "field": "why", "text": "" })))
             .except(Visitor, "forbidden"),
+    ]
+}
+
+fn debates() -> Vec<Row> {
+    let accepted = |ids: &FixtureIds| form(&[("team", &ids.slug), ("number", "2"), ("version", "1")]);
+    vec![
+        function("debates/list", Read, "done", accepted),
+        function("debates/changes", Read, "done", accepted),
+        function("debates/get", Read, "conflict not-merged", |ids| {
+            form(&[("team", &ids.slug), ("number", "2"), ("version", "1"), ("thread", &ids.thread)])
+        }),
+        function("debates/ask", Discuss, "conflict not-accepted-yet", |ids| {
+            form(&[("team", &ids.slug), ("number", "1"), ("version", "1"), ("from", "2"), ("to", "5"), ("body", "Why?")])
+        }),
     ]
 }

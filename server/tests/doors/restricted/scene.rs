@@ -48,7 +48,7 @@ pub async fn add_neighbours(fixture: &Fixture) {
             )
             .await
             .expect("an approval");
-        service.call(&ada, MergeProposal { proposal, revision: 1 }).await.expect("version 1");
+        service.call(&ada, MergeProposal::new(proposal, 1)).await.expect("version 1");
     }
     let step =
         ChangeDesignState { team: SLUG.into(), number: 4, state: DesignState::Superseded, successor: Some(2), reason: "Too slow.".into() };

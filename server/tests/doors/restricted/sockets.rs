@@ -5,6 +5,7 @@ use model::token::Scope;
 use sqlx::PgPool;
 
 use super::scene::{READER, restrict, tells_secret};
+use crate::common::yjs::{Client, document};
 use crate::doors::events::{next_hint, subscribe};
 use crate::doors::fixture::Fixture;
 use crate::doors::role_changes::FORBIDDEN;
@@ -36,6 +37,37 @@ async fn only_readers_open_the_document_and_others_lose_it(db: PgPool) {
     }
     for mut client in others {
         assert_eq!((client.until_closed().await, client.text()), (NOT_FOUND, String::new()));
+    }
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn only_readers_see_who_reads_and_others_lose_it(db: PgPool) {
+    let fixture = Fixture::new(db).await;
+    fixture.open_team().await;
+    let path = format!("/sync/{}?presence=1", fixture.proposal);
+    let attend = async |who| Client::connect(fixture.person(who).browser.socket_request(&path), document()).await;
+    let mut others = Vec::new();
+    for who in [Actor::Admin, Actor::Visitor] {
+        let mut client = attend(who).await;
+        client.until(|client| client.audience.is_some()).await;
+        others.push((client, FORBIDDEN));
+    }
+    restrict(&fixture).await;
+    for (client, code) in &mut others {
+        assert_eq!(client.until_closed().await, *code);
+    }
+
+    let mut reader = attend(READER).await;
+    reader.send_presence(1, 1, r#"{"section":"Why kestrels?"}"#).await;
+    reader.until(|reader| reader.presence.contains_key(&1)).await;
+    let token = fixture.token(Actor::Admin, Scope::Read).await;
+    let program = format!("{}{path}&token={token}", fixture.server.url.replacen("http", "ws", 1));
+    others.push((Client::connect(program, document()).await, NOT_FOUND));
+    for who in [Actor::Commenter, Actor::Admin, Actor::Visitor] {
+        others.push((attend(who).await, NOT_FOUND));
+    }
+    for (mut client, code) in others {
+        assert_eq!((client.until_closed().await, client.presence.len()), (code, 0));
     }
 }
 

@@ -1,4 +1,4 @@
-//! Deep links to a thread or comment: `?thread=…` (from the inbox), `#thread-…` and `#comment-…`.
+//! Deep links to a thread or comment: `?thread=…` (from Home), `#thread-…` and `#comment-…`.
 
 use leptos::prelude::*;
 use leptos_router::hooks::use_location;

@@ -51,6 +51,9 @@ pub fn ActionItems() -> impl IntoView {
                 </button>
             </CallForm>
         </Show>
+        <Show when=move || ctx.margin.may_discuss.get()>
+            <button type="button" class="to-present" on:click=move |_| dialogs.presenting.set(true)><Icon name="monitor"/>"Present"</button>
+        </Show>
         <a href=export(false) rel="external" download=""><Icon name="download"/>"Export as Markdown"</a>
         <a href=export(true) rel="external" download=""><Icon name="download"/>"Export as imported"</a>
         <Show when=may_change>

@@ -2,9 +2,9 @@
 
 use model::account::Person;
 use model::anchor::{AnchorRange, Passage};
-use model::ids::{DesignId, ProposalId, ThreadId};
+use model::ids::{ProposalId, ThreadId};
 use sqlx::PgExecutor;
-use time::OffsetDateTime;
+use time::{Date, OffsetDateTime};
 use uuid::Uuid;
 
 use super::ThreadRow;
@@ -34,6 +34,7 @@ pub(super) struct ThreadColumns {
     pub(super) answerer_name: Option<String>,
     pub(super) assignee: Option<Uuid>,
     pub(super) assignee_name: Option<String>,
+    pub(super) due: Option<Date>,
 }
 
 impl ThreadColumns {
@@ -53,6 +54,7 @@ impl ThreadColumns {
             resolved: self.resolved_at.map(|at| (person(self.resolver, self.resolver_name), at)),
             answered: self.answered_at.map(|_| person(self.answerer, self.answerer_name)),
             assignee: self.assignee.map(|id| person(Some(id), self.assignee_name)),
+            due: self.due,
         })
     }
 }
@@ -66,7 +68,7 @@ pub async fn list_by_proposal(db: impl PgExecutor<'_>, proposal: ProposalId, lim
             threads.quote_before, threads.quote_after, threads.revision, threads.detached, threads.created_at, threads.resolved_at,
             makers.id as "by?", makers.name as "by_name?", resolvers.id as "resolver?", resolvers.name as "resolver_name?",
             threads.answered_at, answerers.id as "answerer?", answerers.name as "answerer_name?",
-            assignees.id as "assignee?", assignees.name as "assignee_name?"
+            assignees.id as "assignee?", assignees.name as "assignee_name?", threads.due
         from threads
         left join accounts as makers on makers.id = threads.created_by
         left join accounts as resolvers on resolvers.id = threads.resolved_by
@@ -85,8 +87,9 @@ pub async fn list_by_proposal(db: impl PgExecutor<'_>, proposal: ProposalId, lim
     rows.into_iter().map(ThreadColumns::into_row).collect()
 }
 
-/// Lists the threads of a design's accepted text: open threads first, then newest first.
-pub async fn list_on_accepted(db: impl PgExecutor<'_>, design: DesignId, limit: i64) -> sqlx::Result<Vec<ThreadRow>> {
+/// Loads these threads, newest first.
+pub async fn list_by_ids(db: impl PgExecutor<'_>, threads: &[ThreadId]) -> sqlx::Result<Vec<ThreadRow>> {
+    let ids: Vec<Uuid> = threads.iter().map(|thread| thread.0).collect();
     let rows = sqlx::query_as!(
         ThreadColumns,
         r#"
@@ -94,19 +97,17 @@ pub async fn list_on_accepted(db: impl PgExecutor<'_>, design: DesignId, limit: 
             threads.quote_before, threads.quote_after, threads.revision, threads.detached, threads.created_at, threads.resolved_at,
             makers.id as "by?", makers.name as "by_name?", resolvers.id as "resolver?", resolvers.name as "resolver_name?",
             threads.answered_at, answerers.id as "answerer?", answerers.name as "answerer_name?",
-            assignees.id as "assignee?", assignees.name as "assignee_name?"
+            assignees.id as "assignee?", assignees.name as "assignee_name?", threads.due
         from threads
         left join accounts as makers on makers.id = threads.created_by
         left join accounts as resolvers on resolvers.id = threads.resolved_by
         left join accounts as answerers on answerers.id = threads.answered_by
         left join members on members.team = threads.team and members.account = threads.assignee
         left join accounts as assignees on assignees.id = members.account
-        where threads.design = $1 and threads.proposal is null
-        order by threads.resolved_at is null desc, threads.created_at desc, threads.id desc
-        limit $2
+        where threads.id = any($1)
+        order by threads.created_at desc, threads.id desc
         "#,
-        design.0,
-        limit,
+        &ids,
     )
     .fetch_all(db)
     .await?;

@@ -1,7 +1,8 @@
 //! Design lookups by number or typed text, for references in documents.
 
 use model::design::DesignCard;
-use model::ids::{AccountId, TeamId};
+use model::ids::{AccountId, ProposalId, TeamId};
+use model::status::Status;
 use sqlx::PgExecutor;
 use uuid::Uuid;
 
@@ -14,18 +15,20 @@ struct CardRow {
     archived: bool,
     owner: Option<Uuid>,
     owner_name: Option<String>,
+    proposal_id: Option<Uuid>,
     proposal: Option<i32>,
     proposal_state: Option<String>,
 }
 
 impl CardRow {
     fn into_card(self) -> sqlx::Result<DesignCard> {
-        let proposal = self.proposal.zip(self.proposal_state);
+        let open = self.proposal_state.as_deref().map(parse_enum).transpose()?;
         Ok(DesignCard {
             number: self.number,
             title: self.title,
             state: parse_enum(&self.state)?,
-            proposal: proposal.map(|(number, state)| parse_enum(&state).map(|state| (number, state))).transpose()?,
+            proposal: self.proposal.zip(open),
+            status: self.proposal_id.map(ProposalId).zip(open.map(|state| Status::of(state, None))),
             owner: person(self.owner, self.owner_name),
             archived: self.archived,
         })
@@ -39,11 +42,11 @@ pub async fn list_cards(db: impl PgExecutor<'_>, team: TeamId, reader: AccountId
         r#"
         select designs.number, designs.title, designs.state, designs.archived_at is not null as "archived!",
             owners.id as "owner?", owners.name as "owner_name?",
-            open.number as "proposal?", open.state as "proposal_state?"
+            open.id as "proposal_id?", open.number as "proposal?", open.state as "proposal_state?"
         from designs
         left join accounts as owners on owners.id = designs.owner
         left join lateral (
-            select proposals.number, proposals.state
+            select proposals.id, proposals.number, proposals.state
             from proposals
             where proposals.design = designs.id and proposals.state in ('draft', 'in_review')
             order by proposals.number desc
@@ -77,7 +80,7 @@ pub async fn search_cards(
         r#"
         select found.number as "number!", found.title as "title!", found.state as "state!", false as "archived!",
             owners.id as "owner?", owners.name as "owner_name?",
-            open.number as "proposal?", open.state as "proposal_state?"
+            open.id as "proposal_id?", open.number as "proposal?", open.state as "proposal_state?"
         from (
             select id, number, title, state, owner, changed_at
             from designs
@@ -91,7 +94,7 @@ pub async fn search_cards(
         ) as found
         left join accounts as owners on owners.id = found.owner
         left join lateral (
-            select proposals.number, proposals.state
+            select proposals.id, proposals.number, proposals.state
             from proposals
             where proposals.design = found.id and proposals.state in ('draft', 'in_review')
             order by proposals.number desc

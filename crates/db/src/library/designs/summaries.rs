@@ -1,9 +1,11 @@
 //! The summaries in a team's list of designs, loaded in a single query.
 
 use model::account::Person;
-use model::design::DesignSummary;
-use model::ids::{AccountId, DesignId};
+use model::design::{CurrentProposal, DesignSummary};
+use model::ids::{AccountId, DesignId, ProposalId};
+use model::proposal::{ClosedAs, ProposalState};
 use model::review::Verdict;
+use model::status::Status;
 use serde::Deserialize;
 use sqlx::PgExecutor;
 use sqlx::types::Json;
@@ -27,6 +29,22 @@ impl From<ReviewerJson> for (Person, Option<Verdict>) {
     }
 }
 
+/// The design's current proposal, as the query encodes it.
+#[derive(Debug, Deserialize)]
+struct CurrentJson {
+    id: ProposalId,
+    number: i32,
+    title: String,
+    state: ProposalState,
+    closed_as: Option<ClosedAs>,
+}
+
+impl From<CurrentJson> for CurrentProposal {
+    fn from(CurrentJson { id, number, title, state, closed_as }: CurrentJson) -> Self {
+        Self { id, number, title, status: Status::of(state, closed_as) }
+    }
+}
+
 struct SummaryRow {
     id: Uuid,
     number: i32,
@@ -40,6 +58,8 @@ struct SummaryRow {
     owner_name: Option<String>,
     proposal: Option<i32>,
     proposal_state: Option<String>,
+    current: Option<Json<CurrentJson>>,
+    closed_as: Option<String>,
     open_threads: i64,
     reviewers: Option<Json<Vec<ReviewerJson>>>,
 }
@@ -53,6 +73,8 @@ impl SummaryRow {
             title: self.title,
             state: parse_enum(&self.state)?,
             proposal: proposal.map(|(number, state)| parse_enum(&state).map(|state| (number, state))).transpose()?,
+            current: self.current.map(|Json(current)| current.into()),
+            closed_as: self.closed_as.as_deref().map(parse_enum).transpose()?,
             owner: person(self.owner, self.owner_name),
             reviewers: self.reviewers.map(|Json(reviewer)| reviewer.into_iter().map(Into::into).collect()).unwrap_or_default(),
             open_threads: u32::try_from(self.open_threads).unwrap_or(u32::MAX),
@@ -60,12 +82,13 @@ impl SummaryRow {
             archived: self.archived,
             overdue: self.overdue,
             changed: self.changed_at,
-            snippet: None,
+            hits: Vec::new(),
         })
     }
 }
 
 /// Loads the summaries of these designs in the order given. Each reviewer's latest verdict is included if it still counts.
+#[expect(clippy::too_many_lines, reason = "it is one query")]
 pub async fn load_summaries(db: impl PgExecutor<'_>, designs: &[Uuid], at: OffsetDateTime) -> sqlx::Result<Vec<DesignSummary>> {
     let rows = sqlx::query_as!(
         SummaryRow,
@@ -75,6 +98,19 @@ pub async fn load_summaries(db: impl PgExecutor<'_>, designs: &[Uuid], at: Offse
             designs.review_by is not null and designs.review_by < ($2::timestamptz at time zone teams.time_zone)::date as "overdue!",
             owners.id as "owner?", owners.name as "owner_name?",
             open.number as "proposal?", open.state as "proposal_state?",
+            case when designs.version = 0 and open.id is null then (
+                select proposals.closed_as from proposals
+                where proposals.design = designs.id and proposals.closed_as is not null
+                order by proposals.closed_at desc, proposals.number desc
+                limit 1
+            ) end as "closed_as?",
+            (
+                select jsonb_build_object('id', id, 'number', number, 'title', title, 'state', state, 'closed_as', closed_as)
+                from proposals
+                where proposals.design = designs.id and (proposals.id = open.id or open.id is null and designs.version = 0)
+                order by proposals.number desc
+                limit 1
+            ) as "current: Json<CurrentJson>",
             (
                 select count(*)
                 from threads

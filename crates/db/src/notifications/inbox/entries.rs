@@ -26,7 +26,7 @@ pub struct InboxRow {
     pub proposal: i32,
     /// The design's number, as in D-12.
     pub design: i32,
-    /// The design's title.
+    /// A change's own title, or else the design's.
     pub title: String,
     pub restricted: bool,
     /// The team's slug.
@@ -44,7 +44,8 @@ pub async fn load_entries(db: impl PgExecutor<'_>, positions: &[InboxPosition]) 
         r#"
         select inbox.id, inbox.reason, inbox.thread, inbox.detail as "detail: Json<InboxDetail>", asked.at as "at!",
             actors.id as "actor?", actors.name as "actor_name?", left(revisions.note, 2000) as "note?",
-            proposals.number as proposal, designs.number as design, designs.title, designs.restricted, teams.slug, teams.name as team
+            proposals.number as proposal, designs.number as design, designs.restricted, teams.slug, teams.name as team,
+            case when proposals.base > 0 and inbox.detail ->> 'within' is distinct from 'state' then proposals.title else designs.title end as "title!"
         from unnest($1::uuid[], $2::timestamptz[]) with ordinality as asked (id, at, place)
         join inbox on inbox.id = asked.id
         join teams on teams.id = inbox.team

@@ -20,7 +20,7 @@ pub struct OpenTurn {
     pub since: OffsetDateTime,
 }
 
-/// Lists everyone with an open turn other than a review request, ordered by name.
+/// Lists everyone with an open turn other than a review request or mere news, ordered by name.
 pub async fn list_open_turns(db: impl PgExecutor<'_>, proposal: ProposalId) -> sqlx::Result<Vec<OpenTurn>> {
     let rows = sqlx::query!(
         r#"
@@ -30,7 +30,7 @@ pub async fn list_open_turns(db: impl PgExecutor<'_>, proposal: ProposalId) -> s
         join turns on turns.id = inbox.id
         join accounts on accounts.id = inbox.account
         left join accounts as actors on actors.id = inbox.actor
-        where inbox.proposal = $1 and inbox.done_at is null and inbox.reason <> 'review_requested'
+        where inbox.proposal = $1 and inbox.done_at is null and inbox.reason not in ('review_requested', 'design_changed', 'follow_up')
         order by accounts.name, accounts.id, inbox.at
         "#,
         proposal.0,

@@ -57,7 +57,11 @@ pub async fn load_decisions(db: impl PgExecutor<'_>, keys: &[DecisionKey]) -> sq
                 end,
                 'why', decisions.why, 'authors', decisions.authors, 'suggesters', decisions.suggesters, 'votes', decisions.votes,
                 'gate', decisions.gate, 'practices', decisions.practices, 'risks', decisions.risks, 'settled', decisions.settled
-            ) as "what!"
+            )
+            -- left out when null, so that the previous release still verifies a decision that has neither
+            || case when decisions.summary is null then '{}' else jsonb_build_object('summary', decisions.summary) end
+            || case when decisions.outcomes is null then '{}' else jsonb_build_object('outcomes', decisions.outcomes) end
+            as "what!"
         from unnest($1::uuid[], $2::integer[]) with ordinality as asked (design, version, place)
         join decisions on decisions.design = asked.design and decisions.version = asked.version
         join designs on designs.id = decisions.design

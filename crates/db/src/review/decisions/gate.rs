@@ -17,7 +17,7 @@ pub(super) struct StoredRequirement {
 
 impl StoredRequirement {
     pub fn new(requirement: &Requirement) -> Self {
-        let Requirement { name, state, why, who, overridden } = requirement.clone();
+        let Requirement { name, state, why, who, overridden, .. } = requirement.clone();
         Self { name, met: requirement.passes(), state: Some(state), why, who, overridden }
     }
 
@@ -29,6 +29,7 @@ impl StoredRequirement {
             why,
             who,
             overridden,
+            until: None,
         }
     }
 }

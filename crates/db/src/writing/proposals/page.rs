@@ -10,11 +10,12 @@ use crate::decode::{parse_enum, person};
 use crate::versions::VersionText;
 
 /// Loads the page as `viewer` sees it, without its revisions, reviews and gate.
+#[expect(clippy::too_many_lines, reason = "it is one query")]
 pub async fn find_page(db: impl PgExecutor<'_>, proposal: ProposalId, viewer: AccountId, role: Role) -> sqlx::Result<Option<ProposalPage>> {
     let row = sqlx::query!(
         r#"
         select proposals.number, proposals.title, proposals.why, proposals.state, proposals.base, proposals.close_reason,
-            proposals.merged_version, proposals.held_at is not null as "held!",
+            proposals.closed_as, proposals.merged_version, proposals.held_at is not null as "held!",
             designs.id as design, designs.number as design_number, designs.title as design_title, designs.version,
             designs.archived_at is not null as "archived!", designs.restricted,
             makers.id as "by?", makers.name as "by_name?", holders.id as "holder?", holders.name as "holder_name?",
@@ -51,6 +52,7 @@ pub async fn find_page(db: impl PgExecutor<'_>, proposal: ProposalId, viewer: Ac
             base: row.base,
             held_by: row.held.then(|| person(row.holder, row.holder_name)),
             close_reason: row.close_reason,
+            closed_as: row.closed_as.as_deref().map(parse_enum).transpose()?,
             merged_version: row.merged_version,
             archived: row.archived,
             restricted: row.restricted,

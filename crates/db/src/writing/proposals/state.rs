@@ -2,6 +2,7 @@
 //! transaction, so nothing can be appended to a held or closed text.
 
 use model::ids::{AccountId, DesignId, ProposalId};
+use model::proposal::ClosedAs;
 use sqlx::PgExecutor;
 use time::OffsetDateTime;
 
@@ -29,17 +30,25 @@ pub async fn release(db: &mut Writer, proposal: ProposalId) -> sqlx::Result<()> 
 }
 
 /// Closes a proposal and releases any hold.
-pub async fn close(db: &mut Writer, proposal: ProposalId, by: AccountId, reason: &str, at: OffsetDateTime) -> sqlx::Result<()> {
+pub async fn close(
+    db: &mut Writer,
+    proposal: ProposalId,
+    by: AccountId,
+    reason: &str,
+    closed_as: Option<ClosedAs>,
+    at: OffsetDateTime,
+) -> sqlx::Result<()> {
     sqlx::query!(
         "
         update proposals
-        set state = 'closed', closed_by = $2, closed_at = $3, close_reason = $4, held_by = null, held_at = null
+        set state = 'closed', closed_by = $2, closed_at = $3, close_reason = $4, closed_as = $5, held_by = null, held_at = null
         where id = $1
         ",
         proposal.0,
         by.0,
         at,
         reason,
+        closed_as.map(ClosedAs::as_str),
     )
     .execute(&mut **db)
     .await?;

@@ -7,7 +7,7 @@ use super::*;
 use crate::account::Person;
 use crate::ids::{CommentId, ThreadId};
 use crate::suggestion::Suggestion;
-use crate::thread::{Anchor, Comment, Resolution};
+use crate::thread::{Anchor, Comment, Kind, Resolution};
 
 const ME: AccountId = AccountId(Uuid::from_u128(1));
 const START: OffsetDateTime = OffsetDateTime::UNIX_EPOCH;
@@ -37,6 +37,7 @@ fn open(mine: bool) -> Thread {
         resolved: None,
         answered: None,
         assignee: None,
+        due: None,
         yours: !mine,
         suggestion: None,
         comments: vec![comment(mine)],

@@ -22,6 +22,9 @@ impl Handle<AnswerPoint> for Service {
     async fn handle(&self, caller: &Caller, AnswerPoint { thread, outcome, body }: AnswerPoint) -> Result<CommentId> {
         let permission = if outcome == Outcome::NotYet { Permission::Judge } else { Permission::Write };
         let (grant, _) = self.authorize_thread(caller, thread, permission).await?;
+        if outcome.is_from_meeting() {
+            return Err(Error::invalid("outcome", "Choose done, wont_do or not_yet."));
+        }
         self.charge(caller, Cost::Comment)?;
         let body = &self.prepare_answer(grant.team, Some(outcome), &body).await?;
         let (mut change, context, row) = self.change_thread(grant, thread).await?;

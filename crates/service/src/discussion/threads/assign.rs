@@ -9,6 +9,7 @@ use model::ids::{AccountId, ProposalId, ThreadId};
 use model::inbox::{InboxDetail, InboxReason, ThreadHandover};
 use model::role::Permission;
 
+use super::resolve::end_follow_up;
 use crate::change::Change;
 use crate::review::reviews::authors;
 use crate::{Error, Handle, Result, Service};
@@ -56,6 +57,7 @@ impl Handle<AssignThread> for Service {
             return Err(Error::invalid("to", "Choose a team member who can comment."));
         }
         db::threads::assign(&mut change.tx, thread, to).await?;
+        end_follow_up(&mut change, thread).await?;
         let authors = authors(&mut *change.tx, &context, i64::MAX).await?;
         pass_turn(&mut change, context.proposal, thread, &authors, ThreadHandover::Assigned).await?;
         change.commit().await
@@ -71,7 +73,7 @@ pub(super) fn require_unresolved(row: &ThreadRow) -> Result<()> {
 }
 
 /// Ends everyone's turn in a thread, and notifies the people whose turn it is now.
-async fn pass_turn(
+pub(super) async fn pass_turn(
     change: &mut Change,
     proposal: ProposalId,
     thread: ThreadId,

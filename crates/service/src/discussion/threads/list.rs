@@ -17,7 +17,7 @@ use model::thread::{Anchor, Comment, Resolution, Thread, sort_threads};
 use rooms::document::Document;
 use rooms::{AnchorRange, CommittedText};
 
-use self::comments::by_thread;
+pub(super) use self::comments::by_thread;
 use crate::blocking::run_cpu;
 use crate::library::references::referenced_numbers;
 use crate::review::reviews::authors;
@@ -177,6 +177,7 @@ fn thread(
         resolved: row.resolved.map(|(by, at)| Resolution { by, at }),
         answered: row.answered,
         assignee: row.assignee,
+        due: row.due.map(|due| due.to_string()),
         yours,
         suggestion,
         comments: comments.remove(&row.id).unwrap_or_default(),

@@ -19,11 +19,12 @@ impl Service {
         markdown_fields::required("body", &render::link_mentions(body, &mentionables)).map(str::to_owned)
     }
 
-    /// The same for a comment that may have an outcome. "Done" and "Not yet" need no words.
+    /// The same for a comment that may have an outcome. Only "Won't do" and "Follow-up" need words.
     pub(super) async fn prepare_answer(&self, team: TeamId, outcome: Option<Outcome>, body: &str) -> Result<String> {
         match outcome.filter(|_| body.trim().is_empty()) {
             Some(Outcome::WontDo) => Err(Error::invalid("body", "Say why you won’t do it.")),
-            Some(Outcome::Done | Outcome::NotYet) => Ok(String::new()),
+            Some(Outcome::FollowUp) => Err(Error::invalid("body", "Say what is to be done.")),
+            Some(Outcome::Done | Outcome::NotYet | Outcome::Agreed | Outcome::Parked) => Ok(String::new()),
             None => self.prepare_comment(team, body).await,
         }
     }

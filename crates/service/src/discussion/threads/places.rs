@@ -3,12 +3,16 @@
 //! A thread is where its quote is. If that is gone, it is carried from a text that has the quote, and failing that it takes what stands
 //! in its place. These ranges are never stored, and no suggestion is applied through them.
 
+use std::collections::HashMap;
+
 use api::threads::PlaceThreads;
 use async_trait::async_trait;
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
+use db::threads::ThreadRow;
 use model::account::Caller;
-use model::ids::ProposalId;
+use model::ids::{ProposalId, ThreadId};
+use model::revision::ComparisonSide;
 use model::role::Permission;
 use model::thread::ThreadPlace;
 
@@ -46,6 +50,19 @@ impl Handle<PlaceThreads> for Service {
 }
 
 impl Service {
+    /// Returns the ranges of those threads of a proposal that have a place in a text.
+    pub(super) async fn place_in(
+        &self,
+        proposal: ProposalId,
+        rows: Vec<ThreadRow>,
+        side: ComparisonSide,
+    ) -> Result<HashMap<ThreadId, (u32, u32)>> {
+        let Some(mut texts) = ThreadTexts::new(self, proposal, rows).await? else { return Ok(HashMap::new()) };
+        let shown = texts.load(side).await?;
+        let places = texts.place(&shown).await?;
+        Ok(texts.rows.iter().zip(places).filter_map(|(row, place)| Some((row.id, place?))).collect())
+    }
+
     /// Anchors the places in the live text that differ from what the threads' own anchors span.
     async fn live_positions(&self, proposal: ProposalId, text: &AnchoredText, places: &Ranges) -> Result<Vec<Option<(String, String)>>> {
         let mut positions = vec![None; places.len()];

@@ -16,22 +16,27 @@ use platform::clock::fresh_id;
 use sqlx::PgExecutor;
 
 use super::MAX_COMMENTS;
+use super::ask::find_owner;
 use super::mentions::notify_new_mentions;
 use super::resolve::reopen;
 use crate::change::Change;
 use crate::jobs::Job;
 use crate::people::account_limits::Cost;
 use crate::review::reviews::authors;
+use crate::writing::state::require_open;
 use crate::{Error, Handle, Result, Service};
 
 #[async_trait]
 impl Handle<Reply> for Service {
-    /// Works in a resolved thread too, and leaves it resolved.
+    /// Works in a resolved thread too, even after the merge, and leaves it resolved.
     async fn handle(&self, caller: &Caller, Reply { thread, body }: Reply) -> Result<CommentId> {
         let (grant, _) = self.authorize_thread(caller, thread, Permission::Discuss).await?;
         self.charge(caller, Cost::Comment)?;
         let body = &self.prepare_comment(grant.team, &body).await?;
-        let (mut change, context, _) = self.change_thread(grant, thread).await?;
+        let (mut change, context, _) = self.change_thread_in_any_state(grant, thread).await?;
+        if context.merged_version.is_none() {
+            require_open(context.state)?;
+        }
         check_comment_limit(&mut *change.tx, thread).await?;
         let id = CommentId(fresh_id());
         db::comments::insert(&mut change.tx, NewComment { id, thread, by: caller.account, body, at: change.at }).await?;
@@ -83,17 +88,22 @@ pub(super) async fn apply_reply(
     let after = match outcome {
         Some(Outcome::NotYet) => TurnState { resolved: false, answered: false, ..before },
         Some(Outcome::Done | Outcome::WontDo) => TurnState { answered: before.answered || !before.resolved, ..before },
+        Some(Outcome::Agreed | Outcome::FollowUp) => TurnState { answered: false, ..before },
+        Some(Outcome::Parked) => before,
         None => TurnState { answered: before.is_answered_after_reply(me, &authors), ..before },
     };
     if outcome == Some(Outcome::NotYet) {
         reopen(change, &row).await?;
-    } else if after.answered && !after.resolved && (outcome.is_some() || !before.answered) {
+    } else if after.answered && !after.resolved && (matches!(outcome, Some(Outcome::Done | Outcome::WontDo)) || !before.answered) {
         db::threads::mark_answered(&mut change.tx, thread, me, change.at).await?;
     } else if before.answered && !after.answered {
         db::threads::reopen(&mut change.tx, thread).await?;
     }
     let (participants, _) = db::comments::list_participants(&mut *change.tx, thread).await?;
     let mut concerned: Vec<AccountId> = participants.into_iter().chain(row.by.id).chain(context.by.id).collect();
+    if row.resolved.is_some() && context.merged_version.is_some() {
+        concerned.extend(find_owner(&mut *change.tx, context.design).await?);
+    }
     if after != before {
         concerned.extend(after.whose_turn(&authors));
         for account in before.whose_turn(&authors).into_iter().filter(|account| !concerned.contains(account)) {
@@ -126,7 +136,8 @@ pub(super) async fn notify_of_reply(change: &mut Change, proposal: ProposalId, r
     let PostedReply { thread, outcome, mut concerned } = reply;
     let mentioned = notify_new_mentions(change, proposal, thread.id, except).await?;
     concerned.retain(|account| !except.contains(account) && !mentioned.contains(account));
-    let handed = outcome.map(|outcome| if outcome == Outcome::NotYet { ThreadHandover::Reopened } else { ThreadHandover::Answered });
+    let answer = outcome.filter(|outcome| !outcome.is_from_meeting());
+    let handed = answer.map(|outcome| if outcome == Outcome::NotYet { ThreadHandover::Reopened } else { ThreadHandover::Answered });
     let detail = InboxDetail { quote: Some(thread.passage.quote), handed, ..InboxDetail::default() };
     change.notify(&concerned, Notification { thread: Some(thread.id), ..change.notification(proposal, InboxReason::Reply, &detail) }).await
 }

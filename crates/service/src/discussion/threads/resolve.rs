@@ -49,6 +49,10 @@ impl Handle<ResolveThread> for Service {
         let (mut change, _, row) = self.change_thread(grant, thread).await?;
         match (resolved, &row.resolved) {
             (true, None) => {
+                // A follow-up has to be ticked off, although its suggestion can no longer be accepted.
+                if row.proposal.is_none() && db::decisions::is_follow_up(&mut *change.tx, thread).await? {
+                    reject_open_suggestion(&mut change, thread).await?;
+                }
                 require_decided(&mut change, thread).await?;
                 resolve(&mut change, &row).await?;
             }
@@ -86,11 +90,27 @@ pub(super) async fn require_decided(change: &mut Change, thread: ThreadId) -> Re
     Ok(())
 }
 
+/// Ends the thread's suggestion, if it has an open one, without applying it.
+pub(crate) async fn reject_open_suggestion(change: &mut Change, thread: ThreadId) -> sqlx::Result<()> {
+    if db::suggestions::lock(&mut change.tx, thread).await?.is_some_and(|suggestion| suggestion.state == SuggestionState::Open) {
+        db::suggestions::update_state(&mut change.tx, thread, SuggestionState::Rejected).await?;
+    }
+    Ok(())
+}
+
+/// Clears the notification of the person who had the thread as a follow-up.
+pub(super) async fn end_follow_up(change: &mut Change, thread: ThreadId) -> Result<()> {
+    change.clear_notifications(DoneFilter { reason: Some(InboxReason::FollowUp), thread: Some(thread), ..DoneFilter::default() }).await
+}
+
 async fn resolve(change: &mut Change, row: &ThreadRow) -> Result<()> {
     db::threads::resolve(&mut change.tx, row.id, change.by.account, change.at).await?;
     let Some(assignee) = row.turn_state().assignee else { return Ok(()) };
     let assignment =
         DoneFilter { account: Some(assignee), reason: Some(InboxReason::Reply), thread: Some(row.id), ..DoneFilter::default() };
+    end_follow_up(change, row.id).await?;
+    // Their home lists the follow-up even without a notification.
+    change.broadcast(Hint::Inbox { account: assignee });
     change.clear_notifications(assignment).await
 }
 

@@ -15,6 +15,9 @@ use crate::{Error, Result, Service};
 /// Entries verified per batch; their decisions' votes are in memory meanwhile.
 const BATCH_SIZE: i64 = 200;
 
+/// Fields that an entry has only if its decision has them, so that adding one afterwards is noticed.
+const OPTIONAL: [&str; 2] = ["summary", "outcomes"];
+
 /// The newest entry of a team's audit log.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AuditHead {
@@ -117,11 +120,14 @@ fn decision(entry: &str) -> Option<(DecisionKey, Value)> {
     Some(((DesignId(design), i32::try_from(what["version"].as_i64()?).ok()?), what))
 }
 
-/// Checks that a stored decision still matches its entry. Fields that a later version of Quorum added are ignored.
+/// Checks that a stored decision still matches its entry. Fields that it does not know of are ignored, except [`OPTIONAL`] ones.
 fn check_decision(link: &AuditEntry, stored: &StoredDecisions) -> std::result::Result<(), String> {
     let Some((key, recorded)) = decision(&link.entry) else { return Ok(()) };
     let name = format!("version {} of D-{}", recorded["version"], recorded["number"]);
     let stored = stored.get(&key).ok_or_else(|| format!("its decision, {name}, has been deleted"))?;
+    if let Some(field) = OPTIONAL.into_iter().find(|field| stored.get(*field).is_some() && recorded.get(*field).is_none()) {
+        return Err(format!("“{field}” of the decision on {name} is not in the audit log"));
+    }
     let differs = |(field, value): &(&String, &Value)| stored.get(field.as_str()) != Some(*value);
     match recorded.as_object().into_iter().flatten().find(differs) {
         None => Ok(()),

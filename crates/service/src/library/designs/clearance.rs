@@ -40,6 +40,7 @@ impl Service {
             }
         }
         let db::designs::DesignRow { title, state, version, archived, .. } = found;
-        Ok(Clearance { number, title, state, lifecycle, archived, version, proposals })
+        let closed_as = db::decisions::find_refusal(&self.db, design).await?.map(|refusal| refusal.closed_as);
+        Ok(Clearance { number, title, state, lifecycle, archived, version, closed_as, proposals })
     }
 }

@@ -29,15 +29,18 @@ impl Handle<QueryDesigns> for Service {
 impl Handle<ListDesigns> for Service {
     async fn handle(&self, caller: &Caller, ListDesigns { team, filter }: ListDesigns) -> Result<Page<DesignSummary>> {
         let grant = self.authorize_team(caller, &team, Permission::Read).await?;
-        if filter.search.trim().is_empty() {
-            return self.newest_page(caller, grant.team, &filter).await;
-        }
-        self.charge(caller, Cost::Search)?;
-        match SearchTerms::parse(&filter.search) {
-            Some(terms) => self.search_page(caller, grant.team, &filter, &terms, PAGE_SIZE).await,
-            // The search has only punctuation, which matches nothing.
-            None => Ok(Page::default()),
-        }
+        let mut page = if filter.search.trim().is_empty() {
+            self.newest_page(caller, grant.team, &filter).await?
+        } else {
+            self.charge(caller, Cost::Search)?;
+            match SearchTerms::parse(&filter.search) {
+                Some(terms) => self.search_page(caller, grant.team, &team, &filter, &terms, PAGE_SIZE).await?,
+                // The search has only punctuation, which matches nothing.
+                None => Page::default(),
+            }
+        };
+        self.add_statuses(&mut page.items).await?;
+        Ok(page)
     }
 }
 

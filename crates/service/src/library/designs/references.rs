@@ -30,7 +30,7 @@ impl Handle<GetDesignCards> for Service {
         if numbers.len() > MAX_CARDS {
             return Err(Error::invalid("numbers", "Request at most 100 designs at once."));
         }
-        Ok(db::designs::list_cards(&self.db, grant.team, caller.account, &numbers).await?)
+        self.cards_with_statuses(db::designs::list_cards(&self.db, grant.team, caller.account, &numbers).await?).await
     }
 }
 
@@ -43,7 +43,8 @@ impl Handle<FindDesigns> for Service {
         let words: Vec<String> = typed.split_whitespace().map(str::to_owned).collect();
         let number = typed.trim();
         let number = (!number.is_empty() && number.bytes().all(|byte| byte.is_ascii_digit())).then_some(number);
-        Ok(db::designs::search_cards(&self.db, grant.team, caller.account, number, &words, MAX_COMPLETIONS).await?)
+        self.cards_with_statuses(db::designs::search_cards(&self.db, grant.team, caller.account, number, &words, MAX_COMPLETIONS).await?)
+            .await
     }
 }
 

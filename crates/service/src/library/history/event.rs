@@ -7,6 +7,7 @@ use model::gate::RequirementName;
 use model::ids::{AccountId, DesignId, ProposalId, TeamId};
 use model::policy::Policy;
 use model::practice::DesignKind;
+use model::proposal::ClosedAs;
 use model::review::Verdict;
 use model::sentence::{join_with_others, say_stored_date};
 use platform::clock::fresh_id;
@@ -54,6 +55,8 @@ pub(crate) enum Event {
     },
     Closed {
         reason: String,
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        closed_as: Option<ClosedAs>,
     },
     Reopened,
     Merged {
@@ -147,7 +150,7 @@ impl Event {
             Self::Held => format!("held the text of {it}"),
             Self::Released => format!("released the text of {it}"),
             Self::TextRestored { to, .. } => format!("restored the text of {it} to {to}"),
-            Self::Closed { reason } => format!("closed {it}: {reason}"),
+            Self::Closed { reason, closed_as } => format!("{} {it}: {reason}", closed_as.map_or("closed", ClosedAs::as_str)),
             Self::Reopened => format!("reopened {it}"),
             Self::Merged { revision, version } => format!("merged revision {revision} of {it} as version {version}"),
             Self::Arrived { version } => format!("brought version {version} into {it}"),
@@ -159,8 +162,8 @@ impl Event {
                 let colon = if reason.is_empty() { "" } else { ": " };
                 format!("marked it as {}{successor}{colon}{reason}", state.as_str())
             }
-            Self::ReviewDateSet { by: Some(date) } => format!("set the review date to {}", say_stored_date(date)),
-            Self::ReviewDateSet { by: None } => "removed the review date".into(),
+            Self::ReviewDateSet { by: Some(date) } => format!("set the re-check date to {}", say_stored_date(date)),
+            Self::ReviewDateSet { by: None } => "removed the re-check date".into(),
             Self::Overrode { revision, requirement, reason } => {
                 format!("overrode “{}” for revision {revision} of {it}: {reason}", requirement.title())
             }

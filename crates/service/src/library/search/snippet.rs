@@ -5,57 +5,72 @@
 
 use std::ops::Range;
 
-use super::SearchTerms;
-use crate::input::fold::is_accent;
+use super::{SearchTerms, words};
 
-/// Characters shown before the first match.
+/// Characters shown before the first match. Letters of scripts without spaces count more, because most are wider.
 const CHARS_BEFORE: usize = 60;
 /// Characters shown in total.
 const MAX_CHARS: usize = 220;
 
-/// Returns the first match with its context on one line, as escaped HTML whose only element is `<mark>`.
-pub(crate) fn render(body: &str, terms: &SearchTerms) -> String {
-    let marks: Vec<Range<usize>> = text_words(body).filter(|word| terms.matches(&body[word.clone()])).collect();
-    let excerpt = window(body, marks.first().map_or(0, |mark| mark.start));
-    let mut html = String::new();
-    if excerpt.start > 0 {
-        html.push('…');
-    }
-    let mut at = excerpt.start;
-    for mark in marks.iter().filter(|mark| mark.start >= excerpt.start && mark.end <= excerpt.end) {
-        escape(&body[at..mark.start], &mut html);
-        html.push_str("<mark>");
-        escape(&body[mark.clone()], &mut html);
-        html.push_str("</mark>");
-        at = mark.end;
-    }
-    escape(&body[at..excerpt.end], &mut html);
-    if excerpt.end < body.len() {
-        html.push('…');
-    }
-    html
+/// The first match in a text, with its context.
+pub(super) struct Excerpt<'a> {
+    body: &'a str,
+    shown: Range<usize>,
+    /// In order, apart from each other, and within `shown`.
+    marks: Vec<Range<usize>>,
 }
 
-/// Splits a text into words in the same way as [`SearchTerms`].
-fn text_words(text: &str) -> impl Iterator<Item = Range<usize>> {
-    let mut rest = text.char_indices().peekable();
-    std::iter::from_fn(move || {
-        let (start, _) = rest.by_ref().find(|(_, char)| char.is_alphanumeric())?;
-        let mut end = text.len();
-        while let Some(&(at, char)) = rest.peek() {
-            if !char.is_alphanumeric() && !is_accent(char) {
-                end = at;
-                break;
-            }
-            rest.next();
+impl<'a> Excerpt<'a> {
+    pub fn find(body: &'a str, terms: &SearchTerms) -> Self {
+        let mut marks = words::split(body)
+            .flat_map(|word| terms.find_in(&body[word.clone()]).into_iter().map(move |mark| word.start + mark.start..word.start + mark.end))
+            .peekable();
+        let shown = window(body, marks.peek().map_or(0, |mark| mark.start));
+        let marks = marks.take_while(|mark| mark.end <= shown.end).collect();
+        Self { body, shown, marks }
+    }
+
+    pub fn marked(&self) -> impl Iterator<Item = &'a str> {
+        self.marks.iter().map(|mark| &self.body[mark.clone()])
+    }
+
+    /// Returns what is shown of the line that has the first match.
+    pub fn first_line(&self) -> &'a str {
+        let first = self.marks.first().map_or(self.shown.start, |mark| mark.start);
+        let start = self.body[self.shown.start..first].rfind('\n').map_or(self.shown.start, |at| self.shown.start + at + 1);
+        self.body[start..self.shown.end].lines().next().unwrap_or_default()
+    }
+
+    /// Returns it on one line, as escaped HTML whose only element is `<mark>`.
+    pub fn to_html(&self) -> String {
+        let mut html = String::new();
+        if self.shown.start > 0 {
+            html.push('…');
         }
-        Some(start..end)
-    })
+        let mut at = self.shown.start;
+        for mark in &self.marks {
+            escape(&self.body[at..mark.start], &mut html);
+            html.push_str("<mark>");
+            escape(&self.body[mark.clone()], &mut html);
+            html.push_str("</mark>");
+            at = mark.end;
+        }
+        escape(&self.body[at..self.shown.end], &mut html);
+        if self.shown.end < self.body.len() {
+            html.push('…');
+        }
+        html
+    }
 }
 
 /// Returns the range to show around an offset. It starts at a word boundary if there are spaces.
 fn window(text: &str, offset: usize) -> Range<usize> {
-    let back = text[..offset].char_indices().rev().take(CHARS_BEFORE).last().map_or(0, |(at, _)| at);
+    let mut width = 0;
+    let before = text[..offset].char_indices().rev().take_while(|&(_, char)| {
+        width += if words::is_unspaced(char) { 3 } else { 1 };
+        width <= CHARS_BEFORE
+    });
+    let back = before.last().map_or(0, |(at, _)| at);
     let start = if back == 0 { 0 } else { text[back..offset].find(char::is_whitespace).map_or(back, |space| back + space + 1).min(offset) };
     let start = (start..=offset).find(|&at| text.is_char_boundary(at)).unwrap_or(offset);
     let end = text[start..].char_indices().nth(MAX_CHARS).map_or(text.len(), |(at, _)| start + at);
@@ -89,6 +104,16 @@ mod tests {
 
     fn parse_terms(typed: &str) -> SearchTerms {
         SearchTerms::parse(typed).unwrap()
+    }
+
+    fn render(body: &str, terms: &SearchTerms) -> String {
+        Excerpt::find(body, terms).to_html()
+    }
+
+    #[test]
+    fn words_without_spaces_are_marked_inside_their_run() {
+        let html = render("订单服务使用消息队列保存数据。使用Redis集群", &parse_terms("消息队 队列 redis"));
+        assert_eq!(html, "订单服务使用<mark>消息队列</mark>保存数据。使用<mark>Redis</mark>集群");
     }
 
     #[test]

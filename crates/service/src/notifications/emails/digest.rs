@@ -11,7 +11,7 @@ use uuid::Uuid;
 use crate::Links;
 use crate::notifications::inbox::inbox_item;
 
-/// No one reads more in an e-mail; the inbox has the rest.
+/// No one reads more in an e-mail; Home has the rest.
 const MAX_ITEMS: usize = 20;
 
 /// The start of a request's note is enough to decide when to open it.
@@ -41,7 +41,7 @@ pub(super) fn compose(unsent: Vec<InboxRow>, links: &Links, key: Uuid) -> Option
     if let Some(more @ 1..) = items.len().checked_sub(MAX_ITEMS) {
         paragraphs.push(Paragraph {
             heading: format!("And {more} more"),
-            text: "See them in your inbox".into(),
+            text: "See them on Home".into(),
             link: links.page("/"),
             note: None,
         });

@@ -69,7 +69,7 @@ impl Service {
         }
         let account = insert_account(&mut change, NewAccount { operator: true, ..person.row() }).await?;
         let team = TeamRow { id: TeamId(fresh_id()), slug: identifiers::slugify(team_name), name: team_name.to_owned() };
-        insert_team(&mut change, &team, account).await?;
+        insert_team(&mut change, &team, &form.time_zone, account).await?;
         change.commit().await?;
         Ok(account)
     }

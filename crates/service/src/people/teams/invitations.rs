@@ -30,9 +30,9 @@ const LIFETIME: Duration = Duration::days(7);
 
 #[async_trait]
 impl Handle<CreateTeam> for Service {
-    async fn handle(&self, caller: &Caller, CreateTeam { slug, name }: CreateTeam) -> Result<String> {
+    async fn handle(&self, caller: &Caller, CreateTeam { slug, name, time_zone }: CreateTeam) -> Result<String> {
         require_operator(caller)?;
-        self.create_team_with_admin(&slug, &name, caller.account, caller.into()).await?;
+        self.create_team_with_admin(&slug, &name, &time_zone, caller.account, caller.into()).await?;
         Ok(slug)
     }
 }
@@ -78,11 +78,18 @@ impl Handle<RevokeInvitation> for Service {
 
 impl Service {
     /// Creates a team with its first admin.
-    pub(crate) async fn create_team_with_admin(&self, slug: &str, name: &str, admin: AccountId, actor: Actor) -> Result<TeamId> {
+    pub(crate) async fn create_team_with_admin(
+        &self,
+        slug: &str,
+        name: &str,
+        time_zone: &str,
+        admin: AccountId,
+        actor: Actor,
+    ) -> Result<TeamId> {
         let (slug, name) = (identifiers::slug(slug)?.to_owned(), identifiers::name("name", name)?.to_owned());
         let team = TeamRow { id: TeamId(fresh_id()), slug, name };
         let mut change = self.change_as(actor).await?;
-        insert_team(&mut change, &team, admin).await?;
+        insert_team(&mut change, &team, time_zone, admin).await?;
         change.commit().await?;
         Ok(team.id)
     }
@@ -110,9 +117,10 @@ impl Service {
     }
 }
 
-pub(crate) async fn insert_team(change: &mut Change<NoRole>, team: &TeamRow, admin: AccountId) -> Result<()> {
+pub(crate) async fn insert_team(change: &mut Change<NoRole>, team: &TeamRow, time_zone: &str, admin: AccountId) -> Result<()> {
     let duplicate = || AppError::invalid("slug", format!("The team “{}” already exists. Choose another name for links.", team.slug));
     db::teams::insert(&mut change.tx, team, change.at, duplicate).await?;
+    super::time_zone::set_first(&mut change.tx, team.id, admin, time_zone).await?;
     change.log(Action::TeamCreated, None, &team.slug);
     add_member(change, MemberEvent { team: team.id, account: admin, by: None }, Role::Admin).await.map(drop)
 }

@@ -15,7 +15,9 @@ impl Handle<SetPolicy> for Service {
         let grant = self.authorize_admin(caller, &slug).await?;
         validate_policy(policy)?;
         let mut change = self.change_team(grant, TeamLock::Exclusive).await?;
+        let policy = policy.replacing(db::policies::find_by_team(&mut *change.tx, grant.team).await?);
         db::policies::update_for_team(&mut change.tx, grant.team, policy).await?;
+        change.check_comment_times(grant.team).await?;
         change.audit("policy", json!({ "team": policy }));
         // No hint: it would make every open page of the team fetch at once. A gate shows the policy when it is next loaded.
         change.commit().await
@@ -24,5 +26,5 @@ impl Handle<SetPolicy> for Service {
 
 /// Refuses an invalid policy.
 pub(crate) fn validate_policy(policy: Policy) -> Result<()> {
-    policy.validation_error().map_or(Ok(()), |problem| Err(Error::invalid("approvals", problem)))
+    policy.validation_error().map_or(Ok(()), |(field, problem)| Err(Error::invalid(field, problem)))
 }

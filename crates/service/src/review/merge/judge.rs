@@ -7,6 +7,7 @@ use model::proposal::ProposalState;
 use rooms::document::Document;
 use rooms::log;
 use sqlx::PgConnection;
+use time::OffsetDateTime;
 
 use crate::review::gate_input::{GateInput, load_gate_input};
 use crate::review::practices::question_statuses;
@@ -19,6 +20,7 @@ pub(super) async fn require_mergeable(
     tx: &mut PgConnection,
     context: &ProposalContext,
     revision: i32,
+    now: OffsetDateTime,
 ) -> Result<(RevisionRow, GateInput, Document)> {
     require_not_over(db::designs::find_state(&mut *tx, context.design).await?)?;
     let newest = db::revisions::find_latest(&mut *tx, context.proposal).await?;
@@ -33,7 +35,7 @@ pub(super) async fn require_mergeable(
         return Err(text_moved_on(revision));
     }
     let practices = question_statuses(tx, context, &text).await?;
-    let gate_input = load_gate_input(tx, context, Some(&newest), true, practices).await?;
+    let gate_input = load_gate_input(tx, context, Some(&newest), true, practices, now).await?;
     let gate = gate_input.gate();
     if gate.is_met() { Ok((newest, gate_input, document)) } else { Err(gate_not_met(&gate)) }
 }

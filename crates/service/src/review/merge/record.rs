@@ -4,15 +4,21 @@ use std::collections::BTreeSet;
 
 use db::decisions::NewDecision;
 use db::threads::ThreadRow;
-use model::decision::{OpenRisk, Vote};
+use model::decision::{OpenRisk, ThreadOutcome, Vote};
 
 use super::PreparedMerge;
 use crate::change::Change;
 use crate::discussion::threads::MAX_OPEN_THREADS;
 use crate::review::reviews::review_status;
 
-/// Records the decision, with the threads that are open.
-pub(super) async fn decision(change: &mut Change, merge: &PreparedMerge, open: &[ThreadRow]) -> sqlx::Result<()> {
+/// Records the decision, with the threads that are open and what becomes of them.
+pub(super) async fn decision(
+    change: &mut Change,
+    merge: &PreparedMerge,
+    summary: &str,
+    open: &[ThreadRow],
+    outcomes: &[ThreadOutcome],
+) -> sqlx::Result<()> {
     let PreparedMerge { context, newest, gate_input, version } = merge;
     let authors = db::authors::list_up_to(&mut *change.tx, context.proposal, newest.seq).await?;
     let suggesters = db::suggestions::list_credited(&mut *change.tx, context.proposal).await?;
@@ -28,6 +34,8 @@ pub(super) async fn decision(change: &mut Change, merge: &PreparedMerge, open: &
         gate: &gate_input.gate().requirements,
         practices: gate_input.facts.practices.as_deref().unwrap_or_default(),
         risks: &open.iter().map(risk).collect::<Vec<_>>(),
+        summary,
+        outcomes,
         by: change.by.account,
         at: change.at,
     };

@@ -16,7 +16,11 @@ use crate::{Error, Handle, Result, Service};
 impl Handle<MergeRevisionOnly> for Service {
     /// Restores the revision, merges it and opens the new proposal. If the merge is refused, the later text is restored. The later text is
     /// also on the timeline, so a crash in between loses nothing.
-    async fn handle(&self, caller: &Caller, MergeRevisionOnly { proposal, revision }: MergeRevisionOnly) -> Result<MergeResult> {
+    async fn handle(
+        &self,
+        caller: &Caller,
+        MergeRevisionOnly { proposal, revision, summary, outcomes }: MergeRevisionOnly,
+    ) -> Result<MergeResult> {
         let grant = self.authorize_proposal(caller, proposal, Permission::Write).await?;
         let mut gate = self.current_gate_input(proposal).await?.gate();
         gate.requirements.retain(|requirement| requirement.name != RequirementName::TextAsRevised);
@@ -24,7 +28,7 @@ impl Handle<MergeRevisionOnly> for Service {
             return Err(gate_not_met(&gate));
         }
         let later = self.restore_side(caller, proposal, ComparisonSide::Revision(revision)).await?;
-        let merged = self.handle(caller, MergeProposal { proposal, revision }).await;
+        let merged = self.handle(caller, MergeProposal { proposal, revision, summary, outcomes }).await;
         let Some(later) = later else { return merged };
         if merged.is_err() {
             self.restore_side(caller, proposal, later).await?;

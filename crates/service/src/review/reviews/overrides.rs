@@ -35,12 +35,13 @@ impl Handle<OverrideRequirement> for Service {
             )
         })?;
         // Edits since the revision do not affect the requirements that can be overridden.
-        let gate = gate_input_as_revised(&mut change.tx, &context, &newest).await?.gate();
+        let gate = gate_input_as_revised(&mut change.tx, &context, &newest, change.at).await?.gate();
         if !gate.requirements.iter().any(|candidate| candidate.name == requirement && candidate.state == RequirementStatus::Unmet) {
             return Err(Error::conflict("nothing-to-override", "This requirement no longer blocks the merge."));
         }
         db::overrides::delete(&mut change.tx, proposal, requirement).await?;
         db::overrides::insert(&mut change.tx, (proposal, revision, requirement), caller.account, reason, change.at).await?;
+        change.check_comment_time(proposal).await?;
         change.notify_named(proposal, MentionContext::Reason, reason, &[]).await?;
         change.record(&context, &Event::Overrode { revision, requirement, reason: reason.into() });
         change.commit().await

@@ -16,19 +16,22 @@ use crate::{Error, Handle, Result, Service};
 
 #[async_trait]
 impl Handle<CloseProposal> for Service {
-    async fn handle(&self, caller: &Caller, CloseProposal { proposal, reason }: CloseProposal) -> Result<()> {
+    async fn handle(&self, caller: &Caller, CloseProposal { proposal, reason, closed_as }: CloseProposal) -> Result<()> {
         let grant = self.authorize_proposal(caller, proposal, Permission::Write).await?;
         let reason = text_fields::reason(&reason)?;
         let (mut change, context) = self.change_proposal_state(grant, proposal).await?;
         require_open(context.state)?;
-        db::proposals::close(&mut change.tx, proposal, caller.account, reason, change.at).await?;
+        if closed_as.is_some() && context.version > 0 {
+            return Err(Error::invalid("closed_as", "This design has an accepted text, so it cannot be rejected or deferred."));
+        }
+        db::proposals::close(&mut change.tx, proposal, caller.account, reason, closed_as, change.at).await?;
         db::documents::update_state(&mut change.tx, proposal, DocumentState::Closed).await?;
         change.notify_watchers(proposal, &InboxDetail { news: Some(WatchEvent::Closed), ..InboxDetail::default() }).await?;
         change.notify_named(proposal, MentionContext::Closing, reason, &[]).await?;
         change.refresh_inboxes(&[proposal]).await?;
         // Search now covers another proposal's text, or the accepted one.
         change.queue(Job::Index { design: context.design });
-        change.record(&context, &Event::Closed { reason: reason.into() });
+        change.record(&context, &Event::Closed { reason: reason.into(), closed_as });
         change.commit().await
     }
 }

@@ -32,7 +32,7 @@ impl Handle<GetProposal> for Service {
         let Some(newest) = db::revisions::find_latest(&self.db, id).await? else { return Ok(frame) };
         let context = db::context::find(&self.db, id).await?.ok_or_else(missing)?;
         let (verdicts, ready) = if frame.state == ProposalState::InReview {
-            let input = gate_input_as_revised(&mut *self.db.acquire().await?, &context, &newest).await?;
+            let input = gate_input_as_revised(&mut *self.db.acquire().await?, &context, &newest, self.clock.now()).await?;
             let ready = input.gate().is_met();
             (input.facts.verdicts, ready)
         } else {
@@ -49,7 +49,7 @@ impl Handle<GetProposal> for Service {
 
 impl Service {
     /// Returns whether the title or the live text differs from a revision. It asks the room only if the log has grown since.
-    async fn is_edited(&self, context: &ProposalContext, revision: &RevisionRow) -> Result<bool> {
+    pub(crate) async fn is_edited(&self, context: &ProposalContext, revision: &RevisionRow) -> Result<bool> {
         if context.title != revision.title {
             return Ok(true);
         }

@@ -120,10 +120,10 @@ async fn an_offline_edit_conflicts_in_the_new_proposal_if_its_own_was_closed_or_
     let (closed, merged) = (propose(&world, &world.ada, 1, TEXT).await, propose(&world, &world.ada, 1, &TEXT.replace('5', "9")).await);
     let devices = [(closed, Device::open(&world, closed).await), (merged, Device::open(&world, merged).await)];
     merge_text(&world, &TEXT.replace("30", "10")).await;
-    world.service.call(&world.ada, CloseProposal { proposal: closed, reason: "Not needed.".into() }).await.unwrap();
+    world.service.call(&world.ada, CloseProposal::new(closed, "Not needed.")).await.unwrap();
     let revision = world.send(merged).await.unwrap();
     world.review(&world.bo, merged, revision, Verdict::Approve).await.unwrap();
-    world.service.call(&world.di, MergeProposal { proposal: merged, revision }).await.unwrap();
+    world.service.call(&world.di, MergeProposal::new(merged, revision)).await.unwrap();
 
     for (proposal, device) in devices {
         device.replace("30", "60");

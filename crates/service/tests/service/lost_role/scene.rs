@@ -104,11 +104,11 @@ impl Scene {
 
     pub async fn merged(&self) {
         self.approval().await;
-        self.world.service.call(&self.world.ada, MergeProposal { proposal: self.proposal, revision: 1 }).await.unwrap();
+        self.world.service.call(&self.world.ada, MergeProposal::new(self.proposal, 1)).await.unwrap();
     }
 
     pub async fn closed(&self) {
-        self.world.service.call(&self.world.ada, CloseProposal { proposal: self.proposal, reason: "Overtaken.".into() }).await.unwrap();
+        self.world.service.call(&self.world.ada, CloseProposal::new(self.proposal, "Overtaken.")).await.unwrap();
     }
 
     pub async fn overridden(&self) {

@@ -62,7 +62,7 @@ async fn the_decision_names_who_decided_a_suggestion_and_not_who_was_satisfied(d
     }
     let revision = world.send(proposal).await.unwrap();
     world.review(&world.cy, proposal, revision, Verdict::Approve).await.unwrap();
-    world.service.call(&world.ada, MergeProposal { proposal, revision }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(proposal, revision)).await.unwrap();
     let decision = world.service.call(&world.ada, GetDecision { team: SLUG.into(), number: 1, version: 1 }).await.unwrap();
     assert_eq!(decision.settled.iter().map(|thread| thread.resolver.name.as_str()).collect::<Vec<_>>(), ["Ada", "Ada"]);
 }

@@ -129,7 +129,7 @@ async fn restoring_requires_write_access_and_a_writable_proposal(db: PgPool) {
     world.service.call(&world.ada, HoldProposal { proposal, held: true }).await.unwrap();
     world.service.call(&world.ada, HoldProposal { proposal, held: false }).await.unwrap();
     assert_eq!((count_restores(&world).await, world.text(proposal).await.as_str()), ((0, 0), "Later."));
-    world.service.call(&world.ada, CloseProposal { proposal, reason: "Not now.".into() }).await.unwrap();
+    world.service.call(&world.ada, CloseProposal::new(proposal, "Not now.")).await.unwrap();
     assert_eq!(conflict_code(restore(&world.ada).await), "not-open");
     world.service.call(&world.ada, ReopenProposal { proposal }).await.unwrap();
     world.service.call(&world.di, ArchiveDesign { team: SLUG.into(), number: 1, archived: true }).await.unwrap();

@@ -8,7 +8,7 @@ use model::thread::Comment;
 use render::KnownDesigns;
 
 /// Renders the comments and groups them by thread, oldest first.
-pub(super) fn by_thread(
+pub(crate) fn by_thread(
     comments: Vec<db::comments::CommentRow>,
     mut reactions_by_comment: HashMap<CommentId, Vec<ReactionSummary>>,
     viewer: AccountId,

@@ -1,0 +1,69 @@
+/** The form on the presenter's card that gives a point its outcome. */
+import type { MeetingOutcome, MeetingPage } from "../bridge/meeting-contract.ts";
+import { RpcError, rpc } from "../net/rpc.ts";
+import { createEl, createIcon } from "../ui/dom.ts";
+import { createButton } from "./elements.ts";
+import { FollowUpFields, labelled } from "./follow-up-fields.ts";
+
+const FAILURES = {
+  offline: "You are offline. The outcome was not saved.",
+  "signed-out": "You have been signed out. Sign in in another tab, then try again.",
+  failed: "The outcome could not be saved. Try again.",
+} as const;
+
+export class OutcomeForm {
+  readonly element = createEl("form", "thread-form meeting-outcome");
+  readonly #words = createEl("textarea", "input");
+  readonly #error = createEl("p", "thread-note");
+  readonly #thread: string;
+  readonly #followUp: FollowUpFields;
+  readonly #onPosted: () => void;
+  #busy = false;
+
+  constructor(thread: string, { proposal, mayAssign }: MeetingPage, onPosted: () => void) {
+    this.#thread = thread;
+    this.#onPosted = onPosted;
+    this.#followUp = new FollowUpFields(proposal, (error) => this.#fail(error));
+    this.#words.rows = 2;
+    this.#error.role = "alert";
+    const agreed = createButton("button primary", "Agreed", () => void this.#post("agreed"));
+    agreed.prepend(createIcon("check"));
+    const followUp = createButton("button", "Follow-up…", () => {
+      this.#followUp.toggle();
+      followUp.ariaExpanded = String(!this.#followUp.element.hidden);
+      agreed.classList.toggle("primary", this.#followUp.element.hidden === true);
+    });
+    followUp.ariaExpanded = "false";
+    const [buttons, park] = [createEl("div", "line"), createButton("button", "Park", () => void this.#post("parked"))];
+    buttons.append(agreed, mayAssign ? followUp : "", park);
+    this.element.ariaLabel = "Conclude this point";
+    this.element.append(labelled("Outcome", this.#words), buttons, this.#followUp.element, this.#error);
+    this.element.addEventListener("submit", (event) => {
+      event.preventDefault();
+      void this.#post("follow_up");
+    });
+  }
+
+  focus(): void {
+    this.#words.focus({ preventScroll: true });
+  }
+
+  async #post(outcome: MeetingOutcome): Promise<void> {
+    if (this.#busy) return;
+    this.#busy = true;
+    this.#error.textContent = "";
+    const { person, due } = this.#followUp;
+    const followUp = outcome === "follow_up" ? { to: person.value, due: due.value } : {};
+    try {
+      await rpc("threads/conclude", { thread: this.#thread, outcome, body: this.#words.value, ...followUp });
+      this.#onPosted();
+    } catch (error) {
+      this.#fail(error);
+    }
+    this.#busy = false;
+  }
+
+  #fail(error: unknown): void {
+    this.#error.textContent = error instanceof RpcError ? (error.reason ?? FAILURES[error.failure]) : FAILURES.failed;
+  }
+}

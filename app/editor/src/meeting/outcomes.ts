@@ -1,0 +1,57 @@
+/** Keeps an outcome form on the presenter's card, and advances to the next point when it is posted. */
+import type { MeetingPage } from "../bridge/meeting-contract.ts";
+import { announce } from "../ui/toast.ts";
+import { nextPoint } from "./agenda.ts";
+import { OutcomeForm } from "./outcome-form.ts";
+
+export class Outcomes {
+  readonly #onPosted: (next: string | null) => void;
+  /** A form for each point that was opened, so that its words are still there after a look at another. */
+  readonly #forms = new Map<string, OutcomeForm>();
+  #page: MeetingPage | null = null;
+  #shown: OutcomeForm | null = null;
+  #wantsFocus = false;
+
+  constructor(onPosted: (next: string | null) => void) {
+    this.#onPosted = onPosted;
+  }
+
+  /** Call it repeatedly, because the page may render a card anew. */
+  show(page: MeetingPage): void {
+    this.#page = page;
+    const point = page.mayConclude ? page.agenda.find(({ id }) => id === page.active) : undefined;
+    const form = point ? this.#formOf(point.id, page) : null;
+    if (form !== this.#shown) this.hide();
+    this.#shown = form;
+    const card = point && document.getElementById(`thread-${point.id}`);
+    if (!form || !card) return;
+    if (form.element.parentElement !== card) card.append(form.element);
+    if (this.#wantsFocus && card.checkVisibility()) {
+      this.#wantsFocus = false;
+      form.focus();
+    }
+  }
+
+  hide(): void {
+    this.#shown?.element.remove();
+    this.#shown = null;
+  }
+
+  #formOf(thread: string, page: MeetingPage): OutcomeForm {
+    const form = this.#forms.get(thread) ?? new OutcomeForm(thread, page, () => this.#advance(thread));
+    this.#forms.set(thread, form);
+    return form;
+  }
+
+  #advance(from: string): void {
+    const isCurrent = this.#forms.get(from) === this.#shown;
+    this.#forms.delete(from);
+    if (!isCurrent || !this.#page) return;
+    const next = nextPoint(this.#page.agenda, from);
+    this.#wantsFocus = next !== undefined;
+    this.#onPosted(next?.id ?? null);
+    if (next) return;
+    announce("That was the last point.");
+    document.querySelector<HTMLElement>(".audience > :last-child")?.focus();
+  }
+}

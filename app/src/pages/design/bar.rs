@@ -1,0 +1,80 @@
+//! The sticky bar: the design and its state, its versions, and what can be done with it.
+
+use leptos::prelude::*;
+use leptos_meta::Title;
+use model::decision::DecisionSummary;
+use model::design::DesignPage;
+use model::proposal::{ProposalState, ProposalSummary};
+
+use super::actions::DesignActions;
+use super::propose_dialog::Proposing;
+use crate::components::{Badge, DesignBadge, Icon, Tone};
+use crate::pages::frame::TeamCrumb;
+use crate::pages::links;
+
+/// Details lists the rest.
+const MAX_VERSIONS: usize = 10;
+
+#[component]
+pub(super) fn DesignBar(
+    team: String,
+    design: DesignPage,
+    /// The open proposals.
+    open: Vec<ProposalSummary>,
+    decisions: Vec<DecisionSummary>,
+    proposing: Proposing,
+    changed: Callback<()>,
+) -> impl IntoView {
+    let (number, version, title) = (design.number, design.version, design.title.clone());
+    let (window_title, tooltip) = (format!("D-{number} {title}"), title.clone());
+    view! {
+        <Title text=window_title/>
+        <header class="review-bar">
+            <button type="button" class="button quiet square to-menu" popovertarget="navigation" aria-label="Menu" title="Menu">
+                <Icon name="panel-left"/>
+            </button>
+            <button type="button" class="button quiet square to-outline" popovertarget="outline" aria-label="Outline and details" title="Outline and details">
+                <Icon name="list"/>
+            </button>
+            <nav class="crumbs" aria-label="Breadcrumb"><TeamCrumb slug=team.clone()/> <span>{format!("D-{number}")}</span></nav>
+            <h1 title=tooltip>{title}</h1>
+            <div class="design-state">
+                <DesignBadge state=design.state/>
+                {design.readers.is_some().then(|| view! { <Badge tone=Tone::Warning text="Restricted"/> })}
+            </div>
+            {version_menu(&team, number, version, decisions)}
+            <div class="bar-state">{(version > 0).then(|| open_changes(&team, number, &open))}</div>
+            <DesignActions team design proposing changed/>
+        </header>
+    }
+    .into_any()
+}
+
+fn version_menu(team: &str, number: i32, version: i32, decisions: Vec<DecisionSummary>) -> AnyView {
+    let item = |decision: DecisionSummary| {
+        let label = format!("Version {}", decision.version);
+        view! { <a href=links::decision(team, number, decision.version)><Icon name="git-merge"/>{label}</a> }
+    };
+    view! {
+        <button type="button" class="button quiet text-choice" popovertarget="version-menu">
+            {if version > 0 { format!("Version {version}") } else { "No version yet".to_owned() }}
+            <Icon name="chevron-down"/>
+        </button>
+        <div class="menu start" id="version-menu" popover="auto" role="group" aria-label="Versions">
+            {decisions.into_iter().take(MAX_VERSIONS).map(item).collect_view()}
+            <a href=links::history(team, number)><Icon name="history"/>"History"</a>
+        </div>
+    }
+    .into_any()
+}
+
+/// Links to the open proposal, or to the list if there are several.
+fn open_changes(team: &str, number: i32, open: &[ProposalSummary]) -> AnyView {
+    let state = if open.iter().all(|proposal| proposal.state == ProposalState::InReview) { "in review" } else { "proposed" };
+    let (link, label) = match open {
+        [] => return ().into_any(),
+        [only] => (links::proposal(team, number, only.number, ""), format!("1 change {state}")),
+        _ => (links::design_details(team, number), format!("{} changes {state}", open.len())),
+    };
+    view! { <a class="button quiet compact" href=link>{label}</a> }.into_any()
+}

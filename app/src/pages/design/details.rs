@@ -1,0 +1,45 @@
+//! The panel with the design's proposals, decisions, links and settings.
+//!
+//! The address says whether it is open, so that it stays open after a form is saved, also without scripts.
+
+use leptos::ev::KeyboardEvent;
+use leptos::prelude::*;
+use leptos_router::NavigateOptions;
+use leptos_router::hooks::{use_location, use_navigate};
+
+use crate::components::Icon;
+use crate::editor;
+use crate::pages::links;
+
+/// The id of the link that opens the panel.
+pub(super) const OPENER_ID: &str = "open-details";
+const PANEL_ID: &str = "design-details";
+
+#[component]
+pub(super) fn Details(team: String, number: i32, children: Children) -> impl IntoView {
+    let (query, navigate, closed) = (use_location().query, use_navigate(), links::design(&team, number));
+    let open = Memo::new(move |_| query.with(|query| query.get("details").is_some()));
+    Effect::new(move |before: Option<bool>| {
+        let now = open.get();
+        if before.is_some_and(|before| before != now) {
+            editor::focus_in_place(if now { PANEL_ID } else { OPENER_ID });
+        }
+        now
+    });
+    let link = closed.clone();
+    let on_key = move |event: KeyboardEvent| {
+        if event.key() == "Escape" {
+            navigate(&closed, NavigateOptions { scroll: false, ..NavigateOptions::default() });
+        }
+    };
+    view! {
+        <aside class="design-details" id=PANEL_ID aria-label="Details" tabindex="-1" hidden=move || !open.get() on:keydown=on_key>
+            <header>
+                <h2>"Details"</h2>
+                <a class="button quiet square" href=link aria-label="Close details" data-noscroll=""><Icon name="x"/></a>
+            </header>
+            {children()}
+        </aside>
+    }
+    .into_any()
+}

@@ -1,0 +1,103 @@
+//! Home: what needs the user, what is ready, stuck or waiting, and what was decided.
+
+mod done;
+mod head;
+mod row;
+
+use api::home::GetHome;
+use leptos::prelude::*;
+use leptos_meta::Title;
+use leptos_router::hooks::use_query_map;
+use model::account::Person;
+use model::home::{FIRST_ROWS, Home, HomeRow, Section};
+use model::sentence::list_names;
+
+use self::done::{LastDone, UndoNotice};
+use self::head::HomeHead;
+use self::row::ProposalRow;
+use crate::backend;
+use crate::components::{EmptyState, Refetchable, ResourceView, page_resource};
+use crate::live::{PageHint, on_hint};
+
+#[component]
+pub fn HomeRoute() -> impl IntoView {
+    let query = use_query_map();
+    let all_teams = Memo::new(move |_| query.with(|query| query.get("teams")).as_deref() == Some("all"));
+    let rows = Memo::new(move |_| query.with(|query| query.get("rows")).and_then(|rows| rows.parse().ok()).unwrap_or(FIRST_ROWS));
+    let first = page_resource(move || (all_teams.get(), rows.get()), |(all_teams, rows)| backend::call(GetHome { all_teams, rows }));
+    let render = move |first| view! { <Work first all_teams=all_teams.get_untracked() rows=rows.get_untracked()/> }.into_any();
+    view! {
+        <Title text="Home"/>
+        <main class="page home">
+            <HomeHead all_teams/>
+            <ResourceView from=first render/>
+        </main>
+    }
+}
+
+/// The sections, which update live.
+#[component]
+fn Work(first: Home, all_teams: bool, rows: u32) -> impl IntoView {
+    let home = Refetchable::new(first, move || backend::call(GetHome { all_teams, rows }));
+    on_hint(move |hint| {
+        if matches!(hint, PageHint::Inbox | PageHint::Proposal { .. } | PageHint::Access | PageHint::All) {
+            home.refetch();
+        }
+    });
+    let last_done: LastDone = RwSignal::new(None);
+    let ask = Memo::new(move |_| home.with(|home| (!home.has_team).then(|| home.ask.clone())));
+    let more = format!("/?{}rows={}", if all_teams { "teams=all&" } else { "" }, rows.max(FIRST_ROWS).saturating_mul(2));
+    let sections = move |sections: &[Section]| sections.iter().map(|&section| view! { <Rows home section last_done/> }).collect_view();
+    view! {
+        <UndoNotice last_done/>
+        {move || ask.get().map(|ask| view! { <NoTeam ask/> })}
+        <div hidden=move || ask.with(Option::is_some)>
+            {sections(&[Section::NeedsYou, Section::Ready, Section::Stuck, Section::Waiting])}
+            <p class="more" hidden=move || !home.with(|home| home.more)><a class="button" href=more data-noscroll="">"Show more"</a></p>
+            {sections(&[Section::Decided])}
+        </div>
+    }
+    .into_any()
+}
+
+/// One section. Rows keep their elements across updates, so that they lose neither the focus nor a click.
+#[component]
+fn Rows(home: Refetchable<Home>, section: Section, last_done: LastDone) -> impl IntoView {
+    let rows = Memo::new(move |_| home.with(|home| home.rows.iter().filter(|row| row.section == section).cloned().collect::<Vec<_>>()));
+    let count = move || rows.with(Vec::len);
+    let row = move |initial: HomeRow| {
+        let row =
+            Memo::new(move |_| rows.with(|rows| rows.iter().find(|row| row.proposal == initial.proposal).unwrap_or(&initial).clone()));
+        view! { <ProposalRow row last_done/> }
+    };
+    let empty = match section {
+        Section::NeedsYou => Some("Nothing needs you right now. Requests for review, replies, mentions and follow-ups appear here."),
+        Section::Decided => Some("Your teams’ newest decisions appear here."),
+        Section::Ready | Section::Stuck | Section::Waiting => None,
+    };
+    let beside = if section == Section::Decided {
+        view! { <a href="/decisions">"All decisions"</a> }.into_any()
+    } else {
+        view! { <span class="muted">{move || Some(count()).filter(|count| *count > 0)}</span> }.into_any()
+    };
+    view! {
+        <section aria-label=section.name() hidden=move || empty.is_none() && count() == 0>
+            <header><h2>{section.name()}</h2> {beside}</header>
+            <ul class="rows linked" hidden=move || count() == 0>
+                <For each=move || rows.get() key=|row| row.proposal children=row/>
+            </ul>
+            {move || empty.filter(|_| count() == 0).map(|text| view! { <p class="none muted">{text}</p> })}
+        </section>
+    }
+    .into_any()
+}
+
+#[component]
+fn NoTeam(ask: Vec<Person>) -> impl IntoView {
+    let operators = match ask.len() {
+        0 => String::new(),
+        1 => format!(" {} runs this Quorum and can create a team for you.", list_names(&ask)),
+        _ => format!(" {} run this Quorum and can create a team for you.", list_names(&ask)),
+    };
+    view! { <EmptyState icon="users" title="You are not in a team yet" text=format!("Ask an admin of your team for an invitation.{operators}")/> }
+}

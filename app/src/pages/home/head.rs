@@ -1,0 +1,43 @@
+//! Home's heading, the choice of whose work it lists, and "New design".
+
+use leptos::prelude::*;
+use model::account::Membership;
+use model::role::Permission;
+
+use crate::components::Icon;
+use crate::pages::frame::Session;
+use crate::pages::links;
+
+#[component]
+pub(super) fn HomeHead(all_teams: Memo<bool>) -> impl IntoView {
+    let session = expect_context::<Session>();
+    let new_design = move || Suspend::new(async move { new_design(session.me().await.map(|me| me.teams).unwrap_or_default()) });
+    view! {
+        <header class="head">
+            <h1>"Home"</h1>
+            <nav class="segments" aria-label="Whose work">
+                <a href="/" aria-current=move || (!all_teams.get()).then_some("page")>"Mine"</a>
+                <a href="/?teams=all" aria-current=move || all_teams.get().then_some("page")>"All my teams"</a>
+            </nav>
+            <Transition>{new_design}</Transition>
+        </header>
+    }
+}
+
+/// A link if the user writes in one team, and a menu if in several.
+fn new_design(mut teams: Vec<Membership>) -> AnyView {
+    teams.retain(|team| team.role.may(Permission::Write));
+    match &teams[..] {
+        [] => ().into_any(),
+        [team] => view! { <a class="button primary" href=links::new_design(&team.slug)><Icon name="plus"/>"New design"</a> }.into_any(),
+        _ => {
+            let link = |team: &Membership| view! { <a href=links::new_design(&team.slug)>{format!("In {}", team.name)}</a> };
+            let items = teams.iter().map(link).collect_view();
+            view! {
+                <button type="button" class="button primary" popovertarget="new-design"><Icon name="plus"/>"New design"</button>
+                <div class="menu" id="new-design" popover="auto" role="group" aria-label="New design">{items}</div>
+            }
+            .into_any()
+        }
+    }
+}

@@ -1,0 +1,84 @@
+//! One proposal on Home.
+
+use api::Operation;
+use api::home::Nudge;
+use leptos::prelude::*;
+use model::home::{HomeRow, RowAction, Section, Urgency};
+use model::ids::ProposalId;
+
+use super::done::{DoneButton, LastDone};
+use crate::components::{Avatar, Call, CallForm, StatusBadge, Timestamp, Toasts};
+
+#[component]
+pub(super) fn ProposalRow(row: Memo<HomeRow>, last_done: LastDone) -> impl IntoView {
+    let (proposal, by, section) = row.with_untracked(|row| (row.proposal, row.by.clone(), row.section));
+    let action = Memo::new(move |_| row.with(|row| row.action));
+    let turn = Memo::new(move |_| row.with(|row| row.turn));
+    view! {
+        <li>
+            <Avatar person=by/>
+            <a class="open" href=move || row.with(|row| row.link.clone())>
+                <span>
+                    <strong>{move || row.with(|row| row.title.clone())}</strong>
+                    " "
+                    <span class="small muted">{move || row.with(|row| row.place.clone())}</span>
+                </span>
+                <span class="small muted">
+                    // The counter includes these rows too.
+                    {move || (section == Section::Ready && turn.get()).then(|| view! { <b>"Your turn · "</b> })}
+                    {move || row.with(|row| row.sentence.clone())}
+                </span>
+            </a>
+            <span class="state">{move || view! { <StatusBadge status=row.with(|row| row.status)/> }}</span>
+            <span class="when small muted">{move || row.with(when)}</span>
+            <div class="does">
+                {move || turn.get().then(|| view! { <DoneButton proposal last_done/> })}
+                {move || action.get().map(|action| action_button(action, proposal))}
+            </div>
+        </li>
+    }
+    .into_any()
+}
+
+fn when(row: &HomeRow) -> AnyView {
+    let Some((words, urgency)) = row.deadline.clone() else { return view! { <Timestamp at=row.at/> }.into_any() };
+    let class = match urgency {
+        Urgency::Later => "",
+        Urgency::Soon => "soon",
+        Urgency::Late => "late",
+    };
+    view! { <span class=class>{words}</span> }.into_any()
+}
+
+fn action_button(action: RowAction, proposal: ProposalId) -> AnyView {
+    // These two only show where the row's link leads.
+    let hint = |words: &'static str| view! { <span class="button small" aria-hidden="true">{words}</span> }.into_any();
+    match action {
+        RowAction::Review => hint("Review"),
+        RowAction::Merge => hint("Merge…"),
+        RowAction::Nudge => view! { <NudgeButton proposal/> }.into_any(),
+        RowAction::Nudged => view! { <span class="small muted">"Nudged"</span> }.into_any(),
+    }
+}
+
+#[component]
+fn NudgeButton(proposal: ProposalId) -> impl IntoView {
+    let call = Call::<Nudge>::new();
+    toast_errors(call);
+    view! {
+        <CallForm to=call class="above">
+            <input type="hidden" name="proposal" value=proposal.to_string()/>
+            <button type="submit" class="button small" title="Remind them. Possible once a day.">"Nudge"</button>
+        </CallForm>
+    }
+}
+
+/// A row has no room for an error.
+pub(super) fn toast_errors<F: Operation<Output = ()>>(call: Call<F>) {
+    let toasts = expect_context::<Toasts>();
+    Effect::new(move || {
+        if let Some(Err(error)) = call.value().get() {
+            toasts.show(error.to_string());
+        }
+    });
+}

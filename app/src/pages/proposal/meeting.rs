@@ -1,0 +1,136 @@
+//! Connects the page to presence and meetings, which `app/editor/src/meeting` runs. The types mirror `bridge/meeting-contract.ts`.
+
+mod agenda;
+
+use leptos::prelude::*;
+use leptos_router::NavigateOptions;
+use leptos_router::hooks::use_navigate;
+use model::ids::{AccountId, ProposalId, ThreadId};
+use model::revision::ComparisonSide;
+use serde::{Deserialize, Serialize};
+use wasm_bindgen::JsCast;
+use wasm_bindgen::closure::Closure;
+
+use self::agenda::{AgendaPoint, agenda};
+use super::context::ProposalPageContext;
+use super::dialogs::Dialogs;
+use super::view::Reading;
+use crate::components::ThreadFilter;
+use crate::editor::{self, Attending};
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct MeetingPage {
+    proposal: ProposalId,
+    account: AccountId,
+    text: String,
+    active: Option<ThreadId>,
+    active_is_public: bool,
+    may_conclude: bool,
+    may_assign: bool,
+    agenda: Vec<AgendaPoint>,
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "snake_case")]
+enum Command {
+    Begin {},
+    Open { text: String },
+    Show { thread: Option<ThreadId>, scroll: bool },
+    Scroll { offset: u32, y: i32 },
+    Posted {},
+    End {},
+}
+
+/// Leaves on drop, and keeps the callback alive while the script may call it.
+struct Attendance {
+    handle: Attending,
+    _callback: Closure<dyn Fn(String)>,
+}
+
+impl Drop for Attendance {
+    fn drop(&mut self) {
+        self.handle.leave();
+    }
+}
+
+/// Joins the page's readers, and renders the place of a meeting's agenda.
+#[component]
+pub(super) fn Meeting() -> impl IntoView {
+    let (ctx, dialogs) = (expect_context::<ProposalPageContext>(), expect_context::<Dialogs>());
+    let navigate = use_navigate();
+    let points = Memo::new(move |_| ctx.margin.threads.with(|threads| agenda(threads)));
+    Effect::new(move || {
+        let navigate = navigate.clone();
+        let open = move |path: &str| navigate(&ctx.url(path), NavigateOptions { scroll: false, ..NavigateOptions::default() });
+        let callback = Closure::<dyn Fn(String)>::new(move |json: String| {
+            if let Ok(command) = serde_json::from_slice(json.as_bytes()) {
+                untrack(|| obey(&ctx, dialogs, command, &open));
+            }
+        });
+        let handle = editor::attend(callback.as_ref().unchecked_ref());
+        // Created inside the effect because `LocalStorage` is bound to one thread and the server renders a page on several.
+        let attendance = StoredValue::new_local(Some(Attendance { handle, _callback: callback }));
+        on_cleanup(move || drop(attendance.try_update_value(Option::take)));
+        Effect::new(move || {
+            let (page, presents) = (serde_json::to_string(&describe(&ctx, points.get())).unwrap_or_default(), dialogs.presenting.get());
+            attendance.try_with_value(|attendance| {
+                let Some(Attendance { handle, .. }) = attendance else { return };
+                handle.update_page(&page);
+                if presents {
+                    dialogs.presenting.set(false);
+                    handle.present();
+                }
+            });
+        });
+    });
+    view! { <div class="agenda"></div> }.into_any()
+}
+
+fn describe(ctx: &ProposalPageContext, agenda: Vec<AgendaPoint>) -> MeetingPage {
+    let (margin, active) = (ctx.margin, ctx.margin.active.get());
+    MeetingPage {
+        proposal: margin.proposal,
+        account: ctx.account(),
+        text: ctx.view.get().path(),
+        active,
+        // A draft is open before the list has it, so only a thread that is known to be published counts.
+        active_is_public: margin.threads.with(|all| all.iter().any(|thread| Some(thread.id) == active && !thread.draft)),
+        may_conclude: margin.may_discuss.get() && ctx.page.with(|page| page.state.is_open()),
+        may_assign: margin.is_editor.get(),
+        agenda,
+    }
+}
+
+fn obey(ctx: &ProposalPageContext, dialogs: Dialogs, command: Command, open: &dyn Fn(&str)) {
+    let margin = ctx.margin;
+    match command {
+        Command::Begin {} => {
+            margin.as_list.set(false);
+            margin.filter.set(ThreadFilter::Open);
+        }
+        Command::Open { text } => open(&text),
+        Command::Show { thread: Some(thread), scroll } => {
+            margin.hovered.set(None);
+            margin.show_card(thread);
+            margin.scroll_target.set(scroll.then_some(thread));
+        }
+        Command::Show { thread: None, .. } => {
+            margin.active.set(None);
+            margin.drawer_open.set(false);
+        }
+        Command::Scroll { offset, y } => {
+            margin.position.show(ctx.view.get().reading().map_or(ComparisonSide::Live, |reading| reading.to), offset, y);
+        }
+        Command::Posted {} => margin.threads.refetch(),
+        Command::End {} if margin.is_reviewer.get() && margin.may_discuss.get() => {
+            if ctx.view.get().reading().and_then(Reading::revision) != Some(ctx.newest_revision()) {
+                open(&ctx.page.with(Reading::for_review).path());
+                // The form must not open on the older revision that is still on the screen.
+                ctx.on_screen.set(None);
+            }
+            dialogs.finishing.set(true);
+        }
+        Command::End {} => ctx.arrange_rail(),
+    }
+}

@@ -1,0 +1,22 @@
+//! Home, and the actions in its rows.
+
+use model::home::Home;
+use model::ids::ProposalId;
+
+operations! {
+    /// Returns the caller's Home.
+    GetHome {
+        /// Lists every open proposal of the caller's teams, not only those that they write, review, watch or own.
+        #[serde(default)]
+        all_teams: bool,
+        /// How many rows of each kind to look for: 20 to 640.
+        #[serde(default)]
+        rows: u32,
+    } -> Home, rpc: "/rpc/home/get";
+
+    /// Ends the caller's turn in a proposal, or undoes that.
+    SetTurnDone { proposal: ProposalId, done: bool } -> (), rpc: "/rpc/home/done";
+
+    /// Reminds the people whom a proposal waits for. Role: commenter. Conflicts: `not-in-review`, `nobody-to-nudge`, `nudged-today`.
+    Nudge { proposal: ProposalId } -> (), rpc: "/rpc/home/nudge";
+}

@@ -1,0 +1,77 @@
+//! The threads of a design's merged proposals, which explain its accepted text.
+
+use model::debate::Standing;
+use model::ids::{DesignId, ProposalId, ThreadId};
+use sqlx::PgExecutor;
+
+/// A thread with its relation to the merge.
+pub struct DebateRow {
+    pub thread: ThreadId,
+    /// The merged proposal that it belongs to.
+    pub proposal: ProposalId,
+    /// The version that the proposal became.
+    pub version: i32,
+    pub standing: Standing,
+    /// The start of its first comment. Empty for a suggestion without one.
+    pub words: String,
+}
+
+/// Lists the threads that the accepted text marks, newest first, or else `only` that thread, marked or not.
+pub async fn list(db: impl PgExecutor<'_>, design: DesignId, only: Option<ThreadId>, limit: i64) -> sqlx::Result<Vec<DebateRow>> {
+    let rows = sqlx::query!(
+        r#"
+        select threads.id, proposals.id as proposal, versions.number as version,
+            threads.proposal is not null as "settled!", threads.created_at > versions.created_at as "asked!",
+            coalesce((select left(body, 500) from comments where thread = threads.id order by created_at, id limit 1), '') as "words!"
+        from threads
+        join proposals on proposals.id = coalesce(threads.proposal, threads.origin)
+        join versions on versions.design = proposals.design and versions.number = proposals.merged_version
+        where threads.design = $1 and case
+            when $2::uuid is not null then threads.id = $2
+            when threads.kind in ('nit', 'praise') then false
+            when threads.resolved_at is null then threads.created_at > versions.created_at
+            -- The merge dropped it, so nothing was settled.
+            when threads.proposal is null and threads.resolved_at <= versions.created_at then false
+            else threads.kind = 'blocking'
+                or exists (select from comments where thread = threads.id and author is distinct from threads.created_by)
+        end
+        order by threads.created_at desc, threads.id desc
+        limit $3
+        "#,
+        design.0,
+        only.map(|thread| thread.0),
+        limit,
+    )
+    .fetch_all(db)
+    .await?;
+    let debates = rows.into_iter().map(|row| DebateRow {
+        thread: ThreadId(row.id),
+        proposal: ProposalId(row.proposal),
+        version: row.version,
+        standing: match (row.settled, row.asked) {
+            (true, _) => Standing::Settled,
+            (false, true) => Standing::Asked,
+            (false, false) => Standing::LeftOpen,
+        },
+        words: row.words,
+    });
+    Ok(debates.collect())
+}
+
+/// Returns the proposal that became a version.
+pub async fn find_merged(db: impl PgExecutor<'_>, design: DesignId, version: i32) -> sqlx::Result<Option<ProposalId>> {
+    let id = sqlx::query_scalar!("select id from proposals where design = $1 and merged_version = $2", design.0, version)
+        .fetch_optional(db)
+        .await?;
+    Ok(id.map(ProposalId))
+}
+
+/// Counts the open threads that a merged proposal has on the accepted text.
+pub async fn count_open(db: impl PgExecutor<'_>, proposal: ProposalId) -> sqlx::Result<i64> {
+    sqlx::query_scalar!(
+        r#"select count(*) as "count!" from threads where origin = $1 and proposal is null and resolved_at is null"#,
+        proposal.0
+    )
+    .fetch_one(db)
+    .await
+}

@@ -1,0 +1,13 @@
+//! Home: which proposals it lists, what their rows show, and what the sidebar needs on every page.
+
+mod actions;
+mod choose;
+mod owner;
+mod rows;
+mod sidebar;
+
+pub use actions::{dismiss_turns, mark_nudged, restore_turns};
+pub use choose::{Scope, list_decided, list_needing, list_open, list_open_in_teams};
+pub use owner::find_absent_owner;
+pub use rows::{FollowUp, ProposalRow, Reviewer, load_rows};
+pub use sidebar::{count_needing, list_operators, list_recent};

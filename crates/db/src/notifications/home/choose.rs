@@ -1,0 +1,205 @@
+//! Chooses the proposals on somebody's Home by cheap keys, so that only those few are looked at closely.
+
+use model::ids::{AccountId, ProposalId};
+use sqlx::PgExecutor;
+use time::OffsetDateTime;
+use uuid::Uuid;
+
+/// Whose Home it is.
+#[derive(Clone, Copy)]
+pub struct Scope<'a> {
+    pub account: AccountId,
+    /// The teams to look in. The account is a member of each.
+    pub teams: &'a [Uuid],
+    /// How many proposals of each kind to list.
+    pub limit: i64,
+}
+
+/// Lists the proposals with the account's newest turns, and those with its earliest follow-ups. One may appear twice.
+pub async fn list_needing(db: impl PgExecutor<'_>, scope: Scope<'_>) -> sqlx::Result<Vec<ProposalId>> {
+    let ids = sqlx::query_scalar!(
+        r#"
+        select proposal as "proposal!" from (
+            (
+                select proposal
+                -- `offset 0` makes it walk the index and stop early, instead of checking every turn first
+                from (
+                    select id, proposal, team, at from inbox
+                    where account = $1 and done_at is null and reason <> 'watched'
+                    order by at desc, id desc
+                    offset 0
+                ) as own
+                where team = any($2) and id = (
+                    select id from turns where account = $1 and proposal = own.proposal order by at desc, id desc limit 1
+                )
+                order by at desc, id desc
+                limit $3
+            )
+            union all
+            (select proposal from open_follow_ups where account = $1 and team = any($2) group by proposal order by min(due), proposal limit $3)
+        ) as needing
+        "#,
+        scope.account.0,
+        scope.teams,
+        scope.limit,
+    );
+    Ok(ids.fetch_all(db).await?.into_iter().map(ProposalId).collect())
+}
+
+/// Lists the open proposals that the account takes part in, where it is not its turn. Returns whether any was left out.
+///
+/// Besides the most recently changed ones, it takes those that are approved, and those that are overdue or unchanged since `quiet_since`,
+/// so that a busy team's other work does not hide them.
+pub async fn list_open(
+    db: impl PgExecutor<'_>,
+    scope: Scope<'_>,
+    quiet_since: OffsetDateTime,
+    now: OffsetDateTime,
+) -> sqlx::Result<(Vec<ProposalId>, bool)> {
+    let rows = sqlx::query!(
+        r#"
+        with wanted as (
+            (
+                select id from proposals where created_by = $1 and state in ('draft', 'in_review')
+                union all select document from contributions where account = $1
+                union all select proposal from reviews where account = $1
+                union all select proposal from inbox where account = $1 and reason = 'watched' and done_at is null
+                union all select proposal from inbox where account = $1 and reason = 'review_requested' and put_away
+                union all
+                select unnest(array(select id from proposals where design = designs.id and state = 'in_review')) from designs where owner = $1
+            )
+            except select proposal from inbox where account = $1 and reason <> 'watched' and done_at is null
+        ),
+        open as materialized (
+            select proposals.id, proposals.state, proposals.due, designs.changed_at
+            from wanted
+            -- `offset 0` makes it look each up, instead of reading all proposals
+            join lateral (
+                select id, design, state, due from proposals where id = wanted.id and state in ('draft', 'in_review') offset 0
+            ) as proposals on true
+            join designs on designs.id = proposals.design and designs.team = any($2) and designs.archived_at is null and readable(designs, $1)
+        )
+        select id as "id!", (select count(*) from open) as "total!" from (
+            (select id from open order by changed_at desc, id limit $3)
+            union
+            (
+                select id from open
+                where state = 'in_review' and (changed_at < $4 or due <= ($5::timestamptz at time zone 'UTC')::date)
+                order by changed_at desc, id
+                limit $3
+            )
+            union
+            (
+                select id from open
+                where state = 'in_review' and exists (select from reviews where reviews.proposal = open.id and reviews.verdict = 'approve')
+                order by changed_at desc, id
+                limit $3
+            )
+        ) as chosen
+        "#,
+        scope.account.0,
+        scope.teams,
+        scope.limit,
+        quiet_since,
+        now,
+    )
+    .fetch_all(db)
+    .await?;
+    let more = rows.first().is_some_and(|row| usize::try_from(row.total).is_ok_and(|total| total > rows.len()));
+    Ok((rows.into_iter().map(|row| ProposalId(row.id)).collect(), more))
+}
+
+/// Does the same for all open proposals of the teams.
+pub async fn list_open_in_teams(
+    db: impl PgExecutor<'_>,
+    scope: Scope<'_>,
+    quiet_since: OffsetDateTime,
+    now: OffsetDateTime,
+) -> sqlx::Result<(Vec<ProposalId>, bool)> {
+    let rows = sqlx::query!(
+        r#"
+        with open as not materialized (
+            select proposals.id, proposals.state, proposals.due, designs.team, designs.changed_at
+            from designs
+            join proposals on proposals.design = designs.id and proposals.state in ('draft', 'in_review')
+            where designs.archived_at is null and readable(designs, $1)
+        )
+        select chosen.id as "id!", chosen.is_recent as "is_recent!" from (
+            (
+                select newest.id, true as is_recent
+                from unnest($2::uuid[]) as teams (id),
+                    lateral (select id, changed_at from open where team = teams.id order by changed_at desc limit $3) as newest
+                order by newest.changed_at desc
+                limit $3
+            )
+            union all
+            (
+                select quiet.id, false
+                from unnest($2::uuid[]) as teams (id), lateral (
+                    select id, changed_at from open
+                    where team = teams.id and state = 'in_review' and changed_at < $4
+                    order by changed_at desc
+                    limit $3
+                ) as quiet
+                order by quiet.changed_at desc
+                limit $3
+            )
+            union all
+            (
+                select id, false from open
+                where team = any($2) and state = 'in_review' and due <= ($5::timestamptz at time zone 'UTC')::date
+                order by due desc
+                limit $3
+            )
+            union all
+            (
+                select id, false from open
+                where team = any($2) and state = 'in_review' and id in (select proposal from reviews where verdict = 'approve')
+                order by changed_at desc
+                limit $3
+            )
+        ) as chosen
+        "#,
+        scope.account.0,
+        scope.teams,
+        scope.limit,
+        quiet_since,
+        now,
+    )
+    .fetch_all(db)
+    .await?;
+    let more = usize::try_from(scope.limit) == Ok(rows.iter().filter(|row| row.is_recent).count());
+    Ok((rows.into_iter().map(|row| ProposalId(row.id)).collect(), more))
+}
+
+/// Lists the proposals that were merged, rejected or deferred last.
+pub async fn list_decided(db: impl PgExecutor<'_>, scope: Scope<'_>) -> sqlx::Result<Vec<ProposalId>> {
+    let ids = sqlx::query_scalar!(
+        r#"
+        select proposal as "proposal!" from (
+            (
+                select decisions.proposal, decisions.merged_at as at
+                from decisions
+                join designs on designs.id = decisions.design and designs.team = any($2) and designs.archived_at is null and readable(designs, $1)
+                order by decisions.merged_at desc
+                limit $3
+            )
+            union all
+            (
+                select proposals.id, proposals.closed_at
+                from proposals
+                join designs on designs.id = proposals.design and designs.team = any($2) and designs.archived_at is null and readable(designs, $1)
+                where proposals.closed_as is not null
+                order by proposals.closed_at desc
+                limit $3
+            )
+        ) as decided
+        order by at desc
+        limit $3
+        "#,
+        scope.account.0,
+        scope.teams,
+        scope.limit,
+    );
+    Ok(ids.fetch_all(db).await?.into_iter().map(ProposalId).collect())
+}

@@ -1,0 +1,88 @@
+//! What was said in a decision's threads, as it read at the merge.
+
+use model::decision::{CommentExcerpt, Exchange};
+use model::ids::ThreadId;
+use sqlx::PgExecutor;
+use time::OffsetDateTime;
+
+use crate::comments::decode_body;
+use crate::decode::person;
+
+/// Returns the first comment and the last `replies` of each thread that had any at `at`, without later edits.
+pub async fn list_exchanges(
+    db: impl PgExecutor<'_>,
+    threads: &[ThreadId],
+    at: OffsetDateTime,
+    replies: i64,
+) -> sqlx::Result<Vec<Exchange>> {
+    let ids: Vec<_> = threads.iter().map(|thread| thread.0).collect();
+    let rows = sqlx::query!(
+        r#"
+        select said.thread as "thread!", said.outcome as "outcome?", greatest(said.total - 1 - $3, 0) as "omitted!",
+            left(coalesce(earlier.body, said.body), 1000) as "body!", accounts.id as "by?", accounts.name as "by_name?"
+        from (
+            select id, thread, author, body, coalesce(outcome, meeting_outcome) as outcome, edited_at,
+                row_number() over (partition by thread order by created_at, id) as place, count(*) over (partition by thread) as total
+            from comments
+            where thread = any($1) and created_at <= $2
+        ) as said
+        left join accounts on accounts.id = said.author
+        left join lateral (
+            select body from earlier_wordings
+            where comment = said.id and said.edited_at > $2 and written_at <= $2
+            order by nth desc
+            limit 1
+        ) as earlier on true
+        where said.place = 1 or said.place > said.total - $3
+        order by said.thread, said.place
+        "#,
+        &ids,
+        at,
+        replies,
+    )
+    .fetch_all(db)
+    .await?;
+    let mut exchanges: Vec<Exchange> = Vec::new();
+    for row in rows {
+        let (outcome, body) = decode_body(row.outcome.as_deref(), row.body)?;
+        let body = outcome.map_or_else(|| body.clone(), |outcome| outcome.with_body(&body));
+        let (thread, comment) = (ThreadId(row.thread), CommentExcerpt { by: person(row.by, row.by_name), body });
+        match exchanges.last_mut().filter(|exchange| exchange.thread == thread) {
+            Some(exchange) => exchange.replies.push(comment),
+            None => exchanges.push(Exchange { thread, first: comment, omitted: row.omitted, replies: Vec::new() }),
+        }
+    }
+    Ok(exchanges)
+}
+
+/// Returns "Agreed: …" or "Parked: …" for each thread whose latest outcome at `at` was one of these, without later edits.
+pub async fn list_conclusions(db: impl PgExecutor<'_>, threads: &[ThreadId], at: OffsetDateTime) -> sqlx::Result<Vec<(ThreadId, String)>> {
+    let ids: Vec<_> = threads.iter().map(|thread| thread.0).collect();
+    let rows = sqlx::query!(
+        r#"
+        select latest.thread as "thread!", latest.meeting_outcome as "outcome?", left(coalesce(earlier.body, latest.body), 1000) as "body!"
+        from (
+            select distinct on (thread) id, thread, body, meeting_outcome, edited_at
+            from comments
+            where thread = any($1) and created_at <= $2 and coalesce(outcome, meeting_outcome) is not null
+            order by thread, created_at desc, id desc
+        ) as latest
+        left join lateral (
+            select body from earlier_wordings
+            where comment = latest.id and latest.edited_at > $2 and written_at <= $2
+            order by nth desc
+            limit 1
+        ) as earlier on true
+        where latest.meeting_outcome in ('agreed', 'parked')
+        "#,
+        &ids,
+        at,
+    )
+    .fetch_all(db)
+    .await?;
+    let conclusions = rows.into_iter().map(|row| {
+        let (outcome, body) = decode_body(row.outcome.as_deref(), row.body)?;
+        Ok((ThreadId(row.thread), outcome.map(|outcome| outcome.with_body(&body)).unwrap_or_default()))
+    });
+    conclusions.collect()
+}

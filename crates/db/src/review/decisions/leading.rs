@@ -1,0 +1,88 @@
+//! What a design's page needs of its newest decision, without the text.
+
+use model::account::Person;
+use model::decision::{OpenRisk, Refusal, ThreadOutcome, Vote};
+use model::ids::{AccountId, DesignId, ThreadId};
+use sqlx::PgExecutor;
+use sqlx::types::Json;
+use time::OffsetDateTime;
+
+use crate::decode::{parse_enum, person};
+
+pub struct NewestDecision {
+    pub version: i32,
+    /// The proposal's number.
+    pub proposal: i32,
+    /// The summary or, without one, the proposal's rationale.
+    pub summary: String,
+    pub votes: Vec<Vote>,
+    /// The threads that were still open.
+    pub open: Vec<OpenRisk>,
+    pub outcomes: Vec<ThreadOutcome>,
+    pub at: OffsetDateTime,
+}
+
+pub async fn find_newest(db: impl PgExecutor<'_>, design: DesignId) -> sqlx::Result<Option<NewestDecision>> {
+    let row = sqlx::query!(
+        r#"
+        select decisions.version, proposals.number, coalesce(decisions.summary, decisions.why) as "summary!", decisions.merged_at,
+            decisions.votes as "votes: Json<Vec<Vote>>", decisions.risks as "risks: Json<Vec<OpenRisk>>",
+            coalesce(decisions.outcomes, '[]') as "outcomes!: Json<Vec<ThreadOutcome>>"
+        from decisions
+        join proposals on proposals.id = decisions.proposal
+        where decisions.design = $1
+        order by decisions.version desc
+        limit 1
+        "#,
+        design.0,
+    )
+    .fetch_optional(db)
+    .await?;
+    Ok(row.map(|row| NewestDecision {
+        version: row.version,
+        proposal: row.number,
+        summary: row.summary,
+        votes: row.votes.0,
+        open: row.risks.0,
+        outcomes: row.outcomes.0,
+        at: row.merged_at,
+    }))
+}
+
+/// Finds the latest rejection or deferral of a design that has no accepted text and no open proposal.
+pub async fn find_refusal(db: impl PgExecutor<'_>, design: DesignId) -> sqlx::Result<Option<Refusal>> {
+    let row = sqlx::query!(
+        r#"
+        select proposals.number, proposals.closed_as as "closed_as!", coalesce(proposals.close_reason, '') as "reason!",
+            proposals.closed_at as "at!", accounts.id as "by?", accounts.name as "by_name?"
+        from proposals
+        left join accounts on accounts.id = proposals.closed_by
+        where proposals.design = $1 and proposals.closed_as is not null
+            and not exists (select from proposals as other where other.design = $1 and other.state <> 'closed')
+        order by proposals.closed_at desc, proposals.number desc
+        limit 1
+        "#,
+        design.0,
+    )
+    .fetch_optional(db)
+    .await?;
+    row.map(|row| {
+        let by = person(row.by, row.by_name);
+        Ok(Refusal { closed_as: parse_enum(&row.closed_as)?, proposal: row.number, reason: row.reason, by, at: row.at })
+    })
+    .transpose()
+}
+
+/// Returns those of `threads` that are resolved.
+pub async fn filter_resolved(db: impl PgExecutor<'_>, threads: &[ThreadId]) -> sqlx::Result<Vec<ThreadId>> {
+    let ids: Vec<_> = threads.iter().map(|thread| thread.0).collect();
+    let found = sqlx::query_scalar!("select id from threads where id = any($1) and resolved_at is not null", &ids).fetch_all(db).await?;
+    Ok(found.into_iter().map(ThreadId).collect())
+}
+
+/// Returns those of `accounts` that exist, with today's names.
+pub async fn list_people(db: impl PgExecutor<'_>, accounts: &[AccountId]) -> sqlx::Result<Vec<Person>> {
+    let ids: Vec<_> = accounts.iter().map(|account| account.0).collect();
+    let rows = sqlx::query!("select id, name from accounts where id = any($1)", &ids).fetch_all(db).await?;
+    Ok(rows.into_iter().map(|row| Person { id: Some(AccountId(row.id)), name: row.name }).collect())
+}

@@ -1,0 +1,63 @@
+//! "Ask": starts a thread on the accepted text. It belongs to the proposal that became that version.
+
+use api::debates::AskAboutPassage;
+use async_trait::async_trait;
+use bus::Hint;
+use db::comments::NewComment;
+use db::inbox::Notification;
+use model::account::Caller;
+use model::ids::{AccountId, CommentId, DesignId, ThreadId};
+use model::inbox::{InboxDetail, InboxReason};
+use model::revision::ComparisonSide;
+use model::role::Permission;
+use model::thread::{Kind, ThreadTarget};
+use platform::clock::fresh_id;
+use sqlx::PgExecutor;
+
+use super::MAX_OPEN_THREADS;
+use super::mentions::notify_new_mentions;
+use super::start::new_row;
+use crate::people::account_limits::Cost;
+use crate::review::reviews::authors;
+use crate::{Error, Handle, Result, Service};
+
+#[async_trait]
+impl Handle<AskAboutPassage> for Service {
+    async fn handle(
+        &self,
+        caller: &Caller,
+        AskAboutPassage { team, number, version, from, to, body }: AskAboutPassage,
+    ) -> Result<ThreadId> {
+        let (grant, design) = self.authorize_design(caller, &team, number, Permission::Discuss).await?;
+        let not_accepted = || Error::conflict("not-accepted-yet", "This text is not accepted yet. Comment in its proposal instead.");
+        let proposal = db::debates::find_merged(&self.db, design, version).await?.ok_or_else(not_accepted)?;
+        self.charge(caller, Cost::Comment)?;
+        let body = &self.prepare_comment(grant.team, &body).await?;
+        let located = self.locate(proposal, &ThreadTarget::Frozen { side: ComparisonSide::Version(version), from, to }, "").await?;
+        let (mut change, _) = self.change_design(grant, design).await?;
+        let context = db::context::find(&mut *change.tx, proposal).await?.ok_or_else(|| Error::not_found("proposal"))?;
+        if db::debates::count_open(&mut *change.tx, proposal).await? >= MAX_OPEN_THREADS {
+            return Err(Error::conflict("too-many-threads", "This text has reached the limit of 500 open threads. Resolve some first."));
+        }
+        let id = ThreadId(fresh_id());
+        let row = new_row(&mut change, &context, id, Kind::Question, &located).await?;
+        db::threads::insert(&mut change.tx, row).await?;
+        db::threads::move_to_accepted(&mut change.tx, id, located.range.as_ref(), false).await?;
+        let comment = NewComment { id: CommentId(fresh_id()), thread: id, by: caller.account, body, at: change.at };
+        db::comments::insert(&mut change.tx, comment).await?;
+        let mentioned = notify_new_mentions(&mut change, proposal, id, &[]).await?;
+        let mut people = authors(&mut *change.tx, &context, i64::MAX).await?;
+        people.extend(find_owner(&mut *change.tx, design).await?);
+        people.retain(|account| *account != caller.account && !mentioned.contains(account));
+        let detail = InboxDetail { quote: Some(located.passage.quote), started: true, ..InboxDetail::default() };
+        change.notify(&people, Notification { thread: Some(id), ..change.notification(proposal, InboxReason::Reply, &detail) }).await?;
+        change.broadcast(Hint::Threads { team: grant.team, id: proposal });
+        change.commit().await?;
+        Ok(id)
+    }
+}
+
+/// Returns the design's owner, who hears of questions about the accepted text because its authors may have moved on.
+pub(super) async fn find_owner(db: impl PgExecutor<'_>, design: DesignId) -> Result<Option<AccountId>> {
+    Ok(db::designs::find(db, design).await?.and_then(|design| design.owner.id))
+}

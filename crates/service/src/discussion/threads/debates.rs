@@ -1,0 +1,84 @@
+//! "Why?": the threads of merged proposals, placed in the accepted text. Nothing is stored for this.
+
+use std::collections::{BTreeMap, HashMap};
+
+use api::debates::{GetDebate, ListDebates};
+use api::threads::DiffPoints;
+use async_trait::async_trait;
+use db::debates::DebateRow;
+use db::threads::ThreadRow;
+use model::account::Caller;
+use model::debate::{Debate, DebateMark, Standing};
+use model::ids::{ProposalId, ThreadId};
+use model::revision::ComparisonSide;
+use model::role::Permission;
+use model::sentence::truncate_quote;
+
+use super::list::by_thread;
+use crate::blocking::run_cpu;
+use crate::library::references::referenced_numbers;
+use crate::people::account_limits::Cost;
+use crate::{Error, Handle, Result, Service};
+
+/// More marks than this would bury the text.
+const MAX_DEBATES: i64 = 500;
+
+/// About two lines of the margin, which cuts off the rest.
+const MARK_CHARS: usize = 100;
+
+#[async_trait]
+impl Handle<ListDebates> for Service {
+    async fn handle(&self, caller: &Caller, ListDebates { team, number, version }: ListDebates) -> Result<Vec<DebateMark>> {
+        let (_, design) = self.authorize_design(caller, &team, number, Permission::Read).await?;
+        self.charge(caller, Cost::Placement)?;
+        let mut by_proposal: BTreeMap<ProposalId, HashMap<ThreadId, DebateRow>> = BTreeMap::new();
+        for debate in db::debates::list(&self.db, design, None, MAX_DEBATES).await? {
+            by_proposal.entry(debate.proposal).or_default().insert(debate.thread, debate);
+        }
+        let mut marks = Vec::new();
+        for (proposal, debates) in by_proposal {
+            let ids: Vec<ThreadId> = debates.keys().copied().collect();
+            let rows = db::threads::list_by_ids(&self.db, &ids).await?;
+            let places = self.place_in(proposal, rows.clone(), ComparisonSide::Version(version)).await?;
+            marks.extend(rows.iter().filter_map(|row| Some(mark(debates.get(&row.id)?, row, places.get(&row.id).copied()))));
+        }
+        marks.sort_by_key(|mark| (mark.place, mark.thread));
+        Ok(marks)
+    }
+}
+
+#[async_trait]
+impl Handle<GetDebate> for Service {
+    async fn handle(&self, caller: &Caller, GetDebate { team, number, version, thread }: GetDebate) -> Result<Debate> {
+        let (grant, design) = self.authorize_design(caller, &team, number, Permission::Read).await?;
+        let not_merged = || Error::conflict("not-merged", "The linked thread is not in a merged proposal of this design.");
+        let debate = db::debates::list(&self.db, design, Some(thread), 1).await?.pop().ok_or_else(not_merged)?;
+        let row = db::threads::find(&self.db, thread).await?.ok_or_else(not_merged)?;
+        self.charge(caller, Cost::Placement)?;
+        let place = self.place_in(debate.proposal, vec![row.clone()], ComparisonSide::Version(version)).await?.remove(&thread);
+        let change = self.settled_change(caller, &debate).await?;
+        let comments = db::comments::list_by_threads(&self.db, &[thread]).await?;
+        let known_designs =
+            self.known_designs(grant.team, referenced_numbers(comments.iter().map(|comment| comment.body.as_str()))).await?;
+        let (length, viewer) = (comments.iter().map(|comment| comment.body.len()).sum(), caller.account);
+        let comments = run_cpu(length, move || by_thread(comments, HashMap::new(), viewer, &known_designs).remove(&thread)).await?;
+        let (mark, comments) = (mark(&debate, &row, place), comments.unwrap_or_default());
+        Ok(Debate { mark, kind: row.kind, version: debate.version, quote: row.passage.quote, change, comments })
+    }
+}
+
+impl Service {
+    /// Compares a settled thread's passage with the merged revision, because what later versions did to it is not this debate's outcome.
+    async fn settled_change(&self, caller: &Caller, debate: &DebateRow) -> Result<Option<String>> {
+        let merged = db::revisions::list_times(&self.db, debate.proposal).await?.pop();
+        let Some((merged, _)) = merged.filter(|_| debate.standing == Standing::Settled) else { return Ok(None) };
+        let diff = DiffPoints { proposal: debate.proposal, to: ComparisonSide::Revision(merged), threads: vec![debate.thread] };
+        Ok(self.handle(caller, diff).await?.into_iter().find(|diff| diff.changed).map(|diff| diff.html))
+    }
+}
+
+fn mark(debate: &DebateRow, row: &ThreadRow, place: Option<(u32, u32)>) -> DebateMark {
+    let words = if debate.words.is_empty() { &row.passage.quote } else { &debate.words };
+    let words = truncate_quote(&render::strip_mentions(words), MARK_CHARS);
+    DebateMark { thread: row.id, place, words, standing: debate.standing, resolved: row.resolved.is_some() }
+}

@@ -1,0 +1,47 @@
+//! Turns a place that has the words into a snippet and a link. Pure.
+
+use db::search::SearchPlace;
+use model::search::{HitKind, SearchHit};
+use url::form_urlencoded::Serializer;
+
+use super::{SearchTerms, snippet, words};
+
+/// Enough words to tell a passage from others that have the same found words.
+const NEAR_WORDS: usize = 12;
+
+/// Links use numbers, so they survive a rename.
+pub(super) fn build(team: &str, number: i32, place: &SearchPlace, terms: &SearchTerms) -> SearchHit {
+    let excerpt = snippet::Excerpt::find(&place.body, terms);
+    let design = format!("/teams/{team}/designs/{number}");
+    let proposal = place.proposal.map(|proposal| format!("{design}/proposals/{proposal}"));
+    let link = match (place.thread, place.version, proposal) {
+        (Some(thread), _, Some(proposal)) => format!("{proposal}?thread={thread}"),
+        (Some(thread), _, None) => format!("{design}#thread-{thread}"),
+        (None, Some(version), _) => format!("{design}/decisions/{version}"),
+        (None, None, Some(proposal)) if place.kind == HitKind::Decision => proposal,
+        (None, None, Some(proposal)) => format!("{proposal}/read{}", fragment(&excerpt, place.kind)),
+        (None, None, None) => format!("{design}{}", fragment(&excerpt, place.kind)),
+    };
+    SearchHit { kind: place.kind, snippet: excerpt.to_html(), link }
+}
+
+/// Returns the fragment from which `app/editor/src/reader/search-hits.ts` finds the passage. Empty if no word is marked.
+fn fragment(excerpt: &snippet::Excerpt<'_>, kind: HitKind) -> String {
+    let mut found: Vec<&str> = Vec::new();
+    for word in excerpt.marked() {
+        if !found.contains(&word) {
+            found.push(word);
+        }
+    }
+    if found.is_empty() {
+        return String::new();
+    }
+    let mut parts = Serializer::new(String::new());
+    parts.append_pair("found", &found.join(" "));
+    if kind == HitKind::Text {
+        let line = excerpt.first_line();
+        let near: Vec<&str> = words::split(line).take(NEAR_WORDS).map(|word| &line[word]).collect();
+        parts.append_pair("near", &near.join(" "));
+    }
+    format!("#{}", parts.finish())
+}

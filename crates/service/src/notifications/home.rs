@@ -1,0 +1,95 @@
+//! Home: chooses somebody's proposals and sorts them into sections.
+
+use std::cmp::Reverse;
+use std::collections::HashMap;
+
+use api::home::{GetHome, SetTurnDone};
+use async_trait::async_trait;
+use bus::Hint;
+use db::home::Scope;
+use db::inbox::InboxPosition;
+use db::locks::TeamLock;
+use model::account::{Caller, Membership};
+use model::home::{FIRST_ROWS, Home, HomeRow, MAX_ROWS, Section};
+use model::ids::ProposalId;
+use model::role::Permission;
+use time::Duration;
+use uuid::Uuid;
+
+use self::row::Listed;
+use crate::access::require_scope;
+use crate::{Handle, Result, Service};
+
+mod nudge;
+mod owner;
+mod row;
+
+/// A review in which nobody has taken a turn for this long is stuck. A weekend is shorter.
+const STUCK_AFTER: Duration = Duration::days(3);
+
+/// The log of decisions has the rest.
+const DECIDED_ROWS: i64 = 5;
+
+#[async_trait]
+impl Handle<GetHome> for Service {
+    async fn handle(&self, caller: &Caller, GetHome { all_teams, rows }: GetHome) -> Result<Home> {
+        let mut teams = db::accounts::list_memberships(&self.db, caller.account).await?;
+        teams.retain(|team| team.is_member && caller.token.is_none_or(|(only, _)| only == team.team));
+        if teams.is_empty() {
+            return Ok(Home { ask: db::home::list_operators(&self.db).await?, ..Home::default() });
+        }
+        let (limit, now) = (rows.clamp(FIRST_ROWS, MAX_ROWS), self.clock.now());
+        let ids: Vec<Uuid> = teams.iter().map(|team| team.team.0).collect();
+        // One more than asked for, to know whether there are more.
+        let scope = Scope { account: caller.account, teams: &ids, limit: i64::from(limit) + 1 };
+        let (needing, (open, more_open), decided) = tokio::try_join!(
+            db::home::list_needing(&self.db, scope),
+            db::home::list_open(&self.db, scope, now - STUCK_AFTER, now),
+            db::home::list_decided(&self.db, Scope { limit: DECIDED_ROWS, ..scope }),
+        )?;
+        let (others, more_others) =
+            if all_teams { db::home::list_open_in_teams(&self.db, scope, now - STUCK_AFTER, now).await? } else { Default::default() };
+        let more = limit < MAX_ROWS && (more_open || more_others || needing.len() > limit as usize);
+        let mut chosen = [needing, open, others, decided].concat();
+        chosen.sort_unstable();
+        chosen.dedup();
+        let mut rows = self.home_rows(caller, &teams, &chosen).await?;
+        // Whatever has been stuck for longest comes first.
+        rows.sort_by_key(|row| (row.section, (row.section == Section::Stuck).then_some(row.at), Reverse(row.at)));
+        Ok(Home { rows, more, has_team: true, ask: Vec::new() })
+    }
+}
+
+impl Service {
+    async fn home_rows(&self, caller: &Caller, teams: &[Membership], proposals: &[ProposalId]) -> Result<Vec<HomeRow>> {
+        let now = self.clock.now();
+        let (rows, statuses) = tokio::join!(db::home::load_rows(&self.db, proposals, caller.account, now), self.statuses(proposals));
+        let (rows, statuses) = (rows?, statuses?);
+        let positions: Vec<InboxPosition> = rows.iter().filter_map(|row| Some(InboxPosition { id: row.turn?, at: row.turn_at? })).collect();
+        let mut entries: HashMap<Uuid, _> =
+            db::inbox::load_entries(&self.db, &positions).await?.into_iter().map(|entry| (entry.id.0, entry)).collect();
+        let describe = |row: db::home::ProposalRow| {
+            let team = teams.iter().find(|team| team.team.0 == row.team)?;
+            let status = *statuses.get(&ProposalId(row.id))?;
+            let turn = row.turn.and_then(|id| entries.remove(&id));
+            Some(Listed { row, status, team, viewer: caller.account, now }.describe(turn))
+        };
+        Ok(rows.into_iter().filter_map(describe).collect())
+    }
+}
+
+#[async_trait]
+impl Handle<SetTurnDone> for Service {
+    async fn handle(&self, caller: &Caller, SetTurnDone { proposal, done }: SetTurnDone) -> Result<()> {
+        require_scope(caller, model::token::Scope::Write)?;
+        let grant = self.authorize_proposal(caller, proposal, Permission::Read).await?;
+        let mut change = self.change_team(grant, TeamLock::Shared).await?;
+        if done {
+            db::home::dismiss_turns(&mut change.tx, caller.account, proposal, change.at).await?;
+        } else {
+            db::home::restore_turns(&mut change.tx, caller.account, proposal).await?;
+        }
+        change.broadcast(Hint::Inbox { account: caller.account });
+        change.commit().await
+    }
+}

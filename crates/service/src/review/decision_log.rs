@@ -1,0 +1,43 @@
+//! The log of decisions across a person's teams, and its chart.
+
+use api::decision_log::{GetDecisionChart, GetDecisionLog};
+use async_trait::async_trait;
+use model::account::Caller;
+use model::decision_log::{DecisionChart, LogEntry};
+use model::page::Page;
+use model::sentence::truncate_quote;
+
+use crate::input::keyset;
+use crate::{Handle, Result, Service};
+
+mod chart;
+
+const PAGE_SIZE: i64 = 50;
+
+/// A quarter, and as many columns as a phone can label.
+const WEEKS: i32 = 12;
+
+/// Two long sentences fit.
+const MAX_SUMMARY_CHARS: usize = 500;
+
+#[async_trait]
+impl Handle<GetDecisionLog> for Service {
+    async fn handle(&self, caller: &Caller, GetDecisionLog { after }: GetDecisionLog) -> Result<Page<LogEntry>> {
+        let after = after.as_deref().map(keyset::parse_time).transpose()?;
+        let rows = db::decision_log::list(&self.db, caller.account, caller.token.map(|(team, _)| team), after, PAGE_SIZE + 1).await?;
+        let (mut items, next) = keyset::page(rows, PAGE_SIZE, |last| keyset::time_cursor(last.at, last.id.0));
+        for entry in &mut items {
+            entry.summary = truncate_quote(&render::strip_mentions(&entry.summary), MAX_SUMMARY_CHARS);
+        }
+        Ok(Page { items, next })
+    }
+}
+
+#[async_trait]
+impl Handle<GetDecisionChart> for Service {
+    async fn handle(&self, caller: &Caller, _: GetDecisionChart) -> Result<DecisionChart> {
+        let team = caller.token.map(|(team, _)| team);
+        let weeks = db::decision_log::count_by_week(&self.db, caller.account, team, self.clock.now(), WEEKS).await?;
+        Ok(DecisionChart { svg: chart::draw(&weeks), weeks })
+    }
+}

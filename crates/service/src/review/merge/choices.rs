@@ -1,0 +1,40 @@
+//! The open points that the person who merges has to sort.
+
+use api::proposals::GetMergeChoices;
+use async_trait::async_trait;
+use db::threads::ThreadRow;
+use model::account::Caller;
+use model::decision::{Fate, MergeChoices, OpenPoint, ThreadOutcome};
+use model::ids::ThreadId;
+use model::role::Permission;
+
+use crate::discussion::threads::MAX_OPEN_THREADS;
+use crate::review::decisions::words::FirstWords;
+use crate::{Handle, Result, Service};
+
+/// The options of one menu; a browser gets slow with many more.
+const MAX_PEOPLE: i64 = 2000;
+
+#[async_trait]
+impl Handle<GetMergeChoices> for Service {
+    async fn handle(&self, caller: &Caller, GetMergeChoices { proposal }: GetMergeChoices) -> Result<MergeChoices> {
+        self.authorize_proposal(caller, proposal, Permission::Write).await?;
+        let rows = db::threads::list_by_proposal(&self.db, proposal, MAX_OPEN_THREADS).await?;
+        let is_open_point = |row: &ThreadRow| row.resolved.is_none() && row.proposal.is_some() && row.kind.is_point();
+        let open: Vec<ThreadRow> = rows.into_iter().rev().filter(is_open_point).collect();
+        let threads: Vec<ThreadId> = open.iter().map(|row| row.id).collect();
+        let words = FirstWords::load(&self.db, &threads, self.clock.now()).await?;
+        let agreed = db::decisions::list_agreed_follow_ups(&self.db, proposal).await?;
+        let point =
+            |row: ThreadRow| OpenPoint { outcome: default_outcome(&row, &agreed), words: words.of(row.id), kind: row.kind, by: row.by };
+        let points = open.into_iter().map(point).collect();
+        Ok(MergeChoices { points, people: db::decisions::list_assignable(&self.db, proposal, MAX_PEOPLE).await? })
+    }
+}
+
+/// A follow-up that was agreed earlier stays one.
+pub(super) fn default_outcome(point: &ThreadRow, agreed: &[ThreadOutcome]) -> ThreadOutcome {
+    let unsorted =
+        || ThreadOutcome { thread: point.id, fate: Fate::default_for(point.kind), words: String::new(), person: None, due: None };
+    agreed.iter().find(|outcome| outcome.thread == point.id).cloned().unwrap_or_else(unsorted)
+}

@@ -1,0 +1,87 @@
+//! Gives each open point of a merge its fate: it stays as a risk, becomes a follow-up, or is dropped.
+
+use api::input::parse_date;
+use db::context::ProposalContext;
+use db::decisions::NewFollowUp;
+use db::inbox::Notification;
+use db::threads::ThreadRow;
+use model::decision::{Fate, MAX_WORDS, ThreadOutcome};
+use model::ids::{AccountId, ThreadId};
+use model::inbox::{InboxDetail, InboxReason};
+use time::Date;
+
+use super::choices::default_outcome;
+use crate::change::Change;
+use crate::discussion::threads::resolve::reject_open_suggestion;
+use crate::input::text_fields;
+use crate::review::decisions::words::FirstWords;
+use crate::{Error, Result};
+
+/// Returns an outcome for each open point, oldest first. One that is given for any other thread is ignored, because someone may have
+/// resolved that a moment ago.
+pub(super) async fn decide(
+    change: &mut Change,
+    context: &ProposalContext,
+    open: &[ThreadRow],
+    agreed: &[ThreadOutcome],
+    given: &[ThreadOutcome],
+) -> Result<Vec<ThreadOutcome>> {
+    let mut outcomes = Vec::new();
+    for point in open.iter().rev().filter(|thread| thread.kind.is_point()) {
+        let default = default_outcome(point, agreed);
+        outcomes.push(match given.iter().find(|outcome| outcome.thread == point.id) {
+            Some(outcome) => validate(change, context, outcome, &default).await?,
+            None => default,
+        });
+    }
+    Ok(outcomes)
+}
+
+/// Returns the outcome with only what its fate needs.
+async fn validate(change: &mut Change, context: &ProposalContext, given: &ThreadOutcome, default: &ThreadOutcome) -> Result<ThreadOutcome> {
+    let words = if given.fate == Fate::Dropped { "" } else { text_fields::limited("outcomes", &given.words, MAX_WORDS)? };
+    let outcome = ThreadOutcome { thread: given.thread, fate: given.fate, words: words.to_owned(), person: None, due: None };
+    if given.fate != Fate::FollowUp {
+        return Ok(outcome);
+    }
+    let (person, date) = person_and_date(given)?;
+    if db::context::filter_eligible_reviewers(&mut *change.tx, context.proposal, &[person]).await?.is_empty() {
+        return Err(Error::invalid("outcomes", "Give each follow-up to a team member who can comment on this design."));
+    }
+    let due = Some(date.to_string());
+    // A date that was agreed earlier may have passed since.
+    if due != default.due && db::review_requests::resolve_due_day(&mut *change.tx, context.team, date, change.at).await?.past {
+        return Err(Error::invalid("outcomes", "A follow-up’s date is in the past. Choose today or later."));
+    }
+    Ok(ThreadOutcome { person: Some(person), due, ..outcome })
+}
+
+fn person_and_date(follow_up: &ThreadOutcome) -> Result<(AccountId, Date)> {
+    let date = parse_date("outcomes", follow_up.due.as_deref().unwrap_or_default())
+        .map_err(|_| Error::invalid("outcomes", "Give a follow-up’s date in the form 2027-01-31."))?;
+    follow_up.person.zip(date).ok_or_else(|| Error::invalid("outcomes", "Choose a person and a date for each follow-up."))
+}
+
+/// Carries out the outcomes. Call it after the merge has cleared the proposal's notifications.
+pub(super) async fn apply(change: &mut Change, context: &ProposalContext, outcomes: &[ThreadOutcome]) -> Result<()> {
+    let (follow_ups, others): (Vec<&ThreadOutcome>, Vec<&ThreadOutcome>) = outcomes.iter().partition(|one| one.fate == Fate::FollowUp);
+    let threads = |outcomes: &[&ThreadOutcome]| outcomes.iter().map(|outcome| outcome.thread).collect::<Vec<ThreadId>>();
+    db::decisions::cancel_follow_ups(&mut change.tx, &threads(&others)).await?;
+    for dropped in others.into_iter().filter(|outcome| outcome.fate == Fate::Dropped) {
+        reject_open_suggestion(change, dropped.thread).await?;
+        db::threads::resolve(&mut change.tx, dropped.thread, change.by.account, change.at).await?;
+    }
+    let first_words = FirstWords::load_in(&mut change.tx, &threads(&follow_ups), change.at).await?;
+    for follow_up in follow_ups {
+        let (thread, (person, due)) = (follow_up.thread, person_and_date(follow_up)?);
+        let words = first_words.unless(&follow_up.words, thread);
+        db::decisions::save_follow_up(&mut change.tx, thread, NewFollowUp { person, due, words: &words }).await?;
+        if person != change.by.account {
+            let detail = InboxDetail { quote: Some(words), due: follow_up.due.clone(), ..InboxDetail::default() };
+            let notification =
+                Notification { thread: Some(thread), ..change.notification(context.proposal, InboxReason::FollowUp, &detail) };
+            change.notify(&[person], notification).await?;
+        }
+    }
+    Ok(())
+}

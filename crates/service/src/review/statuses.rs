@@ -1,0 +1,117 @@
+//! The statuses in lists. A gate takes a dozen queries, so only those that may be met are evaluated, and the results are remembered.
+
+use std::collections::HashMap;
+use std::sync::{Mutex, MutexGuard, PoisonError};
+
+use model::design::{DesignCard, DesignSummary};
+use model::ids::ProposalId;
+use model::proposal::ProposalSummary;
+use model::status::Status;
+use time::{Duration, OffsetDateTime};
+
+use super::gate_input::gate_input_as_revised;
+use crate::{Result, Service};
+
+/// One list evaluates no more gates. The others keep their last result until the next time that a list shows them.
+const MAX_GATES: usize = 16;
+
+/// A result is used no longer, because a stamp misses what changes outside the team, such as the time or a suspension.
+const MAX_AGE: Duration = Duration::MINUTE;
+
+/// Far more than are approved and unmerged at one time. When it is reached, everything is forgotten.
+const MAX_REMEMBERED: usize = 20_000;
+
+/// Whether each proposal was ready when its gate was last evaluated.
+#[derive(Default)]
+pub(crate) struct Readiness(Mutex<HashMap<ProposalId, Evaluated>>);
+
+#[derive(Clone)]
+struct Evaluated {
+    ready: bool,
+    /// See [`db::statuses::StatusRow::stamp`].
+    stamp: String,
+    at: OffsetDateTime,
+}
+
+impl Readiness {
+    fn lock(&self) -> MutexGuard<'_, HashMap<ProposalId, Evaluated>> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn get(&self, proposal: ProposalId) -> Option<Evaluated> {
+        self.lock().get(&proposal).cloned()
+    }
+
+    fn remember(&self, proposal: ProposalId, evaluated: Evaluated) {
+        let mut all = self.lock();
+        if all.len() >= MAX_REMEMBERED {
+            all.clear();
+        }
+        all.insert(proposal, evaluated);
+    }
+}
+
+impl Service {
+    /// Returns the status of each proposal that still exists. The caller has checked access.
+    pub(crate) async fn statuses(&self, proposals: &[ProposalId]) -> Result<HashMap<ProposalId, Status>> {
+        if proposals.is_empty() {
+            return Ok(HashMap::new());
+        }
+        let (rows, now) = (db::statuses::load(&self.db, proposals).await?, self.clock.now());
+        let mut outdated = Vec::new();
+        for row in &rows {
+            let Some(stamp) = &row.stamp else { continue };
+            let last = self.readiness.get(row.proposal);
+            if last.as_ref().is_none_or(|last| last.stamp != *stamp || now - last.at > MAX_AGE) {
+                outdated.push((last.map(|last| (last.stamp == *stamp, last.at)), row.proposal, stamp.clone()));
+            }
+        }
+        // First those never evaluated, then those that changed, then the oldest.
+        outdated.sort_by_key(|(last, ..)| *last);
+        for (_, proposal, stamp) in outdated.into_iter().take(MAX_GATES) {
+            let ready = self.is_ready(proposal).await?;
+            self.readiness.remember(proposal, Evaluated { ready, stamp, at: now });
+        }
+        let status = |row: db::statuses::StatusRow| {
+            let ready = row.stamp.is_some() && self.readiness.get(row.proposal).is_some_and(|last| last.ready);
+            (row.proposal, row.status.reviewed(ready, row.changes_requested))
+        };
+        Ok(rows.into_iter().map(status).collect())
+    }
+
+    /// Adds what their reviews have come to.
+    pub(crate) async fn with_statuses(&self, mut proposals: Vec<ProposalSummary>) -> Result<Vec<ProposalSummary>> {
+        self.refine(proposals.iter_mut().map(|proposal| (proposal.id, &mut proposal.status)).collect()).await?;
+        Ok(proposals)
+    }
+
+    /// Does the same for each design's current proposal.
+    pub(crate) async fn add_statuses(&self, designs: &mut [DesignSummary]) -> Result<()> {
+        let current = designs.iter_mut().filter_map(|design| design.current.as_mut());
+        self.refine(current.map(|proposal| (proposal.id, &mut proposal.status)).collect()).await
+    }
+
+    /// Does the same for each card's open proposal.
+    pub(crate) async fn cards_with_statuses(&self, mut cards: Vec<DesignCard>) -> Result<Vec<DesignCard>> {
+        self.refine(cards.iter_mut().filter_map(|card| card.status.as_mut()).map(|(id, status)| (*id, status)).collect()).await?;
+        Ok(cards)
+    }
+
+    async fn refine(&self, mut listed: Vec<(ProposalId, &mut Status)>) -> Result<()> {
+        listed.retain(|(_, status)| **status == Status::InReview);
+        let ids: Vec<ProposalId> = listed.iter().map(|(id, _)| *id).collect();
+        let found = self.statuses(&ids).await?;
+        for (id, status) in listed {
+            *status = found.get(&id).copied().unwrap_or(*status);
+        }
+        Ok(())
+    }
+
+    /// Decides as the proposal's own page does.
+    async fn is_ready(&self, proposal: ProposalId) -> Result<bool> {
+        let Some(context) = db::context::find(&self.db, proposal).await? else { return Ok(false) };
+        let Some(newest) = db::revisions::find_latest(&self.db, proposal).await? else { return Ok(false) };
+        let input = gate_input_as_revised(&mut *self.db.acquire().await?, &context, &newest, self.clock.now()).await?;
+        Ok(input.gate().is_met() && !self.is_edited(&context, &newest).await?)
+    }
+}

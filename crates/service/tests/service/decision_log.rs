@@ -1,0 +1,97 @@
+//! The log of decisions and its numbers by week.
+
+use api::decision_log::{GetDecisionChart, GetDecisionLog};
+use api::proposals::{CloseProposal, MergeProposal, ReopenProposal};
+use api::readers::SetRestricted;
+use api::time_zones::SetTimeZone;
+use model::account::Caller;
+use model::decision_log::{Outcome, Week};
+use model::proposal::ClosedAs;
+use sqlx::PgPool;
+use time::macros::datetime;
+use time::{Duration, OffsetDateTime};
+
+use crate::fixture::{SLUG, World, invalid_field};
+
+/// Monday in UTC, and still Sunday in California.
+const MONDAY: OffsetDateTime = datetime!(2027-01-11 03:00 UTC);
+
+async fn log(world: &World, who: &Caller) -> Vec<(i32, Outcome, String)> {
+    let page = world.service.call(who, GetDecisionLog { after: None }).await.unwrap();
+    page.items.into_iter().map(|entry| (entry.design, entry.outcome, entry.summary)).collect()
+}
+
+/// Returns the weeks that have decisions, as of the Tuesday after.
+async fn weeks(world: &World, who: &Caller) -> Vec<Week> {
+    let chart = world.at(MONDAY + Duration::DAY).service.call(who, GetDecisionChart {}).await.unwrap();
+    assert_eq!((chart.weeks.len(), chart.weeks[11].monday.as_str()), (12, "11 January 2027"));
+    chart.weeks.into_iter().filter(|week| week.total() > 0).collect()
+}
+
+/// Merges a design at `MONDAY` that was first sent some days before.
+async fn accept(world: &World, days: i64, summary: &str) {
+    let proposal = world.at(MONDAY - Duration::days(days)).approved_proposal().await;
+    world.at(MONDAY).service.call(&world.ada, MergeProposal { summary: summary.into(), ..MergeProposal::new(proposal, 1) }).await.unwrap();
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn the_log_has_every_yes_and_no_with_its_reason(db: PgPool) {
+    let world = World::new(db).await;
+    let old = world.approved_proposal().await;
+    sqlx::query("update proposals set why = 'Audits need it.'").execute(&world.db).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(old, 1)).await.unwrap();
+    let mut last = old;
+    for closed_as in [Some(ClosedAs::Rejected), None, Some(ClosedAs::Deferred)] {
+        last = world.draft_proposal().await;
+        world.service.call(&world.ada, CloseProposal { closed_as, ..CloseProposal::new(last, "Too dear.") }).await.unwrap();
+    }
+    let all = [(4, Outcome::Deferred, "Too dear."), (2, Outcome::Rejected, "Too dear."), (1, Outcome::Accepted, "Audits need it.")];
+    let all = all.map(|(design, outcome, summary)| (design, outcome, summary.to_owned()));
+    assert_eq!(log(&world, &world.vi).await, all);
+    world.service.call(&world.ada, ReopenProposal { proposal: last }).await.unwrap();
+    assert_eq!(log(&world, &world.vi).await, all[1..]);
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn weeks_follow_the_teams_time_zone_and_have_the_median_time(db: PgPool) {
+    let world = World::new(db).await;
+    for days in [1, 2, 30] {
+        accept(&world, days, "Yes.").await;
+    }
+    let week = |monday: &str| [Week { monday: monday.into(), accepted: 3, median_minutes: Some(2 * 24 * 60), ..Week::default() }];
+    assert_eq!(weeks(&world, &world.vi).await, week("11 January 2027"));
+    world.service.call(&world.di, SetTimeZone { team: SLUG.into(), time_zone: "America/Los_Angeles".into() }).await.unwrap();
+    assert_eq!(weeks(&world, &world.vi).await, week("4 January 2027"));
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn a_decision_counts_only_for_those_who_can_read_its_design(db: PgPool) {
+    let world = World::new(db).await;
+    accept(&world, 1, "We buy Kestrel.").await;
+    world.service.call(&world.ada, SetRestricted { team: SLUG.into(), number: 1, restricted: true }).await.unwrap();
+    assert_eq!(log(&world, &world.ada).await, [(1, Outcome::Accepted, "We buy Kestrel.".to_owned())]);
+    assert_eq!(weeks(&world, &world.ada).await.len(), 1);
+    for who in [&world.vi, &world.di, &world.eve] {
+        assert_eq!((log(&world, who).await, weeks(&world, who).await), (vec![], vec![]), "{}", who.name);
+    }
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn pages_list_decisions_of_the_same_moment_once_each(db: PgPool) {
+    let world = World::new(db).await;
+    let fill = "
+        with made as (
+            insert into designs (id, team, number, title, created_at, changed_at)
+            select gen_random_uuid(), $1, n, 'Design', now(), now() from generate_series(1, 60) as n
+            returning id
+        )
+        insert into proposals (id, design, number, title, base, state, created_at, closed_at, close_reason, closed_as)
+        select gen_random_uuid(), id, 1, 'Design', 0, 'closed', now(), now(), 'No.', 'rejected' from made";
+    sqlx::query(fill).bind(world.team.0).execute(&world.db).await.unwrap();
+    let first = world.service.call(&world.vi, GetDecisionLog { after: None }).await.unwrap();
+    let second = world.service.call(&world.vi, GetDecisionLog { after: first.next }).await.unwrap();
+    let mut numbers: Vec<i32> = first.items.iter().chain(&second.items).map(|entry| entry.design).collect();
+    numbers.sort_unstable();
+    assert_eq!((first.items.len(), second.next, numbers), (50, None, (1..=60).collect()));
+    assert_eq!(invalid_field(world.service.call(&world.vi, GetDecisionLog { after: Some("x".into()) }).await), "after");
+}

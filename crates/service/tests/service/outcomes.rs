@@ -1,0 +1,202 @@
+//! A decision's summary, what becomes of the open points, and "no" as a decision.
+
+use api::designs::{ArchiveDesign, CreateProposal, GetClearance, GetDecision, GetLeadingDecision};
+use api::proposals::{CloseProposal, GetMergeChoices, MergeProposal, ReopenProposal};
+use api::threads::{EditComment, ListThreads, Reply, ResolveThread};
+use model::account::Caller;
+use model::decision::{Acceptance, Decision, Fate, LeadingDecision, ThreadOutcome};
+use model::ids::{ProposalId, ThreadId};
+use model::proposal::ClosedAs;
+use model::review::Verdict;
+use model::thread::Kind;
+use sqlx::PgPool;
+
+use crate::fixture::{SLUG, World, invalid_field};
+
+const SUMMARY: &str = "We write twice. One lost entry costs more than the disk.";
+
+async fn leading(world: &World, who: &Caller) -> Option<LeadingDecision> {
+    world.service.call(who, GetLeadingDecision { team: SLUG.into(), number: 1 }).await.unwrap()
+}
+
+async fn card(world: &World, who: &Caller) -> Acceptance {
+    match leading(world, who).await {
+        Some(LeadingDecision::Accepted(accepted)) => accepted,
+        other => panic!("expected an acceptance, got {other:?}"),
+    }
+}
+
+async fn record(world: &World) -> Decision {
+    world.service.call(&world.vi, GetDecision { team: SLUG.into(), number: 1, version: 1 }).await.unwrap()
+}
+
+fn outcome(thread: ThreadId, fate: Fate, words: &str) -> ThreadOutcome {
+    ThreadOutcome { thread, fate, words: words.into(), person: None, due: None }
+}
+
+fn follow_up(thread: ThreadId, who: &Caller, due: &str) -> ThreadOutcome {
+    ThreadOutcome { person: Some(who.account), due: Some(due.into()), ..outcome(thread, Fate::FollowUp, "Load test") }
+}
+
+fn merge(proposal: ProposalId, outcomes: Vec<ThreadOutcome>) -> MergeProposal {
+    MergeProposal { proposal, revision: 1, summary: SUMMARY.into(), outcomes }
+}
+
+async fn open_notifications(world: &World, who: &Caller) -> Vec<String> {
+    let query = sqlx::query_scalar("select reason from inbox where account = $1 and done_at is null and reason <> 'watched'");
+    query.bind(who.account.0).fetch_all(&world.db).await.unwrap()
+}
+
+async fn audit_error(world: &World) -> Option<String> {
+    world.service.audit_verify(Some(SLUG), None).await.unwrap().remove(0).error
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn unsorted_points_become_risks_and_nits_are_dropped(db: PgPool) {
+    let world = World::new(db).await;
+    let proposal = world.approved_proposal().await;
+    let worded = world.start_thread(&world.bo, proposal, "twice", Kind::Question).await;
+    let plain = world.start_thread(&world.cy, proposal, "table", Kind::Question).await;
+    let nit = world.start_thread(&world.bo, proposal, "entries", Kind::Nit).await;
+    world.start_thread(&world.bo, proposal, "Storage", Kind::Praise).await;
+    assert_eq!(leading(&world, &world.vi).await, None);
+    let choices = world.service.call(&world.ada, GetMergeChoices { proposal }).await.unwrap();
+    let offered: Vec<_> = choices.points.iter().map(|point| (point.outcome.thread, point.outcome.fate, point.words.as_str())).collect();
+    assert_eq!(offered, [(worded, Fate::Risk, "Why?"), (plain, Fate::Risk, "Why?"), (nit, Fate::Dropped, "Why?")]);
+    assert_eq!(choices.people.iter().map(|person| person.name.as_str()).collect::<Vec<_>>(), ["Ada", "Bo", "Cy", "Di"]);
+
+    world.service.call(&world.ada, merge(proposal, vec![outcome(worded, Fate::Risk, " It doubles the disk ")])).await.unwrap();
+    let shown = card(&world, &world.vi).await;
+    assert_eq!((shown.summary.as_str(), shown.approvers[0].name.as_str()), (SUMMARY, "Bo"));
+    let risks: Vec<_> = shown.risks.iter().map(|risk| (risk.words.as_str(), risk.by.as_str())).collect();
+    assert_eq!(risks, [("It doubles the disk", "Bo"), ("Why?", "Cy")]);
+    let threads = world.service.call(&world.vi, ListThreads { proposal }).await.unwrap();
+    assert_eq!(threads.iter().filter(|thread| thread.resolved.is_some()).map(|thread| thread.id).collect::<Vec<_>>(), [nit]);
+    assert_eq!(record(&world).await.outcomes.len(), 3);
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn a_follow_up_notifies_its_person_and_stays_on_the_design_until_it_is_done(db: PgPool) {
+    let world = World::new(db).await;
+    let proposal = world.approved_proposal().await;
+    let thread = world.suggest(proposal, "twice", "once").await;
+    world.service.call(&world.ada, merge(proposal, vec![follow_up(thread, &world.cy, "2099-06-12")])).await.unwrap();
+    assert_eq!(open_notifications(&world, &world.cy).await, ["follow_up"]);
+    assert_eq!((card(&world, &world.vi).await.can_tick, card(&world, &world.bo).await.can_tick), (false, true));
+
+    let change = CreateProposal { team: SLUG.into(), number: 1, title: "Shorter".into(), why: "It was long.".into() };
+    let (second, _) = world.service.call(&world.ada, change).await.unwrap();
+    world.write(&world.ada, second, "# Ledger\n\nShort.\n").await;
+    world.send(second).await.unwrap();
+    world.review(&world.bo, second, 1, Verdict::Approve).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(second, 1)).await.unwrap();
+    let shown = card(&world, &world.vi).await;
+    assert_eq!(shown.summary, "It was long.", "without a summary, the proposal's reason stands in");
+    let open = &shown.follow_ups[0];
+    assert_eq!(
+        (open.words.as_str(), open.due.as_str(), open.proposal, open.done, open.overdue),
+        ("Load test", "2099-06-12", 1, false, false)
+    );
+
+    world.service.call(&world.ada, ResolveThread { thread, resolved: true }).await.unwrap();
+    assert!(card(&world, &world.vi).await.follow_ups.is_empty());
+    assert!(open_notifications(&world, &world.cy).await.is_empty());
+    assert_eq!(record(&world).await.assignees[0].name, "Cy");
+    assert_eq!(audit_error(&world).await, None);
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn a_follow_up_that_was_agreed_earlier_is_kept_even_if_its_date_has_passed(db: PgPool) {
+    let world = World::new(db).await;
+    let proposal = world.approved_proposal().await;
+    let thread = world.start_thread(&world.bo, proposal, "twice", Kind::Nit).await;
+    sqlx::query("update threads set assignee = $1, due = '2020-01-31'").bind(world.cy.account.0).execute(&world.db).await.unwrap();
+    let offered = world.service.call(&world.ada, GetMergeChoices { proposal }).await.unwrap().points.remove(0).outcome;
+    assert_eq!((offered.thread, offered.fate), (thread, Fate::FollowUp));
+    world.service.call(&world.ada, merge(proposal, vec![offered])).await.unwrap();
+    let kept = card(&world, &world.vi).await.follow_ups.remove(0);
+    assert_eq!((kept.words.as_str(), kept.overdue), ("Why?", true));
+    world.service.call(&world.di, ArchiveDesign { team: SLUG.into(), number: 1, archived: true }).await.unwrap();
+    assert!(!card(&world, &world.cy).await.can_tick);
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn a_merge_with_a_bad_outcome_changes_nothing(db: PgPool) {
+    let world = World::new(db).await;
+    let proposal = world.approved_proposal().await;
+    let thread = world.start_thread(&world.bo, proposal, "twice", Kind::Question).await;
+    for wrong in [
+        outcome(thread, Fate::FollowUp, "No person, no date"),
+        outcome(thread, Fate::Risk, &"x".repeat(501)),
+        outcome(thread, Fate::Risk, "a\0b"),
+        follow_up(thread, &world.vi, "2099-06-12"),
+        follow_up(thread, &world.eve, "2099-06-12"),
+        follow_up(thread, &world.cy, "2020-06-12"),
+        follow_up(thread, &world.cy, "June"),
+    ] {
+        assert_eq!(invalid_field(world.service.call(&world.ada, merge(proposal, vec![wrong.clone()])).await), "outcomes", "{wrong:?}");
+    }
+    let long = MergeProposal { summary: "x".repeat(2001), ..MergeProposal::new(proposal, 1) };
+    assert_eq!(invalid_field(world.service.call(&world.ada, long).await), "summary");
+    assert_eq!(leading(&world, &world.vi).await, None);
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn the_audit_log_covers_the_summary_and_the_outcomes(db: PgPool) {
+    let world = World::new(db).await;
+    let proposal = world.approved_proposal().await;
+    let thread = world.start_thread(&world.bo, proposal, "twice", Kind::Question).await;
+    world.service.call(&world.ada, merge(proposal, vec![follow_up(thread, &world.cy, "2099-06-12")])).await.unwrap();
+    assert_eq!(audit_error(&world).await, None);
+    let stored: String = sqlx::query_scalar("select outcomes::text from decisions").fetch_one(&world.db).await.unwrap();
+    assert!(stored.contains(&world.cy.account.to_string()) && !stored.contains("Cy"), "{stored}");
+    sqlx::query("update decisions set summary = 'We write once.'").execute(&world.db).await.unwrap();
+    assert!(audit_error(&world).await.unwrap().contains("“summary”"));
+    sqlx::query("update decisions set summary = $1, outcomes = null").bind(SUMMARY).execute(&world.db).await.unwrap();
+    assert!(audit_error(&world).await.unwrap().contains("“outcomes”"));
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn the_record_shows_what_had_been_said_at_the_merge(db: PgPool) {
+    let world = World::new(db).await;
+    let proposal = world.approved_proposal().await;
+    let settled = world.start_thread(&world.bo, proposal, "twice", Kind::Blocking).await;
+    for nth in 1..=6 {
+        world.service.call(&world.ada, Reply { thread: settled, body: format!("Answer {nth}") }).await.unwrap();
+    }
+    world.service.call(&world.bo, ResolveThread { thread: settled, resolved: true }).await.unwrap();
+    let open = world.start_thread(&world.bo, proposal, "table", Kind::Question).await;
+    world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await.unwrap();
+    let threads = world.service.call(&world.bo, ListThreads { proposal }).await.unwrap();
+    let comment = threads.iter().find(|thread| thread.id == open).unwrap().comments[0].id;
+    world.service.call(&world.bo, EditComment { comment, body: "I always agreed.".into() }).await.unwrap();
+    world.service.call(&world.ada, Reply { thread: open, body: "Later.".into() }).await.unwrap();
+
+    let exchanges = record(&world).await.exchanges;
+    let of = |thread| exchanges.iter().find(|exchange| exchange.thread == thread).unwrap();
+    let replies: Vec<_> = of(settled).replies.iter().map(|reply| reply.body.as_str()).collect();
+    assert_eq!((of(settled).first.body.as_str(), of(settled).omitted), ("Why?", 2));
+    assert_eq!(replies, ["Answer 3", "Answer 4", "Answer 5", "Answer 6"]);
+    assert_eq!((of(open).first.body.as_str(), of(open).replies.len()), ("Why?", 0));
+    assert_eq!(card(&world, &world.vi).await.risks[0].words, "Why?");
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn a_design_shows_its_rejection_until_the_proposal_is_reopened(db: PgPool) {
+    let world = World::new(db).await;
+    let proposal = world.approved_proposal().await;
+    let close = |proposal, closed_as| CloseProposal { closed_as: Some(closed_as), ..CloseProposal::new(proposal, "Too costly.") };
+    world.service.call(&world.ada, close(proposal, ClosedAs::Rejected)).await.unwrap();
+    let Some(LeadingDecision::Refused(refusal)) = leading(&world, &world.vi).await else { panic!("no refusal") };
+    assert_eq!((refusal.closed_as, refusal.reason.as_str(), refusal.by.name.as_str()), (ClosedAs::Rejected, "Too costly.", "Ada"));
+    let clearance = world.service.call(&world.vi, GetClearance { team: SLUG.into(), number: 1 }).await.unwrap();
+    assert_eq!(clearance.closed_as, Some(ClosedAs::Rejected));
+
+    world.service.call(&world.ada, ReopenProposal { proposal }).await.unwrap();
+    let stored: Option<String> = sqlx::query_scalar("select closed_as from proposals").fetch_one(&world.db).await.unwrap();
+    assert_eq!((stored, leading(&world, &world.vi).await), (None, None));
+    world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await.unwrap();
+    let change = CreateProposal { team: SLUG.into(), number: 1, title: "Shorter".into(), why: String::new() };
+    let (second, _) = world.service.call(&world.ada, change).await.unwrap();
+    assert_eq!(invalid_field(world.service.call(&world.ada, close(second, ClosedAs::Deferred)).await), "closed_as");
+}

@@ -1,0 +1,102 @@
+//! What a meeting concludes about a point.
+
+use api::designs::GetLeadingDecision;
+use api::proposals::{GetMergeChoices, MergeProposal};
+use api::threads::{ConcludePoint, Reply, ResolveThread};
+use model::decision::{Fate, LeadingDecision};
+use model::error::AppError;
+use model::ids::ThreadId;
+use model::thread::{Kind, Outcome};
+use sqlx::PgPool;
+use time::macros::date;
+
+use super::{answer, seen_by};
+use crate::fixture::{SLUG, World, conflict_code, invalid_field};
+
+fn conclude(thread: ThreadId, outcome: Outcome, body: &str) -> ConcludePoint {
+    ConcludePoint { thread, outcome, body: body.into(), to: None, due: None }
+}
+
+fn follow_up(world: &World, thread: ThreadId) -> ConcludePoint {
+    ConcludePoint { to: Some(world.cy.account), due: Some(date!(2099 - 06 - 12)), ..conclude(thread, Outcome::FollowUp, "Measure it.") }
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn agreed_gives_a_point_to_the_authors_and_parking_passes_no_turn(db: PgPool) {
+    let world = World::new(db).await;
+    let proposal = world.sent_proposal().await;
+    let thread = world.start_thread(&world.bo, proposal, "twice", Kind::Blocking).await;
+    world.service.call(&world.ada, conclude(thread, Outcome::Parked, "")).await.unwrap();
+    assert!(seen_by(&world, &world.ada, proposal, thread).await.yours, "a plain reply would have passed the turn");
+    world.service.call(&world.ada, Reply { thread, body: "For the audit.".into() }).await.unwrap();
+    world.service.call(&world.bo, conclude(thread, Outcome::Parked, "")).await.unwrap();
+    assert!(seen_by(&world, &world.bo, proposal, thread).await.yours);
+
+    world.service.call(&world.ada, conclude(thread, Outcome::Agreed, "Write it once.")).await.unwrap();
+    assert!(seen_by(&world, &world.ada, proposal, thread).await.yours);
+    let seen = seen_by(&world, &world.bo, proposal, thread).await;
+    let said = seen.meeting_outcome().unwrap();
+    assert_eq!((said.outcome, said.body.as_str(), seen.resolved.is_none()), (Some(Outcome::Agreed), "Write it once.", true));
+    let for_older_releases: i64 = sqlx::query_scalar("select count(outcome) from comments").fetch_one(&world.db).await.unwrap();
+    assert_eq!(for_older_releases, 0);
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn a_follow_up_reaches_its_person_and_the_merge(db: PgPool) {
+    let world = World::new(db).await;
+    let proposal = world.sent_proposal().await;
+    let thread = world.start_thread(&world.bo, proposal, "twice", Kind::Question).await;
+    world.service.call(&world.ada, follow_up(&world, thread)).await.unwrap();
+    let seen = seen_by(&world, &world.cy, proposal, thread).await;
+    assert_eq!((seen.yours, seen.due.as_deref()), (true, Some("2099-06-12")));
+    let told: Vec<String> = sqlx::query_scalar("select reason from inbox where account = $1 and thread = $2")
+        .bind(world.cy.account.0)
+        .bind(thread.0)
+        .fetch_all(&world.db)
+        .await
+        .unwrap();
+    assert_eq!(told, ["reply"]);
+
+    let choices = world.service.call(&world.ada, GetMergeChoices { proposal }).await.unwrap();
+    let offered = &choices.points[0].outcome;
+    assert_eq!((offered.fate, offered.person, offered.words.as_str()), (Fate::FollowUp, Some(world.cy.account), "Measure it."));
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn the_decision_shows_what_the_meeting_concluded(db: PgPool) {
+    let world = World::new(db).await;
+    let proposal = world.approved_proposal().await;
+    let agreed = world.start_thread(&world.bo, proposal, "twice", Kind::Question).await;
+    let followed = world.start_thread(&world.bo, proposal, "One table", Kind::Question).await;
+    world.service.call(&world.ada, conclude(agreed, Outcome::Agreed, "We can afford it.")).await.unwrap();
+    world.service.call(&world.ada, follow_up(&world, followed)).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await.unwrap();
+
+    let decision = world.service.call(&world.vi, GetLeadingDecision { team: SLUG.into(), number: 1 }).await.unwrap();
+    let Some(LeadingDecision::Accepted(decision)) = decision else { panic!("not accepted") };
+    assert_eq!(decision.risks.iter().map(|risk| risk.words.as_str()).collect::<Vec<_>>(), ["Why? · Agreed: We can afford it."]);
+    assert_eq!((decision.follow_ups[0].words.as_str(), decision.follow_ups[0].due.as_str()), ("Measure it.", "2099-06-12"));
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn an_incomplete_or_misplaced_outcome_posts_nothing(db: PgPool) {
+    let world = World::new(db).await;
+    let proposal = world.sent_proposal().await;
+    let thread = world.start_thread(&world.bo, proposal, "twice", Kind::Question).await;
+    let whole = || follow_up(&world, thread);
+    for (request, field) in [
+        (ConcludePoint { to: None, ..whole() }, "to"),
+        (ConcludePoint { to: Some(world.vi.account), ..whole() }, "to"),
+        (ConcludePoint { due: None, ..whole() }, "due"),
+        (ConcludePoint { due: Some(date!(2001 - 01 - 01)), ..whole() }, "due"),
+        (ConcludePoint { body: " ".into(), ..whole() }, "body"),
+        (conclude(thread, Outcome::Done, ""), "outcome"),
+    ] {
+        assert_eq!(invalid_field(world.service.call(&world.ada, request).await), field);
+    }
+    assert_eq!(invalid_field(answer(&world, &world.ada, thread, Outcome::Agreed, "").await), "outcome");
+    assert!(matches!(world.service.call(&world.vi, conclude(thread, Outcome::Agreed, "")).await, Err(AppError::Forbidden(_))));
+    world.service.call(&world.bo, ResolveThread { thread, resolved: true }).await.unwrap();
+    assert_eq!(conflict_code(world.service.call(&world.ada, conclude(thread, Outcome::Agreed, "")).await), "resolved");
+    assert_eq!(seen_by(&world, &world.bo, proposal, thread).await.comments.len(), 1);
+}

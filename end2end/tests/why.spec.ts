@@ -1,0 +1,106 @@
+// The accepted design explains itself: "Why?", Ask, and changes proposed at a passage.
+import type { Page } from '@playwright/test'
+import { button } from '../fixtures/points.ts'
+import { boxOf, editor, hydrated, replaceWords, saved, selectPassage } from '../fixtures/proposal.ts'
+import { audit, expect, test, type TestTeam } from '../fixtures/quorum.ts'
+
+const TEXT = `# Keys\n\n${'Filler.\n\n'.repeat(40)}## Goals\n\nRepeating a payment is harmless for 24 hours.\n\nOne table holds the keys.\n`
+const OBJECTION = 'Is a day enough? Failed batches are sent again on Monday.'
+const ANSWER = 'Three days covers a weekend.'
+const SUMMARY = 'Every payment carries a key.'
+
+test('a stranger gets from one word to the passage, the argument and the decision in three clicks', async ({ team }) => {
+  await mergeAfterDebate(team)
+  const { page } = await team.signInAs('Vera', 'viewer')
+  await page.goto(`/teams/${team.slug}`)
+  await hydrated(page)
+  await page.getByRole('searchbox').fill('batches')
+  await page.getByRole('link', { name: /^Thread: .*batches/ }).click()
+
+  const card = page.getByRole('region', { name: 'Why?' })
+  await expect(page.locator('.desk-text p', { hasText: 'harmless for three days' })).toBeInViewport()
+  await expect(card).toBeInViewport()
+  await expect(card.getByRole('listitem')).toContainText([OBJECTION, ANSWER])
+  await expect(card.getByRole('group', { name: 'What changed' })).toContainText(/24.*three/)
+  await expect(button(card, 'Ask')).toHaveCount(0)
+  await audit(page)
+
+  await page.getByRole('navigation', { name: 'Outline' }).getByRole('link', { name: 'Decision' }).click()
+  await expect(page.getByRole('region', { name: 'Decision', exact: true }).getByText(SUMMARY)).toBeInViewport()
+
+  await button(card, 'Close').click()
+  for (const width of [900, 390]) {
+    await page.setViewportSize({ width, height: 800 })
+    await page.getByRole('button', { name: /^Why\? Is a day enough/ }).click()
+    await expect(card).toBeFocused()
+    await expect.poll(async () => (await card.boundingBox())!.y - (await boxOf(page, 'three days')).y).toBeGreaterThan(40)
+    await expect(page.locator('.desk-text p', { hasText: 'harmless for three days' })).toBeInViewport()
+    await page.keyboard.press('Escape')
+    await expect(card).toHaveCount(0)
+  }
+})
+
+test('a reader asks in a debate and about a passage, and proposes a change there', async ({ team }) => {
+  const thread = await mergeAfterDebate(team)
+  const { page } = await team.signInAs('Noor')
+  const design = `/teams/${team.slug}/designs/1`
+  await page.goto(`${design}#thread-${thread}`)
+  const card = page.getByRole('region', { name: 'Why?' })
+  await button(card, 'Ask').click()
+  await card.getByLabel('Your comment').fill('And over Easter?')
+  await button(card, 'Send').click()
+  await expect(card.getByRole('listitem').last()).toContainText('And over Easter?')
+
+  await chooseForPassage(page, 'One table', 'Ask')
+  await page.getByLabel('Your question').fill('Why only one?')
+  await button(page, 'Send').click()
+  await expect(page.getByRole('region', { name: 'Question' })).toContainText('Why only one?')
+
+  await chooseForPassage(page, 'holds the keys', 'Propose a change here')
+  const dialog = page.getByRole('dialog', { name: 'Propose a change' })
+  await dialog.getByLabel('Title').fill('Say for how long')
+  await button(dialog, 'Propose').click()
+  await expect(editor(page)).toBeFocused()
+  await page.keyboard.type('always ')
+  await expect(editor(page).getByText('One table always holds the keys.')).toBeInViewport()
+  await saved(page)
+
+  await page.setViewportSize({ width: 390, height: 800 })
+  await page.goto(design)
+  const line = page.getByRole('link', { name: 'Noor proposes a change here' })
+  await expect(line).toHaveAttribute('href', `${design}/proposals/2`)
+  expect((await button(page, 'Propose a change').boundingBox())!.height).toBeLessThan(45)
+  expect(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth)).toBe(true)
+})
+
+async function chooseForPassage(page: Page, passage: string, action: string): Promise<void> {
+  await selectPassage(page, passage)
+  await button(page.getByRole('toolbar', { name: 'Selection', exact: true }), action).click()
+}
+
+/** Rita objects to "24 hours", Ann makes it three days, and it is merged. Returns the thread's id. */
+async function mergeAfterDebate(team: TestTeam): Promise<string> {
+  const [ann, rita] = [await team.signInAs('Ann'), await team.signInAs('Rita', 'commenter')]
+  const api = team.restClient(ann.email)
+  const call = async (page: Page, name: string, data: object): Promise<string> => {
+    const response = await page.request.post(`/rpc/${name}`, { data, headers: { origin: team.url } })
+    await expect(response).toBeOK()
+    return await response.json()
+  }
+  const { proposal } = await api.createDesign('Keys', TEXT)
+  await api.send(proposal, rita.email)
+  const from = TEXT.indexOf('24 hours')
+  const place = { frozen: { side: { revision: 1 }, from, to: from + '24 hours'.length } }
+  const thread = await call(rita.page, 'threads/start', {
+    thread: { proposal: proposal.id, place, quote: '', kind: 'blocking', body: OBJECTION },
+  })
+  await call(ann.page, 'threads/reply', { thread, body: ANSWER })
+  await call(rita.page, 'threads/resolve', { thread, resolved: true })
+  await ann.page.goto(`/teams/${team.slug}/designs/1/proposals/1/write`)
+  await replaceWords(ann.page, '24 hours', 'three days')
+  await saved(ann.page)
+  const revision = await api.send(proposal)
+  await team.restClient(rita.email).review(proposal, revision, 'approve')
+  await call(ann.page, 'proposals/merge', { proposal: proposal.id, revision, summary: SUMMARY })
+  return thread
+}
