@@ -202,6 +202,8 @@ test('in the editor the shortcut links a selection, or else opens the palette an
   await expect(palette).toBeVisible()
   // Typing in the palette does not reach the text.
   await page.keyboard.type('nothing of this')
+  // A busy machine: the editor hears late where the browser has put the caret.
+  await page.evaluate(() => addEventListener('focusin', () => { for (const end = Date.now() + 250; Date.now() < end;); }, { once: true }))
   await page.keyboard.press('Escape')
   await expect(palette).toBeHidden()
   await expect(editor(page)).toBeFocused()

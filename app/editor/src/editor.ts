@@ -13,6 +13,7 @@ import { cleanInput } from "./document/clean-text.ts";
 import { typeOverLines } from "./document/type-over.ts";
 import { markdownKeys } from "./markdown/commands.ts";
 import type { EditorHandle, EditorOptions, Emit, LiveThread, Mode, PageEvent, Person } from "./bridge/contract.ts";
+import { caretOnFocus } from "./document/caret-on-focus.ts";
 import { placeInitialCaret } from "./document/initial-caret.ts";
 import type { PeopleBar } from "./presence/index.ts";
 import { markdownLanguage } from "./markdown/language.ts";
@@ -180,6 +181,7 @@ class Editor implements EditorHandle {
       nonce(),
       this.#access.of(this.#accessExtension()),
       cleanInput,
+      caretOnFocus,
       typeOverLines,
       this.#plugins.of([]),
       keymap.of([...markdownKeys, ...searchKeymap, ...defaultKeymap]),
