@@ -85,7 +85,7 @@ operations! {
         #[serde(default)]
         summary: String,
         /// What becomes of open threads. Each has `thread` (its id), `fate` (`risk`, `follow_up` or `dropped`) and optional `words`;
-        /// a follow-up also has `person` (an account's id) and `due` (a date). Others become risks, except that nits are dropped.
+        /// a follow-up also has `person` (an account's id) and `due` (a date). Others stay open, as risks.
         #[serde(default)]
         #[schema(value_type = Vec<Object>)]
         outcomes: Vec<ThreadOutcome>,
@@ -172,7 +172,7 @@ operations! {
 }
 
 impl MergeProposal {
-    /// A merge without a summary, which leaves each open point to its default.
+    /// A merge without a summary, which keeps the open points as risks.
     pub fn new(proposal: ProposalId, revision: i32) -> Self {
         Self { proposal, revision, summary: String::new(), outcomes: Vec::new() }
     }

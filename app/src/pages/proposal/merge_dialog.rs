@@ -10,7 +10,7 @@ use leptos::prelude::*;
 use leptos_router::NavigateOptions;
 use leptos_router::hooks::use_navigate;
 use model::account::Person;
-use model::decision::MAX_SUMMARY;
+use model::decision::{MAX_SUMMARY, MergeChoices};
 use model::error::AppError;
 use model::gate::{Gate, RequirementName, RequirementStatus};
 use model::proposal::MergeResult;
@@ -53,10 +53,10 @@ impl MergeForm {
         form
     }
 
-    fn submit(self, ctx: &ProposalPageContext, event: &SubmitEvent) {
+    fn submit(self, ctx: &ProposalPageContext, event: &SubmitEvent, offered: Option<MergeChoices>) {
         event.prevent_default();
         let (proposal, revision) = (ctx.margin.proposal, untrack(|| ctx.newest_revision()));
-        let (summary, outcomes) = (self.summary.text.get_untracked(), self.sorting.outcomes());
+        let (summary, outcomes) = (self.summary.text.get_untracked(), self.sorting.outcomes(offered));
         if event.submitter().and_then(|button| button.get_attribute("name")).is_some_and(|name| name == WITHOUT_LATER_CHANGES) {
             self.apart.send(&MergeRevisionOnly { proposal, revision, summary, outcomes });
         } else {
@@ -90,9 +90,10 @@ pub(super) fn MergeDialog() -> impl IntoView {
         let refused = matches!(form.merge.value().get(), Some(Err(AppError::Conflict { code, .. })) if code == "text-moved-on");
         refused || gate.with(|gate| gate.as_ref().is_some_and(text_differs_from_revision))
     };
+    let submit = move |event| form.submit(&ctx, &event, loaded.get_untracked());
     view! {
         <Dialog open wide=true title=Signal::derive(move || format!("Merge revision {}", ctx.newest_revision()))>
-            <form class="stack merge-form" on:submit=move |event| form.submit(&ctx, &event) on:keydown=|event| ignore_enter(&event)>
+            <form class="stack merge-form" on:submit=submit on:keydown=|event| ignore_enter(&event)>
                 <p class="muted small">{move || board.value().get().and_then(Result::ok).map(|board| who_answered(&board))}</p>
                 {move || gate.get().filter(needs_attention).map(|gate| view! { <GatePanel gate/> })}
                 <SummaryField summary=form.summary/>

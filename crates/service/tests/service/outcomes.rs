@@ -52,7 +52,7 @@ async fn audit_error(world: &World) -> Option<String> {
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
-async fn unsorted_points_become_risks_and_nits_are_dropped(db: PgPool) {
+async fn unsorted_points_become_risks_and_nits_are_offered_to_be_dropped(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
     let worded = world.start_thread(&world.bo, proposal, "twice", Kind::Question).await;
@@ -65,7 +65,8 @@ async fn unsorted_points_become_risks_and_nits_are_dropped(db: PgPool) {
     assert_eq!(offered, [(worded, Fate::Risk, "Why?"), (plain, Fate::Risk, "Why?"), (nit, Fate::Dropped, "Why?")]);
     assert_eq!(choices.people.iter().map(|person| person.name.as_str()).collect::<Vec<_>>(), ["Ada", "Bo", "Cy", "Di"]);
 
-    world.service.call(&world.ada, merge(proposal, vec![outcome(worded, Fate::Risk, " It doubles the disk ")])).await.unwrap();
+    let sorted = vec![outcome(worded, Fate::Risk, " It doubles the disk "), outcome(nit, Fate::Dropped, "")];
+    world.service.call(&world.ada, merge(proposal, sorted)).await.unwrap();
     let shown = card(&world, &world.vi).await;
     assert_eq!((shown.summary.as_str(), shown.approvers[0].name.as_str()), (SUMMARY, "Bo"));
     let risks: Vec<_> = shown.risks.iter().map(|risk| (risk.words.as_str(), risk.by.as_str())).collect();
@@ -73,6 +74,16 @@ async fn unsorted_points_become_risks_and_nits_are_dropped(db: PgPool) {
     let threads = world.service.call(&world.vi, ListThreads { proposal }).await.unwrap();
     assert_eq!(threads.iter().filter(|thread| thread.resolved.is_some()).map(|thread| thread.id).collect::<Vec<_>>(), [nit]);
     assert_eq!(record(&world).await.outcomes.len(), 3);
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn a_merge_without_outcomes_resolves_no_thread(db: PgPool) {
+    let world = World::new(db).await;
+    let proposal = world.approved_proposal().await;
+    world.start_thread(&world.bo, proposal, "entries", Kind::Nit).await;
+    world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await.unwrap();
+    let threads = world.service.call(&world.vi, ListThreads { proposal }).await.unwrap();
+    assert_eq!(threads.iter().map(|thread| thread.resolved.is_some()).collect::<Vec<_>>(), [false]);
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]

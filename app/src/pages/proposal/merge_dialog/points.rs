@@ -7,7 +7,7 @@ use model::ids::AccountId;
 
 use crate::components::{Avatar, KindTag};
 
-/// The outcomes that the person has changed. The server gives the other points the defaults that are shown.
+/// The outcomes that the person has changed.
 #[derive(Clone, Copy)]
 pub(super) struct Sorting(StoredValue<Vec<ThreadOutcome>>);
 
@@ -16,8 +16,13 @@ impl Sorting {
         Self(StoredValue::new(Vec::new()))
     }
 
-    pub(super) fn outcomes(self) -> Vec<ThreadOutcome> {
-        self.0.get_value()
+    /// Returns the changed outcomes, and the offered ones of the other points.
+    pub(super) fn outcomes(self, offered: Option<MergeChoices>) -> Vec<ThreadOutcome> {
+        offered.into_iter().flat_map(|choices| choices.points).map(|point| self.chosen_or(point.outcome)).collect()
+    }
+
+    fn chosen_or(self, offered: ThreadOutcome) -> ThreadOutcome {
+        self.0.with_value(|all| all.iter().find(|one| one.thread == offered.thread).cloned()).unwrap_or(offered)
     }
 }
 
@@ -31,8 +36,7 @@ struct Choice {
 impl Choice {
     /// Starts with what was chosen earlier, because a thread can be resolved and reopened while the dialog is open.
     fn new(default: ThreadOutcome, sorting: Sorting) -> Self {
-        let earlier = sorting.0.with_value(|all| all.iter().find(|one| one.thread == default.thread).cloned());
-        Self { outcome: RwSignal::new(earlier.unwrap_or(default)), sorting }
+        Self { outcome: RwSignal::new(sorting.chosen_or(default)), sorting }
     }
 
     fn change(self, edit: impl FnOnce(&mut ThreadOutcome)) {

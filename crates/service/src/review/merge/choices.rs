@@ -25,16 +25,19 @@ impl Handle<GetMergeChoices> for Service {
         let threads: Vec<ThreadId> = open.iter().map(|row| row.id).collect();
         let words = FirstWords::load(&self.db, &threads, self.clock.now()).await?;
         let agreed = db::decisions::list_agreed_follow_ups(&self.db, proposal).await?;
-        let point =
-            |row: ThreadRow| OpenPoint { outcome: default_outcome(&row, &agreed), words: words.of(row.id), kind: row.kind, by: row.by };
+        let point = |row: ThreadRow| OpenPoint {
+            outcome: agreed_or(Fate::default_for(row.kind), row.id, &agreed),
+            words: words.of(row.id),
+            kind: row.kind,
+            by: row.by,
+        };
         let points = open.into_iter().map(point).collect();
         Ok(MergeChoices { points, people: db::decisions::list_assignable(&self.db, proposal, MAX_PEOPLE).await? })
     }
 }
 
 /// A follow-up that was agreed earlier stays one.
-pub(super) fn default_outcome(point: &ThreadRow, agreed: &[ThreadOutcome]) -> ThreadOutcome {
-    let unsorted =
-        || ThreadOutcome { thread: point.id, fate: Fate::default_for(point.kind), words: String::new(), person: None, due: None };
-    agreed.iter().find(|outcome| outcome.thread == point.id).cloned().unwrap_or_else(unsorted)
+pub(super) fn agreed_or(fate: Fate, thread: ThreadId, agreed: &[ThreadOutcome]) -> ThreadOutcome {
+    let unsorted = || ThreadOutcome { thread, fate, words: String::new(), person: None, due: None };
+    agreed.iter().find(|outcome| outcome.thread == thread).cloned().unwrap_or_else(unsorted)
 }

@@ -10,7 +10,7 @@ use model::ids::{AccountId, ThreadId};
 use model::inbox::{InboxDetail, InboxReason};
 use time::Date;
 
-use super::choices::default_outcome;
+use super::choices::agreed_or;
 use crate::change::Change;
 use crate::discussion::threads::resolve::reject_open_suggestion;
 use crate::input::text_fields;
@@ -28,7 +28,8 @@ pub(super) async fn decide(
 ) -> Result<Vec<ThreadOutcome>> {
     let mut outcomes = Vec::new();
     for point in open.iter().rev().filter(|thread| thread.kind.is_point()) {
-        let default = default_outcome(point, agreed);
+        // A merge resolves no thread unless it is told to.
+        let default = agreed_or(Fate::Risk, point.id, agreed);
         outcomes.push(match given.iter().find(|outcome| outcome.thread == point.id) {
             Some(outcome) => validate(change, context, outcome, &default).await?,
             None => default,
