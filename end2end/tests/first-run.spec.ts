@@ -19,7 +19,7 @@ test('the first account is created with the code from the log and can load the s
   await setUp(page, empty.setUpCode(), 'Fay First', 'fay@example.org')
   await page.getByRole('button', { name: /Load the sample team/ }).click()
   await page.waitForURL(/\/teams\//)
-  await expect(page.getByRole('main').getByRole('listitem')).toHaveCount(5)
+  await expect(page.getByRole('main').getByRole('listitem')).toHaveCount(6)
   await audit(page)
   expect(consoleErrors.filter((text) => !/status of (403|422)/.test(text))).toEqual([])
 })

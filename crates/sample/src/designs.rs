@@ -1,8 +1,9 @@
 //! The sample designs with their reviews and threads.
 
+use model::decision::Fate;
 use model::thread::Kind;
 
-use super::{SampleDesign, SamplePoint, SampleStage, SampleThread};
+use super::{SampleDesign, SampleOutcome, SamplePoint, SampleStage, SampleThread};
 
 /// In the order of their numbers, which the texts use to refer to each other.
 pub(super) const ALL: [SampleDesign; 6] = [LEDGER, IDEMPOTENCY, FAILOVER, WEBHOOKS, SETTLEMENT, CACHE];
@@ -14,13 +15,41 @@ const LEDGER: SampleDesign = SampleDesign {
     revised: None,
     stage: SampleStage::Accepted {
         summary: "The rollout convinced me: we can stop safely after every step. Please keep the nightly comparison permanently, not only for thirty days.",
+        decision: "Balances are derived from bookings that nobody can change, kept in PostgreSQL by one service. The audit decided it: \
+                   what cannot be changed does not have to be explained.",
+        left_open: &[
+            SampleOutcome {
+                quote: "Bookings refused for up to 30 s",
+                comment: "Thirty seconds at the December peak are 12,000 pending orders.",
+                fate: Fate::Risk,
+                words: "A failover refuses bookings for up to 30 s",
+            },
+            SampleOutcome {
+                quote: "Thirty days without a difference",
+                comment: "Who is paged when the nightly comparison does find a difference?",
+                fate: Fate::FollowUp,
+                words: "Add an alert for the nightly comparison",
+            },
+        ],
     },
-    threads: &[SampleThread {
-        kind: Kind::Praise,
-        quote: "a mistake is mended by a second booking that says which one it mends",
-        comments: &["This sentence alone will save us a week at the next audit."],
-        resolved: true,
-    }],
+    threads: &[
+        SampleThread {
+            kind: Kind::Praise,
+            quote: "a mistake is mended by a second booking that says which one it mends",
+            comments: &["This sentence alone will save us a week at the next audit."],
+            resolved: true,
+        },
+        SampleThread {
+            kind: Kind::Question,
+            quote: "the service keeps a running total per account and day",
+            comments: &[
+                "Is this the old balance column again? A stale total would pay out money that is not there.",
+                "It commits with the entries, so it cannot lag. Unlike the column, we can drop it and rebuild it from them.",
+                "That settles it.",
+            ],
+            resolved: true,
+        },
+    ],
 };
 
 const IDEMPOTENCY: SampleDesign = SampleDesign {
@@ -151,6 +180,7 @@ const SETTLEMENT: SampleDesign = SampleDesign {
     revised: Some(include_str!("../designs/settlement-revised.md")),
     stage: SampleStage::ChangeProposed {
         summary: "Thirty nights without a cent of difference. Nothing to add.",
+        decision: "Settlement no longer reads the primary, and a failed run continues where it stopped. Payments stay fast at night.",
         title: "Payouts in pounds",
         why: "Five merchants asked for payouts in pounds; the second bank has its own deadline and format.",
     },
@@ -167,6 +197,6 @@ const CACHE: SampleDesign = SampleDesign {
     why: "The customer service is the slowest part of a payment.",
     markdown: include_str!("../designs/cache.md"),
     revised: None,
-    stage: SampleStage::Withdrawn { reason: "It was a missing index. The measurements and the alternatives are worth keeping." },
+    stage: SampleStage::Rejected { reason: "It was a missing index. The measurements and the alternatives are worth keeping." },
     threads: &[],
 };

@@ -1,5 +1,6 @@
 //! The sample team "Payments": six designs in different states and a review in progress, so that a newcomer can try the whole workflow.
 
+use model::decision::Fate;
 use model::thread::Kind;
 
 mod designs;
@@ -45,18 +46,24 @@ pub enum SampleStage {
     Accepted {
         /// What the approving reviewer said.
         summary: &'static str,
+        /// What was decided, and why.
+        decision: &'static str,
+        /// The points that were still open at the merge.
+        left_open: &'static [SampleOutcome],
     },
     /// Merged, with an open proposal that would make `revised` its text.
     ChangeProposed {
         /// What the approving reviewer said about the accepted text.
         summary: &'static str,
+        /// What was decided, and why.
+        decision: &'static str,
         /// The open proposal's title.
         title: &'static str,
         /// Why it is proposed.
         why: &'static str,
     },
-    /// Its proposal is closed and the design is archived.
-    Withdrawn { reason: &'static str },
+    /// Its proposal is closed as rejected.
+    Rejected { reason: &'static str },
 }
 
 /// A thread on a passage.
@@ -78,6 +85,17 @@ pub struct SamplePoint {
     pub quote: &'static str,
     pub comment: &'static str,
     pub answer: &'static str,
+}
+
+/// A reviewer's question that the merge keeps as a risk, or gives as a follow-up to the person who loads the sample.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct SampleOutcome {
+    /// The passage, which occurs exactly once in the text.
+    pub quote: &'static str,
+    pub comment: &'static str,
+    pub fate: Fate,
+    /// The risk or the task, as the decision states it.
+    pub words: &'static str,
 }
 
 impl SampleDesign {

@@ -4,7 +4,7 @@
 //! operator's page.
 
 use api::accounts::LoadSample;
-use api::designs::{ArchiveDesign, CreateProposal};
+use api::designs::CreateProposal;
 use api::inboxes::SetMailing;
 use api::proposals::{CloseProposal, MergeProposal, SendForReview};
 use api::reviews::SubmitReview;
@@ -12,11 +12,12 @@ use async_trait::async_trait;
 use model::account::Caller;
 use model::ids::ProposalId;
 use model::mailing::EmailPreference;
+use model::proposal::ClosedAs;
 use model::request::ReadingList;
 use model::review::Verdict;
 use model::role::Role;
 use rooms::{ServerEdit, TextChange};
-use sample::{SampleDesign, SamplePoint, SampleStage, designs};
+use sample::{SampleDesign, SampleOutcome, SamplePoint, SampleStage, designs};
 
 use crate::access::require_operator;
 use crate::signing_in::secrets;
@@ -99,12 +100,12 @@ impl Service {
                 self.sample_threads(members, created.proposal, design.threads).await?;
                 self.sample_approval(members, created.proposal, summary).await.map(drop)
             }
-            SampleStage::Accepted { summary } => {
+            SampleStage::Accepted { summary, decision, left_open } => {
                 self.sample_threads(members, created.proposal, design.threads).await?;
-                self.sample_merge(members, created.proposal, summary).await
+                self.sample_merge(members, created.proposal, (summary, decision), left_open).await
             }
-            SampleStage::ChangeProposed { summary, title, why } => {
-                self.sample_merge(members, created.proposal, summary).await?;
+            SampleStage::ChangeProposed { summary, decision, title, why } => {
+                self.sample_merge(members, created.proposal, (summary, decision), &[]).await?;
                 let (change, _) = self
                     .handle(
                         &members.author,
@@ -114,10 +115,10 @@ impl Service {
                 self.sample_text(members, change, design.newest()).await?;
                 self.sample_threads(members, change, design.threads).await
             }
-            SampleStage::Withdrawn { reason } => {
+            SampleStage::Rejected { reason } => {
                 self.sample_threads(members, created.proposal, design.threads).await?;
-                self.handle(&members.author, CloseProposal::new(created.proposal, reason)).await?;
-                self.handle(members.admin, ArchiveDesign { team: SLUG.into(), number: created.number, archived: true }).await
+                let close = CloseProposal { closed_as: Some(ClosedAs::Rejected), ..CloseProposal::new(created.proposal, reason) };
+                self.handle(&members.author, close).await
             }
         }
     }
@@ -144,9 +145,16 @@ impl Service {
         Ok(revision)
     }
 
-    async fn sample_merge(&self, members: &SampleMembers<'_>, proposal: ProposalId, summary: &str) -> Result<()> {
-        let revision = self.sample_approval(members, proposal, summary).await?;
-        self.handle(&members.author, MergeProposal::new(proposal, revision)).await.map(drop)
+    async fn sample_merge(
+        &self,
+        members: &SampleMembers<'_>,
+        proposal: ProposalId,
+        (approval, decision): (&str, &str),
+        left_open: &[SampleOutcome],
+    ) -> Result<()> {
+        let outcomes = self.sample_outcomes(members, proposal, left_open).await?;
+        let revision = self.sample_approval(members, proposal, approval).await?;
+        self.handle(&members.author, MergeProposal { proposal, revision, summary: decision.into(), outcomes }).await.map(drop)
     }
 
     async fn sample_text(&self, members: &SampleMembers<'_>, proposal: ProposalId, text: &str) -> Result<()> {

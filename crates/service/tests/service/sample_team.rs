@@ -47,7 +47,7 @@ async fn every_sample_design_reaches_its_declared_stage(db: PgPool) {
             SampleStage::Approved { .. } => (DesignState::Proposed, ProposalState::InReview, 1, false),
             SampleStage::Accepted { .. } => (DesignState::Accepted, ProposalState::Merged, 1, false),
             SampleStage::ChangeProposed { .. } => (DesignState::Accepted, ProposalState::Draft, 0, false),
-            SampleStage::Withdrawn { .. } => (DesignState::Proposed, ProposalState::Closed, 0, true),
+            SampleStage::Rejected { .. } => (DesignState::Proposed, ProposalState::Closed, 0, false),
         };
         assert_eq!((page.state, newest.state, newest.revision, page.archived), expected, "{}", sample.title);
         let live = world.service.export_proposal(&operator, newest.id, false).await.unwrap();
@@ -56,7 +56,7 @@ async fn every_sample_design_reaches_its_declared_stage(db: PgPool) {
         assert!(!read.headings.is_empty());
     }
     let listed = world.service.call(&operator, ListDesigns { team: slug.clone(), filter: DesignFilter::default() }).await.unwrap().items;
-    assert_eq!(listed.len(), designs().iter().filter(|sample| !matches!(sample.stage, SampleStage::Withdrawn { .. })).count());
+    assert_eq!(listed.len(), designs().len());
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]

@@ -1,12 +1,16 @@
 //! The threads of the sample team.
 
 use api::threads::{AnswerPoint, Reply, ResolveThread, StartThread};
+use model::decision::{Fate, ThreadOutcome};
 use model::ids::ProposalId;
-use model::thread::{NewThread, Outcome, ThreadTarget};
-use sample::{SamplePoint, SampleThread};
+use model::thread::{Kind, NewThread, Outcome, ThreadTarget};
+use sample::{SampleOutcome, SamplePoint, SampleThread};
+use time::Duration;
 
 use super::SampleMembers;
 use crate::{Error, Handle, Result, Service};
+
+const FOLLOW_UP_TIME: Duration = Duration::weeks(2);
 
 impl Service {
     /// Starts threads on the live text. The reviewer comments first, then the author and the reviewer take turns.
@@ -37,6 +41,25 @@ impl Service {
             self.handle(&members.author, AnswerPoint { thread, outcome: Outcome::Done, body: answer.into() }).await?;
         }
         Ok(())
+    }
+
+    /// Starts the questions that stay open, and returns what the merge makes of them.
+    pub(super) async fn sample_outcomes(
+        &self,
+        members: &SampleMembers<'_>,
+        proposal: ProposalId,
+        left_open: &[SampleOutcome],
+    ) -> Result<Vec<ThreadOutcome>> {
+        let mut outcomes = Vec::new();
+        for &SampleOutcome { quote, comment, fate, words } in left_open {
+            let place = self.sample_place(proposal, quote).await?;
+            let new = NewThread { proposal, place, quote: quote.into(), kind: Kind::Question, body: comment.into(), draft: false };
+            let thread = self.handle(&members.reviewer, StartThread { thread: new }).await?;
+            let due = (self.clock.now() + FOLLOW_UP_TIME).date().to_string();
+            let (person, due) = (fate == Fate::FollowUp).then_some((members.admin.account, due)).unzip();
+            outcomes.push(ThreadOutcome { thread, fate, words: words.into(), person, due });
+        }
+        Ok(outcomes)
     }
 
     /// Finds a passage in the live text, in UTF-16 units.
