@@ -26,7 +26,9 @@ const VISITOR: Screenshot[] = [
 const MEMBER: Screenshot[] = [
   ['home', '/'],
   ['home-all-teams', '/?teams=all'],
+  ['decisions', '/decisions'],
   ['team', '/teams/sample'],
+  ['team-found', '/teams/sample?q=stale'],
   ['map', '/teams/sample/map'],
   ['team-empty', '/teams/platform'],
   ['team-nothing-found', '/teams/sample?q=nothing+like+it'],
@@ -40,6 +42,7 @@ const MEMBER: Screenshot[] = [
   ['settings', '/settings'],
   ['design', `${D}/1`],
   ['design-proposed', `${D}/3`],
+  ['design-rejected', `${D}/6`],
   ['history', `${D}/5/history`],
   ['decision', `${D}/1/decisions/1`],
   ['write', `${D}/2/proposals/1/write`, waitForEditor],

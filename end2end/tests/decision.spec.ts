@@ -1,4 +1,5 @@
 // The decision: sorting the open threads at the merge, following up, and saying no.
+import type { Locator } from '@playwright/test'
 import { confirmMerge, mergeDialog, openRecord, SUMMARY } from '../fixtures/merge.ts'
 import { button } from '../fixtures/points.ts'
 import { act, hydrated } from '../fixtures/proposal.ts'
@@ -23,7 +24,7 @@ test('a follow-up reaches its person’s home and is ticked off on the design', 
   await open(ann.page, team, 'read?text=1')
   await act(ann.page, 'Merge')
   const dialog = mergeDialog(ann.page)
-  const point = (words: string) => dialog.getByRole('listitem').filter({ hasText: words })
+  const point = (words: string): Locator => dialog.getByRole('listitem').filter({ hasText: words })
   await expect(dialog).toContainText('Approved by Fay. Tomas was asked and has not answered.')
   await expect(button(point('shorter'), 'Drop')).toHaveAttribute('aria-pressed', 'true')
   await button(dialog, 'Merge').click()
