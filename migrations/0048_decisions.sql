@@ -15,7 +15,7 @@ alter table threads
 
 alter table proposals add column closed_as text check (closed_as in ('rejected', 'deferred'));
 
--- A trigger, because a process of the previous release reopens a proposal without knowing the column.
+-- A proposal that is reopened is no longer rejected or deferred.
 create function proposal_reopened() returns trigger language plpgsql as $$
 begin
     new.closed_as := null;

@@ -39,3 +39,6 @@ create index proposals_said_no on proposals (closed_at desc) where closed_as is 
 create index designs_owner on designs (owner);
 create index decisions_newest on decisions (merged_at desc);
 create index history_account on history (account, at desc);
+
+-- An older process fails on a notification with one of the new reasons.
+update schema_stop set migration = 49;

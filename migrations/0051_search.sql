@@ -1,5 +1,5 @@
--- Search covers threads and decisions, and finds words in scripts without spaces. Triggers keep the index, so it also follows what
--- older processes write.
+-- Search covers threads and decisions, and finds words in scripts without spaces. Triggers keep the index, so that no writer can
+-- forget it.
 
 -- The letters of Thai, Lao, Burmese, Khmer, Korean, Japanese and Chinese, for a regular expression's brackets. Korean has spaces, but joins
 -- its nouns and particles. crates/service/src/library/search/words.rs has the same list.
@@ -58,7 +58,8 @@ create table search_passages (
     body text not null,
     words tsvector not null generated always as (
         case
-            when comment is not null then search_words(body)
+            -- A mention is stored as a link, whose address nobody has typed.
+            when comment is not null then search_words(regexp_replace(body, '\]\(/teams/[^/)]+/people#(person|group)-[0-9a-f-]{36}\)', ']', 'g'))
             when heading = '' then setweight(search_words(body), 'C')
             else setweight(search_words(heading), 'B') || setweight(search_words(body), 'C')
         end
@@ -66,48 +67,11 @@ create table search_passages (
     check (num_nonnulls(ordinal, proposal, comment) = 1)
 );
 
--- The slow part comes before any lock, so that running processes go on working.
 insert into search_passages (design, team, ordinal, heading, body)
 select design, team, ordinal, heading, body from search_sections where ordinal > 0 and has_unspaced(heading || body);
 
 insert into search_passages (design, team, comment, body)
 select threads.design, threads.team, comments.id, comments.body from comments join threads on threads.id = comments.thread order by threads.design;
-
-create unique index search_passages_design on search_passages (design, ordinal);
-create unique index search_passages_proposal on search_passages (proposal) where proposal is not null;
-create unique index search_passages_comment on search_passages (comment) where comment is not null;
-create index search_passages_words on search_passages using gin (words);
-analyze search_passages;
-
--- Designs first, as writers lock them first.
-do $$
-begin
-    lock table designs in access exclusive mode;
-    lock table proposals, decisions, comments, search_sections in share row exclusive mode;
-end
-$$;
-
--- Catches up with what was written before the locks.
-delete from search_passages as passages
-where comment is not null and not exists (select from comments where id = passages.comment and body = passages.body);
-
-delete from search_passages as passages
-where ordinal is not null and not exists (
-    select from search_sections
-    where (design, ordinal, heading, body) = (passages.design, passages.ordinal, passages.heading, passages.body)
-);
-
-insert into search_passages (design, team, ordinal, heading, body)
-select design, team, ordinal, heading, body
-from search_sections as sections
-where ordinal > 0 and has_unspaced(heading || body)
-    and not exists (select from search_passages where design = sections.design and ordinal = sections.ordinal);
-
-insert into search_passages (design, team, comment, body)
-select threads.design, threads.team, comments.id, comments.body
-from comments
-join threads on threads.id = comments.thread
-where not exists (select from search_passages where comment = comments.id);
 
 insert into search_passages (design, team, proposal, body)
 select designs.id, designs.team, decisions.proposal, concat_ws(E'\n', decisions.summary, decisions.why)
@@ -115,8 +79,13 @@ from decisions join designs on designs.id = decisions.design
 union all
 select designs.id, designs.team, proposals.id, coalesce(proposals.close_reason, '')
 from proposals join designs on designs.id = proposals.design
-where proposals.closed_as is not null
-on conflict do nothing;
+where proposals.closed_as is not null;
+
+create unique index search_passages_design on search_passages (design, ordinal);
+create unique index search_passages_proposal on search_passages (proposal) where proposal is not null;
+create unique index search_passages_comment on search_passages (comment) where comment is not null;
+create index search_passages_words on search_passages using gin (words);
+analyze search_passages;
 
 alter table search_passages
     add foreign key (design, ordinal) references search_sections on delete cascade,

@@ -1,3 +1,4 @@
--- What a meeting concluded about a point. It has its own column because the previous release fails on a value of `outcome` that it does not
--- know. That release shows these comments as plain replies.
-alter table comments add column meeting_outcome text check (meeting_outcome in ('agreed', 'follow_up', 'parked'));
+-- What a meeting concluded about a point. It is posted at once, so a draft never has it.
+alter table comments
+    drop constraint comments_outcome_check,
+    add constraint comments_outcome_check check (outcome in ('done', 'wont_do', 'not_yet', 'agreed', 'follow_up', 'parked'));

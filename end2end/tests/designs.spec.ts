@@ -254,7 +254,7 @@ test('a design past its review-by date is listed as overdue', async ({ team }) =
   await hydrated(page)
   await chooseFromMenu(page, 'Set re-check date…')
   const dialog = page.getByRole('dialog', { name: 'Set re-check date' })
-  await dialog.getByLabel('Review again by').fill('2020-01-31')
+  await dialog.getByLabel('Re-check by').fill('2020-01-31')
   await dialog.getByRole('button', { name: 'Save' }).click()
   await expect(page.getByText('Re-check by 31 January 2020')).toBeVisible()
   await page.goto(`/teams/${team.slug}`)

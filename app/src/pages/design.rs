@@ -32,7 +32,7 @@ use model::revision::ComparisonSide;
 
 use self::accepted::DesignText;
 use self::backlinks::Backlinks;
-use self::bar::DesignBar;
+use self::bar::{DesignBar, open_changes};
 use self::decisions::DecisionsPanel;
 use self::details::Details;
 use self::fields::FieldPanels;
@@ -112,7 +112,7 @@ fn DesignContent(first: DesignData, changed: Callback<()>) -> impl IntoView {
     let margin = (design.version > 0).then(|| Margin::new(team.clone(), &design, ids, proposing));
     let (headings, minutes) = text.as_ref().map(|text| (text.headings.clone(), text.reading_minutes())).unwrap_or_default();
     let sections: Vec<String> = headings.iter().map(|heading| heading.text.clone()).collect();
-    let (notes, linked, decided) = (notes(&team, &design, open.first()), linked_from(&backlinks), decision.is_some());
+    let (notes, linked, decided) = (notes(&team, &design, &open), linked_from(&backlinks), decision.is_some());
     let decision = decision.map(|decision| view! { <DecisionCard team=team.clone() number decision/> }.into_any());
     let text = match text {
         Some(text) => view! { <DesignText text margin reading/> }.into_any(),
@@ -121,8 +121,10 @@ fn DesignContent(first: DesignData, changed: Callback<()>) -> impl IntoView {
         }
         .into_any(),
     };
+    let status = open.first().or(proposals.items.first()).map(|proposal| proposal.status);
     let bar =
-        view! { <DesignBar team=team.clone() design=design.clone() open decisions=decisions.items.clone() proposing changed/> }.into_any();
+        view! { <DesignBar team=team.clone() design=design.clone() open status decisions=decisions.items.clone() proposing changed/> }
+            .into_any();
     let side = view! { <DesignSide team=team.clone() design=design.clone() headings minutes decided linked reading/> }.into_any();
     let slug = team.clone();
     view! {
@@ -142,8 +144,9 @@ fn DesignContent(first: DesignData, changed: Callback<()>) -> impl IntoView {
 }
 
 /// What a reader must know before trusting the text.
-fn notes(team: &str, design: &design::DesignPage, open: Option<&ProposalSummary>) -> AnyView {
-    let proposed = open.filter(|_| design.version == 0).map(|open| links::proposal(team, design.number, open.number, ""));
+fn notes(team: &str, design: &design::DesignPage, open: &[ProposalSummary]) -> AnyView {
+    let changes = (design.version > 0 && !open.is_empty()).then(|| open_changes(team, design.number, open));
+    let proposed = open.first().filter(|_| design.version == 0).map(|open| links::proposal(team, design.number, open.number, ""));
     let successor = design.life.successor.as_ref().map(|successor| related_links(team, std::slice::from_ref(successor)));
     let replaced = (!design.life.replaced.is_empty()).then(|| related_links(team, &design.life.replaced));
     view! {
@@ -151,6 +154,7 @@ fn notes(team: &str, design: &design::DesignPage, open: Option<&ProposalSummary>
         {successor.map(|successor| view! { <Notice>"Superseded by " {successor}</Notice> })}
         {proposed.map(|link| view! { <Notice>"Nothing is accepted yet. This is the proposed text. " <a href=link>"Open the proposal"</a></Notice> })}
         {replaced.map(|replaced| view! { <p class="line small muted">"Replaces " {replaced}</p> })}
+        {changes.map(|changes| view! { <p class="phone-only">{changes}</p> })}
     }
     .into_any()
 }

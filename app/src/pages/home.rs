@@ -4,6 +4,8 @@ mod done;
 mod head;
 mod row;
 
+use std::time::Duration;
+
 use api::home::GetHome;
 use leptos::prelude::*;
 use leptos_meta::Title;
@@ -18,6 +20,9 @@ use self::row::ProposalRow;
 use crate::backend;
 use crate::components::{EmptyState, Refetchable, ResourceView, page_resource};
 use crate::live::{PageHint, on_hint};
+
+/// Changes to proposals without a row are collected for this long, because every open Home hears of all of a team's.
+const OTHERS_DELAY: Duration = Duration::from_secs(5);
 
 #[component]
 pub fn HomeRoute() -> impl IntoView {
@@ -39,11 +44,7 @@ pub fn HomeRoute() -> impl IntoView {
 #[component]
 fn Work(first: Home, all_teams: bool, rows: u32) -> impl IntoView {
     let home = Refetchable::new(first, move || backend::call(GetHome { all_teams, rows }));
-    on_hint(move |hint| {
-        if matches!(hint, PageHint::Inbox | PageHint::Proposal { .. } | PageHint::Access | PageHint::All) {
-            home.refetch();
-        }
-    });
+    keep_current(home);
     let last_done: LastDone = RwSignal::new(None);
     let ask = Memo::new(move |_| home.with(|home| (!home.has_team).then(|| home.ask.clone())));
     let more = format!("/?{}rows={}", if all_teams { "teams=all&" } else { "" }, rows.max(FIRST_ROWS).saturating_mul(2));
@@ -58,6 +59,24 @@ fn Work(first: Home, all_teams: bool, rows: u32) -> impl IntoView {
         </div>
     }
     .into_any()
+}
+
+fn keep_current(home: Refetchable<Home>) {
+    let is_due = StoredValue::new(false);
+    let refetch_soon = move || {
+        if is_due.try_update_value(|is_due| std::mem::replace(is_due, true)) == Some(false) {
+            let refetch = move || {
+                is_due.try_set_value(false);
+                home.refetch();
+            };
+            set_timeout(refetch, OTHERS_DELAY);
+        }
+    };
+    on_hint(move |hint| match hint {
+        PageHint::Proposal { id } if !home.with_untracked(|home| home.rows.iter().any(|row| row.proposal.0 == id)) => refetch_soon(),
+        PageHint::Inbox | PageHint::Proposal { .. } | PageHint::Access | PageHint::All => home.refetch(),
+        _ => {}
+    });
 }
 
 /// One section. Rows keep their elements across updates, so that they lose neither the focus nor a click.

@@ -14,7 +14,7 @@ use model::role::Permission;
 use model::token::Scope;
 use peer::SinkGuard;
 use platform::clock::Clock;
-use registry::{SharedState, lock};
+use registry::{SharedState, SocketKind, lock};
 use sqlx::PgPool;
 use tokio::sync::{Semaphore, mpsc, watch};
 use tokio::time::Instant;
@@ -239,12 +239,12 @@ impl Rooms {
         wants_acks: bool,
         sink: Arc<dyn PeerSink>,
     ) -> Result<Peer, CloseReason> {
-        self.admit(document, caller, wants_acks, sink, RoomEvent::Join).await
+        self.admit(document, caller, wants_acks, sink, SocketKind::Text).await
     }
 
     /// Like [`Self::connect`] and under the same rules, for a reader that exchanges only presence with other readers.
     pub async fn attend(&self, document: ProposalId, caller: &Caller, sink: Arc<dyn PeerSink>) -> Result<Peer, CloseReason> {
-        self.admit(document, caller, false, sink, RoomEvent::Attend).await
+        self.admit(document, caller, false, sink, SocketKind::Presence).await
     }
 
     async fn admit(
@@ -253,9 +253,9 @@ impl Rooms {
         caller: &Caller,
         wants_acks: bool,
         sink: Arc<dyn PeerSink>,
-        make_event: fn(JoinRequest) -> RoomEvent,
+        kind: SocketKind,
     ) -> Result<Peer, CloseReason> {
-        let slot = self.reserve_socket(caller.account).ok_or(CloseReason::TRY_LATER)?;
+        let slot = self.reserve_socket(caller.account, kind).ok_or(CloseReason::TRY_LATER)?;
         let found = db::access::find_team_by_proposal(&self.0.db, document, caller.account).await.map_err(|_| CloseReason::TRY_LATER)?;
         let db::access::TeamAccess { team, role, .. } = found.ok_or(CloseReason::NOT_FOUND)?;
         if caller.token.is_some_and(|(bound, _)| bound != team) {
@@ -278,7 +278,11 @@ impl Rooms {
             acks: wants_acks,
             sink: SinkGuard(sink),
         };
-        let room = self.send(document, make_event(join)).await.ok_or(CloseReason::RESTART)?;
+        let event = match kind {
+            SocketKind::Text => RoomEvent::Join(join),
+            SocketKind::Presence => RoomEvent::Attend(join),
+        };
+        let room = self.send(document, event).await.ok_or(CloseReason::RESTART)?;
         Ok(Peer { id: peer, room, _slot: slot })
     }
 

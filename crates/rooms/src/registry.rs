@@ -40,7 +40,7 @@ pub struct SharedState {
     /// Never locked across an await. A handle is inserted before its document is loaded, so nothing is loaded twice.
     pub rooms: Mutex<HashMap<ProposalId, RoomHandle>>,
     /// The number of open sockets per account. Locked only to count.
-    pub sockets: Mutex<HashMap<AccountId, u32>>,
+    pub sockets: Mutex<HashMap<(AccountId, SocketKind), u32>>,
     /// What each account's large deletions may still add to the history. Locked only to count.
     pub deletion_allowances: Mutex<HashMap<AccountId, TokenBucket>>,
     /// The byte budget for large incoming messages.
@@ -66,12 +66,12 @@ pub struct SharedState {
 
 impl Rooms {
     /// Counts a socket against the account's limit until the guard is dropped. Returns `None` if the limit is reached.
-    pub(super) fn reserve_socket(&self, account: AccountId) -> Option<SocketSlot> {
+    pub(super) fn reserve_socket(&self, account: AccountId, kind: SocketKind) -> Option<SocketSlot> {
         let mut sockets = lock(&self.0.sockets);
-        let count = sockets.entry(account).or_default();
+        let count = sockets.entry((account, kind)).or_default();
         (*count < self.0.limits.sockets_per_account).then(|| {
             *count += 1;
-            SocketSlot { rooms: self.clone(), account }
+            SocketSlot { rooms: self.clone(), account, kind }
         })
     }
 
@@ -152,10 +152,18 @@ impl SharedState {
     }
 }
 
+/// Each kind has its own count, so that pages that are only read never keep anyone from writing.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum SocketKind {
+    Text,
+    Presence,
+}
+
 /// A guard that counts one socket against its account's limit.
 pub struct SocketSlot {
     rooms: Rooms,
     account: AccountId,
+    kind: SocketKind,
 }
 
 impl fmt::Debug for SocketSlot {
@@ -167,10 +175,10 @@ impl fmt::Debug for SocketSlot {
 impl Drop for SocketSlot {
     fn drop(&mut self) {
         let mut sockets = lock(&self.rooms.0.sockets);
-        if let Some(count) = sockets.get_mut(&self.account) {
+        if let Some(count) = sockets.get_mut(&(self.account, self.kind)) {
             *count -= 1;
             if *count == 0 {
-                sockets.remove(&self.account);
+                sockets.remove(&(self.account, self.kind));
             }
         }
     }

@@ -185,7 +185,7 @@ impl Room {
                 () = sleep_until_some(self.cooldown_until) => self.cooldown_until = None,
                 () = sleep_until_some(self.audience.due()) => {}
                 _ = tick.tick() => {
-                    self.audience.presence.expire(Instant::now());
+                    self.renew_audience();
                     self.presence.expire(Instant::now());
                     if self.run_maintenance() && self.shared.unregister_if_idle(self.id, events) {
                         return RoomExit::Idle;

@@ -84,6 +84,12 @@ async fn measure(db: &PgPool) -> bool {
         let home = async || service.call(&caller, GetHome { all_teams, rows: 0 }).await.expect("an answer").rows.len();
         within_target &= time_query(question, LIST_TARGET, home).await;
     }
+    // A new service remembers no gate.
+    let first_visit = async || {
+        let service = Service::new(db.clone(), Clock::system(), config());
+        service.call(&caller, GetHome { all_teams: false, rows: 0 }).await.expect("an answer").rows.len()
+    };
+    within_target &= time_query("home: first visit in a minute", LIST_TARGET, first_visit).await;
     for list in InboxList::ALL {
         let question = format!("inbox: {}", list.name());
         within_target &= time_query(&question, LIST_TARGET, async || {

@@ -3,9 +3,6 @@ import { ReconnectingSocket } from "../net/socket.ts";
 import { type Attendee, type OwnState, parseAttendee } from "./attendee.ts";
 import { decodeFrame, encodeState, QUERY } from "./frames.ts";
 
-/** Other server processes forget a client that is silent for 40 s. */
-const RENEW_MS = 15_000;
-
 export class Audience {
   readonly client = Math.floor(Math.random() * 2 ** 32);
   /** How many people are here, the user included, and how many of them follow. */
@@ -15,7 +12,6 @@ export class Audience {
   readonly #onChange: () => void;
   #clock = 0;
   #state = "{}";
-  #sentAt = 0;
 
   constructor(proposal: string, onChange: () => void) {
     const url = new URL(`/sync/${encodeURIComponent(proposal)}?presence=1`, location.href);
@@ -36,10 +32,10 @@ export class Audience {
     return [...this.#listed.values()];
   }
 
-  /** Sends the state if it has changed or is due to be renewed. */
+  /** Sends the state if it has changed. */
   publish(state: OwnState): void {
     const json = JSON.stringify(state);
-    if (json === this.#state && Date.now() - this.#sentAt < RENEW_MS) return;
+    if (json === this.#state) return;
     this.#state = json;
     this.#send();
   }
@@ -49,7 +45,6 @@ export class Audience {
   }
 
   #send(): void {
-    this.#sentAt = Date.now();
     this.#socket.send(encodeState(this.client, ++this.#clock, this.#state));
   }
 

@@ -95,7 +95,8 @@ export class Meeting {
   #end(): void {
     if (this.#presenting) this.#presenting = { ...this.#presenting, ended: true };
     this.#become("reading");
-    this.#send({ end: {} });
+    // Opening the review would take the focus from somebody who is typing.
+    if (!document.activeElement?.closest("textarea, .cm-content")) this.#send({ end: {} });
     announce("The meeting has ended.");
   }
 

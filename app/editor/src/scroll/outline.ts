@@ -13,7 +13,7 @@ export function followOutline(): () => void {
 /** Scrolls only the outline, not the page. */
 function scrollOutline(): void {
   const entry = document.querySelector(":is(#outline, .outline) [aria-current]");
-  const list = entry?.closest(".outline-list, .desk-side");
+  const list = entry?.closest(".outline-list");
   if (!entry || !list) return;
   const [at, shown] = [entry.getBoundingClientRect(), list.getBoundingClientRect()];
   const [above, below] = [at.top - MARGIN - shown.top, at.bottom + MARGIN - shown.bottom];

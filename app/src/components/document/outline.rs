@@ -1,4 +1,4 @@
-//! A document's outline, with the current heading marked. On narrow screens it is collapsed above the text.
+//! A document's outline, with the current heading marked.
 
 use std::collections::BTreeSet;
 
@@ -16,8 +16,6 @@ const INITIAL_HEADINGS: usize = 100;
 pub struct OutlineState {
     /// Anchors of headings whose subheadings are hidden.
     folded: RwSignal<BTreeSet<String>>,
-    /// Whether the outline is expanded on a narrow screen.
-    open: RwSignal<bool>,
     /// Whether all headings are rendered.
     show_all: RwSignal<bool>,
 }
@@ -49,7 +47,7 @@ pub fn Outline(
     on_choose: Option<Callback<(usize, MouseEvent)>>,
 ) -> impl IntoView {
     let entries = StoredValue::new(build_entries(headings));
-    let OutlineState { folded, open, show_all } = folds;
+    let OutlineState { folded, show_all } = folds;
     Effect::new(move |_| show_all.set(true));
     // Inside a collapsed section, marks the visible ancestor.
     let marked = Memo::new(move |_| {
@@ -71,17 +69,7 @@ pub fn Outline(
     };
     (count > 0).then(|| {
         view! {
-            <nav class="outline" aria-label="Outline" data-open=move || open.get().to_string()>
-                <h2>"Outline"</h2>
-                <button
-                    type="button"
-                    class="outline-open button quiet compact"
-                    aria-expanded=move || open.get().to_string()
-                    on:click=move |_| open.update(|open| *open = !*open)
-                >
-                    <Icon name="list"/>
-                    "Outline"
-                </button>
+            <nav class="outline" aria-label="Outline">
                 <ol class="plain">{list}</ol>
             </nav>
         }

@@ -3,12 +3,13 @@
 use leptos::prelude::*;
 use leptos_meta::Title;
 use model::decision::DecisionSummary;
-use model::design::DesignPage;
+use model::design::{DesignPage, DesignState};
 use model::proposal::{ProposalState, ProposalSummary};
+use model::status::Status;
 
 use super::actions::DesignActions;
 use super::propose_dialog::Proposing;
-use crate::components::{Badge, DesignBadge, Icon, Tone};
+use crate::components::{Badge, DesignBadge, Icon, StatusBadge, Tone};
 use crate::pages::frame::TeamCrumb;
 use crate::pages::links;
 
@@ -21,12 +22,18 @@ pub(super) fn DesignBar(
     design: DesignPage,
     /// The open proposals.
     open: Vec<ProposalSummary>,
+    /// Of the open proposal, or else of the newest.
+    status: Option<Status>,
     decisions: Vec<DecisionSummary>,
     proposing: Proposing,
     changed: Callback<()>,
 ) -> impl IntoView {
     let (number, version, title) = (design.number, design.version, design.title.clone());
     let (window_title, tooltip) = (format!("D-{number} {title}"), title.clone());
+    let state = match status.filter(|_| design.state == DesignState::Proposed) {
+        Some(status) => view! { <StatusBadge status/> }.into_any(),
+        None => view! { <DesignBadge state=design.state/> }.into_any(),
+    };
     view! {
         <Title text=window_title/>
         <header class="review-bar">
@@ -39,7 +46,7 @@ pub(super) fn DesignBar(
             <nav class="crumbs" aria-label="Breadcrumb"><TeamCrumb slug=team.clone()/> <span>{format!("D-{number}")}</span></nav>
             <h1 title=tooltip>{title}</h1>
             <div class="design-state">
-                <DesignBadge state=design.state/>
+                {state}
                 {design.readers.is_some().then(|| view! { <Badge tone=Tone::Warning text="Restricted"/> })}
             </div>
             {version_menu(&team, number, version, decisions)}
@@ -69,7 +76,7 @@ fn version_menu(team: &str, number: i32, version: i32, decisions: Vec<DecisionSu
 }
 
 /// Links to the open proposal, or to the list if there are several.
-fn open_changes(team: &str, number: i32, open: &[ProposalSummary]) -> AnyView {
+pub(super) fn open_changes(team: &str, number: i32, open: &[ProposalSummary]) -> AnyView {
     let state = if open.iter().all(|proposal| proposal.state == ProposalState::InReview) { "in review" } else { "proposed" };
     let (link, label) = match open {
         [] => return ().into_any(),

@@ -7,6 +7,7 @@ mod state;
 
 use leptos::prelude::*;
 use leptos_router::hooks::use_location;
+use leptos_router::location::Location;
 use model::debate::DebateMark;
 use model::ids::ThreadId;
 use serde::Serialize;
@@ -17,6 +18,7 @@ use self::question::QuestionForm;
 pub(super) use self::state::Margin;
 use crate::components::{MountPoint, Toasts};
 use crate::live::{PageHint, on_hint};
+use crate::pages::links;
 
 /// In narrower windows a card is a sheet at the bottom. In px, as in `style/pages/design.css`.
 const SHEET_WIDTH: f64 = 1100.0;
@@ -54,6 +56,9 @@ pub(super) fn DesignMargin(margin: Margin, mount_point: MountPoint) -> impl Into
             {move || card.get().and_then(|_| shown.get_untracked()).map(|first| view! { <DebateCard margin first shown rows/> })}
             {move || margin.asking.get().map(|passage| view! { <QuestionForm margin passage/> })}
         </div>
+        <Show when=move || margin.marks.error().is_some() && marks.with(Vec::is_empty)>
+            <p class="small muted">"The debates about this text could not be loaded. Reload the page to try again."</p>
+        </Show>
         <Show when=move || marks.with(|marks| marks.iter().any(|mark| mark.place.is_none()))>
             <section class="other-debates" aria-label="Other debates">
                 <h2>"Other debates"</h2>
@@ -84,10 +89,12 @@ fn load(margin: Margin) {
 
 /// Opens the thread that the address names as `#thread-…`, and says so if a thread cannot be opened.
 fn follow_links(margin: Margin) {
-    let (hash, toasts) = (use_location().hash, use_context::<Toasts>());
+    let (Location { hash, pathname, .. }, toasts) = (use_location(), use_context::<Toasts>());
+    let own_path = margin.team.with_value(|team| links::design(team, margin.number));
     Effect::new(move || {
         let named = hash.with(|hash| hash.trim_start_matches('#').strip_prefix("thread-")?.parse::<uuid::Uuid>().ok());
-        if let Some(id) = named {
+        // This page stays mounted while another design loads.
+        if let Some(id) = named.filter(|_| pathname.with_untracked(|path| path.trim_end_matches('/') == own_path)) {
             margin.open(ThreadId(id));
         }
     });

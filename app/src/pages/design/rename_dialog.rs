@@ -20,7 +20,7 @@ pub(super) fn RenameDialog(open: RwSignal<bool>, team: String, number: i32, titl
                 <input type="hidden" name="number" value=number.to_string()/>
                 <label class="field">
                     <span class="label">"Title"</span>
-                    <input class="input" name="title" required=true maxlength="200" value=title/>
+                    <input class="input" name="title" required=true maxlength="200" value=title.clone() prop:value=title/>
                 </label>
                 <CallError of=rename.value()/>
                 <div class="actions">

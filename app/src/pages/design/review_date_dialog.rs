@@ -26,7 +26,7 @@ pub(super) fn ReviewDateDialog(
                 <input type="hidden" name="team" value=team/>
                 <input type="hidden" name="number" value=number.to_string()/>
                 <label class="field">
-                    <span class="label">"Review again by"</span>
+                    <span class="label">"Re-check by"</span>
                     <DateInput name="date" day=RwSignal::new(date.unwrap_or_default())/>
                     <span class="hint">
                         "By this date somebody should check that the design still holds. After it, pipelines that depend on the design stop. Leave empty for none."

@@ -14,6 +14,11 @@ pub(super) type LastDone = RwSignal<Option<ProposalId>>;
 pub(super) fn DoneButton(proposal: ProposalId, last_done: LastDone) -> impl IntoView {
     let call = Call::<SetTurnDone>::new();
     toast_errors(call);
+    Effect::new(move || {
+        if call.value().with(|answer| matches!(answer, Some(Err(_)))) {
+            last_done.set(None);
+        }
+    });
     view! {
         // On submitting, because the row may be gone before the answer arrives.
         <div class="above done" on:submit=move |_| last_done.set(Some(proposal))>
@@ -44,6 +49,9 @@ pub(super) fn UndoNotice(last_done: LastDone) -> impl IntoView {
             <Show when=move || last_done.with(Option::is_some)>
                 "Marked as done."
                 <button type="button" class="button small" aria-keyshortcuts="U" title="Undo (U)" on:click=undo>"Undo"</button>
+                <button type="button" class="button quiet square compact" aria-label="Dismiss" on:click=move |_| last_done.set(None)>
+                    <Icon name="x"/>
+                </button>
             </Show>
         </div>
     }

@@ -35,7 +35,7 @@ pub async fn insert(db: &mut Writer, new: NewComment<'_>) -> sqlx::Result<()> {
 /// Inserts a comment that holds a meeting's outcome. Its body may be empty.
 pub async fn insert_meeting_outcome(db: &mut Writer, new: NewComment<'_>, outcome: Outcome) -> sqlx::Result<()> {
     sqlx::query!(
-        "insert into comments (id, thread, author, body, created_at, meeting_outcome) values ($1, $2, $3, $4, $5, $6)",
+        "insert into comments (id, thread, author, body, created_at, outcome) values ($1, $2, $3, $4, $5, $6)",
         new.id.0,
         new.thread.0,
         new.by.0,
@@ -84,8 +84,7 @@ pub async fn list_by_threads(db: impl PgExecutor<'_>, threads: &[ThreadId]) -> s
     let ids: Vec<_> = threads.iter().map(|thread| thread.0).collect();
     let rows = sqlx::query!(
         r#"
-        select comments.id, comments.thread, comments.body, comments.created_at, comments.edited_at,
-            coalesce(comments.outcome, comments.meeting_outcome) as outcome,
+        select comments.id, comments.thread, comments.body, comments.outcome, comments.created_at, comments.edited_at,
             accounts.id as "by?", accounts.name as "by_name?"
         from comments
         left join accounts on accounts.id = comments.author
@@ -117,10 +116,8 @@ pub async fn find_bodies_at(db: impl PgExecutor<'_>, thread: ThreadId, by: Accou
 
 /// Returns the outcome of a comment or of a draft, whichever has this id.
 pub async fn find_outcome(db: impl PgExecutor<'_>, comment: CommentId) -> sqlx::Result<Option<Outcome>> {
-    let query = sqlx::query_scalar!(
-        "select coalesce(outcome, meeting_outcome) from comments where id = $1 union all select outcome from drafts where id = $1",
-        comment.0
-    );
+    let query =
+        sqlx::query_scalar!("select outcome from comments where id = $1 union all select outcome from drafts where id = $1", comment.0);
     query.fetch_optional(db).await?.flatten().as_deref().map(parse_enum).transpose()
 }
 

@@ -81,7 +81,8 @@ pub async fn find(db: impl PgExecutor<'_>, design: DesignId) -> sqlx::Result<Opt
         r#"
         select title, state, version, archived_at is not null as "archived!", imported,
             owners.id as "owner?", owners.name as "owner_name?",
-            exists (select from decisions where decisions.design = designs.id) as "decided!"
+            exists (select from decisions where decisions.design = designs.id)
+                or exists (select from proposals where proposals.design = designs.id and closed_as is not null) as "decided!"
         from designs
         left join accounts as owners on owners.id = designs.owner
         where designs.id = $1

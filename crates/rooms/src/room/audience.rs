@@ -90,6 +90,14 @@ impl Audience {
 }
 
 impl Room {
+    /// Tells the other processes who is still here, because a hidden tab's timers are too slow for that, and forgets the silent ones.
+    pub(super) fn renew_audience(&mut self) {
+        if let Some(local) = self.audience.presence.encode_local() {
+            self.remote.publish(&RemoteMessage::Audience(local.into()));
+        }
+        self.audience.presence.expire(Instant::now());
+    }
+
     /// Sends the audience's changes to its readers and to the other processes, unless it has done so too recently.
     pub(super) fn flush_audience(&mut self) {
         let (audience, now) = (&mut self.audience, Instant::now());

@@ -111,9 +111,7 @@ impl Room {
                 if let Some(local) = self.presence.encode_local() {
                     self.remote.publish(&RemoteMessage::Presence(local.into()));
                 }
-                if let Some(local) = self.audience.presence.encode_local() {
-                    self.remote.publish(&RemoteMessage::Audience(local.into()));
-                }
+                self.renew_audience();
             }
             RemoteMessage::Audience(states) => {
                 let _ = self.audience.presence.apply_remote(&states);

@@ -1,6 +1,6 @@
 //! A decision's summary, what becomes of the open points, and "no" as a decision.
 
-use api::designs::{ArchiveDesign, CreateProposal, GetClearance, GetDecision, GetLeadingDecision};
+use api::designs::{ArchiveDesign, CreateProposal, DeleteDesign, GetClearance, GetDecision, GetLeadingDecision};
 use api::proposals::{CloseProposal, GetMergeChoices, MergeProposal, ReopenProposal};
 use api::threads::{EditComment, ListThreads, Reply, ResolveThread};
 use model::account::Caller;
@@ -11,7 +11,7 @@ use model::review::Verdict;
 use model::thread::Kind;
 use sqlx::PgPool;
 
-use crate::fixture::{SLUG, World, invalid_field};
+use crate::fixture::{SLUG, World, conflict_code, invalid_field};
 
 const SUMMARY: &str = "We write twice. One lost entry costs more than the disk.";
 
@@ -202,6 +202,8 @@ async fn a_design_shows_its_rejection_until_the_proposal_is_reopened(db: PgPool)
     assert_eq!((refusal.closed_as, refusal.reason.as_str(), refusal.by.name.as_str()), (ClosedAs::Rejected, "Too costly.", "Ada"));
     let clearance = world.service.call(&world.vi, GetClearance { team: SLUG.into(), number: 1 }).await.unwrap();
     assert_eq!(clearance.closed_as, Some(ClosedAs::Rejected));
+    let delete = DeleteDesign { team: SLUG.into(), number: 1, title: "Ledger".into() };
+    assert_eq!(conflict_code(world.service.call(&world.di, delete).await), "decided");
 
     world.service.call(&world.ada, ReopenProposal { proposal }).await.unwrap();
     let stored: Option<String> = sqlx::query_scalar("select closed_as from proposals").fetch_one(&world.db).await.unwrap();

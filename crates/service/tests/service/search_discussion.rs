@@ -43,6 +43,16 @@ async fn a_comment_is_found_as_it_is_now_and_only_once_published(db: PgPool) {
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn a_mention_is_found_and_shown_as_it_was_typed(db: PgPool) {
+    let world = World::new(db).await;
+    let proposal = world.sent_proposal().await;
+    let thread = world.start_thread(&world.bo, proposal, "One table", Kind::Question).await;
+    world.service.call(&world.bo, Reply { thread, body: "Ask @Cy about shards.".into() }).await.unwrap();
+    assert_eq!(search(&world, "shards").await.items[0].hits[0].snippet, "Ask @Cy about <mark>shards</mark>.");
+    assert_eq!(places(&world, "people").await, []);
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
 async fn after_a_merge_the_text_the_decision_and_the_thread_open_on_the_design(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;

@@ -53,7 +53,7 @@ pub async fn load_entries(db: impl PgExecutor<'_>, positions: &[InboxPosition]) 
         join designs on designs.id = proposals.design and readable(designs, inbox.account)
         left join accounts as actors on actors.id = inbox.actor
         left join revisions on inbox.reason = 'review_requested' and revisions.proposal = inbox.proposal
-            and revisions.number = (inbox.detail ->> 'revision')::integer
+            and revisions.number = (inbox.detail ->> 'revision')::integer and not inbox.detail ? 'nudged'
         order by asked.place
         "#,
         &ids,

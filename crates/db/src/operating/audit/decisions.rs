@@ -58,7 +58,7 @@ pub async fn load_decisions(db: impl PgExecutor<'_>, keys: &[DecisionKey]) -> sq
                 'why', decisions.why, 'authors', decisions.authors, 'suggesters', decisions.suggesters, 'votes', decisions.votes,
                 'gate', decisions.gate, 'practices', decisions.practices, 'risks', decisions.risks, 'settled', decisions.settled
             )
-            -- left out when null, so that the previous release still verifies a decision that has neither
+            -- left out when null, so that a decision that has neither keeps the entry that it always had
             || case when decisions.summary is null then '{}' else jsonb_build_object('summary', decisions.summary) end
             || case when decisions.outcomes is null then '{}' else jsonb_build_object('outcomes', decisions.outcomes) end
             as "what!"

@@ -21,7 +21,7 @@ pub async fn list_exchanges(
         select said.thread as "thread!", said.outcome as "outcome?", greatest(said.total - 1 - $3, 0) as "omitted!",
             left(coalesce(earlier.body, said.body), 1000) as "body!", accounts.id as "by?", accounts.name as "by_name?"
         from (
-            select id, thread, author, body, coalesce(outcome, meeting_outcome) as outcome, edited_at,
+            select id, thread, author, body, outcome, edited_at,
                 row_number() over (partition by thread order by created_at, id) as place, count(*) over (partition by thread) as total
             from comments
             where thread = any($1) and created_at <= $2
@@ -60,11 +60,11 @@ pub async fn list_conclusions(db: impl PgExecutor<'_>, threads: &[ThreadId], at:
     let ids: Vec<_> = threads.iter().map(|thread| thread.0).collect();
     let rows = sqlx::query!(
         r#"
-        select latest.thread as "thread!", latest.meeting_outcome as "outcome?", left(coalesce(earlier.body, latest.body), 1000) as "body!"
+        select latest.thread as "thread!", latest.outcome as "outcome?", left(coalesce(earlier.body, latest.body), 1000) as "body!"
         from (
-            select distinct on (thread) id, thread, body, meeting_outcome, edited_at
+            select distinct on (thread) id, thread, body, outcome, edited_at
             from comments
-            where thread = any($1) and created_at <= $2 and coalesce(outcome, meeting_outcome) is not null
+            where thread = any($1) and created_at <= $2 and outcome is not null
             order by thread, created_at desc, id desc
         ) as latest
         left join lateral (
@@ -73,7 +73,7 @@ pub async fn list_conclusions(db: impl PgExecutor<'_>, threads: &[ThreadId], at:
             order by nth desc
             limit 1
         ) as earlier on true
-        where latest.meeting_outcome in ('agreed', 'parked')
+        where latest.outcome in ('agreed', 'parked')
         "#,
         &ids,
         at,

@@ -23,6 +23,9 @@ use crate::{Error, Handle, Result, Service};
 /// More marks than this would bury the text.
 const MAX_DEBATES: i64 = 500;
 
+/// Each costs loading several texts. The debates of older ones are listed, and placed when they are opened.
+const MAX_PLACED_PROPOSALS: usize = 20;
+
 /// About two lines of the margin, which cuts off the rest.
 const MARK_CHARS: usize = 100;
 
@@ -31,15 +34,19 @@ impl Handle<ListDebates> for Service {
     async fn handle(&self, caller: &Caller, ListDebates { team, number, version }: ListDebates) -> Result<Vec<DebateMark>> {
         let (_, design) = self.authorize_design(caller, &team, number, Permission::Read).await?;
         self.charge(caller, Cost::Placement)?;
-        let mut by_proposal: BTreeMap<ProposalId, HashMap<ThreadId, DebateRow>> = BTreeMap::new();
+        let mut by_proposal: BTreeMap<(i32, ProposalId), HashMap<ThreadId, DebateRow>> = BTreeMap::new();
         for debate in db::debates::list(&self.db, design, None, MAX_DEBATES).await? {
-            by_proposal.entry(debate.proposal).or_default().insert(debate.thread, debate);
+            by_proposal.entry((debate.version, debate.proposal)).or_default().insert(debate.thread, debate);
         }
         let mut marks = Vec::new();
-        for (proposal, debates) in by_proposal {
+        for (age, ((_, proposal), debates)) in by_proposal.into_iter().rev().enumerate() {
             let ids: Vec<ThreadId> = debates.keys().copied().collect();
             let rows = db::threads::list_by_ids(&self.db, &ids).await?;
-            let places = self.place_in(proposal, rows.clone(), ComparisonSide::Version(version)).await?;
+            let places = if age < MAX_PLACED_PROPOSALS {
+                self.place_in(proposal, rows.clone(), ComparisonSide::Version(version)).await?
+            } else {
+                HashMap::new()
+            };
             marks.extend(rows.iter().filter_map(|row| Some(mark(debates.get(&row.id)?, row, places.get(&row.id).copied()))));
         }
         marks.sort_by_key(|mark| (mark.place, mark.thread));

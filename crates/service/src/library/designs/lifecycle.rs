@@ -53,7 +53,7 @@ impl Handle<SetReviewBy> for Service {
         let (mut change, current) = self.change_design(grant, design).await?;
         if !is_in_effect(current.state) {
             let message =
-                format!("This design is {}. Only an accepted or implemented design can have a review date.", current.state.as_str());
+                format!("This design is {}. Only an accepted or implemented design can have a re-check date.", current.state.as_str());
             return Err(Error::conflict("not-accepted", message));
         }
         db::designs::update_review_by(&mut change.tx, design, date, change.at).await?;

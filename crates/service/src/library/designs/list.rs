@@ -21,30 +21,34 @@ impl Handle<QueryDesigns> for Service {
     async fn handle(&self, caller: &Caller, query: QueryDesigns) -> Result<Page<DesignSummary>> {
         let QueryDesigns { team, search, state, proposal, label, mine, overdue, archived, after } = query;
         let filter = DesignFilter { search, state, proposal, label, mine, overdue, archived, after };
-        self.handle(caller, ListDesigns { team, filter }).await
+        self.list_designs(caller, &team, &filter).await
     }
 }
 
 #[async_trait]
 impl Handle<ListDesigns> for Service {
     async fn handle(&self, caller: &Caller, ListDesigns { team, filter }: ListDesigns) -> Result<Page<DesignSummary>> {
-        let grant = self.authorize_team(caller, &team, Permission::Read).await?;
-        let mut page = if filter.search.trim().is_empty() {
-            self.newest_page(caller, grant.team, &filter).await?
-        } else {
-            self.charge(caller, Cost::Search)?;
-            match SearchTerms::parse(&filter.search) {
-                Some(terms) => self.search_page(caller, grant.team, &team, &filter, &terms, PAGE_SIZE).await?,
-                // The search has only punctuation, which matches nothing.
-                None => Page::default(),
-            }
-        };
+        let mut page = self.list_designs(caller, &team, &filter).await?;
         self.add_statuses(&mut page.items).await?;
         Ok(page)
     }
 }
 
 impl Service {
+    /// Evaluates no gates, because REST shows no status.
+    async fn list_designs(&self, caller: &Caller, team: &str, filter: &DesignFilter) -> Result<Page<DesignSummary>> {
+        let grant = self.authorize_team(caller, team, Permission::Read).await?;
+        if filter.search.trim().is_empty() {
+            return self.newest_page(caller, grant.team, filter).await;
+        }
+        self.charge(caller, Cost::Search)?;
+        match SearchTerms::parse(&filter.search) {
+            Some(terms) => self.search_page(caller, grant.team, team, filter, &terms, PAGE_SIZE).await,
+            // The search has only punctuation, which matches nothing.
+            None => Ok(Page::default()),
+        }
+    }
+
     async fn newest_page(&self, caller: &Caller, team: TeamId, filter: &DesignFilter) -> Result<Page<DesignSummary>> {
         let (after, at) = (filter.after.as_deref().map(keyset::parse_time).transpose()?, self.clock.now());
         let listed = db::designs::list_recent(&self.db, team, caller.account, filter, after, PAGE_SIZE + 1, at).await?;

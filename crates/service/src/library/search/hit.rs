@@ -11,7 +11,8 @@ const NEAR_WORDS: usize = 12;
 
 /// Links use numbers, so they survive a rename.
 pub(super) fn build(team: &str, number: i32, place: &SearchPlace, terms: &SearchTerms) -> SearchHit {
-    let excerpt = snippet::Excerpt::find(&place.body, terms);
+    let body = render::strip_mentions(&place.body);
+    let excerpt = snippet::Excerpt::find(&body, terms);
     let design = format!("/teams/{team}/designs/{number}");
     let proposal = place.proposal.map(|proposal| format!("{design}/proposals/{proposal}"));
     let link = match (place.thread, place.version, proposal) {
