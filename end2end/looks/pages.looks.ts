@@ -1,7 +1,7 @@
 // Takes pictures of every page on a phone, a tablet and a desktop, in light and dark: `make looks`. It compares nothing.
 import { resolve } from 'node:path'
 import type { Page } from '@playwright/test'
-import { expect } from '../fixtures/quorum.ts'
+import { expect, PASSWORD } from '../fixtures/quorum.ts'
 import { act, editor, hydrated, openSendDialog, openVerdict, saved } from '../fixtures/proposal.ts'
 import { signInToSample } from '../fixtures/sample-people.ts'
 import { test } from '../fixtures/sample.ts'
@@ -41,6 +41,11 @@ const MEMBER: Screenshot[] = [
   ['team-devices', '/teams/sample/settings/devices'],
   ['settings', '/settings'],
   ['design', `${D}/1`],
+  ['why', `${D}/1`, async (page) => {
+    await page.getByRole('button', { name: /^Why\? Is this the old/ }).click()
+    await expect(page.getByRole('region', { name: 'Why?' })).toBeVisible()
+  }],
+  ['design-details', `${D}/5?details=open`],
   ['design-proposed', `${D}/3`],
   ['design-rejected', `${D}/6`],
   ['history', `${D}/5/history`],
@@ -60,6 +65,10 @@ const MEMBER: Screenshot[] = [
   ['merge', `${D}/4/proposals/1/review`, async (page) => {
     await act(page, 'Merge')
     await expect(page.getByRole('dialog', { name: 'Merge' })).toBeVisible()
+  }],
+  ['meeting', `${D}/2/proposals/1/read?text=2`, async (page) => {
+    await act(page, 'Present')
+    await expect(page.getByLabel('Outcome', { exact: true })).toBeVisible()
   }],
   ['help', '/help/architecture'],
   ['not-found', '/nothing-here'],
@@ -82,6 +91,17 @@ for (const [name, person] of [['second-round', 'jonas'], ['answering', 'mira']] 
     await takeScreenshots(await signInToSample(sample, servers, person), [[name, `${D}/2/proposals/1`, showPoints]])
   })
 }
+
+test('pictures of the pages of somebody new', async ({ sample, servers }) => {
+  const email = 'new@example.org'
+  sample.server.createAccount(email, 'Noor New')
+  const context = await servers.newContext({ baseURL: sample.server.url })
+  await context.request.post('/rpc/accounts/sign_in', { form: { email, password: PASSWORD }, headers: { origin: sample.server.url } })
+  const page = await context.newPage()
+  await takeScreenshots(page, [['home-no-team', '/']])
+  sample.server.command('team', 'add', '--team', 'platform', '--account', email, '--role', 'editor')
+  await takeScreenshots(page, [['home-empty', '/'], ['decisions-empty', '/decisions']])
+})
 
 /** Takes each page at three widths in two themes. The phone width uses touch and hides scrollbars. */
 async function takeScreenshots (page: Page, places: Screenshot[]): Promise<void> {

@@ -72,4 +72,6 @@ test('a design leads with its rejection', async ({ team }) => {
   await expect(page.getByText('Rejected: The bank keeps the ledger.')).toBeVisible()
   await page.goto(`/teams/${team.slug}/designs/1`)
   await expect(page.getByRole('region', { name: 'Decision', exact: true })).toContainText(/Rejected.*by Ann.*The bank keeps the ledger\./)
+  await expect(page.locator('.design-state')).toHaveText('Rejected')
+  await expect(page.getByRole('article', { name: 'Proposed text' })).toContainText('Ledger')
 })

@@ -29,6 +29,7 @@ use model::error::Result;
 use model::page::Page;
 use model::proposal::{ProposalSummary, RenderedText};
 use model::revision::ComparisonSide;
+use model::status::Status;
 
 use self::accepted::DesignText;
 use self::backlinks::Backlinks;
@@ -51,7 +52,7 @@ use crate::components::{DecisionCard, EmptyState, Notice, ResourceView, page_res
 struct DesignData {
     team: String,
     design: design::DesignPage,
-    /// The accepted text, or until there is one that of the open proposal.
+    /// The accepted text, or until there is one that of the open, rejected or deferred proposal.
     #[serde(serialize_with = "beside_its_html")]
     text: Option<RenderedText>,
     decision: Option<LeadingDecision>,
@@ -75,11 +76,12 @@ async fn load_design_data(team: String, number: i32) -> Result<DesignData> {
     } else {
         backend::call(ListProposals { team: team.clone(), number, after: None }).await?
     };
-    let text = match proposals.items.iter().find(|proposal| proposal.state.is_open()) {
+    let open = proposals.items.iter().find(|proposal| proposal.state.is_open());
+    let text = match open.or(proposals.items.first().filter(|newest| matches!(newest.status, Status::Rejected | Status::Deferred))) {
         _ if design.version > 0 => Some(backend::call(ReadAccepted { team: team.clone(), number }).await?),
-        Some(open) => {
-            let side = if open.revision > 0 { ComparisonSide::Revision(open.revision) } else { ComparisonSide::Live };
-            Some(backend::call(ReadProposal { proposal: open.id, side }).await?)
+        Some(shown) => {
+            let side = if shown.revision > 0 { ComparisonSide::Revision(shown.revision) } else { ComparisonSide::Live };
+            Some(backend::call(ReadProposal { proposal: shown.id, side }).await?)
         }
         None => None,
     };

@@ -22,7 +22,7 @@ const LEDGER: SampleDesign = SampleDesign {
                 quote: "Bookings refused for up to 30 s",
                 comment: "Thirty seconds at the December peak are 12,000 pending orders.",
                 fate: Fate::Risk,
-                words: "A failover refuses bookings for up to 30 s",
+                words: "Bookings stop during a failover",
             },
             SampleOutcome {
                 quote: "Thirty days without a difference",
@@ -152,6 +152,12 @@ const WEBHOOKS: SampleDesign = SampleDesign {
                   Approved; the 2 GB a day need an owner before the rollout reaches all merchants.",
     },
     threads: &[
+        SampleThread {
+            kind: Kind::Question,
+            quote: "a table that grows by 2 GB a day",
+            comments: &["Who watches the disk over a long weekend?"],
+            resolved: false,
+        },
         SampleThread {
             kind: Kind::Question,
             quote: "Redirects are not followed.",

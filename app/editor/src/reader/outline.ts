@@ -20,7 +20,8 @@ export function trackHeadings(root: HTMLElement, emit: Emit): () => void {
   const check = () => {
     frame = 0;
     const headings = (shown ??= findShown());
-    const anchor = (linkedAtEnd(headings, wanted) ?? currentHeading(headings))?.id ?? "";
+    const isAtDecision = scrollY < 1 && document.querySelector(".decision-card") !== null;
+    const anchor = isAtDecision ? "" : ((linkedAtEnd(headings, wanted) ?? currentHeading(headings))?.id ?? "");
     if (anchor === reported) return;
     reported = anchor;
     emit({ type: "heading", anchor });

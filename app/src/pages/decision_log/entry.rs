@@ -2,17 +2,18 @@
 
 use leptos::prelude::*;
 use model::decision_log::{LogEntry, Outcome};
+use model::status::Status;
 
-use crate::components::{Badge, Timestamp, Tone};
+use crate::components::{StatusBadge, Timestamp};
 use crate::pages::links;
 
 #[component]
 pub(super) fn LogRow(entry: LogEntry) -> impl IntoView {
     let LogEntry { slug, team, design, title, proposal, change, version, outcome, summary, by, at, .. } = entry;
-    let (tone, text) = match outcome {
-        Outcome::Accepted => (Tone::Success, "Accepted"),
-        Outcome::Rejected => (Tone::Danger, "Rejected"),
-        Outcome::Deferred => (Tone::Plain, "Deferred"),
+    let status = match outcome {
+        Outcome::Accepted => Status::Accepted,
+        Outcome::Rejected => Status::Rejected,
+        Outcome::Deferred => Status::Deferred,
     };
     let href = version.map_or_else(|| links::proposal(&slug, design, proposal, ""), |version| links::decision(&slug, design, version));
     let (heading, place) = match change {
@@ -26,7 +27,7 @@ pub(super) fn LogRow(entry: LogEntry) -> impl IntoView {
                 {(!summary.is_empty()).then(|| view! { <p>{summary}</p> })}
                 <p class="small muted">{format!("{place} · {team} · {} · ", by.name)} <Timestamp at/></p>
             </div>
-            <Badge tone dotted=true text/>
+            <StatusBadge status/>
         </li>
     }
     .into_any()

@@ -1,4 +1,4 @@
-//! The accepted text with its margin, or the open proposal's text if nothing is accepted yet.
+//! The accepted text with its margin, or a proposal's text if nothing is accepted yet.
 
 use leptos::html::Div;
 use leptos::prelude::*;

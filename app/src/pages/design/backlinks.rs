@@ -2,7 +2,7 @@
 
 use api::designs::ListBacklinks;
 use leptos::prelude::*;
-use model::design::Backlink;
+use model::design::{Backlink, DesignState};
 use model::page::Page;
 
 use super::sidebar::sidebar_list;
@@ -24,7 +24,7 @@ pub(super) fn Backlinks(team: String, number: i32, first: Page<Backlink>) -> imp
 fn entry(team: &str, Backlink { number, title, state, accepted }: Backlink) -> AnyView {
     view! {
         <li>
-            <div class="line"><DesignBadge state/> <span class="muted small">{format!("D-{number}")}</span></div>
+            <div class="line">{(state != DesignState::Proposed).then(|| view! { <DesignBadge state/> })} <span class="muted small">{format!("D-{number}")}</span></div>
             <a href=links::design(team, number)>{title}</a>
             {(!accepted).then(|| view! { <p class="muted small">"in an open proposal"</p> })}
         </li>

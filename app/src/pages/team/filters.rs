@@ -74,7 +74,7 @@ fn SearchField(slug: Memo<String>, filter: Memo<DesignFilter>) -> impl IntoView 
                 id="search"
                 name="q"
                 type="search"
-                placeholder="Search titles and text"
+                placeholder="Search designs and discussions"
                 autocomplete="off"
                 maxlength="200"
                 value=filter.get_untracked().search

@@ -10,33 +10,8 @@ use crate::decode::{parse_enum, person};
 use crate::versions::VersionText;
 
 /// Loads the page as `viewer` sees it, without its revisions, reviews and gate.
-#[expect(clippy::too_many_lines, reason = "it is one query")]
 pub async fn find_page(db: impl PgExecutor<'_>, proposal: ProposalId, viewer: AccountId, role: Role) -> sqlx::Result<Option<ProposalPage>> {
-    let row = sqlx::query!(
-        r#"
-        select proposals.number, proposals.title, proposals.why, proposals.state, proposals.base, proposals.close_reason,
-            proposals.closed_as, proposals.merged_version, proposals.held_at is not null as "held!",
-            designs.id as design, designs.number as design_number, designs.title as design_title, designs.version,
-            designs.archived_at is not null as "archived!", designs.restricted,
-            makers.id as "by?", makers.name as "by_name?", holders.id as "holder?", holders.name as "holder_name?",
-            exists (select from contributions where contributions.document = proposals.id and contributions.account = $2) as "wrote!",
-            exists (select from asked where asked.proposal = proposals.id and asked.account = $2) as "asked!",
-            (select count(*) from threads where threads.proposal = proposals.id and threads.resolved_at is null) as "open_threads!",
-            (
-                select count(*) from conflicts
-                where conflicts.proposal = proposals.id and conflicts.resolution is null and proposals.state <> 'closed'
-            ) as "conflicts!"
-        from proposals
-        join designs on designs.id = proposals.design
-        left join accounts as makers on makers.id = proposals.created_by
-        left join accounts as holders on holders.id = proposals.held_by
-        where proposals.id = $1
-        "#,
-        proposal.0,
-        viewer.0,
-    )
-    .fetch_optional(db)
-    .await?;
+    let row = sqlx::query_file!("src/writing/proposals/page.sql", proposal.0, viewer.0,).fetch_optional(db).await?;
     row.map(|row| {
         Ok(ProposalPage {
             id: proposal,

@@ -1,0 +1,18 @@
+-- A proposal ($1) as an account ($2) sees it on its page.
+select proposals.number, proposals.title, proposals.why, proposals.state, proposals.base, proposals.close_reason,
+    proposals.closed_as, proposals.merged_version, proposals.held_at is not null as "held!",
+    designs.id as design, designs.number as design_number, designs.title as design_title, designs.version,
+    designs.archived_at is not null as "archived!", designs.restricted,
+    makers.id as "by?", makers.name as "by_name?", holders.id as "holder?", holders.name as "holder_name?",
+    exists (select from contributions where contributions.document = proposals.id and contributions.account = $2) as "wrote!",
+    exists (select from asked where asked.proposal = proposals.id and asked.account = $2) as "asked!",
+    (select count(*) from threads where threads.proposal = proposals.id and threads.resolved_at is null) as "open_threads!",
+    (
+        select count(*) from conflicts
+        where conflicts.proposal = proposals.id and conflicts.resolution is null and proposals.state <> 'closed'
+    ) as "conflicts!"
+from proposals
+join designs on designs.id = proposals.design
+left join accounts as makers on makers.id = proposals.created_by
+left join accounts as holders on holders.id = proposals.held_by
+where proposals.id = $1
