@@ -19,7 +19,7 @@ pub use document::text_event::{RawSelection, ShownTexts, TextEvent};
 pub use forms::call::{Call, CallForm, submit_on_change};
 pub use forms::call_error::CallError;
 pub use forms::field::{DateInput, Field, FormError, PasswordField};
-pub use forms::field_draft::FieldDraft;
+pub use forms::field_draft::{FieldDraft, RoutedPath};
 pub use forms::kind_select::KindSelect;
 pub use gate::panel::GatePanel;
 pub use gate::policy_form::PolicyForm;

@@ -153,7 +153,7 @@ extern "C" {
     pub fn keep_field(field: &str, text: &str);
 
     #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = keptField)]
-    fn find_kept_field(field: &str) -> Promise;
+    fn find_kept_field(field: &str, path: Option<String>) -> Promise;
 
     #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = showDevice)]
     fn begin_show_device(container: &web_sys::Element, account: &str) -> Promise;
@@ -190,9 +190,9 @@ pub async fn ask_for_passkey(options: &str, creates: bool) -> Option<String> {
     JsFuture::from(begin_passkey_request(options, creates)).await.ok()?.as_string()
 }
 
-/// Returns a field's stored draft.
-pub async fn load_field_draft(field: &str) -> Option<String> {
-    JsFuture::from(find_kept_field(field)).await.ok()?.as_string()
+/// Returns a field's stored draft, in the team that `path` or else the browser's address names.
+pub async fn load_field_draft(field: &str, path: Option<String>) -> Option<String> {
+    JsFuture::from(find_kept_field(field, path)).await.ok()?.as_string()
 }
 
 /// Calls `callback` once the server-rendered editor has its text, or after a timeout.

@@ -82,7 +82,7 @@ test('a proposed design opens at its proposal, an accepted one at its accepted t
     const breadcrumb = page.getByRole('navigation', { name: 'Breadcrumb' }).getByRole('link').first()
     await expect(breadcrumb).toHaveText(`Team ${team.slug}`)
     await expect(breadcrumb).toHaveAttribute('href', `/teams/${team.slug}`)
-    if (title === 'Proposed') await page.getByRole('button', { name: 'Menu', exact: true }).click()
+    await page.getByRole('button', { name: 'Menu', exact: true }).click()
     await expect(page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name: `Team ${team.slug}` })).toHaveAttribute('aria-current', 'true')
   }
 })

@@ -115,8 +115,8 @@ const quorum = {
     drafts.save({ team: currentTeam() ?? "", field, text });
   },
   /** Returns a field's draft, or null. */
-  keptField(field: string): Promise<string | null> {
-    return drafts.load(currentTeam() ?? "", field);
+  keptField(field: string, path?: string): Promise<string | null> {
+    return drafts.load(currentTeam(path) ?? "", field);
   },
   /** Reports that a request for the page has started (true) or finished (false). */
   awaits: setLoading,

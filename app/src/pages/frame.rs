@@ -16,7 +16,7 @@ use self::navigation::Navigation;
 use self::sign_out::{SignOutState, SignOutWarning};
 pub use self::team_crumb::TeamCrumb;
 use crate::backend;
-use crate::components::{ErrorView, PageResource, live_resource};
+use crate::components::{ErrorView, PageResource, RoutedPath, live_resource};
 use crate::live::{PageHint, on_hint};
 
 /// The signed-in user, provided to the pages inside the frame.
@@ -57,6 +57,7 @@ pub fn Frame() -> impl IntoView {
     let leaving = RwSignal::new(false);
     let session = Session { me, signing_out: leaving };
     provide_context(session);
+    provide_context(RoutedPath(use_location().pathname));
     provide_context(SignOutState::new(session));
     let waiting = expect_context::<TurnCount>();
     on_hint(move |hint| {

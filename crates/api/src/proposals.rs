@@ -12,8 +12,8 @@ use utoipa::ToSchema;
 
 use self::answers::{MergedVersion, RevisionRef};
 use crate::input;
+use crate::rest::Answer;
 use crate::rest::Route::Post;
-use crate::rest::{Answer, enums};
 
 pub mod answers;
 
@@ -120,9 +120,9 @@ operations! {
         proposal: ProposalId,
         /// Shown on the proposal's page.
         reason: String,
-        /// Records the closing as a decision, which the design then shows with the reason. Only before the design's first merge.
+        /// `rejected` or `deferred` records a decision, which the design shows with the reason. Only before the design's first merge.
         #[serde(default, deserialize_with = "input::closed_as")]
-        #[schema(value_type = enums::Closings, inline)]
+        #[schema(value_type = Option<String>)]
         closed_as: Option<ClosedAs>,
     } -> (), rpc: "/rpc/proposals/close", rest: {
         route: Post("/proposals/{id}/close"), id: "close_proposal", tag: "proposals",

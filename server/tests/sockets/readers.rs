@@ -47,6 +47,19 @@ async fn a_reader_neither_gets_nor_changes_the_text_and_writers_get_no_readers(d
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn pages_that_are_only_read_do_not_use_up_the_sockets_for_writing(db: PgPool) {
+    let fixture = Fixture::new(db).await;
+    let mut readers = Vec::new();
+    for _ in 0..rooms::Limits::default().sockets_per_account {
+        readers.push(attend(&fixture, &fixture.ada).await);
+    }
+    let mut editor = fixture.open_editor().await;
+    editor.insert(0, "New ").await;
+    editor.wait_saved().await;
+    assert_eq!(fixture.text().await, format!("New {TEXT}"));
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
 async fn a_reader_is_closed_when_the_membership_or_the_design_goes(db: PgPool) {
     let fixture = Fixture::new(db).await;
     let (mut ada, mut admin) = (attend(&fixture, &fixture.ada).await, attend(&fixture, &fixture.admin).await);

@@ -41,7 +41,7 @@ export function newDesignItems(teams: readonly Team[], several: boolean): Palett
 /** Returns the shortcut list, theme and sign-out actions. */
 export function globalActions(showShortcuts: () => void): PaletteItem[] {
   const action = (label: string, icon: string, keywords: string, run: () => void, keys?: string): PaletteItem => ({ id: `do ${label}`, group: "Actions", label, icon, keywords, run, ...(keys ? { keys } : {}) });
-  const signOutButton = document.querySelector<HTMLButtonElement>(".navigation .self button.place");
+  const signOutButton = document.querySelector<HTMLButtonElement>(".navigation .self form button");
   return [
     action("Keyboard shortcuts", "circle-help", "help keys", showShortcuts, SHORTCUTS.list.keys[0]),
     action("Dark theme", "moon", "theme mode night", () => chooseTheme("dark", 2)),

@@ -15,6 +15,6 @@ export function teamsOnPage(): Team[] {
 }
 
 /** Returns the slug of the team in the URL. */
-export function currentTeam(): string | null {
-  return /^\/teams\/([^/]+)/.exec(location.pathname)?.[1] ?? null;
+export function currentTeam(path = location.pathname): string | null {
+  return /^\/teams\/([^/]+)/.exec(path)?.[1] ?? null;
 }

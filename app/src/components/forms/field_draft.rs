@@ -6,6 +6,10 @@ use leptos::task::spawn_local;
 
 use crate::editor;
 
+/// The path of the page being shown, which names the team. The browser's address follows only once the page has loaded.
+#[derive(Clone, Copy)]
+pub struct RoutedPath(pub Memo<String>);
+
 #[derive(Clone, Copy)]
 pub struct FieldDraft {
     field: StoredValue<String>,
@@ -47,7 +51,8 @@ pub fn on_stored_draft(field: String, on_found: Box<dyn FnOnce(String)>) {
     let mut waiting = Some((field, on_found));
     Effect::new(move || {
         if let Some((field, on_found)) = waiting.take() {
-            spawn_local(async move { editor::load_field_draft(&field).await.map_or((), on_found) });
+            let path = use_context::<RoutedPath>().map(|path| path.0.get_untracked());
+            spawn_local(async move { editor::load_field_draft(&field, path).await.map_or((), on_found) });
         }
     });
 }

@@ -2,7 +2,7 @@
 
 use model::conflict::ConflictKind;
 use model::design::DesignState;
-use model::proposal::{ClosedAs, ProposalState};
+use model::proposal::ProposalState;
 use model::review::Verdict;
 use model::search::HitKind;
 use utoipa::openapi::{ObjectBuilder, RefOr, Schema, Type};
@@ -25,7 +25,6 @@ macro_rules! choices {
     };
 }
 
-choices!(Closings, ClosedAs, "The decision with which a proposal was closed before its design had an accepted text.");
 choices!(ConflictKinds, ConflictKind, "What the proposal and the accepted text did.");
 choices!(DesignStates, DesignState, "The design's lifecycle state.");
 choices!(HitKinds, HitKind, "The part of the design that has the words.");

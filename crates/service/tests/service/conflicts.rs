@@ -99,9 +99,10 @@ async fn a_draft_keeps_its_words_gets_the_rest_and_its_authors_are_told(db: PgPo
     assert_eq!(sides(&world, draft).await, [["The timeout is 60 seconds.", "The timeout is 10 seconds."]]);
     assert_eq!(world.service.call(&world.vi, GetProposal { team: SLUG.into(), design: 1, number: 2 }).await.unwrap().conflicts, 1);
     assert_eq!(authors(&world, draft).await, ["Ada"], "the repair makes nobody an author");
-    assert_eq!(world.your_turn(&world.ada).await, ["Di merged version 2, which conflicts with this proposal"]);
+    let as_owner = "Di merged a change to your design";
+    assert_eq!(world.your_turn(&world.ada).await, ["Di merged version 2, which conflicts with this proposal", as_owner]);
     resolve(&world, &world.ada, draft, Resolution::Mine).await.unwrap();
-    assert!(world.your_turn(&world.ada).await.is_empty());
+    assert_eq!(world.your_turn(&world.ada).await, [as_owner]);
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]

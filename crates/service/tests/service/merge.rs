@@ -162,7 +162,7 @@ async fn open_threads_move_to_the_accepted_text_and_resolved_threads_stay(db: Pg
     };
     assert_eq!(places(&before), places(&after), "the merged proposal's page still shows them where they were");
     world.service.call(&world.ada, Reply { thread: open, body: "Two, later.".into() }).await.unwrap();
-    assert_eq!(conflict_code(world.service.call(&world.ada, Reply { thread: settled, body: "Thanks.".into() }).await), "not-open");
+    assert_eq!(conflict_code(world.service.call(&world.ada, ResolveThread { thread: settled, resolved: false }).await), "not-open");
 }
 
 fn offsets(anchor: &Anchor) -> Option<(u32, u32)> {

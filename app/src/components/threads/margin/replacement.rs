@@ -20,7 +20,7 @@ pub(super) fn ReplacementField(on: Selection, replacement: RwSignal<Option<Repla
     let (field, source) = (NodeRef::<Textarea>::new(), RwSignal::new(None));
     replacement.set(None);
     spawn_local(async move {
-        let stored = editor::load_field_draft(&replacement_key(&margin)).await;
+        let stored = editor::load_field_draft(&replacement_key(&margin), None).await;
         let stored = stored.and_then(|json| serde_json::from_slice::<Replacement>(json.as_bytes()).ok());
         let original = backend::call(QuoteSource { proposal: margin.proposal, place: on.place, quote: on.quote }).await;
         // A field for another passage may have taken this one's place.
