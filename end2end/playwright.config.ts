@@ -20,7 +20,8 @@ export default defineConfig({
   grepInvert: EVERY_VARIANT ? [] : /@prove/,
   // After this many failures the product is broken, and further tests would only wait for their timeouts.
   maxFailures: 10,
-  timeout: 120_000,
+  // The longest tests take two minutes while a shared machine is at its slowest.
+  timeout: 240_000,
   expect: { timeout: 30_000 },
   reporter: [['list']],
   use: {
