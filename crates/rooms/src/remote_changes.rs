@@ -1,6 +1,7 @@
 //! Detection of changes made outside this process. They arrive over the bus, and a poll once a second catches what the bus loses.
 
 use std::collections::HashMap;
+use std::collections::HashSet;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
@@ -13,7 +14,7 @@ use tokio::time::{Interval, MissedTickBehavior, interval};
 
 use super::Rooms;
 use super::event::RoomEvent;
-use super::registry::lock;
+use super::registry::{SocketKind, lock};
 
 /// Revocations must take effect everywhere within two seconds, so anything the bus loses is detected within one.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
@@ -53,7 +54,7 @@ impl Rooms {
 
     /// Rechecks every connected account and every open document.
     async fn recheck_all(&self) {
-        let accounts: Vec<_> = lock(&self.0.sockets).keys().copied().collect();
+        let accounts: HashSet<_> = lock(&self.0.sockets).keys().map(|(account, _)| *account).collect();
         for account in accounts {
             self.access_changed(account).await;
         }
@@ -103,7 +104,8 @@ impl Rooms {
 
     /// Returns whether an account has a socket in this process.
     fn is_connected(&self, account: AccountId) -> bool {
-        lock(&self.0.sockets).contains_key(&account)
+        let sockets = lock(&self.0.sockets);
+        [SocketKind::Text, SocketKind::Presence].into_iter().any(|kind| sockets.contains_key(&(account, kind)))
     }
 
     /// Returns whether a document is open in this process.
