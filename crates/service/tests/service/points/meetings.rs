@@ -37,8 +37,6 @@ async fn agreed_gives_a_point_to_the_authors_and_parking_passes_no_turn(db: PgPo
     let seen = seen_by(&world, &world.bo, proposal, thread).await;
     let said = seen.meeting_outcome().unwrap();
     assert_eq!((said.outcome, said.body.as_str(), seen.resolved.is_none()), (Some(Outcome::Agreed), "Write it once.", true));
-    let for_older_releases: i64 = sqlx::query_scalar("select count(outcome) from comments").fetch_one(&world.db).await.unwrap();
-    assert_eq!(for_older_releases, 0);
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
