@@ -61,6 +61,8 @@ test('a stuck review is nudged, and its row moves to Ready when the reviewer app
   await team.restClient(rita.email).review(proposal, 1, 'approve')
   await expect(entry(ann.page, 'Ready', 'Ledger')).toContainText('Approved by Rita')
   await expect(stuck).toHaveCount(0)
+  await ann.page.getByRole('link', { name: 'Merge…' }).click()
+  await expect(ann.page.getByRole('dialog', { name: 'Merge revision 1' })).toBeVisible()
 })
 
 test('the focus stays in the navigation when a new entry arrives', async ({ team }) => {

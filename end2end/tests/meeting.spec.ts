@@ -47,6 +47,8 @@ test('three people hold a meeting across two server processes', async ({ servers
   await audit(mira)
 
   await outcome(mira).fill('Ask the processor first.')
+  await button(bar(mira), 'End meeting').click()
+  await expect(mira.getByText('This outcome is not posted yet.').first()).toBeVisible()
   await button(mira, 'Agreed').click()
   await expectAt([mira, jonas, fay], 'a second index', 'Has anyone measured')
 

@@ -11,6 +11,7 @@ use leptos_router::hooks::use_location;
 use leptos_router::location::Url;
 use model::account::Me;
 use model::error::AppError;
+use model::ids::ProposalId;
 
 use self::navigation::Navigation;
 use self::sign_out::{SignOutState, SignOutWarning};
@@ -51,12 +52,17 @@ impl TurnCount {
     }
 }
 
+/// The proposal whose page opens with the merge dialog, because that was chosen on another page.
+#[derive(Clone, Copy)]
+pub struct MergeWanted(pub RwSignal<Option<ProposalId>>);
+
 #[component]
 pub fn Frame() -> impl IntoView {
     let me = live_resource(|| (), |()| backend::call(GetMe {}));
     let leaving = RwSignal::new(false);
     let session = Session { me, signing_out: leaving };
     provide_context(session);
+    provide_context(MergeWanted(RwSignal::new(None)));
     provide_context(RoutedPath(use_location().pathname));
     provide_context(SignOutState::new(session));
     let waiting = expect_context::<TurnCount>();

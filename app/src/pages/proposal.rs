@@ -74,6 +74,7 @@ fn ProposalContent(first: ProposalData) -> impl IntoView {
     provide_context(ctx);
     provide_context(ctx.margin);
     provide_context(dialogs);
+    dialogs.open_wanted(ctx.margin.proposal);
     ctx.refetch_on_hints();
     let restricted = Memo::new(move |_| ctx.page.with(|page| page.restricted));
     // Changes only with the kind of view, so that one rendered text stays until the next has loaded.

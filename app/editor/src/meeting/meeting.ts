@@ -50,7 +50,7 @@ export class Meeting {
     const actions = {
       follow: (): void => this.#become("following"),
       leave: (): void => this.#become("reading"),
-      end: (): void => this.#end(),
+      end: (): void => this.#endUnlessUnposted(),
     };
     this.#bar = place && new MeetingBar(place, actions);
     this.#tick();
@@ -90,6 +90,16 @@ export class Meeting {
     this.#send({ show: { thread, scroll: !isBeside } });
     const { top, bottom } = readingBand();
     if (thread && isBeside) this.#shownText()?.scrollToThread(thread, top + POINT_AT * (bottom - top));
+  }
+
+  #endUnlessUnposted(): void {
+    const point = this.#outcomes.findUnposted();
+    if (point === undefined) {
+      this.#end();
+      return;
+    }
+    this.#goTo(point);
+    announce("This outcome is not posted yet. Post it or clear it, then end the meeting.");
   }
 
   #end(): void {

@@ -44,6 +44,10 @@ export class OutcomeForm {
     });
   }
 
+  get hasWords(): boolean {
+    return this.#words.value.trim() !== "";
+  }
+
   focus(): void {
     this.#words.focus({ preventScroll: true });
   }

@@ -32,6 +32,11 @@ export class Outcomes {
     }
   }
 
+  /** Returns a point on the agenda whose outcome was typed but not posted. */
+  findUnposted(): string | undefined {
+    return this.#page?.agenda.find(({ id }) => this.#forms.get(id)?.hasWords)?.id;
+  }
+
   hide(): void {
     this.#shown?.element.remove();
     this.#shown = null;

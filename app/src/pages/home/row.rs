@@ -8,6 +8,7 @@ use model::ids::ProposalId;
 
 use super::done::{DoneButton, LastDone};
 use crate::components::{Avatar, Call, CallForm, StatusBadge, Timestamp, Toasts};
+use crate::pages::frame::MergeWanted;
 
 #[component]
 pub(super) fn ProposalRow(row: Memo<HomeRow>, last_done: LastDone) -> impl IntoView {
@@ -33,7 +34,7 @@ pub(super) fn ProposalRow(row: Memo<HomeRow>, last_done: LastDone) -> impl IntoV
             <span class="when small muted">{move || row.with(when)}</span>
             <div class="does">
                 {move || turn.get().then(|| view! { <DoneButton proposal last_done/> })}
-                {move || action.get().map(|action| action_button(action, proposal))}
+                {move || action.get().map(|action| action_button(action, proposal, row))}
             </div>
         </li>
     }
@@ -50,12 +51,14 @@ fn when(row: &HomeRow) -> AnyView {
     view! { <span class=class>{words}</span> }.into_any()
 }
 
-fn action_button(action: RowAction, proposal: ProposalId) -> AnyView {
-    // These two only show where the row's link leads.
-    let hint = |words: &'static str| view! { <span class="button small" aria-hidden="true">{words}</span> }.into_any();
+fn action_button(action: RowAction, proposal: ProposalId, row: Memo<HomeRow>) -> AnyView {
     match action {
-        RowAction::Review => hint("Review"),
-        RowAction::Merge => hint("Merge…"),
+        // It only shows where the row's link leads.
+        RowAction::Review => view! { <span class="button small" aria-hidden="true">"Review"</span> }.into_any(),
+        RowAction::Merge => {
+            let (MergeWanted(wanted), link) = (expect_context(), move || row.with(|row| row.link.clone()));
+            view! { <a class="button small above" href=link on:click=move |_| wanted.set(Some(proposal))>"Merge…"</a> }.into_any()
+        }
         RowAction::Nudge => view! { <NudgeButton proposal/> }.into_any(),
         RowAction::Nudged => view! { <span class="small muted">"Nudged"</span> }.into_any(),
     }

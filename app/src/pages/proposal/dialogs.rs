@@ -1,9 +1,11 @@
 //! The bar's dialogs, which are mounted when the first of them opens.
 
 use leptos::prelude::*;
+use model::ids::ProposalId;
 
 use super::lazy;
 use crate::components::LazyView;
+use crate::pages::frame::MergeWanted;
 
 /// Which dialog is open.
 #[derive(Clone, Copy)]
@@ -26,6 +28,16 @@ impl Dialogs {
             finishing: RwSignal::new(false),
             presenting: RwSignal::new(false),
         }
+    }
+
+    /// Opens the merge dialog if that was chosen on the way here.
+    pub fn open_wanted(self, proposal: ProposalId) {
+        let Some(MergeWanted(wanted)) = use_context() else { return };
+        Effect::new(move || {
+            if wanted.try_update(Option::take).flatten() == Some(proposal) {
+                self.merging.set(true);
+            }
+        });
     }
 
     /// Renders nothing until a dialog opens, then stays mounted so that typed text is not lost.
