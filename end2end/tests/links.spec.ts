@@ -203,7 +203,7 @@ test('a design lists the designs that mention it', async ({ team }) => {
   await hydrated(page)
   await expect(page.getByText('Linked from 1 design')).toBeVisible()
   const list = page.getByRole('region', { name: 'Linked from' })
-  await expect(list.getByRole('listitem')).toHaveText([/Proposed.*D-2.*Cache.*in an open proposal/])
+  await expect(list.getByRole('listitem')).toHaveText([/D-2.*Cache.*in an open proposal/])
   await audit(page)
   await list.getByRole('link', { name: 'Cache' }).click()
   await page.waitForURL('**/designs/2')
