@@ -18,12 +18,14 @@ use super::proposal::ProposalState;
 mod approved;
 mod architecture;
 mod comment_time;
+mod need_details;
 mod needs;
 mod owners;
 mod practices;
 mod requirements;
 
 pub use comment_time::CommentTimeFacts;
+pub use needs::Need;
 
 /// The evaluated requirements of a proposal.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

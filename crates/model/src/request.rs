@@ -124,6 +124,16 @@ pub fn describe_requests(requests: &[&ReviewRequest], due: Option<&str>) -> Stri
     sentence
 }
 
+/// Says in a word or two for whom a person reviews. Empty if they were simply asked.
+pub fn note_on_requests(requests: &[&ReviewRequest]) -> String {
+    let note = |request: &&ReviewRequest| match request {
+        ReviewRequest { group: Some(group), .. } => Some(format!("for @{group}")),
+        ReviewRequest { owns: Some(heading), .. } => Some(format!("owns “{heading}”")),
+        ReviewRequest { delegated, by, .. } => delegated.then(|| format!("for {}", by.name)),
+    };
+    requests.iter().find_map(note).unwrap_or_default()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -109,6 +109,9 @@ pub struct Reviewer {
     pub person: Person,
     /// Why they are a reviewer: "Asked by Ada; in @security".
     pub why: String,
+    /// What sets them apart from someone who was simply asked, in a word or two: "for @security". Often empty.
+    #[serde(default)]
+    pub note: String,
     /// Whether the next revision will request their review.
     pub asked: bool,
     /// Whether the newest revision is waiting for them.
@@ -155,12 +158,18 @@ pub struct ReviewBoard {
     /// Each unmet requirement in a few words for the caller, such as "Your approval". A draft needs only to be sent.
     #[serde(default)]
     pub needs: Vec<(super::gate::RequirementName, String)>,
+    /// The same things, each with a line that says why.
+    #[serde(default)]
+    pub things_left: Vec<super::gate::Need>,
     /// What the newest revision was sent with; `None` before the first.
     #[serde(default)]
     pub request: Option<RequestNote>,
     /// When the reviews are due, while someone is awaited.
     #[serde(default)]
     pub due: Option<Day>,
+    /// The due date that the next revision keeps unless its sender chooses another.
+    #[serde(default)]
+    pub standing_due: Option<Day>,
     /// The next five working days in the team's time zone, as choices for a due date.
     #[serde(default)]
     pub next_days: Vec<Day>,

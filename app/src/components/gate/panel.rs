@@ -1,4 +1,4 @@
-//! The gate: each requirement for merging, with its state, the reason and who can meet it.
+//! The gate in full, as a merge and its decision show it: each requirement with its state, the reason and who can meet it.
 
 use leptos::prelude::*;
 use model::gate::{Gate, Override, Requirement, RequirementStatus};
@@ -12,26 +12,16 @@ pub fn GatePanel(
     /// Shows the gate as it was at the merge.
     #[prop(optional)]
     past: bool,
-    /// Renders the actions below a requirement.
-    #[prop(optional)]
-    actions: Option<Callback<Requirement, AnyView>>,
 ) -> impl IntoView {
-    let count = |state| gate.requirements.iter().filter(|requirement| requirement.state == state).count();
-    let (missing, overridden) = (count(RequirementStatus::Unmet), count(RequirementStatus::Overridden));
-    let headline = match (missing, overridden) {
-        (0, 0) => "All checks are met".to_owned(),
-        (0, 1) => "1 check overridden, the rest met".to_owned(),
-        (0, _) => format!("{overridden} checks overridden, the rest met"),
-        // No number, because "2 things left" counts steps: one approval can meet several checks.
-        _ => "Not ready to merge".to_owned(),
-    };
+    let headline = gate_headline(&gate);
     // Unmet requirements come first.
     gate.requirements.sort_by_key(|requirement| requirement.state);
-    let rest = gate.requirements.split_off(missing + overridden);
+    let open = gate.requirements.partition_point(|requirement| requirement.state < RequirementStatus::Met);
+    let rest = gate.requirements.split_off(open);
     let list = |requirements: Vec<Requirement>| {
-        view! { <ul class="plain">{requirements.into_iter().map(|requirement| requirement_row(requirement, past, actions)).collect_view()}</ul> }
+        view! { <ul class="plain">{requirements.into_iter().map(|requirement| view! { <RequirementRow requirement past/> }).collect_view()}</ul> }
     };
-    let body = if missing + overridden == 0 {
+    let body = if open == 0 {
         view! { <details><summary class="gate-headline">{headline}</summary>{list(rest)}</details> }.into_any()
     } else {
         let met = format!("{} met or not required", rest.len());
@@ -39,7 +29,7 @@ pub fn GatePanel(
             .into_any()
     };
     view! {
-        <section class="gate" aria-label="Gate" data-met=(missing + overridden == 0).to_string()>
+        <section class="gate" aria-label="Gate" data-met=(open == 0).to_string()>
             <h2 class:aside=!past>{if past { "Gate at the merge" } else { "Gate" }}</h2>
             {body}
         </section>
@@ -47,9 +37,28 @@ pub fn GatePanel(
     .into_any()
 }
 
-fn requirement_row(requirement: Requirement, past: bool, actions: Option<Callback<Requirement, AnyView>>) -> impl IntoView {
-    let actions = actions.map(|actions| actions.run(requirement.clone()));
-    let Requirement { name, state, why, who, overridden, until } = requirement;
+/// Sums a gate up.
+pub fn gate_headline(gate: &Gate) -> String {
+    match gate.requirements.iter().filter(|requirement| requirement.state == RequirementStatus::Overridden).count() {
+        // No number, because "2 things left" counts steps: one approval can meet several checks.
+        _ if !gate.is_met() => "Not ready to merge".to_owned(),
+        0 => "All checks are met".to_owned(),
+        1 => "1 check overridden, the rest met".to_owned(),
+        overridden => format!("{overridden} checks overridden, the rest met"),
+    }
+}
+
+#[component]
+pub fn RequirementRow(
+    requirement: Requirement,
+    /// Shows it as it was at the merge.
+    #[prop(optional)]
+    past: bool,
+    /// Actions, shown below the requirement.
+    #[prop(optional)]
+    children: Option<Children>,
+) -> impl IntoView {
+    let Requirement { name, state, why, who, overridden, until } = requirement.for_page();
     let (word, icon, status_text) = match state {
         RequirementStatus::Unmet => ("unmet", "circle-dot", "Not met"),
         RequirementStatus::Overridden => ("overridden", "shield", "Overridden"),
@@ -65,13 +74,15 @@ fn requirement_row(requirement: Requirement, past: bool, actions: Option<Callbac
                 {until.map(|at| view! { <p>"For you, that is " <Timestamp at record=true/> "."</p> })}
                 {(!who.is_empty()).then(|| view! { <p class="muted">{who}</p> })}
                 {overridden.map(|applied| override_note(applied, past))}
-                {actions}
+                {children.map(|children| children())}
             </div>
         </li>
     }
+    .into_any()
 }
 
-fn override_note(Override { by, reason, at }: Override, record: bool) -> impl IntoView {
+/// Says who overrode a requirement, when and why.
+pub fn override_note(Override { by, reason, at }: Override, record: bool) -> impl IntoView {
     view! {
         <p class="gate-override">
             "Overridden by " <strong>{by.name}</strong> ", " <Timestamp at record/> ": " <q>{reason}</q>

@@ -39,9 +39,10 @@ pub(super) fn GuestForm(
     };
     let days = |days: &'static str| view! { <option value=days selected=days == DEFAULT_DAYS>{format!("{days} days")}</option> };
     view! {
-        <details class="fold">
+        <details class="row-fold">
             <summary>{move || shares.with(|shares| shares.as_ref().map(|shares| format!("Share revision {}", shares.revision)))}</summary>
             <CallForm to=create class="stack">
+                <p class="small muted">"A guest sees one revision. Their answer does not count as an approval."</p>
                 {move || shares.with(|shares| shares.as_ref().map(share_fields))}
                 <div class="stack tight" role="radiogroup" aria-label="Kind of link">{kinds.into_iter().rev().map(choice).collect_view()}</div>
                 {move || is_named.get().then(guest)}

@@ -6,7 +6,7 @@ use model::share::{Share, Shares};
 use model::team::NewLink;
 
 use super::guest_form::{DEFAULT_DAYS, GuestForm, share_fields};
-use crate::components::{Call, CallError, CallForm, FormError, OneTimeSecret, Timestamp, field_errors};
+use crate::components::{Call, CallError, CallForm, FormError, Icon, OneTimeSecret, Timestamp, field_errors};
 
 /// Renders nothing if there are no links and the user cannot create one.
 #[component]
@@ -30,8 +30,7 @@ pub fn GuestPanel(
     let panel = move || {
         view! {
             <section class="reviews guests" aria-label="Guests">
-                <h2>"Guests"</h2>
-                <p class="small muted">"A guest sees one revision. Their answer does not count as an approval."</p>
+                <h2><Icon name="link"/>"Guests"</h2>
                 <ol class="plain">{rows}</ol>
                 <CallError of=revoke.value()/>
                 {form}

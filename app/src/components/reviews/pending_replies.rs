@@ -3,19 +3,18 @@
 use leptos::prelude::*;
 use model::review::PendingTurn;
 
-use crate::components::{Avatar, Timestamp};
+use crate::components::{Avatar, RowMore, Timestamp};
 
 /// Lists who has to respond and why. Renders nothing if the list is empty.
 #[component]
 pub fn PendingReplies(owed: Vec<PendingTurn>) -> impl IntoView {
     let row = |PendingTurn { person, why, since }: PendingTurn| {
+        let (name, about, short) = (person.name.clone(), person.name.clone(), why.clone());
         view! {
             <li class="reviewer">
-                <Avatar person=person.clone() size="small"/>
-                <div class="grow">
-                    <strong>{person.name}</strong>
-                    <p class="muted small">{why} " · " <Timestamp at=since/></p>
-                </div>
+                <Avatar person size="small"/>
+                <p class="one-line">{name} " " <span class="muted">{short}</span></p>
+                <RowMore about><p>{why} " · " <Timestamp at=since/></p></RowMore>
             </li>
         }
     };

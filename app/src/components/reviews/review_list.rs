@@ -1,12 +1,13 @@
 //! All reviews of a proposal, newest first, each with its status.
 
 use leptos::prelude::*;
+use leptos::web_sys::Element;
 use model::ids::AccountId;
 use model::review::{Review, ReviewStatus, Verdict};
 use model::role::Role;
 
 use super::review_actions::ReviewActions;
-use crate::components::{Avatar, Timestamp, VerdictBadge, via_token};
+use crate::components::{Avatar, Icon, Timestamp, VerdictBadge, via_token};
 
 #[component]
 pub fn ReviewList(
@@ -14,6 +15,8 @@ pub fn ReviewList(
     reviews: Vec<Review>,
     me: AccountId,
     role: Role,
+    /// Whether the list is unfolded, which outlasts a change of the reviews.
+    is_open: RwSignal<bool>,
     /// Called after a review was withdrawn or dismissed.
     changed: Callback<()>,
 ) -> impl IntoView {
@@ -21,10 +24,14 @@ pub fn ReviewList(
         let mine = review.by.id == Some(me);
         view! { <ReviewItem review mine role changed/> }
     };
+    let count = format!("{} review{}", reviews.len(), if reviews.len() == 1 { "" } else { "s" });
     view! {
         <section class="reviews" id="reviews" aria-label="Reviews">
-            <h2>"Reviews"</h2>
-            <ol class="plain">{reviews.into_iter().map(entry).collect_view()}</ol>
+            <h2><Icon name="message-square"/>"Reviews"</h2>
+            <details class="row-fold" open=is_open.get_untracked() on:toggle=move |event| is_open.set(event_target::<Element>(&event).has_attribute("open"))>
+                <summary>{count}</summary>
+                <ol class="plain">{reviews.into_iter().map(entry).collect_view()}</ol>
+            </details>
         </section>
     }
     .into_any()

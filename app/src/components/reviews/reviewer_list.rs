@@ -2,33 +2,33 @@
 
 use leptos::prelude::*;
 use model::ids::AccountId;
-use model::review::{Reviewer, Verdict};
+use model::review::Reviewer;
 
-use crate::components::{Avatar, Timestamp, VerdictBadge};
+use crate::components::{Avatar, RowMore, Timestamp, VerdictBadge};
 
-/// Lists the reviewers, and names the revision of any verdict that is not on the newest.
+/// Lists the reviewers in one line each, and names the revision of any verdict that is not on the newest.
 #[component]
 pub fn ReviewerList(
     reviewers: Vec<Reviewer>,
+    me: AccountId,
     /// The newest revision, or 0 if there is none.
     newest: i32,
-    /// Renders the actions below a pending reviewer.
+    /// Renders the actions for a pending reviewer.
     actions: Callback<AccountId, AnyView>,
     /// When the reviews are due, in words.
     due: Option<String>,
 ) -> impl IntoView {
-    let row = move |Reviewer { person, why, awaited, since, verdict, .. }: Reviewer| {
-        let since = since.map(|at| view! { " · " <Timestamp at/> });
+    let row = move |reviewer: Reviewer| {
+        let status = reviewer_status(&reviewer, newest);
+        let Reviewer { person, why, note, awaited, .. } = reviewer;
         let actions = person.id.filter(|_| awaited).map(|account| actions.run(account));
+        let (name, about) = (if person.id == Some(me) { "You".to_owned() } else { person.name.clone() }, person.name.clone());
         view! {
             <li class="reviewer">
-                <Avatar person=person.clone() size="small"/>
-                <div class="grow">
-                    <strong>{person.name}</strong>
-                    <p class="muted small">{why} {since}</p>
-                    {actions}
-                </div>
-                <div class="reviewer-verdict">{reviewer_status(verdict, awaited, newest)}</div>
+                <Avatar person size="small"/>
+                <p class="one-line">{name} " " <span class="muted">{note}</span></p>
+                <p class="muted reviewer-verdict">{status}</p>
+                <RowMore about><p>{why}</p> {actions}</RowMore>
             </li>
         }
     };
@@ -46,14 +46,14 @@ pub fn ReviewerList(
     .into_any()
 }
 
-fn reviewer_status(verdict: Option<(Verdict, i32)>, awaited: bool, newest: i32) -> AnyView {
-    match verdict {
-        None if awaited => view! { <span class="muted small">"Waiting"</span> }.into_any(),
-        None => view! { <span class="muted small">"Excused"</span> }.into_any(),
-        Some((verdict, revision)) => view! {
-            <VerdictBadge verdict/>
-            {(revision != newest).then(|| view! { <p class="muted small">"on revision " {revision}</p> })}
+fn reviewer_status(reviewer: &Reviewer, newest: i32) -> AnyView {
+    match *reviewer {
+        Reviewer { verdict: Some((verdict, revision)), .. } => {
+            view! { <VerdictBadge verdict/> {(revision != newest).then(|| format!(" on revision {revision}"))} }.into_any()
         }
-        .into_any(),
+        Reviewer { awaited: true, since: Some(at), .. } => view! { "Asked " <Timestamp at/> }.into_any(),
+        Reviewer { awaited: true, .. } => "Waiting".into_any(),
+        Reviewer { asked: true, .. } => "Excused".into_any(),
+        Reviewer { .. } => "Not reviewing".into_any(),
     }
 }

@@ -6,22 +6,20 @@ mod excuse;
 mod override_form;
 mod practices;
 mod requirement_links;
+mod requirements;
 
 use leptos::prelude::*;
-use model::gate::{Requirement, RequirementName};
 use model::ids::AccountId;
 use model::proposal::ProposalState;
 use model::review::ReviewBoard;
 
 use self::add_reviewers::AddReviewersForm;
-use self::authors_form::AuthorsForm;
 use self::excuse::ExcuseButton;
-use self::override_form::OverrideForm;
 use self::practices::PracticeChecklist;
-use self::requirement_links::requirement_link;
+use self::requirements::MergeRequirements;
 use super::board::use_board;
 use super::context::ProposalPageContext;
-use crate::components::{ErrorView, GatePanel, GuestPanel, PendingReplies, ReviewList, ReviewerList, Skeleton, WatchButton};
+use crate::components::{ErrorView, GuestPanel, PendingReplies, ReviewList, ReviewerList, Skeleton, WatchButton};
 
 /// A popover, which opens without scripts.
 #[component]
@@ -53,6 +51,7 @@ fn LoadedChecks() -> impl IntoView {
     let due = part(|board| board.due.as_ref().map(|due| due.words.clone()));
     let pending_turns = part(|board| board.owed.clone());
     let reviews = part(|board| board.reviews.clone());
+    let shows_reviews = RwSignal::new(false);
     let shares = part(|board| board.shares.clone());
     let practices = part(|board| board.practices.clone());
     let excusing = Callback::new(move |account: AccountId| {
@@ -61,34 +60,16 @@ fn LoadedChecks() -> impl IntoView {
     });
     view! {
         // A finished proposal's gate is shown in its decision.
-        <Show when=move || state.get().is_open()><MergeRequirements newest changed/></Show>
-        <div>
-            {move || view! { <ReviewerList reviewers=reviewers.get() newest=newest.get() actions=excusing due=due.get()/> }}
+        <Show when=move || state.get().is_open()><MergeRequirements changed/></Show>
+        <div class="reviewer-part">
+            {move || view! { <ReviewerList reviewers=reviewers.get() me newest=newest.get() actions=excusing due=due.get()/> }}
             <Show when=move || ctx.margin.is_editor.get() && state.get() == ProposalState::InReview><AddReviewersForm proposal changed/></Show>
         </div>
         {move || view! { <PendingReplies owed=pending_turns.get()/> }}
         <Show when=move || state.get().is_open() && practices.with(Option::is_some)><PracticeChecklist summary=practices changed/></Show>
-        {move || Some(reviews.get()).filter(|reviews| !reviews.is_empty()).map(|reviews| view! { <ReviewList reviews me role=role.get() changed/> })}
+        {move || Some(reviews.get()).filter(|reviews| !reviews.is_empty()).map(|reviews| view! { <ReviewList reviews me role=role.get() is_open=shows_reviews changed/> })}
         <GuestPanel shares changed/>
         <Show when=move || state.get().is_open()><WatchButton proposal/></Show>
     }
     .into_any()
-}
-
-/// The gate, with the actions that meet or override its requirements.
-#[component]
-fn MergeRequirements(newest: Memo<i32>, changed: Callback<()>) -> impl IntoView {
-    let ctx = expect_context::<ProposalPageContext>();
-    let gate = part(|board| Some(board.gate.clone()));
-    let returned = part(|board| board.returned.clone());
-    let actions = Callback::new(move |requirement: Requirement| {
-        if requirement.name == RequirementName::AuthorsKnown {
-            return returned.get().map(|returned| view! { <AuthorsForm returned proposal=ctx.margin.proposal changed/> }).into_any();
-        }
-        let link = requirement_link(&requirement, &ctx);
-        let may = ctx.margin.is_admin.get();
-        let overriding = may.then(|| view! { <OverrideForm requirement proposal=ctx.margin.proposal revision=newest.get() changed/> });
-        view! { {link} {overriding} }.into_any()
-    });
-    move || gate.get().map(|gate| view! { <GatePanel gate actions/> })
 }

@@ -26,3 +26,34 @@ pub(super) fn no_architecture_error(facts: &GateFacts) -> Requirement {
         and then send a new revision.";
     unmet(name, open, how)
 }
+
+impl Requirement {
+    /// Returns it as pages say it. The ids of the architecture's rules are for programs and for the architecture's own page.
+    #[must_use]
+    pub fn for_page(mut self) -> Self {
+        if self.name == RequirementName::NoArchitectureError {
+            self.why = without_rule_ids(&self.why);
+            if !self.who.is_empty() {
+                self.who = "An author can fix each error or accept it with a reason, and then send a new revision.".into();
+            }
+        }
+        self
+    }
+}
+
+/// Turns "No backup (F104, ledger)" into "No backup (ledger)". Revisions and decisions store the errors in the first form.
+pub(super) fn without_rule_ids(sentence: &str) -> String {
+    let mut parts = sentence.split(" (");
+    let mut plain = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        let after_id = match part.as_bytes() {
+            [b'A'..=b'Z', b'0'..=b'9', b'0'..=b'9', b'0'..=b'9', ..] => &part[4..],
+            _ => "",
+        };
+        match after_id.strip_prefix(')') {
+            Some(rest) => plain.push_str(rest),
+            None => plain.extend([" (", after_id.strip_prefix(", ").unwrap_or(part)]),
+        }
+    }
+    plain
+}

@@ -1,7 +1,10 @@
 //! What a merge still needs, in a few words each, as one person reads it.
 
+use serde::{Deserialize, Serialize};
+
 use super::approved::missing_approvals;
 use super::comment_time::describe_wait;
+use super::need_details::{detail, detail_of_approver};
 use super::owners::pending_owners;
 use super::{Gate, GateFacts, RequirementName};
 use crate::approval::current_verdicts;
@@ -24,33 +27,54 @@ const ORDER: [RequirementName; 11] = [
     RequirementName::CommentTime,
 ];
 
+/// One thing that is left before the merge. An approval that would meet several requirements is one thing.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct Need {
+    pub requirement: RequirementName,
+    /// "Approval by @security".
+    pub words: String,
+    /// One short line: "They own “Storage”."
+    pub detail: String,
+}
+
 /// A person or group whose own approval is needed.
-struct Approver<'a> {
-    requirement: RequirementName,
+pub(super) struct Approver<'a> {
+    pub requirement: RequirementName,
     /// `None` for a group.
-    account: Option<AccountId>,
-    name: &'a str,
+    pub account: Option<AccountId>,
+    pub name: &'a str,
 }
 
 impl Gate {
     /// Returns one line for each thing that is missing. `is_author` says whether `me` has opened the proposal or written in it.
     pub fn needs(&self, facts: &GateFacts, me: AccountId, is_author: bool) -> Vec<(RequirementName, String)> {
+        self.things_left(facts, me, is_author).into_iter().map(|need| (need.requirement, need.words)).collect()
+    }
+
+    /// Returns the same things as [`Self::needs`], each with its detail.
+    pub fn things_left(&self, facts: &GateFacts, me: AccountId, is_author: bool) -> Vec<Need> {
+        let need = |requirement, words| Need { requirement, words, detail: detail(requirement, facts) };
         match facts.state {
-            ProposalState::Draft => return vec![(RequirementName::InReview, "Send it for review".into())],
+            ProposalState::Draft => return vec![need(RequirementName::InReview, "Send it for review".into())],
             ProposalState::Merged | ProposalState::Closed => return Vec::new(),
             ProposalState::InReview => {}
         }
         let named = self.named_approvers(facts);
+        let approval = |one: &Approver<'_>| Need {
+            requirement: one.requirement,
+            words: describe_approver(one, &named, me),
+            detail: detail_of_approver(one, facts, me),
+        };
         let lines = |name: RequirementName| match name {
             RequirementName::NoChangesRequested | RequirementName::OwnersApproved => {
-                named.iter().filter(|one| one.requirement == name).map(|one| describe_approver(one, &named, me)).collect()
+                named.iter().filter(|one| one.requirement == name).map(approval).collect()
             }
-            RequirementName::Approved => Vec::from_iter(other_approvals(facts, &named)),
+            RequirementName::Approved => Vec::from_iter(other_approvals(facts, &named).map(|words| need(name, words))),
             // Sending the edits is the revision that a resolved conflict needs.
             RequirementName::ConflictsResolved if facts.conflicts.open == 0 && self.lacks(RequirementName::TextAsRevised) => Vec::new(),
-            _ => vec![describe(name, facts, me, is_author)],
+            _ => vec![need(name, describe(name, facts, me, is_author))],
         };
-        ORDER.into_iter().filter(|name| self.lacks(*name)).flat_map(|name| lines(name).into_iter().map(move |line| (name, line))).collect()
+        ORDER.into_iter().filter(|name| self.lacks(*name)).flat_map(lines).collect()
     }
 
     fn lacks(&self, name: RequirementName) -> bool {

@@ -5,7 +5,7 @@ use leptos::prelude::*;
 use model::ids::ProposalId;
 use model::request::Candidate;
 
-use crate::components::{Call, CallError};
+use crate::components::{Call, CallError, Icon};
 use crate::pages::proposal::reviewer_picker::ReviewerPicker;
 
 /// A collapsed form.
@@ -28,8 +28,8 @@ pub(super) fn AddReviewersForm(
     });
     let send = move |_| ask.send(&AddReviewers { proposal, reviewers: chosen.get_untracked().iter().map(|one| one.who).collect() });
     view! {
-        <details class="fold" node_ref=fold on:toggle=move |_| open.set(fold.get_untracked().is_some_and(|fold| fold.open()))>
-            <summary>"Add a reviewer"</summary>
+        <details class="corner-fold" node_ref=fold on:toggle=move |_| open.set(fold.get_untracked().is_some_and(|fold| fold.open()))>
+            <summary><Icon name="plus"/>"Add a reviewer"</summary>
             <Show when=move || open.get()>
                 <ReviewerPicker chosen open/>
                 <CallError of=ask.value()/>

@@ -6,7 +6,7 @@ use model::ids::{AccountId, ProposalId};
 
 use crate::components::{Call, CallError, CallForm};
 
-/// Shown below a pending reviewer.
+/// Shown behind a pending reviewer's ⋯.
 #[component]
 pub(super) fn ExcuseButton(
     account: AccountId,
@@ -24,7 +24,7 @@ pub(super) fn ExcuseButton(
         <CallForm to=excuse>
             <input type="hidden" name="proposal" value=proposal.to_string()/>
             <input type="hidden" name="account" value=account.to_string()/>
-            <button class="button quiet compact" disabled=move || excuse.pending().get()>"Excuse"</button>
+            <button class="button compact" disabled=move || excuse.pending().get()>"Excuse"</button>
         </CallForm>
         <CallError of=excuse.value()/>
     }

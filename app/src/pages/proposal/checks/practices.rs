@@ -6,7 +6,7 @@ use leptos::prelude::*;
 use model::practice::{AnswerChoice, Checklist, QuestionStatus};
 
 use crate::backend;
-use crate::components::{Call, CallError, CallForm, ErrorView, QuestionRow, Refetchable, Skeleton, SubmitButton};
+use crate::components::{Call, CallError, CallForm, ErrorView, Icon, QuestionRow, Refetchable, Skeleton, SubmitButton};
 use crate::pages::proposal::context::ProposalPageContext;
 
 /// The `id` of the list, for links to it.
@@ -44,8 +44,8 @@ pub(super) fn PracticeChecklist(
     };
     view! {
         <section class="gate practices" aria-label="Practices">
-            <h2>"Practices"</h2>
-            <details id=LIST_ID node_ref=list on:toggle=move |_| expanded.set(true)>
+            <h2><Icon name="list-checks"/>"Practices"</h2>
+            <details class="row-fold" id=LIST_ID node_ref=list on:toggle=move |_| expanded.set(true)>
                 <summary>{move || summary.get()}</summary>
                 <Show when=missing>
                     {move || checklist.error().map_or_else(|| view! { <Skeleton/> }.into_any(), |error| view! { <ErrorView error/> }.into_any())}
@@ -69,7 +69,7 @@ pub(super) fn PracticesLink() -> impl IntoView {
             let _ = list.set_attribute("open", "");
         }
     };
-    view! { <p><a href=format!("#{LIST_ID}") on:click=unfold>"Go to the questions"</a></p> }.into_any()
+    view! { <a href=format!("#{LIST_ID}") on:click=unfold>"Go to the questions"</a> }.into_any()
 }
 
 #[component]

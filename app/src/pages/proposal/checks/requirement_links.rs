@@ -17,14 +17,14 @@ pub(super) fn requirement_link(requirement: &Requirement, ctx: &ProposalPageCont
         return Some(view! { <PracticesLink/> }.into_any());
     }
     if requirement.name == RequirementName::ConflictsResolved && ctx.margin.conflicts.get() > 0 {
-        return Some(view! { <p class="small"><a href=ctx.url("write")>"Go to the conflicts"</a></p> }.into_any());
+        return Some(view! { <a href=ctx.url("write")>"Go to the conflicts"</a> }.into_any());
     }
     if requirement.name == RequirementName::NoBlockingThread {
         let is_blocking = |thread: &&Thread| thread.kind == Kind::Blocking && thread.resolved.is_none() && !thread.draft;
         let first = ctx.margin.threads.with_untracked(|all| all.iter().find(is_blocking).map(|thread| thread.id))?;
         let (ctx, has_rail) = (*ctx, |view| matches!(view, PageView::Edit | PageView::Read(_)));
         let link = move || format!("{}#thread-{first}", if has_rail(ctx.view.get()) { String::new() } else { ctx.url("") });
-        return Some(view! { <p class="small"><a href=link data-noscroll="">"Go to the first"</a></p> }.into_any());
+        return Some(view! { <a href=link data-noscroll="">"Go to the first"</a> }.into_any());
     }
     // The other requirements need a revision.
     let newest = ctx.newest_revision();
@@ -36,5 +36,5 @@ pub(super) fn requirement_link(requirement: &Requirement, ctx: &ProposalPageCont
         RequirementName::TextAsRevised => (format!("{}?from={newest}&to=live", ctx.url("review")), "See what changed"),
         _ => return None,
     };
-    Some(view! { <p class="small"><a href=link>{label}</a></p> }.into_any())
+    Some(view! { <a href=link>{label}</a> }.into_any())
 }

@@ -36,3 +36,20 @@ fn an_owner_who_requested_changes_is_listed_once() {
     let facts = GateFacts { verdicts: vec![submitted(1, Verdict::RequestChanges, 2)], owners: owned(), ..ready() };
     assert_eq!(needs(&facts, 2), ["Approval by Bo"]);
 }
+
+#[test]
+fn each_thing_says_in_one_line_why_it_is_needed() {
+    let details = |facts: &GateFacts, who: u8| -> Vec<String> {
+        Gate::evaluate(facts).things_left(facts, person(who).id.unwrap(), who == 0).into_iter().map(|need| need.detail).collect()
+    };
+    let first = GateFacts { verdicts: vec![], owners: security(), ..ready() };
+    assert_eq!(details(&first, 1), ["From anyone who has not written in it.", "They own “Storage”."]);
+    let written_by_owner = GateFacts { authors: vec![person(3).id.unwrap()], ..first };
+    assert_eq!(details(&written_by_owner, 1)[1], "They own “Storage”, but cannot approve this.");
+    let verdicts = vec![submitted(1, Verdict::RequestChanges, 1)];
+    let second = GateFacts { verdicts, blocking: vec![(person(1), 1)], text_as_revised: false, ..ready() };
+    assert_eq!(
+        details(&second, 1),
+        ["The text or title has changed since revision 2.", "You requested changes on revision 1.", "Started by Bo."]
+    );
+}

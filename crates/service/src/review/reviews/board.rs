@@ -10,7 +10,7 @@ use model::ids::AccountId;
 use model::practice::summary;
 use model::proposal::ProposalState;
 use model::references::Mentionable;
-use model::request::{ReviewRequest, describe_requests};
+use model::request::{ReviewRequest, describe_requests, note_on_requests};
 use model::review::{Day, PendingTurn, Review, ReviewBoard, ReviewStatus, Reviewer};
 use model::role::Permission;
 use render::Targets;
@@ -42,6 +42,7 @@ impl Handle<GetReviewBoard> for Service {
         let today = db::review_requests::find_today(&self.db, team, self.clock.now()).await?;
         let is_waiting = context.state == ProposalState::InReview && !gate_input.facts.awaited_reviewers.is_empty();
         let due = context.due.filter(|_| is_waiting).map(|due| Day::new(due, today));
+        let standing_due = context.due.filter(|due| is_waiting || *due >= today).map(|due| Day::new(due, today));
         let is_author = authors(&self.db, &context, i64::MAX).await?.contains(&me);
         let carriable = carriable_approval(&gate_input, caller);
         run_cpu(summaries.len(), move || {
@@ -53,6 +54,7 @@ impl Handle<GetReviewBoard> for Service {
                 reviews: reviews(&gate_input, &names),
                 carriable,
                 needs: gate.needs(&gate_input.facts, me, is_author),
+                things_left: gate.things_left(&gate_input.facts, me, is_author),
                 gate,
                 practices: gate_input.facts.practices.as_deref().filter(|asked| !asked.is_empty()).map(summary),
                 arrived,
@@ -60,6 +62,7 @@ impl Handle<GetReviewBoard> for Service {
                 returned,
                 request,
                 due,
+                standing_due,
                 next_days: Day::next_working_days(today),
             }
         })
@@ -86,6 +89,7 @@ fn reviewers(
             listed.push(Reviewer {
                 person: person.clone(),
                 why: describe_requests(&requests, due.map(|due| due.words.as_str())),
+                note: note_on_requests(&requests),
                 asked,
                 awaited,
                 since,
