@@ -12,7 +12,7 @@ mod ui;
 pub use decision_card::DecisionCard;
 pub use document::diff_view::{DiffBody, DiffView};
 pub use document::mount_point::MountPoint;
-pub use document::outline::{Outline, OutlineState};
+pub use document::outline::{Outline, OutlineRowState, OutlineState};
 pub use document::position::ReadingPosition;
 pub use document::status_line::{RejectionReason, SaveState, SaveStatus, StatusLine};
 pub use document::text_event::{RawSelection, ShownTexts, TextEvent};

@@ -26,6 +26,9 @@ pub struct OutlineEntry {
     /// The UTF-16 offset of its start.
     pub from: u32,
     pub words: u32,
+    /// The words of its blocks that differ from the text that it was compared with.
+    #[serde(default)]
+    pub changed_words: u32,
     /// Identifies this version of the section, as in [`super::diff::ChangedSection`].
     pub wording: String,
     /// Whether the caller has marked this version as viewed.

@@ -6,7 +6,7 @@ use crate::compare::sections::{changes, hash};
 use crate::sections::{Scanner, Wording};
 use crate::targets::Targets;
 use crate::utf16::Utf16Offsets;
-use crate::{sections, tree, words};
+use crate::{diff, sections, tree, words};
 
 /// A section in the outline.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -23,6 +23,8 @@ pub struct OutlineSection {
     pub from: u32,
     /// The words of its heading and its own text, without those of its subsections.
     pub words: u32,
+    /// Those of the words that stand in a new or edited block.
+    pub changed_words: u32,
     /// Identifies this version of the section, as [`model::diff::ChangedSection::wording`] does.
     pub wording: String,
     /// Whether it is a heading with no subsections, and with nothing under it but white space and HTML comments.
@@ -42,20 +44,27 @@ pub fn of(old: Option<&str>, new: &str, targets: &Targets) -> Vec<OutlineSection
         path: section.path.clone(),
         from: units.at(section.start),
         words: 0,
+        changed_words: 0,
         wording: hash(section, false),
         is_empty: index > 0 && sections.get(index + 1).is_none_or(|next| next.level <= section.level) && has_only_comments(section.body),
         change: None,
     };
     let mut outline: Vec<OutlineSection> = sections.iter().enumerate().map(describe).collect();
-    words::count_each(&tree.blocks, &mut |at, words| {
-        let section = &mut outline[sections.partition_point(|section| section.start <= at) - 1];
-        section.words = section.words.saturating_add(words);
-    });
     let changed =
         old.map(|old| changes(&sections::wordings(old, &sections::scan(old, &targets.old_pictures)), &sections)).unwrap_or_default();
     for (index, change) in changed.into_iter().filter(|&(_, change)| change != SectionChange::Gone) {
         outline[index].change = Some(change);
     }
+    let hunks = old.map(|old| diff::lines(old, new)).unwrap_or_default();
+    words::count_each(&tree.blocks, &mut |span, words| {
+        let section = &mut outline[sections.partition_point(|section| section.start <= span.start) - 1];
+        section.words = section.words.saturating_add(words);
+        let next = hunks.get(hunks.partition_point(|hunk| hunk.new.end <= span.start));
+        if matches!(section.change, Some(SectionChange::Changed | SectionChange::New)) && next.is_some_and(|hunk| hunk.new.start < span.end)
+        {
+            section.changed_words = section.changed_words.saturating_add(words);
+        }
+    });
     if sections[0].text.trim().is_empty() {
         outline.remove(0);
     }

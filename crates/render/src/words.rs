@@ -1,5 +1,7 @@
 //! The word count of a text.
 
+use std::ops::Range;
+
 use unicode_segmentation::UnicodeSegmentation;
 
 use super::tree::{Block, BlockKind, Inline, Run};
@@ -12,13 +14,13 @@ pub fn count(blocks: &[Block<'_>]) -> u32 {
     total
 }
 
-/// Reports the byte offset and the word count of each block that holds text.
-pub fn count_each(blocks: &[Block<'_>], report: &mut impl FnMut(usize, u32)) {
+/// Reports the byte range and the word count of each block that holds text.
+pub fn count_each(blocks: &[Block<'_>], report: &mut impl FnMut(&Range<usize>, u32)) {
     for block in blocks {
         match block.kind {
             BlockKind::Code(_) | BlockKind::FrontMatter | BlockKind::Raw { .. } | BlockKind::Unseen => {}
             _ if block.runs.is_empty() => count_each(&block.blocks, report),
-            _ => report(block.span.start, block.runs.iter().map(in_run).fold(0, u32::saturating_add)),
+            _ => report(&block.span, block.runs.iter().map(in_run).fold(0, u32::saturating_add)),
         }
     }
 }

@@ -1,6 +1,6 @@
 //! A document's outline, with the current heading marked.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use leptos::ev::MouseEvent;
 use leptos::prelude::*;
@@ -14,10 +14,21 @@ const INITIAL_HEADINGS: usize = 100;
 /// The outline state that survives a re-render of the text.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct OutlineState {
-    /// Anchors of headings whose subheadings are hidden.
-    folded: RwSignal<BTreeSet<String>>,
+    /// For each anchor that the user has folded or unfolded, whether its subheadings are hidden.
+    chosen: RwSignal<BTreeMap<String, bool>>,
     /// Whether all headings are rendered.
     show_all: RwSignal<bool>,
+}
+
+/// A row of the outline, for what stands beside its heading.
+#[derive(Clone, Copy)]
+pub struct OutlineRowState {
+    /// The heading's index.
+    pub index: usize,
+    /// Whether its subheadings are hidden.
+    pub is_folded: Memo<bool>,
+    /// Whether it is being read, or one of its hidden subheadings.
+    pub is_current: Memo<bool>,
 }
 
 /// A heading with its position in the tree.
@@ -39,15 +50,29 @@ pub fn Outline(
     #[prop(into)]
     current: Signal<Option<String>>,
     folds: OutlineState,
-    /// Renders what stands beside the heading with this index.
+    /// The anchors of the headings that are folded until the user unfolds them.
+    #[prop(optional, into)]
+    folded_at_first: Signal<BTreeSet<String>>,
+    /// Renders what stands beside a heading.
     #[prop(optional)]
-    marks: Option<Callback<usize, AnyView>>,
+    marks: Option<Callback<OutlineRowState, AnyView>>,
     /// Called with a heading's index when its link is clicked.
     #[prop(optional)]
     on_choose: Option<Callback<(usize, MouseEvent)>>,
 ) -> impl IntoView {
     let entries = StoredValue::new(build_entries(headings));
-    let OutlineState { folded, show_all } = folds;
+    let OutlineState { chosen, show_all } = folds;
+    let folded = Memo::new(move |_| {
+        let mut folded = folded_at_first.get();
+        for (anchor, is_folded) in chosen.get() {
+            if is_folded {
+                folded.insert(anchor)
+            } else {
+                folded.remove(&anchor)
+            };
+        }
+        folded
+    });
     Effect::new(move |_| show_all.set(true));
     // Inside a collapsed section, marks the visible ancestor.
     let marked = Memo::new(move |_| {
@@ -61,9 +86,13 @@ pub fn Outline(
     let visible_count = Memo::new(move |_| if show_all.get() { count } else { count.min(INITIAL_HEADINGS) });
     let list = move || {
         let entries = entries.with_value(|entries| entries[..visible_count.get()].to_vec());
-        let row = |(index, entry)| {
+        let row = |(index, entry): (usize, OutlineEntry)| {
+            let anchor = StoredValue::new(entry.heading.anchor.clone());
+            let is_folded = Memo::new(move |_| folded.with(|folded| anchor.with_value(|anchor| folded.contains(anchor))));
+            let is_current = Memo::new(move |_| marked.with(|marked| anchor.with_value(|anchor| marked.as_ref() == Some(anchor))));
+            let state = OutlineRowState { index, is_folded, is_current };
             let on_click = move |event| on_choose.map_or((), |on_choose| on_choose.run((index, event)));
-            view! { <OutlineRow entry marked folded on_click>{marks.map(|marks| marks.run(index))}</OutlineRow> }
+            view! { <OutlineRow entry state folded chosen on_click>{marks.map(|marks| marks.run(state))}</OutlineRow> }
         };
         untrack(|| entries.into_iter().enumerate().map(row).collect_view())
     };
@@ -80,24 +109,19 @@ pub fn Outline(
 #[component]
 fn OutlineRow(
     entry: OutlineEntry,
-    marked: Memo<Option<String>>,
-    folded: RwSignal<BTreeSet<String>>,
+    state: OutlineRowState,
+    folded: Memo<BTreeSet<String>>,
+    chosen: RwSignal<BTreeMap<String, bool>>,
     on_click: impl Fn(MouseEvent) + 'static,
     children: Children,
 ) -> impl IntoView {
     let OutlineEntry { heading: Heading { text, anchor, .. }, depth, ancestors: above, has_children: parent } = entry;
     let link = format!("#{anchor}");
-    let key = StoredValue::new(anchor);
-    let is_current = move || marked.with(|marked| key.with_value(|key| marked.as_ref() == Some(key))).then_some("location");
-    let closed = Memo::new(move |_| folded.with(|folded| key.with_value(|key| folded.contains(key))));
+    let (closed, is_current) = (state.is_folded, move || state.is_current.get().then_some("location"));
     let hidden = move || folded.with(|folded| above.iter().any(|anchor| folded.contains(anchor)));
     let toggle = move |_| {
-        folded.update(|folded| {
-            let key = key.get_value();
-            if !folded.remove(&key) {
-                folded.insert(key);
-            }
-        });
+        let is_folded = !closed.get_untracked();
+        chosen.update(|chosen| chosen.extend([(anchor.clone(), is_folded)]));
     };
     let fold = parent.then(|| {
         let name = format!("Subsections of “{text}”");

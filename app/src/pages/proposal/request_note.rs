@@ -1,19 +1,20 @@
 //! The request that a revision was sent with, above the text.
 
 use leptos::prelude::*;
+use model::outline::OutlineEntry;
 use model::review::RequestNote;
 use model::revision::ComparisonSide;
 
 use super::board::use_board;
 use super::context::ProposalPageContext;
+use super::side::{Share, use_asked};
 use super::view::Reading;
-use crate::components::Avatar;
-use crate::components::via_token;
+use crate::components::{Avatar, Refetchable, via_token};
 
 /// Renders nothing for its sender, if the request says nothing, or beside an older text. It stays beside the live text, so that a
 /// switch of the mode moves nothing.
 #[component]
-pub(super) fn RequestCard() -> impl IntoView {
+pub(super) fn RequestCard(outline: Refetchable<Vec<OutlineEntry>>) -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
     let (board, me) = (use_board(), ctx.account());
     let is_about = move |revision| match ctx.view.get().reading().map(|Reading { to, .. }| to) {
@@ -30,6 +31,12 @@ pub(super) fn RequestCard() -> impl IntoView {
             says_something.then_some((request, is_awaited, due))
         })
     });
+    let asked = use_asked();
+    // In a comparison only the changes take time.
+    let minutes_on_screen = Memo::new(move |_| {
+        ctx.view.get().reading()?;
+        outline.with(|outline| Some(Share::of(outline, &asked.get())).filter(|share| share.is_asked).map(|share| share.minutes))
+    });
     let card = move |(RequestNote { by, html, sections, minutes, .. }, is_awaited, due): (RequestNote, bool, Option<String>)| {
         let asks = format!("{} {}", by.name, if is_awaited { "asks you" } else { "asks" });
         let via = via_token(by.via.clone());
@@ -38,7 +45,7 @@ pub(super) fn RequestCard() -> impl IntoView {
         };
         let sections = (!sections.is_empty()).then(|| {
             let links = sections.into_iter().enumerate().map(link).collect_view();
-            view! { <p class="small muted">"For you: " {links} {format!(" · {} min", minutes.max(1))}</p> }
+            view! { <p class="small muted">"For you: " {links} {move || format!(" · {} min", minutes_on_screen.get().unwrap_or(minutes).max(1))}</p> }
         });
         view! {
             <section class="request-note" aria-label="Request">

@@ -2,14 +2,16 @@
 
 mod marks;
 mod outline;
+mod share;
 
 use leptos::html::Aside;
 use leptos::prelude::*;
 use model::proposal::ProposalState;
 use model::review::ReviewBoard;
 
-pub(super) use self::outline::listed_sections;
+pub(super) use self::outline::use_asked;
 use self::outline::{SideOutline, use_outline};
+pub(super) use self::share::{Share, listed_sections};
 use super::board::{initial_surroundings, new_board, use_board};
 use super::checks::Checks;
 use super::context::ProposalPageContext;
@@ -51,7 +53,7 @@ pub(super) fn Side() -> impl IntoView {
             <Meeting/>
         </aside>
         <div class="page-notes">
-            <RequestCard/>
+            <RequestCard outline/>
             {move || arrived.get().map(|arrived| view! { <UpstreamChangesNotice arrived/> })}
         </div>
     }

@@ -18,6 +18,14 @@ fn sections_have_their_level_offset_and_words() {
 }
 
 #[test]
+fn only_new_and_edited_blocks_count_as_changed_words() {
+    let old = "# A\n\nOne two three.\n\nIt is slow.\n\n# B\n\nSame.\n";
+    let new = "# A\n\nOne two three.\n\nIt is fast now.\n\n# B\n\nSame.\n\n# C\n\nAll new.\n";
+    let changed = |old| outline(old, new).iter().map(|one| one.changed_words).collect::<Vec<_>>();
+    assert_eq!((changed(Some(old)), changed(None)), (vec![4, 0, 3], vec![0, 0, 0]));
+}
+
+#[test]
 fn a_section_is_empty_without_text_and_subsections() {
     let text = "<!-- a -->\n# Parent\n## Bare\n\n## Hint\n<!-- a\n\nb --> <!-- c -->\n\n## Filled\n<!-- a --> Text\n\nLast\n---\n";
     let empty: Vec<String> = outline(None, text).into_iter().filter(|one| one.is_empty).map(|one| one.heading).collect();

@@ -124,6 +124,7 @@ mod tests {
             path: path.iter().map(|&heading| heading.into()).collect(),
             from: 0,
             words,
+            changed_words: 0,
             wording: String::new(),
             viewed: false,
             is_empty: false,

@@ -1,4 +1,4 @@
-//! What the outline shows beside a section: whether it changed, whether it was viewed, and its open threads.
+//! What the outline shows beside a section: whether it changed, is for the user or was viewed, and its open threads.
 
 use api::reviews::SetSectionViewed;
 use leptos::prelude::*;
@@ -15,6 +15,12 @@ use crate::pages::proposal::context::ProposalPageContext;
 pub(super) struct OpenThreads {
     count: u32,
     blocks: bool,
+}
+
+impl OpenThreads {
+    pub fn and(self, other: &Self) -> Self {
+        Self { count: self.count + other.count, blocks: self.blocks || other.blocks }
+    }
 }
 
 /// Counts the open threads in each section.
@@ -37,7 +43,9 @@ pub(super) fn count_threads(sections: &[OutlineEntry], margin: &MarginState) -> 
 pub(super) fn SectionMarks(
     section: Memo<Option<OutlineEntry>>,
     count: Memo<OpenThreads>,
-    is_current: Signal<bool>,
+    /// Whether the user was asked to read it.
+    is_mine: Memo<bool>,
+    is_current: Memo<bool>,
     outline: Refetchable<Vec<OutlineEntry>>,
 ) -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
@@ -52,6 +60,7 @@ pub(super) fn SectionMarks(
     };
     view! {
         {move || change.get().map(|change| view! { <span class="changed-mark"><span class="aside">{change.label()}</span></span> })}
+        {move || is_mine.get().then(|| view! { <span class="for-you">"For you"</span> })}
         {threads}
         <Show when=has_tick><ViewedTick section is_current outline/></Show>
     }
@@ -60,7 +69,7 @@ pub(super) fn SectionMarks(
 
 /// The tick belongs to this wording of the section, so it goes when the section changes.
 #[component]
-fn ViewedTick(section: Memo<Option<OutlineEntry>>, is_current: Signal<bool>, outline: Refetchable<Vec<OutlineEntry>>) -> impl IntoView {
+fn ViewedTick(section: Memo<Option<OutlineEntry>>, is_current: Memo<bool>, outline: Refetchable<Vec<OutlineEntry>>) -> impl IntoView {
     let (proposal, toasts) = (expect_context::<MarginState>().proposal, expect_context::<Toasts>());
     let is_viewed = move || section.with(|section| section.as_ref().is_some_and(|section| section.viewed));
     let set = move |wording: &str, viewed: bool| {

@@ -6,13 +6,16 @@ use api::proposals::GetOutline;
 use leptos::ev::MouseEvent;
 use leptos::prelude::*;
 use model::diff::DiffMode;
-use model::outline::{OutlineEntry, reading_minutes};
+use model::outline::OutlineEntry;
+use model::review::RequestNote;
 use model::revision::ComparisonSide;
 use model::section::Heading;
 
-use super::marks::{SectionMarks, count_threads};
+use super::marks::{OpenThreads, SectionMarks, count_threads};
+use super::share::{Share, folded_at_first, is_asked, listed_sections, with_subsections};
 use crate::backend;
-use crate::components::{Outline, OutlineState, ReadingAt, Refetchable};
+use crate::components::{Outline, OutlineRowState, OutlineState, ReadingAt, Refetchable};
+use crate::pages::proposal::board::use_board;
 use crate::pages::proposal::context::ProposalPageContext;
 use crate::pages::proposal::view::{PageView, Reading};
 
@@ -58,17 +61,13 @@ pub(super) fn use_outline(initial: Option<Vec<OutlineEntry>>) -> Refetchable<Vec
     outline
 }
 
-/// Returns the sections that get a row. A title with no text of its own needs none.
-pub(in crate::pages::proposal) fn listed_sections(outline: &[OutlineEntry]) -> &[OutlineEntry] {
-    let headed = &outline[outline.iter().take_while(|entry| entry.level == 0).count()..];
-    match headed {
-        [title, rest @ ..] if !rest.is_empty() && rest.iter().all(|entry| entry.level > title.level) && has_no_text(title) => rest,
-        _ => headed,
-    }
-}
-
-fn has_no_text(entry: &OutlineEntry) -> bool {
-    entry.words as usize <= entry.heading.split_whitespace().count()
+/// Returns the anchors of the sections that the user was asked to read.
+pub(in crate::pages::proposal) fn use_asked() -> Memo<Vec<String>> {
+    let board = use_board();
+    Memo::new(move |_| {
+        let anchors = |request: &RequestNote| request.sections.iter().map(|(_, anchor)| anchor.clone()).collect();
+        board.with(|board| board.as_ref()?.request.as_ref().map(anchors)).unwrap_or_default()
+    })
 }
 
 #[component]
@@ -85,11 +84,15 @@ pub(super) fn SideOutline(outline: Refetchable<Vec<OutlineEntry>>, close: Callba
     let headings = Memo::new(move |_| sections.with(|sections| sections.iter().map(to_heading).collect::<Vec<_>>()));
     let counts = Memo::new(move |_| outline.with(|outline| count_threads(listed_sections(outline), &ctx.margin)));
     let current_anchor = Memo::new(move |_| outline.with(|outline| listed_sections(outline).get(current.get())?.anchor.clone()));
-    let marks = Callback::new(move |index: usize| {
+    let asked = use_asked();
+    let marks = Callback::new(move |OutlineRowState { index, is_folded, is_current }| {
         let section = Memo::new(move |_| sections.with(|sections| sections.get(index).cloned()));
-        let count = Memo::new(move |_| counts.with(|counts| counts.get(stretch.get().start + index).copied().unwrap_or_default()));
-        let is_current = Signal::derive(move || current.get() == stretch.get().start + index);
-        view! { <SectionMarks section count is_current outline/> }.into_any()
+        let count = Memo::new(move |_| {
+            let rows = if is_folded.get() { sections.with(|sections| with_subsections(sections, index).len()) } else { 1 };
+            counts.with(|counts| counts.iter().skip(stretch.get().start + index).take(rows).fold(OpenThreads::default(), OpenThreads::and))
+        });
+        let is_mine = Memo::new(move |_| section.with(|section| section.as_ref().is_some_and(|one| asked.with(|all| is_asked(one, all)))));
+        view! { <SectionMarks section count is_mine is_current outline/> }.into_any()
     });
     // Only a rendered text has the link's target.
     let on_choose = Callback::new(move |(index, event): (usize, MouseEvent)| {
@@ -102,9 +105,15 @@ pub(super) fn SideOutline(outline: Refetchable<Vec<OutlineEntry>>, close: Callba
         }
     });
     let folds = OutlineState::default();
+    let folded_at_first = Memo::new(move |_| outline.with(|outline| folded_at_first(outline, &asked.get())));
+    let label = move || {
+        let has_ticks = ticks_sections(&ctx);
+        let asked = if has_ticks { asked.get() } else { Vec::new() };
+        outline.with(|outline| Share::of(outline, &asked).describe(has_ticks))
+    };
     view! {
-        <p class="side-label">{move || outline.with(|outline| describe(outline, ticks_sections(&ctx)))}</p>
-        <div class="outline-list">{move || view! { <Outline headings=headings.get() current=current_anchor folds marks on_choose/> }}</div>
+        <p class="side-label">{label}</p>
+        <div class="outline-list">{move || view! { <Outline headings=headings.get() current=current_anchor folds folded_at_first marks on_choose/> }}</div>
     }
     .into_any()
 }
@@ -122,23 +131,5 @@ fn find_section(sections: &[OutlineEntry], at: &ReadingAt) -> usize {
     match at {
         ReadingAt::Heading(anchor) => sections.iter().position(|entry| entry.anchor.as_ref() == Some(anchor)).unwrap_or_default(),
         ReadingAt::Offset(offset) => sections.partition_point(|entry| entry.from <= *offset).saturating_sub(1),
-    }
-}
-
-/// Returns "2 of 10 viewed · 14 min to read", "2 of 5 changed sections viewed" or "3 sections changed".
-fn describe(outline: &[OutlineEntry], has_ticks: bool) -> String {
-    let sections = listed_sections(outline);
-    let changed: Vec<&OutlineEntry> = sections.iter().filter(|entry| entry.change.is_some()).collect();
-    let (count, ending) = (changed.len(), if changed.len() == 1 { "" } else { "s" });
-    match reading_minutes(outline.iter().map(|entry| entry.words).sum()) {
-        _ if count > 0 && has_ticks => {
-            format!("{} of {count} changed section{ending} viewed", changed.iter().filter(|entry| entry.viewed).count())
-        }
-        _ if count > 0 => format!("{count} section{ending} changed"),
-        0 => String::new(),
-        minutes if has_ticks && !sections.is_empty() => {
-            format!("{} of {} viewed · {minutes} min to read", sections.iter().filter(|entry| entry.viewed).count(), sections.len())
-        }
-        minutes => format!("{minutes} min to read"),
     }
 }

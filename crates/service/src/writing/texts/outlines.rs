@@ -35,6 +35,7 @@ impl RenderCache {
     }
 }
 
-fn entry(OutlineSection { heading, level, anchor, path, from, words, wording, is_empty, change }: OutlineSection) -> OutlineEntry {
-    OutlineEntry { heading, level, anchor, path, from, words, wording, viewed: false, is_empty, change }
+fn entry(section: OutlineSection) -> OutlineEntry {
+    let OutlineSection { heading, level, anchor, path, from, words, changed_words, wording, is_empty, change } = section;
+    OutlineEntry { heading, level, anchor, path, from, words, changed_words, wording, viewed: false, is_empty, change }
 }
