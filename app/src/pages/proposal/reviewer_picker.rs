@@ -15,7 +15,13 @@ const SEARCH_FIELD: &str = ":is(dialog[open], :popover-open) .chooser input";
 
 /// Searches while `open`, and adds the chosen person or group to `chosen`.
 #[component]
-pub(super) fn ReviewerPicker(chosen: RwSignal<Vec<Candidate>>, open: RwSignal<bool>) -> impl IntoView {
+pub(super) fn ReviewerPicker(
+    chosen: RwSignal<Vec<Candidate>>,
+    open: RwSignal<bool>,
+    /// The reviewers that the caller lists itself, the chosen ones included. They get no chips, and only a search offers them.
+    #[prop(optional)]
+    listed: Option<Signal<Vec<Party>>>,
+) -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
     let find = Action::new(|operation: &FindCandidates| backend::call(operation.clone()));
     let like = RwSignal::new(String::new());
@@ -31,7 +37,8 @@ pub(super) fn ReviewerPicker(chosen: RwSignal<Vec<Candidate>>, open: RwSignal<bo
     let candidates = Memo::new(move |_| {
         let already = chosen.get();
         let candidates = find.value().get().and_then(Result::ok).unwrap_or_default();
-        let free = |one: &Candidate| one.who != me && already.iter().all(|other| other.who != one.who);
+        let listed = listed.filter(|_| like.with(String::is_empty)).map(|listed| listed.get()).unwrap_or_default();
+        let free = |one: &Candidate| one.who != me && !listed.contains(&one.who) && already.iter().all(|other| other.who != one.who);
         candidates.into_iter().filter(free).collect::<Vec<_>>()
     });
     let empty_message = move || {
@@ -40,7 +47,7 @@ pub(super) fn ReviewerPicker(chosen: RwSignal<Vec<Candidate>>, open: RwSignal<bo
         }
         let text = if like.with_untracked(|like| !like.trim().is_empty()) {
             "No other reviewer has that name. Viewers cannot review.".into_any()
-        } else if chosen.with(Vec::is_empty) {
+        } else if chosen.with(Vec::is_empty) && listed.is_none_or(|listed| listed.with(Vec::is_empty)) {
             let people = ctx.team.with_value(|team| links::people(team));
             view! { "No one else in this team can review yet. An admin can invite others under " <a href=people>"People"</a> "." }
                 .into_any()
@@ -58,11 +65,7 @@ pub(super) fn ReviewerPicker(chosen: RwSignal<Vec<Candidate>>, open: RwSignal<bo
     view! {
         <div class="chooser">
             <SearchField like search=Callback::new(move |()| search())/>
-            <ul class="chips" aria-label="Chosen reviewers">
-                <For each=move || chosen.get() key=|candidate| candidate.who let(candidate)>
-                    <ReviewerChip candidate chosen/>
-                </For>
-            </ul>
+            {listed.is_none().then(|| view! { <ReviewerChips chosen/> })}
             <ul class="candidates" aria-label="People who can review">
                 <For each=move || candidates.get() key=|candidate| candidate.who let(candidate)>
                     <CandidateOption candidate choose=Callback::new(choose)/>
@@ -83,33 +86,25 @@ fn SearchField(like: RwSignal<String>, search: Callback<()>) -> impl IntoView {
     };
     view! {
         <label class="field">
-            <span class="label">"Reviewers"</span>
+            <span class="aside">"Reviewers"</span>
             <input class="input" type="search" placeholder="Name, e-mail address or @group" autocomplete="off" prop:value=like on:input=on_input/>
         </label>
     }
 }
 
+/// Takes a choice back.
+pub(super) fn remove_chosen(chosen: RwSignal<Vec<Candidate>>, who: Party) {
+    chosen.update(|chosen| chosen.retain(|other| other.who != who));
+    focus_first(SEARCH_FIELD);
+}
+
 #[component]
-fn ReviewerChip(candidate: Candidate, chosen: RwSignal<Vec<Candidate>>) -> impl IntoView {
-    let Candidate { who, name, .. } = candidate;
-    let label = format!("Remove {name}");
-    view! {
-        <li>
-            <button
-                type="button"
-                class="chip"
-                aria-label=label
-                on:click=move |_| {
-                    chosen.update(|chosen| chosen.retain(|other| other.who != who));
-                    focus_first(SEARCH_FIELD);
-                }
-            >
-                {name}
-                <Icon name="x"/>
-            </button>
-        </li>
-    }
-    .into_any()
+fn ReviewerChips(chosen: RwSignal<Vec<Candidate>>) -> impl IntoView {
+    let chip = move |Candidate { who, name, .. }| {
+        let label = format!("Remove {name}");
+        view! { <li><button type="button" class="chip" aria-label=label on:click=move |_| remove_chosen(chosen, who)>{name} <Icon name="x"/></button></li> }
+    };
+    view! { <ul class="chips" aria-label="Chosen reviewers"><For each=move || chosen.get() key=|candidate| candidate.who children=chip/></ul> }.into_any()
 }
 
 #[component]

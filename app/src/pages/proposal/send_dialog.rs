@@ -1,6 +1,8 @@
 //! The "Send for review" dialog, which creates a revision and says what is asked of whom.
 
+mod due;
 mod reading_lists;
+mod sections;
 mod warnings;
 
 use api::proposals::{GetOutline, SendForReview};
@@ -8,17 +10,16 @@ use leptos::prelude::*;
 use model::outline::OutlineEntry;
 use model::request::{Candidate, ReadingList};
 use model::revision::ComparisonSide;
-use model::sentence::say_stored_date;
 
+use self::due::DueChoice;
 use self::reading_lists::ReadingLists;
 use self::warnings::SendWarnings;
 use super::board::{Board, new_board};
 use super::context::ProposalPageContext;
 use super::dialogs::Dialogs;
 use super::landing::send_label;
-use super::reviewer_picker::ReviewerPicker;
 use crate::backend;
-use crate::components::{CallError, DateInput, Dialog, FieldDraft, Refetchable, SubmitButton, Toasts, submit_on_enter};
+use crate::components::{CallError, Dialog, FieldDraft, Refetchable, SubmitButton, Toasts, submit_on_enter};
 
 /// What the user has entered.
 #[derive(Clone, Copy)]
@@ -69,7 +70,6 @@ pub(super) fn SendDialog() -> impl IntoView {
     let board = new_board(&ctx, None);
     let outline = load_while_open(&ctx, board, open, waiting);
     let label = Signal::derive(move || ctx.with_visit(send_label));
-    let was_sent = Memo::new(move |_| ctx.newest_revision() > 0);
     let submit = move |event: leptos::ev::SubmitEvent| {
         event.prevent_default();
         if !waiting.get_untracked() && !send.pending().get_untracked() {
@@ -78,33 +78,35 @@ pub(super) fn SendDialog() -> impl IntoView {
     };
     view! {
         <Dialog open title=label>
-            <form class="stack" on:submit=submit>
-                <NoteField note/>
-                <Show when=move || !was_sent.get()><ReviewerPicker chosen open/></Show>
-                <ReadingLists chosen lists board outline/>
-                <Show when=move || was_sent.get()>
-                    <details class="fold"><summary>"Add a reviewer"</summary><ReviewerPicker chosen open/></details>
-                </Show>
-                <RequestOptions request board/>
-                <SendWarnings outline/>
+            <form class="send-form" on:submit=submit>
+                <div class="send-fields">
+                    <NoteField note/>
+                    <div class="send-reviewers">
+                        <span class="label">"Reviewers"</span>
+                        <DueChoice due board/>
+                        <ReadingLists chosen lists board outline/>
+                    </div>
+                    <SendWarnings outline/>
+                </div>
                 <Show when=move || waiting.get()>
                     <p class="muted" role="status">"Waiting for your last changes to be saved…"</p>
                 </Show>
                 <CallError of=send.value()/>
-                <div class="actions">
-                    <SubmitButton pending=send.pending() blocked=waiting>{label}</SubmitButton>
-                </div>
+                <Foot editorial><SubmitButton pending=send.pending() blocked=waiting>{label}</SubmitButton></Foot>
             </form>
         </Dialog>
     }
     .into_any()
 }
 
-/// Fetches the reviewers and the live text's outline when the dialog opens, and again once the last changes are saved.
+/// Fetches the reviewers and the live text's outline when the dialog opens, and again once the last changes are saved. The outline marks
+/// what differs from the newest revision, or else from the accepted text.
 fn load_while_open(ctx: &ProposalPageContext, board: Board, open: RwSignal<bool>, waiting: Memo<bool>) -> Refetchable<Vec<OutlineEntry>> {
     let (page, proposal) = (ctx.page, ctx.margin.proposal);
     let outline = Refetchable::new(Vec::new(), move || {
-        let from = page.with_untracked(|page| page.newest_revision().map(ComparisonSide::Revision));
+        let from = page.with_untracked(|page| {
+            page.newest_revision().map(ComparisonSide::Revision).or((page.base > 0).then_some(ComparisonSide::Accepted))
+        });
         backend::call(GetOutline { proposal, from, to: ComparisonSide::Live })
     });
     Effect::new(move || {
@@ -134,48 +136,21 @@ fn NoteField(note: FieldDraft) -> impl IntoView {
     .into_any()
 }
 
-/// The due date and the "only wording changed" checkbox.
+/// Stays in view while the rest of the dialog scrolls.
 #[component]
-fn RequestOptions(request: Request, board: Board) -> impl IntoView {
-    let ctx = expect_context::<ProposalPageContext>();
-    let Request { due, editorial, .. } = request;
-    let summary = move || {
-        let (chosen, board) = (due.get(), board.get());
-        let named = board.as_ref().and_then(|board| board.next_days.iter().find(|day| day.date == chosen)).map(|day| day.words.clone());
-        let words = if chosen.is_empty() {
-            board.and_then(|board| board.due).map(|due| due.words)
-        } else {
-            named.or_else(|| Some(say_stored_date(&chosen)))
-        };
-        words.map_or_else(|| "No due date".to_owned(), |words| format!("Due {words}"))
-    };
-    let days = move || {
-        let days = board.get().map(|board| board.next_days).unwrap_or_default().into_iter();
-        days.map(|day| {
-            let date = day.date.clone();
-            let is_chosen = move || due.with(|due| *due == date).to_string();
-            view! { <button type="button" class="chip" aria-pressed=is_chosen on:click=move |_| due.set(day.date.clone())>{day.words}</button> }
-        })
-        .collect_view()
-    };
+fn Foot(editorial: RwSignal<bool>, children: Children) -> impl IntoView {
+    let (ctx, open) = (expect_context::<ProposalPageContext>(), expect_context::<Dialogs>().sending);
     view! {
-        <details class="fold">
-            <summary>{summary}</summary>
-            <div class="stack tight">
-                <div class="chips days" role="group" aria-label="Next working days">{days}</div>
-                <label class="field">
-                    <span class="label">"Due date"</span>
-                    <DateInput name="due" day=due/>
-                    <span class="hint">"Reviewers are reminded the day before and when it is overdue."</span>
+        <div class="send-foot">
+            <Show when=move || { ctx.newest_revision() > 0 }>
+                <label class="choice small muted" title="Reviewers who approved the last revision can carry their approval forward.">
+                    <input type="checkbox" prop:checked=editorial on:change=move |event| editorial.set(event_target_checked(&event))/>
+                    "Only wording changed"
                 </label>
-            </div>
-        </details>
-        <Show when=move || { ctx.newest_revision() > 0 }>
-            <label class="choice small muted" title="Reviewers who approved the last revision can carry their approval forward.">
-                <input type="checkbox" prop:checked=editorial on:change=move |event| editorial.set(event_target_checked(&event))/>
-                "Only wording changed"
-            </label>
-        </Show>
+            </Show>
+            <button type="button" class="button quiet" on:click=move |_| open.set(false)>"Cancel"</button>
+            {children()}
+        </div>
     }
     .into_any()
 }

@@ -1,18 +1,31 @@
-//! The sections that each reviewer is asked to read, with their reading time.
+//! The reviewers of the next revision, each once, with the sections that they are asked to read.
 
 use leptos::prelude::*;
-use model::outline::{OutlineEntry, reading_minutes};
+use model::account::Person;
+use model::outline::OutlineEntry;
 use model::request::{Candidate, Party, ReadingList};
-use model::review::ReviewBoard;
+use model::review::{ReviewBoard, Reviewer};
 
-use crate::components::Refetchable;
+use super::sections::{Path, choices, describe};
+use crate::components::{Avatar, Icon, Refetchable};
+use crate::pages::proposal::context::ProposalPageContext;
+use crate::pages::proposal::dialogs::Dialogs;
+use crate::pages::proposal::reviewer_picker::{ReviewerPicker, remove_chosen};
 
-/// A longer list of sections would be no help in choosing, so deeper levels are left out until it is this short.
-const MAX_CHOICES: usize = 40;
+/// Somebody who is asked already or was just chosen.
+#[derive(Clone, PartialEq, Eq, Hash)]
+struct Row {
+    who: Party,
+    name: String,
+    /// The sections that they were asked to read last time.
+    before: Vec<Path>,
+    /// Whether they were just chosen, and so can be removed again.
+    is_new: bool,
+    /// Whether they will be shown only what the outline marks as changed.
+    reads_changes: bool,
+}
 
-type Path = Vec<String>;
-
-/// One row for each reviewer who is asked already or was just chosen.
+/// One row for each reviewer, and the search for more.
 #[component]
 pub(super) fn ReadingLists(
     chosen: RwSignal<Vec<Candidate>>,
@@ -20,38 +33,53 @@ pub(super) fn ReadingLists(
     board: Refetchable<Option<ReviewBoard>>,
     outline: Refetchable<Vec<OutlineEntry>>,
 ) -> impl IntoView {
-    let reviewers = Memo::new(move |_| {
+    let (ctx, open) = (expect_context::<ProposalPageContext>(), expect_context::<Dialogs>().sending);
+    let was_sent = Memo::new(move |_| ctx.newest_revision() > 0);
+    let rows = Memo::new(move |_| {
         let asked = board.get().map(|board| board.reviewers).unwrap_or_default().into_iter().filter(|reviewer| reviewer.asked);
-        let mut all: Vec<_> = asked.filter_map(|one| Some((Party::Person(one.person.id?), one.person.name, one.sections))).collect();
+        let standing = |Reviewer { person, sections, verdict, .. }| {
+            Some(Row {
+                who: Party::Person(person.id?),
+                name: person.name,
+                before: sections,
+                is_new: false,
+                reads_changes: verdict.is_some(),
+            })
+        };
+        let mut all: Vec<Row> = asked.filter_map(standing).collect();
         for Candidate { who, name, .. } in chosen.get() {
-            if all.iter().all(|(other, ..)| *other != who) {
-                all.push((who, name, Vec::new()));
+            if all.iter().all(|row| row.who != who) {
+                all.push(Row { who, name, before: Vec::new(), is_new: true, reads_changes: !was_sent.get() });
             }
         }
         all
     });
+    let listed = Signal::derive(move || rows.with(|rows| rows.iter().map(|row| row.who).collect::<Vec<_>>()));
     // A reviewer who is removed again takes their sections along.
-    Effect::new(move || reviewers.with(|all| lists.update(|lists| lists.retain(|list| all.iter().any(|(who, ..)| *who == list.who)))));
+    Effect::new(move || listed.with(|all| lists.update(|lists| lists.retain(|list| all.contains(&list.who)))));
+    let picker = move || {
+        view! { <ReviewerPicker chosen open listed/> <p class="small muted">"Owners of changed sections are asked automatically."</p> }
+            .into_any()
+    };
     view! {
-        <div class="reading-lists">
-            <For each=move || reviewers.get() key=|(who, _, before)| (*who, before.clone()) let((who, name, before))>
-                <ReadingListRow who name before lists outline/>
-            </For>
-            <p class="small muted">"Owners of changed sections are asked automatically."</p>
-        </div>
+        <ul class="plain reading-lists" aria-label="Chosen reviewers">
+            <For each=move || rows.get() key=Row::clone let(row)><ReadingListRow row chosen lists outline/></For>
+        </ul>
+        <Show when=move || was_sent.get() fallback=picker>
+            <details class="corner-fold"><summary><Icon name="plus"/>"Add a reviewer"</summary>{picker()}</details>
+        </Show>
     }
     .into_any()
 }
 
 #[component]
 fn ReadingListRow(
-    who: Party,
-    name: String,
-    /// The sections that they were asked to read last time.
-    before: Vec<Path>,
+    row: Row,
+    chosen: RwSignal<Vec<Candidate>>,
     lists: RwSignal<Vec<ReadingList>>,
     outline: Refetchable<Vec<OutlineEntry>>,
 ) -> impl IntoView {
+    let Row { who, name, before, is_new, reads_changes } = row;
     let sections = Memo::new(move |_| {
         let changed = lists.with(|lists| lists.iter().find(|list| list.who == who).map(|list| list.sections.clone()));
         changed.unwrap_or_else(|| before.clone())
@@ -78,66 +106,20 @@ fn ReadingListRow(
             </label>
         }
     };
-    let label = format!("Sections for {name}");
+    let (label, person) = (format!("Sections for {name}"), Person { id: who.person(), name: name.clone(), via: None });
+    let remove = is_new.then(|| {
+        let on_click = move |_| remove_chosen(chosen, who);
+        view! { <button type="button" class="button quiet square compact" aria-label=format!("Remove {name}") on:click=on_click><Icon name="x"/></button> }
+    });
+    let share = move || outline.with(|outline| describe(outline, &sections.get(), reads_changes));
     view! {
-        <details class="fold reading-list">
-            <summary><strong>{name}</strong> <span>{move || outline.with(|outline| describe(outline, &sections.get()))}</span></summary>
-            <div class="stack tight" role="group" aria-label=label>{move || choices(outline.get()).into_iter().map(choice).collect_view()}</div>
-        </details>
+        <li>
+            <details class="fold reading-list">
+                <summary><Avatar person size="small"/><strong>{name}</strong> <span class="one-line">{share}</span></summary>
+                <div class="stack tight" role="group" aria-label=label>{move || choices(outline.get()).into_iter().map(choice).collect_view()}</div>
+            </details>
+            {remove}
+        </li>
     }
     .into_any()
-}
-
-/// Returns the sections that can be chosen.
-fn choices(mut outline: Vec<OutlineEntry>) -> Vec<OutlineEntry> {
-    outline.retain(|entry| entry.level > 0);
-    for depth in (2..6).rev() {
-        if outline.len() > MAX_CHOICES {
-            outline.retain(|entry| entry.path.len() <= depth);
-        }
-    }
-    outline
-}
-
-/// Returns "Everything · 14 min", "Goals · 2 min" or "3 sections · 6 min".
-fn describe(outline: &[OutlineEntry], sections: &[Path]) -> String {
-    let named: Vec<&OutlineEntry> = outline.iter().filter(|entry| sections.contains(&entry.path)).collect();
-    let is_read = |entry: &&OutlineEntry| named.is_empty() || named.iter().any(|section| entry.path.starts_with(&section.path));
-    let minutes = reading_minutes(outline.iter().filter(is_read).map(|entry| entry.words).sum()).max(1);
-    match named[..] {
-        [] if outline.is_empty() => String::new(),
-        [] => format!("Everything · {minutes} min"),
-        [one] => format!("{} · {minutes} min", one.heading),
-        _ => format!("{} sections · {minutes} min", named.len()),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn entry(path: &[&str], words: u32) -> OutlineEntry {
-        OutlineEntry {
-            heading: path[path.len() - 1].into(),
-            level: 2,
-            anchor: None,
-            path: path.iter().map(|&heading| heading.into()).collect(),
-            from: 0,
-            words,
-            changed_words: 0,
-            wording: String::new(),
-            viewed: false,
-            is_empty: false,
-            change: None,
-        }
-    }
-
-    #[test]
-    fn the_reading_time_counts_subsections_once_and_ignores_sections_that_are_gone() {
-        let outline = [entry(&["Goals"], 220), entry(&["Goals", "Later"], 220), entry(&["Rollout"], 440)];
-        let of = |paths: &[&[&str]]| describe(&outline, &paths.iter().map(|path| entry(path, 0).path).collect::<Vec<_>>());
-        assert_eq!(of(&[&["Goals"]]), "Goals · 2 min");
-        assert_eq!(of(&[&["Goals"], &["Goals", "Later"]]), "2 sections · 2 min");
-        assert_eq!(of(&[&["Gone"]]), "Everything · 4 min");
-    }
 }

@@ -1,6 +1,7 @@
 //! What goes with the revision, and what is still missing. Nothing here stops the sending.
 
 use leptos::prelude::*;
+use model::diff::SectionChange;
 use model::outline::OutlineEntry;
 use model::sentence::join_with_others;
 use model::thread::{Outcome, PointState, Thread};
@@ -37,7 +38,10 @@ pub(super) fn SendWarnings(outline: Refetchable<Vec<OutlineEntry>>) -> impl Into
         )
     };
     let empty = move || {
-        let (names, count) = outline.with(|outline| name_sections(outline, |entry| entry.is_empty))?;
+        // What was empty in the last revision or the accepted text is not this change's business.
+        let is_first = ctx.page.with(|page| page.base == 0 && page.newest_revision().is_none());
+        let is_touched = |entry: &OutlineEntry| is_first || matches!(entry.change, Some(SectionChange::New | SectionChange::Changed));
+        let (names, count) = outline.with(|outline| name_sections(outline, |entry| entry.is_empty && is_touched(entry)))?;
         Some(
             view! { <li class="warning"><Icon name="triangle-alert"/><span>{names} {if count == 1 { " is empty" } else { " are empty" }}</span></li> },
         )
@@ -46,7 +50,7 @@ pub(super) fn SendWarnings(outline: Refetchable<Vec<OutlineEntry>>) -> impl Into
 }
 
 /// Names the sections that match, and counts them.
-fn name_sections(outline: &[OutlineEntry], matches: fn(&OutlineEntry) -> bool) -> Option<(String, usize)> {
+fn name_sections(outline: &[OutlineEntry], matches: impl Fn(&OutlineEntry) -> bool) -> Option<(String, usize)> {
     let names: Vec<String> = outline.iter().filter(|entry| entry.level > 0 && matches(entry)).map(|entry| entry.heading.clone()).collect();
     let count = names.len();
     (count > 0).then(|| (join_with_others(names.into_iter().take(MAX_NAMED).collect(), count.saturating_sub(MAX_NAMED)), count))
