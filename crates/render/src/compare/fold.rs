@@ -53,15 +53,22 @@ impl DiffWriter<'_, '_> {
         self.start_change();
     }
 
+    /// Writes a fold for each section, so that a thread or a link opens only its own. The page shows neighbouring folds as one row,
+    /// the first one's, which therefore also names the sections after it.
     fn fold(&mut self, blocks: &[&Block<'_>]) {
         if blocks.len() < MIN_FOLDED_BLOCKS {
             return self.write_blocks(blocks);
         }
-        self.writer.out.push_str("<details class=\"same\"><summary>");
-        escape::content(&mut self.writer.out, &summary::of(blocks));
-        self.writer.out.push_str("</summary>");
-        self.write_blocks(blocks);
-        self.writer.out.push_str("</details>\n");
+        let headings: Vec<&Block<'_>> = blocks.iter().copied().filter(|block| is_heading(block)).collect();
+        let mut passed = 0;
+        for section in blocks.chunk_by(|_, next| !is_heading(next)) {
+            self.writer.out.push_str("<details class=\"same\"><summary>");
+            escape::content(&mut self.writer.out, &summary::of(section, &headings[passed..]));
+            self.writer.out.push_str("</summary>");
+            self.write_blocks(section);
+            self.writer.out.push_str("</details>\n");
+            passed += usize::from(is_heading(section[0]));
+        }
     }
 
     fn write_blocks(&mut self, blocks: &[&Block<'_>]) {

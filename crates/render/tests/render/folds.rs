@@ -6,9 +6,13 @@ use proptest::prelude::*;
 use super::html::Piece;
 use super::{edited_text, html, seeded};
 
-/// Returns the summaries of the folds when `WORD` changes.
+/// Returns the rows that the page shows for the folds when `WORD` changes: neighbouring folds share the first one's.
 fn summaries(text: &str) -> Vec<String> {
     let html = render::compare(&text.replace("WORD", "slow"), &text.replace("WORD", "fast"), DiffMode::Rendered).html;
+    all_summaries(&html.replace("</details>\n<details class=\"same\">", ""))
+}
+
+fn all_summaries(html: &str) -> Vec<String> {
     html.split("<details class=\"same\"><summary>").skip(1).map(|rest| rest.split_once("</summary>").unwrap().0.to_owned()).collect()
 }
 
@@ -23,6 +27,13 @@ fn a_fold_names_the_sections_that_it_hides() {
         summaries(&format!("## One\n\nIt is WORD.\n\n{between}## Two\n\nThat is WORD.\n\n{last}")),
         ["3 unchanged sections: The header, A &amp; B, Security", "5 unchanged sections: C, D, E and 2 more"]
     );
+}
+
+#[test]
+fn each_section_has_a_fold_of_its_own() {
+    let text = |word: &str| format!("It is {word}.\n\nContext.\n\nMore.\n\n{}", sections(&["A", "B"]));
+    let html = render::compare(&text("slow"), &text("fast"), DiffMode::Rendered).html;
+    assert_eq!(all_summaries(&html), ["2 unchanged sections: A, B", "2 unchanged sections: A, B", "1 unchanged section: B"]);
 }
 
 #[test]

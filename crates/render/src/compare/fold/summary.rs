@@ -7,15 +7,16 @@ use crate::tree::{Block, BlockKind, Run};
 const MAX_NAMED: usize = 3;
 
 /// Returns "2 unchanged sections: Rollout, Alternatives", "4 unchanged paragraphs" or "Unchanged: 2 paragraphs and a table".
-pub fn of(blocks: &[&Block<'_>]) -> String {
-    let headings: Vec<&Block<'_>> = blocks.iter().copied().filter(|block| super::is_heading(block)).collect();
-    if headings.is_empty() { kinds(blocks) } else { sections(&headings) }
+///
+/// `headings` are those of the fold and of the folds right after it. `app/editor/src/page/folds.ts` renames a row that was opened in part.
+pub fn of(blocks: &[&Block<'_>], headings: &[&Block<'_>]) -> String {
+    if headings.is_empty() { kinds(blocks) } else { sections(headings) }
 }
 
 fn sections(headings: &[&Block<'_>]) -> String {
     let name =
         |heading: &&Block<'_>| heading_name(&heading.runs.iter().filter(|run| !run.is_comment()).map(Run::plain_text).collect::<String>());
-    let names: Vec<String> = headings.iter().map(name).filter(|name| !name.is_empty()).take(MAX_NAMED).collect();
+    let names: Vec<String> = headings.iter().take(MAX_NAMED).map(name).filter(|name| !name.is_empty()).collect();
     let count = if headings.len() == 1 { "1 unchanged section".into() } else { format!("{} unchanged sections", headings.len()) };
     match headings.len() - names.len() {
         _ if names.is_empty() => count,
