@@ -1,7 +1,8 @@
 //! The small diff of one commented passage: the blocks that it touches ([`units`]), word by word ([`pieces`]), shortened ([`cut`]) and
 //! written as inline HTML ([`html`]).
 
-use self::pieces::Compared;
+use self::pairs::Pairs;
+use self::pieces::{Compared, Content, Piece, Role};
 use self::units::{Selection, Units};
 use crate::diff::{Hunk, trimmed};
 use crate::targets::Targets;
@@ -9,6 +10,7 @@ use crate::tree;
 
 mod cut;
 mod html;
+mod pairs;
 mod pieces;
 mod units;
 
@@ -17,7 +19,7 @@ mod units;
 pub struct Excerpt {
     /// Sanitised inline HTML with `<del>` and `<ins>`. The passage is in `<mark>` if none of its own words changed.
     pub html: String,
-    /// Whether the blocks that the passage touches differ, in the passage or beside it.
+    /// Whether the blocks that the passage touches differ, have moved or have a new neighbour.
     pub changed: bool,
 }
 
@@ -37,9 +39,11 @@ pub fn of(old: &str, new: &str, passages: &[Hunk], targets: &Targets) -> Vec<Exc
 
 fn compare(old: &str, new: &str, passages: &[Hunk], targets: &Targets) -> Vec<Excerpt> {
     let (before, after) = (tree::build_with_links(old, targets).blocks, tree::build_with_links(new, targets).blocks);
+    let pairs = Pairs::new(&before, &after);
     let (before, after) = (Units::new(old, &before), Units::new(new, &after));
+    let mut passages = passages.to_vec();
     let mut selections: Vec<(Selection, usize)> =
-        passages.iter().map(|passage| Selection::new(&before, &after, passage)).zip(0..).collect();
+        passages.iter_mut().map(|passage| Selection::new(&before, &after, &pairs, passage)).zip(0..).collect();
     // Passages in the same blocks share one diff, because a block can be very long.
     selections.sort_by_key(|(selection, _)| (selection.old.start, selection.old.end, selection.new.start, selection.new.end));
     let mut excerpts = vec![Excerpt::default(); passages.len()];
@@ -49,11 +53,31 @@ fn compare(old: &str, new: &str, passages: &[Hunk], targets: &Targets) -> Vec<Ex
         let old_blocks = sources.0.as_ref().map_or_else(|| before.blocks(&selection.old), |source| vec![source]);
         let new_blocks = sources.1.as_ref().map_or_else(|| after.blocks(&selection.new), |source| vec![source]);
         let compared = Compared::new(&old_blocks, &new_blocks);
+        let is_same = !compared.is_changed() && !selection.is_moved;
+        // A point is often answered by a new paragraph beside its own.
+        let extra = if is_same { after.extra_around(&selection.new, &pairs) } else { Default::default() };
+        let [above, below] = extra.map(|blocks| (!blocks.is_empty()).then(|| Compared::new(&[], &blocks)));
         for &(_, index) in group {
-            let (pieces, start) = compared.pieces(&passages[index]);
-            let html = html::write(&cut::shorten(&pieces, start, selection.is_cut));
-            excerpts[index] = Excerpt { html, changed: compared.is_changed() };
+            let (pieces, start) = between(above.as_ref(), compared.pieces(&passages[index]), below.as_ref());
+            let mut pieces = cut::shorten(&pieces, start, selection.is_cut);
+            pieces.extend(selection.is_moved.then_some((Role::Note, Content::Text("Moved here"))));
+            excerpts[index] = Excerpt { html: html::write(&pieces), changed: !is_same || above.is_some() || below.is_some() };
         }
     }
     excerpts
+}
+
+/// Puts a passage's pieces between the added blocks around them, and returns the passage's new index with them.
+fn between<'t>(
+    above: Option<&'t Compared<'t>>,
+    (own, start): (Vec<Piece<'t>>, usize),
+    below: Option<&'t Compared<'t>>,
+) -> (Vec<Piece<'t>>, usize) {
+    let all = |added: &'t Compared<'t>| added.pieces(&Hunk { old: 0..0, new: 0..0 }).0;
+    let gap = [(Role::Gap, Content::Break)];
+    let mut pieces: Vec<Piece<'t>> = above.into_iter().flat_map(|added| all(added).into_iter().chain(gap)).collect();
+    let start = pieces.len() + start;
+    pieces.extend(own);
+    pieces.extend(below.into_iter().flat_map(|added| gap.into_iter().chain(all(added))));
+    (pieces, start)
 }

@@ -42,6 +42,45 @@ fn deleted_text_is_shown_with_what_is_left_of_its_block() {
     assert_changed("First.\n\nNo use. We keep keys.", "First.\n\nWe keep keys.", "No use.", "<del>No use. </del>We keep keys.");
 }
 
+/// Returns the excerpt of a passage that is followed to where its words stand now.
+fn followed(old: &str, new: &str, passage: &str) -> Excerpt {
+    render::excerpts(old, new, &[(range_of(old, passage), range_of(new, passage))], &Targets::default()).remove(0)
+}
+
+#[test]
+fn a_moved_sentence_is_inserted_in_its_new_paragraph_as_on_the_page() {
+    let (first, second, moved) = ("Keys are kept for a whole day.", "The ledger books each payment once.", "A sweeper voids them.");
+    let (old, new) = (format!("{first} {moved}\n\n## Next\n\n{second}"), format!("{first}\n\n## Next\n\n{second} {moved}"));
+    let html = format!("{second}<ins> {moved}</ins><span class=\"diff-note\">Moved here</span>");
+    assert_eq!(followed(&old, &new, moved), Excerpt { html, changed: true });
+    let page = render::compare(&old, &new, model::diff::DiffMode::Rendered).html;
+    assert!(page.split_once("<ins").unwrap().1.contains(moved), "{page:?}");
+}
+
+#[test]
+fn a_moved_paragraph_item_or_row_says_so_and_the_others_do_not() {
+    let names = ["Alpha goes first", "Beta is next", "Gamma follows it", "Delta ends all"];
+    for (head, before, after) in [("", "", "\n\n"), ("", "- ", "\n"), ("|Step|\n|-|\n", "|", "|\n")] {
+        let text = |order: [usize; 4]| head.to_owned() + &order.map(|at| format!("{before}{}{after}", names[at])).concat();
+        let (old, new) = (text([0, 1, 2, 3]), text([1, 2, 3, 0]));
+        let html = "<mark>Alpha</mark> goes first<span class=\"diff-note\">Moved here</span>".into();
+        assert_eq!(followed(&old, &new, "Alpha"), Excerpt { html, changed: true }, "{new}");
+        assert!(!followed(&old, &new, "Delta").changed, "{new}");
+    }
+}
+
+#[test]
+fn a_new_block_beside_an_unchanged_passage_is_shown() {
+    let old = "# Keys\n\nFirst of all.\n\nKeys expire.\n\n# Next\n";
+    let with = |before: &str, after: &str| old.replace("Keys expire.", &format!("{before}Keys expire.{after}"));
+    assert_changed(old, &with("", "\n\nThat takes a day."), "expire", "Keys <mark>expire</mark>.<br><ins>That takes a day.</ins>");
+    assert_changed(old, &with("A job runs daily.\n\n", ""), "expire", "<ins>A job runs daily.</ins><br>Keys <mark>expire</mark>.");
+    assert_changed("- One goal\n- Another\n", "- One goal\n- More\n- Another\n", "goal", "One <mark>goal</mark><br><ins>More</ins>");
+    assert!(!excerpt(old, &with("", "\n\nThat takes a day."), "First").changed, "it is not beside the passage");
+    assert!(!excerpt(old, &with("", "\n\n# Costs\n\nNone."), "expire").changed, "it is in another section");
+    assert!(!excerpt(old, &old.replace("# Next", "Nothing else.\n\n# Next"), "Next").changed, "it ends the section before");
+}
+
 #[test]
 fn the_other_half_of_a_split_paragraph_is_not_shown_as_deleted() {
     let found = excerpt("We keep all keys. They expire in a day.", "We keep all keys.\n\nThey expire in a day.", "all keys");

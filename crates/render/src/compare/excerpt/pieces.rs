@@ -26,12 +26,16 @@ pub enum Role {
     Inserted,
     Restyled,
     Note,
+    /// What separates a new neighbour from the passage, and is never left out.
+    Gap,
 }
 
 #[derive(Clone, Copy)]
 pub enum Content<'t> {
     Token(&'t Token<'t>),
     Text(&'t str),
+    /// Between two blocks that were compared separately.
+    Break,
     Addresses(&'t AddressChange),
 }
 

@@ -3,6 +3,7 @@
 use std::cell::OnceCell;
 use std::ops::Range;
 
+use super::pairs::Pairs;
 use crate::compare::fingerprint;
 use crate::compare::similarity::WordHashes;
 use crate::diff::{Hunk, trimmed};
@@ -10,6 +11,8 @@ use crate::tree::{Block, BlockAnchor, BlockKind, Marks};
 
 /// Of a passage over more blocks only this many are compared, which is more than an excerpt has room for.
 const MAX_UNITS: usize = 24;
+/// How many new blocks are shown on each side of an unchanged passage.
+const MAX_EXTRA: usize = 3;
 /// A shorter neighbour is too often made of the missing words by chance.
 const MIN_NEIGHBOUR_WORDS: usize = 3;
 
@@ -55,6 +58,17 @@ impl<'t> Units<'t> {
         start..self.all.partition_point(|(block, _)| block.span.start < range.end).max(start)
     }
 
+    /// Returns the units that were added right before and right after some others, in the same section.
+    pub fn extra_around(&self, units: &Range<usize>, pairs: &Pairs) -> [Vec<&'t Block<'t>>; 2] {
+        let is_heading = |block: &Block<'_>| matches!(block.kind, BlockKind::Heading(_));
+        let is_extra = |block: &&'t Block<'t>| !is_heading(block) && pairs.at(block.span.start).is_some_and(|pair| pair.is_extra);
+        let Some((first, _)) = self.all[units.clone()].first() else { return Default::default() };
+        let earlier = if is_heading(first) { &self.all[..0] } else { &self.all[..units.start] };
+        let mut before: Vec<_> = earlier.iter().rev().map(|(block, _)| *block).take_while(is_extra).take(MAX_EXTRA).collect();
+        before.reverse();
+        [before, self.all[units.end..].iter().map(|(block, _)| *block).take_while(is_extra).take(MAX_EXTRA).collect()]
+    }
+
     fn fingerprint(&self, index: usize) -> Option<u64> {
         self.all.get(index).map(|(block, known)| *known.get_or_init(|| fingerprint::of([*block])))
     }
@@ -92,10 +106,28 @@ pub struct Selection {
     pub new: Range<usize>,
     /// Whether units of the passage were left out at its start, and at its end.
     pub is_cut: (bool, bool),
+    /// Whether the passage stands somewhere else now.
+    pub is_moved: bool,
 }
 
 impl Selection {
-    pub fn new(before: &Units<'_>, after: &Units<'_>, passage: &Hunk) -> Self {
+    /// A passage that went into another block loses its old range, because the page compares that block with its own earlier text.
+    pub fn new(before: &Units<'_>, after: &Units<'_>, pairs: &Pairs, passage: &mut Hunk) -> Self {
+        let (was, is) = (trimmed(before.text, &passage.old), trimmed(after.text, &passage.new));
+        let Some(pair) = pairs.at(is.start).filter(|_| !is.is_empty()) else { return Self::in_place(before, after, passage) };
+        let has_stayed = pair.old.as_ref().is_some_and(|old| old.start < was.end && was.start < old.end);
+        if !has_stayed && before.text[was] == after.text[is.clone()] {
+            let old = pair.old.as_ref().map_or(0..0, |old| before.touched(old));
+            let new = if old.is_empty() { after.touched(&is) } else { after.touched(&(pair.new.start..pair.new.end.max(is.end))) };
+            if old.len().max(new.len()) <= MAX_UNITS {
+                passage.old = 0..0;
+                return Self { old, new, is_cut: (false, false), is_moved: true };
+            }
+        }
+        Self { is_moved: pair.is_moved && has_stayed, ..Self::in_place(before, after, passage) }
+    }
+
+    fn in_place(before: &Units<'_>, after: &Units<'_>, passage: &Hunk) -> Self {
         let (mut old, mut new) = (before.touched(&passage.old), after.touched(&passage.new));
         if old.len().max(new.len()) > MAX_UNITS {
             return Self::from_first_difference(before, after, &old, &new);
@@ -110,7 +142,7 @@ impl Selection {
         } else if passage.old.is_empty() {
             old.end = old.start;
         }
-        Self { old, new, is_cut: (false, false) }
+        Self { old, new, is_cut: (false, false), is_moved: false }
     }
 
     fn from_first_difference(before: &Units<'_>, after: &Units<'_>, old: &Range<usize>, new: &Range<usize>) -> Self {
@@ -118,6 +150,6 @@ impl Selection {
         // The last equal unit stays as context.
         let skipped = if same == old.len().max(new.len()) { 0 } else { same.saturating_sub(1) };
         let part = |all: &Range<usize>| all.start + skipped..all.end.min(all.start + skipped + MAX_UNITS);
-        Self { old: part(old), new: part(new), is_cut: (skipped > 0, part(old).end < old.end || part(new).end < new.end) }
+        Self { old: part(old), new: part(new), is_cut: (skipped > 0, part(old).end < old.end || part(new).end < new.end), is_moved: false }
     }
 }

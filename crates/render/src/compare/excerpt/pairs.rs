@@ -1,0 +1,59 @@
+//! Which old blocks the page's comparison sets against which new ones, so that an excerpt never says otherwise.
+
+use std::ops::Range;
+use std::slice::from_ref;
+
+use crate::compare::plan::{self, Change, Inside};
+use crate::tree::{Block, BlockKind};
+
+/// Some new blocks and where they come from, as byte ranges.
+pub struct Pair {
+    /// `None` for added blocks.
+    pub old: Option<Range<usize>>,
+    pub new: Range<usize>,
+    pub is_moved: bool,
+    /// Whether they were added where nothing was removed.
+    pub is_extra: bool,
+}
+
+/// In the order of the new text.
+pub struct Pairs(Vec<Pair>);
+
+impl Pairs {
+    pub fn new(old: &[Block<'_>], new: &[Block<'_>]) -> Self {
+        let mut pairs = Self(Vec::new());
+        pairs.collect(&plan::changes(old, new), false);
+        pairs.0.sort_by_key(|pair| pair.new.start);
+        pairs
+    }
+
+    /// Returns the pair that holds an offset of the new text.
+    pub fn at(&self, offset: usize) -> Option<&Pair> {
+        self.0[..self.0.partition_point(|pair| pair.new.start <= offset)].last().filter(|pair| offset < pair.new.end)
+    }
+
+    fn collect(&mut self, changes: &[Change<'_>], is_moved: bool) {
+        let mut replaces = false;
+        for change in changes {
+            match change {
+                Change::Removed(_) | Change::MovedFrom(_) => {}
+                Change::Added(new) => self.0.push(Pair { old: None, new: new.span.clone(), is_moved: false, is_extra: !replaces }),
+                Change::Same(old, new) => self.link(from_ref(*old), from_ref(*new), is_moved),
+                Change::MovedTo(inner) => self.collect(from_ref(&**inner), true),
+                Change::Edited { old, new, inside } => match inside {
+                    Inside::Blocks(inner) | Inside::Unwrapped(inner) if !matches!(new[0].kind, BlockKind::Row(_)) => {
+                        self.collect(inner, is_moved);
+                    }
+                    Inside::Cells if old[0].kind == new[0].kind => self.collect(&plan::changes(&old[0].blocks, &new[0].blocks), is_moved),
+                    _ => self.link(old, new, is_moved),
+                },
+            }
+            replaces = matches!(change, Change::Removed(_)) || (replaces && matches!(change, Change::Added(_) | Change::MovedFrom(_)));
+        }
+    }
+
+    fn link(&mut self, old: &[Block<'_>], new: &[Block<'_>], is_moved: bool) {
+        let span = |blocks: &[Block<'_>]| Some(blocks.first()?.span.start..blocks.last()?.span.end);
+        self.0.extend(span(new).map(|new| Pair { old: span(old), new, is_moved, is_extra: false }));
+    }
+}
