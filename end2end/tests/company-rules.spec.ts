@@ -1,12 +1,13 @@
 // Rules turn a provider's groups into roles, and take them away again.
 import type { Page } from '@playwright/test'
-import { arrive, hire, REFUSED, test, tokenStatus } from '../fixtures/company.ts'
+import { takeAccess } from '../fixtures/disruptions.ts'
+import { arrive, hire, test, tokenStatus } from '../fixtures/company.ts'
 import { writeUrl } from '../fixtures/device.ts'
 import { editor, hydrated, saved, status, typeAtEnd } from '../fixtures/proposal.ts'
 import { audit, expect, type TestTeam } from '../fixtures/quorum.ts'
 
 test('a group gives a role, another changes it, and losing the last one disconnects an open editor', async ({ team, provider }) => {
-  team.allowErrors(REFUSED)
+  team.allowErrors(/status of 404.*\/write$/)
   const admin = await openRules(team)
   await addRule(admin, 'engineers', 'Editor')
   await addRule(admin, 'auditors', 'Viewer')
@@ -30,7 +31,7 @@ test('a group gives a role, another changes it, and losing the last one disconne
   await expect(admin.locator('ul.people > li').filter({ hasText: email })).toContainText('Added by a rule')
   await expect(admin.getByRole('combobox', { name: 'Role of Bo' })).toHaveCount(0)
 
-  await moveTo('auditors')
+  await takeAccess(page.context(), () => moveTo('auditors'))
   await expect(editor(page)).toHaveAttribute('contenteditable', 'false')
   expect(await tokenStatus(team.url, token)).toBe(200)
 
@@ -41,7 +42,6 @@ test('a group gives a role, another changes it, and losing the last one disconne
 })
 
 test('rules leave alone a member who was added by hand, and a team’s last admin', async ({ team, quorum, provider }) => {
-  team.allowErrors(REFUSED)
   const admin = await openRules(team)
   await addRule(admin, 'leads', 'Admin')
   const ann = hire(provider, team, 'Ann')
@@ -52,7 +52,7 @@ test('rules leave alone a member who was added by hand, and a team’s last admi
   await admin.getByRole('link', { name: 'Members' }).click()
   await admin.getByRole('button', { name: 'More about Ada Admin' }).click()
   await admin.getByRole('button', { name: 'Leave the team' }).click()
-  await admin.getByRole('dialog').getByRole('button', { name: 'Leave' }).click()
+  await takeAccess(admin.context(), () => admin.getByRole('dialog').getByRole('button', { name: 'Leave' }).click())
   await admin.waitForURL('/')
 
   hire(provider, team, 'Bo')

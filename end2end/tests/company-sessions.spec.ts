@@ -1,4 +1,5 @@
 // A company session is confirmed by its provider every twelve hours, also when keys change or the provider is away.
+import { endSession } from '../fixtures/disruptions.ts'
 import { arrive, hire, passTwelveHours, REFUSED, signInWithAcme, test } from '../fixtures/company.ts'
 import { openAndCache, storedCopies, writeUrl } from '../fixtures/device.ts'
 import type { Design } from '../fixtures/program.ts'
@@ -25,14 +26,13 @@ test.describe('with copies on the device', () => {
   })
 
   test('a page that is open meanwhile comes back by itself, with the text that it had not sent', async ({ team, quorum, provider, servers }) => {
-    team.allowErrors(REFUSED)
     const { page, context, email, design } = await writeAsAnn(team, quorum, provider)
     await context.setOffline(true)
     // The restart closes the sockets, which going offline leaves open.
     await servers.interrupt(quorum)
     await typeAtEnd(page, 'Overnight.')
     await expect.poll(() => storedCopies(page)).toEqual(['Ledger: 10'])
-    passTwelveHours(quorum, email)
+    await endSession(context, () => passTwelveHours(quorum, email))
     await quorum.start()
     const renewed = page.waitForEvent('load')
     await context.setOffline(false)

@@ -1,5 +1,6 @@
 // The first sign-in through a company's provider, and whose account it opens.
 import type { Page } from '@playwright/test'
+import { endSession } from '../fixtures/disruptions.ts'
 import { openAccountMenu } from '../fixtures/account-menu.ts'
 import { arrive, call, hire, REFUSED, signInWithAcme, test, tokenStatus } from '../fixtures/company.ts'
 import { hydrated } from '../fixtures/proposal.ts'
@@ -57,7 +58,7 @@ test('linking by a mailed code ends the password, sessions and tokens of whoever
   hire(provider, team, 'Ann')
   const { page } = await arrive(team, 'Ann', `/teams/${team.slug}`)
   await askForCode(page)
-  await enterCode(page, await mail.takeCode(before.email))
+  await endSession(before.context, async () => await enterCode(page, await mail.takeCode(before.email)))
   await expect(page).toHaveURL(`/teams/${team.slug}`)
 
   await before.page.goto('/settings')
@@ -98,7 +99,6 @@ test('a new address that the provider does not vouch for needs a code, and no ad
 })
 
 test('after signing out, the provider asks again who it is', async ({ team, provider }) => {
-  team.allowErrors(REFUSED)
   hire(provider, team, 'Ann')
   const { page } = await arrive(team, 'Ann')
   await hydrated(page)

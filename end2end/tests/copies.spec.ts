@@ -40,7 +40,6 @@ test('offline edits are sent without reopening the proposal', async ({ team }) =
 })
 
 test('ending a session elsewhere removes all copies except unsent changes', async ({ team }) => {
-  team.allowErrors(/status of 401/)
   const { page, context, email } = await team.signInAs('Ann')
   const api = team.restClient(email)
   await openAndCache(page, team, await api.createDesign('Ledger', TEXT))

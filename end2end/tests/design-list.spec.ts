@@ -1,4 +1,5 @@
 // A team's list of designs: search, filters, refreshing, paging and the empty state.
+import { cutRequests } from '../fixtures/disruptions.ts'
 import { expect, test } from '../fixtures/quorum.ts'
 import { rows } from '../fixtures/design-list.ts'
 import { hydrated } from '../fixtures/proposal.ts'
@@ -51,10 +52,10 @@ test('a failed load shows an error and retries with one click', async ({ team })
   await team.restClient(email).createDesign('Ledger', '# Ledger\n')
   await page.goto(`/teams/${team.slug}`)
   await hydrated(page)
-  await page.route('**/rpc/**', (route) => route.abort('internetdisconnected'))
+  const reconnect = await cutRequests(page, /\/rpc\//)
   await rows(page).getByRole('link').first().click()
   await expect(page.getByRole('alert')).toContainText('Quorum could not be reached.')
-  await page.unroute('**/rpc/**')
+  await reconnect()
   await page.getByRole('link', { name: 'Reload the page' }).click()
   await expect(page.getByRole('heading', { name: 'Ledger', exact: true })).toBeVisible()
   await expect(page).toHaveURL(/\/designs\/1\//)
@@ -64,7 +65,7 @@ test('a list stays when a refresh fails, but is not shown for a different query'
   const { page, email } = await team.signInAs('Ann')
   const api = team.restClient(email)
   await api.createDesign('Ledger', '# Ledger\n')
-  await page.route('**/rpc/**', (route) => route.abort('internetdisconnected'))
+  await cutRequests(page, /\/rpc\//)
   await page.goto(`/teams/${team.slug}`)
   await hydrated(page)
   // Fail twice: by the second failure the page has handled the first.

@@ -97,8 +97,6 @@ test('offline, a commenter suggests and a viewer only reads, as on their last vi
 })
 
 test('signing out removes all copies, and no one else sees them', async ({ team }) => {
-  // Pages that are still open get a 401 on their next request.
-  team.allowErrors(/status of 401/)
   const { page, context, email } = await team.signInAs('Ann')
   const bo = team.addMember('Bo')
   const design = await team.restClient(email).createDesign('Ledger', TEXT)
@@ -131,7 +129,6 @@ test('signing out removes all copies, and no one else sees them', async ({ team 
 })
 
 test('offline edits are sent after an expired session signs in again', async ({ team }) => {
-  team.allowErrors(/status of 401/)
   const { page, context, email } = await team.signInAs('Ann')
   const design = await team.restClient(email).createDesign('Ledger', TEXT)
   await openAndCache(page, team, design)

@@ -1,5 +1,6 @@
 // Text typed into a field is stored on the device or the server until it is sent or discarded, or the user signs out.
 import type { Page } from '@playwright/test'
+import { endSession } from '../fixtures/disruptions.ts'
 import { openAccountMenu } from '../fixtures/account-menu.ts'
 import { expect, signIn, test, type Person, type TestTeam } from '../fixtures/quorum.ts'
 import { bar, chooseText, hydrated, openChecks, openVerdict, selectPassage } from '../fixtures/proposal.ts'
@@ -78,12 +79,11 @@ test('the server stores unsent text when the team has turned off offline copies'
 })
 
 test('a session that expires during typing is renewed in another tab', async ({ team }) => {
-  team.allowErrors(/status of 401/)
   const { page, context, email } = await openAsReviewer(team, 'review')
   await openVerdict(page)
   await summary(page).fill('Nearly.')
   await page.getByRole('radio', { name: /^Comment/ }).check()
-  await context.request.post('/rpc/accounts/sign_out', { form: {}, headers: { origin: team.url } })
+  await endSession(context, () => context.request.post('/rpc/accounts/sign_out', { form: {}, headers: { origin: team.url } }))
   const notice = page.getByRole('alert').filter({ hasText: 'What you typed is still here.' })
   const opened = context.waitForEvent('page')
   await notice.getByRole('link', { name: /^Sign in/ }).click()

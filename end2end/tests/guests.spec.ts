@@ -1,5 +1,6 @@
 // Guests read and answer one revision by a link, and the link opens nothing else.
 import type { Locator, Page } from '@playwright/test'
+import { takeAccess } from '../fixtures/disruptions.ts'
 import { REFUSED, test } from '../fixtures/company.ts'
 import type { MailServer } from '../fixtures/mail.ts'
 import type { Proposal, RestClient } from '../fixtures/program.ts'
@@ -67,7 +68,6 @@ test('a newer revision closes the request, and one press asks again', async ({ t
 })
 
 test('a read link works for anyone until it expires or is revoked', async ({ team, quorum }) => {
-  team.allowErrors(REFUSED)
   const { page, proposal } = await openReview(team)
   const { page: guest } = await team.visit()
   const ends = [
@@ -87,10 +87,11 @@ test('a read link works for anyone until it expires or is revoked', async ({ tea
     await guest.goto(await page.getByRole('textbox', { name: 'Guest link' }).inputValue())
     await expect(guest.getByRole('article')).toContainText(WORDS)
     await expect(guest.getByRole('button')).toHaveCount(0)
-    await end()
+    const giveBack = await takeAccess(guest.context(), end)
     await guest.reload()
     await expect(guest.getByRole('alert')).toContainText(ENDED)
     expect(await guest.content()).not.toContain(WORDS)
+    await giveBack()
   }
 })
 

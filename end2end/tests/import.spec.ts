@@ -2,6 +2,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import type { Locator, Page } from '@playwright/test'
+import { cutRequests } from '../fixtures/disruptions.ts'
 import { audit, expect, type TestTeam, test } from '../fixtures/quorum.ts'
 
 const ARCHIVES = path.join(import.meta.dirname, '../fixtures/archives')
@@ -93,9 +94,10 @@ test('a folder is corrected and imported with its pictures and links, and a seco
   await audit(page)
   await number.fill('7')
 
-  await page.route('**/rpc/archives/import', (route) => route.abort('internetdisconnected'), { times: 1 })
+  const reconnect = await cutRequests(page, /\/rpc\/archives\/import$/)
   await page.getByRole('button', { name: 'Import 2 designs' }).click()
   await expect(page.getByRole('alert').filter({ hasText: 'The server cannot be reached' })).toBeFocused()
+  await reconnect()
   await page.getByRole('button', { name: 'Continue' }).click()
   await expect(finished(page)).toContainText('2 designs imported')
 

@@ -1,5 +1,6 @@
 // Offline edits survive the page, and rejected edits leave the device only when the user chooses.
 import type { Locator, Page } from '@playwright/test'
+import { takeAccess } from '../fixtures/disruptions.ts'
 import { openAccountMenu } from '../fixtures/account-menu.ts'
 import { audit, expect, test, type Person, type TestTeam } from '../fixtures/quorum.ts'
 import type { Design } from '../fixtures/program.ts'
@@ -212,7 +213,7 @@ test('offline edits become suggestions after write access is lost', async ({ tea
   const { page, context } = ann
   const design = await team.restClient(ann.email).createDesign('Ledger', TEXT)
   await openOffline(ann, team, design, 1, 'Mine.\n')
-  await setRole(admin.page, team, 'Ann', 'Commenter')
+  await takeAccess(context, () => setRole(admin.page, team, 'Ann', 'Commenter'))
   await context.setOffline(false)
 
   const panel = unsavedPanel(page)
@@ -237,7 +238,7 @@ test('rejected edits can be downloaded, and are discarded only after confirmatio
   const { page, context } = ann
   const design = await team.restClient(ann.email).createDesign('Ledger', TEXT)
   await openOffline(ann, team, design, 1, 'Mine.\n')
-  await setRole(admin.page, team, 'Ann', 'Viewer')
+  await takeAccess(context, () => setRole(admin.page, team, 'Ann', 'Viewer'))
   await context.setOffline(false)
 
   const panel = unsavedPanel(page)
@@ -262,8 +263,6 @@ test('rejected edits can be downloaded, and are discarded only after confirmatio
 })
 
 test('signing out warns about unsent changes first', async ({ team }) => {
-  // Pages that are still open get a 401 on their next request.
-  team.allowErrors(/status of 401/)
   const { page, context } = await team.signInAs('Ann')
   await createWithLine(page, team, 'Online.\n')
   await context.setOffline(true)

@@ -1,5 +1,6 @@
 // The operator's pages: providers, passwords and accounts.
 import type { Page } from '@playwright/test'
+import { endSession } from '../fixtures/disruptions.ts'
 import { arrive, hire, OPERATOR, REFUSED, test } from '../fixtures/company.ts'
 import { hydrated } from '../fixtures/proposal.ts'
 import { audit, expect, signIn, type TestTeam } from '../fixtures/quorum.ts'
@@ -23,7 +24,7 @@ test('the operator tests a provider, and sees who is affected before turning pas
 })
 
 test('suspending an account signs its open page out, and is recorded', async ({ team }) => {
-  team.allowErrors(REFUSED)
+  team.allowErrors(/status of 403/)
   const sam = await team.signInAs('Sam Suspect')
   await sam.page.goto('/operator/accounts')
   await expect(sam.page.getByRole('alert')).toContainText('Only the operator of this Quorum can do this.')
@@ -32,7 +33,7 @@ test('suspending an account signs its open page out, and is recorded', async ({ 
   const page = await openAsOperator(team, `/operator/accounts?q=${sam.email}`)
   await page.getByRole('button', { name: 'More about Sam Suspect' }).click()
   await page.getByRole('button', { name: 'Suspend account' }).click()
-  await page.getByRole('dialog').getByRole('button', { name: 'Suspend account' }).click()
+  await endSession(sam.context, () => page.getByRole('dialog').getByRole('button', { name: 'Suspend account' }).click())
   await expect(sam.page).toHaveURL(/\/sign-in/)
   await page.getByRole('link', { name: 'Security events' }).click()
   await expect(page.getByRole('list', { name: 'Security events' }).getByRole('listitem').first()).toContainText(/suspended.*Sam Suspect.*by Olive Operator/is)

@@ -217,7 +217,6 @@ test('in the editor the shortcut links a selection, or else opens the palette an
 })
 
 test('offline, the palette offers the current page and says that designs are unavailable', async ({ team }) => {
-  team.allowErrors(/ERR_FAILED/)
   const { page, palette } = await setUpDesign(team)
   await page.goto('/')
   await hydrated(page)

@@ -1,4 +1,5 @@
 // With passwords switched off, only company sign-in and operators get in.
+import { endSession } from '../fixtures/disruptions.ts'
 import { arrive, call, hire, OPERATOR, REFUSED, signInWithAcme, test, tokenStatus } from '../fixtures/company.ts'
 import { hydrated } from '../fixtures/proposal.ts'
 import { audit, expect, PASSWORD, signIn } from '../fixtures/quorum.ts'
@@ -13,7 +14,7 @@ test('every use of a password is refused, the operator enters, and the command s
   const { link: invitation } = await invited.json() as { link: string }
   const reset = (): string => quorum.command('account', 'reset', '--email', ann.email, '--public-url', quorum.url)
   const earlierLink = reset()
-  expect(quorum.command('sign-in', 'passwords', 'operators')).toContain(ann.email)
+  await endSession(ann.context, () => expect(quorum.command('sign-in', 'passwords', 'operators')).toContain(ann.email))
 
   const visitor = await team.visit()
   const { page } = visitor

@@ -1,5 +1,6 @@
 // Team members and their roles.
 import type { Locator, Page } from '@playwright/test'
+import { takeAccess } from '../fixtures/disruptions.ts'
 import { expect, test } from '../fixtures/quorum.ts'
 import { hydrated } from '../fixtures/proposal.ts'
 
@@ -49,7 +50,6 @@ test('a role change takes effect on open pages', async ({ team }) => {
 })
 
 test('a removed member no longer sees the team', async ({ team }) => {
-  team.allowErrors(REJECTED)
   const admin = await team.signInAs('Ada Admin', 'admin')
   const ben = await team.signInAs('Ben')
   await team.restClient(ben.email).createDesign('A design', '# A design\n')
@@ -62,7 +62,7 @@ test('a removed member no longer sees the team', async ({ team }) => {
   const dialog = admin.page.getByRole('dialog', { name: 'Remove Ben?' })
   await expect(dialog).toContainText('What they wrote stays.')
   await dialog.getByLabel('Successor').selectOption('Nobody for now')
-  await dialog.getByRole('button', { name: 'Remove' }).click()
+  await takeAccess(ben.context, () => dialog.getByRole('button', { name: 'Remove' }).click())
   await expect(row(admin.page, 'Ben')).toHaveCount(0)
   await expect(ben.page.getByRole('navigation', { name: 'Main' })).not.toContainText(team.slug)
   await ben.page.goto(`/teams/${team.slug}`)
@@ -72,11 +72,11 @@ test('a removed member no longer sees the team', async ({ team }) => {
 })
 
 test('a member can leave, but the last admin is told what to do first', async ({ team }) => {
-  team.allowErrors(REJECTED)
+  team.allowErrors(/status of 409/)
   const admin = await team.signInAs('Ada Admin', 'admin')
   const ben = await team.signInAs('Ben')
   await openPeople(ben.page, team.slug)
-  await leave(ben.page, 'Ben')
+  await takeAccess(ben.context, () => leave(ben.page, 'Ben'))
   await ben.page.waitForURL(`${team.url}/`)
   await expect(ben.page.getByRole('navigation', { name: 'Main' })).not.toContainText(team.slug)
 

@@ -1,5 +1,6 @@
 // A rendered text: formulas, footnote previews, glossary terms and enlarged diagrams.
 import type { Page } from '@playwright/test'
+import { cutRequests } from '../fixtures/disruptions.ts'
 import { openAccountMenu } from '../fixtures/account-menu.ts'
 import { audit, expect, delayRequests, test } from '../fixtures/quorum.ts'
 import { hydrated } from '../fixtures/proposal.ts'
@@ -39,9 +40,8 @@ test('a comment on a formula quotes its source and stays attached after renderin
 })
 
 test('a formula shows its source when the renderer fails to load', async ({ team }) => {
-  team.allowErrors(/Failed to load resource: net::ERR_FAILED/)
   const { page } = await openInRead(team, TEXT)
-  await page.route(/\/maths-/, (route) => route.abort())
+  await cutRequests(page, /\/maths-/)
   const refused = page.waitForEvent('requestfailed', (request) => /\/maths-/.test(request.url()))
   await page.reload()
   await refused

@@ -1,6 +1,7 @@
 // A restricted design holds a secret word, which reaches its readers and no other member.
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
+import { takeAccess } from '../fixtures/disruptions.ts'
 import { storedCopies, writeUrl } from '../fixtures/device.ts'
 import { editor, hydrated, saved, status, typeAtEnd } from '../fixtures/proposal.ts'
 import { audit, expect, test, type Person, type TestTeam } from '../fixtures/quorum.ts'
@@ -9,14 +10,13 @@ const SECRET = /zanzibar/i
 const TEXT = '# Zanzibar merger\n\nThe takeover of Zanzibar builds on D-1.\n\n```architecture\nservice zanzibar "Zanzibar"\n```\n'
 
 test('no page, list, export, search, socket or REST address gives another member the word', async ({ team }) => {
-  team.allowErrors(/status of 404/)
   const [ann, bo] = [await team.signInAs('Ann'), await team.signInAs('Bo')]
   const { shows, silent, rest } = await writeDesigns(team, ann, bo)
   // Before the design is restricted Bo finds the word in all these places, which proves that the search below can find it.
   const [api, t] = [team.restClient(bo.email), `/teams/${team.slug}`]
   const ask = async (path: string): Promise<string> => await (await bo.context.request.get(path, { headers: path.startsWith('/api/') ? { authorization: `Bearer ${api.token}` } : {} })).text()
   for (const path of [...shows, ...rest]) expect.soft(await ask(path), path).toMatch(SECRET)
-  await restrict(ann.page, team)
+  await takeAccess(bo.context, () => restrict(ann.page, team))
 
   const received = record(bo.page)
   for (const path of rest) expect.soft(await ask(path), path).not.toMatch(SECRET)
@@ -44,7 +44,6 @@ test('no page, list, export, search, socket or REST address gives another member
 })
 
 test('a writer who loses access far down a long text is shown the unsaved changes', async ({ team }) => {
-  team.allowErrors(/status of 404|ERR_INTERNET_DISCONNECTED/)
   const [ann, bo] = [await team.signInAs('Ann'), await team.signInAs('Bo')]
   const api = team.restClient(ann.email)
   await api.createDesign('Ledger', '# Ledger\n')
@@ -53,7 +52,7 @@ test('a writer who loses access far down a long text is shown the unsaved change
   await saved(bo.page)
   await bo.context.setOffline(true)
   await typeAtEnd(bo.page, 'Last words')
-  await restrict(ann.page, team)
+  await takeAccess(bo.context, () => restrict(ann.page, team))
   await bo.context.setOffline(false)
   const warning = bo.page.getByRole('region', { name: 'Unsaved changes' })
   await expect(warning).toBeFocused()
@@ -61,14 +60,13 @@ test('a writer who loses access far down a long text is shown the unsaved change
 })
 
 test('restricting tells another member in their open editor, and adding them as a reader lets them back in', async ({ team }) => {
-  team.allowErrors(/status of 404/)
   const [ann, bo] = [await team.signInAs('Ann'), await team.signInAs('Bo')]
   const api = team.restClient(ann.email)
   await api.createDesign('Ledger', '# Ledger\n')
   const design = await api.createDesign('Zanzibar merger', TEXT)
   await bo.page.goto(writeUrl(team, design))
   await expect(editor(bo.page)).toHaveAttribute('contenteditable', 'true')
-  await restrict(ann.page, team)
+  const giveBack = await takeAccess(bo.context, () => restrict(ann.page, team))
   await expect(status(bo.page)).toContainText('You no longer have access')
   await expect(editor(bo.page)).toHaveAttribute('contenteditable', 'false')
 
@@ -76,6 +74,7 @@ test('restricting tells another member in their open editor, and adding them as 
   await readers.getByLabel('New reader').fill(bo.email)
   await ann.page.keyboard.press('Enter')
   await expect(readers.getByRole('listitem').filter({ hasText: 'Bo' })).toBeVisible()
+  await giveBack()
   await audit(ann.page)
   await bo.page.reload()
   await expect(editor(bo.page)).toContainText('The takeover')
@@ -102,7 +101,7 @@ test('the next page load removes the copy, the drafts and the recent choices of 
   await typeAtEnd(bo.page, 'Mine.')
   await expect(status(bo.page)).toContainText('Offline, 5 changes kept on this device')
   await bo.page.close()
-  await restrict(ann.page, team)
+  await takeAccess(bo.context, () => restrict(ann.page, team))
   await bo.context.setOffline(false)
 
   const page = await bo.context.newPage()

@@ -1,12 +1,13 @@
 // Signing in and out: passwords, sessions and single-use links.
 import type { Locator, Page } from '@playwright/test'
+import { endSession } from '../fixtures/disruptions.ts'
 import { openAccountMenu } from '../fixtures/account-menu.ts'
 import { expect, PASSWORD, signIn, test, type Visitor } from '../fixtures/quorum.ts'
 import { createDesign, hydrated, saved, typeAtEnd } from '../fixtures/proposal.ts'
 
 const NEW_PASSWORD = 'another horse, another staple'
 
-/** Rejected forms show up as console errors, as do requests from a page whose session has ended. */
+/** Rejected forms show up as console errors. */
 const REJECTED = /status of (401|403|404|422|503)/
 
 test('a wrong password and an unknown address get the same error', async ({ team }) => {
@@ -50,7 +51,6 @@ test('signing in returns to the original page and never to another site', async 
 })
 
 test('signing out completes when a request for review arrives at the same time', async ({ team }) => {
-  team.allowErrors(REJECTED)
   const { page, email } = await team.signInAs('Ann')
   const api = team.restClient(team.addMember('Ben'))
   const design = await api.createDesign('Ledger', '# Ledger\n')
@@ -74,7 +74,6 @@ test('signing out completes when a request for review arrives at the same time',
 })
 
 test('signing out removes all of the account’s data from the device', async ({ team }) => {
-  team.allowErrors(REJECTED)
   const { page } = await team.signInAs('Ann')
   await createDesign(page, team.slug, 'Secret plans')
   await typeAtEnd(page, 'Nobody else may read this.\n')
@@ -98,7 +97,7 @@ test('signing out removes all of the account’s data from the device', async ({
 })
 
 test('changing the password ends every other session', async ({ team }) => {
-  team.allowErrors(REJECTED)
+  team.allowErrors(/status of 422/)
   const ann = await team.signInAs('Ann')
   const elsewhere = await signInElsewhere(team.visit, ann.email)
 
@@ -113,7 +112,7 @@ test('changing the password ends every other session', async ({ team }) => {
   await expect(form.getByLabel('New password')).toHaveAttribute('aria-invalid', 'true')
   await changePassword(form, PASSWORD, 'password1234')
   await expect(form.getByText('This password is too easy to guess.')).toBeVisible()
-  await changePassword(form, PASSWORD, NEW_PASSWORD)
+  await endSession(elsewhere.context, () => changePassword(form, PASSWORD, NEW_PASSWORD))
   await expect(form.getByText('Password changed. Your other sessions have ended.')).toBeVisible()
 
   await ann.page.reload()
@@ -124,7 +123,6 @@ test('changing the password ends every other session', async ({ team }) => {
 })
 
 test('sessions are listed and can be ended', async ({ team }) => {
-  team.allowErrors(REJECTED)
   const ann = await team.signInAs('Ann')
   const elsewhere = await signInElsewhere(team.visit, ann.email)
   await ann.page.goto('/settings')
@@ -134,7 +132,7 @@ test('sessions are listed and can be ended', async ({ team }) => {
   await expect(sessions.filter({ hasText: 'This browser' })).toHaveCount(1)
   await expect(sessions.first()).toContainText(/Chrome on Linux/)
   const other = sessions.filter({ hasNotText: 'This browser' })
-  await other.getByRole('button', { name: 'End session' }).click()
+  await endSession(elsewhere.context, () => other.getByRole('button', { name: 'End session' }).click())
   await expect(sessions).toHaveCount(1)
   await elsewhere.page.goto(`/teams/${team.slug}`)
   await elsewhere.page.waitForURL(/\/sign-in\?next=/)
@@ -168,7 +166,7 @@ test('a forgotten password is reset by an e-mailed link that works once', async 
 })
 
 test('without e-mail the page says who to ask, and only the operator creates the link', async ({ team, quorum }) => {
-  team.allowErrors(REJECTED)
+  team.allowErrors(/status of 503/)
   const ann = await team.signInAs('Ann')
   const visitor = await team.visit()
   await visitor.page.goto('/forgotten')
@@ -184,7 +182,7 @@ test('without e-mail the page says who to ask, and only the operator creates the
   await expect(admin.page.getByRole('group', { name: 'More about Ann' }).getByRole('button')).toHaveText(['Hand over their work', 'Remove from the team'])
 
   // Using the operator's link ends her sessions.
-  await setPassword(visitor.page, quorum.command('account', 'reset', '--email', ann.email, '--public-url', quorum.url), NEW_PASSWORD)
+  await endSession(ann.context, () => setPassword(visitor.page, quorum.command('account', 'reset', '--email', ann.email, '--public-url', quorum.url), NEW_PASSWORD))
   await visitor.page.waitForURL(/\/sign-in$/)
   await signIn(visitor.page, ann.email, NEW_PASSWORD)
   await ann.page.goto('/settings')
