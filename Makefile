@@ -9,7 +9,7 @@ check:    ; @bash make/check.sh
 format:   ; @bash make/tools.sh test && cargo fmt --all && bash make/lint.sh --write
 audit:    ; @bash make/audit.sh
 prove:    ; @TIMES=$(TIMES) ONLY=$(ONLY) bash make/prove.sh
-browser:  ; @TIMES=$(TIMES) ONLY=$(ONLY) LOAD=$(LOAD) bash make/browser.sh
+browser:  ; @TIMES=$(TIMES) ONLY=$(ONLY) LOAD=$(LOAD) DELAYS=$(DELAYS) bash make/browser.sh
 engines:  ; @bash make/tools.sh engines && ONLY=--config=engines bash make/browser.sh
 release:  ; @bash make/release.sh
 package:  ; @bash make/package.sh

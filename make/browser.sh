@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
-# Runs only the browser tests: `make browser`. ONLY=links selects files by name, TIMES=10 repeats the run, and LOAD=1 keeps every processor
-# busy meanwhile. Prints how many runs passed.
+# Runs only the browser tests: `make browser`. ONLY=links selects files by name, TIMES=10 repeats the run, LOAD=1 keeps every processor
+# busy meanwhile, and DELAYS=7 delays requests and answers at random from that seed. Prints how many runs passed.
 source "$(dirname "$0")/lib.sh"
 times=${TIMES:-1} site='' busy=()
+export QUORUM_DELAYS=${DELAYS:-}
 
 bash make/tools.sh test
 trap '[ -z "$site" ] || stop_job "$site"; [ ${#busy[@]} = 0 ] || kill "${busy[@]}"; bash make/database.sh drop browser' EXIT

@@ -1,6 +1,8 @@
 // The fixture excuses the failed requests that a test causes, and nothing else.
 import type { Page } from '@playwright/test'
+import { forwardWithDelays } from '../fixtures/delays.ts'
 import { endSession, expectNoSilentSignOut, takeAccess } from '../fixtures/disruptions.ts'
+import { freePort } from '../fixtures/port.ts'
 import { collectErrors, delayRequests, expect, test } from '../fixtures/quorum.ts'
 import { Servers } from '../fixtures/servers.ts'
 
@@ -92,4 +94,22 @@ test('a session that ends under an open page without the fixture is reported', a
   quorum.sql(`delete from sessions where account = (select id from accounts where email = '${email}')`)
   await expect(expectNoSilentSignOut(context, team.url)).rejects.toThrow('endSession')
   await endSession(context, () => undefined)
+})
+
+test('with delays a later answer can overtake an earlier one, and a test’s own routes still work', async ({ servers, quorum }) => {
+  const port = await freePort()
+  const close = await forwardWithDelays(port, quorum.port, '1')
+  const page = await (await servers.newContext({})).newPage()
+  await page.route('**/routed', (route) => route.fulfill({ body: 'Routed' }))
+  await page.goto(`http://127.0.0.1:${port}/offline`)
+  // Ten requests in a row overtake one only if that one is held up.
+  const isOvertaken = async (): Promise<boolean> => await page.evaluate(async () => {
+    const ten = async (): Promise<boolean> => {
+      for (let count = 0; count < 10; count++) await (await fetch('/routed')).text()
+      return true
+    }
+    return await Promise.race([fetch('/healthz').then(() => false), ten()])
+  })
+  await expect.poll(isOvertaken, { intervals: [0] }).toBe(true)
+  close()
 })
