@@ -39,15 +39,17 @@ test('a comment on a formula quotes its source and stays attached after renderin
   expect([await line('open'), await line('blocking')]).toEqual(['none', 'underline'])
 })
 
-test('a formula shows its source when the renderer fails to load', async ({ team }) => {
+test('a formula shows its source until the renderer can be loaded', async ({ team }) => {
   const { page } = await openInRead(team, TEXT)
-  await cutRequests(page, /\/maths-/)
+  const reconnect = await cutRequests(page, /\/maths-/)
   const refused = page.waitForEvent('requestfailed', (request) => /\/maths-/.test(request.url()))
   await page.reload()
   await refused
   const formula = page.locator('.prose p .maths').first()
   await expect(formula).toHaveText('a^2 + b')
   await expect(formula).toHaveCSS('font-family', /JetBrains Mono/)
+  await reconnect()
+  await expect(formula.locator('.katex')).toBeVisible()
 })
 
 test('a footnote previews at its reference on hover and on focus', async ({ team }) => {

@@ -29,6 +29,7 @@ import { baseText } from "./document/base-text.ts";
 import { EditorPlace } from "./document/editor-place.ts";
 import { Pauses } from "./document/pauses.ts";
 import { ThreadMarks } from "./threads/marks.ts";
+import { whenLoaded } from "./net/chunks.ts";
 
 /** Space kept between the caret and the window's edges, in px. The page's bar is sticky. */
 const MARGINS = { top: 96, bottom: 48 };
@@ -46,7 +47,7 @@ export function openEditor(root: HTMLElement, options: EditorOptions, emit: Emit
 }
 
 /** Background sync shares half of the editor's code. Loading it through this module keeps the editor in fewer chunks (`merge-chunks.mjs`). */
-export const loadBackgroundSync = () => import("./offline/background-sync.ts");
+export const loadBackgroundSync = () => whenLoaded(() => import("./offline/background-sync.ts"));
 
 class Editor implements EditorHandle {
   readonly #emit: Emit;
@@ -96,7 +97,7 @@ class Editor implements EditorHandle {
       this.#place.onReady();
       this.#pauses.onReady();
       // Editing works without the plugins.
-      void this.#loadPlugins().catch(() => undefined);
+      void this.#loadPlugins();
     });
   }
 
@@ -208,7 +209,7 @@ class Editor implements EditorHandle {
   }
 
   async #loadPlugins(): Promise<void> {
-    const { plugins } = await import("./plugins/index.ts");
+    const { plugins } = await whenLoaded(() => import("./plugins/index.ts"));
     if (!this.#destroyed) this.#view.dispatch({ effects: this.#plugins.reconfigure(plugins({ proposal: this.#proposal, text: this.#shared.text })) });
     // Preloaded so that suggesting also works offline.
     await this.#binding.preload();
@@ -218,11 +219,11 @@ class Editor implements EditorHandle {
   #updatePeople(people: readonly Person[]): void {
     this.#people = people;
     if (this.#bar) this.#bar.show(people);
-    else if (this.#peopleContainer && people.some(({ me }) => !me)) void this.#loadPeopleBar(this.#peopleContainer).catch(() => undefined);
+    else if (this.#peopleContainer && people.some(({ me }) => !me)) void this.#loadPeopleBar(this.#peopleContainer);
   }
 
   async #loadPeopleBar(place: Element): Promise<void> {
-    const { PeopleBar } = await import("./presence/index.ts");
+    const { PeopleBar } = await whenLoaded(() => import("./presence/index.ts"));
     if (this.#destroyed || this.#bar) return;
     const { text, awareness } = this.#shared;
     this.#bar = new PeopleBar(place, { view: this.#view, text, awareness });
@@ -243,7 +244,7 @@ class Editor implements EditorHandle {
       this.#resolve();
       placeInitialCaret(this.#view);
     };
-    // If loading fails, the text stays read-only.
+    // Until the mode's code has loaded, the text stays read-only.
     void bound.then(() => this.#destroyed || show()).catch(() => undefined);
   }
 

@@ -5,11 +5,12 @@ import { deferredEditor, deferredReader, type OnEvent } from "./bridge/deferred.
 import { deferredMeeting } from "./bridge/deferred-meeting.ts";
 import type { SignedInUser } from "./offline/startup.ts";
 import { lockRelease } from "./offline/release-lock.ts";
-import { clearUser, storeUser } from "./offline/last-user.ts";
+import { clearUser, lastUser, storeUser } from "./offline/last-user.ts";
 import { EarlyEditor } from "./bridge/early-editor.ts";
 import { FieldDrafts } from "./offline/field-drafts.ts";
 import { installFocusRecovery } from "./page/focus-recovery.ts";
 import { installPointerCapture } from "./page/pointer-capture.ts";
+import { whenLoaded } from "./net/chunks.ts";
 import { listen } from "./net/events.ts";
 // Imported eagerly, because sign-out must detect unsent changes even offline.
 import { countUnsentChanges, wipeOnSignOut } from "./offline/store.ts";
@@ -51,9 +52,9 @@ let readerCode: typeof import("./reader/index.ts") | undefined;
 function mount(element: HTMLElement, options: string, onEvent: OnEvent): EditorHandle {
   const parsed = JSON.parse(options) as EditorOptions;
   return deferredEditor(async (emit) => {
-    const { openEditor } = (editorCode ??= await import("./editor.ts"));
+    const { openEditor } = (editorCode ??= await whenLoaded(() => import("./editor.ts")));
     // Preloaded so that unsent changes can be downloaded offline.
-    void import("./offline/download.ts").catch(() => undefined);
+    void whenLoaded(() => import("./offline/download.ts"));
     return () => openEditor(element, parsed, emit);
   }, onEvent);
 }
@@ -76,7 +77,7 @@ const quorum = {
   mountReader(element: HTMLElement, options: string, onEvent: OnEvent) {
     const parsed = JSON.parse(options) as ReaderOptions;
     shownText = deferredReader(async (emit) => {
-      const { openReader } = (readerCode ??= await import("./reader/index.ts"));
+      const { openReader } = (readerCode ??= await whenLoaded(() => import("./reader/index.ts")));
       return () => openReader(element, parsed, emit);
     }, onEvent);
     return shownText;
@@ -86,6 +87,8 @@ const quorum = {
   focusInPlace,
   revealCard,
   topOf,
+  /** For the parts of the WebAssembly module (`make/site/parts.js`). */
+  whenLoaded,
   /** Subscribes to server change hints until closed. */
   listen,
   /** "light", "dark" or "system". */
@@ -97,20 +100,20 @@ const quorum = {
     const parsed = JSON.parse(arrival) as SignedInUser;
     storeUser(parsed);
     drafts.setUser(parsed);
-    // On failure pages need the network, and the next page retries.
-    void import("./offline/startup.ts").then(({ prepareOffline }) => prepareOffline(parsed, drafts)).then(resolveCleanup, resolveCleanup);
+    // Code that arrives late must not act on an earlier list of teams.
+    void whenLoaded(() => import("./offline/startup.ts")).then(({ prepareOffline }) => prepareOffline(JSON.parse(userJson) as SignedInUser, drafts)).then(resolveCleanup, resolveCleanup);
   },
   /** Reports that no one is signed in, and removes everything but unsent changes. */
   nobody(): void {
     clearUser();
-    // On failure the next page retries.
-    void import("./offline/copies.ts").then(({ removeOtherAccounts }) => removeOtherAccounts(null)).catch(() => undefined);
+    // By the time the code arrives, somebody may have signed in from another tab.
+    void whenLoaded(() => import("./offline/copies.ts")).then(({ removeOtherAccounts }) => removeOtherAccounts(lastUser()?.account ?? null)).catch(() => undefined);
   },
   /** Caches a proposal that is viewed outside the editor (`EditorOptions` as JSON), or removes a copy that is no longer allowed. */
   see(options: string): void {
     const parsed = JSON.parse(options) as EditorOptions;
-    if (parsed.copy) void import("./offline/startup.ts").then(({ cacheViewedProposal }) => cacheViewedProposal(parsed)).catch(() => undefined);
-    else void import("./offline/copies.ts").then(({ removeCopy }) => removeCopy(parsed.account, parsed.proposal)).catch(() => undefined);
+    if (parsed.copy) void whenLoaded(() => import("./offline/startup.ts")).then(({ cacheViewedProposal }) => cacheViewedProposal(parsed)).catch(() => undefined);
+    else void whenLoaded(() => import("./offline/copies.ts")).then(({ removeCopy }) => removeCopy(parsed.account, parsed.proposal)).catch(() => undefined);
   },
   /** Saves a field's draft for the current team. An empty text deletes it. */
   keepField(field: string, text: string): void {
@@ -124,13 +127,13 @@ const quorum = {
   awaits: setLoading,
   /** Renders an account's offline copies into an empty element. */
   async showDevice(place: HTMLElement, account: string): Promise<void> {
-    const { showDevice } = await import("./offline/settings.ts");
+    const { showDevice } = await whenLoaded(() => import("./offline/settings.ts"), true);
     await cleanupDone;
     await showDevice(place, account);
   },
   /** Renders the import of an archive into an empty element. Its work stops when the element leaves the document. */
   async showImport(place: HTMLElement, team: string): Promise<void> {
-    (await import("./archive/view/page.ts")).showImport(place, team);
+    (await whenLoaded(() => import("./archive/view/page.ts"), true)).showImport(place, team);
   },
   /** Creates a passkey or signs with one. The options and the answer are JSON. */
   async askForPasskey(options: string, creates: boolean): Promise<string> {
@@ -179,11 +182,11 @@ closeMenusOnChoice();
 holdBackRouter();
 early = EarlyEditor.mountIn(document, mount);
 editor = early?.handle ?? null;
-if (document.documentElement.hasAttribute("data-offline")) void import("./offline/offline-page.ts").then(({ showOfflinePage }) => showOfflinePage());
+if (document.documentElement.hasAttribute("data-offline")) void whenLoaded(() => import("./offline/offline-page.ts")).then(({ showOfflinePage }) => showOfflinePage());
 else listenForShortcuts(() => editor);
 addEventListener("input", ({ target }) => {
   if (!(target instanceof HTMLTextAreaElement && target.closest(".thread-form, .verdict-form") && target.value.includes("@"))) return;
-  void import("./plugins/comment-mentions.ts").then(({ attachMentions }) => attachMentions(target));
+  void whenLoaded(() => import("./plugins/comment-mentions.ts")).then(({ attachMentions }) => attachMentions(target));
 });
 if (isMac) document.documentElement.dataset["mac"] = "";
 // Also for signed-out pages and the offline page, which load chunks lazily too.

@@ -2,6 +2,8 @@
 import { StateEffect, type Extension } from "@codemirror/state";
 import { ViewPlugin, type EditorView, type ViewUpdate } from "@codemirror/view";
 
+import { whenLoaded } from "../net/chunks.ts";
+
 const OPENING_FENCE = /(?:`{3}|~{3})[ \t]*architecture\b/;
 
 class ArchitectureLoader {
@@ -21,12 +23,11 @@ class ArchitectureLoader {
   #loadIfNeeded(text: string): void {
     if (this.#requested || !OPENING_FENCE.test(text)) return;
     this.#requested = true;
-    // Editing works without the tools, and the next new block retries.
-    void this.#load().catch(() => (this.#requested = false));
+    void this.#load();
   }
 
   async #load(): Promise<void> {
-    const { architecture } = await import("./index.ts");
+    const { architecture } = await whenLoaded(() => import("./index.ts"));
     if (this.#view.dom.isConnected) this.#view.dispatch({ effects: StateEffect.appendConfig.of(architecture) });
   }
 }

@@ -1,8 +1,7 @@
 /** Joins a proposal's readers once the page is idle, or as soon as the user wants to present. */
 import type { Meeting } from "../meeting/meeting.ts";
-import { withRetry } from "../net/retry.ts";
+import { loadNow, whenLoaded } from "../net/chunks.ts";
 import { runWhenIdle } from "../reader/idle.ts";
-import { announce } from "../ui/toast.ts";
 import type { ReaderHandle } from "./contract.ts";
 import type { MeetingHandle, MeetingPage } from "./meeting-contract.ts";
 
@@ -11,21 +10,19 @@ export function deferredMeeting(onCommand: (json: string) => void, shownText: ()
   let meeting: Meeting | null = null;
   let page = "";
   let closed = false;
-  const join = async (): Promise<void> => {
-    const { Meeting } = await withRetry(() => import("../meeting/meeting.ts"));
-    if (!closed) meeting ??= new Meeting(JSON.parse(page) as MeetingPage, (command) => onCommand(JSON.stringify(command)), shownText);
+  const join = async (load: typeof loadNow): Promise<void> => {
+    const code = await load(() => import("../meeting/meeting.ts"));
+    if (code && !closed)
+      meeting ??= new code.Meeting(JSON.parse(page) as MeetingPage, (command) => onCommand(JSON.stringify(command)), shownText);
   };
-  const cancel = runWhenIdle([join]);
+  const cancel = runWhenIdle([() => join(whenLoaded)]);
   return {
     update(json: string): void {
       page = json;
       meeting?.update(JSON.parse(json) as MeetingPage);
     },
     present(): void {
-      void join().then(
-        () => meeting?.present(),
-        () => announce("The meeting could not be started. Check your connection and reload the page."),
-      );
+      void join(loadNow).then(() => meeting?.present());
     },
     close(): void {
       closed = true;

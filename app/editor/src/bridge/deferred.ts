@@ -1,6 +1,5 @@
 /** Handles that can be used before their code has loaded. Calls are queued and replayed in order. */
 import type { EditorHandle, Emit, ReaderHandle } from "./contract.ts";
-import { withRetry } from "../net/retry.ts";
 import { holdRoom } from "../scroll/room.ts";
 
 /** Receives an event as JSON, tagged by its type: `{"status": {…}}`. */
@@ -22,7 +21,7 @@ class Deferred<H extends ReaderHandle> {
     const emit: Emit = ({ type, ...what }) => {
       if (!this.#destroyed) onEvent(JSON.stringify({ [type]: what }));
     };
-    void withRetry(() => load(emit)).then((create) => {
+    void load(emit).then((create) => {
       // Destroyed while loading.
       if (this.#destroyed) return;
       this.#handle = create();

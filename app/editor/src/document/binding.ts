@@ -4,7 +4,7 @@ import { EditorView } from "@codemirror/view";
 import { yCollab } from "y-codemirror.next";
 
 import type { Mode } from "../bridge/contract.ts";
-import { withRetry } from "../net/retry.ts";
+import { whenLoaded } from "../net/chunks.ts";
 import type { SharedText } from "./shared-text.ts";
 import type { SuggestionMarks } from "../suggestions/marks.ts";
 import type { SuggestingMode } from "../suggestions/mode/index.ts";
@@ -54,14 +54,14 @@ export class Binding {
 
   /** Preloads suggesting mode. */
   async preload(): Promise<void> {
-    this.#modeClass ??= (await import("../suggestions/mode/index.ts")).SuggestingMode;
+    this.#modeClass ??= (await whenLoaded(() => import("../suggestions/mode/index.ts"))).SuggestingMode;
   }
 
   /** Switches mode, synchronously if its code is loaded. Resolves when the switch is done or superseded. */
   async bind(view: EditorView, mode: Mode): Promise<void> {
     this.#wantedMode = mode;
     if (mode !== "suggesting") return this.#leave(view);
-    if (!this.#modeClass) await withRetry(() => this.preload());
+    if (!this.#modeClass) await this.preload();
     if (this.#wantedMode === "suggesting" && !this.#suggesting && !this.#destroyed && this.#modeClass) this.#enter(view, this.#modeClass);
   }
 

@@ -14,6 +14,7 @@ import { refusalOf, statusOf, type SyncState } from "./status.ts";
 import { postSuggestions } from "../suggestions/request.ts";
 import { withSuggestions } from "../suggestions/apply.ts";
 import { registerOpenText } from "../offline/memory-only.ts";
+import { whenLoaded } from "../net/chunks.ts";
 
 /** A change unacknowledged for this long is reported as not on the server. A few ms is normal. */
 const LATE_MS = 3_000;
@@ -85,7 +86,7 @@ export class SharedText {
     });
     this.suggestions = new SuggestionSender({
       post: (suggested) => postSuggestions(proposal, suggested),
-      reanchor: async (suggested) => (await import("../suggestions/mode/index.ts")).reanchor(this.text, suggested),
+      reanchor: async (suggested) => (await whenLoaded(() => import("../suggestions/mode/index.ts"))).reanchor(this.text, suggested),
       store: new SuggestionStore(account, proposal, () => this.#emitStatus(), label !== null),
       isTextSynced: () => this.#ledger.size === 0,
       onChange: () => this.#emitStatus(),

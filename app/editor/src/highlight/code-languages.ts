@@ -1,6 +1,8 @@
 /** The languages that the editor and the reader highlight in code blocks. */
 import { LanguageDescription } from "@codemirror/language";
 
+import { whenLoaded } from "../net/chunks.ts";
+
 /** Each language with its aliases. */
 const LANGUAGES = {
   Rust: "rs",
@@ -35,7 +37,7 @@ const LANGUAGES = {
 export type CodeLanguage = keyof typeof LANGUAGES;
 
 const descriptions = Object.entries(LANGUAGES).map(([name, others]) =>
-  LanguageDescription.of({ name, alias: others.split(" "), load: async () => await (await import("./grammars.ts")).grammars[name as CodeLanguage]() }),
+  LanguageDescription.of({ name, alias: others.split(" "), load: () => whenLoaded(async () => (await import("./grammars.ts")).grammars[name as CodeLanguage]()) }),
 );
 
 /** Returns the language that a fence names (` ```rust ignore ` is Rust), or null if unsupported. */

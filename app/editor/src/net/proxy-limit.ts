@@ -1,4 +1,5 @@
 /** Names a 413 that came from a proxy, whose limit may be far below ours. `app/src/backend.rs` has the same words. */
+import { announce } from "../ui/toast.ts";
 
 export const PROXY_LIMIT =
   "A proxy in front of Quorum refused this as too large. Ask the operator to raise the proxy’s limit on the size of requests (in nginx: client_max_body_size).";
@@ -9,5 +10,5 @@ let isReported = false;
 export function reportProxyLimit(response: Response): void {
   if (isReported || response.status !== 413 || response.headers.get("content-type") === "application/json") return;
   isReported = true;
-  import("../ui/toast.ts").then(({ announce }) => announce(PROXY_LIMIT)).catch(() => (isReported = false));
+  announce(PROXY_LIMIT);
 }

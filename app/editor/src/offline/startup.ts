@@ -5,6 +5,7 @@ import { removeUnreadable } from "./lost-access.ts";
 import { countUnsentChanges } from "./store.ts";
 import { runWhenIdle } from "../reader/idle.ts";
 import { removeOtherTeams, removeOtherAccounts } from "./copies.ts";
+import { whenLoaded } from "../net/chunks.ts";
 
 /** The signed-in user, as reported by every signed-in page. */
 export interface SignedInUser {
@@ -42,7 +43,7 @@ export function cacheViewedProposal(options: EditorOptions): void {
 let cancelCaching = (): void => undefined;
 
 async function loadSync() {
-  return (await import("../editor.ts")).loadBackgroundSync();
+  return (await whenLoaded(() => import("../editor.ts"))).loadBackgroundSync();
 }
 
 /** Unavailable without HTTPS or storage. Pages then need the network but otherwise work the same. */

@@ -12,6 +12,7 @@ import { globalActions, newDesignItems, navigationItems, fetchWritableTeams } fr
 import { parseQuery, rank } from "./rank.ts";
 import { teamsOnPage } from "./teams.ts";
 import { PaletteView } from "./view.ts";
+import { loadNow } from "../net/chunks.ts";
 
 export function mountPalette(shell: PaletteShell): void {
   new Palette(shell);
@@ -144,7 +145,7 @@ class Palette {
   }
 
   #showShortcuts(): void {
-    void import("../shortcuts/list.ts").then(({ showShortcuts }) => showShortcuts());
+    void loadNow(() => import("../shortcuts/list.ts")).then((code) => code?.showShortcuts());
   }
 }
 

@@ -11,6 +11,7 @@ import { rpc } from "../net/rpc.ts";
 import { lookups, lookupsOf, setLookups, type Lookups } from "../preview/lookups.ts";
 import { designFile } from "../preview/open-link.ts";
 import { Debouncer } from "../render/live-element.ts";
+import { whenLoaded } from "../net/chunks.ts";
 
 /** A line in which a picture or a definition may have changed. */
 const PICTURE_LINE = /!\[|\]:|<img|\bsrc(set)?\s*=/i;
@@ -65,11 +66,7 @@ class LookupLoader {
   #checkEmoji(text: string): void {
     if (this.#wantsEmoji || !mayHaveEmoji(text)) return;
     this.#wantsEmoji = true;
-    // The codes stay as they are, and the next one retries.
-    import("../markdown/emoji-names.ts").then(
-      ({ emojiNames }) => this.#set("emoji", emojiNames),
-      () => (this.#wantsEmoji = false),
-    );
+    void whenLoaded(() => import("../markdown/emoji-names.ts")).then(({ emojiNames }) => this.#set("emoji", emojiNames));
   }
 
   #checkPictures(): void {

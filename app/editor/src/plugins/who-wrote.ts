@@ -2,6 +2,7 @@
 import type * as Y from "yjs";
 
 import type { ToolbarButton } from "./toolbar.ts";
+import { loadNow } from "../net/chunks.ts";
 
 export interface AuthorshipSource {
   proposal: string;
@@ -13,8 +14,7 @@ export function whoWroteButton({ proposal, text }: AuthorshipSource): ToolbarBut
     name: "Who wrote this",
     icon: "users",
     run: (view) => {
-      // If loading fails, nothing happens and the user can press again.
-      void import("../authorship/index.ts").then(({ showAuthors }) => view.dom.isConnected && showAuthors(view, text, proposal)).catch(() => undefined);
+      void loadNow(() => import("../authorship/index.ts")).then((code) => view.dom.isConnected && code?.showAuthors(view, text, proposal)).catch(() => undefined);
       return true;
     },
   };

@@ -4,6 +4,7 @@ import type { EditorView } from "@codemirror/view";
 import type { CreateDrawing, LastValid, LiveDrawing } from "../render/live-element.ts";
 import { RenderedBlock } from "./mouse-selection.ts";
 import { HeightCache } from "./heights.ts";
+import { whenLoaded } from "../net/chunks.ts";
 
 interface Kind {
   /** The estimate before the first render, in px. */
@@ -13,8 +14,8 @@ interface Kind {
 
 /** Keyed by CSS class. */
 const KINDS = {
-  "cm-diagram": { height: 260, load: async () => (await import("../render/diagram-element.ts")).diagramElement },
-  "cm-maths-block": { height: 64, load: async () => (await import("../render/formula-element.ts")).formulaElement },
+  "cm-diagram": { height: 260, load: async () => (await whenLoaded(() => import("../render/diagram-element.ts"))).diagramElement },
+  "cm-maths-block": { height: 64, load: async () => (await whenLoaded(() => import("../render/formula-element.ts"))).formulaElement },
 } satisfies Record<string, Kind>;
 
 const heights = new HeightCache();

@@ -5,6 +5,7 @@ import { withEnlargeButton } from "./enlarge.ts";
 import { drawFormula } from "./formula.ts";
 import { fitToPaper } from "./print.ts";
 import { runWhenIdle } from "./idle.ts";
+import { whenLoaded } from "../net/chunks.ts";
 
 const PRELOAD_MARGIN = "600px";
 /** The limit for diagrams, and separately for other elements, rendered off screen. More would cost more than the few who print would gain. */
@@ -50,7 +51,7 @@ function canGrowSafely(element: HTMLElement): boolean {
 
 async function enhanceElement(plain: HTMLElement, changed: () => void): Promise<void> {
   if (plain.matches(".maths")) return drawFormula(plain, changed);
-  const { highlightCode } = await import("./code.ts");
+  const { highlightCode } = await whenLoaded(() => import("./code.ts"));
   await highlightCode(plain);
   changed();
 }

@@ -2,6 +2,7 @@
 import { createEl } from "../ui/dom.ts";
 import { adoptStyles } from "../ui/style-sheet.ts";
 import type { Picture } from "./lightbox.ts";
+import { loadNow } from "../net/chunks.ts";
 
 /** In px. Narrower pictures are fully visible anyway, and the button would cover them. */
 const MIN_WIDTH = 240;
@@ -56,7 +57,7 @@ function enlargeButton(picture: () => Picture | null): HTMLButtonElement {
   button.type = "button";
   button.addEventListener("click", () => {
     const large = picture();
-    if (large) void import("./lightbox.ts").then(({ openLightbox }) => openLightbox(large));
+    if (large) void loadNow(() => import("./lightbox.ts")).then((code) => code?.openLightbox(large));
   });
   return button;
 }

@@ -3,6 +3,7 @@ import { acceptDrops, chooseFiles } from "../plugins/picture-files.ts";
 import { createEl } from "../ui/dom.ts";
 import { FRAME } from "./geometry.ts";
 import { isRemoved } from "./text-source.ts";
+import { loadNow } from "../net/chunks.ts";
 
 const PICTURE = 'img[src^="/pictures/"], .image.missing[data-picture]';
 /** An accepted text for those who may propose, and a proposal's for its authors. `style/components/editor.css` has the same selector. */
@@ -53,9 +54,9 @@ async function replace(picture: HTMLElement, file: File): Promise<void> {
   const { accepted, proposal = null } = picture.closest<HTMLElement>(".desk-text")?.dataset ?? {};
   const address = picture.dataset["picture"] ?? picture.getAttribute("src")!;
   const [path, changes] = [location.pathname, accepted === undefined ? changesQuery() : "from=accepted&to=live"];
-  const { replaceOnServer, uploadReplacement } = await import("../plugins/send-replacement.ts");
-  await uploadReplacement(picture, file, async (url) => {
-    const changed = await replaceOnServer(accepted === undefined ? proposal : null, address, url);
+  const code = await loadNow(() => import("../plugins/send-replacement.ts"));
+  await code?.uploadReplacement(picture, file, async (url) => {
+    const changed = await code.replaceOnServer(accepted === undefined ? proposal : null, address, url);
     // Not through the router, because the address may be the one that is already shown.
     if (location.pathname === path) location.assign(`${changed}/review?${changes}`);
   });

@@ -1,20 +1,22 @@
 /** Renders maths, showing its source until KaTeX has loaded. */
+import { whenLoaded } from "../net/chunks.ts";
 
 type Draw = (element: HTMLElement, source: string, display: boolean) => void;
 
 let draw: Draw | null = null;
+/** Shared, so that an element's older source is never drawn after its newer one. */
+let loading: Promise<{ draw: Draw }> | null = null;
 
-/** Renders into an element and then calls `drawn`, possibly synchronously. If KaTeX fails to load, the element is unchanged. */
+/** Renders into an element and then calls `drawn`, possibly synchronously. Until KaTeX has loaded, the element is unchanged. */
 export function drawMaths(element: HTMLElement, source: string, display: boolean, drawn: () => void): void {
   if (draw) {
     draw(element, source, display);
     drawn();
     return;
   }
-  const load = async () => {
-    ({ draw } = await import("./maths.ts"));
-    draw(element, source, display);
-    drawn();
-  };
-  load().catch(() => undefined);
+  loading ??= whenLoaded(() => import("./maths.ts"));
+  void loading.then((code) => {
+    draw = code.draw;
+    drawMaths(element, source, display, drawn);
+  });
 }

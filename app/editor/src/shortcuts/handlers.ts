@@ -1,10 +1,11 @@
 /** Handles global shortcuts by clicking or focusing elements of the page. */
 import { SHORTCUTS } from "./registry.ts";
 import { KeySequence } from "./sequence.ts";
+import { loadNow } from "../net/chunks.ts";
 
 /** The other shortcuts in the registry are handled by the Rust pages and the editor. */
 const HANDLERS = {
-  list: () => void import("./list.ts").then(({ showShortcuts }) => showShortcuts()),
+  list: () => void loadNow(() => import("./list.ts")).then((code) => code?.showShortcuts()),
   home: () => click('.navigation a[href="/"].place'),
   designs: () => click(`.navigation .places a[href="${teamPath() ?? ""}"]`) || click(".navigation .places a"),
   nextLine: () => moveFocus(1),

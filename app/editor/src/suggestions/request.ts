@@ -1,6 +1,7 @@
 /** The request that sends suggestions to the server. */
 import type { Refusal, SuggestedEdit } from "../bridge/contract.ts";
 import { reportProxyLimit } from "../net/proxy-limit.ts";
+import { whenLoaded } from "../net/chunks.ts";
 
 const TIMEOUT_MS = 30_000;
 
@@ -63,7 +64,7 @@ export async function postSuggestions(proposal: string, suggested: Suggestion[])
 
 /** Fetches decisions directly. The page's list arrives later and omits suggestions whose text is gone. */
 async function fetchDecisions(proposal: string): Promise<Map<string, Decision>> {
-  const { rpc } = await import("../net/rpc.ts");
+  const { rpc } = await whenLoaded(() => import("../net/rpc.ts"));
   const threads = await rpc<{ id: string; suggestion: { state: string; edits: EditText[] } | null }[]>("threads/list", new URLSearchParams({ proposal }));
   return new Map(threads.flatMap(({ id, suggestion }) => (suggestion ? [[id, { accepted: suggestion.state === "accepted", edits: suggestion.edits }]] : [])));
 }
