@@ -49,6 +49,11 @@ test('three people hold a meeting across two server processes', async ({ servers
   await audit(mira)
 
   await outcome(mira).fill('Ask the processor first.')
+  for (const page of [jonas, fay]) {
+    const typed = card(page, 'Is 60 too early?').locator('.meeting-outcome')
+    await expect(typed).toHaveText('Mira is writing the outcomeAsk the processor first.')
+    await expect(typed).toBeInViewport({ ratio: 1 })
+  }
   await button(bar(mira), 'End meeting').click()
   await expect(mira.getByText('This outcome is not posted yet.').first()).toBeVisible()
   await button(mira, 'Agreed').click()
@@ -58,6 +63,9 @@ test('three people hold a meeting across two server processes', async ({ servers
   await jonas.mouse.move(400, 400)
   await jonas.mouse.wheel(0, 900)
   await expect(bar(mira)).toContainText('1 following')
+  // More than a state has room for.
+  await outcome(mira).fill(`${'負荷 '.repeat(900)}The end.`)
+  await expect(fay.locator('.meeting-outcome')).toContainText(/….*The end\.$/)
   await outcome(mira).fill('Measure it under load.')
   await button(mira, 'Follow-up…').click()
   await mira.getByLabel('Person', { exact: true }).selectOption({ label: 'Fay' })
@@ -67,6 +75,7 @@ test('three people hold a meeting across two server processes', async ({ servers
   await expect(card(jonas, 'Has anyone measured')).toHaveAttribute('data-active', 'true')
   await button(bar(jonas), 'Back to Mira').click()
   await expectAt([jonas], 'old partitions', 'Who drops them?')
+  await expect(fay.locator('.meeting-outcome')).toHaveCount(0)
   await button(mira, 'Park').click()
   await expect(agenda).toContainText(['Agreed', 'Follow-up · Fay, 12 June 2099', 'Parked'])
 

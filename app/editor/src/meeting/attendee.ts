@@ -20,6 +20,8 @@ export interface OwnState {
   presenting: { turn: number; ended: boolean } | null;
   following: boolean;
   view: View | null;
+  /** What a presenter is typing as the outcome of the point in `view`. */
+  outcome: string;
 }
 
 /** Another window on the same proposal. */
@@ -41,7 +43,7 @@ const isCount = (value: unknown): value is number => typeof value === "number" &
 
 /** Returns null for a client that has left. */
 export function parseAttendee(client: number, state: unknown): Attendee | null {
-  const { user, editing, section, presenting, following, view } = fieldsOf(state);
+  const { user, editing, section, presenting, following, view, outcome } = fieldsOf(state);
   const [{ account, name }, { turn, ended }] = [fieldsOf(user), fieldsOf(presenting)];
   if (typeof account !== "string") return null;
   return {
@@ -53,6 +55,7 @@ export function parseAttendee(client: number, state: unknown): Attendee | null {
     presenting: isCount(turn) ? { turn, ended: ended === true } : null,
     following: following === true,
     view: parseView(view),
+    outcome: typeof outcome === "string" ? outcome : "",
   };
 }
 

@@ -9,6 +9,7 @@ import { Audience } from "./audience.ts";
 import { MeetingBar, type Role } from "./bar.ts";
 import { Following } from "./following.ts";
 import { Outcomes } from "./outcomes.ts";
+import { fitOutcome, TypedOutcome } from "./typed-outcome.ts";
 import { currentView } from "./view.ts";
 
 /** How often the page is looked at. Text, cards and sheet move without an event, and outside a meeting only the section matters. */
@@ -24,6 +25,7 @@ export class Meeting {
   readonly #audience: Audience;
   readonly #bar: MeetingBar | null;
   readonly #outcomes: Outcomes;
+  readonly #typed = new TypedOutcome();
   #page: MeetingPage;
   #role: Role = "reading";
   #presenting: OwnState["presenting"] = null;
@@ -83,6 +85,7 @@ export class Meeting {
     this.#audience.close();
     this.#following?.stop();
     this.#outcomes.hide();
+    this.#typed.show(undefined);
     this.#agenda?.destroy();
     this.#bar?.destroy();
     delete document.documentElement.dataset.meeting;
@@ -170,15 +173,18 @@ export class Meeting {
   #tick(): void {
     const [page, role] = [this.#page, this.#role];
     this.#schedule(role === "reading" ? TICK_MS.reading : TICK_MS.meeting);
+    const view = role === "presenting" ? currentView(page, this.#shownText(), readingBand()) : null;
     this.#audience.publish({
       editing: page.text === "write",
       section: role === "reading" || role === "strayed" ? currentSection() : "",
       presenting: this.#presenting,
       following: role === "following",
-      view: role === "presenting" ? currentView(page, this.#shownText(), readingBand()) : null,
+      view,
+      outcome: fitOutcome(this.#outcomes.wordsOn(view?.thread)),
     });
     if (role === "presenting") this.#outcomes.show(page);
     else this.#outcomes.hide();
+    this.#typed.show(role === "following" || role === "strayed" ? this.#presenter : undefined);
     if (this.#presenter?.view) this.#following?.show(this.#presenter.view, page);
     this.#draw();
   }

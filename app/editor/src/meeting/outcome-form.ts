@@ -25,6 +25,7 @@ export class OutcomeForm {
     this.#onPosted = onPosted;
     this.#followUp = new FollowUpFields(proposal, (error) => this.#fail(error));
     this.#words.rows = 2;
+    this.#words.placeholder = "Everyone sees what you type";
     this.#error.role = "alert";
     const agreed = createButton("button primary", "Agreed", () => void this.#post("agreed"));
     agreed.prepend(createIcon("check"));
@@ -42,6 +43,10 @@ export class OutcomeForm {
       event.preventDefault();
       void this.#post("follow_up");
     });
+  }
+
+  get words(): string {
+    return this.#words.value;
   }
 
   get hasWords(): boolean {

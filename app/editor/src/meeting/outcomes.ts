@@ -32,6 +32,11 @@ export class Outcomes {
     }
   }
 
+  /** Returns what is typed as a point's outcome. */
+  wordsOn(thread: string | null | undefined): string {
+    return this.#forms.get(thread ?? "")?.words ?? "";
+  }
+
   /** Returns a point on the agenda whose outcome was typed but not posted. */
   findUnposted(): string | undefined {
     // Without the form, the words could be neither posted nor cleared.

@@ -8,6 +8,7 @@ import * as protocol from "../../src/document/protocol.ts";
 import { nextPoint } from "../../src/meeting/agenda.ts";
 import { findPresenter, parseAttendee } from "../../src/meeting/attendee.ts";
 import { decodeFrame, encodeState } from "../../src/meeting/frames.ts";
+import { fitOutcome } from "../../src/meeting/typed-outcome.ts";
 import { currentView, heightOf } from "../../src/meeting/view.ts";
 
 test("states are written and read as y-protocols does", () => {
@@ -25,6 +26,16 @@ test("a presenter can name only the views of this proposal", () => {
   for (const text of ["write", "read?text=live", "review?from=accepted&to=2&view=source"]) assert.equal(textOf(text), text);
   for (const text of ["../../../../settings", "export", "read?text=1#judgement", 7]) assert.equal(textOf(text), undefined);
   assert.equal(parseAttendee(1, null), null);
+});
+
+test("a typed outcome keeps its end, and always fits a state", () => {
+  assert.equal(fitOutcome(" Ask first. "), "Ask first.");
+  for (const filler of ["a", "負", "🦀", '"', "\u0001", "\ud800"]) {
+    const fitted = fitOutcome(`${filler.repeat(3_000)}End`);
+    assert.match(fitted, /^….*End$/su);
+    assert.doesNotMatch(JSON.stringify(fitted), /\\ud[89a-f]/);
+    assert.ok(Buffer.byteLength(JSON.stringify(fitted)) <= 1_405, filler);
+  }
 });
 
 test("the latest presenter leads, and one who has ended does not", () => {
