@@ -296,6 +296,7 @@ test('sending for review and reviewing work by keyboard', async ({ sample: { pag
   await expect(page.getByLabel(/^Summary/)).toHaveValue('')
   await tabTo(page, 'button', 'Changes requested')
   await page.keyboard.press('Enter')
+  await page.locator('#reviews summary').first().press('Enter')
   await expect(page.locator('#checks').getByText('Who owns the sweeper?')).toBeVisible()
 })
 

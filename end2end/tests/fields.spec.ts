@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test'
 import { endSession } from '../fixtures/disruptions.ts'
 import { openAccountMenu } from '../fixtures/account-menu.ts'
 import { expect, signIn, test, type Person, type TestTeam } from '../fixtures/quorum.ts'
-import { bar, chooseText, hydrated, openChecks, openVerdict, selectPassage } from '../fixtures/proposal.ts'
+import { bar, chooseText, hydrated, openReviews, openVerdict, selectPassage } from '../fixtures/proposal.ts'
 
 const TEXT = '# Ledger\n\nEvery payment is written twice.\n'
 
@@ -94,5 +94,5 @@ test('a session that expires during typing is renewed in another tab', async ({ 
   await openVerdict(page)
   await submitButton(page).click()
   await expect(page.locator('.toast', { hasText: 'You reviewed revision 1.' })).toBeVisible()
-  await expect((await openChecks(page)).locator('.prose', { hasText: 'Nearly.' })).toBeVisible()
+  await expect((await openReviews(page)).locator('.prose', { hasText: 'Nearly.' })).toBeVisible()
 })

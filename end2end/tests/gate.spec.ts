@@ -40,20 +40,21 @@ test('an admin overrides an unmet requirement, and the decision records it', asy
   await submitReview(reviewer.page, 'Request changes', 'Three times.')
   await open(page, review)
   const gate = (await openChecks(page)).getByRole('region', { name: 'Gate' })
-  await expect(gate).toContainText('Not ready to merge')
-  await expect(gate.getByText('Not met:')).toHaveCount(2)
-  const demand = gate.getByRole('listitem').filter({ hasText: /Changes were requested|No changes requested/ })
+  // Rita's approval would meet two requirements, and is one thing.
+  await expect(page.locator('.things-left > button')).toHaveText('1 thing left')
+  await expect(gate).toContainText('1 thing left before the merge')
+  await expect(gate.getByText('Not met:')).toHaveCount(1)
+  const demand = gate.getByRole('listitem').filter({ hasText: 'Rita Reviewer requested changes on revision 1.' })
   const approval = gate.getByRole('listitem').filter({ hasText: 'Nobody has approved revision 1 yet.' })
-  await expect(demand).toContainText('Not met: Changes were requested')
-  await expect(approval).toContainText('Not met: Needs approval')
-  for (const line of [demand, approval]) {
-    await line.getByText('Override', { exact: true }).click()
+  for (const [line, words] of [[demand, 'Approval by Rita'], [approval, 'One approval']] as const) {
+    await line.getByLabel(`More about “${words}”`).click()
     await line.getByLabel(/^Why can revision 1 merge/).fill('The audit is tomorrow.')
     await line.getByRole('button', { name: 'Override for this revision' }).click()
     await expect(line).toContainText('Overridden by Ada Admin')
   }
   await audit(page)
   await expect(gate).toContainText('2 checks overridden, the rest met')
+  await demand.getByLabel(/^More about/).click()
   await demand.getByRole('button', { name: 'Remove override' }).click()
   await expect(gate.getByText('Not met:')).toHaveCount(1)
   await submitReview(reviewer.page, 'Approve', 'Twice will do.')

@@ -159,6 +159,7 @@ async function submitReview ({ page, keyboard }: Typist, verdict: 'Approve' | 'R
   await expect(bar(page).getByRole('button', { name: /^You (approved|requested changes)/ })).toBeFocused()
   await keyboard.tabTo(page.locator('.bar-status'), 'Shift+Tab')
   await keyboard.keys('Enter')
+  await keyboard.press(page.locator('#reviews summary').first())
   await expect(page.locator('#checks').getByText(summary)).toBeVisible()
   await audit(page)
   await keyboard.keys('Escape')

@@ -11,7 +11,8 @@ test('a comparison shows architecture changes, and an error blocks the merge unt
   await page.goto(`${at}/review`)
   await hydrated(page)
   const gate = (await openChecks(page)).getByRole('region', { name: 'Gate' })
-  await expect(gate).toContainText('Not fixed or accepted yet: No backup (F104, ledger).')
+  await expect(gate.getByText('No backup (ledger).', { exact: true })).toBeVisible()
+  await expect(gate).not.toContainText(/F\d{3}/)
   await expect(gate.getByRole('link', { name: 'See the architecture' })).toBeVisible()
 
   await page.goto(`${at}/write`)
