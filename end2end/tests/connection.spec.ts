@@ -1,7 +1,8 @@
 // Without a connection, a page warns once that it may be out of date, and updates when the connection returns.
 import type { Page } from '@playwright/test'
-import { audit, expect, test } from '../fixtures/quorum.ts'
-import { chooseMode, hydrated, status } from '../fixtures/proposal.ts'
+import { cutRequests } from '../fixtures/disruptions.ts'
+import { audit, delayRequests, expect, test } from '../fixtures/quorum.ts'
+import { chooseMode, editor, hydrated, status } from '../fixtures/proposal.ts'
 
 const WARNING = 'No connection. This page may be out of date.'
 
@@ -40,6 +41,44 @@ test('in the editor only the status line reports a lost connection', async ({ te
   await expect(banner(page)).toBeVisible()
   await context.setOffline(false)
   await expect(banner(page)).toHaveText('')
+})
+
+test('code that the network cut off is loaded when the network is back', async ({ team }) => {
+  const { page, context, email } = await team.signInAs('Ann')
+  await team.restClient(email).createDesign('Ledger', 'Words.\n\n```rust\nfn pay() {}\n```\n')
+  const failure = (addresses: RegExp) => page.waitForEvent('requestfailed', (request) => addresses.test(request.url()))
+  await page.goto(`/teams/${team.slug}`)
+  await hydrated(page)
+
+  await test.step('a gesture says that its code is missing, and works the next time', async () => {
+    const reconnect = await cutRequests(page, /\/pkg\/list-/)
+    await page.keyboard.press('?')
+    await expect(page.locator('.toast')).toContainText('could not be loaded')
+    await reconnect()
+    await page.keyboard.press('?')
+    await expect(page.getByRole('dialog')).toBeVisible()
+    await page.keyboard.press('Escape')
+  })
+
+  const releaseGrammars = await delayRequests(page, '**/pkg/grammars-*.js')
+  const grammarsAsked = page.waitForRequest('**/pkg/grammars-*.js', { timeout: 0 })
+  await test.step('a part of the WebAssembly, and a script that the editor’s script imports', async () => {
+    const [part, shared] = [/\.proposal\.bin$/, /\/pkg\/chunk-/]
+    const [reconnectPart, reconnectShared] = [await cutRequests(page, part), await cutRequests(page, shared)]
+    await page.getByRole('main').getByRole('link', { name: 'Ledger' }).click()
+    await expect(page.getByText('will appear when the connection is back')).toBeVisible()
+    await Promise.all([failure(shared), reconnectPart()])
+    await reconnectShared()
+    await expect(editor(page)).toContainText('Words.')
+  })
+
+  await test.step('a grammar that is under way when the browser goes offline', async () => {
+    await grammarsAsked
+    await context.setOffline(true)
+    await Promise.all([failure(/\/pkg\//), releaseGrammars()])
+    await context.setOffline(false)
+    await expect(editor(page).locator('span', { hasText: /^fn$/ })).toBeVisible()
+  })
 })
 
 const banner = (page: Page) => page.locator('.away')

@@ -12,7 +12,8 @@ const modules = new Map()
 
 async function load ({ file, modules: names }) {
   const response = await fetch(new URL(file, import.meta.url))
-  if (!response.ok) throw new Error(`${file}: ${response.status}`)
+  // A TypeError counts as a network failure and is retried. A file that a release has removed is reported at once.
+  if (!response.ok) throw new (response.status >= 500 ? TypeError : Error)(`${file}: ${response.status}`)
   const bytes = await response.arrayBuffer()
   const lengths = new Uint32Array(bytes, 0, names.length)
   let start = lengths.byteLength
@@ -37,10 +38,10 @@ function instantiate (name, bytes) {
 
 const loading = new Map()
 
-/** Loads a part, sharing a pending attempt. A failed attempt is retried on the next request. */
+/** Loads a part, waiting for the network if need be, and shares a pending attempt. One that fails is retried on the next request. */
 function loadOnce (part) {
   if (!loading.has(part)) {
-    const attempt = load(PARTS[part])
+    const attempt = window.quorum.whenLoaded(() => load(PARTS[part]), true)
     loading.set(part, attempt)
     attempt.catch(() => loading.delete(part))
   }
