@@ -1,5 +1,6 @@
 // Mentions and design links: completion, cards and backlinks.
 import type { Locator, Page } from '@playwright/test'
+import { cardsLoaded } from '../fixtures/reading.ts'
 import { audit, expect, test } from '../fixtures/quorum.ts'
 import { createGroup } from '../fixtures/groups.ts'
 import { createDesign, editor, exportedText, hydrated, saved, sendForReview, typeAtEnd, MENU } from '../fixtures/proposal.ts'
@@ -155,7 +156,7 @@ test('the first tap shows the card and the second follows the link', async ({ te
   const page = await phone.newPage()
   await page.goto(`/teams/${team.slug}/designs/2/proposals/1/read`)
   await hydrated(page)
-  await page.waitForLoadState('networkidle')
+  await cardsLoaded(page)
   const link = page.locator('.prose').getByRole('link', { name: 'D-1' })
   await link.tap()
   await expect(page.getByRole('tooltip')).toContainText('Tap again to go there.')

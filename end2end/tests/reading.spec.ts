@@ -4,7 +4,7 @@ import { cutRequests } from '../fixtures/disruptions.ts'
 import { openAccountMenu } from '../fixtures/account-menu.ts'
 import { audit, expect, delayRequests, test } from '../fixtures/quorum.ts'
 import { hydrated } from '../fixtures/proposal.ts'
-import { CODE_AND_DIAGRAM, openInRead } from '../fixtures/reading.ts'
+import { cardsLoaded, CODE_AND_DIAGRAM, openInRead } from '../fixtures/reading.ts'
 
 const TEXT = `# Ledger
 
@@ -113,7 +113,7 @@ test('a term shows its definition on hover, on focus and on the first tap', asyn
   const small = await phone.newPage()
   await small.goto(path)
   await hydrated(small)
-  await small.waitForLoadState('networkidle')
+  await cardsLoaded(small)
   const word = small.locator('.prose a.term', { hasText: 'ledger' })
   await word.tap()
   await expect(small.getByRole('tooltip')).toContainText('every movement of money')
