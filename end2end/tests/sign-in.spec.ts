@@ -1,5 +1,5 @@
 // Signing in and out: passwords, sessions and single-use links.
-import type { Locator, Page } from '@playwright/test'
+import type { Locator, Page, Request } from '@playwright/test'
 import { endSession } from '../fixtures/disruptions.ts'
 import { openAccountMenu } from '../fixtures/account-menu.ts'
 import { expect, PASSWORD, signIn, test, type Visitor } from '../fixtures/quorum.ts'
@@ -101,7 +101,7 @@ test('changing the password ends every other session', async ({ team }) => {
   const ann = await team.signInAs('Ann')
   const elsewhere = await signInElsewhere(team.visit, ann.email)
 
-  await ann.page.goto('/settings')
+  const [hints] = await Promise.all([ann.page.waitForEvent('websocket'), ann.page.goto('/settings')])
   await hydrated(ann.page)
   const form = ann.page.getByRole('region', { name: 'Password' })
   await changePassword(form, 'not the password', NEW_PASSWORD)
@@ -112,8 +112,19 @@ test('changing the password ends every other session', async ({ team }) => {
   await expect(form.getByLabel('New password')).toHaveAttribute('aria-invalid', 'true')
   await changePassword(form, PASSWORD, 'password1234')
   await expect(form.getByText('This password is too easy to guess.')).toBeVisible()
+  // The hint about the change overtakes the new cookie, and must cause no request with the old one.
+  const meanwhile: string[] = []
+  await ann.page.route('**/change_password', async (route) => {
+    const note = (request: Request): number => meanwhile.push(request.url())
+    ann.page.on('request', note)
+    const [response] = await Promise.all([route.fetch(), hints.waitForEvent('framereceived', ({ payload }) => /"(access|all)"/.test(String(payload)))])
+    await ann.page.evaluate(async () => await new Promise((resolve) => requestIdleCallback(resolve)))
+    ann.page.off('request', note)
+    await route.fulfill({ response })
+  })
   await endSession(elsewhere.context, () => changePassword(form, PASSWORD, NEW_PASSWORD))
   await expect(form.getByText('Password changed. Your other sessions have ended.')).toBeVisible()
+  expect(meanwhile.filter((url) => url.includes('/rpc/'))).toEqual([])
 
   await ann.page.reload()
   await expect(ann.page.getByRole('heading', { name: 'Settings' })).toBeVisible()

@@ -12,6 +12,7 @@ import { installFocusRecovery } from "./page/focus-recovery.ts";
 import { installPointerCapture } from "./page/pointer-capture.ts";
 import { whenLoaded } from "./net/chunks.ts";
 import { listen } from "./net/events.ts";
+import { holdRequestsDuringRenewal } from "./net/session-renewal.ts";
 // Imported eagerly, because sign-out must detect unsent changes even offline.
 import { countUnsentChanges, wipeOnSignOut } from "./offline/store.ts";
 import { announceNavigation } from "./page/navigation.ts";
@@ -165,6 +166,7 @@ declare global {
 }
 
 window.quorum = quorum;
+holdRequestsDuringRenewal();
 shieldComposition();
 syncThemeAcrossTabs();
 onSignOutElsewhere(() => userJson && drafts.wipe((JSON.parse(userJson) as SignedInUser).account));
