@@ -49,7 +49,7 @@ pub use ui::button::{SubmitButton, use_hydrated};
 pub use ui::copy::CopyButton;
 pub use ui::dialog::Dialog;
 pub use ui::empty_state::EmptyState;
-pub use ui::focus::{focus_first, focus_id};
+pub use ui::focus::{focus_field, focus_first, focus_id, reveal_first};
 pub use ui::icon::Icon;
 pub use ui::keys::submit_on_enter;
 pub use ui::menu::Menu;

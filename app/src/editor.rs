@@ -136,9 +136,21 @@ extern "C" {
     #[wasm_bindgen(js_namespace = ["window", "quorum"])]
     pub fn awaits(more: bool);
 
-    /// Focuses an element without scrolling, as soon as it exists.
+    /// Focuses an element and leaves the page where it is.
     #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = focusInPlace)]
+    pub fn focus_element(element: Option<web_sys::Element>);
+
+    /// Does the same as soon as an element has this id.
+    #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = focusById)]
     pub fn focus_in_place(id: &str);
+
+    /// Focuses an element, and scrolls the page as far as needed.
+    #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = focusAndReveal)]
+    pub fn focus_and_reveal(element: Option<web_sys::Element>);
+
+    /// Scrolls to an element, and keeps it there while pictures load.
+    #[wasm_bindgen(js_namespace = ["window", "quorum"])]
+    pub fn reveal(element: &web_sys::Element);
 
     /// Scrolls the list so that a card is near `y`, or just in view if `y` is negative. Returns the height for its passage, or -1.
     #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = revealCard)]

@@ -22,7 +22,7 @@ import { localCaret, PresenceTracker } from "./presence/tracker.ts";
 import { PreviewSwitch } from "./preview/index.ts";
 import { selectionEvents } from "./threads/selection.ts";
 import { SharedText } from "./document/shared-text.ts";
-import { anchoredDispatch } from "./document/scroll-anchor.ts";
+import { anchoredDispatch } from "./viewport/edit-anchor.ts";
 import { SuggestionMarks } from "./suggestions/marks.ts";
 import { theme } from "./ui/editor-theme.ts";
 import { baseText } from "./document/base-text.ts";
@@ -148,8 +148,7 @@ class Editor implements EditorHandle {
 
   goTo(offset: number): void {
     const { to } = this.#view.state.doc.lineAt(Math.min(offset, this.#view.state.doc.length));
-    this.#view.dispatch({ selection: { anchor: to }, effects: EditorView.scrollIntoView(to, { y: "start" }) });
-    this.#view.focus();
+    this.#place.putCaret(to, MARGINS.top);
   }
 
   text(): string {

@@ -8,7 +8,7 @@ import { lockRelease } from "./offline/release-lock.ts";
 import { clearUser, lastUser, storeUser } from "./offline/last-user.ts";
 import { EarlyEditor } from "./bridge/early-editor.ts";
 import { FieldDrafts } from "./offline/field-drafts.ts";
-import { installFocusRecovery } from "./page/focus-recovery.ts";
+import { installFocusRecovery } from "./viewport/focus-recovery.ts";
 import { installPointerCapture } from "./page/pointer-capture.ts";
 import { whenLoaded } from "./net/chunks.ts";
 import { listen } from "./net/events.ts";
@@ -31,7 +31,9 @@ import { shieldComposition } from "./page/composition.ts";
 import { holdBackRouter } from "./page/early-links.ts";
 import { keepFragmentThroughSignIn } from "./page/sign-in-fragment.ts";
 import { closeMenusOnChoice } from "./page/menus.ts";
-import { focusInPlace, revealCard, topOf } from "./page/rail.ts";
+import { revealCard, topOf } from "./viewport/cards.ts";
+import { focusAndReveal, focusById, focusInPlace } from "./viewport/focus.ts";
+import { reveal } from "./viewport/scroll.ts";
 import { countMemoryOnlyChanges } from "./offline/memory-only.ts";
 
 /** The most recently mounted editor. Its text is empty once it is destroyed. */
@@ -86,6 +88,9 @@ const quorum = {
   /** Joins the people on a proposal's page. Commands: `MeetingCommand` as JSON. */
   attend: (onCommand: OnEvent) => deferredMeeting(onCommand, () => shownText),
   focusInPlace,
+  focusById,
+  focusAndReveal,
+  reveal,
   revealCard,
   topOf,
   /** For the parts of the WebAssembly module (`make/site/parts.js`). */

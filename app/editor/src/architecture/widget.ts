@@ -5,6 +5,7 @@ import { WidgetType, type EditorView } from "@codemirror/view";
 import { createEl, setAttrs } from "../ui/dom.ts";
 import { syncFocus, EDITOR_PART } from "../preview/focus.ts";
 import { handleArrowKeys } from "../ui/arrow-navigation.ts";
+import { focusInPlace } from "../viewport/focus.ts";
 import { addComponent, connectComponents, renameComponent, formatBlocks } from "./actions.ts";
 import { callWorkerOnCurrentText, type Analysis, type Finding } from "./worker-client.ts";
 import { isSyntaxError, analysisField } from "./state.ts";
@@ -51,7 +52,7 @@ export class DiagramWidget extends WidgetType {
       event.preventDefault();
       void goToComponent(view, componentAt(event)).catch(() => undefined);
     });
-    picture.addEventListener("keydown", (event) => handleArrowKeys(view, picture, event));
+    picture.addEventListener("keydown", (event) => handleArrowKeys(() => view.focus(), picture, event));
     box.append(picture, createEl("p", "cm-architecture-lead"), createEl("p", "cm-architecture-problem"), toolbar(view));
     box.addEventListener("focusout", () => syncFocus(view));
     this.#render(box);
@@ -125,7 +126,7 @@ function draw(place: HTMLElement, picture: string): void {
   svg.querySelectorAll("a").forEach((link, index) => link.setAttribute("tabindex", index === 0 ? "0" : "-1"));
   const focused = place.contains(document.activeElement) ? document.activeElement?.getAttribute("href") : null;
   place.replaceChildren(svg);
-  if (focused != null) place.querySelector<SVGAElement>(`a[href="${CSS.escape(focused)}"]`)?.focus();
+  if (focused != null) focusInPlace(place.querySelector<SVGAElement>(`a[href="${CSS.escape(focused)}"]`));
 }
 
 /** Returns the clicked component, even under the badge on its corner. */

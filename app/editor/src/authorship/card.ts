@@ -1,6 +1,7 @@
 /** The popover that shows who wrote a passage. It sits beside the passage, or at the bottom of a narrow page. */
 import { createEl, setAttrs } from "../ui/dom.ts";
 import { colourOf } from "../presence/people.ts";
+import { focusInPlace } from "../viewport/focus.ts";
 import type { AuthorShare } from "./request.ts";
 import { describeOrigin, authorName, formatShares } from "./labels.ts";
 
@@ -33,7 +34,7 @@ export function openCard(quote: string, position: CardPosition, response: Promis
   });
   document.body.append(card);
   card.showPopover();
-  card.focus();
+  focusInPlace(card);
   void response.then(
     (parts) => body.replaceChildren(renderAuthors(parts)),
     () => body.replaceChildren(createEl("p", "", "Could not load the authors. Check your connection and try again.")),

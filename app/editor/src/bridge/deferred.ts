@@ -1,6 +1,6 @@
 /** Handles that can be used before their code has loaded. Calls are queued and replayed in order. */
 import type { EditorHandle, Emit, ReaderHandle } from "./contract.ts";
-import { holdRoom } from "../scroll/room.ts";
+import { holdRoom } from "../viewport/room.ts";
 
 /** Receives an event as JSON, tagged by its type: `{"status": {…}}`. */
 export type OnEvent = (json: string) => void;

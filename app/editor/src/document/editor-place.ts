@@ -3,9 +3,9 @@ import type { EditorView } from "@codemirror/view";
 
 import type { Emit, Position } from "../bridge/contract.ts";
 import { parseFragment } from "../passage/link.ts";
-import { followOutline } from "../scroll/outline.ts";
-import { PlaceKeeper } from "../scroll/place-keeper.ts";
-import { storePosition, takePosition } from "../scroll/reload.ts";
+import { followOutline } from "../viewport/outline.ts";
+import { PlaceKeeper } from "../viewport/place-keeper.ts";
+import { storePosition, takePosition } from "../viewport/reload.ts";
 import { toBase } from "./base-text.ts";
 import { EditedText } from "./shown-text.ts";
 
@@ -52,7 +52,7 @@ export class EditorPlace {
     this.#keeper.onThreads();
   }
 
-  /** Call when the text has changed under the held offset. `scroll-anchor.ts` keeps the place from then on. */
+  /** Call when the text has changed under the held offset. `viewport/edit-anchor.ts` keeps the place from then on. */
   onEdit(): void {
     this.#keeper.release();
   }
@@ -70,6 +70,13 @@ export class EditorPlace {
   scrollToThread(thread: string, y: number): void {
     if (this.#isReady) this.#keeper.scrollToThread(thread, y);
     else this.#waiting = { thread, y };
+  }
+
+  /** Puts the caret at a position of the editor's own text, and its line at `y`. */
+  putCaret(at: number, y: number): void {
+    this.#view.dispatch({ selection: { anchor: at } });
+    this.#view.focus();
+    this.scrollTo(toBase(this.#view.state, at, 1), y);
   }
 
   destroy(): void {

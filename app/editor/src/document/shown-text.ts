@@ -2,8 +2,8 @@
 import type { EditorView } from "@codemirror/view";
 
 import { cellsOf, drawnBlocks, isTable } from "../preview/drawn-ranges.ts";
-import type { ShownText } from "../scroll/place-keeper.ts";
-import { readingBand } from "../scroll/screen.ts";
+import type { ShownText } from "../viewport/place-keeper.ts";
+import { readingBand } from "../viewport/screen.ts";
 import { activeThread, firstAnchors, topOf } from "../threads/anchors.ts";
 import { baseText, toBase, toView } from "./base-text.ts";
 

@@ -1,6 +1,8 @@
 /** The agenda, which takes the outline's place during a meeting. */
 import type { AgendaPoint } from "../bridge/meeting-contract.ts";
 import { createEl, createIcon } from "../ui/dom.ts";
+import { focusInPlace } from "../viewport/focus.ts";
+import { revealInList } from "../viewport/scroll.ts";
 import type { Attendee } from "./attendee.ts";
 import { createButton, createPersonRow, onlyChanges } from "./elements.ts";
 
@@ -44,8 +46,8 @@ export class Agenda {
     const hadFocus = this.#list.contains(document.activeElement);
     this.#list.replaceChildren(...agenda.map((point, index) => this.#createRow(point, index, index === at)));
     const current = this.#list.children[at]?.querySelector("button");
-    if (hadFocus) current?.focus({ preventScroll: true });
-    if (current) this.#list.scrollTop = current.offsetTop - this.#list.clientHeight / 2;
+    if (hadFocus) focusInPlace(current);
+    if (current) revealInList(current, current.offsetHeight);
   });
 
   readonly showElsewhere = onlyChanges((people: Attendee[]): void => {

@@ -1,5 +1,6 @@
 /** The meeting's part of the page's bar: who is here, who presents, and the button that follows, returns or ends. */
 import { createEl, setAttrs } from "../ui/dom.ts";
+import { focusInPlace } from "../viewport/focus.ts";
 import type { Attendee } from "./attendee.ts";
 import { createAvatar, createButton, createPersonRow, onlyChanges } from "./elements.ts";
 
@@ -81,7 +82,7 @@ export class MeetingBar {
     if (!this.#label.isConnected) this.#place.replaceChildren(this.#label, this.#faces, this.#list, this.#count, this.#follow, this.#quit);
     // The pressed button may be hidden now.
     if (hadFocus && (document.activeElement as HTMLElement).hidden)
-      [this.#follow, this.#quit, this.#faces].find(({ hidden }) => !hidden)?.focus();
+      focusInPlace([this.#follow, this.#quit, this.#faces].find(({ hidden }) => !hidden));
   });
 
   #drawList(isOpen: boolean): void {

@@ -1,6 +1,7 @@
 /** The person and the date of a follow-up. */
 import { rpc } from "../net/rpc.ts";
 import { createEl } from "../ui/dom.ts";
+import { focusInPlace } from "../viewport/focus.ts";
 
 /** The server names this many people at most, so a larger team needs the search. */
 const MAX_CANDIDATES = 20;
@@ -35,7 +36,7 @@ export class FollowUpFields {
     this.element.hidden = !this.element.hidden;
     if (this.element.hidden) return;
     this.#find();
-    this.person.focus({ preventScroll: true });
+    focusInPlace(this.person);
   }
 
   #find(): void {

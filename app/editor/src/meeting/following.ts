@@ -1,6 +1,6 @@
 /** Keeps the page at the presenter's text, thread and position until the user goes somewhere else. */
 import type { MeetingPage, SendCommand } from "../bridge/meeting-contract.ts";
-import { readingBand } from "../scroll/screen.ts";
+import { readingBand } from "../viewport/screen.ts";
 import type { View } from "./attendee.ts";
 import { heightOf } from "./view.ts";
 

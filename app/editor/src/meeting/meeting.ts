@@ -1,7 +1,7 @@
 /** The user's part among the people on a proposal's page. A meeting is only their published states: the server stores none of it. */
 import type { ReaderHandle } from "../bridge/contract.ts";
 import type { MeetingPage, SendCommand } from "../bridge/meeting-contract.ts";
-import { readingBand } from "../scroll/screen.ts";
+import { readingBand } from "../viewport/screen.ts";
 import { announce } from "../ui/toast.ts";
 import { Agenda, describePoint, nextPoint } from "./agenda.ts";
 import { type Attendee, findPresenter, MAX_LABEL, type OwnState } from "./attendee.ts";

@@ -2,6 +2,7 @@
 import type { MeetingOutcome, MeetingPage } from "../bridge/meeting-contract.ts";
 import { RpcError, rpc } from "../net/rpc.ts";
 import { createEl, createIcon } from "../ui/dom.ts";
+import { focusInPlace } from "../viewport/focus.ts";
 import { createButton } from "./elements.ts";
 import { FollowUpFields, labelled } from "./follow-up-fields.ts";
 
@@ -53,8 +54,8 @@ export class OutcomeForm {
     return this.#words.value.trim() !== "";
   }
 
-  focus(): void {
-    this.#words.focus({ preventScroll: true });
+  takeFocus(): void {
+    focusInPlace(this.#words);
   }
 
   async #post(outcome: MeetingOutcome): Promise<void> {

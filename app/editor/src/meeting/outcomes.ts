@@ -1,6 +1,7 @@
 /** Keeps an outcome form on the presenter's card, and advances to the next point when it is posted. */
 import type { MeetingPage } from "../bridge/meeting-contract.ts";
 import { announce } from "../ui/toast.ts";
+import { focusInPlace } from "../viewport/focus.ts";
 import { nextPoint } from "./agenda.ts";
 import { OutcomeForm } from "./outcome-form.ts";
 
@@ -28,7 +29,7 @@ export class Outcomes {
     if (form.element.parentElement !== card) card.append(form.element);
     if (this.#wantsFocus && card.checkVisibility()) {
       this.#wantsFocus = false;
-      form.focus();
+      form.takeFocus();
     }
   }
 
@@ -64,6 +65,6 @@ export class Outcomes {
     this.#onPosted(next?.id ?? null);
     if (next) return;
     announce("That was the last point.");
-    document.querySelector<HTMLElement>(".audience > :last-child")?.focus();
+    focusInPlace(document.querySelector<HTMLElement>(".audience > :last-child"));
   }
 }

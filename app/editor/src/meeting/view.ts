@@ -1,7 +1,7 @@
 /** Converts between a window and a `View`, which means the same in windows of any size. */
 import type { Position, ReaderHandle } from "../bridge/contract.ts";
 import type { MeetingPage } from "../bridge/meeting-contract.ts";
-import type { Band } from "../scroll/screen.ts";
+import type { Band } from "../viewport/screen.ts";
 import type { View } from "./attendee.ts";
 
 /** A passage takes more lines in a narrower window, so it never starts lower than this share of the visible text. */

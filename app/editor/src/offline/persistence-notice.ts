@@ -1,5 +1,6 @@
 /** The line in the settings that says whether the browser may evict our storage. */
 import { createEl } from "../ui/dom.ts";
+import { focusInPlace } from "../viewport/focus.ts";
 import { isPersistent, persist } from "./persistence.ts";
 
 const GRANTED = "This browser has agreed to keep Quorum’s copies and unsent changes until you remove them.";
@@ -18,7 +19,7 @@ export async function persistenceNotice(): Promise<HTMLElement> {
     void persist().then((granted) => {
       text.textContent = granted ? GRANTED : `This browser declined to keep Quorum’s data. ${RISK} Some browsers agree once you bookmark Quorum or use it often.`;
       if (!granted) return;
-      text.focus();
+      focusInPlace(text);
       actions.remove();
     });
   });

@@ -2,6 +2,7 @@
  * Finds a link's target as GitHub would, and opens the `<details>` around it. Not every browser does, and none does when the router follows the link.
  */
 import { expandAncestors } from "../ui/dom.ts";
+import { reveal } from "../viewport/scroll.ts";
 
 export function installLinkTargets(): void {
   // Captured, so that the target is laid out before the router scrolls to it.
@@ -21,7 +22,8 @@ export function revealTarget(): void {
   const id = correctedId(location.hash);
   // With the address corrected, a text that is drawn again does not scroll there again.
   if (id !== null) history.replaceState(history.state, "", `#${encodeURIComponent(id)}`);
-  (openTarget(location.hash) ?? (id === null ? null : document.getElementById(id)))?.scrollIntoView();
+  const target = openTarget(location.hash) ?? (id === null ? null : document.getElementById(id));
+  if (target) reveal(target);
 }
 
 /** Returns the id that a fragment means if no element has it as written. A text's ids start with `s-`, where GitHub's start with `user-content-`. */

@@ -1,5 +1,7 @@
 /** Accessibility for client-side navigation: announces the new page, moves focus to it and scrolls the current tab into view. */
 import { announce } from "../ui/toast.ts";
+import { focusInPlace } from "../viewport/focus.ts";
+import { revealSideways } from "../viewport/scroll.ts";
 
 /** A page's URL, title and tabs all update within this time of each other. */
 const DEBOUNCE_MS = 100;
@@ -12,7 +14,7 @@ export function announceNavigation(): void {
 
   const check = (): void => {
     const tab = document.querySelector<HTMLAnchorElement>(".tabs [aria-current=page]");
-    if (tab) scrollTabIntoView(tab);
+    if (tab) revealSideways(tab, tab.parentElement!);
     // Another state of the same proposal is not another page.
     if (proposalOf(path) !== undefined && proposalOf(path) === proposalOf(location.pathname)) path = location.pathname;
     if (location.pathname !== path) {
@@ -48,11 +50,5 @@ function pageTitle(): string {
 /** Focuses the page's autofocus element, or its content as the skip link does. */
 function focusPage(): void {
   const wanted = document.querySelector<HTMLElement>("main [autofocus]") ?? document.getElementById("content");
-  wanted?.focus({ preventScroll: true });
-}
-
-/** Scrolls only the tab bar, not the page. */
-function scrollTabIntoView(tab: HTMLElement): void {
-  const bar = tab.parentElement!;
-  bar.scrollLeft = tab.offsetLeft - bar.offsetLeft - (bar.clientWidth - tab.offsetWidth) / 2;
+  focusInPlace(wanted);
 }

@@ -1,5 +1,6 @@
 /** Reads the palette's actions from the page, so that it offers exactly what the page does. */
 import type { PaletteItem } from "./item.ts";
+import { focusInPlace } from "../viewport/focus.ts";
 
 /** Containers of page-level actions. Actions of a row, thread or form are not offered. */
 const CONTAINERS = ".review-bar, .rail-head, .head, .acts, .tabs, .chips, .notices, .diff-steps, .whole";
@@ -54,6 +55,6 @@ function labelText(element: HTMLElement): string {
 
 function activate(element: HTMLElement): void {
   // Focuses it first, as a real click would.
-  if (element.checkVisibility()) element.focus();
+  if (element.checkVisibility()) focusInPlace(element);
   element.click();
 }

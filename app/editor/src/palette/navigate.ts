@@ -1,5 +1,6 @@
 /** Navigation for palette items. */
 import { expandAncestors } from "../ui/dom.ts";
+import { goTo } from "../viewport/focus.ts";
 
 /** How often (in ms) and how many times to check for content that renders late. */
 const POLL = { every: 100, times: 50 } as const;
@@ -16,9 +17,7 @@ export function navigate(href: string): void {
 /** Scrolls to an element and focuses it, so that reading continues from there. */
 export function focusAndScroll(element: HTMLElement, block: ScrollLogicalPosition = "start"): void {
   expandAncestors(element);
-  if (element.tabIndex < 0) element.tabIndex = -1;
-  element.focus({ preventScroll: true });
-  element.scrollIntoView({ block });
+  goTo(element, block);
 }
 
 /** Navigates to a page and then to its fragment, loading more of the list until the target appears. */

@@ -2,6 +2,7 @@
 import { createEl, setAttrs, createIcon } from "../ui/dom.ts";
 import { isMac } from "../ui/platform.ts";
 import { formatShortcut } from "../shortcuts/keycaps.ts";
+import { revealInList, scrollList } from "../viewport/scroll.ts";
 import { searchText, type SearchHit, type PaletteItem, type Segment, type Section } from "./item.ts";
 import type { Span } from "./match.ts";
 
@@ -56,8 +57,8 @@ export class PaletteView {
     setAttrs(this.#input, { "aria-activedescendant": option.id });
     if (!reveal) return;
     // For the first item, also show its group heading.
-    if (option === this.#options.values().next().value) this.#list.scrollTop = 0;
-    else option.scrollIntoView({ block: "nearest" });
+    if (option === this.#options.values().next().value) scrollList(this.#list, -this.#list.scrollTop);
+    else revealInList(option);
   }
 
   #closeButton(): HTMLElement {

@@ -6,6 +6,7 @@ import { type EditorView, ViewPlugin, type ViewUpdate } from "@codemirror/view";
 import { type DrawnBlock, drawnBlocks, isTable, rangeInTable } from "../preview/drawn-ranges.ts";
 import { activeThread, threadAnchors } from "../threads/anchors.ts";
 import { frameDrawing, type Look, paint } from "../threads/highlights.ts";
+import { reveal } from "../viewport/scroll.ts";
 
 const LOOKS: readonly Look[] = ["resolved", "open", "blocking", "active", "found", "found-current"];
 /** A search for one letter matches all over a large table, and more marks than this help nobody. */
@@ -62,7 +63,7 @@ class DrawnMarks {
     const found = this.#hasFound ? painted.find(({ look }) => look === "found-current")?.range.startContainer : null;
     this.#hasFound = false;
     // CodeMirror scrolls to the table's edge after this, which in a large table is far from the match.
-    if (found) requestAnimationFrame(() => found.parentElement?.scrollIntoView({ block: "center", inline: "nearest" }));
+    if (found) requestAnimationFrame(() => found.parentElement && reveal(found.parentElement, "center"));
   }
 }
 

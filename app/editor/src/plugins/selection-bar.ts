@@ -11,7 +11,7 @@ import { isMac } from "../ui/platform.ts";
 import { formatShortcut } from "../shortcuts/keycaps.ts";
 import { SHORTCUTS } from "../shortcuts/registry.ts";
 import { textCommands } from "../shortcuts/text-commands.ts";
-import { readingBand } from "../scroll/screen.ts";
+import { readingBand } from "../viewport/screen.ts";
 import { tableAt } from "../table/grid.ts";
 import { canCompose } from "../threads/selection.ts";
 import { selectedTable } from "./table-bar.ts";

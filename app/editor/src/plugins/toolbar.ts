@@ -6,6 +6,7 @@ import { createIcon } from "../ui/dom.ts";
 import { syncFocus, hasFocus, EDITOR_PART } from "../preview/focus.ts";
 import { tokens } from "../ui/editor-theme.ts";
 import { handleArrowKeys } from "../ui/arrow-navigation.ts";
+import { focusInPlace } from "../viewport/focus.ts";
 
 const { UI, MUTED, RAISED, BORDER, ACCENT } = tokens;
 
@@ -81,7 +82,7 @@ function renderToolbar(view: EditorView, name: string, groups: readonly ButtonGr
   element.addEventListener("mousedown", (event) => event.preventDefault());
   element.addEventListener("keydown", (event) => {
     if (event.key === "F10" && event.altKey && focusToolbar(view)) event.preventDefault();
-    else handleArrowKeys(view, element, event);
+    else handleArrowKeys(() => view.focus(), element, event);
   });
   element.addEventListener("focusout", () => syncFocus(view));
   return element;
@@ -91,7 +92,7 @@ function renderToolbar(view: EditorView, name: string, groups: readonly ButtonGr
 export const focusToolbar: Command = (view) => {
   const bars = [...view.dom.querySelectorAll(".cm-bar")];
   const next = bars[(bars.findIndex((bar) => bar.contains(document.activeElement)) + 1) % bars.length];
-  next?.querySelector("button")?.focus();
+  focusInPlace(next?.querySelector("button"));
   return next !== undefined;
 };
 

@@ -2,14 +2,13 @@
 import type { TransactionSpec } from "@codemirror/state";
 import { EditorView } from "@codemirror/view";
 
+import { releaseHold } from "../viewport/pin.ts";
 import { locateUser, type Room } from "./room.ts";
 
 /** The band of the window's height in which the caret can move without scrolling. */
 const VISIBLE_BAND = { top: 0.2, bottom: 0.75 } as const;
 /** Keys that scroll the page. */
 const SCROLL_KEYS: ReadonlySet<string> = new Set(["PageUp", "PageDown", "Home", "End", "ArrowUp", "ArrowDown"]);
-/** How long a jump takes: a few frames, even on a slow device. */
-const JUMP_MS = 300;
 const MODIFIERS: ReadonlySet<string> = new Set(["Shift", "Control", "Alt", "Meta", "Tab"]);
 
 /** Why following ended: the user acted, or the other person left. */
@@ -84,16 +83,7 @@ export function goTo({ view }: Room, at: number): void {
   view.focus();
 }
 
-let jumps = 0;
-
-/** Jumps without smooth scrolling, which is disorienting, causes motion sickness for some, and stops short when estimated heights are corrected. */
 function jumpTo(view: EditorView, at: number, more: TransactionSpec = {}): void {
-  const { style } = document.documentElement;
-  jumps++;
-  style.scrollBehavior = "auto";
+  releaseHold();
   view.dispatch({ ...more, effects: EditorView.scrollIntoView(at, { y: "center" }) });
-  // The view scrolls on its next measurement and corrects its estimates in the following ones.
-  setTimeout(() => {
-    if (--jumps === 0) style.scrollBehavior = "";
-  }, JUMP_MS);
 }

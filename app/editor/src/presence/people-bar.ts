@@ -1,6 +1,7 @@
 /** The presence bar: who else is here, and whom the user is following. */
 import type { Person } from "../bridge/contract.ts";
 import { createEl, setAttrs } from "../ui/dom.ts";
+import { focusInPlace } from "../viewport/focus.ts";
 import { Avatar, type AvatarActions } from "./avatar.ts";
 import { Follower, goTo, type FollowEnd } from "./follower.ts";
 import { locateUser, type Room } from "./room.ts";
@@ -110,7 +111,7 @@ export class PeopleBar {
     const { person, follower } = this.#following ?? {};
     follower?.end("stopped");
     // The pressed button is now hidden.
-    if (person) this.#avatars.get(person.account)?.item.querySelector("button")?.focus();
+    if (person) focusInPlace(this.#avatars.get(person.account)?.item.querySelector("button"));
   }
 
   #onFollowEvent(person: Person, event: "in the text" | "elsewhere" | FollowEnd): void {

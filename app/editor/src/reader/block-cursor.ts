@@ -1,6 +1,8 @@
 /** The current block, with which a keyboard chooses a passage where there is no caret. */
-import { readingBand } from "../scroll/screen.ts";
+import { readingBand } from "../viewport/screen.ts";
 import { adoptStyles } from "../ui/style-sheet.ts";
+import { focusInPlace } from "../viewport/focus.ts";
+import { revealNearest } from "../viewport/scroll.ts";
 import { foldOver, FRAME, outerBlockOf, rangeAround } from "./geometry.ts";
 
 /** Summaries are stops too, so that Enter can open a fold on the way. */
@@ -35,10 +37,8 @@ export class BlockCursor {
     if (!block) return;
     document.getSelection()?.removeAllRanges();
     this.#mark(block);
-    block.focus({ preventScroll: true });
-    const [box, { top, bottom }] = [block.getBoundingClientRect(), readingBand()];
-    // The start of a block that is taller than the window wins.
-    scrollBy({ top: Math.min(box.top - MARGIN - top, Math.max(0, box.bottom + MARGIN - bottom)), behavior: "instant" });
+    focusInPlace(block);
+    revealNearest(block, MARGIN);
   }
 
   /** The content of the current block if it is on the screen, without an item's sublists. */

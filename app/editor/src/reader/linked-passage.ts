@@ -4,6 +4,7 @@ import { findPassage } from "../passage/find.ts";
 import { parseFragment, type Passage } from "../passage/link.ts";
 import { announce } from "../ui/toast.ts";
 import { adoptStyles } from "../ui/style-sheet.ts";
+import { goTo } from "../viewport/focus.ts";
 import { PageText } from "./page-text.ts";
 
 const NAME = "linked-passage";
@@ -47,11 +48,7 @@ class LinkedPassage {
     const block = found.range.startContainer.parentElement?.closest<HTMLElement>("[data-b]") ?? found.range.startContainer.parentElement;
     if (!block) return;
     expandRange(found.range);
-    // Nearby content is laid out only when it nears the viewport.
-    block.scrollIntoView({ block: "center" });
-    // Reading and keyboard navigation continue from here.
-    block.tabIndex = -1;
-    block.focus({ preventScroll: true });
+    goTo(block, "center");
   }
 
   /** Highlights the passage without scrolling. Returns null if it is gone, and undefined if the URL links to none. */

@@ -2,8 +2,8 @@
 import type { Emit, ReaderHandle, ReaderOptions, ReadThread } from "../bridge/contract.ts";
 import { revealTarget } from "../page/link-targets.ts";
 import { showDesignCards } from "../references/design-cards.ts";
-import { followOutline } from "../scroll/outline.ts";
-import { PlaceKeeper } from "../scroll/place-keeper.ts";
+import { followOutline } from "../viewport/outline.ts";
+import { PlaceKeeper } from "../viewport/place-keeper.ts";
 import { offerCommands } from "../shortcuts/text-commands.ts";
 import { BlockCursor } from "./block-cursor.ts";
 import { findChanges, uncovered, type Change } from "./changes.ts";

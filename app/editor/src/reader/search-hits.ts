@@ -1,5 +1,6 @@
 /** Shows the passage of a search result. Its link names the words as `#found=one+two`, and those around them as `&near=…`. */
 import { expandAncestors } from "../ui/dom.ts";
+import { goTo } from "../viewport/focus.ts";
 
 /** Scripts in which a word can begin anywhere. */
 const UNSPACED = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}\p{sc=Lao}\p{sc=Khmer}\p{sc=Myanmar}ー]/gu;
@@ -37,14 +38,7 @@ function reveal(root: HTMLElement, hash: string, scrolls: boolean): void {
   if (!scrolls || near.length === 0) return;
   const [best] = [...blocks].map((block) => ({ block, count: countIn(block, near) })).sort((a, b) => b.count - a.count);
   // The router scrolls to the top of a new page first.
-  if (best) requestAnimationFrame(() => show(best.block));
-}
-
-function show(block: HTMLElement): void {
-  block.scrollIntoView({ block: "center" });
-  // Reading and keyboard navigation continue from here.
-  block.tabIndex = -1;
-  block.focus({ preventScroll: true });
+  if (best) requestAnimationFrame(() => goTo(best.block, "center"));
 }
 
 function countIn(node: Node, wanted: readonly string[]): number {

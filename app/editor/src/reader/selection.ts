@@ -4,6 +4,7 @@ import { mayCompose } from "../passage/actions.ts";
 import { copyLink } from "../passage/copy.ts";
 import { isComposing, watchComposer } from "../threads/composer.ts";
 import { paint } from "../threads/highlights.ts";
+import { focusInPlace } from "../viewport/focus.ts";
 import { elementOf, FRAME, startOf } from "./geometry.ts";
 import type { QuotedRange, TextSource } from "./text-source.ts";
 import { SelectionToolbar } from "./toolbar.ts";
@@ -110,7 +111,7 @@ export class SelectionTracker {
     const block = this.#selected && startOf(this.#selected.range).closest<HTMLElement>("[data-b], tr");
     document.getSelection()?.removeAllRanges();
     if (block && block.tabIndex < 0) block.tabIndex = -1;
-    block?.focus({ preventScroll: true });
+    focusInPlace(block);
     this.#toolbar.hide();
   }
 

@@ -5,6 +5,7 @@ import { rpc } from "../net/rpc.ts";
 import { createEl, setAttrs } from "../ui/dom.ts";
 import { adoptStyles } from "../ui/style-sheet.ts";
 import { announce } from "../ui/toast.ts";
+import { focusAndReveal, focusInPlace } from "../viewport/focus.ts";
 import { isRemoved } from "./text-source.ts";
 
 /** A diagram, and the element around its text, whose attributes name that text and say what the user may do. */
@@ -63,8 +64,7 @@ async function show(box: HTMLElement, subject: Subject): Promise<void> {
   const sentences = analysis.lead.map((sentence) => createEl("p", "", sentence));
   card.append(...sentences, picture, createEl("p", "small muted", analysis.left_out), nextStep(card, analysis, subject));
   box.replaceChildren(card);
-  card.focus({ preventScroll: true });
-  card.scrollIntoView({ block: "nearest" });
+  focusAndReveal(card);
 }
 
 function nextStep(card: HTMLElement, { block }: SequenceAnalysis, { diagram, page, emit }: Subject): HTMLElement {
@@ -76,7 +76,7 @@ function nextStep(card: HTMLElement, { block }: SequenceAnalysis, { diagram, pag
     link.href = suggestion ? `#thread-${suggestion}` : "architecture";
     const said = suggestion ? "Suggested to the authors." : "Added to the live text, after the diagram.";
     line.replaceChildren(`${said} `, link);
-    link.focus({ preventScroll: true });
+    focusInPlace(link);
     // The live text is drawn again, without this card.
     announce(said, suggestion ? "aside" : "toast");
     if (!suggestion) emit({ type: "edited" });

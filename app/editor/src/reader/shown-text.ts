@@ -1,6 +1,7 @@
 /** Converts between source offsets and heights in the window, for the rendered text. */
-import type { ShownText } from "../scroll/place-keeper.ts";
+import type { ShownText } from "../viewport/place-keeper.ts";
 import { expandAncestors, expandRange } from "../ui/dom.ts";
+import { revealSideways } from "../viewport/scroll.ts";
 import { firstIndex } from "./bisect.ts";
 import { foldOver, startOf, topOfRange } from "./geometry.ts";
 import type { ThreadHighlights } from "./marks.ts";
@@ -63,9 +64,7 @@ export class RenderedText implements ShownText {
     expandRange(range);
     // A wide table scrolls sideways by itself.
     const [cell, table] = [startOf(range).closest("td, th"), startOf(range).closest(".table")];
-    if (!cell || !table) return;
-    const [at, shown] = [cell.getBoundingClientRect(), table.getBoundingClientRect()];
-    if (at.left < shown.left || at.right > shown.right) table.scrollLeft += at.left - shown.left;
+    if (cell && table) revealSideways(cell, table);
   }
 }
 

@@ -1,9 +1,10 @@
 /** The toolbar over a selection in the rendered text. Tab or Alt+F10 reaches it, and arrow keys move within it. */
 import { passageButtons, TOOLBAR_NAME, type PassageActions } from "../passage/actions.ts";
-import { readingBand } from "../scroll/screen.ts";
+import { readingBand } from "../viewport/screen.ts";
 import { handleArrowKeys } from "../ui/arrow-navigation.ts";
 import { createEl, setAttrs } from "../ui/dom.ts";
 import { adoptStyles } from "../ui/style-sheet.ts";
+import { focusInPlace } from "../viewport/focus.ts";
 
 /** The distance from the selection and from the window's edges, in px. */
 const GAP = 6;
@@ -22,7 +23,7 @@ export class SelectionToolbar {
     setAttrs(this.#element, { role: "toolbar", "aria-label": TOOLBAR_NAME });
     // Pressing a button must not clear the selection.
     this.#element.addEventListener("mousedown", (event) => event.preventDefault());
-    this.#element.addEventListener("keydown", (event) => handleArrowKeys({ focus: leave }, this.#element, event));
+    this.#element.addEventListener("keydown", (event) => handleArrowKeys(leave, this.#element, event));
   }
 
   show(range: Range, actions: PassageActions): void {
@@ -76,7 +77,7 @@ export class SelectionToolbar {
     const isTab = event.key === "Tab" && !event.shiftKey && isInText;
     if (!isTab && !(event.key === "F10" && event.altKey)) return;
     event.preventDefault();
-    this.#element.querySelector("button")?.focus({ preventScroll: true });
+    focusInPlace(this.#element.querySelector("button"));
   };
 }
 

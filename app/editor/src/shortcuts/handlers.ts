@@ -2,6 +2,7 @@
 import { SHORTCUTS } from "./registry.ts";
 import { KeySequence } from "./sequence.ts";
 import { loadNow } from "../net/chunks.ts";
+import { focusAndReveal } from "../viewport/focus.ts";
 
 /** The other shortcuts in the registry are handled by the Rust pages and the editor. */
 const HANDLERS = {
@@ -35,7 +36,7 @@ function moveFocus(by: 1 | -1): void {
   const rows = [...document.querySelectorAll<HTMLElement>("main :is(.rows.linked .open, .facts-list li > a, .more button:enabled)")].filter((row) => row.checkVisibility());
   const at = rows.findIndex((row) => (row.closest("li") ?? row).contains(document.activeElement));
   const next = at < 0 ? rows[0] : rows[at + by];
-  next?.focus();
+  focusAndReveal(next);
 }
 
 /** Clicks the focused row's button for this key. */

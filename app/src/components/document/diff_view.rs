@@ -106,6 +106,6 @@ fn highlight_change(number: u32) {
         while let Ok(Some(closed)) = new.closest("details:not([open])")
             && closed.set_attribute("open", "").is_ok()
         {}
-        new.scroll_into_view();
+        crate::editor::reveal(&new);
     }
 }

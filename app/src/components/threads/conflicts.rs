@@ -7,7 +7,7 @@ use model::ids::ThreadId;
 
 use super::margin::MarginState;
 use crate::backend;
-use crate::components::{Badge, Call, CallError, Refetchable, Tone};
+use crate::components::{Badge, Call, CallError, Refetchable, Tone, focus_field};
 use crate::live::{PageHint, on_hint};
 
 /// Fetches the conflicts, and has their passages marked in the text like those of threads.
@@ -146,7 +146,7 @@ fn ConflictActions(conflict: Memo<Conflict>, conflicts: Refetchable<Vec<Conflict
 #[component]
 fn NewTextForm(draft: RwSignal<Option<String>>, disabled: Memo<bool>, save: Callback<String>) -> impl IntoView {
     let field = NodeRef::<leptos::html::Textarea>::new();
-    field.on_load(|field| request_animation_frame(move || drop(field.focus())));
+    field.on_load(move |_| focus_field(field));
     view! {
         <div class="thread-form">
             <textarea

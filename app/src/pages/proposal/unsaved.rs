@@ -5,7 +5,7 @@ use leptos::prelude::*;
 use super::context::ProposalPageContext;
 use super::lazy;
 use super::recovery::RejectedChanges;
-use crate::components::{LazyView, MountPoint, Notice, RejectionReason, SaveState, SaveStatus, Tone, focus_first};
+use crate::components::{LazyView, MountPoint, Notice, RejectionReason, SaveState, SaveStatus, Tone, reveal_first};
 
 /// Shown when typed text will not be saved. The other recovery options are loaded on demand.
 #[component]
@@ -24,7 +24,7 @@ pub(super) fn UnsavedChanges(
     // The editor takes no more input, and the writer may be many screens below.
     Effect::new(move || {
         if matches!(refused.get(), Some((_, Some(RejectionReason::Access | RejectionReason::Gone), _))) {
-            focus_first(".unsaved");
+            reveal_first(".unsaved".into());
         }
     });
     // A space that was meant for the text would scroll the warning away.

@@ -5,6 +5,7 @@ import { planChoice } from "../plan.ts";
 import { type Choice, nameOf } from "../read/choice.ts";
 import { Refusal, Unreadable } from "../read/limits.ts";
 import { causeOf, interruptionOf } from "../server.ts";
+import { focusAndReveal } from "../../viewport/focus.ts";
 import { chooser } from "./chooser.ts";
 import { box, button, notice } from "./elements.ts";
 import { Preview } from "./preview.ts";
@@ -19,13 +20,13 @@ export function showImport(place: HTMLElement, team: string): void {
 
   const startOver = (message?: HTMLElement): void => {
     root.replaceChildren(...(message ? [message] : []), zone);
-    (message ?? zone.querySelector("button"))?.focus();
+    focusAndReveal(message ?? zone.querySelector("button"));
   };
 
   const read = async (choice: Choice): Promise<void> => {
     const work = new Progress(team, leaving);
     root.replaceChildren(work.element);
-    work.stop.focus();
+    focusAndReveal(work.stop);
     try {
       const plan = await planChoice(choice, work);
       new Preview({ name: nameOf(choice), team, leaving, startOver }, plan).showIn(root);

@@ -1,6 +1,7 @@
 /** A table that shows its rows a page at a time, so that thousands of them stay quick and the keyboard gets past them. */
 import { createEl } from "../../ui/dom.ts";
 import type { Row } from "../rows.ts";
+import { focusAndReveal } from "../../viewport/focus.ts";
 import { box, button } from "./elements.ts";
 
 /** A page has five fields a row, and drawing more would be felt. */
@@ -61,6 +62,6 @@ export class PagedTable {
   #turn(by: number): void {
     this.#page += by;
     this.show(this.#rows);
-    this.#heading.focus();
+    focusAndReveal(this.#heading);
   }
 }

@@ -3,6 +3,7 @@ import { createEl } from "../../ui/dom.ts";
 import { findMistakes } from "../mistakes.ts";
 import { isDesign, isDue, type Plan } from "../rows.ts";
 import { Importer } from "../run.ts";
+import { focusAndReveal } from "../../viewport/focus.ts";
 import { box, button, counted, notice } from "./elements.ts";
 import { Progress } from "./progress.ts";
 import { describePlan, resultNotice, startLabel } from "./summary.ts";
@@ -48,7 +49,7 @@ export class Preview {
     root.replaceChildren(this.#head, this.#message, ...(limited ? [notice("plain", ONLY_PROPOSED)] : []), this.#tables.element);
     this.#update();
     this.#tables.draw();
-    this.#heading.focus();
+    focusAndReveal(this.#heading);
   }
 
   #update(): void {
@@ -70,7 +71,7 @@ export class Preview {
     this.#message.replaceChildren(work.element);
     this.#actions.hidden = true;
     this.#tables.lock(true);
-    work.stop.focus();
+    focusAndReveal(work.stop);
     const error = await this.#importer.run(work, (row) => this.#tables.redraw(row)).catch((reason: unknown) => reason);
     removeEventListener("beforeunload", warnOfLeaving);
     this.#hasRun = true;
@@ -79,6 +80,6 @@ export class Preview {
     this.#tables.lock(false);
     const result = resultNotice(this.page.team, this.plan.rows, error);
     this.#message.replaceChildren(result);
-    result.focus();
+    focusAndReveal(result);
   }
 }

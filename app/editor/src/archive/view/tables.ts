@@ -1,6 +1,7 @@
 /** The tables of designs and of other files, with a search and a filter for both. */
 import { createEl, setAttrs } from "../../ui/dom.ts";
 import { isDesign, type Plan, type Row, warningsOf } from "../rows.ts";
+import { focusAndReveal } from "../../viewport/focus.ts";
 import { box } from "./elements.ts";
 import { showMistakes } from "./fields.ts";
 import { PagedTable } from "./paged-table.ts";
@@ -90,6 +91,6 @@ export class Tables implements RowContext {
       this.#filter.selectedIndex = 0;
       this.draw(row);
     }
-    this.#designs.shown.get(row)?.querySelector<HTMLElement>(field)?.focus();
+    focusAndReveal(this.#designs.shown.get(row)?.querySelector<HTMLElement>(field));
   }
 }

@@ -12,7 +12,7 @@ use super::passage::ThreadPassage;
 use super::reactions::ReactionList;
 use crate::components::forms::field_draft::on_stored_draft;
 use crate::components::threads::margin::MarginState;
-use crate::components::ui::focus::focus_after_render;
+use crate::components::ui::focus::{focus_after_render, focus_field};
 use crate::components::ui::keys::submit_on_enter;
 use crate::components::{Avatar, Call, CallError, CallForm, FieldDraft, Icon, Timestamp, via_token};
 
@@ -131,14 +131,9 @@ fn EditForm(id: CommentId, body: String, editing: RwSignal<bool>, pressed: bool)
     let is_draft = |comment: &Comment| comment.draft && comment.id == id;
     let draft = margin.threads.with_untracked(|all| all.iter().flat_map(|thread| &thread.comments).any(is_draft));
     let (text_input, typed) = (NodeRef::<Textarea>::new(), FieldDraft::new(draft_key(id), body));
-    // The form is not in the document until the next frame.
-    text_input.on_load(move |text_input| {
-        request_animation_frame(move || {
-            if pressed {
-                let _ = text_input.focus();
-            }
-        });
-    });
+    if pressed {
+        text_input.on_load(move |_| focus_field(text_input));
+    }
     // Returns the focus to the Edit button.
     let close = move || {
         typed.discard();

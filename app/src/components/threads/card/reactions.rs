@@ -9,8 +9,8 @@ use model::ids::CommentId;
 use model::reaction::{Reaction, ReactionSummary};
 
 use crate::components::threads::margin::MarginState;
-use crate::components::ui::focus::focus;
 use crate::components::{Call, CallError};
+use crate::editor::focus_element;
 
 /// Shows the reactions in use, or all reactions while `choosing`.
 #[component]
@@ -57,7 +57,7 @@ pub fn ReactionList(id: CommentId, summaries: Memo<Vec<ReactionSummary>>, choosi
         if event.key() == "Escape" && choosing.get_untracked() {
             event.stop_propagation();
             // Moves the focus before the focused button is removed.
-            focus(picker_button(container));
+            focus_element(picker_button(container));
             choosing.set(false);
         }
     };
@@ -123,9 +123,9 @@ fn focus_next_frame(container: NodeRef<Div>, selector: Option<&'static str>) {
         let lost = document().active_element().is_none_or(|active| active.tag_name() == "BODY");
         match selector {
             Some(selector) => {
-                focus(container.try_get_untracked().flatten().and_then(|container| container.query_selector(selector).ok().flatten()));
+                focus_element(container.try_get_untracked().flatten().and_then(|container| container.query_selector(selector).ok().flatten()));
             }
-            None if lost => focus(picker_button(container)),
+            None if lost => focus_element(picker_button(container)),
             None => {}
         }
     });

@@ -8,9 +8,9 @@ use model::thread::Thread;
 
 use super::actions::key_if_active;
 use crate::components::threads::margin::MarginState;
-use crate::components::ui::focus::focus;
 use crate::components::ui::keys::submit_on_enter;
 use crate::components::{Call, CallError, CallForm, FieldDraft};
+use crate::editor::focus_element;
 
 /// The state of a reply box.
 #[derive(Clone, Copy)]
@@ -28,7 +28,7 @@ impl ReplyBoxState {
         let here = |active: Element| active.tag_name() == "BODY" || fold.contains(Some(active.as_ref()));
         let here = document().active_element().is_none_or(here);
         fold.set_open(false);
-        focus(fold.query_selector("summary").ok().flatten().filter(|_| here));
+        focus_element(fold.query_selector("summary").ok().flatten().filter(|_| here));
     }
 }
 
@@ -95,7 +95,7 @@ fn ReplyForm(thread: Memo<Thread>, fold: ReplyBoxState) -> impl IntoView {
         request_animation_frame(move || {
             margin.relayout.notify();
             if !restored {
-                let _ = text_input.focus();
+                focus_element(Some(text_input.into()));
             }
         });
     });

@@ -62,7 +62,7 @@ fn ComposerForm(start: Call<StartThread>, suggest: Call<SuggestReplacement>) -> 
     let busy = move || start.pending().get() || suggest.pending().get();
     Effect::new(move |_| stored_draft::store(&margin));
     // Waits for the frame in which the margin places the form, or the page would scroll to its top.
-    text_input.on_load(|text_input| request_animation_frame(|| request_animation_frame(move || drop(text_input.focus()))));
+    text_input.on_load(|text_input| request_animation_frame(|| request_animation_frame(move || editor::focus_element(Some(text_input.into())))));
     let submit = move |event: leptos::ev::SubmitEvent| {
         event.prevent_default();
         let Some(draft) = margin.draft.get_untracked().filter(|_| !untrack(busy)) else { return };

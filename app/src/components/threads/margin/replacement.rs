@@ -8,7 +8,7 @@ use leptos::task::spawn_local;
 use super::state::{MarginState, Selection};
 use super::stored_draft::replacement_key;
 use crate::components::ui::keys::submit_on_enter;
-use crate::components::{CallError, Skeleton};
+use crate::components::{CallError, Skeleton, focus_field};
 use crate::{backend, editor};
 
 /// A passage's source and what it should become.
@@ -30,11 +30,12 @@ pub(super) fn ReplacementField(on: Selection, replacement: RwSignal<Option<Repla
             replacement.set(stored.filter(fits).or(fresh));
         }
     });
-    field.on_load(move |field| {
-        request_animation_frame(move || {
-            margin.relayout.notify();
-            let _ = field.focus();
-        });
+    field.on_load(move |_| {
+        margin.relayout.notify();
+        // Somebody who has begun to type the reason keeps the focus.
+        if margin.draft_body.with_untracked(String::is_empty) {
+            focus_field(field);
+        }
     });
     let on_input = move |event| {
         let Some((original, _)) = replacement.get_untracked() else { return };

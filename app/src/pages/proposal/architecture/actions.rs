@@ -11,7 +11,7 @@ use model::error::Result;
 use model::proposal::ProposalPage;
 use model::revision::ComparisonSide;
 
-use crate::components::{Call, CallError, SubmitButton, Toasts, focus_id, use_hydrated};
+use crate::components::{Call, CallError, SubmitButton, Toasts, focus_id, reveal_first, use_hydrated};
 use crate::editor;
 use crate::pages::proposal::context::ProposalPageContext;
 use crate::pages::proposal::initial_data::text_side_param;
@@ -133,7 +133,7 @@ fn buttons(actions: FindingActions, title: &str, position: Position, clicks: Fin
     };
     let ask = move |_| {
         is_asking.set(true);
-        focus_id(position.id("reason"));
+        reveal_first(format!("[id='{}']", position.id("reason")));
     };
     let accept_button = can_accept.then(|| {
         let (id, expanded) = (position.id("accept"), move || if is_asking.try_get() == Some(true) { "true" } else { "false" });

@@ -6,7 +6,7 @@ use leptos_router::hooks::use_navigate;
 use model::architecture::{ArchitectureLink, FailureSimulation, SelectedComponent};
 
 use super::entries::{EntryList, link_view};
-use crate::components::focus_id;
+use crate::components::reveal_first;
 use crate::pages::proposal::context::ProposalPageContext;
 
 /// Shows the impact of the components that are switched off, with a button that starts a thread about it.
@@ -64,7 +64,7 @@ pub(super) fn ComponentDetails(chosen: SelectedComponent, pressed: StoredValue<b
     Effect::new(move |_| {
         if pressed.get_value() {
             pressed.set_value(false);
-            focus_id("chosen".into());
+            reveal_first("#chosen".into());
         }
     });
     let neighbours = |name: &'static str, links: Vec<ArchitectureLink>| {

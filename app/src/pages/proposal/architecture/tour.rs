@@ -4,7 +4,7 @@ use leptos::prelude::*;
 use model::architecture::{ArchitectureLink, FlowTour};
 
 use super::entries::link_view;
-use crate::components::focus_first;
+use crate::components::{focus_first, reveal_first};
 
 /// A link for each flow.
 #[component]
@@ -28,8 +28,7 @@ pub(super) fn TourBar(tour: FlowTour, stepped: StoredValue<bool>) -> impl IntoVi
     Effect::new(move |_| {
         if stepped.get_value() {
             stepped.set_value(false);
-            // Focusing the step's component first scrolls it into view.
-            focus_first(".architecture-picture a:has([data-current])");
+            reveal_first(".architecture-picture a:has([data-current])".into());
             focus_first(".architecture-tour .primary");
         }
     });

@@ -1,6 +1,6 @@
 /** Tells and restores the reading position, in the same way for the reader and the editor. */
 import type { Position } from "../bridge/contract.ts";
-import { Pin } from "./pin.ts";
+import { hold } from "./pin.ts";
 import { isOnScreen, readingBand, sheetTop } from "./screen.ts";
 
 /** A passage is comfortably in view if its first line is this far from the edges, in px. */
@@ -23,7 +23,7 @@ export interface ShownText {
 
 export class PlaceKeeper {
   readonly #text: ShownText;
-  #pin: Pin | null = null;
+  #letGo: (() => void) | null = null;
   #placed: Position | null = null;
   #awaited: { id: string; y: number } | null = null;
 
@@ -72,12 +72,12 @@ export class PlaceKeeper {
 
   /** Stops holding the passage in place. */
   release(): void {
-    this.#pin?.release();
-    this.#pin = this.#placed = null;
+    this.#letGo?.();
+    this.#letGo = this.#placed = null;
   }
 
   #hold(measure: () => number | null, y: number, mayGrow: boolean): void {
     this.release();
-    this.#pin = new Pin({ root: this.#text.root, measure, y, mayGrow });
+    this.#letGo = hold({ root: this.#text.root, measure, y, mayGrow });
   }
 }

@@ -1,22 +1,11 @@
-/** Focuses and reveals the rail's cards without moving the text. */
-import { isOnScreen, readingBand, sheetTop } from "../scroll/screen.ts";
+/** Brings the cards beside the text into the window without moving the text. */
+import { isOnScreen, readingBand, sheetTop } from "./screen.ts";
+import { scrollList } from "./scroll.ts";
 
-/** Long enough for a lazily loaded card to appear. */
-const FOCUS_FRAMES = 30;
 /** How much of the neighbouring cards stays visible, in px. */
 const PEEK = 48;
 /** The least distance between a card and the rail's edges, in px. */
 const GAP = 8;
-
-let focusFrame = 0;
-
-/** Focuses an element without scrolling, as soon as it exists. A later call replaces an earlier one. */
-export function focusInPlace(id: string, framesLeft = FOCUS_FRAMES): void {
-  cancelAnimationFrame(focusFrame);
-  const element = document.getElementById(id);
-  element?.focus({ preventScroll: true });
-  if (element !== document.activeElement && framesLeft > 0) focusFrame = requestAnimationFrame(() => focusInPlace(id, framesLeft - 1));
-}
 
 /**
  * Scrolls the rail so that a card is wholly visible, with its top near `y`, or no further than needed if `y` is negative. Returns the height at
@@ -30,7 +19,7 @@ export function revealCard(id: string, y: number): number {
     const [{ top, height }, shown] = [card.getBoundingClientRect(), list.getBoundingClientRect()];
     const [first, last] = [Math.max(shown.top, 0), Math.min(shown.bottom, innerHeight) - height];
     const margin = Math.max(0, Math.min(y < 0 ? PEEK : GAP, (last - first) / 2));
-    list.scrollBy({ top: top - Math.max(first + margin, Math.min(y < 0 ? top : y, last - margin)), behavior: "instant" });
+    scrollList(list, top - Math.max(first + margin, Math.min(y < 0 ? top : y, last - margin)));
   }
   const { top, bottom } = readingBand();
   if (sheetTop() !== null) return Math.round(top + Math.max(0, bottom - top) / 5);

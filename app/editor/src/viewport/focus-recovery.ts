@@ -12,19 +12,17 @@ export function installFocusRecovery(): void {
     if (!last || document.activeElement !== document.body) return;
     if (last.isConnected) {
       // A button loses focus while disabled for a request, and gets it back afterwards.
-      if (last.matches(FOCUSABLE) && records.some(({ type, target }) => type === "attributes" && target === last)) (last as HTMLElement).focus();
+      if (last.matches(FOCUSABLE) && records.some(({ type, target }) => type === "attributes" && target === last)) (last as HTMLElement).focus({ preventScroll: true });
       return;
     }
     const record = records.find(({ target, removedNodes }) => target.isConnected && [...removedNodes].some((node) => path.includes(node as Element)));
     // Page navigation is handled elsewhere.
     if (!(record?.target instanceof Element) || !record.target.closest("main, dialog")) return;
-    // A text that is replaced keeps its own scroll position.
-    const preventScroll = path.some((element) => element.matches(".text-column"));
     path = [];
     const near = candidates(record);
     // The replacement may not be rendered yet, and may take focus itself.
     requestAnimationFrame(() => {
-      if (document.activeElement === document.body) firstFocusable(near)?.focus({ preventScroll });
+      if (document.activeElement === document.body) firstFocusable(near)?.focus({ preventScroll: true });
     });
   }).observe(document.body, { childList: true, subtree: true, attributes: true, attributeFilter: ["disabled"] });
 }

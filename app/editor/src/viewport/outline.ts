@@ -1,4 +1,5 @@
 /** Keeps the outline's current entry in view. */
+import { revealInList } from "./scroll.ts";
 
 /** How much of a scrolling outline stays visible around the current entry, in px. */
 const MARGIN = 40;
@@ -10,13 +11,7 @@ export function followOutline(): () => void {
   return () => marked.disconnect();
 }
 
-/** Scrolls only the outline, not the page. */
 function scrollOutline(): void {
-  const entry = document.querySelector(":is(#outline, .outline) [aria-current]");
-  const list = entry?.closest(".outline-list");
-  if (!entry || !list) return;
-  const [at, shown] = [entry.getBoundingClientRect(), list.getBoundingClientRect()];
-  const [above, below] = [at.top - MARGIN - shown.top, at.bottom + MARGIN - shown.bottom];
-  if (above < 0) list.scrollTop += above;
-  else if (below > 0) list.scrollTop += below;
+  const entry = document.querySelector(":is(#outline, .outline) .outline-list [aria-current]");
+  if (entry) revealInList(entry, MARGIN);
 }

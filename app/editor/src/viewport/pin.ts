@@ -8,7 +8,7 @@ const MAX_ROUNDS = 4;
 
 export interface PinTarget {
   /** The text, whose changes of size are watched. */
-  root: HTMLElement;
+  root: Element;
   /** Returns the passage's distance from the viewport's top, or null while it is not shown. */
   measure(): number | null;
   y: number;
@@ -16,7 +16,27 @@ export interface PinTarget {
   mayGrow: boolean;
 }
 
-export class Pin {
+/** One for the whole page, because two would pull against each other. */
+let current: Pin | null = null;
+
+/** Scrolls a target to its height and holds the target there. Returns a function that lets go. */
+export function hold(target: PinTarget): () => void {
+  releaseHold();
+  const pin = new Pin(target);
+  current = pin;
+  return () => pin.release();
+}
+
+export function releaseHold(): void {
+  current?.release();
+}
+
+/** Whether the page still stands where a link or a key has put it. */
+export function isHolding(): boolean {
+  return current !== null;
+}
+
+class Pin {
   readonly #target: PinTarget;
   readonly #abort = new AbortController();
   readonly #resized = new ResizeObserver(() => this.#correct());
@@ -37,6 +57,7 @@ export class Pin {
 
   release(): void {
     if (this.#abort.signal.aborted) return;
+    if (current === this) current = null;
     this.#abort.abort();
     this.#resized.disconnect();
     cancelAnimationFrame(this.#frame);

@@ -1,0 +1,44 @@
+/** The ways to scroll. The page moves only when somebody asks to see something, and a list never moves the page. */
+import { hold, releaseHold } from "./pin.ts";
+import { type Band, readingBand } from "./screen.ts";
+
+/** Shows an element that the user has asked for, and keeps the element there while pictures and diagrams load. */
+export function reveal(element: Element, block: ScrollLogicalPosition = "start"): void {
+  releaseHold();
+  element.scrollIntoView({ block, inline: "nearest", behavior: "instant" });
+  const measure = (): number | null => (element.checkVisibility() ? element.getBoundingClientRect().top : null);
+  const y = measure();
+  if (y !== null) hold({ root: element, measure, y, mayGrow: false });
+}
+
+/** Scrolls the page no further than an element needs, with `margin` px around. The start of an element taller than the window wins. */
+export function revealNearest(element: Element, margin = 0): void {
+  releaseHold();
+  scrollBy({ top: overhang(element.getBoundingClientRect(), readingBand(), margin), behavior: "instant" });
+}
+
+/** Scrolls the lists and panels around an element no further than the element needs. */
+export function revealInList(element: Element, margin = 0): void {
+  for (let list = element.parentElement; list && list !== document.body; list = list.parentElement) {
+    const { overflowY, scrollPaddingTop } = getComputedStyle(list);
+    if (!/auto|scroll/.test(overflowY)) continue;
+    const { top, bottom } = list.getBoundingClientRect();
+    scrollList(list, overhang(element.getBoundingClientRect(), { top: top + (Number.parseFloat(scrollPaddingTop) || 0), bottom }, margin));
+  }
+}
+
+export function scrollList(list: Element, by: number): void {
+  list.scrollBy({ top: by, behavior: "instant" });
+}
+
+/** Scrolls a wide table or a row of tabs sideways, if that hides a part of an element. */
+export function revealSideways(element: Element, row: Element): void {
+  const [box, shown] = [element.getBoundingClientRect(), row.getBoundingClientRect()];
+  if (box.left < shown.left || box.right > shown.right) row.scrollLeft += box.left - shown.left - Math.max(0, shown.width - box.width) / 2;
+}
+
+/** Returns how far to scroll down for a box to be inside a band. */
+function overhang(box: DOMRect, { top, bottom }: Band, margin: number): number {
+  const coversBand = box.top <= top && box.bottom >= bottom;
+  return coversBand ? 0 : Math.min(box.top - margin - top, Math.max(0, box.bottom + margin - bottom));
+}
