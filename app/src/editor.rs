@@ -156,6 +156,14 @@ extern "C" {
     #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = revealCard)]
     pub fn reveal_card(id: &str, y: i32) -> i32;
 
+    /// Returns how many px a card must move from `top` to be wholly in the window. `None` says that no card is open.
+    #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = fitCard)]
+    pub fn fit_card(card: Option<&HtmlElement>, top: i32) -> i32;
+
+    /// Returns the lowest top at which a card is wholly in the window.
+    #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = lowestTopOf)]
+    pub fn lowest_top_of(card: &HtmlElement) -> i32;
+
     /// Returns an element's distance from the window's top, in px.
     #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = topOf)]
     pub fn top_of(element: &web_sys::Element) -> i32;

@@ -31,7 +31,7 @@ import { shieldComposition } from "./page/composition.ts";
 import { holdBackRouter } from "./page/early-links.ts";
 import { keepFragmentThroughSignIn } from "./page/sign-in-fragment.ts";
 import { closeMenusOnChoice } from "./page/menus.ts";
-import { revealCard, topOf } from "./viewport/cards.ts";
+import { fitCard, keepFormsInView, lowestTopOf, revealCard, topOf } from "./viewport/cards.ts";
 import { focusAndReveal, focusById, focusInPlace } from "./viewport/focus.ts";
 import { reveal } from "./viewport/scroll.ts";
 import { countMemoryOnlyChanges } from "./offline/memory-only.ts";
@@ -92,6 +92,8 @@ const quorum = {
   focusAndReveal,
   reveal,
   revealCard,
+  fitCard,
+  lowestTopOf,
   topOf,
   /** For the parts of the WebAssembly module (`make/site/parts.js`). */
   whenLoaded,
@@ -178,6 +180,7 @@ onSignOutElsewhere(() => userJson && drafts.wipe((JSON.parse(userJson) as Signed
 localiseTimes();
 sendBrowserZone();
 installFocusRecovery();
+keepFormsInView();
 installPointerCapture();
 announceNavigation();
 trackLinkNavigation();

@@ -155,6 +155,8 @@ export type PageEvent =
   | { type: "heading"; anchor: string }
   /** The user wants to start a thread on the selection, which has just been reported. */
   | { type: "compose"; suggest: boolean }
+  /** The passage of the open form has moved to this many px from the top of the mounted element. */
+  | { type: "draft-moved"; top: number }
   /** Comparison only, after `setThreads`: each N of `#change-N` whose block touches no listed thread's passage. */
   | { type: "changes"; uncovered: number[] }
   /** Reader only: the server has edited the live text for the user. */

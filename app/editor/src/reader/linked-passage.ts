@@ -1,11 +1,10 @@
 /** Highlights the passage that the page's URL links to. */
 import { createEl, expandRange } from "../ui/dom.ts";
-import { findPassage } from "../passage/find.ts";
-import { parseFragment, type Passage } from "../passage/link.ts";
+import { parseFragment } from "../passage/link.ts";
 import { announce } from "../ui/toast.ts";
 import { adoptStyles } from "../ui/style-sheet.ts";
 import { goTo } from "../viewport/focus.ts";
-import { PageText } from "./page-text.ts";
+import { locatePassage } from "./page-text.ts";
 
 const NAME = "linked-passage";
 
@@ -55,20 +54,12 @@ class LinkedPassage {
   highlight(): { range: Range; changed: boolean } | null | undefined {
     const passage = parseFragment(location.hash);
     if (!passage) return undefined;
-    const matches = this.#sides.flatMap((omitted) => this.#find(passage, omitted) ?? []);
-    const found = matches.find(({ changed }) => !changed) ?? matches[0];
+    const found = locatePassage(this.#root, this.#sides, passage);
     if (!found) return null;
     adoptStyles(NAME, STYLE);
     // Older browsers only scroll to it.
     if (typeof Highlight !== "undefined" && "highlights" in CSS) CSS.highlights.set(NAME, new Highlight(found.range));
     return found;
-  }
-
-  #find(passage: Passage, omitted: string): { range: Range; changed: boolean } | null {
-    const page = new PageText(this.#root, omitted);
-    const found = findPassage(page.text, passage);
-    const range = found && page.range(found.from, found.to);
-    return found && range && { range, changed: found.changed };
   }
 
   clear(): void {

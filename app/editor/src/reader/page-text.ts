@@ -1,5 +1,7 @@
 /** The rendered text as one string, with a mapping back to the DOM. */
 import { TEX } from "./runs.ts";
+import { findPassage } from "../passage/find.ts";
+import type { Passage } from "../passage/link.ts";
 
 /** A text node, or a rendered formula that stands for its source, and its range in the string. */
 interface Segment {
@@ -47,4 +49,15 @@ function filterNode(node: Node, omitted: string): number {
   if (omitted !== "" && node instanceof Element && node.matches(omitted)) return NodeFilter.FILTER_REJECT;
   if (node instanceof HTMLButtonElement || node instanceof SVGSVGElement) return NodeFilter.FILTER_REJECT;
   return node.parentElement?.closest(`[data-${TEX}]`) ? NodeFilter.FILTER_REJECT : NodeFilter.FILTER_ACCEPT;
+}
+
+/** Finds a passage in one of the texts in `root`, unchanged if possible. `sides` has, for each text, a selector of what is not part of it. */
+export function locatePassage(root: HTMLElement, sides: readonly string[], passage: Passage): { range: Range; changed: boolean } | null {
+  const matches = sides.flatMap((omitted) => {
+    const page = new PageText(root, omitted);
+    const found = findPassage(page.text, passage);
+    const range = found && page.range(found.from, found.to);
+    return found && range ? [{ range, changed: found.changed }] : [];
+  });
+  return matches.find(({ changed }) => !changed) ?? matches[0] ?? null;
 }

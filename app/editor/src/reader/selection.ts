@@ -2,10 +2,12 @@
 import type { Emit } from "../bridge/contract.ts";
 import { mayCompose } from "../passage/actions.ts";
 import { copyLink } from "../passage/copy.ts";
-import { isComposing, watchComposer } from "../threads/composer.ts";
+import type { Passage } from "../passage/link.ts";
+import { hasComposer, isComposing, keepsPassage, watchComposer } from "../threads/composer.ts";
 import { paint } from "../threads/highlights.ts";
 import { focusInPlace } from "../viewport/focus.ts";
 import { elementOf, FRAME, startOf } from "./geometry.ts";
+import { locatePassage } from "./page-text.ts";
 import type { QuotedRange, TextSource } from "./text-source.ts";
 import { SelectionToolbar } from "./toolbar.ts";
 
@@ -16,6 +18,9 @@ interface Selected {
   range: Range;
   passage: QuotedRange;
 }
+
+/** The passage of the open form, which outlives a text that is drawn again. */
+let draftPassage: Passage | null = null;
 
 export class SelectionTracker {
   readonly #root: HTMLElement;
@@ -36,6 +41,8 @@ export class SelectionTracker {
     this.#toolbar = new SelectionToolbar(root, () => this.#returnToText());
     this.#unwatch = watchComposer({ onFocus: this.#onComposerFocus, onClose: this.#onComposerClose });
     document.addEventListener("selectionchange", this.#onChange);
+    const sides = source.omitted.filter((side) => side !== undefined);
+    this.#draft = draftPassage && hasComposer() ? (locatePassage(root, sides, draftPassage)?.range ?? null) : null;
     // The user may have selected text before this loaded.
     this.#onChange();
   }
@@ -44,7 +51,7 @@ export class SelectionTracker {
   compose(suggest: boolean, range: Range | null = null): boolean {
     const selected = this.#read(range ?? selectedRange()) ?? (this.#toolbar.hasFocus ? this.#selected : null);
     if (!selected || !mayCompose(this.#root, suggest) || (suggest && selected.passage.old)) return false;
-    this.#draft = selected.range;
+    if (!keepsPassage()) [this.#draft, draftPassage] = [selected.range, this.#source.linkTo(selected.range, selected.passage.old === true)];
     // The page may have dropped the selection that it was last told.
     this.#lastJson = "";
     this.#report(selected);
@@ -55,6 +62,7 @@ export class SelectionTracker {
   /** Call when the text has moved. */
   onLayout(): void {
     this.#toolbar.place();
+    if (this.#draft?.collapsed === false) this.#emit({ type: "draft-moved", top: this.#topOf(this.#draft) });
   }
 
   destroy(): void {
@@ -94,12 +102,15 @@ export class SelectionTracker {
 
   #report(selected: Selected | null): void {
     this.#selected = selected;
-    const top = selected ? Math.round(selected.range.getBoundingClientRect().top - this.#root.getBoundingClientRect().top) : 0;
-    const selection = selected && { ...selected.passage, top };
+    const selection = selected && { ...selected.passage, top: this.#topOf(selected.range) };
     const json = JSON.stringify(selection);
     if (json === this.#lastJson) return;
     this.#lastJson = json;
     this.#emit({ type: "selection", selection });
+  }
+
+  #topOf(range: Range): number {
+    return Math.round(range.getBoundingClientRect().top - this.#root.getBoundingClientRect().top);
   }
 
   #copyLink(): void {
@@ -124,7 +135,7 @@ export class SelectionTracker {
 
   readonly #onComposerClose = (isCancelled: boolean): void => {
     const range = isCancelled ? this.#draft : null;
-    this.#draft = null;
+    this.#draft = draftPassage = null;
     paint("draft", []);
     if (range) document.getSelection()?.setBaseAndExtent(range.startContainer, range.startOffset, range.endContainer, range.endOffset);
     else if (this.#read(selectedRange())) document.getSelection()?.removeAllRanges();

@@ -2,6 +2,16 @@
 
 const FORM = "#new-thread";
 
+/** Whether the form is open. */
+export function hasComposer(): boolean {
+  return document.querySelector(FORM) !== null;
+}
+
+/** Whether the form stays with its passage when another is chosen, because a replacement has been typed. */
+export function keepsPassage(): boolean {
+  return document.querySelector(`${FORM}[data-replaced]`) !== null;
+}
+
 /** Whether the form has the focus. */
 export function isComposing(): boolean {
   return document.activeElement?.closest(FORM) != null;
@@ -35,6 +45,8 @@ export function watchComposer(listener: ComposerListener): () => void {
     if (form) listener.onFocus?.(focused != null);
   };
   addEventListener("focusin", onFocus, options);
+  // The form may be older than this text.
+  queueMicrotask(() => abort.signal.aborted || onFocus());
   addEventListener("submit", ({ target }) => (isSent ||= form?.contains(target as Node) === true), options);
   return () => {
     abort.abort();

@@ -7,7 +7,7 @@ import type { Emit, SelectedPassage } from "../bridge/contract.ts";
 import { baseText, toBase, viewOverlay } from "../document/base-text.ts";
 import { mayCompose } from "../passage/actions.ts";
 import { offerCommands } from "../shortcuts/text-commands.ts";
-import { watchComposer } from "./composer.ts";
+import { keepsPassage, watchComposer } from "./composer.ts";
 import { topOf } from "./anchors.ts";
 import { encodePosition } from "../document/relative-position.ts";
 
@@ -27,7 +27,16 @@ export function selectionEvents(text: Y.Text, root: HTMLElement, emit: Emit): Ex
       lastJson = now;
       emit({ type: "selection", selection });
     };
-    let hasComposed = false;
+    /** Where the passage of the open form starts. */
+    let draftAt: number | null = null;
+    let draftTop = Number.NaN;
+    const reportDraft = {
+      read: (): number => (draftAt === null ? Number.NaN : topInRoot(view, root, draftAt)),
+      write(top: number): void {
+        if (!Number.isNaN(top) && top !== draftTop) emit({ type: "draft-moved", top });
+        draftTop = top;
+      },
+    };
     const compose = (suggest: boolean) => {
       if (!canCompose(view.state, suggest) || !mayCompose(root, suggest)) return false;
       clearTimeout(timer);
@@ -35,15 +44,20 @@ export function selectionEvents(text: Y.Text, root: HTMLElement, emit: Emit): Ex
       lastJson = "";
       report();
       emit({ type: "compose", suggest });
-      return (hasComposed = true);
+      if (!keepsPassage()) draftAt = view.state.selection.main.from;
+      return true;
     };
     const onClose = (isCancelled: boolean) => {
-      if (hasComposed && isCancelled) view.focus();
-      hasComposed = false;
+      if (draftAt !== null && isCancelled) view.focus();
+      draftAt = null;
     };
     const cleanups = [offerCommands({ compose }), watchComposer({ onClose })];
     return {
       update(update: ViewUpdate) {
+        if (draftAt !== null && update.geometryChanged) {
+          draftAt = update.changes.mapPos(draftAt, 1);
+          view.requestMeasure(reportDraft);
+        }
         if (!update.selectionSet && !update.docChanged) return;
         clearTimeout(timer);
         timer = setTimeout(report, update.state.selection.main.empty ? 0 : DEBOUNCE_MS);
@@ -68,13 +82,16 @@ function selectedPassage(view: EditorView, text: Y.Text, root: HTMLElement): Sel
   if (main.empty) return null;
   const [from, to] = [toBase(view.state, main.from, 1), toBase(view.state, main.to, -1)];
   if (from >= to) return null;
-  const origin = view.documentTop - root.getBoundingClientRect().top;
   return {
     from,
     to,
     quote: baseText(view.state).sliceString(from, to),
     start: encodePosition(text, from, 0),
     end: encodePosition(text, to, -1),
-    top: Math.round(origin + topOf(view, main.from)),
+    top: topInRoot(view, root, main.from),
   };
+}
+
+function topInRoot(view: EditorView, root: HTMLElement, at: number): number {
+  return Math.round(view.documentTop - root.getBoundingClientRect().top + topOf(view, at));
 }

@@ -121,6 +121,7 @@ impl MountPoint {
             request_animation_frame(move || {
                 let y = if is_beside { -1 } else { editor::reveal_card(&format!("thread-{target}"), -1) };
                 untrack(|| self.with_mounted(|mounted| mounted.scroll_to_thread(&target.to_string(), y)));
+                margin.relayout.notify();
             });
         });
     }

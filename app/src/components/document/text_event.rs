@@ -38,6 +38,8 @@ pub enum TextEvent {
     Hover { thread: Option<ThreadId> },
     /// The user wants to comment on the selection, or to suggest a replacement.
     Compose { suggest: bool },
+    /// The passage of the new thread has moved to this many px from the top of the text.
+    DraftMoved { top: i32 },
     /// Editor only: typing has paused, and the server has the text.
     Paused {},
     /// Editor only: the user is about to make their first edit here.
@@ -103,6 +105,7 @@ impl TextEvent {
             Self::Thread { thread } => margin.show_card(thread),
             Self::Hover { thread } => margin.hovered.set(thread),
             Self::Compose { suggest } => margin.compose(margin.selection.get_untracked(), suggest),
+            Self::DraftMoved { top } => margin.draft_top.set(Some(top)),
             Self::Paused {} => margin.paused.notify(),
             Self::Heading { anchor } => margin.reading_at.set(ReadingAt::Heading(anchor)),
             Self::Scrolled { offset } => margin.reading_at.set(ReadingAt::Offset(offset)),

@@ -69,7 +69,7 @@ pub fn ThreadRail(
             on:click=move |_| nudge()
             on:input=move |_| nudge()
             on:keydown=move |event| {
-                if event.key() == "Escape" {
+                if event.key() == "Escape" && margin.is_drawer.get_untracked() {
                     margin.close_drawer();
                 }
             }

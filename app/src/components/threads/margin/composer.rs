@@ -2,6 +2,7 @@
 
 use api::suggestions::SuggestReplacement;
 use api::threads::StartThread;
+use leptos::ev::KeyboardEvent;
 use leptos::html::Textarea;
 use leptos::prelude::*;
 use model::ids::ThreadId;
@@ -11,7 +12,7 @@ use super::replacement::ReplacementField;
 use super::state::MarginState;
 use super::stored_draft;
 use crate::components::forms::field_draft::on_stored_draft;
-use crate::components::ui::focus::focus_first;
+use crate::components::ui::focus::{focus_field, focus_first};
 use crate::components::ui::keys::submit_on_enter;
 use crate::components::{Call, CallError, kind_name};
 use crate::editor;
@@ -61,8 +62,12 @@ fn ComposerForm(start: Call<StartThread>, suggest: Call<SuggestReplacement>) -> 
     let suggests = move || replaced.with(Option::is_some);
     let busy = move || start.pending().get() || suggest.pending().get();
     Effect::new(move |_| stored_draft::store(&margin));
-    // Waits for the frame in which the margin places the form, or the page would scroll to its top.
-    text_input.on_load(|text_input| request_animation_frame(|| request_animation_frame(move || editor::focus_element(Some(text_input.into())))));
+    // Also when the form moves on to another passage.
+    Effect::new(move || {
+        if text_input.get().is_some() && margin.draft.with(Option::is_some) {
+            focus_field(text_input);
+        }
+    });
     let submit = move |event: leptos::ev::SubmitEvent| {
         event.prevent_default();
         let Some(draft) = margin.draft.get_untracked().filter(|_| !untrack(busy)) else { return };
@@ -78,7 +83,16 @@ fn ComposerForm(start: Call<StartThread>, suggest: Call<SuggestReplacement>) -> 
     };
     let quote = move || margin.draft.with(|draft| draft.as_ref().and_then(|draft| draft.on.as_ref()).map(|on| on.quote.clone()));
     view! {
-        <form class="thread composer thread-form" id="new-thread" aria-label="New thread" data-active="true" on:submit=submit>
+        <form
+            class="thread composer thread-form"
+            id="new-thread"
+            aria-label="New thread"
+            data-active="true"
+            data-replaced=move || margin.has_typed_replacement()
+            on:submit=submit
+            on:focusin=move |_| margin.active.set(None)
+            on:keydown=move |event| cancel_if_empty(&margin, &event)
+        >
             {move || quote().map(|quote| view! { <blockquote class="quote">{quote}</blockquote> })}
             {move || replaced.get().map(|on| view! { <ReplacementField on replacement/> })}
             <textarea
@@ -100,14 +114,22 @@ fn ComposerForm(start: Call<StartThread>, suggest: Call<SuggestReplacement>) -> 
     .into_any()
 }
 
+/// Closes the composer. The text takes the focus back if the composer came from there.
+fn cancel(margin: &MarginState) {
+    stored_draft::discard(margin);
+    focus_first(".cm-content:focus, .comment-button, #threads .whole");
+}
+
+/// Escape never throws words away.
+fn cancel_if_empty(margin: &MarginState, event: &KeyboardEvent) {
+    if event.key() == "Escape" && !untrack(|| margin.has_typed_replacement()) && margin.draft_body.with_untracked(String::is_empty) {
+        cancel(margin);
+    }
+}
+
 #[component]
 fn ComposerButtons(verb: Signal<&'static str>, busy: Signal<bool>) -> impl IntoView {
     let margin = expect_context::<MarginState>();
-    let cancel = move |_| {
-        stored_draft::discard(&margin);
-        // Returns the focus to the button that opened the composer.
-        focus_first(".comment-button, #threads .whole");
-    };
     view! {
         <div class="line">
             <button class="button soft compact" disabled=busy>{move || if margin.is_reviewer.get() { "Add to my review" } else { verb.get() }}</button>
@@ -116,7 +138,7 @@ fn ComposerButtons(verb: Signal<&'static str>, busy: Signal<bool>) -> impl IntoV
                     "Post now"
                 </button>
             </Show>
-            <button type="button" class="button quiet compact" on:click=cancel>"Cancel"</button>
+            <button type="button" class="button quiet compact" on:click=move |_| cancel(&margin)>"Cancel"</button>
         </div>
     }
     .into_any()

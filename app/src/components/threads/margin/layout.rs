@@ -8,7 +8,7 @@ use leptos::web_sys::HtmlElement;
 use model::ids::ThreadId;
 
 use super::listing::Group;
-use super::stack::{Card, stack};
+use super::stack::{Card, Pinned, stack};
 use super::state::MarginState;
 use crate::editor;
 
@@ -58,6 +58,7 @@ pub fn place_cards(cards: NodeRef<Div>) {
         margin.tops.track();
         margin.active.track();
         margin.draft.track();
+        margin.draft_top.track();
         margin.listed.with(|_| margin.threads.with(|_| ()));
         if !margin.is_beside() {
             return;
@@ -96,7 +97,7 @@ fn measure_cards(margin: &MarginState, above: i32) -> Vec<MeasuredCard> {
     let (tops, listed, conflicts) = (margin.tops.get_untracked(), margin.listed.get_untracked(), margin.conflict_marks.get_untracked());
     let ids = conflicts.iter().map(|(id, _)| *id).chain(listed.iter().filter(|one| one.group == Group::Passage).map(|one| one.id));
     let preferred_tops = ids.filter_map(|id| Some((Some(id), *tops.get(&id)?)));
-    let draft = margin.draft.with_untracked(|draft| draft.as_ref().map(|draft| draft.on.as_ref().map_or(-above, |on| on.top)));
+    let draft = margin.draft.with_untracked(Option::is_some).then(|| margin.draft_top.get_untracked().unwrap_or(-above));
     let mut measured: Vec<MeasuredCard> = preferred_tops
         .chain(draft.map(|top| (None, top)))
         .filter_map(|(thread, top)| {
@@ -111,14 +112,33 @@ fn measure_cards(margin: &MarginState, above: i32) -> Vec<MeasuredCard> {
 }
 
 fn apply_positions(container: &HtmlElement, measured: Vec<MeasuredCard>, active: Option<ThreadId>) {
-    let pinned = measured.iter().position(|measured| measured.thread.is_none() || measured.thread == active);
+    let find = |thread| measured.iter().position(|measured| measured.thread == thread);
+    // The composer is the open card until the user turns to a thread.
+    let pinned = fit_into_window(container, &measured, find(active).or_else(|| find(None)));
     let cards: Vec<Card> = measured.iter().map(|measured| measured.card).collect();
     let tops = stack(&cards, pinned);
     let end = tops.iter().zip(&cards).map(|(top, card)| top + card.height).fold(0, i32::max);
     // Sets properties through the CSSOM; the style sheet uses them only if there is room.
-    for (measured, top) in measured.iter().zip(tops) {
-        let _ = measured.element.style().set_property("--top", &format!("{top}px"));
-        let _ = measured.element.set_attribute("data-placed", "true");
+    for (MeasuredCard { element, card, .. }, top) in measured.iter().zip(tops) {
+        let _ = element.style().set_property("--top", &format!("{top}px"));
+        // A card glides to make room for another, but follows its own passage at once.
+        let passage = card.preferred_top.to_string();
+        let _ = element.toggle_attribute_with_force("data-glides", element.get_attribute("data-passage").as_ref() == Some(&passage));
+        let _ = element.set_attribute("data-passage", &passage);
+        let _ = element.set_attribute("data-placed", "true");
     }
     let _ = container.style().set_property("--end", &format!("{end}px"));
+}
+
+/// Moves the open card into the window, because the text must not move for a card.
+fn fit_into_window(container: &HtmlElement, measured: &[MeasuredCard], open: Option<usize>) -> Option<Pinned> {
+    let Some(index) = open else {
+        editor::fit_card(None, 0);
+        return None;
+    };
+    let (MeasuredCard { element, card, .. }, origin) = (&measured[index], editor::top_of(container));
+    let top = card.preferred_top + editor::fit_card(Some(element), origin + card.preferred_top);
+    let lowest = editor::lowest_top_of(element) - origin;
+    let is_in_window = top <= lowest + card.height && origin + top + card.height > 0;
+    Some(Pinned { index, top, lowest: if is_in_window { lowest.max(top) } else { i32::MAX } })
 }

@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 use super::filter::ThreadFilter;
 use super::listing::{Group, ListedThread, find_place, list, locate};
 use crate::components::ui::focus::focus_first;
-use crate::components::{ReadingPosition, Refetchable};
+use crate::components::{ReadingPosition, Refetchable, reveal_first};
 use crate::editor;
 
 /// A selected passage.
@@ -96,6 +96,8 @@ pub struct MarginState {
     pub tops: RwSignal<BTreeMap<ThreadId, i32>>,
     pub selection: RwSignal<Option<Selection>>,
     pub draft: RwSignal<Option<ThreadDraft>>,
+    /// Where its passage is now, in px from the top of the text.
+    pub draft_top: RwSignal<Option<i32>>,
     /// The text of the new thread.
     pub draft_body: RwSignal<String>,
     /// The kind of the new thread. A suggestion has a replacement for its passage.
@@ -159,6 +161,7 @@ impl MarginState {
             tops: RwSignal::default(),
             selection: RwSignal::default(),
             draft: RwSignal::default(),
+            draft_top: RwSignal::default(),
             draft_body: RwSignal::default(),
             draft_kind: RwSignal::new(Kind::Question),
             replacement: RwSignal::default(),
@@ -265,17 +268,22 @@ impl MarginState {
         }
     }
 
+    pub fn has_typed_replacement(&self) -> bool {
+        self.replacement.with(|typed| typed.as_ref().is_some_and(|(original, replacement)| original != replacement))
+    }
+
     /// Starts a new thread on a selection, or on the whole proposal.
     pub fn compose(&self, on: Option<Selection>, suggests: bool) {
         self.drawer_open.set(true);
         // A comment's words move to the new passage, but a replacement fits only its own.
-        if self.replacement.with_untracked(|typed| typed.as_ref().is_some_and(|(original, replacement)| original != replacement)) {
-            focus_first("#new-thread textarea");
+        if untrack(|| self.has_typed_replacement()) {
+            reveal_first("#new-thread textarea".into());
             return;
         }
         if suggests || self.draft_kind.get_untracked() == Kind::Suggestion {
             self.draft_kind.set(if suggests && on.is_some() { Kind::Suggestion } else { Kind::Question });
         }
+        self.draft_top.set(on.as_ref().map(|on| on.top));
         self.draft.set(Some(ThreadDraft { on }));
         self.active.set(None);
     }
