@@ -21,7 +21,7 @@ for crate in sqlx yrs argon2 axum tokio image object_store; do
     ! grep -q "^$crate v" <<<"$tree" || fail "$crate is in the browser's half: see 'cargo tree -p app --features hydrate -i $crate'"
 done
 # CodeMirror's own `view.focus()` never scrolls.
-! grep -rnP '(?<!view|handle)\.focus\(|(?<!EditorView)\.scrollIntoView\(|\bscrollBy\(|\.scroll(Top|Left) *[-+]?= ' app/editor/src --exclude-dir=viewport ||
+! grep -rnP '(?<!view|handle)\.focus\(|(?<!EditorView)\.scrollIntoView\(|\bscrollBy\(|\.scroll(Top|Left) *[-+]?= |\.showModal\(' app/editor/src --exclude-dir=viewport ||
     fail "All scrolling and focusing goes through app/editor/src/viewport."
 # Only the doors know Leptos.
 ! cargo tree -p service -e normal --prefix none | grep '^leptos' >/dev/null || fail "A crate below the doors needs Leptos: see 'cargo tree -p service -i leptos'"

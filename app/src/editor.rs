@@ -152,6 +152,14 @@ extern "C" {
     #[wasm_bindgen(js_namespace = ["window", "quorum"])]
     pub fn reveal(element: &web_sys::Element);
 
+    /// Shows a modal dialog with the focus in its first field.
+    #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = openDialog)]
+    pub fn open_dialog(dialog: &web_sys::HtmlDialogElement);
+
+    /// Returns whether a key is a single character pressed outside any field, menu or dialog.
+    #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = isSingleKey)]
+    pub fn is_single_key(event: &web_sys::KeyboardEvent) -> bool;
+
     /// Scrolls the list so that a card is near `y`, or just in view if `y` is negative. Returns the height for its passage, or -1.
     #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = revealCard)]
     pub fn reveal_card(id: &str, y: i32) -> i32;

@@ -24,6 +24,7 @@ import { forgetChoices } from "./palette/recent-choices.ts";
 import { onSignOutElsewhere, broadcastSignOut } from "./page/session-expiry.ts";
 import { listenForShortcuts } from "./shortcuts/listen.ts";
 import { installFolds } from "./page/folds.ts";
+import { isSingleKey } from "./shortcuts/single-keys.ts";
 import { installLinkTargets } from "./page/link-targets.ts";
 import { sendBrowserZone } from "./page/browser-zone.ts";
 import { localiseTimes } from "./page/local-times.ts";
@@ -32,6 +33,7 @@ import { holdBackRouter } from "./page/early-links.ts";
 import { keepFragmentThroughSignIn } from "./page/sign-in-fragment.ts";
 import { closeMenusOnChoice } from "./page/menus.ts";
 import { fitCard, keepFormsInView, lowestTopOf, revealCard, topOf } from "./viewport/cards.ts";
+import { openDialog } from "./viewport/dialogs.ts";
 import { focusAndReveal, focusById, focusInPlace } from "./viewport/focus.ts";
 import { reveal } from "./viewport/scroll.ts";
 import { countMemoryOnlyChanges } from "./offline/memory-only.ts";
@@ -91,6 +93,8 @@ const quorum = {
   focusById,
   focusAndReveal,
   reveal,
+  openDialog,
+  isSingleKey,
   revealCard,
   fitCard,
   lowestTopOf,

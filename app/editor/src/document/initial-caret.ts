@@ -4,13 +4,17 @@ import { EditorView } from "@codemirror/view";
 /** In UTF-16 units. */
 const MAX_TEMPLATE_LENGTH = 1_000;
 
-/** Places the caret in a text that is empty or has only template headings, unless another control has focus. */
+/** A template's title and its first section's heading, with nothing written under either. The match ends where the section's text goes. */
+const UNWRITTEN = /^#.*\n+#.*\n\n(?=\n\n#)/;
+
+/** Places the caret in a text that is empty or still a template, unless another control has focus. */
 export function placeInitialCaret(view: EditorView): void {
   if (placeAtLinkedOffset(view)) return;
   const { doc, readOnly } = view.state;
   if (readOnly || doc.length > MAX_TEMPLATE_LENGTH || !document.activeElement?.matches("body, #content")) return;
-  if (!/^(#.*\n\n\n\n(#.*\n|\n)*)?$/.test(doc.toString())) return;
-  view.dispatch({ selection: { anchor: doc.length === 0 ? 0 : doc.line(3).from } });
+  const anchor = doc.length === 0 ? 0 : UNWRITTEN.exec(doc.toString())?.[0].length;
+  if (anchor === undefined) return;
+  view.dispatch({ selection: { anchor } });
   view.focus();
 }
 

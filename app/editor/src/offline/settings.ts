@@ -1,5 +1,6 @@
 /** The "This device" section of the settings, which lists and removes offline copies. */
 import { createEl, createIcon } from "../ui/dom.ts";
+import { openDialog } from "../viewport/dialogs.ts";
 import { download, downloadCopy } from "./download.ts";
 import { wipe } from "./store.ts";
 import { listCopies, removeSynced, type CopySummary } from "./copies.ts";
@@ -69,7 +70,7 @@ function confirmRemoval(account: string, unsent: number): Promise<string> {
   actions.append(closeButton(dialog, "button primary", "Remove synced copies", "sent"));
   dialog.append(head, body);
   document.body.append(dialog);
-  dialog.showModal();
+  openDialog(dialog);
   return new Promise((resolve) => {
     dialog.addEventListener("close", () => {
       dialog.remove();

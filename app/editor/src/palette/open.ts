@@ -1,5 +1,6 @@
 /** The palette's dialog. It opens immediately, so that keys typed while the rest loads go into its input. */
 import type { EditorHandle } from "../bridge/contract.ts";
+import { openDialog } from "../viewport/dialogs.ts";
 
 export interface PaletteShell {
   dialog: HTMLDialogElement;
@@ -41,7 +42,7 @@ function createDialog(): Pick<PaletteShell, "dialog" | "input"> {
   dialog.addEventListener("close", () => dialog.remove());
   dialog.addEventListener("click", (event) => event.target === dialog && dialog.close());
   document.body.append(dialog);
-  dialog.showModal();
+  openDialog(dialog);
   return { dialog, input };
 }
 

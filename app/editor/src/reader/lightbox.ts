@@ -2,6 +2,7 @@
 import { downloadPicture } from "../plugins/picture-files.ts";
 import { createEl } from "../ui/dom.ts";
 import { adoptStyles } from "../ui/style-sheet.ts";
+import { openDialog } from "../viewport/dialogs.ts";
 import { chooseReplacement, mayReplace } from "./replace-pictures.ts";
 
 const ZOOM_STEP = 1.3;
@@ -60,7 +61,7 @@ class Lightbox {
     image.addEventListener("click", this.#onClick);
     image.addEventListener("dblclick", (event) => (this.#scale > 1 ? this.#reset() : this.#zoom(DOUBLE_CLICK_ZOOM, { x: event.clientX, y: event.clientY })));
     document.body.append(this.#dialog);
-    this.#dialog.showModal();
+    openDialog(this.#dialog);
   }
 
   /** Only an upload has a file. An uploaded SVG is an `<img>` here too, in which it can run nothing. */

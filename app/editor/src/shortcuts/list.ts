@@ -1,6 +1,7 @@
 /** The keyboard shortcuts dialog, with the switch for single-key shortcuts. */
 import { createEl, createIcon } from "../ui/dom.ts";
 import { isMac } from "../ui/platform.ts";
+import { openDialog } from "../viewport/dialogs.ts";
 import { toKeycaps, type Keycap } from "./keycaps.ts";
 import { SCOPES, SHORTCUTS, type Shortcut } from "./registry.ts";
 import { setSingleKeys, singleKeysOn } from "./single-keys.ts";
@@ -17,7 +18,7 @@ export function showShortcuts(): void {
   dialog.addEventListener("close", () => dialog.remove());
   dialog.addEventListener("click", (event) => event.target === dialog && dialog.close());
   document.body.append(dialog);
-  dialog.showModal();
+  openDialog(dialog);
 }
 
 function renderHeader(dialog: HTMLDialogElement): HTMLElement {

@@ -3,13 +3,14 @@ import type { EditorHandle } from "../bridge/contract.ts";
 import { togglePalette } from "../palette/open.ts";
 import { isMac } from "../ui/platform.ts";
 import { comment, handleProposalKey } from "./proposal-keys.ts";
-import { isSingleKey, singleKeysOn } from "./single-keys.ts";
+import { isSingleKey, singleKeysOn, watchTyping } from "./single-keys.ts";
 
 /** One shared promise, so that keys are handled in order and before the next is pressed. */
 let handlers: Promise<typeof import("./handlers.ts")> | null = null;
 
 /** `editor` returns the page's editor, if any. */
 export function listenForShortcuts(editor: () => EditorHandle | null): void {
+  watchTyping();
   // Capture phase, so that disabled keys reach no other listener.
   addEventListener("keydown", (event) => isSingleKey(event) && !singleKeysOn() && event.stopImmediatePropagation(), { capture: true });
   // Bubble phase, so that other listeners go first.

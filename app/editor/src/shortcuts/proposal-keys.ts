@@ -1,12 +1,12 @@
 /** The single keys of a proposal's page. They load with the frame, so that they keep their order with the keys that Rust handles. */
 import { PressQueue } from "./press-queue.ts";
-import { isField } from "./single-keys.ts";
+import { ownsKeys } from "./single-keys.ts";
 import { stepInText, textCommands } from "./text-commands.ts";
 
 /** The keys of the registry that click the element which names them in `data-key`. */
 export const BUTTON_KEYS = "ertvf";
 
-const queue = new PressQueue({ act, isTyping: () => isField(document.activeElement), opensField: (key) => "csrf".includes(key) });
+const queue = new PressQueue({ act, isTyping: () => ownsKeys(document.activeElement), opensField: (key) => "csrf".includes(key) });
 
 /** Returns whether the key is one of these. */
 export function handleProposalKey(event: KeyboardEvent): boolean {

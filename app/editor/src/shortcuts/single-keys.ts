@@ -1,23 +1,51 @@
 /** Shortcuts without Control or Command, and the setting that disables them (WCAG 2.1.4). */
 
-/**
- * Where keys are text input, or belong to a dialog. A just-closed dialog's field keeps focus until the next frame. The Rust pages' key listeners skip
- * the same elements.
- */
-const TEXT_INPUT = "dialog[open], :is(input, textarea, select, [contenteditable=true]):not(dialog:not([open]) *)";
+/** Where keys are text input. A just-closed dialog's field keeps focus until the next frame. */
+const TEXT_INPUT = ":is(input, textarea, select, [contenteditable=true]):not(dialog:not([open]) *)";
+/** What has the keys for as long as it is open, even while the focus is on the button that opened it. */
+const LAYER = "dialog[open], :is(.menu, .popover):popover-open";
+/** Letters that follow each other within this time are one run of typing. */
+const TYPING_MS = 1_000;
 
 const KEY = "single-keys";
 
-/** Whether the event is a single character pressed outside any field. */
+let typedAt = -Infinity;
+
+/** Whether the event is a single character pressed outside any field, menu or dialog. */
 export function isSingleKey(event: KeyboardEvent): boolean {
-  // AltGr, which types brackets on many keyboards, reports as Control+Alt.
-  const system = event.metaKey || event.ctrlKey !== event.altKey;
-  if (system || event.isComposing || event.key.length !== 1 || event.key === " ") return false;
-  return !isField(event.target);
+  return isCharacter(event) && event.key !== " " && !ownsKeys(event.target) && event.timeStamp - typedAt > TYPING_MS;
 }
 
-/** Whether keys pressed in an element are its own. */
-export function isField(target: EventTarget | null): boolean {
+/** Whether keys pressed in an element are not for the page. */
+export function ownsKeys(target: EventTarget | null): boolean {
+  return isField(target) || document.querySelector(LAYER) !== null;
+}
+
+/** Keeps the rest of a sentence from acting as shortcuts when somebody else's act removes the field that the user is typing in. */
+export function watchTyping(): void {
+  let field: Element | null = null;
+  const stop = (): void => {
+    [field, typedAt] = [null, -Infinity];
+  };
+  const onKey = (event: KeyboardEvent): void => {
+    if (/^(Enter|Escape|Tab)$/.test(event.key)) return stop();
+    if (!isCharacter(event)) return;
+    if (isField(event.target)) field = event.target as Element;
+    else if (field?.checkVisibility() !== false || event.timeStamp - typedAt > TYPING_MS) return stop();
+    // A space would scroll the page, or press the button that has got the focus.
+    else event.preventDefault();
+    typedAt = event.timeStamp;
+  };
+  addEventListener("keydown", onKey, { capture: true });
+  addEventListener("pointerdown", stop, { capture: true });
+}
+
+function isCharacter(event: KeyboardEvent): boolean {
+  // AltGr, which types brackets on many keyboards, reports as Control+Alt.
+  return !event.metaKey && event.ctrlKey === event.altKey && !event.isComposing && event.key.length === 1;
+}
+
+function isField(target: EventTarget | null): boolean {
   return target instanceof Element && target.closest(TEXT_INPUT) !== null;
 }
 

@@ -1,10 +1,11 @@
-//! A native modal dialog: the browser handles focus, Escape and the backdrop.
+//! A native modal dialog: the browser traps the focus, and handles Escape and the backdrop.
 
 use leptos::html;
 use leptos::prelude::*;
 use web_sys::HtmlDialogElement;
 
 use crate::components::Icon;
+use crate::editor;
 
 /// A modal dialog that follows `open` and sets it to false when the user closes it.
 #[component]
@@ -48,12 +49,12 @@ pub fn Dialog(
 
 /// Shows the dialog now, or in the next frame if it was just loaded and is not in the document yet.
 fn show(dialog: HtmlDialogElement, open: RwSignal<bool>) {
-    if dialog.show_modal().is_err() {
-        request_animation_frame(move || {
-            if open.try_get_untracked() == Some(true) {
-                // Fails only if the dialog was removed from the document again.
-                let _ = dialog.show_modal();
-            }
-        });
+    if dialog.is_connected() {
+        return editor::open_dialog(&dialog);
     }
+    request_animation_frame(move || {
+        if open.try_get_untracked() == Some(true) && dialog.is_connected() {
+            editor::open_dialog(&dialog);
+        }
+    });
 }
