@@ -152,6 +152,10 @@ extern "C" {
     #[wasm_bindgen(js_namespace = ["window", "quorum"])]
     pub fn reveal(element: &web_sys::Element);
 
+    /// Keeps the reading position when the content of a rendered text is replaced next.
+    #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = holdThroughRedraw)]
+    pub fn hold_through_redraw(text: &web_sys::Element);
+
     /// Shows a modal dialog with the focus in its first field.
     #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = openDialog)]
     pub fn open_dialog(dialog: &web_sys::HtmlDialogElement);

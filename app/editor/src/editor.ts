@@ -118,6 +118,10 @@ class Editor implements EditorHandle {
     this.#place.scrollToThread(id, y);
   }
 
+  showIfAway(id: string): boolean {
+    return this.#place.showIfAway(id);
+  }
+
   position(evenAtTop?: boolean): string {
     const position = this.#place.position(evenAtTop);
     return position ? JSON.stringify(position) : "";
@@ -241,7 +245,7 @@ class Editor implements EditorHandle {
     const show = () => {
       this.#updateAccess();
       this.#resolve();
-      placeInitialCaret(this.#view);
+      placeInitialCaret(this.#view, this.#place);
     };
     // Until the mode's code has loaded, the text stays read-only.
     void bound.then(() => this.#destroyed || show()).catch(() => undefined);

@@ -35,6 +35,7 @@ import { closeMenusOnChoice } from "./page/menus.ts";
 import { fitCard, keepFormsInView, lowestTopOf, revealCard, topOf } from "./viewport/cards.ts";
 import { openDialog } from "./viewport/dialogs.ts";
 import { focusAndReveal, focusById, focusInPlace } from "./viewport/focus.ts";
+import { holdThroughRedraw } from "./viewport/redraw.ts";
 import { reveal } from "./viewport/scroll.ts";
 import { countMemoryOnlyChanges } from "./offline/memory-only.ts";
 
@@ -93,6 +94,7 @@ const quorum = {
   focusById,
   focusAndReveal,
   reveal,
+  holdThroughRedraw,
   openDialog,
   isSingleKey,
   revealCard,
@@ -197,7 +199,7 @@ holdBackRouter();
 early = EarlyEditor.mountIn(document, mount);
 editor = early?.handle ?? null;
 if (document.documentElement.hasAttribute("data-offline")) void whenLoaded(() => import("./offline/offline-page.ts")).then(({ showOfflinePage }) => showOfflinePage());
-else listenForShortcuts(() => editor);
+else listenForShortcuts(() => editor, () => shownText);
 addEventListener("input", ({ target }) => {
   if (!(target instanceof HTMLTextAreaElement && target.closest(".thread-form, .verdict-form") && target.value.includes("@"))) return;
   void whenLoaded(() => import("./plugins/comment-mentions.ts")).then(({ attachMentions }) => attachMentions(target));

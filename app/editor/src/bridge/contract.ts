@@ -177,6 +177,8 @@ export interface ReaderHandle {
   setActiveThread(id: string): void;
   /** Puts a thread's passage at `y`, as soon as it is known. A negative `y` centres it unless it is well in view. */
   scrollToThread(id: string, y: number): void;
+  /** Shows a thread's passage if it has one that is off the screen. Returns whether that was so. */
+  showIfAway(id: string): boolean;
   /** Returns a `Position` as JSON: of the active passage, the selection or the first text on the screen. Empty at the top of the page, unless `evenAtTop`. */
   position(evenAtTop?: boolean): string;
   /** Puts an offset at `y`, and keeps it there until the user scrolls. */

@@ -44,6 +44,7 @@ class Deferred<H extends ReaderHandle> {
       setThreads: (json) => this.call((handle) => handle.setThreads(json)),
       setActiveThread: (id) => this.call((handle) => handle.setActiveThread(id)),
       scrollToThread: (id, y) => this.call((handle) => handle.scrollToThread(id, y)),
+      showIfAway: (id) => this.#handle?.showIfAway(id) ?? false,
       position: (evenAtTop) => this.#handle?.position(evenAtTop) ?? this.#wanted,
       scrollTo: (offset, y) => {
         this.#wanted = JSON.stringify({ offset, y });

@@ -72,6 +72,10 @@ export class EditorPlace {
     else this.#waiting = { thread, y };
   }
 
+  showIfAway(thread: string): boolean {
+    return this.#isReady && this.#keeper.showIfAway(thread);
+  }
+
   /** Puts the caret at a position of the editor's own text, and its line at `y`. */
   putCaret(at: number, y: number): void {
     this.#view.dispatch({ selection: { anchor: at } });

@@ -1,5 +1,7 @@
 /** Focuses a new design, or the passage that a change was proposed at, so that the user can start typing immediately. */
-import { EditorView } from "@codemirror/view";
+import type { EditorView } from "@codemirror/view";
+
+import type { EditorPlace } from "./editor-place.ts";
 
 /** In UTF-16 units. */
 const MAX_TEMPLATE_LENGTH = 1_000;
@@ -8,8 +10,8 @@ const MAX_TEMPLATE_LENGTH = 1_000;
 const UNWRITTEN = /^#.*\n+#.*\n\n(?=\n\n#)/;
 
 /** Places the caret in a text that is empty or still a template, unless another control has focus. */
-export function placeInitialCaret(view: EditorView): void {
-  if (placeAtLinkedOffset(view)) return;
+export function placeInitialCaret(view: EditorView, place: EditorPlace): void {
+  if (placeAtLinkedOffset(view, place)) return;
   const { doc, readOnly } = view.state;
   if (readOnly || doc.length > MAX_TEMPLATE_LENGTH || !document.activeElement?.matches("body, #content")) return;
   const anchor = doc.length === 0 ? 0 : UNWRITTEN.exec(doc.toString())?.[0].length;
@@ -19,12 +21,10 @@ export function placeInitialCaret(view: EditorView): void {
 }
 
 /** Follows `#at=N`, a UTF-16 offset, once the text has arrived. Returns whether the address has one. */
-function placeAtLinkedOffset(view: EditorView): boolean {
+function placeAtLinkedOffset(view: EditorView, place: EditorPlace): boolean {
   const offset = /^#at=(\d+)$/.exec(location.hash)?.[1];
   if (offset === undefined) return false;
-  const anchor = Math.min(Number(offset), view.state.doc.length);
-  view.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { y: "center" }) });
-  view.focus();
+  place.putCaret(Math.min(Number(offset), view.state.doc.length), innerHeight / 2);
   // The offset is soon out of date, so a reload or another mode must not return to it.
   history.replaceState(history.state, "", location.pathname + location.search);
   return true;

@@ -98,6 +98,10 @@ class Reader implements ReaderHandle {
     this.#place.scrollToThread(id, y);
   }
 
+  showIfAway(id: string): boolean {
+    return this.#place.showIfAway(id);
+  }
+
   position(evenAtTop?: boolean): string {
     const position = this.#place.position(evenAtTop);
     return position ? JSON.stringify(position) : "";

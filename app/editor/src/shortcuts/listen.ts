@@ -1,5 +1,5 @@
 /** The global key listener. It loads the shortcut handlers on the first candidate key. */
-import type { EditorHandle } from "../bridge/contract.ts";
+import type { EditorHandle, ReaderHandle } from "../bridge/contract.ts";
 import { togglePalette } from "../palette/open.ts";
 import { isMac } from "../ui/platform.ts";
 import { comment, handleProposalKey } from "./proposal-keys.ts";
@@ -8,8 +8,8 @@ import { isSingleKey, singleKeysOn, watchTyping } from "./single-keys.ts";
 /** One shared promise, so that keys are handled in order and before the next is pressed. */
 let handlers: Promise<typeof import("./handlers.ts")> | null = null;
 
-/** `editor` returns the page's editor, if any. */
-export function listenForShortcuts(editor: () => EditorHandle | null): void {
+/** `editor` returns the page's editor, if any, and `text` its editor or reader. */
+export function listenForShortcuts(editor: () => EditorHandle | null, text: () => ReaderHandle | null): void {
   watchTyping();
   // Capture phase, so that disabled keys reach no other listener.
   addEventListener("keydown", (event) => isSingleKey(event) && !singleKeysOn() && event.stopImmediatePropagation(), { capture: true });
@@ -23,7 +23,7 @@ export function listenForShortcuts(editor: () => EditorHandle | null): void {
       if (comment()) event.preventDefault();
     } else if (isSingleKey(event)) {
       // The letter must not land in a field that the key opens.
-      if (handleProposalKey(event)) return event.preventDefault();
+      if (handleProposalKey(event, text())) return event.preventDefault();
       handlers ??= import("./handlers.ts");
       void handlers.then(({ handleKey }) => handleKey(event), () => (handlers = null));
     }

@@ -1,4 +1,5 @@
 /** The single keys of a proposal's page. They load with the frame, so that they keep their order with the keys that Rust handles. */
+import type { ReaderHandle } from "../bridge/contract.ts";
 import { PressQueue } from "./press-queue.ts";
 import { ownsKeys } from "./single-keys.ts";
 import { stepInText, textCommands } from "./text-commands.ts";
@@ -8,9 +9,12 @@ export const BUTTON_KEYS = "ertvf";
 
 const queue = new PressQueue({ act, isTyping: () => ownsKeys(document.activeElement), opensField: (key) => "csrf".includes(key) });
 
-/** Returns whether the key is one of these. */
-export function handleProposalKey(event: KeyboardEvent): boolean {
+let shownText: ReaderHandle | null = null;
+
+/** Returns whether the key is one of these. `text` is the reader or editor on the page. */
+export function handleProposalKey(event: KeyboardEvent, text: ReaderHandle | null): boolean {
   const { key } = event;
+  shownText = text;
   if (!document.querySelector("main.proposal")) return false;
   if (key === "j" || key === "k") return stepInText(key === "j" ? 1 : -1);
   if (!`cs${BUTTON_KEYS}`.includes(key)) return false;
@@ -33,6 +37,9 @@ function act(key: string): boolean {
 function click(selector: string): boolean {
   const enabled = [...document.querySelectorAll<HTMLElement>(`${selector}:not(:disabled, [aria-disabled=true])`)];
   const button = enabled.find((each) => each.checkVisibility()) ?? enabled[0];
-  button?.click();
+  const thread = button?.closest("article.thread")?.id.replace("thread-", "");
+  // A point whose passage is off the screen is shown first, and settled only by a second press.
+  const wasAway = thread !== undefined && shownText?.showIfAway(thread) === true;
+  if (!wasAway || button?.dataset["key"] !== "e") button?.click();
   return button !== undefined;
 }

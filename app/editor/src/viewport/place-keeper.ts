@@ -63,6 +63,15 @@ export class PlaceKeeper {
     const { top, bottom } = readingBand();
     if (y >= 0) this.#hold(measure, y, true);
     else if (now < top + COMFORT.above || now > bottom - COMFORT.below) this.#hold(measure, (top + bottom) / 2, sheetTop() !== null);
+    else this.#hold(measure, now, false);
+  }
+
+  /** Shows a thread's passage if it has one that is off the screen. Returns whether that was so. */
+  showIfAway(id: string): boolean {
+    const top = this.#text.topOfThread(id);
+    if (top === null || isOnScreen(top)) return false;
+    this.scrollToThread(id, -1);
+    return true;
   }
 
   /** Call when passages have arrived. */

@@ -117,6 +117,8 @@ impl MountPoint {
             margin.scroll_target.set(None);
             margin.position.forget();
             let is_beside = untrack(|| margin.is_beside());
+            // At once too, because the next key may come before the next frame.
+            untrack(|| self.with_mounted(|mounted| mounted.scroll_to_thread(&target.to_string(), -1)));
             // In a list the passage comes level with the card, once that has opened.
             request_animation_frame(move || {
                 let y = if is_beside { -1 } else { editor::reveal_card(&format!("thread-{target}"), -1) };

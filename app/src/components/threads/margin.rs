@@ -11,6 +11,7 @@ mod head;
 mod keys;
 mod layout;
 mod listing;
+mod opening;
 mod pins;
 mod places;
 mod replacement;
@@ -51,6 +52,7 @@ pub fn ThreadRail(
     layout::place_cards(cards);
     layout::keep_active_card_level();
     deep_links::follow_links();
+    opening::open_first_point();
     places::track_places();
     let nudge = move || margin.relayout.notify();
     // On a phone the sheet shows one card, until it is pulled up.

@@ -119,16 +119,16 @@ impl ProposalPageContext {
         if let Some(Reading { from, to, .. }) = view.get_untracked().reading() {
             ctx.margin.shown.set(ThreadedText { from, to });
         }
-        untrack(|| ctx.arrange_rail());
+        untrack(|| ctx.arrange_rail(false));
         name_landing(&ctx, address, Memo::new(move |_| named.get().is_none()));
         Effect::watch(move || view.get(), move |_, _, _| ctx.on_screen.set(None), false);
         ctx
     }
 
-    /// Sets the rail to what the user has come for.
-    pub fn arrange_rail(&self) {
+    /// Sets the rail to what the user has come for. If the user `is_asking` for that just now, the text goes to the first point.
+    pub fn arrange_rail(&self, is_asking: bool) {
         if self.with_visit(has_points_in_hand) {
-            self.margin.list_points();
+            self.margin.list_points(is_asking);
         } else if !self.page.with(|page| page.state.is_open()) {
             // A finished proposal is a record, so resolved threads matter as much as open threads.
             self.margin.filter.set(ThreadFilter::All);

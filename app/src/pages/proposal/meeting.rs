@@ -143,6 +143,6 @@ fn obey(ctx: &ProposalPageContext, dialogs: Dialogs, command: Command, open: &dy
             }
             dialogs.finishing.set(true);
         }
-        Command::End {} => ctx.arrange_rail(),
+        Command::End {} => ctx.arrange_rail(false),
     }
 }

@@ -40,7 +40,7 @@ fn NewerRevisionNotice() -> impl IntoView {
         view! {
             <Notice tone=Tone::Accent>
                 "You are looking at revision " {shown} ". "
-                <a href=link data-noscroll="" on:click=move |_| ctx.arrange_rail()>"Go to revision " {newest}</a>
+                <a href=link data-noscroll="" on:click=move |_| ctx.arrange_rail(true)>"Go to revision " {newest}</a>
             </Notice>
         }
     };

@@ -47,7 +47,15 @@ fn html_changed(before: Option<&HtmlAndSeq>, now: Option<&HtmlAndSeq>) -> bool {
 pub(super) fn RenderedBody(text: Refetchable<RenderedText>, mount_point: MountPoint) -> impl IntoView {
     let margin = expect_context::<ProposalPageContext>().margin;
     let container = NodeRef::<Div>::new();
-    let shown = Memo::new_with_compare(move |_| text.with(|text| (text.html.clone(), text.seq)), html_changed);
+    let fetched = Memo::new_with_compare(move |_| text.with(|text| (text.html.clone(), text.seq)), html_changed);
+    let shown = RwSignal::new(fetched.get_untracked());
+    let redraw = move |now: &HtmlAndSeq| {
+        if let Some(container) = container.get_untracked() {
+            editor::hold_through_redraw(&container);
+        }
+        shown.set(now.clone());
+    };
+    Effect::watch(move || fetched.get(), move |now, _, _| redraw(now), false);
     Effect::new(move |before: Option<bool>| {
         let (Some(container), seq) = (container.get(), shown.with(|(_, seq)| *seq)) else { return false };
         let handle_event = move |event: TextEvent| {

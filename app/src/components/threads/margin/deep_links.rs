@@ -22,6 +22,7 @@ pub fn follow_links() {
         let Some(named) = named.get() else { return };
         let is_target = |thread: &&Thread| format!("thread-{}", thread.id) == named || has_comment(thread, &named);
         if let Some(thread) = margin.threads.with_untracked(|threads| threads.iter().find(is_target).map(|thread| thread.id)) {
+            margin.opening.set(None);
             margin.show_card(thread);
             margin.scroll_target.set(Some(thread));
             editor::focus_in_place(&named);

@@ -51,6 +51,14 @@ pub enum ReadingAt {
     Offset(u32),
 }
 
+/// A list of points that has just opened.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Opening {
+    pub point: ThreadId,
+    /// Whether the user asked for the list, so that the text may move from anywhere.
+    pub is_asked: bool,
+}
+
 /// What the user may do with threads.
 #[derive(Clone, Copy)]
 pub struct Permissions {
@@ -112,6 +120,8 @@ pub struct MarginState {
     pub hovered: RwSignal<Option<ThreadId>>,
     /// The thread that the text should scroll to.
     pub scroll_target: RwSignal<Option<ThreadId>>,
+    /// The point that the list opened with, until the points' order in the shown text is known.
+    pub opening: RwSignal<Option<Opening>>,
     pub filter: RwSignal<ThreadFilter>,
     /// Whether the threads are a list even if there is room for a margin.
     pub as_list: RwSignal<bool>,
@@ -169,6 +179,7 @@ impl MarginState {
             active: RwSignal::default(),
             hovered: RwSignal::default(),
             scroll_target: RwSignal::default(),
+            opening: RwSignal::default(),
             filter,
             as_list: RwSignal::new(false),
             is_drawer: RwSignal::new(false),
@@ -217,11 +228,16 @@ impl MarginState {
     }
 
     /// Lists the user's points, with the first that waits for them open.
-    pub fn list_points(&self) {
+    pub fn list_points(&self, is_asked: bool) {
         self.as_list.set(true);
         self.dealt_with.set_value(Vec::new());
         self.filter.set(ThreadFilter::Yours);
-        self.active.set(self.listed.with_untracked(|listed| listed.iter().find(|one| one.state.is_pending()).map(|one| one.id)));
+        self.active.set(self.first_pending());
+        self.opening.set(self.first_pending().map(|point| Opening { point, is_asked }));
+    }
+
+    pub fn first_pending(&self) -> Option<ThreadId> {
+        self.listed.with_untracked(|listed| listed.iter().find(|one| one.state.is_pending()).map(|one| one.id))
     }
 
     /// Shows a thread's card and scrolls to its passage.
