@@ -136,12 +136,10 @@ fn obey(ctx: &ProposalPageContext, dialogs: Dialogs, command: Command, open: &dy
         }
         Command::Posted {} => margin.threads.refetch(),
         Command::End {} if margin.is_reviewer.get() && margin.may_discuss.get() => {
-            if ctx.view.get().reading().and_then(Reading::revision) != Some(ctx.newest_revision()) {
-                open(&ctx.page.with(Reading::for_review).path());
-                // The form must not open on the older revision that is still on the screen.
-                ctx.on_screen.set(None);
+            // Somebody who reads another text keeps that text. A notice already offers a newer revision.
+            if ctx.on_screen.get().and_then(Reading::revision) == Some(ctx.newest_revision()) {
+                dialogs.finishing.set(true);
             }
-            dialogs.finishing.set(true);
         }
         Command::End {} => ctx.arrange_rail(false),
     }

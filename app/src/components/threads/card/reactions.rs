@@ -123,7 +123,9 @@ fn focus_next_frame(container: NodeRef<Div>, selector: Option<&'static str>) {
         let lost = document().active_element().is_none_or(|active| active.tag_name() == "BODY");
         match selector {
             Some(selector) => {
-                focus_element(container.try_get_untracked().flatten().and_then(|container| container.query_selector(selector).ok().flatten()));
+                focus_element(
+                    container.try_get_untracked().flatten().and_then(|container| container.query_selector(selector).ok().flatten()),
+                );
             }
             None if lost => focus_element(picker_button(container)),
             None => {}
