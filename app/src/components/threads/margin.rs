@@ -11,6 +11,7 @@ mod head;
 mod keys;
 mod layout;
 mod listing;
+mod open_form;
 mod opening;
 mod pins;
 mod places;
@@ -54,6 +55,7 @@ pub fn ThreadRail(
     deep_links::follow_links();
     opening::open_first_point();
     places::track_places();
+    open_form::track_writing();
     let nudge = move || margin.relayout.notify();
     // On a phone the sheet shows one card, until it is pulled up.
     let is_single = move || !margin.sheet_expanded.get() && (margin.active.get().is_some() || margin.draft.with(Option::is_some));

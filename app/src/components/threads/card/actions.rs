@@ -26,8 +26,10 @@ pub(super) fn CardActions(thread: Memo<Thread>, state: Memo<PointState>, is_acti
     let key = |(draft, reply): &(ThreadId, Option<String>)| (*draft, reply.clone());
     let may_answer =
         move || thread.with(|thread| thread.suggestion.is_none()) && margin.is_editor.get() && margin.round.get().sent.is_some();
+    let is_written_in = move || margin.writing_in.get() == Some(thread.with_untracked(|thread| thread.id));
+    let is_answering = Memo::new(move |before| state.get() == PointState::ToAnswer || (before == Some(&true) && is_written_in()));
     view! {
-        <Show when=move || was_active.get() && state.get() == PointState::ToAnswer && may_answer()><AnswerForm thread/></Show>
+        <Show when=move || was_active.get() && is_answering.get() && may_answer()><AnswerForm thread/></Show>
         <Show when=move || state.get() == PointState::ToCheck><CheckButtons thread/></Show>
         <For each=drafts key=key let((draft, reply))><DraftActions thread draft reply/></For>
     }

@@ -21,11 +21,11 @@ pub struct ListedThread {
     pub is_agreed: bool,
 }
 
-/// Returns the threads that match, in the order of their passages in the shown text. `places` is sorted by thread.
-pub fn list(threads: &[Thread], places: &[ThreadPlace], filter: ThreadFilter, round: Round) -> Vec<ListedThread> {
+/// Returns the threads that match and `kept`, in the order of their passages in the shown text. `places` is sorted by thread.
+pub fn list(threads: &[Thread], places: &[ThreadPlace], filter: ThreadFilter, round: Round, kept: Option<ThreadId>) -> Vec<ListedThread> {
     let mut listed: Vec<(u32, ListedThread)> = Vec::new();
     // Inserting is quick for threads that come nearly in order, and spares the first load the code of a sort.
-    for thread in threads.iter().filter(|thread| filter.matches(thread, round)) {
+    for thread in threads.iter().filter(|thread| filter.matches(thread, round) || Some(thread.id) == kept) {
         let (group, from) = locate(thread, places);
         let at = listed.partition_point(|(other_from, other)| (other.group, *other_from) <= (group, from));
         listed.insert(at, (from, ListedThread { id: thread.id, group, state: thread.point_state(round), is_agreed: thread.is_agreed() }));

@@ -116,6 +116,8 @@ pub struct MarginState {
     pub dealt_with: StoredValue<Vec<ThreadId>>,
     /// The thread being read.
     pub active: RwSignal<Option<ThreadId>>,
+    /// The thread whose form has the focus. The card stays, with its form, even if somebody else resolves the thread meanwhile.
+    pub writing_in: RwSignal<Option<ThreadId>>,
     /// The thread under the pointer.
     pub hovered: RwSignal<Option<ThreadId>>,
     /// The thread that the text should scroll to.
@@ -145,8 +147,10 @@ impl MarginState {
         newest_revision: Signal<Option<i32>>,
         conflicts: Signal<u32>,
     ) -> Self {
-        let (places, filter) = (RwSignal::new((None, Vec::new())), RwSignal::default());
-        let listed = Memo::new(move |_| threads.with(|all| places.with(|(_, places)| list(all, places, filter.get(), round.get()))));
+        let (places, filter, writing_in) = (RwSignal::new((None, Vec::new())), RwSignal::default(), RwSignal::default());
+        let listed = Memo::new(move |_| {
+            threads.with(|all| places.with(|(_, places)| list(all, places, filter.get(), round.get(), writing_in.get())))
+        });
         Self {
             proposal,
             threads,
@@ -177,6 +181,7 @@ impl MarginState {
             replacement: RwSignal::default(),
             dealt_with: StoredValue::default(),
             active: RwSignal::default(),
+            writing_in,
             hovered: RwSignal::default(),
             scroll_target: RwSignal::default(),
             opening: RwSignal::default(),
