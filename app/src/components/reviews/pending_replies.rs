@@ -13,7 +13,7 @@ pub fn PendingReplies(owed: Vec<PendingTurn>) -> impl IntoView {
         view! {
             <li class="reviewer">
                 <Avatar person size="small"/>
-                <p class="one-line">{name} " " <span class="muted">{short}</span></p>
+                <p class="cut">{name} " " <span class="muted">"· " {short}</span></p>
                 <RowMore about><p>{why} " · " <Timestamp at=since/></p></RowMore>
             </li>
         }

@@ -26,7 +26,7 @@ pub fn ReviewerList(
         view! {
             <li class="reviewer">
                 <Avatar person size="small"/>
-                <p class="one-line">{name} " " <span class="muted">{note}</span></p>
+                <p class="cut">{name} " " <span class="muted">{note}</span></p>
                 <p class="muted reviewer-verdict">{status}</p>
                 <RowMore about><p>{why}</p> {actions}</RowMore>
             </li>

@@ -9,7 +9,7 @@ use crate::ids::AccountId;
 use crate::owner::Owner;
 use crate::sentence::{join_with_others, list_names};
 
-pub(super) fn detail(name: RequirementName, facts: &GateFacts) -> String {
+pub(super) fn detail(name: RequirementName, facts: &GateFacts, me: AccountId) -> String {
     let newest = facts.newest_revision().unwrap_or_default();
     match name {
         RequirementName::InReview => "Nobody can approve a draft.".into(),
@@ -19,6 +19,9 @@ pub(super) fn detail(name: RequirementName, facts: &GateFacts) -> String {
         RequirementName::ConflictsResolved => format!("A conflict was resolved after revision {newest}."),
         RequirementName::TextAsRevised => format!("The text or title has changed since revision {newest}."),
         RequirementName::Approved | RequirementName::OwnersApproved | RequirementName::NoChangesRequested => who_approves(facts),
+        RequirementName::NoBlockingThread if facts.blocking.iter().all(|(by, _)| by.id == Some(me)) => {
+            "Resolve what has been answered.".into()
+        }
         RequirementName::NoBlockingThread => format!("Started by {}.", list_names(facts.blocking.iter().map(|(by, _)| by))),
         RequirementName::NoArchitectureError => {
             format!("{}.", first_and_others(facts.architecture_errors.iter().flatten().map(|error| without_rule_ids(error))))

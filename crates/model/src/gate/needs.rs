@@ -53,7 +53,7 @@ impl Gate {
 
     /// Returns the same things as [`Self::needs`], each with its detail.
     pub fn things_left(&self, facts: &GateFacts, me: AccountId, is_author: bool) -> Vec<Need> {
-        let need = |requirement, words| Need { requirement, words, detail: detail(requirement, facts) };
+        let need = |requirement, words| Need { requirement, words, detail: detail(requirement, facts, me) };
         match facts.state {
             ProposalState::Draft => return vec![need(RequirementName::InReview, "Send it for review".into())],
             ProposalState::Merged | ProposalState::Closed => return Vec::new(),

@@ -21,7 +21,7 @@ pub(super) fn requirement_link(requirement: &Requirement, ctx: &ProposalPageCont
     }
     if requirement.name == RequirementName::NoBlockingThread {
         let is_blocking = |thread: &&Thread| thread.kind == Kind::Blocking && thread.resolved.is_none() && !thread.draft;
-        let first = ctx.margin.threads.with_untracked(|all| all.iter().find(is_blocking).map(|thread| thread.id))?;
+        let first = ctx.margin.threads.with(|all| all.iter().find(is_blocking).map(|thread| thread.id))?;
         let (ctx, has_rail) = (*ctx, |view| matches!(view, PageView::Edit | PageView::Read(_)));
         let link = move || format!("{}#thread-{first}", if has_rail(ctx.view.get()) { String::new() } else { ctx.url("") });
         return Some(view! { <a href=link data-noscroll="">"Go to the first"</a> }.into_any());

@@ -73,7 +73,7 @@ fn NeedRow(need: Need, all: Memo<Vec<Requirement>>, changed: Callback<()>) -> im
             <Icon name="circle-dot"/>
             <div>
                 <p class="need"><strong><span class="aside">"Not met: "</span>{words}</strong> {move || requirement_link(&requirement.get()?, &ctx)}</p>
-                <p class="muted one-line">{detail}</p>
+                <p class="muted cut">{detail}</p>
                 <RowMore about>{explanation} {overriding}</RowMore>
                 {naming}
             </div>

@@ -18,7 +18,7 @@ pub(super) struct OpenThreads {
 }
 
 impl OpenThreads {
-    pub fn and(self, other: &Self) -> Self {
+    pub fn and(self, other: Self) -> Self {
         Self { count: self.count + other.count, blocks: self.blocks || other.blocks }
     }
 }

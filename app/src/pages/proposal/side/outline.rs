@@ -89,7 +89,9 @@ pub(super) fn SideOutline(outline: Refetchable<Vec<OutlineEntry>>, close: Callba
         let section = Memo::new(move |_| sections.with(|sections| sections.get(index).cloned()));
         let count = Memo::new(move |_| {
             let rows = if is_folded.get() { sections.with(|sections| with_subsections(sections, index).len()) } else { 1 };
-            counts.with(|counts| counts.iter().skip(stretch.get().start + index).take(rows).fold(OpenThreads::default(), OpenThreads::and))
+            counts.with(|counts| {
+                counts.iter().skip(stretch.get().start + index).take(rows).copied().fold(OpenThreads::default(), OpenThreads::and)
+            })
         });
         let is_mine = Memo::new(move |_| section.with(|section| section.as_ref().is_some_and(|one| asked.with(|all| is_asked(one, all)))));
         view! { <SectionMarks section count is_mine is_current outline/> }.into_any()

@@ -11,9 +11,13 @@ const SHOWN_LEVELS: usize = 2;
 pub(in crate::pages::proposal) fn listed_sections(outline: &[OutlineEntry]) -> &[OutlineEntry] {
     let headed = &outline[outline.iter().take_while(|entry| entry.level == 0).count()..];
     match headed {
-        [title, rest @ ..] if has_title(headed) && title.words as usize <= title.heading.split_whitespace().count() => rest,
+        [title, rest @ ..] if has_title(headed) && has_no_text(title) => rest,
         _ => headed,
     }
+}
+
+fn has_no_text(entry: &OutlineEntry) -> bool {
+    entry.words as usize <= entry.heading.split(|sign: char| !sign.is_alphanumeric()).filter(|word| !word.is_empty()).count()
 }
 
 fn has_title(sections: &[OutlineEntry]) -> bool {

@@ -50,6 +50,7 @@ fn each_thing_says_in_one_line_why_it_is_needed() {
     let second = GateFacts { verdicts, blocking: vec![(person(1), 1)], text_as_revised: false, ..ready() };
     assert_eq!(
         details(&second, 1),
-        ["The text or title has changed since revision 2.", "You requested changes on revision 1.", "Started by Bo."]
+        ["The text or title has changed since revision 2.", "You requested changes on revision 1.", "Resolve what has been answered."]
     );
+    assert_eq!(details(&second, 0)[1..], ["They requested changes on revision 1.", "Started by Bo."]);
 }

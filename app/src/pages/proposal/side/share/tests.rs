@@ -39,6 +39,14 @@ fn two_levels_below_the_title_are_shown_and_whatever_changed_or_was_asked_for() 
 }
 
 #[test]
+fn a_title_without_text_gets_no_row() {
+    let mut outline = outline(&[]);
+    (outline[0].heading, outline[0].words) = ("KEP-1040: Fairness".into(), 3);
+    assert_eq!(listed_sections(&outline).len(), 6);
+    assert_eq!(Vec::from_iter(folded_at_first(&outline, &[])), ["b", "c", "d", "e"]);
+}
+
+#[test]
 fn the_count_and_the_minutes_are_those_of_the_readers_share() {
     assert_eq!(label(&[], &[]), "0 of 5 viewed · 14 min to read");
     assert_eq!(label(&[], &["b", "f"]), "0 of 2 for you viewed · 6 min");
