@@ -41,11 +41,36 @@ pub(super) fn MergeRequirements(
                 <For each=move || left.get() key=Need::clone let(need)><NeedRow need all changed/></For>
                 {move || overridden.get().into_iter().map(|requirement| overridden_row(requirement, changed)).collect_view()}
             </ul>
+            <LaterChecks left all/>
             <details class="met">
                 <summary><Icon name="circle-check"/>{met_count}</summary>
                 <ul class="plain">{move || met.get().into_iter().map(met_row).collect_view()}</ul>
             </details>
         </section>
+    }
+    .into_any()
+}
+
+/// A draft has one thing left, but its authors can prepare for what the gate will ask once it is sent.
+#[component]
+fn LaterChecks(left: Memo<Vec<Need>>, all: Memo<Vec<Requirement>>) -> impl IntoView {
+    let ctx = expect_context::<ProposalPageContext>();
+    let later = Memo::new(move |_| {
+        let is_draft = left.with(|left| left.iter().any(|need| need.requirement == RequirementName::InReview));
+        let comes_with_sending = |name| matches!(name, RequirementName::InReview | RequirementName::TextAsRevised);
+        all.get().into_iter().filter(|one| is_draft && !one.passes() && !comes_with_sending(one.name)).collect::<Vec<_>>()
+    });
+    let row = move |requirement: Requirement| {
+        let link = requirement_link(&requirement, &ctx);
+        view! { <RequirementRow requirement><p>{link}</p></RequirementRow> }
+    };
+    view! {
+        <Show when=move || later.with(|later| !later.is_empty())>
+            <details class="later">
+                <summary><Icon name="clock"/>"After that"</summary>
+                <ul class="plain">{move || later.get().into_iter().map(row).collect_view()}</ul>
+            </details>
+        </Show>
     }
     .into_any()
 }
