@@ -59,7 +59,7 @@ test('a stuck review is nudged, and its row moves to Ready when the reviewer app
   await rita.page.goto('/')
   await expect(entry(rita.page, 'Needs you', 'Ledger')).toContainText('Ann nudged you to review revision 1')
   await team.restClient(rita.email).review(proposal, 1, 'approve')
-  await expect(entry(ann.page, 'Ready', 'Ledger')).toContainText('Approved by Rita')
+  await expect(entry(ann.page, 'Ready', 'Ledger')).toContainText('Rita approved revision 1 · Next: merge it')
   await expect(stuck).toHaveCount(0)
   await ann.page.getByRole('link', { name: 'Merge…' }).click()
   await expect(ann.page.getByRole('dialog', { name: 'Merge revision 1' })).toBeVisible()

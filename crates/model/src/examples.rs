@@ -39,5 +39,7 @@ pub fn page(state: ProposalState, role: Role) -> ProposalPage {
         revisions: Vec::new(),
         open_threads: 0,
         conflicts: 0,
+        resolved_after: 0,
+        next: None,
     }
 }

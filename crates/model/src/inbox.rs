@@ -19,12 +19,12 @@
 //! | an admin makes themselves a reader of a restricted design | its readers | |
 //! | a member asks for access to a restricted design | its readers who are editors | |
 //! | they are let in | that member | those readers, once nobody else asks |
-//! | an accepted version conflicts with it | the authors | |
-//! | its last conflict is resolved | | the authors |
-//! | someone nudges | every awaited reviewer again, or else the opener | |
+//! | an accepted version conflicts with it, or reaches it during its review | the authors | |
+//! | its last conflict is resolved in a draft, or a new revision without conflicts is sent | | the authors |
+//! | someone nudges | those who have the next step (`next_step.rs`) | |
 //! | a change to an accepted design is first sent, or merged | the design's owner, if they take no part in it | |
 //! | the time for comments passes | the authors | |
-//! | a merge | those who get a follow-up | everyone |
+//! | a merge | those who get a follow-up, and those whose comments were not sent yet | everyone |
 //! | it is closed, or its design is archived | everyone again, once that is undone | everyone |
 //!
 //! No one is e-mailed about their own actions. Users can mark an entry as done and restore it. Watchers see the proposal's latest event,
@@ -61,11 +61,11 @@ pub enum InboxReason {
     GuestAnswered,
     /// An admin made themselves a reader of a restricted design that they read.
     ReaderJoined,
-    /// An accepted version conflicts with their proposal.
+    /// An accepted version conflicts with their proposal, or outdates its revision.
     Conflict,
-    /// Someone sent or merged a change to a design that they own.
+    /// Someone sent or merged a change to a design that they own, or merged one on which they have unsent comments.
     DesignChanged,
-    /// Someone reminded them of a proposal that they opened.
+    /// Someone reminded them of a proposal in which the next step is theirs.
     Nudged,
     /// A merge gave them a follow-up.
     FollowUp,
@@ -188,6 +188,15 @@ pub enum ThreadHandover {
     Reopened,
 }
 
+/// What is left of an accepted version's arrival when no conflict is open: the proposal needs a new revision.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Arrival {
+    /// It raised no conflict.
+    Clean,
+    Resolved,
+}
+
 /// Where a mention was made, if not in a revision or a comment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -210,6 +219,12 @@ pub struct InboxDetail {
     /// The accepted version that conflicts with the proposal.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub version: Option<i32>,
+    /// Set if that version has no open conflict.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub arrival: Option<Arrival>,
+    /// The number of the user's drafts that a merge left unsent.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub unsent: Option<usize>,
     /// The mentioned group, if the user was mentioned through a group.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub group: Option<String>,

@@ -31,6 +31,7 @@ pub mod mailing;
 pub mod map;
 pub mod markup;
 pub mod name_list;
+pub mod next_step;
 pub mod origin;
 pub mod outline;
 pub mod owner;

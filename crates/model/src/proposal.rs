@@ -6,6 +6,7 @@ use time::OffsetDateTime;
 use super::account::Person;
 use super::ids::{DesignId, ProposalId};
 use super::markup::Markup;
+use super::next_step::NextStep;
 use super::review::Verdict;
 use super::revision::RevisionSummary;
 use super::role::Role;
@@ -185,6 +186,12 @@ pub struct ProposalPage {
     pub open_threads: u32,
     /// The number of unresolved conflicts with the accepted text.
     pub conflicts: u32,
+    /// The newest revision at the time the last conflict was resolved, or 0.
+    #[serde(default)]
+    pub resolved_after: i32,
+    /// `None` once it is merged, closed or archived.
+    #[serde(default)]
+    pub next: Option<NextStep>,
 }
 
 impl ProposalPage {
@@ -195,6 +202,17 @@ impl ProposalPage {
     /// Returns the newest revision's number, or `None` if it was never sent for review.
     pub fn newest_revision(&self) -> Option<i32> {
         self.revisions.first().map(|revision| revision.number)
+    }
+
+    /// Returns the version that a revision was based on, if another one has been accepted since.
+    pub fn superseded_base(&self, revision: i32) -> Option<i32> {
+        let base = self.revisions.iter().find(|one| one.number == revision)?.base;
+        (base < self.merged_version.map_or(self.version, |own| own - 1)).then_some(base)
+    }
+
+    /// Returns whether a version was accepted or a conflict was resolved after the newest revision was sent.
+    pub fn is_outdated(&self) -> bool {
+        self.newest_revision().is_some_and(|newest| newest <= self.resolved_after || self.superseded_base(newest).is_some())
     }
 
     /// Returns whether the caller may suggest changes. A hold does not prevent suggestions.

@@ -15,6 +15,9 @@ pub struct RevisionSummary {
     pub by: Person,
     #[serde(with = "time::serde::rfc3339")]
     pub at: OffsetDateTime,
+    /// The accepted version that it was based on.
+    #[serde(default)]
+    pub base: i32,
 }
 
 /// One side of a comparison.

@@ -177,7 +177,7 @@ async fn a_review_and_its_draft_comments_are_one_line_in_one_email(db: PgPool) {
         .await
         .unwrap();
     assert_eq!(fixture.send_due_after(2).await, 1);
-    assert_eq!(header(&fixture.next_email().await, "Subject"), "D-1 Ledger: bo requested changes on revision 1 with 3 comments");
+    assert_eq!(header(&fixture.next_email().await, "Subject"), "D-1 Ledger: bo requested changes on revision 1 (3 open points)");
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]

@@ -5,6 +5,7 @@ use model::conflict::describe_open;
 use model::revision::ComparisonSide;
 
 use super::context::ProposalPageContext;
+use super::dialogs::Dialogs;
 use crate::components::{Notice, Tone};
 
 #[component]
@@ -12,7 +13,7 @@ pub(super) fn ConflictNotice() -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
     let margin = ctx.margin;
     // Beside any other text than the live one, the link leads to the editor first.
-    let is_wanted = RwSignal::new(false);
+    let is_wanted = expect_context::<Dialogs>().finding_conflict;
     Effect::new(move || {
         if let Some(first) = margin
             .conflict_marks

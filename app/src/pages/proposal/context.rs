@@ -10,6 +10,7 @@ use model::account::{Me, Membership, Person};
 use model::diff::{Comparison, DiffMode};
 use model::error::{AppError, Result};
 use model::ids::AccountId;
+use model::next_step::MainAction;
 use model::proposal::{ProposalPage, ProposalState, RenderedText};
 use model::review::Verdict;
 use model::revision::ComparisonSide;
@@ -19,7 +20,7 @@ use serde::{Deserialize, Serialize};
 
 use super::address::{name_landing, use_address};
 use super::initial_data::InitialData;
-use super::landing::{Visit, has_points_in_hand, is_author, landing, may, round};
+use super::landing::{Visit, has_points_in_hand, landing, round};
 use super::mode::{EditorMode, can_edit_text};
 use super::view::{PageView, Reading};
 use crate::backend;
@@ -140,7 +141,11 @@ impl ProposalPageContext {
     }
 
     pub fn is_author(&self) -> bool {
-        self.page.with(|page| is_author(page, self.account()))
+        self.page.with(|page| page.is_author(self.account()))
+    }
+
+    pub fn main_action(&self) -> Option<MainAction> {
+        self.page.with(|page| page.main_action(self.account()))
     }
 
     pub fn with_visit<T>(&self, part: impl FnOnce(Visit<'_>) -> T) -> T {
@@ -236,11 +241,11 @@ impl ProposalPageContext {
 fn new_margin(page: Refetchable<ProposalPage>, threads: Refetchable<Vec<Thread>>, me: AccountId, agreed: RwSignal<bool>) -> MarginState {
     let flag = move |test: Box<dyn Fn(&ProposalPage) -> bool + Send + Sync>| Memo::new(move |_| page.with(&test)).into();
     let permissions = Permissions {
-        may_discuss: flag(Box::new(|page| may(page, Permission::Discuss))),
-        is_editor: flag(Box::new(|page| may(page, Permission::Write))),
-        is_admin: flag(Box::new(|page| may(page, Permission::Administer))),
+        may_discuss: flag(Box::new(|page| page.may(Permission::Discuss))),
+        is_editor: flag(Box::new(|page| page.may(Permission::Write))),
+        is_admin: flag(Box::new(|page| page.may(Permission::Administer))),
         may_write: flag(Box::new(move |page| can_edit_text(page, agreed.get()))),
-        is_reviewer: flag(Box::new(move |page| page.state == ProposalState::InReview && !is_author(page, me))),
+        is_reviewer: flag(Box::new(move |page| page.state == ProposalState::InReview && !page.is_author(me))),
     };
     let round = Memo::new(move |_| page.with(|page| round(page, me)));
     let newest = Memo::new(move |_| page.with(ProposalPage::newest_revision));

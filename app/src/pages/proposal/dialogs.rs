@@ -17,6 +17,8 @@ pub(super) struct Dialogs {
     pub finishing: RwSignal<bool>,
     /// Asks to start a meeting, or to take one over.
     pub presenting: RwSignal<bool>,
+    /// Asks for the first conflict, which is shown once the live text is on the screen.
+    pub finding_conflict: RwSignal<bool>,
 }
 
 impl Dialogs {
@@ -27,6 +29,7 @@ impl Dialogs {
             closing: RwSignal::new(false),
             finishing: RwSignal::new(false),
             presenting: RwSignal::new(false),
+            finding_conflict: RwSignal::new(false),
         }
     }
 

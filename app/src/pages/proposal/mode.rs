@@ -6,7 +6,6 @@ use model::ids::AccountId;
 use model::proposal::ProposalPage;
 
 use super::context::ProposalPageContext;
-use super::landing::is_author;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum EditorMode {
@@ -66,7 +65,7 @@ pub(super) fn can_edit_text(page: &ProposalPage, agreed: bool) -> bool {
 
 /// Returns whether a click that writes into an architecture block is the user's own edit, and not a suggestion.
 pub(super) fn clicks_edit(page: &ProposalPage, me: AccountId) -> bool {
-    page.can_write() && is_author(page, me)
+    page.can_write() && page.is_author(me)
 }
 
 #[cfg(test)]

@@ -158,7 +158,8 @@ pub(super) mod tests {
     /// A change to an accepted design, with this many revisions.
     pub fn in_review(revisions: i32) -> ProposalPage {
         let page = page(ProposalState::InReview, Role::Editor);
-        let revision = |number| RevisionSummary { number, title: String::new(), by: page.by.clone(), at: OffsetDateTime::UNIX_EPOCH };
+        let revision =
+            |number| RevisionSummary { number, title: String::new(), by: page.by.clone(), at: OffsetDateTime::UNIX_EPOCH, base: 1 };
         ProposalPage { revisions: (1..=revisions).rev().map(revision).collect(), ..page.clone() }
     }
 

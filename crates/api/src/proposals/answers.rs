@@ -72,7 +72,7 @@ pub struct ProposalDetails {
 
 impl ProposalDetails {
     pub fn new(page: ProposalPage, team: String, url: String) -> Self {
-        let revision = |RevisionSummary { number, title, by, at }| RevisionItem { number, title, by: PersonRef::from(by), at };
+        let revision = |RevisionSummary { number, title, by, at, .. }| RevisionItem { number, title, by: PersonRef::from(by), at };
         Self {
             status: page.status(),
             id: page.id.0,

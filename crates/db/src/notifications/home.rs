@@ -11,5 +11,5 @@ pub use actions::{dismiss_turns, mark_nudged, restore_turns};
 pub use choose::{Scope, list_decided, list_needing, list_open, list_open_in_teams};
 pub use connections::list_broken_connections;
 pub use owner::find_absent_owner;
-pub use rows::{FollowUp, ProposalRow, Reviewer, load_rows};
+pub use rows::{FollowUp, ProposalRow, load_rows};
 pub use sidebar::{count_needing, list_operators, list_recent};

@@ -1,6 +1,6 @@
 //! The sentence of each inbox entry.
 
-use super::{InboxDetail, InboxReason, MentionContext, Reminder, ThreadHandover, WatchEvent};
+use super::{Arrival, InboxDetail, InboxReason, MentionContext, Reminder, ThreadHandover, WatchEvent};
 use crate::account::Person;
 use crate::review::Verdict;
 use crate::sentence::{describe_draft_counts, say_stored_date, truncate_quote};
@@ -22,8 +22,7 @@ impl InboxDetail {
             (InboxReason::ReviewRequested, _) if self.nudged => format!("nudged you to review {revision}"),
             (InboxReason::Nudged, _) if self.handed.is_some() => "handed this proposal over to you".into(),
             (InboxReason::Nudged, _) => format!("is waiting for the next step on {revision}"),
-            (InboxReason::DesignChanged, _) if self.news == Some(WatchEvent::Merged) => "merged a change to your design".into(),
-            (InboxReason::DesignChanged, _) => "sent a change to your design for review".into(),
+            (InboxReason::DesignChanged, _) => self.describe_change(&revision),
             (InboxReason::FollowUp, _) => self.describe_follow_up(),
             (InboxReason::ReviewRequested, _) => {
                 let answered =
@@ -39,9 +38,7 @@ impl InboxDetail {
                 let reason = truncate_quote(self.declined.as_deref().unwrap_or_default(), MAX_QUOTE_CHARS);
                 format!("declined to review {revision}, so it needs another reviewer: “{reason}”")
             }
-            (InboxReason::Conflict, _) => {
-                format!("merged version {}, which conflicts with this proposal", self.version.unwrap_or_default())
-            }
+            (InboxReason::Conflict, _) => self.describe_arrival(),
             (InboxReason::CommentTime, verdict) => {
                 format!("{} {revision}, and the time for comments has passed", verdict.map_or("sent", Verdict::past_tense))
             }
@@ -65,6 +62,24 @@ impl InboxDetail {
                 Some(WatchEvent::Closed) => "closed it".into(),
                 Some(WatchEvent::Reopened) => "reopened it".into(),
             },
+        }
+    }
+
+    fn describe_change(&self, revision: &str) -> String {
+        match self.unsent {
+            Some(1) => format!("merged {revision} before you sent your comment"),
+            Some(count) => format!("merged {revision} before you sent your {count} comments"),
+            None if self.news == Some(WatchEvent::Merged) => "merged a change to your design".into(),
+            None => "sent a change to your design for review".into(),
+        }
+    }
+
+    fn describe_arrival(&self) -> String {
+        let version = self.version.unwrap_or_default();
+        match self.arrival {
+            None => format!("merged version {version}, which conflicts with this proposal"),
+            Some(Arrival::Clean) => format!("merged version {version}, which is now part of this proposal"),
+            Some(Arrival::Resolved) => format!("resolved the last conflict with version {version}"),
         }
     }
 

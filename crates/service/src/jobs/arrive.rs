@@ -33,6 +33,7 @@ impl Service {
             change.record(source.team, Subject { design, proposal: Some(proposal) }, &Event::Arrived { version });
             change.broadcast(Hint::Proposal { team: source.team, id: proposal });
             change.commit().await?;
+            self.announce_arrival(proposal).await?;
         }
         Ok(())
     }

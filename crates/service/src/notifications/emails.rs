@@ -3,8 +3,8 @@
 use db::inbox::InboxPosition;
 use db::mailing::{MailRecipient, MailSchedule, UnsentEntry};
 use db::outgoing_mail::Ending;
-use mail::MailError;
-use model::ids::AccountId;
+use mail::{Email, MailError};
+use model::ids::{AccountId, ProposalId};
 use time::{Duration, OffsetDateTime};
 use uuid::Uuid;
 
@@ -54,13 +54,12 @@ impl Service {
     pub(crate) async fn send_digest(&self, slot: Slot, recipient: &MailRecipient) -> Result<bool> {
         let unsent = db::mailing::list_unsent(&self.db, recipient.account, self.clock.now() - CHAT_WAIT).await?;
         let relevant: Vec<InboxPosition> = unsent.iter().filter(|entry| entry.is_relevant).map(|entry| entry.position).collect();
-        let lines = db::inbox::load_entries(&self.db, &relevant).await?;
-        let email = digest::compose(lines, &self.config.links, recipient.key).zip(relevant.iter().map(|position| position.at).max());
+        let account = AccountId(recipient.account);
+        let email = self.compose_digest(account, &relevant, recipient.key).await?.zip(relevant.iter().map(|position| position.at).max());
         let attempted = match email {
             Some((email, newest)) => Some(self.transmit(slot, &recipient.email, email.with_origin(recipient.key, newest)).await),
             None => None,
         };
-        let account = AccountId(recipient.account);
         match &attempted {
             None => self.mark_sent(&unsent).await?,
             Some(Attempted::Sent) => {
@@ -76,6 +75,22 @@ impl Service {
         }
         db::mailing::update_next_send(&self.db, recipient.account, None).await?;
         Ok(matches!(attempted, Some(Attempted::Sent)))
+    }
+
+    /// Writes the e-mail about these of an account's entries, if any is left. The `key` goes into the unsubscribe link.
+    pub async fn compose_digest(&self, account: AccountId, entries: &[InboxPosition], key: Uuid) -> Result<Option<Email>> {
+        Ok(digest::compose(&self.digest_items(account, entries).await?, &self.config.links, key))
+    }
+
+    /// Describes these of an account's entries, with the reviews and the next steps as they are now.
+    pub(crate) async fn digest_items(&self, account: AccountId, entries: &[InboxPosition]) -> Result<Vec<digest::Item>> {
+        let rows = db::inbox::load_entries(&self.db, entries).await?;
+        let mut proposals: Vec<ProposalId> = rows.iter().map(|row| row.proposal_id).collect();
+        proposals.sort_unstable();
+        proposals.dedup();
+        let progress = self.progress(&proposals, account).await?;
+        let facts = progress.into_iter().filter_map(|(proposal, progress)| Some((proposal, progress.facts?))).collect();
+        Ok(digest::select_items(rows, &facts))
     }
 
     /// Keeps these entries out of later e-mails.

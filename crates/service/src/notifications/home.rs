@@ -12,12 +12,14 @@ use db::locks::TeamLock;
 use model::account::{Caller, Membership};
 use model::home::{BrokenConnection, FIRST_ROWS, Home, HomeRow, MAX_ROWS, Section};
 use model::ids::ProposalId;
+use model::next_step::StepFacts;
 use model::role::Permission;
 use time::Duration;
 use uuid::Uuid;
 
 use self::row::Listed;
 use crate::access::require_scope;
+use crate::review::next_steps::Progress;
 use crate::{Handle, Result, Service};
 
 mod nudge;
@@ -73,16 +75,17 @@ impl Service {
 
     async fn home_rows(&self, caller: &Caller, teams: &[Membership], proposals: &[ProposalId]) -> Result<Vec<HomeRow>> {
         let now = self.clock.now();
-        let (rows, statuses) = tokio::join!(db::home::load_rows(&self.db, proposals, caller.account, now), self.statuses(proposals));
-        let (rows, statuses) = (rows?, statuses?);
+        let (rows, progress) =
+            tokio::join!(db::home::load_rows(&self.db, proposals, caller.account, now), self.progress(proposals, caller.account));
+        let (rows, mut progress) = (rows?, progress?);
         let positions: Vec<InboxPosition> = rows.iter().filter_map(|row| Some(InboxPosition { id: row.turn?, at: row.turn_at? })).collect();
         let mut entries: HashMap<Uuid, _> =
             db::inbox::load_entries(&self.db, &positions).await?.into_iter().map(|entry| (entry.id.0, entry)).collect();
         let describe = |row: db::home::ProposalRow| {
             let team = teams.iter().find(|team| team.team.0 == row.team)?;
-            let status = *statuses.get(&ProposalId(row.id))?;
+            let Progress { status, facts } = progress.remove(&ProposalId(row.id))?;
             let turn = row.turn.and_then(|id| entries.remove(&id));
-            Some(Listed { row, status, team, viewer: caller.account, now }.describe(turn))
+            Some(Listed { row, status, next: facts.as_ref().map(StepFacts::next_step), facts, team, now }.describe(turn))
         };
         Ok(rows.into_iter().filter_map(describe).collect())
     }

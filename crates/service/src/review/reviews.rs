@@ -99,6 +99,7 @@ impl Service {
             DoneFilter { account: Some(by), reason: Some(InboxReason::Mentioned), proposal: Some(proposal), ..DoneFilter::default() };
         change.clear_notifications(mentions).await?;
         change.clear_notifications(DoneFilter { reason: Some(InboxReason::DesignChanged), ..mentions }).await?;
+        change.clear_notifications(DoneFilter { reason: Some(InboxReason::Nudged), ..mentions }).await?;
         change.end_answers(proposal, &[by]).await?;
         change.sync_review_requests(proposal, Some(by)).await?;
         change.notify_named(proposal, MentionContext::Review, summary, &authors).await?;

@@ -182,11 +182,16 @@ async fn insert_or_find(
     Ok((number, true))
 }
 
-/// Clears the notifications about reviews of the previous revision, and notifies the people that the new one mentions.
+/// Clears the notifications about the previous revision, and notifies the people that the new one mentions.
 async fn announce(change: &mut Change, proposal: ProposalId, mentioned: &[MentionGroup], detail: &InboxDetail) -> Result<()> {
     change
         .clear_notifications(DoneFilter { reason: Some(InboxReason::Verdict), proposal: Some(proposal), ..DoneFilter::default() })
         .await?;
+    if db::conflicts::find_facts(&mut *change.tx, proposal).await?.open == 0 {
+        change
+            .clear_notifications(DoneFilter { reason: Some(InboxReason::Conflict), proposal: Some(proposal), ..DoneFilter::default() })
+            .await?;
+    }
     for MentionGroup { group, people } in mentioned {
         let people: Vec<AccountId> = people.iter().copied().filter(|account| *account != change.by.account).collect();
         let detail = InboxDetail { group: group.clone(), ..detail.clone() };

@@ -5,6 +5,7 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use model::design::{DesignCard, DesignSummary};
 use model::ids::ProposalId;
+use model::next_step::Obstacle;
 use model::proposal::ProposalSummary;
 use model::status::Status;
 use time::{Duration, OffsetDateTime};
@@ -21,6 +22,9 @@ const MAX_AGE: Duration = Duration::MINUTE;
 /// Far more than are approved and unmerged at one time. When it is reached, everything is forgotten.
 const MAX_REMEMBERED: usize = 20_000;
 
+/// What is known of a gate that was not evaluated.
+const UNAPPROVED: (bool, Option<Obstacle>) = (false, Some(Obstacle::Approval));
+
 /// Whether each proposal was ready when its gate was last evaluated.
 #[derive(Default)]
 pub(crate) struct Readiness(Mutex<HashMap<ProposalId, Evaluated>>);
@@ -28,6 +32,7 @@ pub(crate) struct Readiness(Mutex<HashMap<ProposalId, Evaluated>>);
 #[derive(Clone)]
 struct Evaluated {
     ready: bool,
+    obstacle: Option<Obstacle>,
     /// See [`db::statuses::StatusRow::stamp`].
     stamp: String,
     at: OffsetDateTime,
@@ -53,7 +58,12 @@ impl Readiness {
 
 impl Service {
     /// Returns the status of each proposal that still exists. The caller has checked access.
-    pub(crate) async fn statuses(&self, proposals: &[ProposalId]) -> Result<HashMap<ProposalId, Status>> {
+    async fn statuses(&self, proposals: &[ProposalId]) -> Result<HashMap<ProposalId, Status>> {
+        Ok(self.standings(proposals).await?.into_iter().map(|(proposal, (status, _))| (proposal, status)).collect())
+    }
+
+    /// Also returns what keeps each newest revision from its merge.
+    pub(crate) async fn standings(&self, proposals: &[ProposalId]) -> Result<HashMap<ProposalId, (Status, Option<Obstacle>)>> {
         if proposals.is_empty() {
             return Ok(HashMap::new());
         }
@@ -69,12 +79,13 @@ impl Service {
         // First those never evaluated, then those that changed, then the oldest.
         outdated.sort_by_key(|(last, ..)| *last);
         for (_, proposal, stamp) in outdated.into_iter().take(MAX_GATES) {
-            let ready = self.is_ready(proposal).await?;
-            self.readiness.remember(proposal, Evaluated { ready, stamp, at: now });
+            let (ready, obstacle) = self.evaluate_gate(proposal).await?;
+            self.readiness.remember(proposal, Evaluated { ready, obstacle, stamp, at: now });
         }
         let status = |row: db::statuses::StatusRow| {
-            let ready = row.stamp.is_some() && self.readiness.get(row.proposal).is_some_and(|last| last.ready);
-            (row.proposal, row.status.reviewed(ready, row.changes_requested))
+            let last = self.readiness.get(row.proposal).filter(|_| row.stamp.is_some());
+            let (ready, obstacle) = last.map_or(UNAPPROVED, |last| (last.ready, last.obstacle));
+            (row.proposal, (row.status.reviewed(ready, row.changes_requested), obstacle))
         };
         Ok(rows.into_iter().map(status).collect())
     }
@@ -108,10 +119,11 @@ impl Service {
     }
 
     /// Decides as the proposal's own page does.
-    async fn is_ready(&self, proposal: ProposalId) -> Result<bool> {
-        let Some(context) = db::context::find(&self.db, proposal).await? else { return Ok(false) };
-        let Some(newest) = db::revisions::find_latest(&self.db, proposal).await? else { return Ok(false) };
+    async fn evaluate_gate(&self, proposal: ProposalId) -> Result<(bool, Option<Obstacle>)> {
+        let Some(context) = db::context::find(&self.db, proposal).await? else { return Ok(UNAPPROVED) };
+        let Some(newest) = db::revisions::find_latest(&self.db, proposal).await? else { return Ok(UNAPPROVED) };
         let input = gate_input_as_revised(&mut *self.db.acquire().await?, &context, &newest, self.clock.now()).await?;
-        Ok(input.gate().is_met() && !self.is_edited(&context, &newest).await?)
+        let obstacle = input.gate().obstacle();
+        Ok((obstacle.is_none() && !self.is_edited(&context, &newest).await?, obstacle))
     }
 }

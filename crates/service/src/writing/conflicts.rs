@@ -3,11 +3,9 @@
 use api::conflicts::{ChooseResolution, ListConflicts, ResolveConflict};
 use async_trait::async_trait;
 use data_encoding::HEXLOWER;
-use db::inbox::DoneFilter;
 use model::account::Caller;
 use model::conflict::{Conflict, Resolution};
 use model::ids::ProposalId;
-use model::inbox::InboxReason;
 use model::role::Permission;
 use model::token::Scope;
 use rooms::{AnchorRange, CommittedText, RangeReplacement, RoomError, ServerEdit, TextChange};
@@ -73,8 +71,7 @@ impl Handle<ResolveConflict> for Service {
             return Err(already_resolved());
         }
         if db::conflicts::find_facts(&mut *change.tx, proposal).await?.open == 0 {
-            let told = DoneFilter { reason: Some(InboxReason::Conflict), proposal: Some(proposal), ..DoneFilter::default() };
-            change.clear_notifications(told).await?;
+            change.announce_last_resolution(&context, version).await?;
         }
         change.record(&context, &Event::ConflictResolved { version, resolution: resolution.as_str().into() });
         change.commit().await

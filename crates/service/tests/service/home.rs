@@ -62,24 +62,27 @@ fn send_to(proposal: ProposalId, reviewer: &Caller) -> SendForReview {
 async fn a_proposal_has_one_row_and_one_status_all_the_way(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
-    assert_row(&world, &world.ada, Waiting, "Not sent yet").await;
+    assert_row(&world, &world.ada, Waiting, "Next: send it for review").await;
     assert_status(&world, Status::Draft).await;
 
     world.send(proposal).await.unwrap();
-    assert_row(&world, &world.ada, Waiting, "Waiting for Bo").await;
+    assert_row(&world, &world.ada, Waiting, "Waiting for Bo to review revision 1").await;
     assert_eq!(assert_row(&world, &world.bo, NeedsYou, "Ada asked you to review revision 1").await.action, Some(RowAction::Review));
     assert_status(&world, Status::InReview).await;
 
     world.start_thread(&world.cy, proposal, "twice", Kind::Question).await;
     world.start_thread(&world.bo, proposal, "One table", Kind::Question).await;
     world.review(&world.bo, proposal, 1, Verdict::RequestChanges).await.unwrap();
-    assert_row(&world, &world.ada, NeedsYou, "Bo requested changes on revision 1 with 1 comment (and 1 more)").await;
-    assert_row(&world, &world.bo, Waiting, "Ada has your point").await;
+    assert_row(&world, &world.ada, NeedsYou, "Bo requested changes on revision 1 (2 open points) · Next: answer 2 points").await;
+    assert_row(&world, &world.bo, Waiting, "Waiting for Ada to answer your point").await;
     assert_eq!((counter(&world, &world.ada).await, counter(&world, &world.bo).await), (1, 0));
     assert_status(&world, Status::ChangesRequested).await;
 
     world.review(&world.bo, proposal, 1, Verdict::Approve).await.unwrap();
-    assert_eq!(assert_row(&world, &world.ada, Ready, "Approved by Bo").await.action, Some(RowAction::Merge));
+    assert_eq!(
+        assert_row(&world, &world.ada, Ready, "Bo approved revision 1 (2 open points) · Next: merge it").await.action,
+        Some(RowAction::Merge)
+    );
     assert_eq!(only_row(&world, &world.bo).await.action, None, "a commenter cannot merge");
     assert_status(&world, Status::Ready).await;
 
@@ -115,14 +118,14 @@ async fn a_review_without_a_turn_for_three_days_is_stuck_and_can_be_nudged_once_
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
     world.service.call(&world.bo, SetTurnDone { proposal, done: true }).await.unwrap();
-    assert_row(&later(&world, 2), &world.ada, Waiting, "Waiting for Bo").await;
+    assert_row(&later(&world, 2), &world.ada, Waiting, "Waiting for Bo to review revision 1").await;
 
     let then = later(&world, 4);
-    let stuck = assert_row(&then, &world.ada, Stuck, "Waiting for Bo").await;
+    let stuck = assert_row(&then, &world.ada, Stuck, "Waiting for Bo to review revision 1").await;
     assert_eq!((stuck.action, stuck.deadline), (Some(RowAction::Nudge), Some(("4 days".into(), Urgency::Late))));
     then.service.call(&world.ada, Nudge { proposal }).await.unwrap();
     assert_row(&then, &world.bo, NeedsYou, "Ada nudged you to review revision 1").await;
-    assert_eq!(assert_row(&then, &world.ada, Stuck, "Waiting for Bo").await.action, Some(RowAction::Nudged));
+    assert_eq!(assert_row(&then, &world.ada, Stuck, "Waiting for Bo to review revision 1").await.action, Some(RowAction::Nudged));
     assert_eq!(conflict_code(then.service.call(&world.cy, Nudge { proposal }).await), "nudged-today");
     later(&world, 5).service.call(&world.cy, Nudge { proposal }).await.unwrap();
 }
@@ -134,7 +137,7 @@ async fn an_overdue_review_is_stuck_with_the_group_that_was_asked(db: PgPool) {
     let due = Some(Clock::system().now().date());
     let send = SendForReview { due, reviewers: vec![model::request::Party::Group(group)], ..send_to(proposal, &world.bo) };
     world.service.call(&world.ada, send).await.unwrap();
-    assert_row(&later(&world, 2), &world.ada, Stuck, "Waiting for Bo, who approves for @security").await;
+    assert_row(&later(&world, 2), &world.ada, Stuck, "Waiting for Bo to review revision 1 for @security").await;
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
@@ -147,7 +150,7 @@ async fn after_a_request_for_changes_a_nudge_goes_to_the_author(db: PgPool) {
     world.service.call(&world.ada, SetTurnDone { proposal, done: true }).await.unwrap();
     assert_eq!(conflict_code(world.service.call(&world.ada, Nudge { proposal }).await), "nobody-to-nudge");
     world.service.call(&world.bo, Nudge { proposal }).await.unwrap();
-    assert_row(&world, &world.ada, NeedsYou, "Bo is waiting for the next step on revision 1").await;
+    assert_row(&world, &world.ada, NeedsYou, "Bo is waiting for the next step on revision 1 · Next: make the requested changes").await;
     world.send(proposal).await.unwrap();
     assert_eq!(counter(&world, &world.ada).await, 0);
 }
@@ -192,7 +195,12 @@ async fn an_owner_hears_of_a_change_under_its_own_title(db: PgPool) {
     let row = home(&world, &world.ada, false).await.rows.remove(0);
     assert_eq!(
         (row.section, row.title.as_str(), row.place.as_str(), row.sentence.as_str()),
-        (NeedsYou, "Two tables", "Changes D-1 · payments", "Cy sent a change to your design for review")
+        (
+            NeedsYou,
+            "Two tables",
+            "Changes D-1 · payments",
+            "Cy sent a change to your design for review · Waiting for Bo to review revision 1"
+        )
     );
     world.review(&world.bo, change, 1, Verdict::Approve).await.unwrap();
     world.service.call(&world.cy, MergeProposal::new(change, 1)).await.unwrap();

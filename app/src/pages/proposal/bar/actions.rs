@@ -2,6 +2,7 @@
 
 use api::proposals::HoldProposal;
 use leptos::prelude::*;
+use model::next_step::MainAction;
 use model::proposal::ProposalState;
 
 use super::main_button::FinishButton;
@@ -10,7 +11,7 @@ use crate::components::{Call, CallForm, Icon, Toasts};
 use crate::pages::links;
 use crate::pages::proposal::context::ProposalPageContext;
 use crate::pages::proposal::dialogs::Dialogs;
-use crate::pages::proposal::landing::{MainAction, main_action, send_label};
+use crate::pages::proposal::landing::send_label;
 
 #[component]
 pub fn ActionItems() -> impl IntoView {
@@ -22,7 +23,7 @@ pub fn ActionItems() -> impl IntoView {
         Some(Err(error)) => toasts.show(error.to_string()),
         None => {}
     });
-    let main = Memo::new(move |_| ctx.with_visit(main_action));
+    let main = Memo::new(move |_| ctx.main_action());
     let may_change = move || ctx.margin.is_editor.get() && ctx.page.with(|page| page.state.is_open());
     let in_review = move || ctx.page.with(|page| page.state == ProposalState::InReview);
     let is_other = move |action| main.get() != Some(action);

@@ -2,19 +2,20 @@
 
 use api::proposals::ReopenProposal;
 use leptos::prelude::*;
+use model::next_step::MainAction;
 use model::proposal::ProposalState;
 
 use crate::components::{Call, CallError, CallForm};
 use crate::pages::links;
 use crate::pages::proposal::context::ProposalPageContext;
 use crate::pages::proposal::dialogs::Dialogs;
-use crate::pages::proposal::landing::{MainAction, main_action, send_label};
+use crate::pages::proposal::landing::send_label;
 use crate::pages::proposal::view::Reading;
 
 #[component]
 pub(super) fn MainButton() -> impl IntoView {
     let (ctx, dialogs) = (expect_context::<ProposalPageContext>(), expect_context::<Dialogs>());
-    let action = Memo::new(move |_| ctx.with_visit(main_action));
+    let action = Memo::new(move |_| ctx.main_action());
     let verdict = Memo::new(move |_| ctx.page.with(|page| page.verdict.filter(|_| page.state == ProposalState::InReview)));
     // The verdict takes the place of "Finish review" on the same button, which so keeps the focus.
     let shown = Memo::new(move |_| action.get().or(verdict.get().filter(|_| ctx.margin.may_discuss.get()).map(|_| MainAction::Finish)));
@@ -34,6 +35,15 @@ pub(super) fn MainButton() -> impl IntoView {
             MainAction::Finish => {
                 let class = Signal::derive(move || if action.get().is_some() { "button primary" } else { "button quiet" });
                 view! { <FinishButton class label=Signal::derive(finish_label) key="f"/> }.into_any()
+            }
+            MainAction::ResolveConflicts => {
+                let label = move || if ctx.margin.conflicts.get() == 1 { "Resolve the conflict" } else { "Resolve conflicts" };
+                let show = move |_| dialogs.finding_conflict.set(true);
+                view! { <a class="button primary" href=ctx.url("write") data-key="f" data-noscroll="" on:click=show>{label}</a> }.into_any()
+            }
+            MainAction::AskReviewer | MainAction::ShowChecks => {
+                let label = if shown == MainAction::AskReviewer { "Ask a reviewer" } else { "See what is left" };
+                view! { <button type="button" class="button primary" popovertarget="checks" data-key="f">{label}</button> }.into_any()
             }
             MainAction::Reopen => view! { <ReopenButton/> }.into_any(),
             MainAction::Propose => {

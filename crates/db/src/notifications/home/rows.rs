@@ -10,14 +10,6 @@ use uuid::Uuid;
 
 use crate::decode::person;
 
-/// Somebody whom a revision waits for.
-#[derive(Debug, Deserialize)]
-pub struct Reviewer {
-    pub name: String,
-    /// The group that they were asked for, if they are the only one left.
-    pub group: Option<String>,
-}
-
 /// The viewer's earliest open follow-up in a proposal.
 #[derive(Debug, Deserialize)]
 pub struct FollowUp {
@@ -55,14 +47,6 @@ pub struct ProposalRow {
     pub turns: i64,
     pub follow_up: Option<Json<FollowUp>>,
     pub follow_up_due: Option<Date>,
-    /// The first three awaited reviewers besides the viewer.
-    pub reviewers: Option<Json<Vec<Reviewer>>>,
-    /// How many there are.
-    pub awaited: i64,
-    /// Who approved the newest revision.
-    pub approvers: Vec<String>,
-    /// The viewer's points that have no answer yet.
-    pub own_points: i64,
 }
 
 impl ProposalRow {
@@ -105,54 +89,19 @@ pub async fn load_rows(
                 designs.changed_at
             ) as "moved_at!",
             left(coalesce(decisions.summary, decisions.why, proposals.close_reason), 1000) as "summary?",
-            turns.id as "turn?", turns.at as "turn_at?", turns.count as "turns!", awaited.count as "awaited!",
-            follow_up.what as "follow_up?: Json<FollowUp>", follow_up.due as "follow_up_due?",
-            (
-                select jsonb_agg(
-                    jsonb_build_object('name', accounts.name, 'group', case when awaited.count = 1 then (
-                        select min(groups.name) from asked join groups on groups.id = asked."group"
-                        where asked.proposal = proposals.id and asked.account = accounts.id
-                    ) end)
-                    order by accounts.name
-                )
-                from accounts
-                where accounts.id = any(awaited.first)
-            ) as "reviewers?: Json<Vec<Reviewer>>",
-            array(
-                select (select name from accounts where id = reviews.account)
-                from reviews
-                where reviews.proposal = proposals.id and reviews.verdict = 'approve' and reviews.account is not null
-                    and reviews.revision = (select max(number) from revisions where proposal = proposals.id)
-                    and reviews.withdrawn_at is null and reviews.dismissed_at is null and reviews.lapsed_at is null
-                group by reviews.account
-                order by min(reviews.at)
-            ) as "approvers!",
-            (
-                select count(*) from threads
-                where threads.proposal = proposals.id and threads.created_by = $2 and threads.kind <> 'praise'
-                    and threads.resolved_at is null and threads.answered_at is null
-            ) as "own_points!"
+            turns.id as "turn?", turns.at as "turn_at?", turns.count as "turns!",
+            follow_up.what as "follow_up?: Json<FollowUp>", follow_up.due as "follow_up_due?"
         from proposals
         join designs on designs.id = proposals.design and readable(designs, $2)
         left join decisions on decisions.design = proposals.design and decisions.version = proposals.merged_version
         cross join lateral (
-            select (array_agg(id order by reason = 'review_requested' desc, reason = 'verdict' desc, at desc))[1] as id,
+            select (array_agg(id order by reason = 'review_requested' desc, reason = 'conflict' desc, reason = 'verdict' desc, at desc))[1] as id,
                 max(at) as at, count(*) as count
             from inbox
             where account = $2 and proposal = proposals.id and done_at is null and reason <> 'watched'
                 -- a follow-up's entry only announces it
                 and reason <> 'follow_up' and (proposals.state <> 'closed' or detail ->> 'within' in ('closing', 'state'))
         ) as turns
-        -- Requests for review mirror the view `awaited`, which costs too much for a list.
-        cross join lateral (
-            select (array_agg(account order by account))[1:3] as first, count(*) as count
-            from (
-                select account from inbox where proposal = proposals.id and reason = 'review_requested' and done_at is null
-                union
-                select account from inbox where proposal = proposals.id and reason = 'review_requested' and put_away
-            ) as requests
-            where account <> $2
-        ) as awaited
         left join (
             select distinct on (own.proposal) own.proposal, own.due,
                 jsonb_build_object(

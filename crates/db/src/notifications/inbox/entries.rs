@@ -1,7 +1,7 @@
 //! The details of inbox entries, loaded in a single query.
 
 use model::account::Person;
-use model::ids::{InboxId, ThreadId};
+use model::ids::{InboxId, ProposalId, ThreadId};
 use model::inbox::{InboxDetail, InboxReason};
 use sqlx::PgExecutor;
 use sqlx::types::Json;
@@ -22,6 +22,7 @@ pub struct InboxRow {
     pub thread: Option<ThreadId>,
     /// For a request for review, the start of its revision's note.
     pub note: Option<String>,
+    pub proposal_id: ProposalId,
     /// The proposal's number.
     pub proposal: i32,
     /// The design's number, as in D-12.
@@ -42,7 +43,7 @@ pub async fn load_entries(db: impl PgExecutor<'_>, positions: &[InboxPosition]) 
     let (ids, times): (Vec<Uuid>, Vec<OffsetDateTime>) = positions.iter().map(|positions| (positions.id, positions.at)).unzip();
     let rows = sqlx::query!(
         r#"
-        select inbox.id, inbox.reason, inbox.thread, inbox.detail as "detail: Json<InboxDetail>", asked.at as "at!",
+        select inbox.id, inbox.proposal as proposal_id, inbox.reason, inbox.thread, inbox.detail as "detail: Json<InboxDetail>", asked.at as "at!",
             actors.id as "actor?", actors.name as "actor_name?", left(revisions.note, 2000) as "note?",
             proposals.number as proposal, designs.number as design, designs.restricted, teams.slug, teams.name as team,
             case when proposals.base > 0 and inbox.detail ->> 'within' is distinct from 'state' then proposals.title else designs.title end as "title!"
@@ -70,6 +71,7 @@ pub async fn load_entries(db: impl PgExecutor<'_>, positions: &[InboxPosition]) 
                 detail: row.detail.0,
                 thread: row.thread.map(ThreadId),
                 note: row.note,
+                proposal_id: ProposalId(row.proposal_id),
                 proposal: row.proposal,
                 design: row.design,
                 title: row.title,

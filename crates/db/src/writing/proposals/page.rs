@@ -43,6 +43,8 @@ pub async fn find_page(db: impl PgExecutor<'_>, proposal: ProposalId, viewer: Ac
             revisions: Vec::new(),
             open_threads: u32::try_from(row.open_threads).unwrap_or(u32::MAX),
             conflicts: u32::try_from(row.conflicts).unwrap_or(u32::MAX),
+            resolved_after: row.resolved_after,
+            next: None,
         })
     })
     .transpose()
@@ -52,7 +54,8 @@ pub async fn find_page(db: impl PgExecutor<'_>, proposal: ProposalId, viewer: Ac
 pub async fn list_revisions(db: impl PgExecutor<'_>, proposal: ProposalId, limit: i64) -> sqlx::Result<Vec<RevisionSummary>> {
     let rows = sqlx::query!(
         r#"
-        select revisions.number, revisions.title, revisions.created_at, revisions.via, accounts.id as "by?", accounts.name as "by_name?"
+        select revisions.number, revisions.title, revisions.base, revisions.created_at, revisions.via,
+            accounts.id as "by?", accounts.name as "by_name?"
         from revisions
         left join accounts on accounts.id = revisions.created_by
         where revisions.proposal = $1
@@ -71,6 +74,7 @@ pub async fn list_revisions(db: impl PgExecutor<'_>, proposal: ProposalId, limit
             title: row.title,
             by: person(row.by, row.by_name).via(row.via),
             at: row.created_at,
+            base: row.base,
         })
         .collect())
 }

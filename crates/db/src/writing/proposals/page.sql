@@ -10,7 +10,8 @@ select proposals.number, proposals.title, proposals.why, proposals.state, propos
     (
         select count(*) from conflicts
         where conflicts.proposal = proposals.id and conflicts.resolution is null and proposals.state <> 'closed'
-    ) as "conflicts!"
+    ) as "conflicts!",
+    (select coalesce(max(resolved_after), 0) from conflicts where conflicts.proposal = proposals.id) as "resolved_after!"
 from proposals
 join designs on designs.id = proposals.design
 left join accounts as makers on makers.id = proposals.created_by

@@ -1,14 +1,14 @@
 //! A bot tells people what an e-mail would, of its own team only. What it cannot deliver is left to e-mail.
 
 use db::deliveries::DueDelivery;
-use db::inbox::{InboxPosition, InboxRow};
+use db::inbox::InboxPosition;
 use model::ids::AccountId;
-use model::inbox::InboxItem;
 
 use super::message::Paragraph;
 use crate::integrations::attempt::Outcome;
 use crate::integrations::secrets::Opened;
-use crate::notifications::emails::{digest, schedule};
+use crate::notifications::emails::digest::Item;
+use crate::notifications::emails::schedule;
 use crate::notifications::outgoing_mail::GIVE_UP_AFTER;
 use crate::{Links, Result, Service};
 
@@ -31,7 +31,7 @@ impl Service {
         let (now, unsent) = (self.clock.now(), db::direct_messages::list_unsent(&self.db, bot.row.team, account).await?);
         let relevant = unsent.iter().filter(|entry| entry.is_relevant && now - entry.position.at < GIVE_UP_AFTER);
         let relevant: Vec<InboxPosition> = relevant.map(|entry| entry.position).collect();
-        let message = compose(db::inbox::load_entries(&self.db, &relevant).await?, &self.config.links);
+        let message = compose(&self.digest_items(account, &relevant).await?, &self.config.links);
         let outcome = match db::direct_messages::find_address(&self.db, account).await? {
             Some(email) if !message.is_empty() => self.write_to(bot, &email, &message).await,
             _ => Outcome::Skipped,
@@ -46,10 +46,10 @@ impl Service {
     }
 }
 
-fn compose(unsent: Vec<InboxRow>, links: &Links) -> Vec<Paragraph> {
-    let items = digest::select_items(unsent);
-    let paragraphs = items.iter().take(MAX_ITEMS).map(|(InboxItem { design, title, team, who, what, link, .. }, note)| {
-        Paragraph::new(&format!("{design} {title} · {team}"), links.page(link), &format!("{} {what}", who.name), note.as_deref())
+fn compose(items: &[Item], links: &Links) -> Vec<Paragraph> {
+    let paragraphs = items.iter().take(MAX_ITEMS).map(|Item { name, team, text, link, note, next }| {
+        let text = next.as_ref().map_or_else(|| text.clone(), |next| format!("{text} · {next}"));
+        Paragraph::new(&format!("{name} · {team}"), links.page(link), &text, note.as_deref())
     });
     let mut chars = 0;
     let fits = |paragraph: &Paragraph| {

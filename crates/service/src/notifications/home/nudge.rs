@@ -4,10 +4,11 @@ use api::home::Nudge;
 use async_trait::async_trait;
 use bus::Hint;
 use model::account::Caller;
+use model::ids::AccountId;
 use model::inbox::{InboxDetail, InboxReason};
+use model::next_step::{Step, StepFacts, Turn};
 use model::proposal::ProposalState;
 use model::role::Permission;
-use model::status::Status;
 use time::Duration;
 
 use crate::{Error, Handle, Result, Service};
@@ -15,28 +16,29 @@ use crate::{Error, Handle, Result, Service};
 /// For each proposal, whoever nudges, so that a whole team cannot pile on.
 pub(super) const NUDGE_PAUSE: Duration = Duration::DAY;
 
-/// Returns whether a proposal in review waits for its reviewers. Otherwise it waits for the person who opened it.
-pub(super) fn is_with_reviewers(status: Status, anyone_awaited: bool, overdue: bool) -> bool {
-    anyone_awaited && (overdue || status != Status::ChangesRequested)
+/// Returns the most pressing turn of somebody other than the viewer.
+pub(super) fn turn_to_nudge(facts: &StepFacts) -> Option<Turn> {
+    let is_for_others = |turn: &Turn| turn.people.iter().any(|person| person.id != Some(facts.viewer.account));
+    facts.turns().into_iter().find(|turn| turn.step != Step::MergeLater && is_for_others(turn))
 }
 
 #[async_trait]
 impl Handle<Nudge> for Service {
     async fn handle(&self, caller: &Caller, Nudge { proposal }: Nudge) -> Result<()> {
         let grant = self.authorize_proposal(caller, proposal, Permission::Discuss).await?;
+        // Before the locks, because it may ask the room.
+        let progress = self.progress(&[proposal], caller.account).await?.remove(&proposal);
+        let turn = progress.and_then(|progress| turn_to_nudge(&progress.facts?));
         let (mut change, context) = self.change_proposal(grant, proposal).await?;
         let newest = db::revisions::find_latest(&mut *change.tx, proposal).await?.filter(|_| context.state == ProposalState::InReview);
         let newest = newest.ok_or_else(|| Error::conflict("not-in-review", "This proposal has not been sent for review."))?;
-        let changes_requested = db::statuses::load(&mut *change.tx, &[proposal]).await?.iter().any(|row| row.changes_requested);
-        let shown = db::home::load_rows(&mut *change.tx, &[proposal], caller.account, change.at).await?;
-        let overdue = shown.iter().any(|row| row.due.is_some_and(|due| due < row.today));
-        let mut people = db::review_requests::list_awaited(&mut *change.tx, proposal).await?;
-        people.retain(|account| *account != caller.account);
-        let mut reason = InboxReason::ReviewRequested;
-        if !is_with_reviewers(Status::InReview.reviewed(false, changes_requested), !people.is_empty(), overdue) {
-            (people, reason) = (context.by.id.filter(|by| *by != caller.account).into_iter().collect(), InboxReason::Nudged);
-        }
-        if people.is_empty() {
+        let mut people: Vec<AccountId> = turn.iter().flat_map(|turn| &turn.people).filter_map(|person| person.id).collect();
+        // A turn names only the first few of those who are awaited.
+        let is_review = turn.is_some_and(|turn| turn.step == Step::Review);
+        let mut awaited = if is_review { db::review_requests::list_awaited(&mut *change.tx, proposal).await? } else { Vec::new() };
+        awaited.retain(|account| *account != caller.account);
+        people.retain(|account| *account != caller.account && !awaited.contains(account));
+        if people.is_empty() && awaited.is_empty() {
             return Err(Error::conflict("nobody-to-nudge", "This proposal is not waiting for anyone else."));
         }
         if !db::home::mark_nudged(&mut change.tx, proposal, change.at - NUDGE_PAUSE, change.at).await? {
@@ -46,7 +48,8 @@ impl Handle<Nudge> for Service {
         change.broadcast_only(Hint::Proposal { team: context.team, id: proposal });
         let due = context.due.map(|due| due.to_string());
         let detail = InboxDetail { revision: Some(newest.number), due, nudged: true, ..InboxDetail::default() };
-        change.notify(&people, change.notification(proposal, reason, &detail)).await?;
+        change.notify(&awaited, change.notification(proposal, InboxReason::ReviewRequested, &detail)).await?;
+        change.notify(&people, change.notification(proposal, InboxReason::Nudged, &detail)).await?;
         change.commit().await
     }
 }

@@ -4,16 +4,18 @@ use db::home::ProposalRow;
 use db::inbox::InboxRow;
 use model::account::Membership;
 use model::home::{HomeRow, RowAction, Section, Urgency};
-use model::ids::{AccountId, ProposalId};
+use model::ids::ProposalId;
 use model::inbox::InboxReason;
+use model::next_step::{NextStep, Step, StepFacts};
 use model::role::Permission;
-use model::sentence::{join_with_others, say_day, truncate_quote};
+use model::sentence::{say_day, truncate_quote};
 use model::status::Status;
 use time::{Date, OffsetDateTime};
 
 use super::STUCK_AFTER;
-use super::nudge::NUDGE_PAUSE;
+use super::nudge::{NUDGE_PAUSE, turn_to_nudge};
 use crate::notifications::inbox::inbox_item;
+use crate::notifications::news;
 
 /// About what fits into a row.
 const MAX_QUOTE_CHARS: usize = 160;
@@ -22,8 +24,10 @@ const MAX_QUOTE_CHARS: usize = 160;
 pub(super) struct Listed<'a> {
     pub row: ProposalRow,
     pub status: Status,
+    /// `None` unless it is open, like `next`.
+    pub facts: Option<StepFacts>,
+    pub next: Option<NextStep>,
     pub team: &'a Membership,
-    pub viewer: AccountId,
     pub now: OffsetDateTime,
 }
 
@@ -47,24 +51,23 @@ impl Listed<'_> {
     fn plain_row(&self) -> HomeRow {
         let Self { row, status, team, .. } = self;
         let (section, sentence) = match status {
-            Status::Draft => (Section::Waiting, "Not sent yet".into()),
-            Status::Ready if row.approvers.is_empty() => (Section::Ready, "All checks are met".into()),
-            Status::Ready => (Section::Ready, self.approvals()),
-            Status::InReview | Status::ChangesRequested => {
-                (if self.is_stuck() { Section::Stuck } else { Section::Waiting }, self.holders())
-            }
+            Status::Ready => (Section::Ready, self.with_next_step(self.facts.as_ref().and_then(StepFacts::sum_up_reviews))),
+            Status::InReview | Status::ChangesRequested if self.is_stuck() => (Section::Stuck, self.with_next_step(None)),
+            Status::Draft | Status::InReview | Status::ChangesRequested => (Section::Waiting, self.with_next_step(None)),
             Status::Accepted | Status::Rejected | Status::Deferred | Status::Closed => {
                 (Section::Decided, quote(row.summary.as_deref().unwrap_or_default()))
             }
         };
         let deadline = match section {
             Section::Stuck if !self.is_overdue() => Some((format!("{} days", (self.now - row.moved_at).whole_days()), Urgency::Late)),
-            Section::Stuck | Section::Waiting if row.awaited > 0 => row.due.map(|due| self.deadline(due)),
+            Section::Stuck | Section::Waiting if self.facts.as_ref().is_some_and(|facts| !facts.awaited.is_empty()) => {
+                row.due.map(|due| self.deadline(due))
+            }
             _ => None,
         };
         let action = match section {
             Section::Ready if team.role.may(Permission::Write) => Some(RowAction::Merge),
-            Section::Stuck if team.role.may(Permission::Discuss) && (self.is_with_reviewers() || self.other_author().is_some()) => {
+            Section::Stuck if team.role.may(Permission::Discuss) && self.facts.as_ref().and_then(turn_to_nudge).is_some() => {
                 Some(if row.nudged_at.is_some_and(|at| self.now - at < NUDGE_PAUSE) { RowAction::Nudged } else { RowAction::Nudge })
             }
             _ => None,
@@ -87,15 +90,20 @@ impl Listed<'_> {
 
     fn add_turn(&self, row: &mut HomeRow, turn: InboxRow) {
         let (reason, note) = (turn.reason, turn.note.as_deref().map(|note| format!(": “{}” ·", quote(note))).unwrap_or_default());
+        let reviews = news::sum_up(&turn, self.facts.as_ref());
         let item = inbox_item(turn);
         (row.turn, row.at) = (true, item.at);
         if row.section == Section::Ready && reason == InboxReason::Verdict {
             return;
         }
         // The row is cut at its end, so the person's own words come first.
-        row.sentence = format!("{}{note} {}{}", item.who.name, item.what, and_more(usize::try_from(self.row.turns).unwrap_or_default()));
+        let news = reviews.unwrap_or_else(|| {
+            format!("{}{note} {}{}", item.who.name, item.what, and_more(usize::try_from(self.row.turns).unwrap_or_default()))
+        });
+        let is_named = self.next.as_ref().is_some_and(|next| news::names_step(reason, next));
+        row.sentence = if is_named { news } else { self.with_next_step(Some(news)) };
         row.link = item.link;
-        if row.section == Section::NeedsYou && reason == InboxReason::ReviewRequested {
+        if self.next.as_ref().is_some_and(|next| next.is_yours && next.step == Step::Review) {
             row.action = Some(RowAction::Review);
             row.deadline = self.row.due.map(|due| self.deadline(due));
         }
@@ -109,7 +117,7 @@ impl Listed<'_> {
             row.sentence = format!("{} · {sentence}", row.sentence);
             return;
         }
-        row.sentence = sentence;
+        row.sentence = self.with_next_step(Some(sentence));
         row.link = match self.status {
             Status::Accepted => format!("{}#decision", self.design_link()),
             _ => format!("{}/read?thread={}", self.proposal_link(), follow_up.thread),
@@ -117,47 +125,15 @@ impl Listed<'_> {
     }
 
     fn is_overdue(&self) -> bool {
-        self.row.awaited > 0 && self.row.due.is_some_and(|due| due < self.row.today)
+        self.facts.as_ref().is_some_and(|facts| facts.is_overdue)
     }
 
     fn is_stuck(&self) -> bool {
         self.is_overdue() || self.now - self.row.moved_at >= STUCK_AFTER
     }
 
-    fn is_with_reviewers(&self) -> bool {
-        super::nudge::is_with_reviewers(self.status, self.row.awaited > 0, self.is_overdue())
-    }
-
-    /// Returns the name of the person who opened it, unless that is the viewer or they have left.
-    fn other_author(&self) -> Option<String> {
-        let by = self.row.by();
-        by.id.is_some_and(|id| id != self.viewer).then_some(by.name)
-    }
-
-    /// Says whom it waits for.
-    fn holders(&self) -> String {
-        if self.is_with_reviewers() {
-            let reviewers = self.row.reviewers.as_ref().map_or(&[][..], |reviewers| &reviewers.0);
-            let others = usize::try_from(self.row.awaited).unwrap_or_default().saturating_sub(reviewers.len());
-            let names = join_with_others(reviewers.iter().map(|reviewer| reviewer.name.clone()).collect(), others);
-            return match reviewers.first().and_then(|reviewer| reviewer.group.as_ref()) {
-                Some(group) => format!("Waiting for {names}, who approves for @{group}"),
-                None => format!("Waiting for {names}"),
-            };
-        }
-        match (self.other_author(), self.row.own_points) {
-            (Some(author), 0) => format!("Waiting for {author}, who opened it"),
-            (Some(author), 1) => format!("{author} has your point"),
-            (Some(author), points) => format!("{author} has your {points} points"),
-            (None, _) if self.status == Status::ChangesRequested => "Waiting for the next revision".into(),
-            (None, _) if self.row.approvers.is_empty() => "No reviewer is left: ask somebody".into(),
-            (None, _) => format!("{}, but not all checks are met", self.approvals()),
-        }
-    }
-
-    fn approvals(&self) -> String {
-        let names = &self.row.approvers;
-        format!("Approved by {}", join_with_others(names.iter().take(3).cloned().collect(), names.len().saturating_sub(3)))
+    fn with_next_step(&self, news: Option<String>) -> String {
+        news.into_iter().chain(self.next.as_ref().map(|next| next.sentence.clone())).collect::<Vec<_>>().join(" · ")
     }
 
     fn deadline(&self, due: Date) -> (String, Urgency) {

@@ -9,6 +9,7 @@ use db::context::ProposalContext;
 use db::revisions::RevisionRow;
 use model::account::Caller;
 use model::approval::{current_verdict_of, current_verdicts};
+use model::next_step::StepFacts;
 use model::proposal::{ProposalPage, ProposalState};
 use model::review::Verdict;
 use model::role::Permission;
@@ -31,21 +32,26 @@ impl Handle<GetProposal> for Service {
         let id = db::proposals::find_by_number(&self.db, design, number).await?.ok_or_else(missing)?;
         let frame = db::proposals::find_page(&self.db, id, caller.account, grant.role).await?.ok_or_else(missing)?;
         let revisions = db::proposals::list_revisions(&self.db, id, MAX_REVISIONS).await?;
-        let Some(newest) = db::revisions::find_latest(&self.db, id).await? else { return Ok(frame) };
-        let context = db::context::find(&self.db, id).await?.ok_or_else(missing)?;
-        let (verdicts, ready) = if frame.state == ProposalState::InReview {
-            let input = gate_input_as_revised(&mut *self.db.acquire().await?, &context, &newest, self.clock.now()).await?;
-            let ready = input.gate().is_met();
-            (input.facts.verdicts, ready)
-        } else {
-            (db::reviews::list(&self.db, id).await?.into_iter().map(|review| review.submitted).collect(), false)
+        let facts = db::next_steps::load(&self.db, &[id], caller.account, self.clock.now()).await?.pop().map(|row| row.facts);
+        let Some(newest) = db::revisions::find_latest(&self.db, id).await? else {
+            return Ok(ProposalPage { next: facts.map(|facts| facts.next_step()), ..frame });
         };
+        let context = db::context::find(&self.db, id).await?.ok_or_else(missing)?;
+        let (verdicts, obstacle) = if frame.state == ProposalState::InReview {
+            let input = gate_input_as_revised(&mut *self.db.acquire().await?, &context, &newest, self.clock.now()).await?;
+            let obstacle = input.gate().obstacle();
+            (input.facts.verdicts, obstacle)
+        } else {
+            (db::reviews::list(&self.db, id).await?.into_iter().map(|review| review.submitted).collect(), None)
+        };
+        let ready = frame.state == ProposalState::InReview && obstacle.is_none();
         let changes_requested =
             current_verdicts(&verdicts).any(|one| (one.verdict, one.revision) == (Verdict::RequestChanges, newest.number));
         let last_reviewed = verdicts.iter().filter(|one| one.by.id == Some(caller.account)).map(|one| one.revision).max();
         let (verdict, mergeable) = (current_verdict_of(&verdicts, caller.account), ready && grant.role.may(Permission::Write));
         let edited = frame.state != ProposalState::Merged && self.is_edited(&context, &newest).await?;
-        Ok(ProposalPage { mergeable, ready, edited, changes_requested, last_reviewed, verdict, revisions, ..frame })
+        let next = facts.map(|facts| StepFacts { is_edited: edited, obstacle, ..facts }.next_step());
+        Ok(ProposalPage { mergeable, ready, edited, changes_requested, last_reviewed, verdict, revisions, next, ..frame })
     }
 }
 
@@ -63,13 +69,18 @@ impl Handle<DescribeProposal> for Service {
 impl Service {
     /// Returns whether the title or the live text differs from a revision. It asks the room only if the log has grown since.
     pub(crate) async fn is_edited(&self, context: &ProposalContext, revision: &RevisionRow) -> Result<bool> {
+        Ok(self.read_edited(context, revision).await?.unwrap_or(true))
+    }
+
+    /// Returns `None` if the room does not answer in time.
+    pub(crate) async fn read_edited(&self, context: &ProposalContext, revision: &RevisionRow) -> Result<Option<bool>> {
         if context.title != revision.title || !has_pictures(revision, context).await? {
-            return Ok(true);
+            return Ok(Some(true));
         }
         if db::log::find_head(&self.db, context.proposal).await?.is_none_or(|head| head.seq == revision.seq) {
-            return Ok(false);
+            return Ok(Some(false));
         }
         let live = tokio::time::timeout(ROOM_DEADLINE, self.rooms.read(context.proposal)).await;
-        Ok(!matches!(live, Ok(Ok(live)) if live.text == revision.text))
+        Ok(if let Ok(Ok(live)) = live { Some(live.text != revision.text) } else { None })
     }
 }

@@ -18,6 +18,7 @@ fn row(reason: InboxReason, design: i32) -> InboxRow {
         detail,
         thread: None,
         note: None,
+        proposal_id: ProposalId(Uuid::nil()),
         proposal: 1,
         design,
         title: "Q&A".into(),
@@ -27,8 +28,12 @@ fn row(reason: InboxReason, design: i32) -> InboxRow {
     }
 }
 
+fn items(rows: Vec<InboxRow>) -> Vec<Item> {
+    select_items(rows, &HashMap::new())
+}
+
 fn sentences(rows: Vec<InboxRow>) -> Vec<String> {
-    select_items(rows).into_iter().map(|(item, _)| format!("{} {}", item.design, item.what)).collect()
+    items(rows).into_iter().map(|item| format!("{} {}", item.name, item.text).replace(" Q&A Ada <admin>", "")).collect()
 }
 
 #[test]
@@ -44,7 +49,7 @@ fn turns_come_first_and_replace_watched_items_of_the_same_proposal() {
 
 #[test]
 fn names_and_titles_are_escaped() {
-    let paragraphs = [paragraph(&without_secrets(row(InboxReason::ReviewRequested, 1)), &Links::default())];
+    let paragraphs = [paragraph(&without_secrets(row(InboxReason::ReviewRequested, 1), None, None), &Links::default())];
     let html = html(&paragraphs, "/settings", "/mail/stop/x");
     assert!(html.contains("<strong>D-1 Q&amp;A · Payments</strong></a><br>\nAda &lt;admin&gt; asked you"), "{html}");
 }
@@ -52,15 +57,16 @@ fn names_and_titles_are_escaped() {
 #[test]
 fn a_requests_note_is_quoted_unless_its_design_is_restricted() {
     let noted = |restricted| InboxRow { note: Some("Is <1 ms\nenough?".into()), restricted, ..row(InboxReason::ReviewRequested, 1) };
-    let email = |restricted| format!("{:?}", compose(vec![noted(restricted)], &Links::default(), Uuid::nil()));
+    let email = |restricted| format!("{:?}", compose(&items(vec![noted(restricted)]), &Links::default(), Uuid::nil()));
     assert!(email(false).contains("> Is <1 ms enough?") && email(false).contains("<blockquote>Is &lt;1 ms enough?"));
     assert!(!email(true).contains("enough"));
 }
 
 #[test]
 fn items_beyond_the_limit_are_counted() {
-    let email =
-        |count| format!("{:?}", compose((0..count).map(|_| row(InboxReason::Mentioned, 1)).collect(), &Links::default(), Uuid::nil()));
+    let email = |count| {
+        format!("{:?}", compose(&items((0..count).map(|_| row(InboxReason::Mentioned, 1)).collect()), &Links::default(), Uuid::nil()))
+    };
     assert!(!email(20).contains("And "));
     assert!(email(23).contains("And 3 more"));
     assert_eq!(email(0), "None");

@@ -1,0 +1,80 @@
+//! What the next steps of many proposals depend on, short of their gates and live texts.
+
+use model::account::Person;
+use model::approval::{SubmittedVerdict, VerdictOutcome};
+use model::ids::{AccountId, ProposalId};
+use model::next_step::{GivenVerdict, Obstacle, OpenPoints, StepFacts, Viewer};
+use model::review::Verdict;
+use serde::Deserialize;
+use sqlx::PgExecutor;
+use sqlx::types::Json;
+use time::OffsetDateTime;
+use uuid::Uuid;
+
+pub struct StepRow {
+    pub proposal: ProposalId,
+    /// As if an approval were missing and the text unedited. The caller corrects both.
+    pub facts: StepFacts,
+    /// `None` if the text cannot differ from the newest revision. Otherwise a text that changes with either.
+    pub edit_stamp: Option<String>,
+}
+
+#[derive(Debug, Deserialize)]
+struct VerdictColumns {
+    by: Person,
+    verdict: Verdict,
+    revision: i32,
+    has_ended: bool,
+    can_review: bool,
+    is_answered: bool,
+}
+
+#[derive(Debug, Deserialize)]
+struct PointColumns {
+    by: Option<Person>,
+    assignee: Option<Person>,
+    is_answered: bool,
+    is_blocking: bool,
+    count: usize,
+}
+
+/// Loads those of the proposals that are open, not archived and readable for `viewer`, in no order.
+pub async fn load(db: impl PgExecutor<'_>, proposals: &[ProposalId], viewer: AccountId, now: OffsetDateTime) -> sqlx::Result<Vec<StepRow>> {
+    let ids: Vec<Uuid> = proposals.iter().map(|proposal| proposal.0).collect();
+    let rows = sqlx::query_file!("src/review/next_steps.sql", &ids, viewer.0, now).fetch_all(db).await?;
+    let rows = rows.into_iter().map(|row| {
+        let awaited = list(row.awaited);
+        let facts = StepFacts {
+            viewer: Viewer { account: viewer, may_edit: row.may_edit, has_drafts: row.has_drafts, has_answers: row.has_answers },
+            revision: row.revision,
+            authors: list(row.authors),
+            is_edited: false,
+            is_outdated: row.is_outdated,
+            conflicts: usize::try_from(row.conflicts).unwrap_or_default(),
+            obstacle: Some(Obstacle::Approval),
+            verdicts: list(row.verdicts).into_iter().map(given_verdict).collect(),
+            points: list(row.points).into_iter().map(open_points).collect(),
+            more_awaited: usize::try_from(row.awaited_count).unwrap_or_default().saturating_sub(awaited.len()),
+            awaited,
+            awaited_for: row.awaited_for,
+            is_overdue: row.is_overdue && row.awaited_count > 0,
+        };
+        StepRow { proposal: ProposalId(row.id), facts, edit_stamp: row.edit_stamp }
+    });
+    Ok(rows.collect())
+}
+
+fn list<T>(column: Option<Json<Vec<T>>>) -> Vec<T> {
+    column.map(|json| json.0).unwrap_or_default()
+}
+
+/// The next step does not ask why a verdict no longer counts.
+fn given_verdict(VerdictColumns { by, verdict, revision, has_ended, can_review, is_answered }: VerdictColumns) -> GivenVerdict {
+    let counts = !has_ended && (can_review || verdict != Verdict::Approve);
+    let outcome = if counts { VerdictOutcome::Active } else { VerdictOutcome::Withdrawn };
+    GivenVerdict { submitted: SubmittedVerdict { by, verdict, revision, outcome }, is_answered, can_review }
+}
+
+fn open_points(PointColumns { by, assignee, is_answered, is_blocking, count }: PointColumns) -> OpenPoints {
+    OpenPoints { by, assignee, is_answered, is_blocking, count }
+}

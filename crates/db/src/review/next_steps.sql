@@ -1,0 +1,97 @@
+-- What the next steps of the open proposals among $1 depend on, as the account $2 may know it at the time $3.
+select proposals.id as "id!", coalesce(newest.number, 0) as "revision!", conflicts.open as "conflicts!",
+    coalesce(newest.base < designs.version or newest.number <= conflicts.resolved_after, false) as "is_outdated!",
+    coalesce(proposals.due < ($3::timestamptz at time zone teams.time_zone)::date, false) as "is_overdue!",
+    case when (newest.seq, newest.title) <> (logs.head, proposals.title)
+        or not (newest.pictures @> proposals.pictures and (coalesce(base.pictures, '{}') || proposals.pictures) @> newest.pictures)
+        then concat_ws(' ', newest.number, proposals.base, logs.head, md5(proposals.title || proposals.pictures::text))
+    end as "edit_stamp?",
+    coalesce(viewer.role in ('editor', 'admin'), false) as "may_edit!",
+    coalesce(viewer.role <> 'viewer' and drafts.count > 0, false) as "has_drafts!", drafts.answers > 0 as "has_answers!",
+    (
+        select jsonb_agg(
+            jsonb_build_object('id', accounts.id, 'name', accounts.name)
+            order by accounts.id is not distinct from proposals.created_by desc, accounts.name, accounts.id
+        )
+        from (select proposals.created_by as account union select account from contributions where document = proposals.id) as writers
+        join members on members.team = designs.team and members.account = writers.account and members.role in ('editor', 'admin')
+        join accounts on accounts.id = writers.account and accounts.suspended_at is null
+        where readable(designs, accounts.id)
+    ) as "authors?: Json<Vec<Person>>",
+    (
+        select jsonb_agg(jsonb_build_object('id', id, 'name', name) order by name, id) from accounts where id = any(awaited.first)
+    ) as "awaited?: Json<Vec<Person>>",
+    awaited.count as "awaited_count!",
+    case when awaited.count = 1 then (
+        select min(groups.name) from asked join groups on groups.id = asked."group"
+        where asked.proposal = proposals.id and asked.account = awaited.first[1]
+    ) end as "awaited_for?",
+    (
+        select jsonb_agg(
+            jsonb_build_object(
+                'by', jsonb_build_object('id', accounts.id, 'name', accounts.name), 'verdict', reviews.verdict, 'revision', reviews.revision,
+                'has_ended', num_nonnulls(reviews.withdrawn_at, reviews.dismissed_at, reviews.lapsed_at) > 0,
+                'can_review', exists (select from eligible where team = designs.team and account = accounts.id) and readable(designs, accounts.id),
+                'is_answered', reviews.verdict = 'request_changes' and reviews.revision = newest.number and exists (
+                    select from threads
+                    where threads.proposal = proposals.id and threads.created_by = accounts.id and threads.kind <> 'praise'
+                        and greatest(threads.answered_at, threads.resolved_at) > reviews.at
+                )
+            )
+            order by reviews.at, reviews.id
+        )
+        from reviews
+        join accounts on accounts.id = reviews.account
+        where reviews.proposal = proposals.id
+    ) as "verdicts?: Json<Vec<VerdictColumns>>",
+    (
+        select jsonb_agg(
+            jsonb_build_object(
+                'by', (
+                    select jsonb_build_object('id', accounts.id, 'name', accounts.name) from eligible join accounts on accounts.id = eligible.account
+                    where eligible.team = designs.team and eligible.account = points.created_by and readable(designs, accounts.id)
+                ),
+                'assignee', (
+                    select jsonb_build_object('id', accounts.id, 'name', accounts.name) from eligible join accounts on accounts.id = eligible.account
+                    where eligible.team = designs.team and eligible.account = points.assignee and readable(designs, accounts.id)
+                ),
+                'is_answered', points.is_answered, 'is_blocking', points.is_blocking, 'count', points.count
+            )
+            order by points.first
+        )
+        from (
+            select created_by, assignee, answered_at is not null as is_answered, kind = 'blocking' as is_blocking, count(*), min(created_at) as first
+            from threads
+            where threads.proposal = proposals.id and resolved_at is null and kind <> 'praise' and due is null
+                -- a reply to an undecided suggestion leaves nothing to check
+                and (answered_at is null or not exists (select from suggestions where thread = threads.id and state = 'open'))
+            group by 1, 2, 3, 4
+        ) as points
+    ) as "points?: Json<Vec<PointColumns>>"
+from proposals
+join designs on designs.id = proposals.design and designs.archived_at is null and readable(designs, $2)
+join teams on teams.id = designs.team
+left join versions as base on base.design = proposals.design and base.number = proposals.base
+left join logs on logs.id = proposals.id
+left join members as viewer on viewer.team = designs.team and viewer.account = $2
+left join lateral (
+    select number, base, seq, title, pictures from revisions where proposal = proposals.id order by number desc limit 1
+) as newest on true
+cross join lateral (
+    select count(*) filter (where resolution is null) as open, coalesce(max(resolved_after), 0) as resolved_after
+    from conflicts where proposal = proposals.id
+) as conflicts
+cross join lateral (
+    select count(*), count(*) filter (where outcome in ('done', 'wont_do')) as answers
+    from drafts where proposal = proposals.id and account = $2 and not withdrawn
+) as drafts
+-- Requests for review mirror the view `awaited`, which costs too much for a list.
+cross join lateral (
+    select (array_agg(account order by account = $2 desc, account))[1:4] as first, count(*)
+    from (
+        select account from inbox where proposal = proposals.id and reason = 'review_requested' and done_at is null
+        union
+        select account from inbox where proposal = proposals.id and reason = 'review_requested' and put_away
+    ) as requests
+) as awaited
+where proposals.id = any($1) and proposals.state in ('draft', 'in_review')

@@ -1,0 +1,56 @@
+//! The filled button of a proposal's page.
+
+use super::Step;
+use crate::ids::AccountId;
+use crate::proposal::{ProposalPage, ProposalState};
+use crate::role::Permission;
+
+/// What the filled button does.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum MainAction {
+    ResolveConflicts,
+    Send,
+    Finish,
+    Merge,
+    /// Opens the checks, which have the reviewers.
+    AskReviewer,
+    ShowChecks,
+    Reopen,
+    Propose,
+}
+
+impl ProposalPage {
+    /// Returns whether the caller, who is `me`, has opened it or written in it.
+    pub fn is_author(&self, me: AccountId) -> bool {
+        self.wrote || self.by.id == Some(me)
+    }
+
+    pub fn may(&self, permission: Permission) -> bool {
+        self.role.may(permission) && !self.archived
+    }
+
+    /// Returns the caller's step, if they have one.
+    pub fn own_step(&self) -> Option<Step> {
+        self.next.as_ref().filter(|next| next.is_yours).map(|next| next.step)
+    }
+
+    /// Returns the button for the caller's step. Somebody without a step is offered to review, and then to merge.
+    pub fn main_action(&self, me: AccountId) -> Option<MainAction> {
+        let (is_editor, is_author) = (self.may(Permission::Write), self.is_author(me));
+        let has_judged = self.verdict.is_some_and(|(_, number)| Some(number) == self.newest_revision());
+        match (self.state, self.own_step()) {
+            (ProposalState::Merged, _) => is_editor.then_some(MainAction::Propose),
+            (ProposalState::Closed, _) => is_editor.then_some(MainAction::Reopen),
+            (_, Some(Step::ResolveConflicts)) => Some(MainAction::ResolveConflicts),
+            (_, Some(Step::Send | Step::Revise)) => Some(MainAction::Send),
+            (_, Some(Step::Answer)) if is_author && is_editor => Some(MainAction::Send),
+            (_, Some(Step::Review)) => Some(MainAction::Finish),
+            (_, Some(Step::Merge)) => Some(MainAction::Merge),
+            (_, Some(Step::AskReviewer)) => Some(MainAction::AskReviewer),
+            (_, Some(Step::MeetChecks)) => Some(MainAction::ShowChecks),
+            (ProposalState::Draft, _) => None,
+            _ if !is_author && !has_judged && self.may(Permission::Discuss) => Some(MainAction::Finish),
+            _ => (self.mergeable && !self.edited).then_some(MainAction::Merge),
+        }
+    }
+}

@@ -1,0 +1,91 @@
+//! What the next step depends on. Lists load it for many proposals at once, so it holds only a summary of the gate.
+
+use crate::account::Person;
+use crate::approval::SubmittedVerdict;
+use crate::gate::{Gate, RequirementName};
+use crate::ids::AccountId;
+
+/// An open proposal, as one person may know it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct StepFacts {
+    pub viewer: Viewer,
+    /// The newest revision, or 0 for a draft.
+    pub revision: i32,
+    /// The opener and then the writers, as far as they can still edit it.
+    pub authors: Vec<Person>,
+    /// Whether the live text or the title differs from the newest revision.
+    pub is_edited: bool,
+    /// Whether a version was accepted or a conflict was resolved after the newest revision was sent.
+    pub is_outdated: bool,
+    pub conflicts: usize,
+    /// `None` if the newest revision meets the gate.
+    pub obstacle: Option<Obstacle>,
+    /// All verdicts on all revisions, oldest first.
+    pub verdicts: Vec<GivenVerdict>,
+    pub points: Vec<OpenPoints>,
+    /// The first few awaited reviewers. The viewer is among them if they are awaited.
+    pub awaited: Vec<Person>,
+    /// How many more there are.
+    pub more_awaited: usize,
+    /// The group that the only awaited reviewer was asked for.
+    pub awaited_for: Option<String>,
+    /// Whether the due date has passed.
+    pub is_overdue: bool,
+}
+
+/// The person who is shown the step. Only they know of their drafts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Viewer {
+    pub account: AccountId,
+    pub may_edit: bool,
+    /// Whether they have drafts that their review would publish.
+    pub has_drafts: bool,
+    /// Whether they have drafted Done or Won't do.
+    pub has_answers: bool,
+}
+
+/// A verdict, with what has happened to its reviewer's points since.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct GivenVerdict {
+    pub submitted: SubmittedVerdict,
+    /// Whether one of those points was answered or resolved after it.
+    pub is_answered: bool,
+    /// Whether its reviewer can still review.
+    pub can_review: bool,
+}
+
+/// Unresolved points that are in the same state. Follow-ups are left out, because they are for after the merge.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct OpenPoints {
+    /// Who started them; `None` if that person cannot take a turn, like a guest or a former member.
+    pub by: Option<Person>,
+    pub assignee: Option<Person>,
+    pub is_answered: bool,
+    pub is_blocking: bool,
+    pub count: usize,
+}
+
+/// What keeps the newest revision from its merge. Of several, the first here counts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Obstacle {
+    Approval,
+    /// A requirement that no review will meet.
+    Check,
+    /// A request for changes, or a blocking point.
+    Objection,
+    CommentTime,
+}
+
+impl Gate {
+    /// Returns `None` if the gate is met.
+    pub fn obstacle(&self) -> Option<Obstacle> {
+        let unmet = self.requirements.iter().filter(|requirement| !requirement.passes());
+        let obstacles = unmet.map(|requirement| match requirement.name {
+            RequirementName::Approved | RequirementName::OwnersApproved => Obstacle::Approval,
+            RequirementName::NoChangesRequested | RequirementName::NoBlockingThread => Obstacle::Objection,
+            RequirementName::CommentTime => Obstacle::CommentTime,
+            _ => Obstacle::Check,
+        });
+        obstacles.min()
+    }
+}

@@ -1,0 +1,56 @@
+//! A step in words.
+
+use super::{Step, StepFacts, Turn};
+use crate::sentence::join_with_others;
+
+/// The number of people that a sentence lists before "and N others".
+const MAX_NAMED: usize = 3;
+
+impl StepFacts {
+    pub(super) fn describe(&self, turn: &Turn, is_yours: bool) -> String {
+        let action = self.action(turn, is_yours);
+        if is_yours {
+            return format!("Next: {action}");
+        }
+        let unlisted = if turn.step == Step::Review { self.more_awaited } else { 0 };
+        let names = turn.people.iter().take(MAX_NAMED).map(|person| person.name.clone()).collect();
+        let names = join_with_others(names, turn.people.len().saturating_sub(MAX_NAMED) + unlisted);
+        let group = self.awaited_for.as_ref().filter(|_| turn.step == Step::Review && turn.people == self.awaited);
+        let group = group.map(|group| format!(" for @{group}")).unwrap_or_default();
+        format!("Waiting for {} to {action}{group}", if names.is_empty() { "an editor" } else { &names })
+    }
+
+    fn action(&self, turn: &Turn, is_yours: bool) -> String {
+        let (revision, me) = (self.revision, Some(self.viewer.account));
+        match turn.step {
+            Step::ResolveConflicts if self.conflicts == 1 => "resolve the conflict".into(),
+            Step::ResolveConflicts => format!("resolve {} conflicts", self.conflicts),
+            Step::Send if revision == 0 => "send it for review".into(),
+            Step::Send if is_yours && self.unanswered(me, None) > 0 && !self.viewer.has_answers => {
+                format!("{} and send revision {}", self.answering(turn, is_yours), revision + 1)
+            }
+            Step::Send => format!("send revision {}", revision + 1),
+            Step::Merge => "merge it".into(),
+            Step::Answer if is_yours && self.viewer.has_answers => "send your answers".into(),
+            Step::Answer => self.answering(turn, is_yours),
+            Step::Revise => "make the requested changes".into(),
+            Step::Review => format!("review revision {revision}"),
+            Step::Check => "check the answers".into(),
+            Step::AskReviewer => "ask a reviewer".into(),
+            Step::MeetChecks => "meet the remaining checks".into(),
+            Step::MergeLater => "merge it after the time for comments".into(),
+        }
+    }
+
+    /// Somebody who waits reads of their own points, if they have any.
+    fn answering(&self, turn: &Turn, is_yours: bool) -> String {
+        let me = Some(self.viewer.account);
+        let to = if is_yours { me } else { turn.people.first().and_then(|person| person.id) };
+        match (self.unanswered(to, me), self.unanswered(to, None)) {
+            (0, 1) => "answer 1 point".into(),
+            (0, all) => format!("answer {all} points"),
+            (1, _) => "answer your point".into(),
+            (own, _) => format!("answer your {own} points"),
+        }
+    }
+}
