@@ -90,7 +90,7 @@ async fn a_reviewer_is_added_without_sending_the_edits(db: PgPool) {
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
-async fn a_new_revision_keeps_the_due_date_while_someone_is_awaited(db: PgPool) {
+async fn a_new_revision_keeps_the_due_date_unless_it_was_met_and_has_passed(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
     let dated = SendForReview { due: Some(date!(2099 - 01 - 31)), ..request(proposal, vec![world.bo.account.into()]) };
@@ -104,7 +104,17 @@ async fn a_new_revision_keeps_the_due_date_while_someone_is_awaited(db: PgPool) 
     assert_eq!((due.unwrap().date.as_str(), next_days.len()), ("2099-01-31", 5));
     assert_eq!(reviewers[0].why, "Asked by Ada; due 31 January 2099");
     world.review(&world.bo, proposal, 2, Verdict::RequestChanges).await.unwrap();
-    assert_eq!(revise("often").await.due, None);
+    assert_eq!(revise("often").await.due.unwrap().date, "2099-01-31");
+
+    let later = world.at(date!(2099 - 02 - 03).midnight().assume_utc());
+    let revise_later = async |word| {
+        later.write(&world.ada, proposal, &TEXT.replace("twice", word)).await;
+        later.send(proposal).await.unwrap();
+        board(&later, &world.bo, proposal).await.due.map(|due| due.date)
+    };
+    assert_eq!(revise_later("rarely").await.as_deref(), Some("2099-01-31"), "Bo still owes a review");
+    later.review(&world.bo, proposal, 4, Verdict::RequestChanges).await.unwrap();
+    assert_eq!(revise_later("never").await, None);
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]

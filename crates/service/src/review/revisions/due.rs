@@ -8,9 +8,11 @@ use crate::change::Change;
 use crate::jobs::Job;
 use crate::{Error, Result};
 
-/// Sets the due date and returns the one in force. Without a date, the old one stays if `keep` is set.
-pub(super) async fn set(change: &mut Change, context: &ProposalContext, due: Option<Date>, keep: bool) -> Result<Option<Date>> {
-    let due = due.or(context.due.filter(|_| keep));
+/// Sets the due date and returns the one in force. Without a date, the old one stays, but one that has passed only if `is_owed`.
+pub(super) async fn set(change: &mut Change, context: &ProposalContext, due: Option<Date>, is_owed: bool) -> Result<Option<Date>> {
+    let today = db::review_requests::find_today(&mut *change.tx, context.team, change.at).await?;
+    // Reviewers who answered in time must not start the next round overdue.
+    let due = due.or(context.due.filter(|old| is_owed || *old >= today));
     if due == context.due {
         return Ok(due);
     }
