@@ -24,7 +24,8 @@ pub(super) fn CardTools(thread: Memo<Thread>, state: Memo<PointState>, is_active
         PointState::ToAnswer => margin.is_editor.get() && margin.round.get().sent.is_some(),
         _ => false,
     });
-    let is_wanted = move || !has_buttons.get() || is_asked.get();
+    let is_folded = Memo::new(move |_| has_buttons.get() && !thread.with(|thread| is_discussed(thread, state.get())));
+    let is_wanted = move || !is_folded.get() || is_asked.get();
     let was_needed = Memo::new(move |before| before == Some(&true) || has_reply.get() || is_active.get());
     let is_plain = move || thread.with(|thread| thread.suggestion.is_none());
     let is_open = move || thread.with(|thread| thread.resolved.is_none() && !thread.draft);
@@ -32,7 +33,7 @@ pub(super) fn CardTools(thread: Memo<Thread>, state: Memo<PointState>, is_active
     // Suggestions are accepted or rejected instead, and Satisfied resolves a point that is being checked.
     let may_resolve = move || thread.with(|thread| !thread.draft && !thread.is_open_suggestion()) && state.get() != PointState::ToCheck;
     view! {
-        <Show when=move || has_buttons.get() && is_active.get()>
+        <Show when=move || is_folded.get() && is_active.get()>
             <button
                 type="button"
                 class="button quiet square compact thread-more"
@@ -53,6 +54,12 @@ pub(super) fn CardTools(thread: Memo<Thread>, state: Memo<PointState>, is_active
         </Show>
     }
     .into_any()
+}
+
+/// Returns whether the last word is a plain reply, which calls for one. The form that answers a point has Discuss for that.
+fn is_discussed(thread: &Thread, state: PointState) -> bool {
+    let has_form = state == PointState::ToAnswer && thread.suggestion.is_none();
+    !has_form && thread.resolved.is_none() && thread.comments.last().is_some_and(|last| !last.mine && last.outcome.is_none())
 }
 
 #[component]
