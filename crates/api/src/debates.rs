@@ -15,6 +15,6 @@ operations! {
     ListProposedChanges { team: String, number: i32, version: i32 } -> Vec<ProposedChange>, rpc: "/rpc/debates/changes";
 
     /// Starts a thread on a passage of the accepted text, and notifies the design's owner and that version's authors. Role: commenter.
-    /// Conflicts: `not-accepted-yet`, `passage-changed`, `too-many-threads`.
+    /// From 0 to 0 means the whole text. Conflicts: `not-accepted-yet`, `passage-changed`, `too-many-threads`.
     AskAboutPassage { team: String, number: i32, version: i32, from: u32, to: u32, body: String } -> ThreadId, rpc: "/rpc/debates/ask";
 }

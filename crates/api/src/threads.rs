@@ -105,7 +105,8 @@ operations! {
     /// Discards the caller's draft thread, suggestion or reply. Role: commenter.
     DiscardDraft { thread: ThreadId } -> (), rpc: "/rpc/threads/discard_draft";
 
-    /// Publishes one of the caller's drafts without submitting a review. Role: commenter. Conflicts: `too-many-threads`.
+    /// Publishes one of the caller's drafts without submitting a review. After a merge it becomes a question about the accepted text, or a
+    /// plain reply. Role: commenter. Conflicts: `too-many-threads`.
     PublishDraft { thread: ThreadId } -> (), rpc: "/rpc/threads/publish_draft";
 
     /// [`ListThreads`] without drafts, and with each thread's line.

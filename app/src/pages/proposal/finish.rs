@@ -3,6 +3,7 @@
 mod carry_approval;
 mod decline;
 mod form;
+mod unsent;
 mod warnings;
 
 use leptos::html::Section;
@@ -14,6 +15,7 @@ use model::proposal::ProposalState;
 use self::carry_approval::CarryApprovalForm;
 use self::decline::DeclineForm;
 use self::form::ReviewForm;
+pub(super) use self::unsent::UnsentReview;
 use self::warnings::{UnviewedSections, VerdictWarnings};
 use super::board::use_board;
 use super::context::ProposalPageContext;

@@ -15,7 +15,7 @@ pub(super) use self::share::{Share, listed_sections};
 use super::board::{initial_surroundings, new_board, use_board};
 use super::checks::Checks;
 use super::context::ProposalPageContext;
-use super::finish::Finish;
+use super::finish::{Finish, UnsentReview};
 use super::meeting::Meeting;
 use super::rail::share_summaries;
 use super::request_note::RequestCard;
@@ -53,6 +53,7 @@ pub(super) fn Side() -> impl IntoView {
             <Meeting/>
         </aside>
         <div class="page-notes">
+            <UnsentReview/>
             <RequestCard outline/>
             {move || arrived.get().map(|arrived| view! { <UpstreamChangesNotice arrived/> })}
         </div>

@@ -197,3 +197,17 @@ pub async fn delete(db: &mut Writer, draft: ThreadId, account: AccountId) -> sql
     let done = sqlx::query!("delete from drafts where id = $1 and account = $2", draft.0, account.0).execute(&mut **db).await?;
     Ok(done.rows_affected() == 1)
 }
+
+/// Counts each person's drafts in a proposal, without authors' answers, which a merge makes pointless. Only its writer may learn a count.
+pub async fn count_unsent(db: impl PgExecutor<'_>, proposal: ProposalId) -> sqlx::Result<Vec<(AccountId, usize)>> {
+    let rows = sqlx::query!(
+        r#"
+        select account, count(*) as "count!" from drafts
+        where proposal = $1 and not withdrawn and (outcome is null or outcome = 'not_yet')
+        group by account
+        "#,
+        proposal.0,
+    );
+    let rows = rows.fetch_all(db).await?;
+    Ok(rows.into_iter().map(|row| (AccountId(row.account), usize::try_from(row.count).unwrap_or_default())).collect())
+}

@@ -17,6 +17,7 @@ mod conclude;
 mod debates;
 pub(crate) mod drafts;
 mod edit;
+mod late_drafts;
 pub(crate) mod list;
 pub(crate) mod locate;
 pub(crate) mod mentions;

@@ -97,6 +97,7 @@ async fn finish(change: &mut Change, PreparedMerge { context, newest, version, .
         .notify_watchers(proposal, &InboxDetail { news: Some(WatchEvent::Merged), revision: Some(newest.number), ..InboxDetail::default() })
         .await?;
     change.tell_owner(context, WatchEvent::Merged).await?;
+    change.announce_unsent(proposal, newest.number).await?;
     change.broadcast(Hint::Threads { team, id: proposal });
     change.queue(Job::Arrive { design });
     change.record(context, &Event::Merged { revision: newest.number, version: *version });

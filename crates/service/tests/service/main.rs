@@ -31,6 +31,7 @@ mod hand_over;
 mod home;
 mod import;
 mod inbox;
+mod late_drafts;
 mod lifecycle;
 mod log;
 mod lost_role;

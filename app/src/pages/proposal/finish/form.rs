@@ -2,6 +2,7 @@
 
 use api::reviews::SubmitReview;
 use leptos::prelude::*;
+use model::ids::ProposalId;
 use model::review::Verdict;
 use model::thread::{Kind, Thread};
 
@@ -24,7 +25,7 @@ pub(super) fn ReviewForm(
 ) -> impl IntoView {
     let (submit, toasts) = (Call::<SubmitReview>::new(), expect_context::<Toasts>());
     let MarginState { proposal, threads, .. } = expect_context();
-    let summary = FieldDraft::new(format!("review {proposal}"), String::new());
+    let summary = FieldDraft::new(summary_field(proposal), String::new());
     // Nothing is preselected, so that an approval is always deliberate.
     let (verdict, resolves) = (RwSignal::new(None::<Verdict>), RwSignal::new(true));
     Effect::new(move |_| {
@@ -69,6 +70,11 @@ pub(super) fn ReviewForm(
         </CallForm>
     }
     .into_any()
+}
+
+/// Returns the key of the summary's stored draft.
+pub(super) fn summary_field(proposal: ProposalId) -> String {
+    format!("review {proposal}")
 }
 
 fn submit_label(verdict: Option<Verdict>, resolved: usize) -> String {

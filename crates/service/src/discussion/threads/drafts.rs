@@ -55,6 +55,9 @@ impl Handle<DiscardDraft> for Service {
         if !withdrawn && !db::drafts::delete(&mut change.tx, draft, caller.account).await? {
             return Err(no_draft());
         }
+        if db::context::find(&mut *change.tx, proposal).await?.is_some_and(|context| context.merged_version.is_some()) {
+            change.end_unsent(proposal).await?;
+        }
         change.broadcast(Hint::Drafts { account: caller.account, id: proposal });
         change.commit().await
     }
@@ -64,6 +67,10 @@ impl Handle<DiscardDraft> for Service {
 impl Handle<PublishDraft> for Service {
     async fn handle(&self, caller: &Caller, PublishDraft { thread: draft }: PublishDraft) -> Result<()> {
         let (grant, proposal) = self.authorize_draft(caller, draft).await?.ok_or_else(no_draft)?;
+        let before = self.proposal_context(proposal).await?;
+        if let Some(version) = before.merged_version {
+            return self.publish_late(grant, &before, version, draft).await;
+        }
         let (mut change, context) = self.change_proposal(grant, proposal).await?;
         let PublishedDraft { thread, new_thread_kind: begins, is_suggestion: suggests, .. } =
             publish(&mut change, &context, Selection::One(draft), &[]).await?.pop().ok_or_else(no_draft)?;
@@ -87,7 +94,7 @@ impl Service {
     }
 }
 
-fn no_draft() -> Error {
+pub(super) fn no_draft() -> Error {
     Error::not_found("draft")
 }
 

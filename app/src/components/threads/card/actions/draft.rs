@@ -46,9 +46,9 @@ pub(super) fn DraftActions(
         .map_or_else(|| "this".to_owned(), |excerpt| format!("“{}”", truncate_quote(&excerpt, QUOTE_CHARS)));
     let visibility_note = move || {
         let suffix = match (is_answer, margin.is_reviewer.get()) {
-            (true, _) => " It is sent with the next revision.",
+            (true, _) if margin.round.get().sent.is_some() => " It is sent with the next revision.",
             (false, true) => " It is sent with your review.",
-            (false, false) => "",
+            _ => "",
         };
         format!("Only you see {what}.{suffix}")
     };

@@ -1,0 +1,86 @@
+//! Drafts that a merge overtook can still be posted, as questions about the accepted text.
+
+use api::debates::{AskAboutPassage, GetDebate, ListDebates};
+use api::proposals::MergeProposal;
+use api::reviews::GetReviewBoard;
+use api::suggestions::MoveSuggestionToDrafts;
+use api::threads::{AnswerPoint, DiscardDraft, ListThreads, PublishDraft, ResolveThread, StartThread};
+use model::ids::{ProposalId, ThreadId};
+use model::review::Verdict;
+use model::thread::{Kind, NewThread, Outcome, Thread, ThreadTarget};
+use sqlx::PgPool;
+
+use crate::fixture::{SLUG, TEXT, World};
+
+async fn draft(world: &World, proposal: ProposalId, quote: &str) -> ThreadId {
+    let (seq, from) = (world.service.rooms().read(proposal).await.unwrap().seq, u32::try_from(TEXT.find(quote).unwrap()).unwrap());
+    let place = ThreadTarget::Offsets { seq, from, to: from + u32::try_from(quote.len()).unwrap() };
+    let thread = NewThread { proposal, place, quote: quote.into(), kind: Kind::Blocking, body: "Why?".into(), draft: true };
+    world.service.call(&world.bo, StartThread { thread }).await.unwrap()
+}
+
+async fn merge(world: &World, proposal: ProposalId) {
+    let revision = world.send(proposal).await.unwrap();
+    world.review(&world.cy, proposal, revision, Verdict::Approve).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(proposal, revision)).await.unwrap();
+}
+
+/// Returns the passage and the first comment of each question on the accepted text, as a viewer finds them.
+async fn questions(world: &World) -> Vec<(String, String)> {
+    let mut found = Vec::new();
+    for mark in world.service.call(&world.vi, ListDebates { team: SLUG.into(), number: 1, version: 1 }).await.unwrap() {
+        let debate =
+            world.service.call(&world.vi, GetDebate { team: SLUG.into(), number: 1, version: 1, thread: mark.thread }).await.unwrap();
+        assert_eq!(debate.kind, Kind::Question);
+        found.push((debate.quote, debate.comments[0].body.clone()));
+    }
+    found.sort();
+    found
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn comments_suggestions_and_a_summary_become_questions(db: PgPool) {
+    let world = World::new(db).await;
+    let proposal = world.sent_proposal().await;
+    let drafts = [draft(&world, proposal, "twice").await, draft(&world, proposal, "One table holds the entries.").await];
+    let suggestion = world.suggest(proposal, "payment", "refund").await;
+    world.service.call(&world.bo, MoveSuggestionToDrafts { thread: suggestion }).await.unwrap();
+    world.write(&world.ada, proposal, &TEXT.replace("\n## Storage\n\nOne table holds the entries.\n", "")).await;
+    merge(&world, proposal).await;
+    assert_eq!(world.your_turn(&world.bo).await, ["Ada merged revision 2 before you sent your 3 comments"]);
+    assert_eq!(world.service.call(&world.ada, GetReviewBoard { proposal }).await.unwrap().owed, [], "drafts are private");
+    assert!(world.service.call(&world.cy, PublishDraft { thread: suggestion }).await.is_err());
+
+    for thread in drafts.into_iter().chain([suggestion]) {
+        world.service.call(&world.bo, PublishDraft { thread }).await.unwrap();
+        assert!(world.service.call(&world.bo, PublishDraft { thread }).await.is_err(), "once");
+    }
+    let summary = AskAboutPassage { team: SLUG.into(), number: 1, version: 1, from: 0, to: 0, body: "Too soon.".into() };
+    world.service.call(&world.bo, summary).await.unwrap();
+    let expected = [
+        ("", "> One table holds the entries.\n\nWhy?"),
+        ("", "Too soon."),
+        ("payment", "Suggested instead of “payment”:\n\n> refund"),
+        ("twice", "Why?"),
+    ];
+    assert_eq!(questions(&world).await, expected.map(|(quote, body)| (quote.to_owned(), body.to_owned())));
+    assert_eq!((world.your_turn(&world.bo).await.len(), world.your_turn(&world.ada).await.len()), (0, 4));
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn a_late_not_yet_is_only_said_and_discarding_the_rest_ends_the_turn(db: PgPool) {
+    let world = World::new(db).await;
+    let proposal = world.sent_proposal().await;
+    let thread = world.start_thread(&world.bo, proposal, "twice", Kind::Blocking).await;
+    world.service.call(&world.ada, ResolveThread { thread, resolved: true }).await.unwrap();
+    let reply = world.service.call(&world.bo, AnswerPoint { thread, outcome: Outcome::NotYet, body: "Still twice.".into() }).await.unwrap();
+    let other = draft(&world, proposal, "One table").await;
+    merge(&world, proposal).await;
+    world.service.call(&world.bo, PublishDraft { thread: ThreadId(reply.0) }).await.unwrap();
+    assert_eq!(world.your_turn(&world.bo).await.len(), 1);
+    world.service.call(&world.bo, DiscardDraft { thread: other }).await.unwrap();
+    assert!(world.your_turn(&world.bo).await.is_empty());
+    let threads = world.service.call(&world.ada, ListThreads { proposal }).await.unwrap();
+    let [Thread { resolved: Some(_), comments, .. }] = &threads[..] else { panic!("{threads:?}") };
+    assert_eq!((comments[1].body.as_str(), comments[1].outcome), ("Not yet: Still twice.", None));
+}
