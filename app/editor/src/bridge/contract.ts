@@ -159,6 +159,8 @@ export type PageEvent =
   | { type: "draft-moved"; top: number }
   /** Comparison only, after `setThreads`: each N of `#change-N` whose block touches no listed thread's passage. */
   | { type: "changes"; uncovered: number[] }
+  /** Comparison only: each N that has not been on the screen, ascending, with the heading of its section. */
+  | { type: "unseen"; changes: [number, string][] }
   /** Reader only: the server has edited the live text for the user. */
   | { type: "edited" }
   /** Editor only: the offset in the shared text that is being read. */

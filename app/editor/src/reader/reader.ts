@@ -24,6 +24,7 @@ import { linkArchitecture } from "./architecture-link.ts";
 import { offerSequenceAnalysis } from "./sequence-analysis.ts";
 import { RenderedText } from "./shown-text.ts";
 import { TextSource } from "./text-source.ts";
+import { trackUnseenChanges } from "./unseen-changes.ts";
 
 /** How often a long text measures the passages that scrolling has brought near. */
 const SCROLL_LAYOUT_MS = 100;
@@ -74,6 +75,7 @@ class Reader implements ReaderHandle {
       showDesignCards(),
       revealSearchHits(root),
       trackHeadings(root, emit),
+      trackUnseenChanges(root, emit),
       followOutline(),
       trackHover(root, this.#marks, emit),
       offerCommands({ compose: (suggest) => this.#selection.compose(suggest, selectedRange() ?? this.#cursor.range), step: this.#step }),

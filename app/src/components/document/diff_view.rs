@@ -52,6 +52,9 @@ pub fn ChangeNavigation(
     /// Whether the changes at the user's points are left out.
     #[prop(into)]
     only_others: Signal<bool>,
+    /// Set to the number of a change to go there.
+    #[prop(optional)]
+    wanted: RwSignal<Option<u32>>,
 ) -> impl IntoView {
     let (at, count) = (RwSignal::new(0_usize), Memo::new(move |_| changes.with(Vec::len)));
     Effect::watch(move || changes.get(), move |_, _, _| at.set(0), false);
@@ -61,6 +64,13 @@ pub fn ChangeNavigation(
             at.set(to);
         }
     };
+    Effect::new(move || {
+        let Some(change) = wanted.get() else { return };
+        wanted.set(None);
+        if let Some(index) = changes.with_untracked(|changes| changes.iter().position(|one| *one == change)) {
+            go_to(index + 1);
+        }
+    });
     let next = move || go_to(at.get_untracked() + 1);
     let previous = move || go_to(at.get_untracked().saturating_sub(1));
     let listener = window_event_listener(ev::keydown, move |event| match shortcut_key(&event).as_deref() {

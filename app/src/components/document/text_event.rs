@@ -52,6 +52,8 @@ pub enum TextEvent {
     Scrolled { offset: u32 },
     /// Comparison only: the numbers of the changes that no listed thread is about.
     Changes { uncovered: Vec<u32> },
+    /// Comparison only: the numbers of the changes that have not been on the screen, each with its section's heading.
+    Unseen { changes: Vec<(u32, String)> },
 }
 
 /// The texts that a page shows. A text that is `None` cannot be commented on.
@@ -148,6 +150,7 @@ mod tests {
             r#"{"edited":{}}"#.to_owned(),
             r#"{"scrolled":{"offset":12}}"#.to_owned(),
             r#"{"changes":{"uncovered":[2,5]}}"#.to_owned(),
+            r#"{"unseen":{"changes":[[2,"Goals"]]}}"#.to_owned(),
             r#"{"heading":{"anchor":"goals"}}"#.to_owned(),
         ] {
             assert!(serde_json::from_str::<TextEvent>(&json).is_ok(), "{json}");

@@ -19,6 +19,7 @@ mod replacement;
 mod stack;
 mod state;
 mod stored_draft;
+mod unseen;
 
 use leptos::html::Div;
 use leptos::prelude::*;

@@ -3,6 +3,7 @@
 mod carry_approval;
 mod decline;
 mod form;
+mod unseen;
 mod unsent;
 mod warnings;
 
@@ -15,6 +16,7 @@ use model::proposal::ProposalState;
 use self::carry_approval::CarryApprovalForm;
 use self::decline::DeclineForm;
 use self::form::ReviewForm;
+use self::unseen::UnseenChanges;
 pub(super) use self::unsent::UnsentReview;
 use self::warnings::{UnviewedSections, VerdictWarnings};
 use super::board::use_board;
@@ -81,7 +83,7 @@ fn FinishPopover(revision: i32, sent: Option<i64>, outline: Refetchable<Vec<Outl
             {move || carriable.get().map(|carriable| view! { <CarryApprovalForm carriable proposal here=ctx.url("review") changed/> })}
             <h2>"Your review of revision " {revision}</h2>
             <VerdictWarnings revision/>
-            <ReviewForm revision sent is_shown changed><UnviewedSections outline/></ReviewForm>
+            <ReviewForm revision sent is_shown changed><UnseenChanges/><UnviewedSections outline/></ReviewForm>
             <Show when=is_awaited><DeclineForm proposal changed/></Show>
         </section>
     }

@@ -95,7 +95,11 @@ fn ComparedText(comparison: Comparison, reading: Reading) -> impl IntoView {
     let within = ShownTexts { seq: comparison.seq, old: comparison.old };
     Effect::new(move |_| {
         let Some(body) = body.get() else { return };
-        let handle_event = move |event: TextEvent| drop(event.apply_to_margin(&margin, within));
+        let handle_event = move |event: TextEvent| {
+            if let Some(TextEvent::Unseen { changes }) = event.apply_to_margin(&margin, within) {
+                margin.report_unseen(ThreadedText { from, to }, changes);
+            }
+        };
         // Waits until the text is in the page.
         request_animation_frame(move || {
             mount_point.mount(|on_event| editor::mount_reader(&body, r#"{"compared":true}"#, on_event), handle_event);

@@ -65,7 +65,7 @@ fn send_answer(margin: &MarginState, thread: ThreadId, form: Sending, answer: im
     });
 }
 
-/// Goes to the next point that waits for the user, after the last to the first.
+/// Goes to the next point that waits for the user, after the last to the first. Without one, a reviewer goes on to the other changes.
 pub(super) fn advance(margin: &MarginState, from: ThreadId) {
     let listed = margin.listed.get_untracked();
     margin.dealt_with.update_value(|dealt_with| dealt_with.push(from));
@@ -77,6 +77,9 @@ pub(super) fn advance(margin: &MarginState, from: ThreadId) {
     } else {
         margin.active.set(None);
         editor::focus_in_place("threads");
+        if untrack(|| margin.is_reviewer.get() && margin.reads_only_others()) {
+            margin.show_unseen_change();
+        }
     }
 }
 

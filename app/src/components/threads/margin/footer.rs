@@ -3,7 +3,6 @@
 use leptos::prelude::*;
 use model::thread::{Outcome, Thread};
 
-use super::filter::ThreadFilter;
 use super::state::MarginState;
 use crate::components::Icon;
 use crate::components::document::diff_view::ChangeNavigation;
@@ -11,9 +10,11 @@ use crate::components::document::diff_view::ChangeNavigation;
 #[component]
 pub(super) fn RailFooter() -> impl IntoView {
     let margin = expect_context::<MarginState>();
-    // A reviewer who goes through their points sees those changes on the cards.
-    let only_others = Memo::new(move |_| margin.filter.get() == ThreadFilter::Yours && !margin.is_beside());
+    let only_others = Memo::new(move |_| margin.reads_only_others());
     let changes = Memo::new(move |_| if only_others.get() { margin.uncovered.get() } else { (1..=margin.changes.get()).collect() });
+    let is_past_points =
+        move || only_others.get() && margin.is_reviewer.get() && margin.listed.with(|all| all.iter().all(|one| !one.state.is_pending()));
+    let unseen = Memo::new(move |_| if is_past_points() { margin.unseen_changes().len() } else { 0 });
     let is_answer = |thread: &&Thread| thread.drafted_outcome().is_some_and(|outcome| outcome != Outcome::NotYet);
     let answers = move || match margin.threads.with(|all| all.iter().filter(is_answer).count()) {
         0 => None,
@@ -22,7 +23,15 @@ pub(super) fn RailFooter() -> impl IntoView {
     };
     view! {
         <div class="rail-foot">
-            <ChangeNavigation changes only_others/>
+            <Show when=move || unseen.get() != 0>
+                <p>
+                    <span class="grow">{unseen} " not seen yet"</span>
+                    <button type="button" class="button soft compact" data-key="e" on:click=move |_| _ = margin.show_unseen_change()>
+                        "Show the next" <kbd aria-hidden="true">"E"</kbd>
+                    </button>
+                </p>
+            </Show>
+            <ChangeNavigation changes only_others wanted=margin.wanted_change/>
             {move || answers().map(|text| view! { <p class="muted"><Icon name="send"/> {text}</p> })}
         </div>
     }

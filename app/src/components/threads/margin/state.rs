@@ -10,6 +10,7 @@ use serde::{Deserialize, Serialize};
 
 use super::filter::ThreadFilter;
 use super::listing::{Group, ListedThread, find_place, list, locate};
+use super::unseen::NamedChange;
 use crate::components::ui::focus::focus_first;
 use crate::components::{ReadingPosition, Refetchable, reveal_first};
 use crate::editor;
@@ -92,6 +93,10 @@ pub struct MarginState {
     pub changes: RwSignal<u32>,
     /// The numbers of those that no listed thread is about.
     pub uncovered: RwSignal<Vec<u32>>,
+    /// The changes of the latest comparison that have not been on the screen.
+    pub unseen: RwSignal<Option<(ThreadedText, Vec<NamedChange>)>>,
+    /// The change that the text should scroll to.
+    pub wanted_change: RwSignal<Option<u32>>,
     pub position: ReadingPosition,
     pub reading_at: RwSignal<ReadingAt>,
     /// Fires when the live text has changed: typing has paused and the server has it, or the reader has fetched it again.
@@ -167,6 +172,8 @@ impl MarginState {
             diffs: RwSignal::default(),
             changes: RwSignal::new(0),
             uncovered: RwSignal::default(),
+            unseen: RwSignal::default(),
+            wanted_change: RwSignal::default(),
             position: ReadingPosition::new(proposal),
             reading_at: RwSignal::new(ReadingAt::Offset(0)),
             paused: Trigger::new(),
