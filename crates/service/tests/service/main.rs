@@ -40,6 +40,7 @@ mod mentions;
 mod merge;
 mod merge_races;
 mod moves;
+mod next_steps;
 mod outcomes;
 mod outlines;
 mod owners;

@@ -1,0 +1,150 @@
+//! What people do to a proposal: at random, or because the page tells them to.
+
+use api::conflicts::{ListConflicts, ResolveConflict};
+use api::proposals::{AddReviewers, MergeProposal, SendForReview};
+use api::reviews::{DeclineReview, GetReviewBoard, WithdrawReview};
+use api::threads::{AnswerPoint, AssignThread, ListThreads, Reply, ResolveThread, StartThread};
+use futures::FutureExt;
+use model::account::Caller;
+use model::conflict::Resolution;
+use model::error::{AppError, Result};
+use model::next_step::Step;
+use model::review::{ReviewStatus, Verdict};
+use model::thread::{Kind, NewThread, Outcome, Thread, ThreadTarget};
+use rand::Rng;
+use rand::rngs::StdRng;
+use rand::seq::IndexedRandom;
+
+use super::Scene;
+
+impl Scene {
+    /// Returns what was tried. Many acts make no sense in a given state, and are refused.
+    pub async fn act_at_random(&self, random: &mut StdRng) -> String {
+        let (world, proposal) = (&self.world, self.proposal);
+        let (reviewer, word) = (*[&world.bo, &world.cy, &world.di].choose(random).unwrap(), format!("w{}", random.random::<u16>()));
+        let threads = self.threads(&world.ada).await;
+        let (act, thread) = (random.random_range(0..26), threads.choose(random).map(|thread| thread.id));
+        let (who, ada, service) = (if random.random() { &world.ada } else { reviewer }, &world.ada, &world.service);
+        let (name, result): (&str, Result<()>) = match (act, thread) {
+            (0..=2, _) => ("send", self.send(ada, Vec::from_iter(random.random_bool(0.7).then_some(reviewer))).await),
+            (3..=4, _) => ("request changes", self.review(reviewer, Verdict::RequestChanges).await),
+            (5..=7, _) => ("approve", self.review(reviewer, Verdict::Approve).await),
+            (8, _) => ("review", self.review(reviewer, Verdict::Comment).await),
+            (9, _) => ("edit", self.edit(ada, &word).map(Ok).await),
+            (10, _) => ("edit and undo", self.edit_and_undo().map(Ok).await),
+            (11, _) => ("conflicting merge", self.merge_other(|text| reword(text, "Every payment", &word)).map(Ok).await),
+            (12, _) => ("other merge", self.merge_other(|text| reword(text, "One table", &word)).map(Ok).await),
+            (13, _) => ("keep mine", self.keep_mine(ada).map(Ok).await),
+            (14, _) => ("decline", service.call(reviewer, DeclineReview { proposal, reason: "Away.".into(), instead: None }).await),
+            (15, _) => ("withdraw", self.withdraw(reviewer).await),
+            (16..=17, Some(thread)) => ("reply", service.call(who, Reply { thread, body: word }).await.map(drop)),
+            (18..=19, Some(thread)) => {
+                ("done", service.call(ada, AnswerPoint { thread, outcome: Outcome::Done, body: word }).await.map(drop))
+            }
+            (20, Some(thread)) => {
+                ("not yet", service.call(reviewer, AnswerPoint { thread, outcome: Outcome::NotYet, body: word }).await.map(drop))
+            }
+            (21, Some(thread)) => ("resolve", service.call(who, ResolveThread { thread, resolved: true }).await),
+            (22, Some(thread)) => ("assign", service.call(ada, AssignThread { thread, to: Some(reviewer.account) }).await),
+            _ => {
+                let (kind, draft) = (*Kind::ALL.choose(random).unwrap(), random.random_bool(0.3));
+                let thread = NewThread { proposal, place: ThreadTarget::Whole, quote: String::new(), kind, body: word, draft };
+                ("comment", service.call(if draft { reviewer } else { who }, StartThread { thread }).await.map(drop))
+            }
+        };
+        assert!(!matches!(result, Err(AppError::Internal { .. })), "{name}: {result:?}");
+        world.service.run_due_jobs().await.unwrap();
+        format!("{name} ({} or {}){}", reviewer.name, who.name, if result.is_ok() { "" } else { ", refused" })
+    }
+
+    /// Takes a step as a willing person would. None of this may be refused.
+    pub async fn take(&self, who: &Caller, step: Step) {
+        let (world, proposal) = (&self.world, self.proposal);
+        let open: Vec<Thread> = self.threads(who).await.into_iter().filter(|thread| thread.resolved.is_none() && !thread.draft).collect();
+        match step {
+            Step::ResolveConflicts => self.keep_mine(who).await,
+            Step::Send => self.send(who, vec![]).await.unwrap(),
+            Step::Merge => world.service.call(who, MergeProposal::new(proposal, self.newest().await)).await.map(drop).unwrap(),
+            Step::Answer => {
+                for thread in open.iter().filter(|thread| thread.yours && !thread.is_started_by_caller()) {
+                    world.service.call(who, Reply { thread: thread.id, body: "Because.".into() }).await.unwrap();
+                }
+                if who.account == world.ada.account {
+                    self.send(who, vec![]).await.unwrap();
+                }
+            }
+            Step::Revise => self.edit(who, &format!("r{}", self.newest().await)).await,
+            Step::Review => self.review(who, Verdict::Approve).await.unwrap(),
+            Step::Check => self.resolve(who, open.iter().filter(|thread| thread.is_started_by_caller() && thread.answered.is_some())).await,
+            Step::AskReviewer => self.ask_everybody(who).await,
+            Step::MeetChecks => {
+                self.resolve(who, open.iter().filter(|thread| thread.kind == Kind::Blocking)).await;
+                self.ask_everybody(who).await;
+            }
+            Step::MergeLater => unreachable!("no rule of this test has a time for comments"),
+        }
+        world.service.run_due_jobs().await.unwrap();
+    }
+
+    pub async fn threads(&self, who: &Caller) -> Vec<Thread> {
+        let mut threads = self.world.service.call(who, ListThreads { proposal: self.proposal }).await.unwrap();
+        // Ids are random, and a seed must always choose the same thread.
+        threads.sort_by_key(|thread| thread.comments[0].body.clone());
+        threads
+    }
+
+    pub async fn keep_mine(&self, who: &Caller) {
+        let (service, proposal) = (&self.world.service, self.proposal);
+        for conflict in service.call(who, ListConflicts { proposal }).await.unwrap() {
+            service.call(who, ResolveConflict { proposal, conflict: conflict.id, resolution: Resolution::Mine, mine: None }).await.unwrap();
+        }
+    }
+
+    async fn newest(&self) -> i32 {
+        self.page(&self.world.vi).await.newest_revision().unwrap_or(1)
+    }
+
+    async fn send(&self, who: &Caller, to: Vec<&Caller>) -> Result<()> {
+        let (proposal, reviewers) = (self.proposal, to.iter().map(|reviewer| reviewer.account.into()).collect());
+        let request = SendForReview { proposal, reviewers, due: None, editorial: false, note: String::new(), sections: vec![] };
+        self.world.service.call(who, request).await.map(drop)
+    }
+
+    async fn ask_everybody(&self, who: &Caller) {
+        let reviewers = vec![self.world.bo.account.into(), self.world.cy.account.into(), self.world.di.account.into()];
+        self.world.service.call(who, AddReviewers { proposal: self.proposal, reviewers }).await.unwrap();
+    }
+
+    async fn review(&self, who: &Caller, verdict: Verdict) -> Result<()> {
+        self.world.review(who, self.proposal, self.newest().await, verdict).await.map(drop)
+    }
+
+    async fn withdraw(&self, who: &Caller) -> Result<()> {
+        let board = self.world.service.call(who, GetReviewBoard { proposal: self.proposal }).await?;
+        let own = board.reviews.iter().find(|review| review.by.id == Some(who.account) && review.standing == ReviewStatus::Stands);
+        let Some(own) = own else { return Ok(()) };
+        self.world.service.call(who, WithdrawReview { review: own.id }).await
+    }
+
+    async fn resolve(&self, who: &Caller, threads: impl Iterator<Item = &Thread>) {
+        for thread in threads {
+            self.world.service.call(who, ResolveThread { thread: thread.id, resolved: true }).await.unwrap();
+        }
+    }
+
+    async fn edit(&self, who: &Caller, word: &str) {
+        self.world.write(who, self.proposal, &reword(&self.world.text(self.proposal).await, "Every payment", word)).await;
+    }
+
+    /// Makes the log longer and leaves the text as it was.
+    async fn edit_and_undo(&self) {
+        let text = self.world.text(self.proposal).await;
+        self.edit(&self.world.ada, "undone").await;
+        self.world.write(&self.world.ada, self.proposal, &text).await;
+    }
+}
+
+/// Rewrites the end of the line that begins with `start`.
+fn reword(text: &str, start: &str, word: &str) -> String {
+    text.split_inclusive('\n').map(|line| if line.starts_with(start) { format!("{start} is {word}.\n") } else { line.into() }).collect()
+}

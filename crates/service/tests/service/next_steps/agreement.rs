@@ -1,0 +1,108 @@
+//! Compares what the bar, the checks, Home and the e-mail are given. The gate, the reviewer list and the cards know nothing of the next
+//! step, so they are the witnesses.
+
+use api::reviews::GetReviewBoard;
+use model::account::Caller;
+use model::gate::RequirementName as Name;
+use model::home::{RowAction, Section};
+use model::next_step::{MainAction, NextStep, Step};
+use model::proposal::ProposalPage;
+use model::review::{ReviewBoard, ReviewStatus, Verdict};
+use model::thread::{Outcome, PointState, Round, Thread};
+
+use super::Scene;
+
+impl Scene {
+    /// Returns everybody's own step, and the number of e-mails that were compared.
+    pub async fn assert_agreement(&self) -> (Vec<(&Caller, Step)>, usize) {
+        let world = &self.world;
+        let (mut steps, mut waits, mut emails) = (Vec::new(), Vec::new(), 0);
+        for who in [&world.ada, &world.bo, &world.cy, &world.di, &world.vi] {
+            let page = self.page(who).await;
+            let next = page.next.clone().expect("an open proposal has a next step");
+            let board = world.service.call(who, GetReviewBoard { proposal: self.proposal }).await.unwrap();
+            assert_button(who, &page, &next);
+            assert_witnesses(who, &page, &board, &self.threads(who).await);
+            emails += usize::from(self.assert_home_and_email(who, &page, &board).await);
+            if next.is_yours { steps.push((who, next.step)) } else { waits.push(next) }
+        }
+        assert!(!steps.is_empty(), "nobody has a step: {waits:?}");
+        for NextStep { step, sentence, .. } in &waits {
+            let named = sentence.split(" to ").next().unwrap();
+            let named: Vec<_> = [&world.ada, &world.bo, &world.cy, &world.di].into_iter().filter(|who| named.contains(&who.name)).collect();
+            assert!(!named.is_empty() && *step == waits[0].step, "{waits:?}");
+            for who in named {
+                // Unsent drafts, of which the others know nothing, can put a step before it.
+                let has_drafts = self.threads(who).await.iter().any(Thread::has_drafts);
+                assert!(steps.iter().any(|(one, own)| one.account == who.account && (own == step || has_drafts)), "{sentence}");
+            }
+        }
+        (steps, emails)
+    }
+
+    /// Returns whether an e-mail is due.
+    async fn assert_home_and_email(&self, who: &Caller, page: &ProposalPage, board: &ReviewBoard) -> bool {
+        let (row, email, next) = (self.row(who).await, self.email(who).await, page.next.as_ref().unwrap());
+        let request = format!("asked you to review revision {}", page.newest_revision().unwrap_or_default());
+        let is_asked = page.own_step() == Some(Step::Review);
+        let objectors =
+            board.reviews.iter().filter(|review| review.verdict == Verdict::RequestChanges && review.standing == ReviewStatus::Stands);
+        let objectors: Vec<&str> = objectors.map(|review| review.by.name.as_str()).collect();
+        for told in email.iter().chain([&row.sentence]) {
+            assert!(told.contains(&next.sentence) || (is_asked && told.contains(&request)), "{}: {next:?} in {told}", who.name);
+            if let Some((before, _)) = told.split_once(" approved") {
+                assert!(objectors.iter().all(|name| before.contains(name) && before.contains("requested changes")), "{told}");
+            }
+        }
+        assert_eq!(row.status, page.status());
+        assert_eq!(row.action == Some(RowAction::Review), is_asked && row.turn, "{row:?}");
+        assert!(page.own_step() != Some(Step::Merge) || (row.section, row.action) == (Section::Ready, Some(RowAction::Merge)), "{row:?}");
+        email.is_some()
+    }
+}
+
+fn assert_button(who: &Caller, page: &ProposalPage, next: &NextStep) {
+    let starts = |words: &[&str]| words.iter().any(|word| next.sentence.starts_with(&format!("Next: {word}")));
+    let fits = match page.main_action(who.account) {
+        Some(MainAction::Send) => starts(&["send", "answer", "make"]),
+        Some(MainAction::ResolveConflicts) => starts(&["resolve"]),
+        Some(MainAction::AskReviewer) => starts(&["ask"]),
+        Some(MainAction::ShowChecks) => starts(&["meet"]),
+        Some(MainAction::Finish) if starts(&["review"]) => true,
+        Some(MainAction::Merge) if starts(&["merge"]) => true,
+        // The rest are offers, to somebody who waits or whose step is on the cards.
+        _ => !next.is_yours || starts(&["check"]) || (starts(&["answer"]) && !page.is_author(who.account)),
+    };
+    assert!(fits, "{}: {:?} for {next:?}", who.name, page.main_action(who.account));
+}
+
+fn assert_witnesses(who: &Caller, page: &ProposalPage, board: &ReviewBoard, threads: &[Thread]) {
+    let lacks = |names: &[Name]| board.gate.requirements.iter().any(|one| names.contains(&one.name) && !one.passes());
+    let needs_revision = lacks(&[Name::InReview, Name::TextAsRevised, Name::ConflictsResolved, Name::BaseCurrent]);
+    let is_awaited = board.reviewers.iter().any(|one| one.awaited && one.person.id == Some(who.account));
+    let round = Round { me: who.account, sent: page.revisions.first().map(|newest| newest.at) };
+    let has = |state: PointState| threads.iter().any(|thread| thread.point_state(round) == state);
+    let has_objected = page.verdict.is_some_and(|(verdict, _)| verdict == Verdict::RequestChanges);
+    let is_due = match page.own_step() {
+        Some(Step::ResolveConflicts) => page.conflicts > 0,
+        Some(Step::Send) => needs_revision || page.is_outdated(),
+        Some(Step::Merge) => board.gate.is_met(),
+        Some(Step::Answer) => has(PointState::ToAnswer) || has(PointState::Drafted(Outcome::Done)),
+        Some(Step::Revise) => page.changes_requested,
+        Some(Step::Review) => is_awaited || has_objected || threads.iter().any(Thread::has_drafts),
+        Some(Step::Check) => has(PointState::ToCheck),
+        Some(Step::AskReviewer) => lacks(&[Name::Approved]) && board.reviewers.iter().all(|one| !one.awaited),
+        Some(Step::MeetChecks | Step::MergeLater) => !board.gate.is_met() && !lacks(&[Name::Approved]),
+        None => !is_awaited && (round.sent.is_none() || !has(PointState::ToAnswer)),
+    };
+    assert!(is_due, "{}: {:?} with {:?}", who.name, page.next, board.needs);
+    if page.is_author(who.account) {
+        assert!(
+            !needs_revision || matches!(page.own_step(), Some(Step::Send | Step::ResolveConflicts)),
+            "{:?}: {:?}",
+            page.next,
+            board.needs
+        );
+        assert_eq!(board.needs.is_empty(), page.own_step() == Some(Step::Merge), "{:?}: {:?}", page.next, board.needs);
+    }
+}

@@ -1,0 +1,55 @@
+//! Random histories of a review, each brought to its merge by the steps that the pages name.
+
+use std::collections::HashSet;
+
+use api::teams::SetPolicy;
+use model::next_step::Step;
+use model::policy::{ApprovalScope, Policy};
+use model::proposal::ProposalState;
+use platform::clock::Clock;
+use rand::rngs::StdRng;
+use rand::seq::IndexedRandom;
+use rand::{Rng, SeedableRng};
+use sqlx::PgPool;
+
+use super::Scene;
+use crate::fixture::{SLUG, World, service};
+use crate::random::cases;
+
+const RANDOM_ACTS: usize = 16;
+
+/// Far more than four willing people need.
+const MAX_STEPS: usize = 40;
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn somebody_always_has_a_next_step_and_every_surface_names_it(db: PgPool) {
+    let (world, (count, first)) = (World::new(db).await, cases("QUORUM_REVIEWS", 5));
+    let (mut met, mut emails) = (HashSet::new(), 0);
+    for seed in first..first + count {
+        let mut random = StdRng::seed_from_u64(seed);
+        // A new service, because accounts have a limit of comments in each.
+        let world = World { service: service(&world.db, Clock::system()), ..world.clone() };
+        let cover = if random.random() { ApprovalScope::Whole } else { ApprovalScope::BySection };
+        let policy = Policy { approvals: random.random_range(1..=2), cover, changes_block: random.random_bool(0.8), ..Policy::default() };
+        world.service.call(&world.di, SetPolicy { team: SLUG.into(), policy }).await.unwrap();
+        println!("seed {seed}: {policy:?}");
+        let scene = Scene::new(world).await;
+        for turn in 0.. {
+            if scene.page(&scene.world.vi).await.state == ProposalState::Merged {
+                break;
+            }
+            assert!(turn < RANDOM_ACTS + MAX_STEPS, "the steps lead in a circle");
+            let (steps, compared) = scene.assert_agreement().await;
+            met.extend(steps.iter().map(|(_, step)| *step));
+            emails += compared;
+            let &(who, step) = steps.choose(&mut random).unwrap();
+            if turn == 0 || turn >= RANDOM_ACTS || (step != Step::Merge && random.random_bool(0.15)) {
+                println!("  {}: {step:?}", who.name);
+                scene.take(who, step).await;
+            } else {
+                println!("  {}", scene.act_at_random(&mut random).await);
+            }
+        }
+    }
+    assert!(count < 5 || (met.len() >= 7 && emails > 0), "too little was tried: {met:?} and {emails} e-mails");
+}
