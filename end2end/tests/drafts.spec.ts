@@ -79,7 +79,6 @@ test('an answered thread waits for the person who started it, whose reply passes
   await expect(asking.getByRole('button', { name: 'Satisfied' })).toBeVisible()
   await expect(asked.getByLabel('Your answer')).toHaveCount(0)
   await openCard(rita.page, 'Why twice?')
-  await button(asking, 'More about this point').click()
   await asking.getByText('Reply', { exact: true }).click()
   await asking.getByLabel('Your reply').fill('Which auditors?')
   await asking.getByRole('button', { name: 'Reply now' }).click()

@@ -1,0 +1,111 @@
+// The page leads each person to their next step, and leaves nothing that they wrote or have to read behind.
+import type { Locator, Page } from '@playwright/test'
+import { button, card, comment, openCard } from '../fixtures/points.ts'
+import { bar, hydrated, openChecks, openVerdict, replaceWords, saved, sendForReview, submitReview } from '../fixtures/proposal.ts'
+import { audit, expect, test } from '../fixtures/quorum.ts'
+import { LEDGER, open, openReview } from '../fixtures/review.ts'
+
+const filled = (page: Page): Locator => bar(page).locator('.acts .primary')
+
+test('after "Keep mine" the author sends, and the reviewer sees what that overturns', async ({ team }) => {
+  const [ann, bo, rita] = [await team.signInAs('Ann'), await team.signInAs('Bo'), await team.signInAs('Rita', 'commenter')]
+  const [anns, bos, ritas] = [team.restClient(ann.email), team.restClient(bo.email), team.restClient(rita.email)]
+  const { proposal } = await anns.createDesign('Ledger', LEDGER)
+  await ritas.review(proposal, await anns.send(proposal), 'approve')
+  await anns.merge(proposal, 1)
+  const [mine, theirs] = [await anns.propose(1, 'Once'), await bos.propose(1, 'Often')]
+  for (const [{ page }, { number }, word] of [
+    [ann, mine, 'once'],
+    [bo, theirs, 'often'],
+  ] as const) {
+    await open(page, team, 'write', number)
+    await replaceWords(page, 'twice', word)
+    await saved(page)
+  }
+  await ritas.review(mine, await anns.send(mine, rita.email), 'approve')
+  await expect(filled(ann.page)).toHaveText('Merge')
+  await ritas.review(theirs, await bos.send(theirs), 'approve')
+  await bos.merge(theirs, 1)
+
+  await expect(filled(ann.page)).toHaveText('Resolve the conflict')
+  await filled(ann.page).click()
+  const conflict = ann.page.getByRole('article', { name: 'Conflict with version 2' })
+  await expect(conflict).toHaveAttribute('data-active', 'true')
+  await button(conflict, 'Keep mine').click()
+  await expect(filled(ann.page)).toHaveText('Send revision 2')
+  const checks = await openChecks(ann.page)
+  await expect(checks).toContainText('Next: send revision 2')
+  await expect(ann.page.locator('.things-left > button')).toHaveText('2 things left')
+  await expect(checks.locator('[data-state=unmet]')).toHaveCount(2)
+  await ann.page.goto('/')
+  await ann.page.getByRole('region', { name: 'Needs you' }).getByRole('link', { name: 'Next: send revision 2' }).click()
+  await hydrated(ann.page)
+
+  await open(rita.page, team, '', mine.number)
+  await expect(bar(rita.page).getByRole('switch')).toHaveText('Changes from version 1 (outdated)')
+  await expect(await openVerdict(rita.page)).toContainText('The accepted text has changed since this revision was sent.')
+  await sendForReview(ann.page)
+  await open(rita.page, team, '', mine.number)
+  await expect(bar(rita.page).getByRole('switch')).toHaveText('Changes from the accepted text')
+  await expect(rita.page.locator('.diff :is(del, ins)')).toHaveText(['often', 'once'])
+})
+
+test('`e` goes on from the last point into the other changes, and Finish names those that are left', async ({ team }) => {
+  const filler = 'It is booked once and checked twice. '.repeat(70)
+  const parts = ['Keys', 'Storage', 'Retries', 'Rollout'].map(
+    (name) => `## ${name}\n\nThe ${name.toLowerCase()} plan is old. ${filler}\n\n${filler}\n`,
+  )
+  const { ann, rita } = await openReview(team, parts.join('\n'))
+  await comment(rita, 'The keys plan is old.', 'Still?')
+  await submitReview(rita, 'Request changes', 'See the point.')
+  await open(ann, team, 'write')
+  for (const name of ['keys', 'storage', 'retries', 'rollout']) await replaceWords(ann, `${name} plan is old`, `${name} plan is fresh`)
+  await saved(ann)
+  await button(await openCard(ann, 'Still?'), 'Done').click()
+  await sendForReview(ann)
+
+  await rita.setViewportSize({ width: 1280, height: 560 })
+  await open(rita, team, '')
+  await expect(card(rita, 'Still?')).toHaveAttribute('data-active', 'true')
+  const form = await openVerdict(rita)
+  await expect(form).toContainText('You have not seen 3 changes outside your points, in “Storage”, “Retries” and “Rollout”')
+  await audit(rita)
+  await rita.keyboard.press('Escape')
+  await expect(form).toBeHidden()
+  for (const [change, left] of [
+    [2, '2 not seen yet'],
+    [3, '1 not seen yet'],
+  ] as const) {
+    await rita.keyboard.press('e')
+    await expect(rita.locator(`#change-${change}`)).toBeInViewport()
+    await expect(rita.locator('.rail-foot')).toContainText(left)
+  }
+  await expect(await openVerdict(rita)).toContainText('You have not seen 1 change outside your points, in “Rollout”')
+  await button(form, 'Show').click()
+  await expect(rita.locator('#change-4')).toBeInViewport()
+  await expect(await openVerdict(rita)).not.toContainText('You have not seen')
+})
+
+test('a review that a merge overtakes can be asked about the accepted text', async ({ team }) => {
+  const [ann, bo, rita] = [await team.signInAs('Ann'), await team.signInAs('Bo'), await team.signInAs('Rita', 'commenter')]
+  const [api, { page }] = [team.restClient(ann.email), rita]
+  const { proposal } = await api.createDesign('Ledger', LEDGER)
+  await team.restClient(bo.email).review(proposal, await api.send(proposal, rita.email), 'approve')
+  await open(page, team, '')
+  await comment(page, 'written twice', 'Why twice?', { draft: true })
+  await (await openVerdict(page)).getByLabel('Summary').fill('The rollout is missing.')
+  await api.merge(proposal, 1)
+
+  const offer = page.getByRole('region', { name: 'Your unsent review' })
+  await expect(offer).toContainText(/before you sent your comment and your summary\..*The rollout is missing\./s)
+  await expect(offer).toBeInViewport()
+  await audit(page)
+  await page.goto('/')
+  await page.getByRole('link', { name: 'Ann merged revision 1 before you sent your comment' }).click()
+  await expect(offer).toContainText('The rollout is missing.')
+  await button(offer, 'Ask about the accepted text').click()
+  await expect(offer).toHaveCount(0)
+  await ann.page.goto(`/teams/${team.slug}/designs/1`)
+  await expect(ann.page.locator('.design-margin')).toContainText('Why twice?')
+  await expect(ann.page.getByRole('region', { name: 'Other debates' })).toContainText('The rollout is missing.')
+})
