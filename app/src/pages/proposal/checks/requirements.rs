@@ -15,6 +15,7 @@ pub(super) fn MergeRequirements(
     /// Called after a successful action.
     changed: Callback<()>,
 ) -> impl IntoView {
+    let page = expect_context::<ProposalPageContext>().page;
     let (left, all) = (part(|board| board.things_left.clone()), part(|board| board.gate.requirements.clone()));
     let headline = part(|board| match board.things_left.len() {
         0 => gate_headline(&board.gate),
@@ -36,6 +37,7 @@ pub(super) fn MergeRequirements(
     view! {
         <section class="gate requirements" aria-label="Gate">
             <h2 class="gate-headline">{headline}</h2>
+            <p class="next-step muted small">{move || page.with(|page| page.next.as_ref().map(|next| next.sentence.clone()))}</p>
             <ul class="plain needs">
                 // Keyed, so that a half-written reason survives other people's reviews.
                 <For each=move || left.get() key=Need::clone let(need)><NeedRow need all changed/></For>

@@ -96,6 +96,7 @@ fn assert_witnesses(who: &Caller, page: &ProposalPage, board: &ReviewBoard, thre
         None => !is_awaited && (round.sent.is_none() || !has(PointState::ToAnswer)),
     };
     assert!(is_due, "{}: {:?} with {:?}", who.name, page.next, board.needs);
+    assert_eq!(board.needs.len(), board.things_left.len(), "the count under the outline, and the list that it opens");
     if page.is_author(who.account) {
         assert!(
             !needs_revision || matches!(page.own_step(), Some(Step::Send | Step::ResolveConflicts)),
