@@ -81,6 +81,7 @@ prove slowest cargo run --release -p architecture --example slowest -- "$((600 *
 corpus traces CORPUS_TRACES --test server
 corpus designs CORPUS_DESIGNS --test render --test service
 prove typist env QUORUM_TYPIST_MINUTES="$((60 * times))" QUORUM_SEED="$((RANDOM * 32768))" QUORUM_PAGES=all make browser ONLY=typist TIMES=1
+prove walks env QUORUM_WALKS="$((20 * times))" QUORUM_SEED="$((RANDOM * 32768))" make browser ONLY=walk TIMES=1
 prove upgrades bash make/releases/upgrade.sh
 prove operations operations
 prove glewlwyd bash make/providers/glewlwyd.sh

@@ -1,17 +1,17 @@
 // Two review rounds on a long design: ten points are made, answered, and checked with one key each.
 import { expect, test } from '../fixtures/quorum.ts'
 import { open, openReview } from '../fixtures/review.ts'
-import { playTwoRounds } from '../fixtures/rounds.ts'
+import { FULL_DESIGN, LONG_DESIGN, playTwoRounds } from '../fixtures/rounds.ts'
 import { KeyboardUser, MouseUser } from '../fixtures/user.ts'
 
-for (const [how, User] of [
-  ['with a mouse', MouseUser],
-  ['by keyboard alone', KeyboardUser],
+for (const [how, User, design] of [
+  ['with a mouse', MouseUser, FULL_DESIGN],
+  ['by keyboard alone', KeyboardUser, LONG_DESIGN],
 ] as const) {
   test(`two rounds without leaving the page, ${how}`, async ({ team }) => {
     test.slow()
     const [ann, rita] = [await team.signInAs('Ann'), await team.signInAs('Rita', 'commenter')]
-    await playTwoRounds(team, ann.email, new User(ann.page), new User(rita.page))
+    await playTwoRounds(team, ann.email, new User(ann.page), new User(rita.page), design)
   })
 }
 

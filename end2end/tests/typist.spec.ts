@@ -1,6 +1,7 @@
 // Two people press random keys: Edit and Read show the same outline, and undo and redo affect only each person's own edits.
 import type { Page } from '@playwright/test'
 import { expect, test } from '../fixtures/quorum.ts'
+import { picker } from '../fixtures/random.ts'
 import { editor, exportedText, openForTwo } from '../fixtures/proposal.ts'
 
 const MINUTES = Number(process.env.QUORUM_TYPIST_MINUTES ?? 1)
@@ -110,10 +111,4 @@ function outline (page: Page, view: 'write' | 'read'): Promise<string[]> {
     }
     return found.map((run) => run.join(': '))
   }, view)
-}
-
-/** Returns a seeded random picker (Park and Miller's generator). */
-function picker (seed: number): <T>(some: T[]) => T {
-  let state = (seed * 7919) % 2147483646 + 1
-  return (some) => some[(state = state * 48271 % 2147483647) % some.length]!
 }

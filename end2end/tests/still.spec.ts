@@ -1,0 +1,113 @@
+// Scroll and focus on a long design, with a real wheel, mouse and keys. `walk.spec.ts` makes the same gestures at random.
+import { Hands } from '../fixtures/hands.ts'
+import { longDesign } from '../fixtures/long-design.ts'
+import { button, card } from '../fixtures/points.ts'
+import { act, bar, editor, exportedText, hydrated, saved, typeAtEnd } from '../fixtures/proposal.ts'
+import { expect, test } from '../fixtures/quorum.ts'
+import { open, openReview } from '../fixtures/review.ts'
+
+/** The passage of part 32 comes just after a diagram. */
+const DESIGN = longDesign((part) => (part === 32 ? 'The timeout is 30 seconds.' : undefined), true)
+
+test('a new design takes the first words under its first heading', async ({ team }) => {
+  const { page } = await team.signInAs('Ann')
+  const hands = new Hands(page)
+  await page.goto(`/teams/${team.slug}/designs/new`)
+  await hydrated(page)
+  await hands.type('Payments')
+  await page.keyboard.press('Enter')
+  await expect(editor(page)).toBeFocused()
+  await hands.type('We charge twice.')
+  await saved(page)
+  expect(await exportedText(page)).toContain('## Context\n\nWe charge twice.\n\n## Goals')
+})
+
+test('a question, a proposal and its conflict each land at their passage, also after diagrams load', async ({ team }) => {
+  const [{ page, email }, bo] = [await team.signInAs('Ann'), team.restClient(team.addMember('Bo'))]
+  const [api, hands] = [team.restClient(email), new Hands(page)]
+  const { proposal } = await api.createDesign('Payments', DESIGN)
+  await bo.review(proposal, await api.send(proposal), 'approve')
+  await api.merge(proposal, 1)
+  await page.goto(`/teams/${team.slug}/designs/1`)
+  await hydrated(page)
+  const offered = page.getByRole('toolbar', { name: 'Selection', exact: true })
+  await hands.wheelToWords('The timeout is', 760)
+  await hands.select('30 seconds')
+  await hands.click(offered.locator('.comment-button'))
+  await hands.type('Why thirty?')
+  await hands.click(button(page.locator('#new-thread'), 'Cancel'))
+
+  await hands.click(button(offered, 'Propose a change here'))
+  await hands.type('I need more time')
+  await page.keyboard.press('Enter')
+  await expect(editor(page)).toBeFocused()
+  await hands.screen.atRest()
+  expect(await hands.screen.shows('The timeout is')).toBe(true)
+  await hands.type('1')
+  await saved(page)
+
+  const rival = await bo.propose(1, 'Quick')
+  await bo.edit(rival, '30 seconds', '10 seconds')
+  await api.review(rival, await bo.send(rival), 'approve')
+  await bo.merge(rival, 1)
+  await expect(page.getByRole('article', { name: /^Conflict/ })).toBeAttached()
+  await open(page, team, 'write', 2)
+  await hands.click(page.getByRole('link', { name: 'Show it' }), { moves: true })
+  await hands.screen.expectPassage('130 seconds')
+  await hands.screen.atRest()
+  expect(await hands.screen.shows('130 seconds')).toBe(true)
+  await hands.screen.expectSeen(page.getByRole('article', { name: /^Conflict/ }))
+})
+
+test('a second round opens at its first point, and a key settles only a passage on the screen', async ({ team }) => {
+  const [ann, { page, email }] = [team.restClient(team.addMember('Ann')), await team.signInAs('Rita', 'commenter')]
+  const [rita, hands] = [team.restClient(email), new Hands(page)]
+  const { proposal } = await ann.createDesign('Payments', DESIGN)
+  await ann.send(proposal, email)
+  const passages = ['Note 9 third', 'Note 17 third', 'Note 22 third', 'The timeout is 30 seconds.']
+  const points = []
+  for (const passage of passages) points.push(await rita.comment(proposal, passage, `About “${passage}”`))
+  await rita.review(proposal, 1, 'request_changes', 'Four points.')
+  // Its thread loses its own anchor, and so is listed first until the server has placed it.
+  await ann.edit(proposal, passages[3]!, 'Callers wait for one minute.')
+  for (const point of points) await ann.reply(point, 'Done.', 'done')
+  await ann.send(proposal)
+
+  await open(page, team, '')
+  await hands.screen.expectPassage(passages[0]!)
+  await expect(card(page, passages[0]!)).toHaveAttribute('data-active', 'true')
+  await hands.wheel(900)
+  await hands.press('e', { moves: true })
+  await hands.screen.expectPassage(passages[0]!)
+  await expect(card(page, passages[0]!)).toHaveAttribute('data-active', 'true')
+  await hands.press('e', { moves: true })
+  await expect(card(page, passages[1]!)).toHaveAttribute('data-active', 'true')
+  await hands.screen.expectPassage(passages[1]!)
+
+  // The rest of a sentence answers no point when its field goes away.
+  await hands.press('r')
+  await hands.type('Not there')
+  await page.locator('textarea:focus').evaluate((field) => addEventListener('keyup', () => field.remove(), { once: true }))
+  await hands.screen.expectStill('typing goes on', () => page.keyboard.type(' yet, see the test'))
+  await expect(card(page, passages[1]!)).toHaveAttribute('data-active', 'true')
+  await expect(page.locator('.rail-head')).toContainText('3 to check')
+})
+
+test('the end of a meeting leaves a follower at the revision that was shown', async ({ team }) => {
+  const { ann, rita, send } = await openReview(team)
+  await open(ann, team, 'read?text=1')
+  await act(ann, 'Present')
+  await button(bar(rita), 'Follow Ann').click()
+  const editing = await ann.context().newPage()
+  await open(editing, team, 'write')
+  await typeAtEnd(editing, 'We launch on Monday.')
+  await saved(editing)
+  await editing.close()
+  await send()
+  await expect(rita.getByRole('link', { name: 'Go to revision 2' })).toBeVisible()
+  await button(bar(ann), 'End meeting').click()
+  await expect(rita.getByText('The meeting has ended.').first()).toBeVisible()
+  await new Hands(rita).screen.atRest()
+  await expect(rita).toHaveURL(/read\?text=1$/)
+  await expect(rita.locator('#judgement')).toBeHidden()
+})

@@ -1,0 +1,45 @@
+// Random gestures on a long design, as its reviewer and as its author. The page holds still, and nothing typed is lost.
+import { Colleague } from '../fixtures/colleague.ts'
+import { longDesign } from '../fixtures/long-design.ts'
+import { exportedText, saved } from '../fixtures/proposal.ts'
+import { expect, test } from '../fixtures/quorum.ts'
+import { picker } from '../fixtures/random.ts'
+import { open } from '../fixtures/review.ts'
+import { Walker } from '../fixtures/walk.ts'
+
+const SEED = Number(process.env.QUORUM_SEED ?? 1)
+/** Each person's number of walks. A walk starts anew, because the rail would fill up. */
+const WALKS = Number(process.env.QUORUM_WALKS ?? 1)
+/** With the gestures that each consists of, some hundred in a walk. */
+const STEPS = 45
+
+for (let seed = SEED; seed < SEED + WALKS; seed++) {
+  for (const role of ['reviewer', 'author']) {
+    test(`the ${role} walks at random (to play it again: QUORUM_SEED=${seed} make browser ONLY=walk)`, async ({ team }) => {
+      test.slow()
+      const [ann, rita, isAuthor] = [await team.signInAs('Ann'), await team.signInAs('Rita', 'commenter'), role === 'author']
+      const [api, pick, { page }] = [team.restClient(ann.email), picker(2 * seed + Number(isAuthor)), isAuthor ? ann : rita]
+      const { proposal } = await api.createDesign(
+        'Payments',
+        longDesign(() => undefined, true),
+      )
+      await api.send(proposal, rita.email)
+      const colleague = new Colleague(team.restClient(team.addMember('Carl')), proposal, pick)
+      for (let thread = 0; thread < 6; thread++) await colleague.act()
+      await open(page, team, isAuthor ? 'write' : '')
+      await expect(page.locator('article.thread')).toHaveCount(6)
+
+      const walker = new Walker(page, isAuthor, colleague, pick)
+      for (let step = 1; step <= STEPS; step++) {
+        const [name, make] = pick(walker.gestures)
+        await test.step(`${step}: ${name}`, make)
+      }
+
+      expect(walker.commented).not.toEqual([])
+      if (page.url().includes('/write')) await saved(page)
+      await open(page, team, 'write')
+      for (const words of walker.commented) await expect(page.locator('#threads')).toContainText(words)
+      for (const words of walker.written) expect(await exportedText(page)).toContain(words)
+    })
+  }
+}
