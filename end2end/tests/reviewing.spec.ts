@@ -38,7 +38,7 @@ test('a section stays marked as viewed until it changes', async ({ team }) => {
   // In a comparison only the changed sections have a tick.
   await rita.page.getByRole('switch', { name: 'Changes since revision 1' }).click()
   await rita.page.getByRole('checkbox', { name: 'Viewed: Storage' }).check()
-  await expect(rita.page.getByText('1 of 1 changed section viewed')).toBeVisible()
+  await expect(rita.page.getByText('1 of 1 change viewed')).toBeVisible()
   await expect(rita.page.getByRole('checkbox', { name: /^Viewed/ })).toHaveCount(1)
 
   // Switch to the source view and back. Each view is fetched on demand.
