@@ -3,7 +3,6 @@
 use api::debates::{AskAboutPassage, GetDebate, ListDebates};
 use api::proposals::MergeProposal;
 use api::reviews::GetReviewBoard;
-use api::suggestions::MoveSuggestionToDrafts;
 use api::threads::{AnswerPoint, DiscardDraft, ListThreads, PublishDraft, ResolveThread, StartThread};
 use model::ids::{ProposalId, ThreadId};
 use model::review::Verdict;
@@ -44,7 +43,6 @@ async fn comments_suggestions_and_a_summary_become_questions(db: PgPool) {
     let proposal = world.sent_proposal().await;
     let drafts = [draft(&world, proposal, "twice").await, draft(&world, proposal, "One table holds the entries.").await];
     let suggestion = world.suggest(proposal, "payment", "refund").await;
-    world.service.call(&world.bo, MoveSuggestionToDrafts { thread: suggestion }).await.unwrap();
     world.write(&world.ada, proposal, &TEXT.replace("\n## Storage\n\nOne table holds the entries.\n", "")).await;
     merge(&world, proposal).await;
     assert_eq!(world.your_turn(&world.bo).await, ["Ada merged revision 2 before you sent your 3 comments"]);

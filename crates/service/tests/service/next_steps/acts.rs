@@ -21,7 +21,7 @@ impl Scene {
     /// Returns what was tried. Many acts make no sense in a given state, and are refused.
     pub async fn act_at_random(&self, random: &mut StdRng) -> String {
         let (world, proposal) = (&self.world, self.proposal);
-        let (reviewer, word) = (*[&world.bo, &world.cy, &world.di].choose(random).unwrap(), format!("w{}", random.random::<u16>()));
+        let (reviewer, filler) = (*[&world.bo, &world.cy, &world.di].choose(random).unwrap(), format!("w{}", random.random::<u16>()));
         let threads = self.threads(&world.ada).await;
         let (act, thread) = (random.random_range(0..26), threads.choose(random).map(|thread| thread.id));
         let (who, ada, service) = (if random.random() { &world.ada } else { reviewer }, &world.ada, &world.service);
@@ -30,25 +30,25 @@ impl Scene {
             (3..=4, _) => ("request changes", self.review(reviewer, Verdict::RequestChanges).await),
             (5..=7, _) => ("approve", self.review(reviewer, Verdict::Approve).await),
             (8, _) => ("review", self.review(reviewer, Verdict::Comment).await),
-            (9, _) => ("edit", self.edit(ada, &word).map(Ok).await),
+            (9, _) => ("edit", self.edit(ada, &filler).map(Ok).await),
             (10, _) => ("edit and undo", self.edit_and_undo().map(Ok).await),
-            (11, _) => ("conflicting merge", self.merge_other(|text| reword(text, "Every payment", &word)).map(Ok).await),
-            (12, _) => ("other merge", self.merge_other(|text| reword(text, "One table", &word)).map(Ok).await),
+            (11, _) => ("conflicting merge", self.merge_other(|text| reword(text, "Every payment", &filler)).map(Ok).await),
+            (12, _) => ("other merge", self.merge_other(|text| reword(text, "One table", &filler)).map(Ok).await),
             (13, _) => ("keep mine", self.keep_mine(ada).map(Ok).await),
             (14, _) => ("decline", service.call(reviewer, DeclineReview { proposal, reason: "Away.".into(), instead: None }).await),
             (15, _) => ("withdraw", self.withdraw(reviewer).await),
-            (16..=17, Some(thread)) => ("reply", service.call(who, Reply { thread, body: word }).await.map(drop)),
+            (16..=17, Some(thread)) => ("reply", service.call(who, Reply { thread, body: filler }).await.map(drop)),
             (18..=19, Some(thread)) => {
-                ("done", service.call(ada, AnswerPoint { thread, outcome: Outcome::Done, body: word }).await.map(drop))
+                ("done", service.call(ada, AnswerPoint { thread, outcome: Outcome::Done, body: filler }).await.map(drop))
             }
             (20, Some(thread)) => {
-                ("not yet", service.call(reviewer, AnswerPoint { thread, outcome: Outcome::NotYet, body: word }).await.map(drop))
+                ("not yet", service.call(reviewer, AnswerPoint { thread, outcome: Outcome::NotYet, body: filler }).await.map(drop))
             }
             (21, Some(thread)) => ("resolve", service.call(who, ResolveThread { thread, resolved: true }).await),
             (22, Some(thread)) => ("assign", service.call(ada, AssignThread { thread, to: Some(reviewer.account) }).await),
             _ => {
                 let (kind, draft) = (*Kind::ALL.choose(random).unwrap(), random.random_bool(0.3));
-                let thread = NewThread { proposal, place: ThreadTarget::Whole, quote: String::new(), kind, body: word, draft };
+                let thread = NewThread { proposal, place: ThreadTarget::Whole, quote: String::new(), kind, body: filler, draft };
                 ("comment", service.call(if draft { reviewer } else { who }, StartThread { thread }).await.map(drop))
             }
         };
@@ -132,8 +132,8 @@ impl Scene {
         }
     }
 
-    async fn edit(&self, who: &Caller, word: &str) {
-        self.world.write(who, self.proposal, &reword(&self.world.text(self.proposal).await, "Every payment", word)).await;
+    async fn edit(&self, who: &Caller, filler: &str) {
+        self.world.write(who, self.proposal, &reword(&self.world.text(self.proposal).await, "Every payment", filler)).await;
     }
 
     /// Makes the log longer and leaves the text as it was.
@@ -145,6 +145,6 @@ impl Scene {
 }
 
 /// Rewrites the end of the line that begins with `start`.
-fn reword(text: &str, start: &str, word: &str) -> String {
-    text.split_inclusive('\n').map(|line| if line.starts_with(start) { format!("{start} is {word}.\n") } else { line.into() }).collect()
+fn reword(text: &str, start: &str, filler: &str) -> String {
+    text.split_inclusive('\n').map(|line| if line.starts_with(start) { format!("{start} is {filler}.\n") } else { line.into() }).collect()
 }
