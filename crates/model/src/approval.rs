@@ -13,7 +13,7 @@ mod carry_forward;
 mod coverage;
 
 pub use carry_forward::{EditorialRevision, carry_forward_source};
-pub use coverage::{AcceptedSnapshot, ChangeLocation, Coverage, CoverageInput, compute_coverage};
+pub use coverage::{AcceptedSnapshot, ChangeLocation, Coverage, CoverageInput, compute_coverage, shows_every_change};
 
 /// The parts of a revision that approvals depend on.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -6,7 +6,7 @@ use time::OffsetDateTime;
 use super::account::Person;
 use super::approval::{
     AcceptedSnapshot, Coverage, CoverageInput, EditorialRevision, RevisionSnapshot, SubmittedVerdict, VerdictOutcome, carry_forward_source,
-    compute_coverage, is_replaced,
+    compute_coverage, is_replaced, shows_every_change,
 };
 use super::conflict::ConflictFacts;
 use super::ids::AccountId;
@@ -90,7 +90,7 @@ pub enum RequirementName {
     NoArchitectureError,
     /// The live text matches the newest revision.
     TextAsRevised,
-    /// The proposal is based on the design's newest version.
+    /// The proposal is based on the design's newest version, and its newest revision shows how it differs from that.
     BaseCurrent,
     /// Every high-risk question is met or not applicable.
     PracticesMet,
@@ -243,9 +243,16 @@ impl GateFacts {
         account.is_some_and(|account| self.authors.contains(&account))
     }
 
+    /// Returns whether a version has reached the proposal since its newest revision, so that no approval of that revision can cover a merge.
+    /// The way on is a new revision, even of the same text.
+    pub fn is_revision_behind(&self) -> bool {
+        self.revisions.last().is_some_and(|newest| newest.base < self.base) && !shows_every_change(self.coverage_input(self.policy.cover))
+    }
+
     /// Returns the revision from which `account` can carry an approval forward to the newest revision.
     pub fn carry_forward_source(&self, account: AccountId) -> Option<i32> {
-        carry_forward_source(&self.verdicts, &self.editorial, &self.authors, account).filter(|from| !self.conflicts.outdates(*from))
+        carry_forward_source(&self.verdicts, &self.editorial, &self.authors, account)
+            .filter(|from| !self.conflicts.outdates(*from) && !self.is_revision_behind())
     }
 
     /// Returns the parts of the newest revision that need approval, with their approvals.
@@ -278,9 +285,15 @@ impl GateFacts {
         sentences.concat()
     }
 
+    fn coverage_input(&self, scope: ApprovalScope) -> CoverageInput<'_> {
+        let Self { revisions, accepted, authors, .. } = self;
+        // Earlier releases merged a revision with an older base, and those approvals stay what they were.
+        let merged = revisions.last().filter(|_| self.state == ProposalState::Merged && scope == ApprovalScope::Whole);
+        CoverageInput { scope, revisions, accepted, base: merged.map_or(self.base, |merged| merged.base), authors }
+    }
+
     fn coverage_with(&self, scope: ApprovalScope) -> Vec<Coverage<'_>> {
-        let Self { revisions, accepted, authors, base, .. } = self;
-        let mut parts = compute_coverage(&self.verdicts, CoverageInput { scope, revisions, accepted, base: *base, authors });
+        let mut parts = compute_coverage(&self.verdicts, self.coverage_input(scope));
         for Coverage { by, outdated, .. } in &mut parts {
             outdated.extend(by.extract_if(.., |index| self.conflicts.outdates(self.verdicts[*index].revision)));
         }

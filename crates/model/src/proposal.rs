@@ -176,6 +176,7 @@ pub struct ProposalPage {
     pub changes_requested: bool,
     /// The newest revision on which the caller submitted a review of any kind.
     #[serde(default)]
+    /// Reviews from before the newest revision's accepted version are left out, so the next review starts from that version.
     pub last_reviewed: Option<i32>,
     /// The caller's current approval or request for changes, and its revision.
     #[serde(default)]

@@ -133,7 +133,8 @@ pub async fn list_for_approvals(db: impl PgExecutor<'_>, proposal: ProposalId, a
         .collect())
 }
 
-/// Lists the editorial revisions since the last non-editorial revision, oldest first.
+/// Lists the editorial revisions since the last non-editorial revision, oldest first. One on a newer accepted version than the revision
+/// before it is never editorial: the same words may now undo that version.
 pub async fn list_editorial(db: impl PgExecutor<'_>, proposal: ProposalId) -> sqlx::Result<Vec<EditorialRevision>> {
     let rows = sqlx::query!(
         r#"
@@ -142,6 +143,9 @@ pub async fn list_editorial(db: impl PgExecutor<'_>, proposal: ProposalId) -> sq
         left join accounts on accounts.id = revisions.created_by
         where revisions.proposal = $1
             and revisions.number > (select max(number) from revisions where proposal = $1 and not editorial)
+            and revisions.number > (
+                select min(number) from revisions where proposal = $1 and base = (select max(base) from revisions where proposal = $1)
+            )
         order by revisions.number
         "#,
         proposal.0,

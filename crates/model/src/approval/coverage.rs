@@ -63,32 +63,51 @@ pub struct Coverage<'a> {
     pub outdated: Vec<usize>,
 }
 
+/// An approval that counts.
+struct Approval {
+    /// Its index in the list of all verdicts.
+    index: usize,
+    revision: i32,
+}
+
+impl<'a> Coverage<'a> {
+    /// `covers` says whether a revision made this change, or `None` if it did not have the part.
+    fn new(location: ChangeLocation<'a>, removed: bool, approvals: &[Approval], covers: impl Fn(i32) -> Option<bool>) -> Self {
+        let with = |answer: bool| approvals.iter().filter(|one| covers(one.revision) == Some(answer)).map(|one| one.index).collect();
+        Self { location, removed, by: with(true), outdated: with(false) }
+    }
+}
+
 /// Returns every part of the newest revision that needs approval, in text order. Empty if there is no revision or it changes nothing.
 pub fn compute_coverage<'a>(verdicts: &[SubmittedVerdict], input: CoverageInput<'a>) -> Vec<Coverage<'a>> {
-    let Some(newest) = input.revisions.last() else { return Vec::new() };
     let counts = |index: &usize| {
         let SubmittedVerdict { by, verdict, .. } = &verdicts[*index];
         *verdict == Verdict::Approve && by.id.is_some_and(|account| !input.authors.contains(&account)) && is_current(verdicts, *index)
     };
-    let approvals: Vec<usize> = (0..verdicts.len()).filter(counts).collect();
+    let approvals: Vec<Approval> =
+        (0..verdicts.len()).filter(counts).map(|index| Approval { index, revision: verdicts[index].revision }).collect();
+    cover(&approvals, input)
+}
+
+/// Returns whether an approval of the newest revision would cover everything. After a newer version was accepted, it may not.
+pub fn shows_every_change(input: CoverageInput<'_>) -> bool {
+    let approval = input.revisions.last().map(|newest| Approval { index: 0, revision: newest.number });
+    cover(approval.as_slice(), input).iter().all(|part| !part.by.is_empty())
+}
+
+fn cover<'a>(approvals: &[Approval], input: CoverageInput<'a>) -> Vec<Coverage<'a>> {
+    let Some(newest) = input.revisions.last() else { return Vec::new() };
     match input.scope {
         ApprovalScope::Whole => {
-            let seen = |index: &usize| {
-                input.revisions.iter().any(|seen| seen.number == verdicts[*index].revision && seen.has_same_content(newest))
-            };
-            let (by, outdated) = approvals.into_iter().partition(seen);
-            vec![Coverage { location: ChangeLocation::Whole, removed: false, by, outdated }]
+            let is_same = |seen: &RevisionSnapshot| seen.base == input.base && seen.has_same_content(newest);
+            let covers = |revision: i32| Some(input.revisions.iter().any(|seen| seen.number == revision && is_same(seen)));
+            vec![Coverage::new(ChangeLocation::Whole, false, approvals, covers)]
         }
-        ApprovalScope::BySection => section_coverage(verdicts, &approvals, newest, input),
+        ApprovalScope::BySection => section_coverage(approvals, newest, input),
     }
 }
 
-fn section_coverage<'a>(
-    verdicts: &[SubmittedVerdict],
-    approvals: &[usize],
-    newest: &'a RevisionSnapshot,
-    input: CoverageInput<'a>,
-) -> Vec<Coverage<'a>> {
+fn section_coverage<'a>(approvals: &[Approval], newest: &'a RevisionSnapshot, input: CoverageInput<'a>) -> Vec<Coverage<'a>> {
     let accepted = |version: i32| input.accepted.iter().find(|accepted| accepted.version == version);
     let parts_of = |version: i32| -> HashMap<ChangeLocation<'_>, PartContent<'_>> {
         accepted(version).into_iter().flat_map(|accepted| locate_parts(&accepted.title, &accepted.sections)).collect()
@@ -107,16 +126,11 @@ fn section_coverage<'a>(
     changed
         .map(|(location, content)| {
             // Whether an approved revision made this change; `None` if it did not have the part at all.
-            let is_same_change = |index: usize| {
-                let [before, after] = seen.get(&verdicts[index].revision)?;
+            let is_same_change = |revision: i32| {
+                let [before, after] = seen.get(&revision)?;
                 Some(*after.get(&location)? == content && before.get(&location) == replaced.get(&location))
             };
-            Coverage {
-                location,
-                removed: matches!(content, PartContent::Removed(_)),
-                by: approvals.iter().copied().filter(|&index| is_same_change(index) == Some(true)).collect(),
-                outdated: approvals.iter().copied().filter(|&index| is_same_change(index) == Some(false)).collect(),
-            }
+            Coverage::new(location, matches!(content, PartContent::Removed(_)), approvals, is_same_change)
         })
         .collect()
 }

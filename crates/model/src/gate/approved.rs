@@ -109,6 +109,9 @@ fn explain_unapproved(facts: &GateFacts, covered: &[Coverage<'_>], unapproved: &
         Some((reviewers, number)) if approvers.is_empty() && facts.conflicts.outdates(number) => {
             format!("{reviewers} approved revision {number}, but an approval does not outlast a conflict.{all}")
         }
+        Some((reviewers, number)) if facts.is_revision_behind() => {
+            format!("{reviewers} approved revision {number}, but the accepted text has changed since.{all}")
+        }
         Some((reviewers, number)) if approvers.is_empty() => {
             format!("{reviewers} approved revision {number}, but it has changed since. Revision {newest} is not approved yet.{all}")
         }
@@ -165,6 +168,9 @@ fn list_parts(unapproved: &[&Coverage<'_>]) -> String {
 
 /// Says who can approve: people who can carry an approval forward, then requested reviewers who have not approved, or else anyone eligible.
 fn who_can_approve(facts: &GateFacts, unapproved: &[&Coverage<'_>]) -> String {
+    if facts.is_revision_behind() {
+        return "An editor must send a new revision first.".into();
+    }
     let done = |person: &Person| unapproved.iter().all(|covered| approves(facts, person, covered));
     let carries = |person: &Person| !done(person) && person.id.is_some_and(|account| facts.carry_forward_source(account).is_some());
     let forward: Vec<&Person> = distinct_reviewers(facts, 0..facts.verdicts.len()).into_iter().filter(|person| carries(person)).collect();

@@ -127,8 +127,8 @@ fn describe(name: RequirementName, facts: &GateFacts, me: AccountId, is_author: 
     let counted = |count: usize, noun: &str| format!("{count} {noun}{}", if count == 1 { "" } else { "s" });
     match name {
         RequirementName::AuthorsKnown => "Its authors, named by an admin".into(),
-        RequirementName::BaseCurrent => "The newest accepted text".into(),
-        RequirementName::ConflictsResolved => match facts.conflicts.open {
+        RequirementName::BaseCurrent if facts.base < facts.version => "The newest accepted text".into(),
+        RequirementName::BaseCurrent | RequirementName::ConflictsResolved => match facts.conflicts.open {
             0 if is_author => "Send a new revision".into(),
             0 => "A new revision".into(),
             1 => "1 conflict".into(),

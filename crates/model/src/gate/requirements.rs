@@ -116,18 +116,31 @@ pub(super) fn text_as_revised(facts: &GateFacts) -> Requirement {
         Some(newest) => unmet(
             name,
             format!("The text or the title has changed since revision {newest}."),
-            format!("An editor can send a new revision or restore revision {newest}."),
+            if facts.is_revision_behind() {
+                "An editor can send a new revision.".into()
+            } else {
+                format!("An editor can send a new revision or restore revision {newest}.")
+            },
         ),
     }
 }
 
-/// Checks that the proposal includes the design's newest accepted version.
+/// Checks that the proposal includes the design's newest accepted version, and that its reviewers can see how it differs from that.
 pub(super) fn base_current(facts: &GateFacts) -> Requirement {
     let name = RequirementName::BaseCurrent;
+    // Edits and conflicts already ask for a new revision, in requirements that nobody can override either.
+    let unchanged = facts.newest_revision().filter(|newest| facts.text_as_revised && !facts.conflicts.outdates(*newest));
     match (facts.merged_version, facts.base, facts.version) {
         (Some(version), ..) => met(name, format!("It was merged as version {version}.")),
         (None, 0, 0) => met(name, "The design has no accepted version yet."),
-        (None, base, version) if base == version => met(name, format!("It is based on the latest version, version {version}.")),
+        (None, base, version) if base == version => match unchanged.filter(|_| facts.is_revision_behind()) {
+            Some(newest) => unmet(
+                name,
+                format!("Version {version} was accepted after revision {newest} was sent."),
+                "An editor can send a new revision, even with the same text.",
+            ),
+            None => met(name, format!("It is based on the latest version, version {version}.")),
+        },
         (None, _, version) => unmet(
             name,
             format!("Version {version} was accepted in the meantime and is not in this proposal yet."),

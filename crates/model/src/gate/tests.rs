@@ -12,6 +12,7 @@ use crate::review::Verdict;
 use crate::section::Section;
 
 mod architecture;
+mod behind;
 mod comment_time;
 mod needs;
 mod owners;

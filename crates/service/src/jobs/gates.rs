@@ -1,6 +1,6 @@
 //! The job that evaluates a design's gates after its events, and tells the feed which have changed.
 
-use model::gate::RequirementName;
+use model::gate::{Gate, GateFacts, RequirementName};
 use model::ids::DesignId;
 use model::lifecycle::Clearance;
 use model::proposal::ProposalState;
@@ -23,9 +23,10 @@ impl Service {
         for (proposal, is_edited) in in_review {
             let context = db::context::find(&mut *change.tx, proposal).await?.filter(|context| context.state == ProposalState::InReview);
             let Some((context, newest)) = context.zip(db::revisions::find_latest(&mut *change.tx, proposal).await?) else { continue };
-            let gate = gate_input_as_revised(&mut change.tx, &context, &newest, change.at).await?.gate();
+            let facts = gate_input_as_revised(&mut change.tx, &context, &newest, change.at).await?.facts;
+            let gate = Gate::evaluate(&GateFacts { text_as_revised: !is_edited, ..facts });
             let unmet = gate.requirements.iter().filter(|requirement| !requirement.passes()).map(|requirement| requirement.name);
-            let missing: Vec<RequirementName> = unmet.chain(is_edited.then_some(RequirementName::TextAsRevised)).collect();
+            let missing: Vec<RequirementName> = unmet.collect();
             let met = missing.is_empty();
             db::events::announce_proposal_gate(&mut change.tx, proposal, met, &json!({ "met": met, "missing": missing })).await?;
         }

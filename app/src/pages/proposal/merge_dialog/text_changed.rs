@@ -2,6 +2,7 @@
 
 use api::proposals::RestoreRevision;
 use leptos::prelude::*;
+use model::proposal::ProposalPage;
 
 use crate::components::{Call, CallError};
 use crate::pages::links;
@@ -33,6 +34,8 @@ pub(super) fn TextChangedOptions(
         dialogs.merging.set(false);
         dialogs.sending.set(true);
     };
+    // Going back to the revision would undo a version that was accepted since.
+    let can_go_back = move || !ctx.page.with(ProposalPage::is_outdated);
     let restore = move |_| revert.send(&RestoreRevision { proposal: ctx.margin.proposal, revision: newest() });
     view! {
         <section class="moved-on" aria-label="The text has changed">
@@ -41,8 +44,10 @@ pub(super) fn TextChangedOptions(
             </p>
             <div class="line">
                 <button type="button" class="button" on:click=send>"Send it as revision " {move || newest() + 1}</button>
-                <button type="button" class="button" disabled=move || revert.pending().get() on:click=restore>"Restore revision " {newest}</button>
-                <button class="button" name=WITHOUT_LATER_CHANGES disabled=move || pending.get() title="Later changes move to a new proposal">
+                <button type="button" class="button" disabled=move || revert.pending().get() || !can_go_back() on:click=restore>
+                    "Restore revision " {newest}
+                </button>
+                <button class="button" name=WITHOUT_LATER_CHANGES disabled=move || pending.get() || !can_go_back() title="Later changes move to a new proposal">
                     "Merge revision " {newest} " without it"
                 </button>
             </div>

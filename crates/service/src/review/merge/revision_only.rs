@@ -3,7 +3,7 @@
 use api::proposals::{MergeProposal, MergeRevisionOnly};
 use async_trait::async_trait;
 use model::account::Caller;
-use model::gate::RequirementName;
+use model::gate::{Gate, GateFacts};
 use model::proposal::MergeResult;
 use model::revision::ComparisonSide;
 use model::role::Permission;
@@ -23,8 +23,7 @@ impl Handle<MergeRevisionOnly> for Service {
         MergeRevisionOnly { proposal, revision, summary, outcomes }: MergeRevisionOnly,
     ) -> Result<MergeResult> {
         let grant = self.authorize_proposal(caller, proposal, Permission::Write).await?;
-        let mut gate = self.current_gate_input(proposal).await?.gate();
-        gate.requirements.retain(|requirement| requirement.name != RequirementName::TextAsRevised);
+        let gate = Gate::evaluate(&GateFacts { text_as_revised: true, ..self.current_gate_input(proposal).await?.facts });
         if !gate.is_met() {
             return Err(gate_not_met(&gate));
         }

@@ -48,6 +48,7 @@ impl Handle<GetProposal> for Service {
         let changes_requested =
             current_verdicts(&verdicts).any(|one| (one.verdict, one.revision) == (Verdict::RequestChanges, newest.number));
         let last_reviewed = verdicts.iter().filter(|one| one.by.id == Some(caller.account)).map(|one| one.revision).max();
+        let last_reviewed = last_reviewed.filter(|reviewed| revisions.iter().any(|one| (one.number, one.base) == (*reviewed, newest.base)));
         let (verdict, mergeable) = (current_verdict_of(&verdicts, caller.account), ready && grant.role.may(Permission::Write));
         let edited = frame.state != ProposalState::Merged && self.is_edited(&context, &newest).await?;
         let next = facts.map(|facts| StepFacts { is_edited: edited, obstacle, ..facts }.next_step());
