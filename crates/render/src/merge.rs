@@ -17,6 +17,7 @@ mod cells;
 mod clashes;
 mod duplicates;
 mod leads;
+mod markers;
 mod matching;
 mod order;
 mod rows;

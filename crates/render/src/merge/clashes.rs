@@ -9,7 +9,7 @@ use super::cells::Columns;
 use super::rows::Row;
 use super::side::Side;
 use super::units::{Kind, Unit};
-use super::{BASE, MINE, THEIRS, Texts, cells, winner};
+use super::{BASE, MINE, THEIRS, Texts, cells, markers, winner};
 
 /// Rows that are one conflict.
 pub struct Passage {
@@ -23,12 +23,13 @@ type Layouts = HashMap<[usize; 3], [Columns; 2]>;
 /// Merges the cells of table rows, and returns the other conflicts in order.
 pub fn find(texts: Texts<'_>, sides: &[Side; 2], rows: &mut [Row]) -> Vec<Passage> {
     let mut layouts = Layouts::new();
+    let renumbered = judge_markers(texts, rows);
     for row in rows.iter_mut() {
         let clash = judge(texts, sides, row, &mut layouts);
         row.clash = row.clash.or(clash);
     }
     let reshaped = judge_columns(texts, rows, &layouts);
-    let ties = find_ties(texts, rows, &reshaped);
+    let ties = find_ties(texts, rows, &reshaped, &renumbered);
     let mut passages: Vec<Passage> = Vec::new();
     let mut start = 0;
     for end in (1..=rows.len()).filter(|end| !ties[end - 1]) {
@@ -57,22 +58,36 @@ fn has_text(rows: &[Row]) -> bool {
     rows.iter().any(Row::survives)
 }
 
-/// Returns why a unit of the base is a conflict, if it is.
+/// Marks the rows whose markers conflict. Returns the lists whose numbers do, each with the index of its text.
+fn judge_markers(texts: Texts<'_>, rows: &mut [Row]) -> HashSet<(usize, usize)> {
+    let mut renumbered = HashSet::new();
+    for row in rows {
+        let units = [BASE, MINE, THEIRS].map(|text| row.unit(texts, text));
+        let [base, Some(mine), Some(theirs)] = units else { continue };
+        let numbers_clash = markers::numbers_clash(base, mine, theirs);
+        if numbers_clash {
+            renumbered.extend(units.into_iter().enumerate().filter_map(|(text, unit)| Some((text, unit?.list?.id))));
+        }
+        row.has_rival_markers = numbers_clash || markers::are_rivals(base, mine, theirs);
+    }
+    renumbered
+}
+
+/// Returns why a unit is a conflict, if it is.
 fn judge(texts: Texts<'_>, sides: &[Side; 2], row: &mut Row, layouts: &mut Layouts) -> Option<ConflictKind> {
+    if row.has_rival_markers {
+        return Some(ConflictKind::Edit);
+    }
     let (index, base) = (row.units[BASE]?, row.unit(texts, BASE)?);
     let replacements = sides.iter().filter(|side| side.replaced[index]).count();
     match (row.unit(texts, MINE), row.unit(texts, THEIRS)) {
         (None, None) => [None, Some(ConflictKind::Deletion), Some(ConflictKind::Edit)][replacements],
         (Some(kept), None) | (None, Some(kept)) => {
-            let is_edited = kept.key != base.key || (kept.kind != Kind::Sentence && kept.shape() != base.shape());
+            let is_edited = kept.key != base.key || markers::is_changed(base, kept);
             is_edited.then_some(if replacements == 0 { ConflictKind::Deletion } else { ConflictKind::Edit })
         }
         (Some(mine), Some(theirs)) => {
             let units = [base, mine, theirs];
-            let has_markers = mine.kind != Kind::Sentence && theirs.kind != Kind::Sentence;
-            if has_markers && mine.marker != theirs.marker && winner(base.shape(), mine.shape(), theirs.shape()).is_none() {
-                return Some(ConflictKind::Edit);
-            }
             let is_clash = winner(&base.key, &mine.key, &theirs.key).is_none();
             if !units.iter().all(|unit| unit.kind.has_cells()) {
                 return is_clash.then_some(ConflictKind::Edit);
@@ -115,7 +130,7 @@ fn judge_columns(texts: Texts<'_>, rows: &mut [Row], layouts: &Layouts) -> HashS
 }
 
 /// Returns for each row whether a conflict that includes it must include the next row too, and the other way round.
-fn find_ties(texts: Texts<'_>, rows: &[Row], reshaped: &HashSet<(usize, usize)>) -> Vec<bool> {
+fn find_ties(texts: Texts<'_>, rows: &[Row], reshaped: &HashSet<(usize, usize)>, renumbered: &HashSet<(usize, usize)>) -> Vec<bool> {
     let mut whole_leaves = reshaped.clone();
     for row in rows.iter().filter(|row| !row.is_in_both()) {
         let frames = [BASE, MINE, THEIRS].into_iter().filter_map(|text| Some((text, row.unit(texts, text)?)));
@@ -131,6 +146,8 @@ fn find_ties(texts: Texts<'_>, rows: &[Row], reshaped: &HashSet<(usize, usize)>)
     for text in [BASE, MINE, THEIRS] {
         let leaf = |row: &Row| row.unit(texts, text).map(|unit| (text, unit.leaf)).filter(|leaf| whole_leaves.contains(leaf));
         tie(&|row| row.units[text].is_some(), &|one, next| leaf(one).is_some() && leaf(one) == leaf(next));
+        let list = |row: &Row| Some((text, row.unit(texts, text)?.list?.id)).filter(|list| renumbered.contains(list));
+        tie(&|row| list(row).is_some(), &|one, next| list(one) == list(next));
     }
     for side in [MINE, THEIRS] {
         tie(&|row| row.units[BASE].or(row.units[side]).is_some(), &|one, next| is_one_change(texts, side, [one, next]));

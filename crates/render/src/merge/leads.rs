@@ -38,6 +38,7 @@ impl<'a> Leads<'a> {
         if [previous, row].iter().all(|row| row.unit(self.texts, BASE).is_some_and(|unit| unit.kind == Kind::Edge)) {
             return (PADDING, "");
         }
+        let own_marker = only.filter(|_| row.has_rival_markers).and_then(|side| row.unit(self.texts, side)).map(|unit| unit.marker);
         let only =
             only.filter(|side| row.units[*side].is_some_and(|index| Some(self.lead(*side, index).previous) == previous.units[*side]));
         let lead = |text: usize| row.units[text].filter(|_| only.is_none_or(|side| side == text)).map(|index| self.lead(text, index));
@@ -52,6 +53,7 @@ impl<'a> Leads<'a> {
             [_, Some(lead), _] | [_, None, Some(lead)] => (lead, lead.marked.marker),
             [_, None, None] => return ("", ""),
         };
+        let marker = own_marker.unwrap_or(marker);
         let neighbour = |side: usize| leads[side].filter(|lead| Some(lead.previous) == previous.units[side]);
         match (neighbour(MINE), neighbour(THEIRS)) {
             (Some(_), Some(_)) => {}

@@ -20,6 +20,8 @@ pub struct Row {
     pub clash: Option<ConflictKind>,
     /// A table row that both sides edited, with the cells of both.
     pub cells: Option<MergedCells>,
+    /// Whether the sides disagree about its marker, so that its conflict includes that.
+    pub has_rival_markers: bool,
 }
 
 impl Row {
@@ -77,7 +79,7 @@ pub fn build(texts: Texts<'_>, sides: &[Side; 2]) -> Vec<Row> {
         let (before, after) = around.split_at(around.partition_point(|placed| placed.slot < Slot::Continuation));
         let units = [Some(unit), sides[0].matching.to_side[unit], sides[1].matching.to_side[unit]];
         rows.extend(before.iter().flat_map(inserted_rows));
-        rows.push(Row { units, parts: [sides[0].deleted[unit], sides[1].deleted[unit]], clash: clashes[unit], cells: None });
+        rows.push(Row { units, parts: [sides[0].deleted[unit], sides[1].deleted[unit]], clash: clashes[unit], ..Row::default() });
         rows.extend(after.iter().flat_map(inserted_rows));
     }
     first_rows.push(rows.len());

@@ -4,7 +4,7 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use pulldown_cmark::{CodeBlockKind, Event, Tag};
+use pulldown_cmark::{CodeBlockKind, Event, Tag, TagEnd};
 
 use super::cells;
 use crate::markdown::Events;
@@ -61,6 +61,19 @@ pub struct Unit<'a> {
     pub leaf: usize,
     /// The index of the nearest heading at or before it, or 0.
     pub section: usize,
+    /// Set for an item of a numbered list.
+    pub list: Option<ListPlace>,
+}
+
+/// Where an item is in a numbered list.
+#[derive(Clone, Copy, Debug)]
+pub struct ListPlace {
+    /// Tells the list from the others of its text.
+    pub id: usize,
+    /// The number of the list's first item, from which readers see the others counted.
+    pub start: u64,
+    /// The number of items before it.
+    pub position: usize,
 }
 
 impl Unit<'_> {
@@ -75,13 +88,14 @@ impl Unit<'_> {
 struct Stretch {
     kind: Kind,
     opens_block: bool,
+    list: Option<ListPlace>,
 }
 
 /// Splits a text that starts with [`PADDING`]. Returns `None` if it has too many units.
 pub fn split(text: &str) -> Option<Vec<Unit<'_>>> {
     let stretches = find_stretches(text)?;
     let ends = stretches.keys().skip(1).copied().chain([text.len()]);
-    let start = Unit { kind: Kind::Edge, gap: "", marker: "", body: "", key: "".into(), block: 0, leaf: 0, section: 0 };
+    let start = Unit { kind: Kind::Edge, gap: "", marker: "", body: "", key: "".into(), block: 0, leaf: 0, section: 0, list: None };
     let (mut units, mut at, mut block, mut section) = (vec![start.clone()], 0, 0, 0);
     for ((from, stretch), to) in stretches.iter().zip(ends) {
         let leaf = units.len();
@@ -95,7 +109,7 @@ pub fn split(text: &str) -> Option<Vec<Unit<'_>>> {
             let (gap, marker) = between.split_at(between.rfind('\n').map_or(between.len(), |end| end + 1));
             at = body.end;
             let body = &text[body];
-            units.push(Unit { kind, gap, marker, body, key: key(kind, body), block, leaf, section });
+            units.push(Unit { kind, gap, marker, body, key: key(kind, body), block, leaf, section, list: stretch.list });
         }
     }
     units.push(Unit { gap: &text[at..], block: units.len(), leaf: units.len(), ..start });
@@ -107,16 +121,18 @@ fn find_stretches(text: &str) -> Option<BTreeMap<usize, Stretch>> {
     let line_starts: Vec<usize> = text.match_indices('\n').map(|(at, _)| at + 1).chain([text.len()]).collect();
     let line_at = |offset: usize| line_starts.partition_point(|start| *start <= offset + PADDING.len()) - 1;
     let source = &text[PADDING.len()..];
-    let mut stretches = BTreeMap::from([(PADDING.len(), Stretch { kind: Kind::Line, opens_block: true })]);
-    let mut depth = 0_usize;
+    let mut stretches = BTreeMap::from([(PADDING.len(), Stretch { kind: Kind::Line, opens_block: true, list: None })]);
+    let (mut depth, mut lists) = (0_usize, Vec::new());
     for (event, range) in Events::new(source) {
         let kind = match &event {
             Event::Start(tag) => kind_of(tag),
             Event::Rule => Some(Kind::Line),
             _ => None,
         };
+        let place = place_in_list(&mut lists, &event, range.start);
         if let Some(kind) = kind {
-            let stretch = stretches.entry(line_starts[line_at(range.start)]).or_insert(Stretch { kind, opens_block: false });
+            let stretch = stretches.entry(line_starts[line_at(range.start)]).or_insert(Stretch { kind, opens_block: false, list: None });
+            stretch.list = stretch.list.or(place);
             stretch.opens_block |= depth == 0;
             // An item's first paragraph belongs to the item.
             if stretch.kind != Kind::Item || kind != Kind::Sentence {
@@ -125,7 +141,7 @@ fn find_stretches(text: &str) -> Option<BTreeMap<usize, Stretch>> {
             // What follows a block without an event of its own is a link's definition.
             let last = range.start + source[range].trim_end().len().saturating_sub(1);
             if let Some(next) = line_starts.get(line_at(last) + 1) {
-                stretches.entry(*next).or_insert(Stretch { kind: Kind::Line, opens_block: depth == 0 });
+                stretches.entry(*next).or_insert(Stretch { kind: Kind::Line, opens_block: depth == 0, list: None });
             }
         }
         match event {
@@ -138,6 +154,20 @@ fn find_stretches(text: &str) -> Option<BTreeMap<usize, Stretch>> {
         }
     }
     Some(stretches)
+}
+
+/// Returns the place of the numbered item that an event starts. `lists` holds the next place in each open list.
+fn place_in_list(lists: &mut Vec<Option<ListPlace>>, event: &Event<'_>, at: usize) -> Option<ListPlace> {
+    match event {
+        Event::Start(Tag::List(start)) => lists.push(start.map(|start| ListPlace { id: at, start, position: 0 })),
+        Event::End(TagEnd::List(_)) => lists.truncate(lists.len().saturating_sub(1)),
+        Event::Start(Tag::Item) => {
+            let next = lists.last_mut()?.as_mut()?;
+            return Some(std::mem::replace(next, ListPlace { position: next.position + 1, ..*next }));
+        }
+        _ => {}
+    }
+    None
 }
 
 fn kind_of(tag: &Tag<'_>) -> Option<Kind> {
@@ -222,6 +252,8 @@ fn key(kind: Kind, body: &str) -> Cow<'_, str> {
     if kind.has_cells() {
         cells::split(body).into_iter().map(|cell| cells::key(kind, &body[cell])).collect::<Vec<_>>().join("|").into()
     } else if body.contains('\n') {
+        // Two spaces at the end of a line are a line break that readers see.
+        let body = body.trim_end().replace("  \n", "\\\n");
         body.lines().map(|line| line.trim_start_matches(is_indentation).trim_end()).collect::<Vec<_>>().join(" ").into()
     } else {
         body.trim_end().into()

@@ -5,7 +5,7 @@ use model::conflict::ConflictKind;
 use super::clashes::Passage;
 use super::leads::Leads;
 use super::rows::Row;
-use super::units::{PADDING, Unit};
+use super::units::PADDING;
 use super::{BASE, MINE, MergedText, THEIRS, TextConflict, Texts, winner};
 
 struct Writer<'a> {
@@ -34,7 +34,7 @@ pub fn text<'a>(texts: Texts<'a>, rows: &'a [Row], passages: &[Passage]) -> Merg
         let clash = passage.map(|passage| passage.kind);
         match pending.take() {
             Some(passage) => writer.passage(&rows[passage.rows.clone()], passage.kind, row),
-            None if clash.is_some() && writer.has_rival_markers(row) => {
+            None if clash.is_some() && row.has_rival_markers => {
                 writer.marked_unit(row);
                 continue;
             }
@@ -67,11 +67,6 @@ impl<'a> Writer<'a> {
             }
             _ => self.merged.text.extend(mine.or(theirs).map(|unit| unit.body)),
         }
-    }
-
-    fn has_rival_markers(&self, row: &Row) -> bool {
-        let [base, mine, theirs] = [BASE, MINE, THEIRS].map(|text| row.unit(self.texts, text).map(Unit::shape));
-        base.is_some() && winner(base, mine, theirs).is_none()
     }
 
     /// Writes a unit whose conflict includes its marker.

@@ -62,6 +62,49 @@ fn two_changes_to_one_sentence_item_cell_or_line_conflict() {
 }
 
 #[test]
+fn two_changes_of_a_number_conflict() {
+    conflicts("30. Wait.\n", "60. Wait.\n", "10. Wait.\n", Edit, &["60. Wait."]);
+    let list = |start: u32| format!("Steps:\n\n{start}. Stop.\n    - At once.\n{}. Wait.\n\nDone.\n", start + 1);
+    conflicts(&list(30), &list(60), &list(10), Edit, &["60. Stop.\n    - At once.\n61. Wait."]);
+    conflicts("1. a\n30. b\n", "1. a\n60. b\n", "1. a\n10. b\n", Edit, &["1. a\n60. b"]);
+    conflicts("- a\n", "60. a\n", "10. a\n", Edit, &["60. a"]);
+    conflicts("A.\n", "A.\n\n60. Wait.\n", "A.\n\n10. Wait.\n", Edit, &["60. Wait."]);
+    merges(&list(30), &list(60), &list(30).replace("Stop", "Stop now"), &list(60).replace("Stop", "Stop now"));
+    merges("1. a\n2. b\n", "1. new\n2. a\n3. b\n", "1. a\n2. b\n3. c\n", "1. new\n2. a\n3. b\n3. c\n");
+}
+
+#[test]
+fn a_new_start_conflicts_with_another_first_item() {
+    let (base, restarted) = ("1. a\n2. b\n", "10. a\n11. b\n");
+    conflicts(base, restarted, "1. new\n2. a\n3. b\n", Edit, &[restarted.trim()]);
+    conflicts(base, restarted, "1) a\n2) b\n", Edit, &[restarted.trim()]);
+    conflicts(base, restarted, "- a\n- b\n", Edit, &[restarted.trim()]);
+    conflicts("1. a\n\nEnd.\n", "10. a\n\nEnd.\n", "End.\n", Deletion, &["10. a"]);
+    assert_eq!(merge_texts(base, "1. b\n", restarted).conflicts.len(), 1);
+}
+
+#[test]
+fn two_changes_of_a_marker_or_other_markup_conflict() {
+    conflicts("Wait.\n", "> Wait.\n", "- Wait.\n", Edit, &["> Wait."]);
+    conflicts("## Wait\n", "Wait\n", "### Wait\n", Edit, &["Wait"]);
+    conflicts("A.\n\nWait.\n", "A.\n\n> Wait.\n", "A.\n", Deletion, &["> Wait."]);
+    conflicts("# T\n", "# T\n\n## Risks\n", "# T\n\n### Risks\n", Edit, &["## Risks"]);
+    conflicts("- [ ] Ask Bo\n", "- [x] Ask Bo\n", "- Ask Bo\n", Edit, &["[x] Ask Bo"]);
+    conflicts("```js\na()\n```\n", "```ts\na()\n```\n", "```rust\na()\n```\n", Edit, &["```ts"]);
+    conflicts("| a |\n|---|\n", "| a |\n|:--|\n", "| a |\n|--:|\n", Edit, &[":--"]);
+    conflicts("Ada pays\nBo.\n", "Cy pays\nBo.\n", "Ada pays  \nBo.\n", Edit, &["Cy pays\nBo."]);
+    for (text, passage) in [
+        ("![a](img/#.svg)\n", "![a](img/#.svg)"),
+        ("![a]\n\n[a]: img/#.svg\n", "[a]: img/#.svg"),
+        ("<img src=\"img/#.svg\">\n", "<img src=\"img/#.svg\">"),
+        ("---\ntitle: Plan #\n---\n\nText.\n", "title: Plan #"),
+        ("```architecture\nservice api replicas #\n```\n", "service api replicas #"),
+    ] {
+        conflicts(&text.replace('#', "1"), &text.replace('#', "2"), &text.replace('#', "3"), Edit, &[&passage.replace('#', "2")]);
+    }
+}
+
+#[test]
 fn a_sentence_that_was_split_conflicts_as_a_whole() {
     let (base, split) = ("We retry 5 times and then we stop.\n", "We retry 5 times. After that we stop.\n");
     conflicts(base, split, &base.replace('5', "6"), Edit, &[split.trim()]);
