@@ -59,8 +59,12 @@ fn comment(Comment { by, body, outcome }: &Comment) -> String {
     said(&format!("{}{outcome}", person(by)), body)
 }
 
-pub fn conflict(label: &str, Conflict { version, mine, theirs, .. }: &Conflict) -> String {
-    format!("## Conflict {label} with version {version}\n\n{}", versions(("Mine", mine.as_deref().unwrap_or_default()), ("Theirs", theirs)))
+pub fn conflict(label: &str, Conflict { version, mine, theirs, picture, .. }: &Conflict) -> String {
+    let picture = picture.as_ref().map(|path| format!(": both replaced the picture {path}")).unwrap_or_default();
+    format!(
+        "## Conflict {label} with version {version}{picture}\n\n{}",
+        versions(("Mine", mine.as_deref().unwrap_or_default()), ("Theirs", theirs))
+    )
 }
 
 /// Returns the two sides of a conflict, each under its label.

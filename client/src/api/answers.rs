@@ -193,6 +193,7 @@ pub struct Conflict {
     pub version: i32,
     pub mine: Option<String>,
     pub theirs: String,
+    pub picture: Option<String>,
 }
 
 #[derive(Deserialize)]

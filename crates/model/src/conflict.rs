@@ -67,6 +67,9 @@ pub struct Conflict {
     pub mine: Option<String>,
     /// What the accepted text has there.
     pub theirs: String,
+    /// The path of a picture that both replaced. The two sides are then the addresses of their pictures.
+    #[serde(default)]
+    pub picture: Option<String>,
     /// The passage, or its neighbour if the proposal has nothing there.
     pub anchor: Anchor,
 }

@@ -150,6 +150,11 @@ pub fn picture_keys(markdown: &str) -> BTreeSet<String> {
     sections::picture_keys(markdown)
 }
 
+/// Returns the bytes where a text first shows the picture with this key.
+pub fn find_picture(markdown: &str, key: &str) -> Option<std::ops::Range<usize>> {
+    sections::picture_places(markdown).into_iter().find_map(|(found, place)| (found == key).then_some(place))
+}
+
 /// Like [`sections`], with each heading's `id` in the rendered text. The text before the first heading has none.
 pub fn sections_with_anchors(markdown: &str) -> Vec<(SectionText<'_>, Option<String>)> {
     sections::with_anchors(markdown)
@@ -237,5 +242,10 @@ pub fn changed_lines(from: &str, to: &str) -> Vec<Hunk> {
 
 /// Merges the changes from `base` to `theirs` into `mine`. In a conflict the text keeps `mine`.
 pub fn merge_texts(base: &str, mine: &str, theirs: &str) -> MergedText {
-    merge::merge(base, mine, theirs)
+    merge::merge([base, mine, theirs], [&PictureMap::new(); 2])
+}
+
+/// Like [`merge_texts`], with the pictures that `mine` and `theirs` have replaced. One that the other side no longer shows is a conflict.
+pub fn merge_texts_with_pictures(base: &str, mine: &str, theirs: &str, replaced: [&PictureMap; 2]) -> MergedText {
+    merge::merge([base, mine, theirs], replaced)
 }

@@ -8,6 +8,7 @@
 use std::ops::Range;
 
 use model::conflict::ConflictKind;
+use model::picture::PictureMap;
 
 use self::side::Side;
 use self::units::{PADDING, Unit};
@@ -20,6 +21,7 @@ mod leads;
 mod markers;
 mod matching;
 mod order;
+mod pictures;
 mod rows;
 mod side;
 mod units;
@@ -54,22 +56,25 @@ pub struct TextConflict {
     pub theirs: String,
 }
 
-/// Merges the changes from `base` to `theirs` into `mine`.
-pub fn merge(base: &str, mine: &str, theirs: &str) -> MergedText {
-    if mine == base {
+/// Merges the changes from `base` to `theirs` into `mine`. `replaced` are the pictures that the two sides gave to paths.
+pub fn merge([base, mine, theirs]: [&str; 3], replaced: [&PictureMap; 2]) -> MergedText {
+    let dropped = [pictures::find_dropped(mine, replaced[0], theirs), pictures::find_dropped(theirs, replaced[1], mine)];
+    if mine == base && dropped[0].is_empty() {
         return MergedText { text: theirs.to_owned(), conflicts: Vec::new() };
     }
-    if theirs == base || theirs == mine {
+    if (theirs == base && dropped[1].is_empty()) || theirs == mine {
         return MergedText { text: mine.to_owned(), conflicts: Vec::new() };
     }
-    let merged = merge_units([base, mine, theirs]).filter(|merged| merged.conflicts.len() <= MAX_CONFLICTS);
+    let merged = merge_units([base, mine, theirs], &dropped).filter(|merged| merged.conflicts.len() <= MAX_CONFLICTS);
     merged.unwrap_or_else(|| one_conflict(mine, theirs))
 }
 
 /// Returns `None` if a text has too many units.
-fn merge_units(texts: [&str; 3]) -> Option<MergedText> {
+fn merge_units(texts: [&str; 3], dropped: &[Vec<Range<usize>>; 2]) -> Option<MergedText> {
     let padded = texts.map(|text| [PADDING, text].concat());
-    let (base, mine, theirs) = (units::split(&padded[BASE])?, units::split(&padded[MINE])?, units::split(&padded[THEIRS])?);
+    let (base, mut mine, mut theirs) = (units::split(&padded[BASE])?, units::split(&padded[MINE])?, units::split(&padded[THEIRS])?);
+    pictures::mark(&mut mine, &dropped[0]);
+    pictures::mark(&mut theirs, &dropped[1]);
     let texts: Texts<'_> = [&base, &mine, &theirs];
     let [my_matching, their_matching] = matching::find(texts);
     let sides = [Side::new(&base, &mine, my_matching), Side::new(&base, &theirs, their_matching)];

@@ -14,7 +14,7 @@ use super::slugs::Slugs;
 mod outline;
 mod uses;
 
-pub use uses::{Scan, Scanner, picture_keys, scan};
+pub use uses::{Scan, Scanner, picture_keys, picture_places, scan};
 
 /// Returns the sections of a text in order. The first is the text before the first heading, even if it is empty.
 pub fn split<'a>(text: &'a str, pictures: &PictureMap) -> Vec<SectionText<'a>> {

@@ -4,8 +4,10 @@
 //! as it is, to keep the lineage that later updates build on, and a repair then changes the text to the merged one.
 
 use db::conflicts::{Arrival, ConflictRow, MergeRecord, Spot};
-use model::anchor::passage_at;
+use model::anchor::{Passage, passage_at};
+use model::conflict::ConflictKind;
 use model::ids::ConflictId;
+use model::picture::PictureMap;
 use platform::clock::fresh_id;
 use render::{MergedText, TextConflict};
 
@@ -28,6 +30,8 @@ pub struct IncomingVersion {
     pub update: Vec<u8>,
     pub previous_text: String,
     pub text: String,
+    /// The pictures that the proposal and the version have replaced since the previous version.
+    pub replaced: [PictureMap; 2],
 }
 
 /// The server's update, and what is stored with it.
@@ -45,13 +49,14 @@ pub struct LateEdit {
 /// Returns the version's update together with the repair. The repair also leaves a marker, by which [`unseen_markers`] tells later.
 pub fn merge_version(state: bytes::Bytes, version: &IncomingVersion) -> Result<Reconciled, Damaged> {
     let mut document = Document::open([state.as_ref()])?;
-    let merged = render::merge_texts(&version.previous_text, &document.text()?, &version.text);
+    let merged = render::merge_texts_with_pictures(&version.previous_text, &document.text()?, &version.text, version.replaced.each_ref());
     document.apply_all([version.update.as_slice()])?;
     let marker = unused_client(&document, MARKER_BIT);
     let mark = lineage::mark(&document.encoded()?, marker)?;
     document.apply_all([mark.as_slice()])?;
     let repair = repair(&mut document, &merged.text)?;
-    let conflicts = anchor_conflicts(&mut document, merged, version.number, false)?;
+    let mut conflicts = anchor_conflicts(&mut document, merged, version.number, false)?;
+    conflicts.extend(picture_conflicts(version.replaced.each_ref(), version.number));
     let record = MergeRecord { arrival: Some(Arrival { version: version.number, marker, state }), conflicts };
     Ok(Reconciled { update: merge(&[&version.update, &mark, &repair]).ok_or(Damaged)?, record })
 }
@@ -105,9 +110,27 @@ pub fn anchor_conflicts(document: &mut Document, merged: MergedText, version: i3
         };
         let (from, to) = (units(from), units(to));
         let range = document.anchor(&[(from, to)])?.pop().flatten();
-        Ok(ConflictRow { id: ConflictId(fresh_id()), version, kind, offline, theirs, range, passage: passage_at(&text, from, to), spot })
+        let passage = passage_at(&text, from, to);
+        Ok(ConflictRow { id: ConflictId(fresh_id()), version, kind, offline, theirs, range, passage, spot, is_picture: false })
     });
     anchored.collect()
+}
+
+/// Returns a conflict for each path that a proposal and a version gave different pictures. The path finds it in the text, without an anchor.
+pub fn picture_conflicts([mine, theirs]: [&PictureMap; 2], version: i32) -> Vec<ConflictRow> {
+    let rivals = theirs.iter().filter(|(path, theirs)| mine.get(*path).is_some_and(|mine| mine.url != theirs.url));
+    let conflicts = rivals.map(|(path, theirs)| ConflictRow {
+        id: ConflictId(fresh_id()),
+        version,
+        kind: ConflictKind::Edit,
+        offline: false,
+        theirs: theirs.url.clone(),
+        range: None,
+        passage: Passage { quote: path.clone(), ..Passage::default() },
+        spot: Spot::Passage,
+        is_picture: true,
+    });
+    conflicts.collect()
 }
 
 /// Changes a document's text and returns the update.

@@ -114,6 +114,19 @@ async fn each_merge_becomes_a_commit_at_the_files_own_path(db: PgPool) {
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn a_picture_that_was_replaced_in_git_and_in_quorum_is_a_conflict(db: PgPool) {
+    let repository = Repository::new(db).await;
+    let world = &repository.world;
+    world.replace_picture(1, None, "flow.png", picture(2)).await.assert_ok();
+    world.approve_and_merge(&world.newest(1).await).await;
+    repository.commit("cy", "docs/flow.png", picture(3));
+    repository.sync(0).await;
+    let proposal = model::ids::ProposalId(world.newest(1).await.parse().unwrap());
+    let conflicts = db::conflicts::list_open(&world.server.db, proposal).await.unwrap();
+    assert_eq!(conflicts.iter().map(|conflict| (conflict.picture(), conflict.version)).collect::<Vec<_>>(), [(Some("flow.png"), 2)]);
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
 async fn a_removed_picture_is_left_out_and_does_not_count_as_a_change(db: PgPool) {
     let repository = Repository::new(db).await;
     let Repository { world, laptop, .. } = &repository;

@@ -132,6 +132,7 @@ async fn a_merged_version_is_applied_alongside_live_edits_and_raises_the_base(db
             update: two.update.clone(),
             previous_text: "Alpha beta.\n".into(),
             text: "Alpha BETA.\n".into(),
+            replaced: Default::default(),
         }),
     };
     assert_eq!(world.rooms.edit(fork, arrival()).await, Ok(2));

@@ -40,11 +40,15 @@ pub fn ConflictCards() -> impl IntoView {
 #[component]
 fn ConflictCard(first: Conflict, conflicts: Refetchable<Vec<Conflict>>) -> impl IntoView {
     let margin = expect_context::<MarginState>();
-    let (id, mark, version, explanation) = (first.id, ThreadId(first.id.0), first.version, first.kind.explanation());
+    let (id, mark, version) = (first.id, ThreadId(first.id.0), first.version);
+    let explanation =
+        first.picture.as_ref().map_or_else(|| first.kind.explanation().to_owned(), |path| format!("Both replaced the picture {path}."));
     let (my_name, their_name) = if first.offline { ("Mine, written offline", "Theirs, written meanwhile") } else { ("Mine", "Theirs") };
     let conflict = Memo::new(move |_| conflicts.get().into_iter().find(|conflict| conflict.id == id).unwrap_or_else(|| first.clone()));
     let versions = move || {
-        let Conflict { mine, theirs, .. } = conflict.get();
+        let Conflict { mine, theirs, picture, .. } = conflict.get();
+        let version_view =
+            |name, own: &str, other: &str| if picture.is_some() { picture_view(name, own) } else { text_view(name, own, other) };
         let own = match &mine {
             Some(mine) => version_view(my_name, mine, &theirs),
             None => view! { <p class="thread-note">"This passage has been rewritten or removed since."</p> }.into_any(),
@@ -75,8 +79,18 @@ fn ConflictCard(first: Conflict, conflicts: Refetchable<Vec<Conflict>>) -> impl 
     .into_any()
 }
 
+fn picture_view(name: &'static str, address: &str) -> AnyView {
+    view! {
+        <figure class="conflict-version">
+            <figcaption>{name}</figcaption>
+            <img src=address.to_owned() alt=format!("{name}: the picture")/>
+        </figure>
+    }
+    .into_any()
+}
+
 /// Shows one side's text, with the words marked that differ from the other side's.
-fn version_view(name: &'static str, text: &str, other: &str) -> AnyView {
+fn text_view(name: &'static str, text: &str, other: &str) -> AnyView {
     let [before, differing, after] = split_at_difference(without_blank_edges(text), without_blank_edges(other)).map(str::to_owned);
     let is_empty = text.trim().is_empty();
     view! {
@@ -123,6 +137,7 @@ fn ConflictActions(conflict: Memo<Conflict>, conflicts: Refetchable<Vec<Conflict
     // A memo, so that the change of the page that removes the card does not also wake its buttons.
     let cannot_edit =
         Memo::new(move |_| resolve.pending().get() || !margin.may_write.get() || conflict.with(|conflict| conflict.mine.is_none()));
+    let is_text = conflict.with_untracked(|conflict| conflict.picture.is_none());
     let choices = move || {
         view! {
             <div class="line">
@@ -130,7 +145,7 @@ fn ConflictActions(conflict: Memo<Conflict>, conflicts: Refetchable<Vec<Conflict
                     "Keep mine"
                 </button>
                 <button type="button" class="button compact" disabled=cannot_edit on:click=move |_| send(Resolution::Theirs)>"Take theirs"</button>
-                <button type="button" class="button compact" disabled=cannot_edit on:click=start_writing>"Write it anew"</button>
+                {is_text.then(|| view! { <button type="button" class="button compact" disabled=cannot_edit on:click=start_writing>"Write it anew"</button> })}
             </div>
         }
     };

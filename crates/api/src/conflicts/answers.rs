@@ -35,10 +35,12 @@ pub struct ConflictItem {
     mine: Option<String>,
     /// What the accepted text has there.
     theirs: String,
+    /// The path of a picture that both replaced. `mine` and `theirs` are then the addresses of the two pictures, and `new` is refused.
+    picture: Option<String>,
 }
 
 impl From<Conflict> for ConflictItem {
-    fn from(Conflict { id, kind, version, offline, mine, theirs, .. }: Conflict) -> Self {
-        Self { id: id.0, kind, version, offline, mine, theirs }
+    fn from(Conflict { id, kind, version, offline, mine, theirs, picture, .. }: Conflict) -> Self {
+        Self { id: id.0, kind, version, offline, mine, theirs, picture }
     }
 }

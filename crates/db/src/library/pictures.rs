@@ -152,6 +152,12 @@ pub async fn set_in_proposal(db: &mut Writer, proposal: ProposalId, pictures: &P
     Ok(())
 }
 
+/// Returns the pictures that a proposal has in place of its version's.
+pub async fn find_in_proposal(db: impl PgExecutor<'_>, proposal: ProposalId) -> sqlx::Result<PictureMap> {
+    let found = sqlx::query_scalar!(r#"select pictures as "pictures: Json<PictureMap>" from proposals where id = $1"#, proposal.0);
+    Ok(found.fetch_optional(db).await?.map(|pictures| pictures.0).unwrap_or_default())
+}
+
 /// Takes these paths out of a proposal's map.
 pub async fn unset_in_proposal(db: &mut Writer, proposal: ProposalId, keys: &[String]) -> sqlx::Result<()> {
     sqlx::query!("update proposals set pictures = pictures - $2::text[] where id = $1", proposal.0, keys).execute(&mut **db).await?;

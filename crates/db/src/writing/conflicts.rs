@@ -4,6 +4,7 @@ use bytes::Bytes;
 use model::anchor::{AnchorRange, Passage};
 use model::conflict::{ConflictFacts, ConflictKind};
 use model::ids::{AccountId, ConflictId, DesignId, ProposalId};
+use serde::{Deserialize, Serialize};
 use sqlx::types::Json;
 use sqlx::{PgConnection, PgExecutor};
 use time::OffsetDateTime;
@@ -34,6 +35,24 @@ pub struct ConflictRow {
     pub range: Option<AnchorRange>,
     pub passage: Passage,
     pub spot: Spot,
+    /// Whether both replaced the picture whose path is the passage's quote. `theirs` is then the accepted picture's address.
+    pub is_picture: bool,
+}
+
+impl ConflictRow {
+    /// Returns the path of the picture that both replaced.
+    pub fn picture(&self) -> Option<&str> {
+        self.is_picture.then_some(self.passage.quote.as_str())
+    }
+}
+
+/// The column `passage`.
+#[derive(Debug, Serialize, Deserialize)]
+struct StoredPassage {
+    #[serde(flatten)]
+    passage: Passage,
+    #[serde(default)]
+    is_picture: bool,
 }
 
 /// A proposal just before an accepted version reached it.
@@ -72,7 +91,7 @@ pub async fn insert(db: &mut PgConnection, proposal: ProposalId, conflicts: &[Co
             conflict.theirs,
             conflict.range.as_ref().map(|range| range.start.as_slice()),
             conflict.range.as_ref().map(|range| range.end.as_slice()),
-            Json(&conflict.passage) as _,
+            Json(StoredPassage { passage: conflict.passage.clone(), is_picture: conflict.is_picture }) as _,
             conflict.spot as Spot,
             at,
         )
@@ -86,7 +105,7 @@ pub async fn insert(db: &mut PgConnection, proposal: ProposalId, conflicts: &[Co
 pub async fn list_open(db: impl PgExecutor<'_>, proposal: ProposalId) -> sqlx::Result<Vec<ConflictRow>> {
     let rows = sqlx::query!(
         r#"
-        select id, version, kind, offline, theirs, start_at, end_at, passage as "passage: Json<Passage>", spot as "spot: Spot"
+        select id, version, kind, offline, theirs, start_at, end_at, passage as "passage: Json<StoredPassage>", spot as "spot: Spot"
         from conflicts
         where proposal = $1 and resolution is null
         order by version, id
@@ -104,7 +123,8 @@ pub async fn list_open(db: impl PgExecutor<'_>, proposal: ProposalId) -> sqlx::R
                 offline: row.offline,
                 theirs: row.theirs,
                 range: row.start_at.zip(row.end_at).map(|(start, end)| AnchorRange { start, end }),
-                passage: row.passage.0,
+                is_picture: row.passage.is_picture,
+                passage: row.passage.0.passage,
                 spot: row.spot,
             })
         })

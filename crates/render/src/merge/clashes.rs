@@ -83,9 +83,10 @@ fn judge(texts: Texts<'_>, sides: &[Side; 2], row: &mut Row, layouts: &mut Layou
     match (row.unit(texts, MINE), row.unit(texts, THEIRS)) {
         (None, None) => [None, Some(ConflictKind::Deletion), Some(ConflictKind::Edit)][replacements],
         (Some(kept), None) | (None, Some(kept)) => {
-            let is_edited = kept.key != base.key || markers::is_changed(base, kept);
+            let is_edited = kept.key != base.key || markers::is_changed(base, kept) || kept.has_dropped_picture;
             is_edited.then_some(if replacements == 0 { ConflictKind::Deletion } else { ConflictKind::Edit })
         }
+        (Some(mine), Some(theirs)) if mine.has_dropped_picture || theirs.has_dropped_picture => Some(ConflictKind::Edit),
         (Some(mine), Some(theirs)) => {
             let units = [base, mine, theirs];
             let is_clash = winner(&base.key, &mine.key, &theirs.key).is_none();

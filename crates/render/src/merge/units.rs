@@ -63,6 +63,8 @@ pub struct Unit<'a> {
     pub section: usize,
     /// Set for an item of a numbered list.
     pub list: Option<ListPlace>,
+    /// Whether its side replaced a picture in it that the other side no longer shows.
+    pub has_dropped_picture: bool,
 }
 
 /// Where an item is in a numbered list.
@@ -95,7 +97,18 @@ struct Stretch {
 pub fn split(text: &str) -> Option<Vec<Unit<'_>>> {
     let stretches = find_stretches(text)?;
     let ends = stretches.keys().skip(1).copied().chain([text.len()]);
-    let start = Unit { kind: Kind::Edge, gap: "", marker: "", body: "", key: "".into(), block: 0, leaf: 0, section: 0, list: None };
+    let start = Unit {
+        kind: Kind::Edge,
+        gap: "",
+        marker: "",
+        body: "",
+        key: "".into(),
+        block: 0,
+        leaf: 0,
+        section: 0,
+        list: None,
+        has_dropped_picture: false,
+    };
     let (mut units, mut at, mut block, mut section) = (vec![start.clone()], 0, 0, 0);
     for ((from, stretch), to) in stretches.iter().zip(ends) {
         let leaf = units.len();
@@ -109,7 +122,18 @@ pub fn split(text: &str) -> Option<Vec<Unit<'_>>> {
             let (gap, marker) = between.split_at(between.rfind('\n').map_or(between.len(), |end| end + 1));
             at = body.end;
             let body = &text[body];
-            units.push(Unit { kind, gap, marker, body, key: key(kind, body), block, leaf, section, list: stretch.list });
+            units.push(Unit {
+                kind,
+                gap,
+                marker,
+                body,
+                key: key(kind, body),
+                block,
+                leaf,
+                section,
+                list: stretch.list,
+                has_dropped_picture: false,
+            });
         }
     }
     units.push(Unit { gap: &text[at..], block: units.len(), leaf: units.len(), ..start });

@@ -62,6 +62,7 @@ pub struct Scanner {
     architecture: Vec<Range<usize>>,
     /// The lines of the HTML block that is being read.
     html: String,
+    picture_places: Vec<(String, Range<usize>)>,
 }
 
 pub fn scan(text: &str, pictures: &PictureMap) -> Scan {
@@ -73,6 +74,11 @@ pub fn picture_keys(text: &str) -> BTreeSet<String> {
     Scanner::read(text).uses.into_iter().filter_map(|(_, used)| if let Use::Picture(key) = used { Some(key) } else { None }).collect()
 }
 
+/// Returns the key and the source of each such picture, in order. The definition of a picture by reference follows as a second place.
+pub fn picture_places(text: &str) -> Vec<(String, Range<usize>)> {
+    Scanner::read(text).picture_places
+}
+
 impl Scanner {
     fn read(text: &str) -> Self {
         let (mut scanner, mut events) = (Self::default(), Events::new(text));
@@ -82,7 +88,7 @@ impl Scanner {
         scanner
     }
 
-    fn observe_pictures(&mut self, event: &Event<'_>, at: usize) {
+    fn observe_pictures(&mut self, events: &Events<'_>, event: &Event<'_>, span: &Range<usize>) {
         let in_html = |html: &str| -> Vec<String> {
             let tags = raw::pieces(html).into_iter().filter_map(|(_, piece)| if let Piece::Tag(tag) = piece { Some(tag) } else { None });
             tags.filter_map(|tag| picture_key(tag.picture()?)).collect()
@@ -94,11 +100,18 @@ impl Scanner {
             Event::Html(line) => return self.html.push_str(line),
             _ => return,
         };
-        self.uses.extend(keys.into_iter().map(|key| (at, Use::Picture(key))));
+        let definition = match event {
+            Event::Start(Tag::Image { link_type, id, .. }) if is_reference(*link_type) => events.definition(id),
+            _ => None,
+        };
+        for key in keys {
+            self.picture_places.extend([Some(span), definition.as_ref()].into_iter().flatten().map(|place| (key.clone(), place.clone())));
+            self.uses.push((span.start, Use::Picture(key)));
+        }
     }
 
     pub fn observe(&mut self, text: &str, events: &Events<'_>, event: &Event<'_>, span: &Range<usize>) {
-        self.observe_pictures(event, span.start);
+        self.observe_pictures(events, event, span);
         match event {
             Event::Start(Tag::Heading { level, id, .. }) => {
                 let (id, start) = (id.as_deref().map(str::to_owned), line_start(text, span.start));

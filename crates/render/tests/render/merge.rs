@@ -2,8 +2,9 @@
 
 use model::conflict::ConflictKind;
 use model::conflict::ConflictKind::{Columns, Definition, Deletion, Edit, Order};
+use model::picture::{MappedPicture, PictureMap};
 use proptest::prelude::*;
-use render::{MergedText, merge_texts};
+use render::{MergedText, merge_texts, merge_texts_with_pictures};
 
 use crate::edited_design::{Case, Edits};
 use crate::growth::assert_linear;
@@ -101,6 +102,21 @@ fn two_changes_of_a_marker_or_other_markup_conflict() {
         ("```architecture\nservice api replicas #\n```\n", "service api replicas #"),
     ] {
         conflicts(&text.replace('#', "1"), &text.replace('#', "2"), &text.replace('#', "3"), Edit, &[&passage.replace('#', "2")]);
+    }
+}
+
+#[test]
+fn a_replaced_picture_conflicts_with_its_removal_or_another_address() {
+    let (replaced, none) = (PictureMap::from([("a.svg".into(), MappedPicture { url: String::new(), source: None })]), PictureMap::new());
+    for picture in ["![a](./a.svg)", "![a]\n\n[a]: a.svg", "<p>\n<img src=\"a.svg\">\n</p>", "| A |\n|---|\n| ![a](a.svg) |"] {
+        let base = format!("One.\n\n{picture}\n\nTwo.\n");
+        for (other, count) in [("One.\n\nTwo.\n".to_owned(), 1), (base.replace("a.svg", "b.svg"), 1), (base.replace("Two", "Three"), 0)] {
+            for (mine, theirs, pictures) in [(&base, &other, [&replaced, &none]), (&other, &base, [&none, &replaced])] {
+                let merged = merge_texts_with_pictures(&base, mine, theirs, pictures);
+                let expected = if count == 0 { (&other, &other) } else { (mine, theirs) };
+                assert_eq!((merged.conflicts.len(), (&merged.text, &take_theirs(&merged))), (count, expected));
+            }
+        }
     }
 }
 

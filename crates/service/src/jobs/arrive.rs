@@ -3,10 +3,12 @@
 use bus::Hint;
 use db::search::IndexSource;
 use model::ids::{DesignId, ProposalId};
+use model::picture::PictureMap;
 use rooms::{IncomingVersion, ServerEdit, TextChange};
 
 use super::Job;
 use crate::library::history::{Event, Subject};
+use crate::writing::pictures;
 use crate::{Error, Result, Service};
 
 impl Service {
@@ -43,10 +45,29 @@ impl Service {
         let update = db::versions::find_update(&self.db, design, number).await?;
         let accepted = db::versions::find_by_number(&self.db, design, number).await?;
         let (update, accepted) = update.zip(accepted).ok_or_else(|| Error::not_found("version"))?;
-        let previous_text =
-            db::versions::find_by_number(&self.db, design, number - 1).await?.map(|version| version.text).unwrap_or_default();
-        let change = TextChange::Version(IncomingVersion { number, update, previous_text, text: accepted.text });
+        let previous = db::versions::find_by_number(&self.db, design, number - 1).await?;
+        let (previous_text, previous_pictures) = previous.map(|version| (version.text, version.pictures.0)).unwrap_or_default();
+        let theirs = pictures::changed(&previous_pictures, &accepted.pictures);
+        let replaced = [self.own_pictures(proposal, &theirs).await?, theirs];
+        let change = TextChange::Version(IncomingVersion { number, update, previous_text, text: accepted.text, replaced });
         self.rooms.edit(proposal, ServerEdit { account: None, cause: Some(format!("version {number}")), change }).await?;
         Ok(())
+    }
+
+    /// Returns the pictures that a proposal has replaced. It first forgets those that would hide a picture of `theirs` for no reason:
+    /// the ones that have been accepted meanwhile, and the ones that its text no longer has.
+    async fn own_pictures(&self, proposal: ProposalId, theirs: &PictureMap) -> Result<PictureMap> {
+        let own = db::pictures::find_in_proposal(&self.db, proposal).await?;
+        if own.is_empty() {
+            return Ok(own);
+        }
+        let shown = pictures::shown_in(&self.rooms.read(proposal).await?.text, &own).await?;
+        let unused: Vec<String> = own.into_keys().filter(|path| theirs.contains_key(path) && !shown.contains_key(path)).collect();
+        let mut change = self.change_without_role().await?;
+        db::pictures::unset_in_proposal(&mut change.tx, proposal, &unused).await?;
+        db::pictures::set_in_proposal(&mut change.tx, proposal, &PictureMap::new()).await?;
+        let own = db::pictures::find_in_proposal(&mut *change.tx, proposal).await?;
+        change.commit().await?;
+        Ok(own)
     }
 }

@@ -34,10 +34,6 @@ impl Service {
             return Ok(Vec::new());
         }
         let (_, located) = self.locate_conflicts(proposal, rows).await?;
-        let places: Vec<_> = located.iter().filter_map(|one| Some((&one.conflict, one.place.as_ref()?.words()))).collect();
-        let replaced = places.iter().filter(|(old, (from, to))| {
-            places.iter().any(|(new, (new_from, new_to))| new.version > old.version && new_from <= from && to <= new_to)
-        });
-        Ok(replaced.map(|(conflict, _)| conflict.id).collect())
+        Ok(located.iter().filter(|old| located.iter().any(|new| new.replaces(old))).map(|old| old.conflict.id).collect())
     }
 }

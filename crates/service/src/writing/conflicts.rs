@@ -6,12 +6,14 @@ use data_encoding::HEXLOWER;
 use model::account::Caller;
 use model::conflict::{Conflict, Resolution};
 use model::ids::ProposalId;
+use model::picture::PictureMap;
 use model::role::Permission;
 use model::token::Scope;
 use rooms::{AnchorRange, CommittedText, RangeReplacement, RoomError, ServerEdit, TextChange};
 use sha2::{Digest, Sha256};
 
 use self::locate::LocatedConflict;
+use crate::access::Grant;
 use crate::library::history::Event;
 use crate::{Error, Handle, Result, Service};
 
@@ -64,7 +66,11 @@ impl Handle<ResolveConflict> for Service {
             self.require_editable(proposal).await?;
             let (live, mut located) = self.locate_conflicts(proposal, vec![row]).await?;
             let located = located.pop().filter(|located| mine.is_none() || located.conflict.mine == mine).ok_or_else(passage_changed)?;
-            self.replace_passage(caller, proposal, &live, located, &resolution).await?;
+            match &located.conflict.picture {
+                Some(path) if resolution == Resolution::Theirs => self.take_picture(grant, proposal, version, path).await?,
+                Some(_) => return Err(Error::invalid("resolution", "To use a third picture, replace this one and then keep yours.")),
+                None => self.replace_passage(caller, proposal, &live, located, &resolution).await?,
+            }
         }
         let (mut change, context) = self.change_proposal(grant, proposal).await?;
         if !db::conflicts::resolve(&mut change.tx, conflict, resolution.as_str()).await? {
@@ -79,6 +85,13 @@ impl Handle<ResolveConflict> for Service {
 }
 
 impl Service {
+    /// Gives a path the picture that it has in an accepted version.
+    async fn take_picture(&self, grant: Grant, proposal: ProposalId, version: i32, path: &str) -> Result<()> {
+        let accepted = db::versions::find_by_proposal(&self.db, proposal, version).await?.ok_or_else(|| Error::not_found("version"))?;
+        let theirs: PictureMap = accepted.pictures.0.into_iter().filter(|(key, _)| key == path).collect();
+        self.change_pictures(grant, proposal, &theirs, &[]).await
+    }
+
     /// Replaces the proposal's side of a conflict, as an edit of the caller's.
     async fn replace_passage(
         &self,

@@ -22,7 +22,9 @@ use crate::edited_design::{Case, Edits};
 use crate::fixture::{SLUG, World, conflict_code, invalid_field};
 use crate::random::cases;
 
+mod behind;
 mod offline;
+mod pictures;
 
 const TEXT: &str = "# Calls\n\nThe timeout is 30 seconds.\n\n## Retries\n\nWait 5 minutes.\n\n## Storage\n\nOne table holds the entries.\n";
 

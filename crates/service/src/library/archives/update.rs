@@ -11,6 +11,7 @@ use model::picture::PictureMap;
 use model::role::Permission;
 use model::sentence::join_with_others;
 use model::token::Scope;
+use rooms::reconcile::picture_conflicts;
 
 use super::authors::Authors;
 use super::file::{self, check_commit, check_path, path_taken};
@@ -82,19 +83,23 @@ impl Service {
     }
 
     async fn open_proposal(&self, grant: Grant, file: &FileChange<'_>) -> Result<Updated> {
-        let accepted = db::versions::find_latest(&self.db, file.design).await?.map(|accepted| accepted.pictures.0).unwrap_or_default();
+        let version = db::designs::find(&self.db, file.design).await?.map(|design| design.version);
+        let accepted = db::versions::find_by_number(&self.db, file.design, version.unwrap_or_default()).await?;
+        let accepted = accepted.map(|accepted| accepted.pictures.0).unwrap_or_default();
         let draft = ProposalDraft {
             title: &format!("Changes to {}", model::file_path::name(&file.source.path)).chars().take(200).collect::<String>(),
             why: &file.describe(),
             changes: Some(InitialChanges { base: file.base.0.clone(), edited: file.text.clone() }),
             pictures: pictures::changed(&accepted, &pictures::changed(&file.base.1, &file.pictures)),
         };
-        let version = db::designs::find(&self.db, file.design).await?.map(|design| design.version);
-        let (mut change, opened) = match self.begin_fork(grant, file.design, draft).await {
+        let rivals = picture_conflicts([&draft.pictures, &pictures::changed(&file.base.1, &accepted)], version.unwrap_or_default());
+        let (mut change, mut opened) = match self.begin_fork(grant, file.design, draft).await {
             Err(Error(AppError::Conflict { code, .. })) if code == "nothing-new" => (self.change_design(grant, file.design).await?.0, None),
             begun => begun.map(|(change, opened)| (change, Some(opened)))?,
         };
-        if let Some(opened) = &opened {
+        if let Some(opened) = &mut opened {
+            db::conflicts::insert(&mut change.tx, opened.id, &rivals, change.at).await?;
+            opened.conflicts += u32::try_from(rivals.len()).unwrap_or_default();
             file.authors.record(&mut change, opened.id).await?;
         }
         file.remember(&mut change, opened.as_ref().map(|opened| opened.id), version.filter(|_| opened.is_none())).await?;

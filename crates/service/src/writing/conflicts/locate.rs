@@ -6,6 +6,7 @@ use db::conflicts::{ConflictRow, Spot};
 use model::anchor::{Placement, locate, slice};
 use model::conflict::Conflict;
 use model::ids::ProposalId;
+use model::picture::PictureMap;
 use model::thread::Anchor;
 use rooms::{AnchorRange, CommittedText};
 
@@ -16,6 +17,17 @@ pub(crate) struct LocatedConflict {
     pub conflict: Conflict,
     /// `None` if the passage can no longer be found.
     pub place: Option<Place>,
+}
+
+impl LocatedConflict {
+    /// Returns whether it is about the same picture or passage as `old`, and with a later version.
+    pub fn replaces(&self, old: &Self) -> bool {
+        let words = |one: &Self| one.place.as_ref().map(Place::words);
+        let covers = words(self).zip(words(old)).is_some_and(|((from, to), (old_from, old_to))| from <= old_from && old_to <= to);
+        self.conflict.version > old.conflict.version
+            && self.conflict.picture == old.conflict.picture
+            && (covers || old.conflict.picture.is_some())
+    }
 }
 
 /// The anchored passage of a conflict in the live text.
@@ -67,12 +79,23 @@ impl Service {
         // Anchored anew, because the stored positions of a passage that was moved point to where it was.
         let offsets = found.iter().map_while(|(place, _)| Some(place.as_ref()?.anchored)).collect();
         let mut positions = self.rooms.anchor(proposal, live.seq, offsets).await?.into_iter();
-        let located = found.into_iter().map(|(place, row)| to_located(row, place, positions.next().flatten())).collect();
+        let pictures = self.proposal_context(proposal).await?.pictures;
+        let located = found.into_iter().map(|(place, row)| to_located(row, place, positions.next().flatten(), &pictures)).collect();
         Ok((live, located))
     }
 }
 
 fn find_place(text: &str, resolved: Option<(u32, u32)>, row: &ConflictRow) -> Option<Place> {
+    if let Some(path) = row.picture() {
+        let bytes = render::find_picture(text, path)?;
+        let units = |end: usize| u32::try_from(text[..end].encode_utf16().count()).ok();
+        return Some(Place {
+            anchored: (units(bytes.start)?, units(bytes.end)?),
+            quote: text[bytes].to_owned(),
+            spot: row.spot,
+            is_changed: false,
+        });
+    }
     let (from, to, is_changed) = match locate(text, resolved, &row.passage) {
         Placement::Attached { from, to, changed } => (from, to, changed),
         Placement::Reattached { from, to } => (from, to, false),
@@ -82,7 +105,8 @@ fn find_place(text: &str, resolved: Option<(u32, u32)>, row: &ConflictRow) -> Op
     Some(Place { anchored: (from, to), quote: slice(text, from, to)?.to_owned(), spot: row.spot, is_changed })
 }
 
-fn to_located(row: ConflictRow, place: Option<Place>, positions: Option<AnchorRange>) -> LocatedConflict {
+fn to_located(row: ConflictRow, place: Option<Place>, positions: Option<AnchorRange>, pictures: &PictureMap) -> LocatedConflict {
+    let picture = row.picture().map(str::to_owned);
     let ConflictRow { id, kind, version, offline, theirs, .. } = row;
     let anchor = place.as_ref().zip(positions).map_or(Anchor::Detached, |(place, AnchorRange { start, end })| Anchor::At {
         from: place.anchored.0,
@@ -91,6 +115,10 @@ fn to_located(row: ConflictRow, place: Option<Place>, positions: Option<AnchorRa
         end: BASE64_STANDARD.encode(end),
         changed: place.is_changed,
     });
-    let mine = place.as_ref().map(|place| if place.spot == Spot::Passage { place.quote.clone() } else { String::new() });
-    LocatedConflict { conflict: Conflict { id, kind, version, offline, mine, theirs, anchor }, place }
+    let mine = place.as_ref().map(|place| match &picture {
+        Some(path) => pictures.get(path).map(|picture| picture.url.clone()).unwrap_or_default(),
+        None if place.spot == Spot::Passage => place.quote.clone(),
+        None => String::new(),
+    });
+    LocatedConflict { conflict: Conflict { id, kind, version, offline, mine, theirs, picture, anchor }, place }
 }

@@ -1,0 +1,31 @@
+//! Finds the units whose picture one side replaced while the other side removed it or gave it another address. Their text does not show that.
+
+use std::collections::BTreeSet;
+use std::ops::Range;
+
+use model::picture::PictureMap;
+
+use super::units::{PADDING, Unit};
+use crate::sections::{picture_keys, picture_places};
+
+/// Returns where a text has the `replaced` pictures that the `other` text lacks, in order.
+pub fn find_dropped(text: &str, replaced: &PictureMap, other: &str) -> Vec<Range<usize>> {
+    if replaced.is_empty() {
+        return Vec::new();
+    }
+    let kept = picture_keys(other);
+    let dropped = picture_places(text).into_iter().filter(|(key, _)| replaced.contains_key(key) && !kept.contains(key));
+    let places: BTreeSet<(usize, usize)> = dropped.map(|(_, place)| (place.start, place.end)).collect();
+    places.into_iter().map(|(start, end)| start..end).collect()
+}
+
+/// Marks the units that overlap these places.
+pub fn mark(units: &mut [Unit<'_>], places: &[Range<usize>]) {
+    let (mut places, mut end) = (places.iter().peekable(), 0);
+    for unit in units {
+        let start = end + unit.gap.len() + unit.marker.len();
+        end = start + unit.body.len();
+        while places.next_if(|place| place.end + PADDING.len() <= start).is_some() {}
+        unit.has_dropped_picture = places.peek().is_some_and(|place| place.start + PADDING.len() < end);
+    }
+}
