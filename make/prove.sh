@@ -71,6 +71,7 @@ prove deploys random QUORUM_DEPLOYS 20 server replaced_one_by_one
 prove freezes random QUORUM_FREEZES 4 server a_frozen_process
 prove buses random QUORUM_BUSES 10 server a_bus_that_loses
 prove frames random QUORUM_FRAMES 2000000 server malformed_frames_at
+prove parallel random QUORUM_PARALLEL 300 service no_merge_removes_an_accepted
 prove histories random QUORUM_HISTORIES 10000 server random_history
 prove threads random QUORUM_TEXTS 2000 service whatever_is_done_to_a_text
 prove steps random QUORUM_REVIEWS 300 service somebody_always_has_a_next_step

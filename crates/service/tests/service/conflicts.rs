@@ -24,6 +24,7 @@ use crate::random::cases;
 
 mod behind;
 mod offline;
+mod parallel;
 mod pictures;
 
 const TEXT: &str = "# Calls\n\nThe timeout is 30 seconds.\n\n## Retries\n\nWait 5 minutes.\n\n## Storage\n\nOne table holds the entries.\n";
