@@ -115,7 +115,7 @@ fn ReadingListRow(
     view! {
         <li>
             <details class="fold reading-list">
-                <summary><Avatar person size="small"/><strong>{name}</strong> <span class="cut">{share}</span></summary>
+                <summary><Avatar person size="small"/><span class="who">{name}</span> <span class="cut">{share}</span></summary>
                 <div class="stack tight" role="group" aria-label=label>{move || choices(outline.get()).into_iter().map(choice).collect_view()}</div>
             </details>
             {remove}
