@@ -6,7 +6,8 @@ use api::reviews::GetReviewBoard;
 use async_trait::async_trait;
 use model::account::Caller;
 use model::approval::{VerdictOutcome, current_verdict_of, is_replaced};
-use model::ids::AccountId;
+use model::ids::{AccountId, ProposalId};
+use model::inbox::InboxReason;
 use model::practice::summary;
 use model::proposal::ProposalState;
 use model::references::Mentionable;
@@ -37,7 +38,7 @@ impl Handle<GetReviewBoard> for Service {
         let (requested, lists) =
             (db::reviews::list_requests(&self.db, proposal).await?, db::reading_lists::load(&self.db, proposal).await?);
         let request = self.request_note(&context, lists.get(&me).map_or(&[][..], Vec::as_slice)).await?;
-        let owed = db::inbox::list_open_turns(&self.db, proposal).await?.into_iter().map(pending_turn).collect();
+        let owed = self.pending_turns(proposal, me).await?;
         let returned = after_restore::returned_text(&gate_input.senders).filter(|_| grant.role.may(Permission::Administer));
         let today = db::review_requests::find_today(&self.db, team, self.clock.now()).await?;
         let is_waiting = context.state == ProposalState::InReview && !gate_input.facts.awaited_reviewers.is_empty();
@@ -101,10 +102,21 @@ fn reviewers(
     listed
 }
 
-/// Describes someone's pending turn for other people.
-fn pending_turn(db::inbox::OpenTurn { person, reason, actor, detail, since }: db::inbox::OpenTurn) -> PendingTurn {
-    let why = detail.third_person_sentence(reason, &actor, &person);
-    PendingTurn { person, why, since }
+impl Service {
+    /// Describes people's pending turns for the others. An entry keeps only the newest verdict, so all reviews are summed up instead.
+    async fn pending_turns(&self, proposal: ProposalId, viewer: AccountId) -> Result<Vec<PendingTurn>> {
+        let turns = db::inbox::list_open_turns(&self.db, proposal).await?;
+        let mut reviews = None;
+        if turns.iter().any(|turn| turn.reason == InboxReason::Verdict) {
+            let row = db::next_steps::load(&self.db, &[proposal], viewer, self.clock.now()).await?.pop();
+            reviews = row.and_then(|row| row.facts.sum_up_reviews());
+        }
+        let describe = |db::inbox::OpenTurn { person, reason, actor, detail, since }| {
+            let summed = reviews.clone().filter(|_| reason == InboxReason::Verdict);
+            PendingTurn { why: summed.unwrap_or_else(|| detail.third_person_sentence(reason, &actor, &person)), person, since }
+        };
+        Ok(turns.into_iter().map(describe).collect())
+    }
 }
 
 /// Returns all reviews, newest first.

@@ -54,6 +54,9 @@ impl Scene {
                 assert!(objectors.iter().all(|name| before.contains(name) && before.contains("requested changes")), "{told}");
             }
         }
+        for owed in board.owed.iter().filter(|owed| owed.why.contains(" approved")) {
+            assert!(objectors.is_empty() || owed.why.contains("requested changes"), "{owed:?}");
+        }
         assert_eq!(row.status, page.status());
         assert_eq!(row.action == Some(RowAction::Review), is_asked && row.turn, "{row:?}");
         assert!(page.own_step() != Some(Step::Merge) || (row.section, row.action) == (Section::Ready, Some(RowAction::Merge)), "{row:?}");
