@@ -56,7 +56,7 @@ test('draft comments are private until the review is submitted', async ({ team }
   for (const words of ['Why twice?', 'Which database?']) await expect(card(ann.page, words)).toBeVisible()
   await expect(suggestion(ann.page)).toBeVisible()
   await ann.page.goto('/')
-  await expect(ann.page.getByRole('main').getByRole('link', { name: /requested changes on revision 1 \(2 open points/ })).toBeVisible()
+  await expect(ann.page.getByRole('main').getByRole('link', { name: /requested changes on revision 1 \(3 open points/ })).toBeVisible()
   await expect(ann.page).toHaveTitle(/^\(1\)/)
 })
 
