@@ -24,14 +24,14 @@ pub(super) fn QuestionForm(margin: Margin, passage: RawSelection) -> impl IntoVi
         typed.discard();
         margin.asking.set(None);
     };
-    let RawSelection { from, to, quote, top, .. } = passage;
+    let RawSelection { from, to, quote, .. } = passage;
     // The reader keeps the passage highlighted while the element with this id has the focus.
     view! {
         <section
             class="debate"
             id="new-thread"
             aria-label="Ask about this passage"
-            style=("--top", move || format!("{top}px"))
+            style=("--top", move || format!("{}px", margin.asking_top.get()))
             on:keydown=move |event: KeyboardEvent| if event.key() == "Escape" { margin.asking.set(None); }
         >
             <CallForm to=ask class="stack tight">

@@ -30,6 +30,8 @@ pub(in crate::pages::design) struct Margin {
     pub debate: Refetchable<Option<Debate>>,
     /// The passage of the question that is being written.
     pub asking: RwSignal<Option<RawSelection>>,
+    /// Where that passage is now, in px from the top of the text.
+    pub asking_top: RwSignal<i32>,
     /// Each passage's distance from the top of the text, in px.
     pub tops: RwSignal<BTreeMap<ThreadId, i32>>,
     selection: StoredValue<Option<RawSelection>>,
@@ -59,6 +61,7 @@ impl Margin {
             opened,
             debate,
             asking: RwSignal::new(None),
+            asking_top: RwSignal::new(0),
             tops: RwSignal::new(BTreeMap::new()),
             selection: StoredValue::new(None),
             proposals: StoredValue::new(proposals),
@@ -73,8 +76,10 @@ impl Margin {
             TextEvent::Compose { suggest: true } => self.proposing.start(self.selection.get_value().map(|selection| selection.from)),
             TextEvent::Compose { suggest: false } => {
                 self.opened.set(None);
+                self.asking_top.set(self.selection.get_value().map_or(0, |selection| selection.top));
                 self.asking.set(self.selection.get_value());
             }
+            TextEvent::DraftMoved { top } => self.asking_top.set(top),
             _ => {}
         }
     }
