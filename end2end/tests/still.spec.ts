@@ -3,8 +3,9 @@ import { Hands } from '../fixtures/hands.ts'
 import { longDesign } from '../fixtures/long-design.ts'
 import { button, card } from '../fixtures/points.ts'
 import { act, bar, editor, exportedText, hydrated, saved, typeAtEnd } from '../fixtures/proposal.ts'
-import { expect, test } from '../fixtures/quorum.ts'
+import { delayRequests, expect, test } from '../fixtures/quorum.ts'
 import { open, openReview } from '../fixtures/review.ts'
+import { LINE } from '../fixtures/screen.ts'
 
 /** The passage of part 32 comes just after a diagram. */
 const DESIGN = longDesign((part) => (part === 32 ? 'The timeout is 30 seconds.' : undefined), true)
@@ -41,10 +42,21 @@ test('a question, a proposal and its conflict each land at their passage, also a
   await hands.type('I need more time')
   await page.keyboard.press('Enter')
   await expect(editor(page)).toBeFocused()
-  await hands.screen.atRest()
-  expect(await hands.screen.shows('The timeout is')).toBe(true)
-  await hands.type('1')
+  await hands.screen.expectPassage('30 seconds')
+
+  // The same link in a new page, whose diagrams come after the first key.
+  const drawDiagrams = await delayRequests(page, '**/mermaid-frame*')
+  await page.goto('about:blank')
+  await page.goto(`/teams/${team.slug}/designs/1/proposals/2/write#at=${DESIGN.indexOf('30 seconds')}`, { waitUntil: 'commit' })
+  await expect(editor(page)).toBeFocused()
+  await page.keyboard.type('1')
+  await hands.screen.expectPassage('130 seconds')
   await saved(page)
+  const before = (await hands.screen.boxOf('130 seconds'))!
+  drawDiagrams()
+  await expect(page.locator('.cm-diagram img').last()).toBeAttached()
+  await hands.screen.atRest()
+  expect(Math.abs((await hands.screen.boxOf('130 seconds'))!.y - before.y), 'px that a diagram moves the caret').toBeLessThanOrEqual(LINE)
 
   const rival = await bo.propose(1, 'Quick')
   await bo.edit(rival, '30 seconds', '10 seconds')

@@ -195,7 +195,7 @@ class Editor implements EditorHandle {
       EditorView.lineWrapping,
       EditorView.perLineTextDirection.of(true),
       EditorView.coveredMargins.of(({ dom }) => ({ elt: dom, top: MARGINS.top, bottom: innerHeight - MARGINS.bottom })),
-      search({ top: true }),
+      search({ top: true, scrollToMatch: (range) => EditorView.scrollIntoView(range, { yMargin: MARGINS.top }) }),
       dropCursor(),
       theme,
       this.#preview.extension,

@@ -59,7 +59,7 @@ class Reader implements ReaderHandle {
     this.#emit = emit;
     const source = new TextSource(root, compared);
     this.#marks = new ThreadHighlights(root, source);
-    this.#place = new PlaceKeeper(new RenderedText(root, source, this.#marks));
+    this.#place = new PlaceKeeper(new RenderedText(root, source, this.#marks, () => selectedRange() ?? this.#selection.draft));
     this.#selection = new SelectionTracker(root, source, emit);
     this.#cursor = new BlockCursor(root);
     this.#linked = showLinkedPassage(root, source.omitted.filter((side) => side !== undefined));

@@ -59,6 +59,10 @@ export class SelectionTracker {
     return true;
   }
 
+  get draft(): Range | null {
+    return this.#draft;
+  }
+
   /** Call when the text has moved. */
   onLayout(): void {
     this.#toolbar.place();

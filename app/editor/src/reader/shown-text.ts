@@ -13,6 +13,8 @@ export class RenderedText implements ShownText {
     readonly root: HTMLElement,
     private readonly source: TextSource,
     private readonly marks: ThreadHighlights,
+    /** Returns the selection, or the passage of the open form. */
+    private readonly chosen: () => Range | null,
   ) {}
 
   topAt(offset: number): number | null {
@@ -30,8 +32,8 @@ export class RenderedText implements ShownText {
   }
 
   landmarks(): number[] {
-    const selection = document.getSelection();
-    const selected = selection?.isCollapsed === false ? this.source.shown.sourceOf(selection.getRangeAt(0)) : null;
+    const range = this.chosen();
+    const selected = range && this.source.shown.sourceOf(range);
     return [this.marks.active?.thread.from, selected?.from].filter((offset) => offset !== undefined);
   }
 

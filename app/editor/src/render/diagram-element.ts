@@ -3,6 +3,7 @@ import { isDark, watchScheme } from "../ui/color-scheme.ts";
 import { Debouncer, type LastValid, type LiveDrawing } from "./live-element.ts";
 import { draw, type Drawing } from "./mermaid.ts";
 import { adoptStyles } from "../ui/style-sheet.ts";
+import { holdBelow } from "../viewport/place-keeper.ts";
 
 /** How far outside the viewport rendering starts. */
 const PRELOAD_MARGIN = "400px";
@@ -27,6 +28,7 @@ export function diagramElement(source: string, drawn: (source: string) => void, 
     // A newer render has finished, or the element was stopped.
     if (request < shown) return;
     shown = request;
+    holdBelow(element);
     element.removeAttribute("aria-busy");
     element.replaceChildren(...parts, ...("error" in drawing ? [errorElement(drawing.error)] : []));
     drawn(now);

@@ -1,4 +1,5 @@
-/** Keeps the visible text in place while others edit above it. CodeMirror does this only while focused, and not for the caret's line. */
+/** Keeps the visible text in place while others edit above it, or previews appear. CodeMirror does this only while focused, and not for the caret's line. */
+import { syntaxTree } from "@codemirror/language";
 import { Transaction } from "@codemirror/state";
 import type { EditorView } from "@codemirror/view";
 import { ySyncAnnotation } from "y-codemirror.next";
@@ -13,7 +14,7 @@ interface Anchor {
 export function anchoredDispatch(covered: number): (transactions: readonly Transaction[], view: EditorView) => void {
   let anchor: Anchor | null = null;
   return (transactions, view) => {
-    if (!anchor && transactions.every(isRemote)) {
+    if (!anchor && transactions.every((tr) => isRemote(tr) || (view.hasFocus && isLateParse(tr)))) {
       anchor = anchorAbove(view, transactions[0]!, covered);
       // A microtask runs before any user scrolling, and once for all updates that arrived together.
       if (anchor) queueMicrotask(restore);
@@ -41,6 +42,11 @@ function isRemote(tr: Transaction): boolean {
   return tr.docChanged && (tr.annotation(ySyncAnnotation) !== undefined || tr.annotation(Transaction.remote) === true);
 }
 
+/** The parser works through a long text in the background, and blocks become previews as it reaches them. */
+function isLateParse(tr: Transaction): boolean {
+  return !tr.docChanged && !tr.selection && syntaxTree(tr.state) !== syntaxTree(tr.startState);
+}
+
 /** Anchors to the caret's line if visible, otherwise the first visible line. Returns null if the text's start is visible or nothing above changes. */
 function anchorAbove(view: EditorView, { changes }: Transaction, covered: number): Anchor | null {
   const top = view.documentTop;
@@ -49,5 +55,5 @@ function anchorAbove(view: EditorView, { changes }: Transaction, covered: number
   const visible = view.viewportLineBlocks.filter((line) => top + line.bottom > covered && top + line.top < innerHeight);
   const { head } = view.state.selection.main;
   const line = (view.hasFocus && visible.find(({ from, to }) => from <= head && head <= to)) || visible[0];
-  return line && changes.touchesRange(0, line.from) ? { at: line.from, y: top + line.top } : null;
+  return line && (changes.empty || changes.touchesRange(0, line.from)) ? { at: line.from, y: top + line.top } : null;
 }

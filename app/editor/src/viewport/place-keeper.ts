@@ -1,6 +1,6 @@
 /** Tells and restores the reading position, in the same way for the reader and the editor. */
 import type { Position } from "../bridge/contract.ts";
-import { hold } from "./pin.ts";
+import { hold, isHolding } from "./pin.ts";
 import { isOnScreen, readingBand, sheetTop } from "./screen.ts";
 
 /** A passage is comfortably in view if its first line is this far from the edges, in px. */
@@ -21,6 +21,15 @@ export interface ShownText {
   uncoverThread?(id: string): void;
 }
 
+/** That of the text on the page. */
+let newest: PlaceKeeper | null = null;
+
+/** Call before a drawing changes its height. The caret, selection or open passage below the drawing then stays, and the text above gives way. */
+export function holdBelow(drawing: Element): void {
+  const { top, bottom } = drawing.getBoundingClientRect();
+  if (!isHolding() && bottom > 0 && top < innerHeight) newest?.holdLandmark(drawing);
+}
+
 export class PlaceKeeper {
   readonly #text: ShownText;
   #letGo: (() => void) | null = null;
@@ -29,6 +38,7 @@ export class PlaceKeeper {
 
   constructor(text: ShownText) {
     this.#text = text;
+    newest = this;
   }
 
   /** Returns null at the top of the page, unless `evenAtTop`. */
@@ -72,6 +82,17 @@ export class PlaceKeeper {
     if (top === null || isOnScreen(top)) return false;
     this.scrollToThread(id, -1);
     return true;
+  }
+
+  holdLandmark(below: Element): void {
+    const text = this.#text;
+    if (!text.root.contains(below)) return;
+    for (const offset of text.landmarks()) {
+      const y = text.topAt(offset);
+      if (!isOnScreen(y) || y < below.getBoundingClientRect().bottom) continue;
+      this.#hold(() => text.topAt(offset), y, false);
+      return;
+    }
   }
 
   /** Call when passages have arrived. */
