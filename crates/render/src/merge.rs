@@ -58,7 +58,7 @@ pub struct TextConflict {
 
 /// Merges the changes from `base` to `theirs` into `mine`. `replaced` are the pictures that the two sides gave to paths.
 pub fn merge([base, mine, theirs]: [&str; 3], replaced: [&PictureMap; 2]) -> MergedText {
-    let dropped = [pictures::find_dropped(mine, replaced[0], theirs), pictures::find_dropped(theirs, replaced[1], mine)];
+    let dropped = [pictures::find_dropped(mine, replaced[0], base, theirs), pictures::find_dropped(theirs, replaced[1], base, mine)];
     if mine == base && dropped[0].is_empty() {
         return MergedText { text: theirs.to_owned(), conflicts: Vec::new() };
     }

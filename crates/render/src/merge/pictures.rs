@@ -8,13 +8,13 @@ use model::picture::PictureMap;
 use super::units::{PADDING, Unit};
 use crate::sections::{picture_keys, picture_places};
 
-/// Returns where a text has the `replaced` pictures that the `other` text lacks, in order.
-pub fn find_dropped(text: &str, replaced: &PictureMap, other: &str) -> Vec<Range<usize>> {
+/// Returns where a text has the `replaced` pictures that `base` had and the `other` text lacks, in order.
+pub fn find_dropped(text: &str, replaced: &PictureMap, base: &str, other: &str) -> Vec<Range<usize>> {
     if replaced.is_empty() {
         return Vec::new();
     }
-    let kept = picture_keys(other);
-    let dropped = picture_places(text).into_iter().filter(|(key, _)| replaced.contains_key(key) && !kept.contains(key));
+    let removed = &picture_keys(base) - &picture_keys(other);
+    let dropped = picture_places(text).into_iter().filter(|(key, _)| replaced.contains_key(key) && removed.contains(key));
     let places: BTreeSet<(usize, usize)> = dropped.map(|(_, place)| (place.start, place.end)).collect();
     places.into_iter().map(|(start, end)| start..end).collect()
 }

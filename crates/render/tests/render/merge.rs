@@ -121,6 +121,15 @@ fn a_replaced_picture_conflicts_with_its_removal_or_another_address() {
 }
 
 #[test]
+fn a_picture_at_a_new_path_conflicts_with_nothing() {
+    let (added, none) = (PictureMap::from([("b.svg".into(), MappedPicture { url: String::new(), source: None })]), PictureMap::new());
+    let (base, moved) = ("![a](a.svg)\n", "![a](b.svg)\n");
+    for (mine, theirs, pictures) in [(moved, base, [&added, &none]), (base, moved, [&none, &added])] {
+        assert_eq!(merge_texts_with_pictures(base, mine, theirs, pictures), MergedText { text: moved.into(), conflicts: Vec::new() });
+    }
+}
+
+#[test]
 fn a_sentence_that_was_split_conflicts_as_a_whole() {
     let (base, split) = ("We retry 5 times and then we stop.\n", "We retry 5 times. After that we stop.\n");
     conflicts(base, split, &base.replace('5', "6"), Edit, &[split.trim()]);

@@ -99,7 +99,7 @@ impl<'a> Play<'a> {
             }
             (4..=8, _) | (_, None) => self.send(proposal).await,
             (9, Some(revision)) => {
-                self.approve(proposal, revision, self.world.review(bo, proposal, revision, Verdict::Approve).await).await
+                self.approve(proposal, revision, self.world.review(bo, proposal, revision, Verdict::Approve).await).await;
             }
             (10, Some(revision)) => {
                 let urgent = OverrideRequirement { proposal, revision, requirement: Approved, reason: "Urgent.".into() };
