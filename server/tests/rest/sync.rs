@@ -120,7 +120,7 @@ async fn a_picture_that_was_replaced_in_git_and_in_quorum_is_a_conflict(db: PgPo
     world.replace_picture(1, None, "flow.png", picture(2)).await.assert_ok();
     world.approve_and_merge(&world.newest(1).await).await;
     repository.commit("cy", "docs/flow.png", picture(3));
-    repository.sync(0).await;
+    repository.sync(1).await;
     let proposal = model::ids::ProposalId(world.newest(1).await.parse().unwrap());
     let conflicts = db::conflicts::list_open(&world.server.db, proposal).await.unwrap();
     assert_eq!(conflicts.iter().map(|conflict| (conflict.picture(), conflict.version)).collect::<Vec<_>>(), [(Some("flow.png"), 2)]);
