@@ -10,21 +10,21 @@ const TEXT = '# Calls\n\nThe timeout is 30 seconds.\n\n## Retries\n\nWait 5 minu
 const cards = (page: Page): Locator => page.getByRole('article', { name: 'Conflict with version 2' })
 
 /** Has the text accepted, and opens a proposal each for Ann and Bo in the editor. */
-async function twoProposals (team: TestTeam): Promise<{ ann: Person, bo: Person, anns: Proposal, mergeBos: () => Promise<void> }> {
+async function twoProposals (team: TestTeam, text = TEXT): Promise<{ ann: Person, bo: Person, anns: Proposal, bos: Proposal, mergeBos: () => Promise<void> }> {
   const [ann, bo] = [await team.signInAs('Ann'), await team.signInAs('Bo')]
   const [annsApi, bosApi] = [team.restClient(ann.email), team.restClient(bo.email)]
   const merge = async (proposal: Proposal, author: typeof annsApi, reviewer: typeof annsApi): Promise<void> => {
     await reviewer.review(proposal, await author.send(proposal), 'approve')
     await author.merge(proposal, 1)
   }
-  await merge((await annsApi.createDesign('Calls', TEXT)).proposal, annsApi, bosApi)
+  await merge((await annsApi.createDesign('Calls', text)).proposal, annsApi, bosApi)
   const [anns, bos] = [await annsApi.propose(1, 'Patient'), await bosApi.propose(1, 'Quick')]
   for (const [{ page }, { number }] of [[ann, anns], [bo, bos]] as const) {
     await page.goto(`/teams/${team.slug}/designs/1/proposals/${number}/write`)
     await hydrated(page)
     await saved(page)
   }
-  return { ann, bo, anns, mergeBos: async () => { await merge(bos, bosApi, annsApi) } }
+  return { ann, bo, anns, bos, mergeBos: async () => { await merge(bos, bosApi, annsApi) } }
 }
 
 async function edit (page: Page, ...changes: Array<[string, string]>): Promise<void> {
@@ -73,6 +73,24 @@ test('conflicts appear beside their passages, and the proposal merges once they 
   await act(page, 'Merge')
   await confirmMerge(page)
   await expect(page.getByRole('link', { name: 'Full record' })).toHaveAttribute('href', /\/decisions\/3$/)
+})
+
+test('a picture that both replaced is a conflict that shows the two pictures', async ({ team }) => {
+  const drawing = (colour: string): string => `<svg xmlns="http://www.w3.org/2000/svg" width="160" height="90"><circle cx="80" cy="45" r="40" fill="${colour}"/></svg>`
+  const { ann: { page, email }, bo, anns, bos, mergeBos } = await twoProposals(team, `${TEXT}\n![Flow](img/flow.svg)\n`)
+  const mine = await team.restClient(email).replacePicture(1, anns, 'img/flow.svg', drawing('teal'))
+  const theirs = await team.restClient(bo.email).replacePicture(1, bos, 'img/flow.svg', drawing('orange'))
+  await mergeBos()
+
+  await expect(cards(page)).toContainText('Both replaced the picture img/flow.svg.')
+  await expect(cards(page).getByRole('img', { name: 'Mine' })).toHaveAttribute('src', mine)
+  await expect(cards(page).getByRole('img', { name: 'Theirs' })).toHaveAttribute('src', theirs)
+  await expect(cards(page).getByRole('button')).toHaveText(['Keep mine', 'Take theirs'])
+  await expect(cards(page)).toHaveAttribute('data-placed', 'true')
+  await audit(page)
+  await cards(page).getByRole('button', { name: 'Take theirs' }).click()
+  await expect(cards(page)).toHaveCount(0)
+  await expect(editor(page).getByRole('img', { name: 'Flow' })).toHaveAttribute('src', theirs)
 })
 
 /** Ann types 60 over 30 offline and leaves, and Bo's 10 is merged into her proposal. Returns her page, online again, and its address. */
