@@ -6,7 +6,6 @@ import { createEl, setAttrs } from "../ui/dom.ts";
 import { syncFocus, EDITOR_PART } from "../preview/focus.ts";
 import { handleArrowKeys } from "../ui/arrow-navigation.ts";
 import { focusInPlace } from "../viewport/focus.ts";
-import { holdBelow } from "../viewport/place-keeper.ts";
 import { addComponent, connectComponents, renameComponent, formatBlocks } from "./actions.ts";
 import { callWorkerOnCurrentText, type Analysis, type Finding } from "./worker-client.ts";
 import { isSyntaxError, analysisField } from "./state.ts";
@@ -126,7 +125,6 @@ function draw(place: HTMLElement, picture: string): void {
   // One tab stop; arrow keys reach the other components.
   svg.querySelectorAll("a").forEach((link, index) => link.setAttribute("tabindex", index === 0 ? "0" : "-1"));
   const focused = place.contains(document.activeElement) ? document.activeElement?.getAttribute("href") : null;
-  holdBelow(place);
   place.replaceChildren(svg);
   if (focused != null) focusInPlace(place.querySelector<SVGAElement>(`a[href="${CSS.escape(focused)}"]`));
 }

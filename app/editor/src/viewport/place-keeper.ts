@@ -24,7 +24,7 @@ export interface ShownText {
 /** That of the text on the page. */
 let newest: PlaceKeeper | null = null;
 
-/** Call before a drawing changes its height. The caret, selection or open passage below the drawing then stays, and the text above gives way. */
+/** Call before a drawing changes its height, but not during an update of the editor. The caret or open passage below then stays. */
 export function holdBelow(drawing: Element): void {
   const { top, bottom } = drawing.getBoundingClientRect();
   if (!isHolding() && bottom > 0 && top < innerHeight) newest?.holdLandmark(drawing);
