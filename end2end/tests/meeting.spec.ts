@@ -2,7 +2,7 @@
 import type { Locator, Page } from '@playwright/test'
 import { button, card, comment } from '../fixtures/points.ts'
 import { RestClient } from '../fixtures/program.ts'
-import { act, bar, boxOf, chooseMode, hydrated } from '../fixtures/proposal.ts'
+import { act, bar, boxOf, chooseMode, chooseText, hydrated } from '../fixtures/proposal.ts'
 import { audit, collectErrors, expect, PASSWORD, test } from '../fixtures/quorum.ts'
 import type { QuorumServer } from '../fixtures/server.ts'
 import type { Servers } from '../fixtures/servers.ts'
@@ -90,6 +90,11 @@ test('three people hold a meeting across two server processes', async ({ servers
   expect(published.filter((frame) => frame.includes('"view":{'))).not.toEqual([])
   expect(published.filter((frame) => frame.includes(draft))).toEqual([])
 
+  // Only the newest revision can be given a verdict, and the end of a meeting replaces nobody's text.
+  await expect(fay).toHaveURL(/\/write/)
+  await expect(fay.locator('.cm-content')).toBeVisible()
+  await chooseText(jonas, 'Revision 1')
+  for (const page of [jonas, fay]) await expect(page.locator('.desk-text > .prose')).toBeVisible()
   await button(bar(jonas), 'End meeting').click()
   for (const page of [jonas, fay]) await expect(page.getByRole('region', { name: 'Your review', exact: true })).toBeVisible()
   await expect(agenda).toHaveCount(0)
