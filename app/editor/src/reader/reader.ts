@@ -146,6 +146,8 @@ class Reader implements ReaderHandle {
 
   readonly #onEnhanced = (): void => {
     this.#redrawn = true;
+    // At once, or a click that is meant for the toolbar could meet the text.
+    this.#selection.onLayout();
     this.#scheduleLayout();
   };
 
