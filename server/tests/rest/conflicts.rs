@@ -23,7 +23,8 @@ async fn a_program_lists_and_resolves_conflicts(db: PgPool) {
     let listed: Value = world.reader.get(&path("conflicts")).await.json();
     let id = listed["items"][0]["id"].as_str().unwrap();
     let (mine, theirs) = ("The timeout is 60 seconds.", "The timeout is 10 seconds.");
-    assert_eq!(listed, json!({ "items": [{ "id": id, "kind": "edit", "version": 2, "offline": false, "mine": mine, "theirs": theirs }] }));
+    let item = json!({ "id": id, "kind": "edit", "version": 2, "offline": false, "mine": mine, "theirs": theirs, "picture": null });
+    assert_eq!(listed, json!({ "items": [item] }));
     let gate: Value = world.reader.get(&path("gate")).await.json();
     assert_eq!((&gate["requirements"][0]["name"], &gate["requirements"][0]["met"]), (&json!("conflicts_resolved"), &json!(false)));
 
