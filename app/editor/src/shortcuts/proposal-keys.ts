@@ -19,11 +19,10 @@ export function handleProposalKey(event: KeyboardEvent, text: ReaderHandle | nul
   const { key } = event;
   shownText = text;
   if (!document.querySelector("main.proposal")) return false;
-  if (document.querySelector(AWAITED_DRAFT)) return true;
   if (key === "j" || key === "k") return stepInText(key === "j" ? 1 : -1);
   if (!`cs${BUTTON_KEYS}`.includes(key)) return false;
   // A key that is held down would answer points unseen.
-  if (!event.repeat) queue.press(key);
+  if (!event.repeat && !document.querySelector(AWAITED_DRAFT)) queue.press(key);
   return true;
 }
 
