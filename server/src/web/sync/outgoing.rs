@@ -77,7 +77,7 @@ impl Outgoing {
 
     /// Replies to a close frame, unless we sent ours first.
     pub fn reply_to_close(&self, body: Bytes) {
-        self.send_frame(OutgoingFrame::close_reply(body));
+        self.send_last(OutgoingFrame::close_reply(body));
     }
 
     /// Waits for the next event for the read loop.
@@ -124,6 +124,16 @@ impl Outgoing {
             self.write(&mut state, frame);
         }
         has_space
+    }
+
+    /// Sends a close frame. Browsers fail a connection on which anything follows one.
+    fn send_last(&self, frame: OutgoingFrame) {
+        let mut state = self.state();
+        if state.stage == QueueState::Open {
+            state.stage = QueueState::Closing;
+            self.write(&mut state, frame);
+            self.wake_reader.notify_one();
+        }
     }
 
     /// Writes as much of a frame as the socket accepts and queues the rest.
@@ -213,12 +223,7 @@ impl PeerSink for Outgoing {
     }
 
     fn close(&self, close: CloseReason) {
-        let mut state = self.state();
-        if state.stage == QueueState::Open {
-            state.stage = QueueState::Closing;
-            self.write(&mut state, OutgoingFrame::close(close));
-            self.wake_reader.notify_one();
-        }
+        self.send_last(OutgoingFrame::close(close));
     }
 
     fn recheck_credentials(&self) {
@@ -279,6 +284,19 @@ mod tests {
         outgoing.flushed().await;
         outgoing.abort();
         drop(outgoing);
+    }
+
+    #[tokio::test]
+    async fn nothing_follows_the_reply_to_a_close_frame() {
+        let (outgoing, mut client) = connect(Duration::from_mins(1)).await;
+        outgoing.reply_to_close(Bytes::new());
+        outgoing.send(Bytes::from_static(b"a colleague's edit"));
+        outgoing.close(CloseReason::RESYNC);
+        drop(outgoing);
+
+        let mut read = Vec::new();
+        client.read_to_end(&mut read).await.unwrap();
+        assert_eq!(read, [0x88, 0]);
     }
 
     #[tokio::test]
