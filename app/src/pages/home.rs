@@ -96,13 +96,17 @@ fn Rows(home: Refetchable<Home>, section: Section, last_done: LastDone) -> impl 
         Section::Decided => Some("Your teams’ newest decisions appear here."),
         Section::Ready | Section::Stuck | Section::Waiting => None,
     };
+    // A proposal that is ready or stuck needs the user too.
+    let is_contradicted = move || {
+        section == Section::NeedsYou && home.with(|home| home.rows.iter().any(|row| matches!(row.section, Section::Ready | Section::Stuck)))
+    };
     let beside = if section == Section::Decided {
         view! { <a href="/decisions">"All decisions"</a> }.into_any()
     } else {
         view! { <span class="muted">{move || Some(count()).filter(|count| *count > 0)}</span> }.into_any()
     };
     view! {
-        <section aria-label=section.name() hidden=move || empty.is_none() && count() == 0>
+        <section aria-label=section.name() hidden=move || count() == 0 && (empty.is_none() || is_contradicted())>
             <header><h2>{section.name()}</h2> {beside}</header>
             <ul class="rows linked" hidden=move || count() == 0>
                 <For each=move || rows.get() key=|row| row.proposal children=row/>

@@ -22,8 +22,10 @@ pub enum Step {
     /// Send a draft, later edits, or a text that the accepted one has changed under.
     Send,
     Merge,
-    /// Answer open points, or send the drafted answers.
+    /// Answer open points.
     Answer,
+    /// Send the drafted answers.
+    SendAnswers,
     /// Meet a request for changes that has no open points.
     Revise,
     /// Give a verdict, or renew a request for changes whose points are answered.

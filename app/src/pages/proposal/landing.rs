@@ -22,7 +22,9 @@ pub(super) fn round(page: &ProposalPage, me: AccountId) -> Round {
 
 /// Returns the view for an address that names none.
 pub(super) fn landing(visit: Visit<'_>) -> PageView {
-    if matches!(visit.page.main_action(visit.me), Some(MainAction::Send | MainAction::ResolveConflicts)) && visit.page.can_write() {
+    if matches!(visit.page.main_action(visit.me), Some(MainAction::Answer | MainAction::Send | MainAction::ResolveConflicts))
+        && visit.page.can_write()
+    {
         PageView::Edit
     } else if visit.page.state == ProposalState::Draft {
         PageView::Read(Reading::plain(ComparisonSide::Live))
@@ -39,13 +41,26 @@ pub(super) fn has_points_in_hand(visit: Visit<'_>) -> bool {
     round.sent.is_some() && visit.threads.iter().any(is_in_hand)
 }
 
+/// Returns the words of the button that leads to the user's unanswered points.
+pub(super) fn answer_label(visit: Visit<'_>) -> String {
+    let round = round(visit.page, visit.me);
+    match visit.threads.iter().filter(|thread| thread.point_state(round) == PointState::ToAnswer).count() {
+        0 => "Answer points".into(),
+        1 => "Answer 1 point".into(),
+        count => format!("Answer {count} points"),
+    }
+}
+
 /// Returns what sending does now.
 pub(super) fn send_label(visit: Visit<'_>) -> String {
     let is_answer = |thread: &Thread| matches!(thread.drafted_outcome(), Some(Outcome::Done | Outcome::WontDo));
     match visit.page.newest_revision() {
         None => "Send for review".into(),
         Some(newest) if visit.page.edited || visit.page.is_outdated() => format!("Send revision {}", newest + 1),
-        Some(_) if matches!(visit.page.own_step(), Some(Step::Answer | Step::Revise)) || visit.threads.iter().any(is_answer) => {
+        Some(_)
+            if matches!(visit.page.own_step(), Some(Step::Answer | Step::SendAnswers | Step::Revise))
+                || visit.threads.iter().any(is_answer) =>
+        {
             "Send answers".into()
         }
         Some(_) => "Send again".into(),
@@ -54,7 +69,7 @@ pub(super) fn send_label(visit: Visit<'_>) -> String {
 
 #[cfg(test)]
 mod tests {
-    use model::next_step::MainAction::{Finish, Merge, Propose, Reopen, ResolveConflicts, Send};
+    use model::next_step::MainAction::{Answer, Finish, Merge, Propose, Reopen, ResolveConflicts, Send};
     use model::next_step::NextStep;
     use model::review::Verdict::{Approve, RequestChanges};
     use model::role::Role;
@@ -78,7 +93,8 @@ mod tests {
             (ProposalPage { last_reviewed: Some(2), verdict: Some((Approve, 2)), ..reviewer() }, all_changes, None),
             (ProposalPage { role: Role::Viewer, ..reviewer() }, all_changes, None),
             (ProposalPage { next: own(Step::ResolveConflicts), ..author() }, "write", Some(ResolveConflicts)),
-            (ProposalPage { next: own(Step::Answer), ..author() }, "write", Some(Send)),
+            (ProposalPage { next: own(Step::Answer), ..author() }, "write", Some(Answer)),
+            (ProposalPage { next: own(Step::SendAnswers), ..author() }, "write", Some(Send)),
             (author(), all_changes, None),
             (ProposalPage { state: ProposalState::Closed, ..author() }, all_changes, Some(Reopen)),
             (ProposalPage { state: ProposalState::Merged, ..author() }, all_changes, Some(Propose)),

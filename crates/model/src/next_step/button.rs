@@ -9,6 +9,8 @@ use crate::role::Permission;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MainAction {
     ResolveConflicts,
+    /// Goes to the first point that waits for an answer.
+    Answer,
     Send,
     Finish,
     Merge,
@@ -43,7 +45,8 @@ impl ProposalPage {
             (ProposalState::Closed, _) => is_editor.then_some(MainAction::Reopen),
             (_, Some(Step::ResolveConflicts)) => Some(MainAction::ResolveConflicts),
             (_, Some(Step::Send | Step::Revise)) => Some(MainAction::Send),
-            (_, Some(Step::Answer)) if is_author && is_editor => Some(MainAction::Send),
+            (_, Some(Step::Answer)) if is_author => Some(MainAction::Answer),
+            (_, Some(Step::SendAnswers)) if is_editor => Some(MainAction::Send),
             (_, Some(Step::Review)) => Some(MainAction::Finish),
             (_, Some(Step::Merge)) => Some(MainAction::Merge),
             (_, Some(Step::AskReviewer)) => Some(MainAction::AskReviewer),

@@ -31,7 +31,7 @@ impl StepFacts {
             }
             Step::Send => format!("send revision {}", revision + 1),
             Step::Merge => "merge it".into(),
-            Step::Answer if is_yours && self.viewer.has_answers => "send your answers".into(),
+            Step::SendAnswers => "send your answers".into(),
             Step::Answer => self.answering(turn, is_yours),
             Step::Revise => "make the requested changes".into(),
             Step::Review => format!("review revision {revision}"),

@@ -125,8 +125,7 @@ impl StepFacts {
         let is_author = self.authors.iter().any(|author| author.id == Some(account));
         let step = match turns.iter().find(|turn| turn.is_for(self.viewer)).map(|turn| turn.step) {
             Some(Step::ResolveConflicts | Step::Send | Step::Merge | Step::Review) => return,
-            Some(Step::Answer) if is_author => return,
-            _ if is_author && has_answers => Step::Answer,
+            _ if is_author && has_answers => Step::SendAnswers,
             _ if !is_author && has_drafts => Step::Review,
             _ => return,
         };

@@ -9,7 +9,7 @@ use crate::components::{Call, CallError, CallForm};
 use crate::pages::links;
 use crate::pages::proposal::context::ProposalPageContext;
 use crate::pages::proposal::dialogs::Dialogs;
-use crate::pages::proposal::landing::send_label;
+use crate::pages::proposal::landing::{answer_label, send_label};
 use crate::pages::proposal::view::Reading;
 
 #[component]
@@ -31,6 +31,14 @@ pub(super) fn MainButton() -> impl IntoView {
     let button = move || {
         shown.get().map(|shown| match shown {
             MainAction::Send => opener(dialogs.sending, Signal::derive(move || ctx.with_visit(send_label))),
+            MainAction::Answer => {
+                let label = move || ctx.with_visit(answer_label);
+                let show = move |_| {
+                    ctx.arrange_rail(true);
+                    ctx.margin.drawer_open.set(true);
+                };
+                view! { <button type="button" class="button primary" data-key="f" on:click=show>{label}</button> }.into_any()
+            }
             MainAction::Merge => opener(dialogs.merging, Signal::stored("Merge".into())),
             MainAction::Finish => {
                 let class = Signal::derive(move || if action.get().is_some() { "button primary" } else { "button quiet" });

@@ -63,7 +63,7 @@ impl Scene {
         let open: Vec<Thread> = self.threads(who).await.into_iter().filter(|thread| thread.resolved.is_none() && !thread.draft).collect();
         match step {
             Step::ResolveConflicts => self.keep_mine(who).await,
-            Step::Send => self.send(who, vec![]).await.unwrap(),
+            Step::Send | Step::SendAnswers => self.send(who, vec![]).await.unwrap(),
             Step::Merge => world.service.call(who, MergeProposal::new(proposal, self.newest().await)).await.map(drop).unwrap(),
             Step::Answer => {
                 for thread in open.iter().filter(|thread| thread.yours && !thread.is_started_by_caller()) {

@@ -67,7 +67,8 @@ impl Scene {
 fn assert_button(who: &Caller, page: &ProposalPage, next: &NextStep) {
     let starts = |words: &[&str]| words.iter().any(|word| next.sentence.starts_with(&format!("Next: {word}")));
     let fits = match page.main_action(who.account) {
-        Some(MainAction::Send) => starts(&["send", "answer", "make"]),
+        Some(MainAction::Answer) => starts(&["answer"]) && !next.sentence.contains("send"),
+        Some(MainAction::Send) => next.is_yours && (next.sentence.contains(" send ") || starts(&["make"])),
         Some(MainAction::ResolveConflicts) => starts(&["resolve"]),
         Some(MainAction::AskReviewer) => starts(&["ask"]),
         Some(MainAction::ShowChecks) => starts(&["meet"]),
@@ -90,7 +91,8 @@ fn assert_witnesses(who: &Caller, page: &ProposalPage, board: &ReviewBoard, thre
         Some(Step::ResolveConflicts) => page.conflicts > 0,
         Some(Step::Send) => needs_revision || page.is_outdated(),
         Some(Step::Merge) => board.gate.is_met(),
-        Some(Step::Answer) => has(PointState::ToAnswer) || has(PointState::Drafted(Outcome::Done)),
+        Some(Step::Answer) => has(PointState::ToAnswer),
+        Some(Step::SendAnswers) => has(PointState::Drafted(Outcome::Done)),
         Some(Step::Revise) => page.changes_requested,
         Some(Step::Review) => is_awaited || has_objected || threads.iter().any(Thread::has_drafts),
         Some(Step::Check) => has(PointState::ToCheck),
