@@ -14,10 +14,16 @@ test.afterEach(({ sample }) => {
 /** Desktop and phone. */
 const WIDTHS = [1280, 390]
 
-/** A path, and an optional step to run before the check. */
-type PageCase = [path: string, prepare?: (page: Page) => Promise<void>]
+type Step = (page: Page) => Promise<void>
+
+/** A path, and the steps after each of which it is checked. They share one page load, and dialogs and popovers are closed between them. */
+type PageCase = [path: string, ...steps: Step[]]
+
+/** Pages that are in a list already, with other data or another query. Only `make prove` checks them. */
+const variants = (...cases: PageCase[]): PageCase[] => EVERY_VARIANT ? cases : []
 
 const D = '/teams/sample/designs'
+const asLoaded: Step = async () => {}
 const opens = (button: string | RegExp, dialog: string) => async (page: Page): Promise<void> => {
   await page.getByRole('button', { name: button, exact: typeof button === 'string' }).first().click()
   await expect(page.getByRole('dialog', { name: dialog })).toBeVisible()
@@ -60,14 +66,10 @@ const SIGNED_OUT: PageCase[] = [
 
 const TEAM: PageCase[] = [
   ['/'],
-  ['/?teams=all'],
   ['/teams/sample?q=ledger&proposal=in_review'],
-  ['/teams/sample?q=nothing+like+it'],
-  ['/teams/sample?archived=1'],
   ['/teams/platform'],
   ['/teams/sample/map?component=ledger-db'],
   ['/help/architecture'],
-  ['/teams/nobody'],
   [`${D}/new`],
   [`${D}/new?from=file`, async (page) => {
     await page.locator('input[type=file]').setInputFiles({ name: 'a-file.md', mimeType: 'text/markdown', buffer: Buffer.from('# A file\n') })
@@ -77,8 +79,7 @@ const TEAM: PageCase[] = [
     await page.getByRole('button', { name: 'Create invitation link' }).click()
     await expect(page.getByLabel('Invitation link')).toBeVisible()
     await page.getByText('What each role can do').click()
-  }],
-  ['/teams/sample/people', chooses('More about Fay First', 'Leave the team')],
+  }, chooses('More about Fay First', 'Leave the team')],
   ['/teams/sample/people/groups'],
   ['/teams/sample/people/rules'],
   ['/teams/sample/settings/access'],
@@ -90,6 +91,7 @@ const TEAM: PageCase[] = [
     await page.getByRole('button', { name: 'Create token' }).click()
     await expect(page.getByLabel('Token', { exact: true })).toBeVisible()
   }],
+  ...variants(['/?teams=all'], ['/teams/sample?q=nothing+like+it'], ['/teams/sample?archived=1'], ['/teams/nobody']),
 ]
 
 const OPERATOR: PageCase[] = [
@@ -98,70 +100,62 @@ const OPERATOR: PageCase[] = [
 ]
 
 const DESIGNS: PageCase[] = [
-  [`${D}/1`],
-  [`${D}/1`, opens('Propose a change', 'Propose a change')],
-  [`${D}/1`, async (page) => { await page.getByRole('button', { name: 'More about this design' }).click() }],
-  [`${D}/3`, chooses('More about this design', 'Delete…')],
-  [`${D}/3`, chooses('More about this design', 'Rename…')],
+  [`${D}/1`, asLoaded, opens('Propose a change', 'Propose a change'), async (page) => { await page.getByRole('button', { name: 'More about this design' }).click() }],
+  [`${D}/3`, async (page) => {
+    await chooses('More about this design', 'Delete…')(page)
+    await expect(page.getByRole('dialog', { name: 'Delete this design' })).toBeVisible()
+  }, chooses('More about this design', 'Rename…')],
   [`${D}/1?details=open`],
-  [`${D}/5`],
-  [`${D}/6`],
   [`${D}/5/history`],
   [`${D}/1/decisions/1`],
   [`${D}/99`],
+  ...variants([`${D}/5`], [`${D}/6`]),
 ]
 
 const PHONE: PageCase[] = [
   ['/', async (page) => { await page.getByRole('button', { name: 'Menu' }).click() }],
-  [`${D}/2/proposals/1`, shows('Outline and checks', '#outline')],
-  [`${D}/2/proposals/1`, showVerdict],
-  [`${D}/2/proposals/1`, async (page) => {
+  [`${D}/2/proposals/1`, shows('Outline and checks', '#outline'), async (page) => {
     await shows('Outline and checks', '#outline')(page)
     await page.getByRole('button', { name: /things? left/ }).click()
     await expect(page.getByRole('region', { name: 'Gate' })).toBeVisible()
   }],
   [`${D}/2/proposals/1/read`, shows(/^Threads/, '#threads')],
-  [`${D}/2/proposals/1/read`, showThreads],
   [`${D}/2/proposals/1/read`, async (page) => {
     await page.getByRole('button', { name: /^Threads/ }).click()
     await page.getByRole('button', { name: 'Comment on the whole proposal' }).click()
     await expect(page.getByLabel('Your comment')).toBeFocused()
   }],
+  ...variants([`${D}/2/proposals/1`, showVerdict], [`${D}/2/proposals/1/read`, showThreads]),
 ]
 
 const OPEN: PageCase[] = [
   // A draft that was never sent, beside an accepted text.
-  [`${D}/5/proposals/2/write`, waitForEditor],
-  [`${D}/5/proposals/2/read`, showThreads],
-  [`${D}/5/proposals/2/review?from=accepted&to=live`],
   [`${D}/5/proposals/2/write`, acts('Send for review')],
-  [`${D}/3/proposals/1`],
+  ...variants(
+    [`${D}/5/proposals/2/write`, waitForEditor],
+    [`${D}/5/proposals/2/read`, showThreads],
+    [`${D}/5/proposals/2/review?from=accepted&to=live`],
+    [`${D}/3/proposals/1`],
+  ),
   // In review, with two revisions and open threads of all kinds.
   [`${D}/2/proposals/1/read`, showThreads],
-  [`${D}/2/proposals/1/read?text=1`],
   [`${D}/2/proposals/1/architecture`],
   [`${D}/2/proposals/1/history`],
-  [`${D}/2/proposals/1/history?at=1`],
-  [`${D}/2/proposals/1/history?from=at-1&to=live`],
   [`${D}/2/proposals/1/review?from=accepted&to=2&view=source`],
-  [`${D}/2/proposals/1/read`, acts('Merge')],
-  [`${D}/2/proposals/1/read`, acts('Close…', 'Close')],
+  [`${D}/2/proposals/1/read`, acts('Merge'), acts('Close…', 'Close')],
+  ...variants([`${D}/2/proposals/1/read?text=1`], [`${D}/2/proposals/1/history?at=1`], [`${D}/2/proposals/1/history?from=at-1&to=live`]),
   // Approved.
   [`${D}/4/proposals/1`, acts('Merge')],
 ]
 
 /** What opens above a revision that the user is asked to review. */
 const POPOVERS: PageCase[] = [
-  showVerdict,
-  showChecks,
-  shows('Menu', '#navigation'),
-  shows('More about this proposal', '#proposal-menu'),
-  async (page: Page) => {
+  [`${D}/2/proposals/1`, shows('Menu', '#navigation'), shows('More about this proposal', '#proposal-menu'), async (page) => {
     await chooseText(page, 'Compare with…')
     await expect(page.getByRole('group', { name: 'Compare with' })).toBeVisible()
-  },
-  async (page: Page) => { await compose(page, 'We recommend a random UUID') },
-].map((prepare) => [`${D}/2/proposals/1`, prepare])
+  }, showChecks, showVerdict],
+  [`${D}/2/proposals/1`, async (page) => { await compose(page, 'We recommend a random UUID') }],
+]
 
 /** Together these pages have most of the colours and controls. */
 const MAIN: PageCase[] = [
@@ -171,7 +165,12 @@ const MAIN: PageCase[] = [
 ]
 
 /** A merged and a closed proposal. */
-const DONE: PageCase[] = [1, 6].flatMap((design) => ['write', 'read', 'review', 'history'].map((view): PageCase => [`${D}/${design}/proposals/1/${view}`]))
+const DONE: PageCase[] = [
+  [`${D}/1/proposals/1/read`],
+  [`${D}/6/proposals/1/write`],
+  ...variants([`${D}/1/proposals/1/write`], [`${D}/6/proposals/1/read`]),
+  ...[1, 6].flatMap((design) => variants([`${D}/${design}/proposals/1/review`], [`${D}/${design}/proposals/1/history`])),
+]
 
 test('signed-out pages are accessible', async ({ sample, browser }) => {
   const context = await browser.newContext({ baseURL: sample.server.url })
@@ -181,8 +180,8 @@ test('signed-out pages are accessible', async ({ sample, browser }) => {
   await context.close()
 })
 
-test('the main pages are accessible in dark mode and on a phone', async ({ sample }) => {
-  await auditPages(sample.page, MAIN, WIDTHS, true)
+test('the list, the editor and the comparison are accessible', async ({ sample }) => {
+  await auditPages(sample.page, MAIN)
 })
 
 test('team and account pages are accessible', async ({ sample }) => {
@@ -206,7 +205,7 @@ test('the verdict, the checks, the menus and a new comment are accessible', asyn
 })
 
 for (const [name, role, action] of [['jonas', 'a reviewer', 'Satisfied'], ['mira', 'an author', 'Done']] as const) {
-  test(`the points of ${role} are accessible as a list, a drawer and a sheet`, async ({ sample, servers }) => {
+  test(`the points of ${role} are accessible`, async ({ sample, servers }) => {
     const page = await signInToSample(sample, servers, name)
     collectErrors(page, sample.consoleErrors)
     const showPoints = async (): Promise<void> => {
@@ -214,7 +213,9 @@ for (const [name, role, action] of [['jonas', 'a reviewer', 'Satisfied'], ['mira
       if (page.viewportSize()?.width === 900) await page.getByRole('button', { name: /^Threads/ }).click()
       await expect(button(page.locator('#threads.list .thread[data-active=true]'), action)).toBeVisible()
     }
-    for (const width of [1280, 900, 390]) await auditPages(page, [[`${D}/2/proposals/1`, showPoints]], [width], true)
+    // A list, a drawer and a sheet. An author's differ from a reviewer's only in their cards.
+    const widths = EVERY_VARIANT || name === 'jonas' ? [1280, 900, 390] : [390]
+    for (const width of widths) await auditPages(page, [[`${D}/2/proposals/1`, showPoints]], [width])
     await button(page, 'All listed threads').click()
     await expect(cards(page).nth(1)).toBeVisible()
     await audit(page)
@@ -300,25 +301,37 @@ test('sending for review and reviewing work by keyboard', async ({ sample: { pag
   await expect(page.locator('#checks').getByText('Who owns the sweeper?')).toBeVisible()
 })
 
-/** Opens and prepares each page once, then checks it at every width, because resizing does not reload a page. */
-async function auditPages (page: Page, places: PageCase[], widths = WIDTHS, everyVariant = EVERY_VARIANT): Promise<void> {
-  test.setTimeout(Math.max(test.info().timeout, 20_000 * places.length))
-  for (const [path, prepare] of places) {
-    await test.step(path, async () => {
-      await page.setViewportSize({ width: widths[0] ?? 1280, height: 800 })
-      await page.goto(path)
-      await hydrated(page)
-      await prepare?.(page)
-      for (const width of widths) {
-        await page.setViewportSize({ width, height: 800 })
-        const wide = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)
-        expect.soft(wide, `${path} sticks out sideways at ${width} px`).toBeLessThanOrEqual(0)
-        // axe would report a button half hidden under the header as too small.
-        await page.evaluate(() => scrollTo({ top: 0, behavior: 'instant' }))
-        if (everyVariant || width === widths[0]) await audit(page, [], everyVariant)
-      }
-    })
+/** Opens each page once, and checks it after each step at every width, because resizing does not reload a page. */
+async function auditPages (page: Page, places: PageCase[], widths = WIDTHS): Promise<void> {
+  test.setTimeout(Math.max(test.info().timeout, 20_000 * places.flat().length))
+  for (const [path, ...steps] of places) {
+    for (const [at, step] of (steps.length > 0 ? steps : [asLoaded]).entries()) {
+      const place = at === 0 ? path : `${path}, step ${at + 1}`
+      await test.step(place, async () => {
+        await page.setViewportSize({ width: widths[0] ?? 1280, height: 800 })
+        if (at === 0) await page.goto(path)
+        else await closeOverlays(page)
+        await hydrated(page)
+        await step(page)
+        for (const width of widths) {
+          await page.setViewportSize({ width, height: 800 })
+          const wide = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)
+          expect.soft(wide, `${place} sticks out sideways at ${width} px`).toBeLessThanOrEqual(0)
+          // axe would report a button half hidden under the header as too small.
+          await page.evaluate(() => scrollTo({ top: 0, behavior: 'instant' }))
+          if (EVERY_VARIANT || width === widths[0]) await audit(page)
+        }
+      })
+    }
   }
+}
+
+/** Closes every dialog and popover, however deeply they are nested. */
+async function closeOverlays (page: Page): Promise<void> {
+  await page.evaluate(() => {
+    document.querySelectorAll<HTMLDialogElement>('dialog[open]').forEach((dialog) => dialog.close())
+    document.querySelectorAll<HTMLElement>(':popover-open').forEach((popover) => popover.hidePopover())
+  })
 }
 
 /** Waits until the editor shows its text. */

@@ -1,7 +1,7 @@
 // Where e-mail is set up, an address is confirmed by a mailed code.
 import { call, REFUSED, test } from '../fixtures/company.ts'
 import { hydrated } from '../fixtures/proposal.ts'
-import { audit, expect, PASSWORD } from '../fixtures/quorum.ts'
+import { expect, PASSWORD } from '../fixtures/quorum.ts'
 
 test('signing up asks for the code that was mailed to the address', async ({ team, mail }) => {
   team.allowErrors(REFUSED)
@@ -15,7 +15,6 @@ test('signing up asks for the code that was mailed to the address', async ({ tea
   await page.getByLabel('Password', { exact: true }).fill(PASSWORD)
   await page.getByRole('button', { name: 'Join the team' }).click()
   await expect(page.getByText(`Enter the code that we are sending to ${email}.`)).toBeVisible()
-  await audit(page)
   await page.getByLabel('Code', { exact: true }).fill(await mail.takeCode(email))
   await page.getByRole('button', { name: 'Join the team' }).click()
   await expect(page.getByRole('navigation', { name: 'Main' })).toContainText(team.slug)

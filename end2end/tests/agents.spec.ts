@@ -7,7 +7,7 @@ import { callTool, mcp } from '../fixtures/agents/mcp.ts'
 import { confirmMerge, openRecord } from '../fixtures/merge.ts'
 import { card, comment, suggest } from '../fixtures/points.ts'
 import { act, chooseMode, hydrated, replaceWords, saved, submitReview, typeAtEnd } from '../fixtures/proposal.ts'
-import { audit, expect, test } from '../fixtures/quorum.ts'
+import { expect, test } from '../fixtures/quorum.ts'
 import { open } from '../fixtures/review.ts'
 
 const DRAFT =
@@ -23,7 +23,9 @@ const ACCEPTED = `${EDITS.reduce((text, edit) => text.replace(edit.old, edit.new
   .replace('May', 'the autumn')
 
 for (const [door, connect] of Object.entries({ 'the command line': commandLine, MCP: mcp, 'a generated client': generated })) {
-  test(`an agent finishes a round of review by ${door}`, async ({ team, quorum }) => {
+  // `make prove` also runs this file with an installed client, which the command line's round must use.
+  const tag = connect === commandLine ? [] : ['@prove']
+  test(`an agent finishes a round of review by ${door}`, { tag }, async ({ team, quorum }) => {
     const [ann, { page: rita, email }, { page: cy }] = [team.addMember('Ann'), await team.signInAs('Rita'), await team.signInAs('Cy')]
     const token = quorum.command('token', 'create', '--account', ann, '--team', team.slug, '--scope', 'agent', '--name', 'laptop agent')
     const agent = await connect({ url: team.url, team: team.slug, token })
@@ -93,7 +95,6 @@ test('a new token shows how to connect, and works with the tools on standard inp
   await page.getByRole('button', { name: 'Create token' }).click()
   const token = await page.getByLabel('Token', { exact: true }).inputValue()
   await expect(page.getByRole('group', { name: 'Claude Code' })).toContainText(`${team.url}/mcp --header "Authorization: Bearer ${token}"`)
-  await audit(page)
 
   const tools = new Client({ name: 'laptop', version: '1' })
   await tools.connect(new StdioClientTransport({ command: client, args: ['mcp'], env: { QUORUM_SERVER: team.url, QUORUM_TOKEN: token } }))

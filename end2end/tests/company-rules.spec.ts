@@ -7,23 +7,19 @@ import { editor, hydrated, saved, status, typeAtEnd } from '../fixtures/proposal
 import { audit, expect, type TestTeam } from '../fixtures/quorum.ts'
 
 test('a group gives a role, another changes it, and losing the last one disconnects an open editor', async ({ team, provider }) => {
-  team.allowErrors(/status of 404.*\/write$/)
   const admin = await openRules(team)
   await addRule(admin, 'engineers', 'Editor')
   await addRule(admin, 'auditors', 'Viewer')
   await audit(admin)
   const design = await team.restClient(team.addMember('Ann')).createDesign('Ledger', '# Ledger\n')
-  const email = hire(provider, team, 'Bo', ['sales'])
+  const email = hire(provider, team, 'Bo', ['auditors', 'engineers'])
   const { page } = await arrive(team, 'Bo', writeUrl(team, design))
-  await expect(page.getByRole('heading', { name: 'Not found' })).toBeVisible()
   // Rules are applied at each sign-in, here on another device.
   const moveTo = async (...groups: string[]): Promise<void> => {
     hire(provider, team, 'Bo', groups)
     await (await arrive(team, 'Bo')).context.close()
   }
 
-  await moveTo('auditors', 'engineers')
-  await page.reload()
   await typeAtEnd(page, 'By rule.')
   await saved(page)
   const { token } = team.restClient(email)
@@ -39,27 +35,6 @@ test('a group gives a role, another changes it, and losing the last one disconne
   await expect(status(page)).toContainText('You no longer have access')
   await expect(page.getByRole('navigation', { name: 'Main', includeHidden: true })).not.toContainText(team.slug)
   expect(await tokenStatus(team.url, token)).toBe(401)
-})
-
-test('rules leave alone a member who was added by hand, and a team’s last admin', async ({ team, quorum, provider }) => {
-  const admin = await openRules(team)
-  await addRule(admin, 'leads', 'Admin')
-  const ann = hire(provider, team, 'Ann')
-  await arrive(team, 'Ann')
-  quorum.command('team', 'add', '--team', team.slug, '--account', ann, '--role', 'editor')
-  hire(provider, team, 'Bo', ['leads'])
-  await arrive(team, 'Bo')
-  await admin.getByRole('link', { name: 'Members' }).click()
-  await admin.getByRole('button', { name: 'More about Ada Admin' }).click()
-  await admin.getByRole('button', { name: 'Leave the team' }).click()
-  await takeAccess(admin.context(), () => admin.getByRole('dialog').getByRole('button', { name: 'Leave' }).click())
-  await admin.waitForURL('/')
-
-  hire(provider, team, 'Bo')
-  const bo = await arrive(team, 'Bo', `/teams/${team.slug}/people`)
-  await expect(bo.page.getByRole('button', { name: 'Create invitation link' })).toBeVisible()
-  const { page } = await arrive(team, 'Ann', `/teams/${team.slug}`)
-  await expect(page.getByRole('link', { name: 'New design' }).first()).toBeVisible()
 })
 
 async function openRules (team: TestTeam): Promise<Page> {

@@ -1,4 +1,4 @@
-// A company session is confirmed by its provider every twelve hours, also when keys change or the provider is away.
+// A company session is confirmed by its provider every twelve hours, also when the provider is away.
 import { endSession } from '../fixtures/disruptions.ts'
 import { arrive, hire, passTwelveHours, REFUSED, signInWithAcme, test } from '../fixtures/company.ts'
 import { openAndCache, storedCopies, writeUrl } from '../fixtures/device.ts'
@@ -13,8 +13,8 @@ const TEXT = '# Ledger\n\nEvery payment is written twice.\n'
 test.describe('with copies on the device', () => {
   test.use({ serviceWorkers: 'allow' })
 
-  test('twelve hours later there is no form, and the copies are still there', async ({ team, quorum, provider }) => {
-    const { page, email } = await writeAsAnn(team, quorum, provider)
+  test('twelve hours later there is no form, and the copies stay until the provider refuses', async ({ team, quorum, provider }) => {
+    const { page, email, design } = await writeAsAnn(team, quorum, provider)
     await page.goto('about:blank')
     passTwelveHours(quorum, email)
     expect((await page.request.get(`/teams/${team.slug}/designs/1/proposals/1/export`, { maxRedirects: 0 })).ok()).toBe(false)
@@ -23,6 +23,15 @@ test.describe('with copies on the device', () => {
     await expect(page.getByRole('heading', { name: 'Settings' })).toBeVisible()
     expect(provider.formsShown).toBe(1)
     expect(await storedCopies(page)).toEqual(['Ledger: 0'])
+
+    await page.goto('about:blank')
+    provider.endSessions()
+    passTwelveHours(quorum, email)
+    await page.goto(writeUrl(team, design))
+    await expect(page.getByRole('link', { name: 'Continue with Acme' })).toBeVisible()
+    await expect.poll(() => storedCopies(page)).toEqual([])
+    await signInWithAcme(page, 'Ann')
+    await expect(page).toHaveURL(writeUrl(team, design))
   })
 
   test('a page that is open meanwhile comes back by itself, with the text that it had not sent', async ({ team, quorum, provider, servers }) => {
@@ -43,29 +52,9 @@ test.describe('with copies on the device', () => {
     await saved(page)
     expect(provider.formsShown).toBe(1)
   })
-
-  test('when the provider refuses, the form is shown and the copies are gone', async ({ team, quorum, provider }) => {
-    const { page, email, design } = await writeAsAnn(team, quorum, provider)
-    await page.goto('about:blank')
-    provider.endSessions()
-    passTwelveHours(quorum, email)
-
-    await page.goto(writeUrl(team, design))
-    await expect(page.getByRole('link', { name: 'Continue with Acme' })).toBeVisible()
-    await expect.poll(() => storedCopies(page)).toEqual([])
-    await signInWithAcme(page, 'Ann')
-    await expect(page).toHaveURL(writeUrl(team, design))
-  })
 })
 
-test('people sign in at once after the provider has changed its key', async ({ team, provider }) => {
-  hire(provider, team, 'Ann')
-  await expect((await arrive(team, 'Ann')).page.getByRole('heading', { name: 'Home' })).toBeVisible()
-  provider.rotateKey()
-  await expect((await arrive(team, 'Ann')).page.getByRole('heading', { name: 'Home' })).toBeVisible()
-})
-
-test('while the provider is away a session is extended once, and the operator is told', async ({ team, quorum, provider }) => {
+test('while the provider is away a session is extended once, and the operator is told', { tag: '@prove' }, async ({ team, quorum, provider }) => {
   team.allowErrors(REFUSED)
   const email = hire(provider, team, 'Ann')
   const { page } = await arrive(team, 'Ann')

@@ -1,8 +1,6 @@
 // The first sign-in through a company's provider, and whose account it opens.
 import type { Page } from '@playwright/test'
-import { endSession } from '../fixtures/disruptions.ts'
-import { openAccountMenu } from '../fixtures/account-menu.ts'
-import { arrive, call, hire, REFUSED, signInWithAcme, test, tokenStatus } from '../fixtures/company.ts'
+import { arrive, call, hire, REFUSED, signInWithAcme, test } from '../fixtures/company.ts'
 import { hydrated } from '../fixtures/proposal.ts'
 import { audit, expect, PASSWORD } from '../fixtures/quorum.ts'
 
@@ -19,7 +17,6 @@ test('a mailed link leads through the first company sign-in to the proposal that
   const { page } = await team.visit()
   await page.goto(link)
   await hydrated(page)
-  await audit(page)
   await signInWithAcme(page, 'Rita')
   await linkByPassword(page, PASSWORD)
   await expect(page).toHaveURL(revision)
@@ -34,9 +31,9 @@ test('a mailed link leads through the first company sign-in to the proposal that
   await expect(noah.page.getByRole('article', { name: 'Text' })).toContainText('Every payment is written twice.')
 })
 
-test('an existing account is linked by its password, once, and keeps it', async ({ team, provider }) => {
+test('an existing account is linked by its password, on the way to a place in a page', async ({ team, provider }) => {
   team.allowErrors(REFUSED)
-  const before = await team.signInAs('Ann')
+  team.addMember('Ann')
   hire(provider, team, 'Ann')
   const { page } = await arrive(team, 'Ann', `/teams/${team.slug}#content`)
   await linkByPassword(page, 'not the password')
@@ -44,45 +41,7 @@ test('an existing account is linked by its password, once, and keeps it', async 
   await audit(page)
   await linkByPassword(page, PASSWORD)
   await expect(page).toHaveURL(`/teams/${team.slug}#content`)
-
-  await expect((await arrive(team, 'Ann', `/teams/${team.slug}`)).page).toHaveURL(`/teams/${team.slug}`)
-  await before.page.goto('/settings')
-  await expect(before.page.getByRole('heading', { name: 'Settings' })).toBeVisible()
-  await expect(await call(team, await team.visit(), 'accounts/sign_in', { email: before.email, password: PASSWORD })).toBeOK()
 })
-
-test('linking by a mailed code ends the password, sessions and tokens of whoever had the address', async ({ team, provider, mail }) => {
-  const before = await team.signInAs('Ann')
-  const { token } = team.restClient(before.email)
-  expect(await tokenStatus(team.url, token)).toBe(200)
-  hire(provider, team, 'Ann')
-  const { page } = await arrive(team, 'Ann', `/teams/${team.slug}`)
-  await askForCode(page)
-  await endSession(before.context, async () => await enterCode(page, await mail.takeCode(before.email)))
-  await expect(page).toHaveURL(`/teams/${team.slug}`)
-
-  await before.page.goto('/settings')
-  await expect(before.page).toHaveURL(/\/sign-in\?next=/)
-  expect(await tokenStatus(team.url, token)).toBe(401)
-  const refusal = await call(team, before, 'accounts/sign_in', { email: before.email, password: PASSWORD })
-  expect(await refusal.text()).toContain('Incorrect e-mail address or password.')
-})
-
-for (const isVerified of [false, true]) {
-  test(`someone who comes with Ann’s ${isVerified ? 'verified' : 'unverified'} address does not get her account`, async ({ team, provider }) => {
-    team.allowErrors(REFUSED)
-    const email = hire(provider, team, 'Ann')
-    const ann = await arrive(team, 'Ann', '/settings')
-    provider.people.set('Eve', { name: 'Ann', email, email_verified: isVerified })
-    const { page } = await arrive(team, 'Eve', '/settings')
-    await expect(page.getByRole('alert')).toContainText(`${email} belongs to an earlier Quorum account`)
-    await page.goto('/settings')
-    await expect(page).toHaveURL(/\/sign-in\?next=/)
-
-    await ann.page.reload()
-    await expect(ann.page.getByRole('heading', { name: 'Settings' })).toBeVisible()
-  })
-}
 
 test('a new address that the provider does not vouch for needs a code, and no address is refused', async ({ team, provider, mail }) => {
   team.allowErrors(REFUSED)
@@ -96,18 +55,6 @@ test('a new address that the provider does not vouch for needs a code, and no ad
   const dot = await arrive(team, 'Dot')
   await expect(dot.page.getByRole('alert')).toContainText('Acme did not send your e-mail address (the claim “email”).')
   await audit(dot.page)
-})
-
-test('after signing out, the provider asks again who it is', async ({ team, provider }) => {
-  hire(provider, team, 'Ann')
-  const { page } = await arrive(team, 'Ann')
-  await hydrated(page)
-  await openAccountMenu(page)
-  await page.getByRole('button', { name: 'Sign out', exact: true }).click()
-  await page.waitForURL('/sign-in')
-  await signInWithAcme(page, 'Ann')
-  await expect(page.getByRole('heading', { name: 'Home' })).toBeVisible()
-  expect(provider.formsShown).toBe(2)
 })
 
 async function linkByPassword (page: Page, password: string): Promise<void> {

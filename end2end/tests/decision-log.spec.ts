@@ -22,7 +22,6 @@ test('the log opens with a chart, and leads to a record in the reader’s time z
   await expect(page.getByRole('img', { name: /1 in the last 12 weeks/ })).toBeVisible()
   await page.getByText('Show as a table').click()
   await expect(page.getByRole('row', { name: /1 0 0 (Under a|[1-9]) minutes?$/ })).toHaveCount(1)
-  await audit(page)
   await page.getByRole('list', { name: 'Decisions' }).getByRole('link', { name: 'Ledger' }).click()
   await page.waitForURL(/\/decisions\/1$/)
   await expect(page.getByRole('main').locator('time').first()).toContainText('GMT+9')

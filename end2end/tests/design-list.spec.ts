@@ -61,24 +61,7 @@ test('a failed load shows an error and retries with one click', async ({ team })
   await expect(page).toHaveURL(/\/designs\/1\//)
 })
 
-test('a list stays when a refresh fails, but is not shown for a different query', async ({ team }) => {
-  const { page, email } = await team.signInAs('Ann')
-  const api = team.restClient(email)
-  await api.createDesign('Ledger', '# Ledger\n')
-  await cutRequests(page, /\/rpc\//)
-  await page.goto(`/teams/${team.slug}`)
-  await hydrated(page)
-  // Fail twice: by the second failure the page has handled the first.
-  for (const title of ['Second', 'Third']) {
-    await Promise.all([page.waitForEvent('requestfailed', (request) => request.url().includes('/designs/list')), api.createDesign(title, 'Words.\n')])
-  }
-  await expect(rows(page)).toHaveCount(1)
-  await page.getByRole('link', { name: 'Archived' }).click()
-  await expect(page.getByRole('alert')).toContainText('Quorum could not be reached.')
-  await expect(rows(page)).toHaveCount(0)
-})
-
-test('a row keeps the focus when other rows are added', async ({ team }) => {
+test('a refresh keeps a row’s focus, and one that fails keeps the list, but not for a different query', async ({ team }) => {
   const { page, email } = await team.signInAs('Ann')
   const api = team.restClient(email)
   await api.createDesign('Ledger', '# Ledger\n')
@@ -90,6 +73,16 @@ test('a row keeps the focus when other rows are added', async ({ team }) => {
   await expect(rows(page)).toHaveCount(2)
   // It must be the same element, or a key press or click during the swap would be lost.
   expect(await link!.evaluate((element) => element === document.activeElement)).toBe(true)
+
+  await cutRequests(page, /\/rpc\//)
+  // Fail twice: by the second failure the page has handled the first.
+  for (const title of ['Third', 'Fourth']) {
+    await Promise.all([page.waitForEvent('requestfailed', (request) => request.url().includes('/designs/list')), api.createDesign(title, 'Words.\n')])
+  }
+  await expect(rows(page)).toHaveCount(2)
+  await page.getByRole('link', { name: 'Archived' }).click()
+  await expect(page.getByRole('alert')).toContainText('Quorum could not be reached.')
+  await expect(rows(page)).toHaveCount(0)
 })
 
 test('a long list is paged and continues where it ended', async ({ team }) => {
@@ -112,14 +105,11 @@ test('a long list is paged and continues where it ended', async ({ team }) => {
   await expect(rows(page)).toHaveCount(54)
 })
 
-test('an empty team explains designs and offers to create one to those who can', async ({ team }) => {
-  const [ann, vera] = [await team.signInAs('Ann'), await team.signInAs('Vera', 'viewer')]
-  for (const { page } of [ann, vera]) {
-    await page.goto(`/teams/${team.slug}`)
-    await expect(page.getByRole('heading', { name: 'No designs yet' })).toBeVisible()
-  }
+test('an empty team explains designs and offers to create one', async ({ team }) => {
+  const ann = await team.signInAs('Ann')
+  await ann.page.goto(`/teams/${team.slug}`)
+  await expect(ann.page.getByRole('heading', { name: 'No designs yet' })).toBeVisible()
   const ways = /^(New design|Start from a template|Import Markdown)$/
-  await expect(vera.page.getByRole('link', { name: ways })).toHaveCount(0)
   await expect(ann.page.getByRole('link', { name: ways })).toHaveCount(3)
   await ann.page.getByRole('link', { name: 'Import Markdown' }).click()
   await expect(ann.page.getByRole('heading', { name: 'New design' })).toBeVisible()

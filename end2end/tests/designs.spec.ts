@@ -88,11 +88,12 @@ test('a proposed design opens at its proposal, an accepted one at its accepted t
   }
 })
 
-test('a design is renamed in place, and its history keeps both names', async ({ team }) => {
+test('a design is renamed in place, archived, restored, and deleted unless it has a decision', async ({ team }) => {
   team.allowErrors(REJECTED)
-  const ann = await team.signInAs('Ann')
-  await team.restClient(ann.email).createDesign('Befor', '# Befor\n')
-  const { page } = ann
+  const { page, email } = await team.signInAs('Ada Admin', 'admin')
+  const api = team.restClient(email)
+  await api.createDesign('Befor', '# Befor\n')
+  await createMergedDesign(api, team.restClient(team.addMember('Rita', 'commenter')), 'Decided', '# Decided\n')
   await page.goto(`/teams/${team.slug}/designs/1`)
   await hydrated(page)
   await rename(page, ' '.repeat(5))
@@ -104,48 +105,31 @@ test('a design is renamed in place, and its history keeps both names', async ({ 
   await expect(page).toHaveTitle(/D-1 Before/)
   await page.locator('.text-choice').click()
   await page.getByRole('link', { name: 'History' }).click()
-  await expect(page.getByRole('main').getByRole('listitem')).toHaveText([/Ann renamed it from “Befor” to “Before”/, /Ann \(via command line\) imported it as “Befor”/])
-})
+  await expect(page.getByRole('main').getByRole('listitem')).toHaveText([/Ada Admin renamed it from “Befor” to “Before”/, /Ada Admin \(via command line\) imported it as “Befor”/])
 
-test('an archived design leaves the list, is found by the filter and can be restored', async ({ team }) => {
-  const admin = await team.signInAs('Ada Admin', 'admin')
-  const api = team.restClient(admin.email)
-  await api.createDesign('Keeps', '# Keeps\n')
-  await api.createDesign('Goes', '# Goes\n')
-  const { page } = admin
-  await page.goto(`/teams/${team.slug}/designs/2`)
+  await page.goto(`/teams/${team.slug}/designs/1`)
   await hydrated(page)
   await chooseFromMenu(page, 'Archive')
   await expect(page.getByText('This design is archived. It is read-only and hidden from lists.')).toBeVisible()
   await expect(page.getByRole('button', { name: 'Propose a change' })).toHaveCount(0)
   await page.goto(`/teams/${team.slug}`)
   await hydrated(page)
-  await expect(rows(page)).toHaveText([/Keeps/])
+  await expect(rows(page)).toHaveText([/Decided/])
   await page.getByRole('link', { name: 'Archived' }).click()
-  await expect(rows(page)).toHaveText([/Goes.*Archived/])
-  await rows(page).getByRole('link', { name: 'Goes' }).click()
-  await page.waitForURL(/\/designs\/2$/)
+  await expect(rows(page)).toHaveText([/Before.*Archived/])
+  await rows(page).getByRole('link', { name: 'Before' }).click()
+  await page.waitForURL(/\/designs\/1$/)
   await chooseFromMenu(page, 'Unarchive')
   await expect(page.getByText('This design is archived')).toHaveCount(0)
-  await page.goto(`/teams/${team.slug}`)
-  await expect(rows(page)).toHaveCount(2)
-})
 
-test('deleting requires the title and works only without a decision', async ({ team }) => {
-  team.allowErrors(REJECTED)
-  const admin = await team.signInAs('Ada Admin', 'admin')
-  const api = team.restClient(admin.email)
-  await api.createDesign('A mistake', '# A mistake\n')
-  await createMergedDesign(api, team.restClient(team.addMember('Rita', 'commenter')), 'Decided', '# Decided\n')
-  const { page } = admin
-  await page.goto(`/teams/${team.slug}/designs/1`)
+  await page.reload()
   await hydrated(page)
   await chooseFromMenu(page, 'Delete…')
   const dialog = page.getByRole('dialog', { name: 'Delete this design' })
-  await dialog.getByRole('textbox').fill('a mistake')
+  await dialog.getByRole('textbox').fill('before')
   await dialog.getByRole('button', { name: 'Delete permanently' }).click()
-  await expect(dialog.getByRole('alert')).toContainText('To delete this design, type its exact title: A mistake')
-  await dialog.getByRole('textbox').fill('A mistake')
+  await expect(dialog.getByRole('alert')).toContainText('To delete this design, type its exact title: Before')
+  await dialog.getByRole('textbox').fill('Before')
   await dialog.getByRole('button', { name: 'Delete permanently' }).click()
   await page.waitForURL(new RegExp(`/teams/${team.slug}$`))
   await expect(rows(page)).toHaveText([/Decided/])
@@ -221,7 +205,7 @@ test('a decision records the text, votes and dissent, and the history links to i
   await expect(page.getByText('Nobody objected in the end.')).toBeVisible()
 })
 
-test('a superseded design and its successor link to each other, and the decision shows it', async ({ team }) => {
+test('a superseded design and its successor link to each other, and the successor becomes overdue for a re-check', async ({ team }) => {
   const ann = await team.signInAs('Ann')
   const [api, rita] = [team.restClient(ann.email), team.restClient(team.addMember('Rita', 'commenter'))]
   await createMergedDesign(api, rita, 'Two ledgers', '# Two ledgers\n')
@@ -239,30 +223,22 @@ test('a superseded design and its successor link to each other, and the decision
   await page.getByRole('link', { name: 'D-2 One ledger' }).click()
   await page.waitForURL(/\/designs\/2$/)
   await expect(page.getByRole('link', { name: 'D-1 Two ledgers' })).toBeVisible()
-  await page.goto(`/teams/${team.slug}/designs/1/decisions/1`)
-  await expect(page.getByRole('main')).toContainText(/Superseded by\s*D-2 One ledger/)
-  await page.goto(`/teams/${team.slug}/designs/1/history`)
-  await expect(page.getByRole('main').getByRole('listitem').first()).toContainText('marked it as superseded by D-2: One is enough.')
-})
-
-test('a design past its review-by date is listed as overdue', async ({ team }) => {
-  const ann = await team.signInAs('Ann')
-  const [api, rita] = [team.restClient(ann.email), team.restClient(team.addMember('Rita', 'commenter'))]
-  await createMergedDesign(api, rita, 'Old', '# Old\n')
-  await createMergedDesign(api, rita, 'Fresh', '# Fresh\n')
-  const { page } = ann
-  await page.goto(`/teams/${team.slug}/designs/1`)
   await hydrated(page)
   await chooseFromMenu(page, 'Set re-check date…')
-  const dialog = page.getByRole('dialog', { name: 'Set re-check date' })
-  await dialog.getByLabel('Re-check by').fill('2020-01-31')
-  await dialog.getByRole('button', { name: 'Save' }).click()
+  const recheck = page.getByRole('dialog', { name: 'Set re-check date' })
+  await recheck.getByLabel('Re-check by').fill('2020-01-31')
+  await recheck.getByRole('button', { name: 'Save' }).click()
   await expect(page.getByText('Re-check by 31 January 2020')).toBeVisible()
   await page.goto(`/teams/${team.slug}`)
   await hydrated(page)
   await page.getByRole('group', { name: 'Filters' }).getByRole('link', { name: 'Re-check overdue' }).click()
   await expect(page).toHaveURL(/\?overdue=1$/)
-  await expect(rows(page)).toHaveText([/Old.*Re-check overdue/])
+  await expect(rows(page)).toHaveText([/One ledger.*Re-check overdue/])
+
+  await page.goto(`/teams/${team.slug}/designs/1/decisions/1`)
+  await expect(page.getByRole('main')).toContainText(/Superseded by\s*D-2 One ledger/)
+  await page.goto(`/teams/${team.slug}/designs/1/history`)
+  await expect(page.getByRole('main').getByRole('listitem').first()).toContainText('marked it as superseded by D-2: One is enough.')
 })
 
 /** Chooses an item in the design's menu. */

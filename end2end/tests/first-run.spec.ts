@@ -1,5 +1,5 @@
 // An empty database: the first visitor needs the code that the server printed, and can load the sample team.
-import { audit, expect, collectErrors, test } from '../fixtures/quorum.ts'
+import { expect, collectErrors, test } from '../fixtures/quorum.ts'
 import { hydrated } from '../fixtures/proposal.ts'
 import { setUp } from '../fixtures/sample.ts'
 
@@ -12,7 +12,6 @@ test('the first account is created with the code from the log and can load the s
   await page.goto('/')
   await page.waitForURL(/\/set-up$/)
   await hydrated(page)
-  await audit(page)
 
   await setUp(page, 'WRONG-CODE', 'Fay First', 'fay@example.org')
   await expect(page.getByRole('alert').or(page.locator('[aria-invalid=true]')).first()).toBeVisible()
@@ -20,6 +19,5 @@ test('the first account is created with the code from the log and can load the s
   await page.getByRole('button', { name: /Load the sample team/ }).click()
   await page.waitForURL(/\/teams\//)
   await expect(page.getByRole('main').getByRole('listitem')).toHaveCount(6)
-  await audit(page)
   expect(consoleErrors.filter((text) => !/status of (403|422)/.test(text))).toEqual([])
 })

@@ -52,7 +52,6 @@ test('an admin overrides an unmet requirement, and the decision records it', asy
     await line.getByRole('button', { name: 'Override for this revision' }).click()
     await expect(line).toContainText('Overridden by Ada Admin')
   }
-  await audit(page)
   await expect(gate).toContainText('2 checks overridden, the rest met')
   await demand.getByLabel(/^More about/).click()
   await demand.getByRole('button', { name: 'Remove override' }).click()

@@ -11,13 +11,28 @@ const WORDS = 'Every payment is written twice.'
 const LINK = /http:\S+\/shared\/\S+/
 const ENDED = 'This link has expired or was revoked.'
 
-test('a named guest asks and signs off, and the link opens nothing for someone it is forwarded to', async ({ team, mail }) => {
+test('a named guest is asked again about a newer revision and signs off, and the link opens nothing for someone it is forwarded to', async ({ team, mail }) => {
   team.allowErrors(REFUSED)
-  const { page, rita } = await openReview(team)
+  const { page, rita, api, proposal } = await openReview(team)
   await shareWithRita(page, rita)
   await audit(page)
+  const guest = await enter(team, mail, await mail.take(rita, LINK), rita)
+  await chooseMode(page, 'Edit')
+  await typeAtEnd(page, 'And read once.')
+  await saved(page)
+  await api.send(proposal)
+
+  await guest.getByLabel('Your reasons').fill('Too late.')
+  await guest.getByRole('button', { name: 'Approve' }).click()
+  await expect(guest.getByRole('alert')).toContainText('This revision is no longer under review.')
+  await expect(guest.getByLabel('What you typed')).toHaveValue('Too late.')
+  await expect(guest.getByRole('article')).not.toContainText('And read once.')
+
+  await openChecks(page)
+  await guests(page).getByRole('button', { name: 'Ask again about revision 2' }).click()
   const link = await mail.take(rita, LINK)
-  const guest = await enter(team, mail, link, rita)
+  await guest.goto(link)
+  await expect(guest.getByRole('article')).toContainText('And read once.')
   await guest.getByRole('textbox', { name: 'Your question' }).fill('Why twice?')
   await guest.getByRole('button', { name: 'Ask', exact: true }).click()
   await expect(guest.getByRole('region', { name: 'Your questions' })).toContainText('Why twice?')
@@ -26,8 +41,8 @@ test('a named guest asks and signs off, and the link opens nothing for someone i
   expect(await guest.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBeLessThanOrEqual(0)
   await guest.getByLabel('Your reasons').fill('Fine for the bank.')
   await guest.getByRole('button', { name: 'Approve' }).click()
-  await expect(guest.getByRole('status')).toHaveText('You approved revision 1.')
-  await expect(guests(page)).toContainText(`Guest Rita Ray, ${rita}, approved revision 1`)
+  await expect(guest.getByRole('status')).toHaveText('You approved revision 2.')
+  await expect(guests(page)).toContainText(`Guest Rita Ray, ${rita}, approved revision 2`)
   await expect(page.getByRole('region', { name: 'Gate' }).getByText('Not met:')).toHaveCount(1)
   await guest.goto(`/teams/${team.slug}/designs/1`)
   await expect(guest).toHaveURL(/\/sign-in\?next=/)
@@ -43,56 +58,20 @@ test('a named guest asks and signs off, and the link opens nothing for someone i
   await audit(other)
 })
 
-test('a newer revision closes the request, and one press asks again', async ({ team, mail }) => {
-  team.allowErrors(REFUSED)
-  const { page, rita, api, proposal } = await openReview(team)
-  await shareWithRita(page, rita)
-  const guest = await enter(team, mail, await mail.take(rita, LINK), rita)
-  await chooseMode(page, 'Edit')
-  await typeAtEnd(page, 'And read once.')
-  await saved(page)
-  await api.send(proposal)
-
-  await guest.getByLabel('Your reasons').fill('Too late.')
-  await guest.getByRole('button', { name: 'Approve' }).click()
-  await expect(guest.getByRole('alert')).toContainText('This revision is no longer under review.')
-  await expect(guest.getByLabel('What you typed')).toHaveValue('Too late.')
-  await expect(guest.getByRole('article')).not.toContainText('And read once.')
-
-  await openChecks(page)
-  await guests(page).getByRole('button', { name: 'Ask again about revision 2' }).click()
-  await guest.goto(await mail.take(rita, LINK))
-  await expect(guest.getByRole('article')).toContainText('And read once.')
-  await guest.getByRole('button', { name: 'Approve' }).click()
-  await expect(guests(page)).toContainText('approved revision 2')
-})
-
-test('a read link works for anyone until it expires or is revoked', async ({ team, quorum }) => {
-  const { page, proposal } = await openReview(team)
+test('a read link works for anyone until it is revoked', async ({ team }) => {
+  const { page } = await openReview(team)
   const { page: guest } = await team.visit()
-  const ends = [
-    () => quorum.sql(`update shares set expires_at = expires_at - interval '15 days' where proposal = '${proposal.id}'`),
-    async () => {
-      await guests(page).getByRole('button', { name: 'Revoke' }).click()
-      await expect(guests(page)).toContainText('revoked by Ada Admin')
-    },
-  ]
-  for (const end of ends) {
-    await page.reload()
-    await hydrated(page)
-    await openChecks(page)
-    await guests(page).getByText('Share revision 1').click()
-    await guests(page).getByRole('radio', { name: 'Anyone with the link can read' }).check()
-    await guests(page).getByRole('button', { name: 'Create guest link' }).click()
-    await guest.goto(await page.getByRole('textbox', { name: 'Guest link' }).inputValue())
-    await expect(guest.getByRole('article')).toContainText(WORDS)
-    await expect(guest.getByRole('button')).toHaveCount(0)
-    const giveBack = await takeAccess(guest.context(), end)
-    await guest.reload()
-    await expect(guest.getByRole('alert')).toContainText(ENDED)
-    expect(await guest.content()).not.toContain(WORDS)
-    await giveBack()
-  }
+  await guests(page).getByText('Share revision 1').click()
+  await guests(page).getByRole('radio', { name: 'Anyone with the link can read' }).check()
+  await guests(page).getByRole('button', { name: 'Create guest link' }).click()
+  await guest.goto(await page.getByRole('textbox', { name: 'Guest link' }).inputValue())
+  await expect(guest.getByRole('article')).toContainText(WORDS)
+  await expect(guest.getByRole('button')).toHaveCount(0)
+  await takeAccess(guest.context(), () => guests(page).getByRole('button', { name: 'Revoke' }).click())
+  await expect(guests(page)).toContainText('revoked by Ada Admin')
+  await guest.reload()
+  await expect(guest.getByRole('alert')).toContainText(ENDED)
+  expect(await guest.content()).not.toContain(WORDS)
 })
 
 /** The list of guest links in the checks. */

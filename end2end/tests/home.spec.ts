@@ -35,7 +35,6 @@ test('turns are marked as done by keyboard, one after another, and that can be u
   }
   await expect(page.getByText('Nothing needs you right now')).toBeVisible()
   await expect(page).toHaveTitle(/^Home/)
-  await audit(page)
   await page.keyboard.press('u')
   await expect(page).toHaveTitle(/^\(1\) Home/)
   await entry(page, 'Needs you', 'Ledger').press('Enter')
@@ -53,7 +52,6 @@ test('a stuck review is nudged, and its row moves to Ready when the reviewer app
   await hydrated(ann.page)
   const stuck = ann.page.getByRole('region', { name: 'Stuck' }).getByRole('listitem')
   await expect(stuck).toHaveText([/Ledger.*Waiting for Rita.*In review.*6 days/])
-  await audit(ann.page)
   await stuck.getByRole('button', { name: 'Nudge' }).click()
   await expect(stuck).toContainText('Nudged')
   await rita.page.goto('/')

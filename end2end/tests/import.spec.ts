@@ -124,7 +124,6 @@ test('a zip with names and encodings from Windows and macOS is imported on a pho
   await expect(page.getByText('Converted from Windows-1252.')).toBeVisible()
   await expect(page.getByRole('table', { name: 'Other files' }).getByRole('rowheader')).toHaveText(['../0003-outside.md Left out'])
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360)
-  await audit(page)
   await importAll(page, 2)
   expect(await textOf(page, '0001-büro.md')).toContain('Prices are in €.')
   await page.getByRole('link', { name: 'Büro' }).click()

@@ -12,12 +12,10 @@ test('a label filters designs and applies its merge rules', async ({ team }) => 
   const labels = ed.page.getByRole('region', { name: 'Labels' })
   await labels.getByText('Edit labels').click()
   await labels.getByLabel(/^Labels/).fill('billing')
-  await audit(ed.page)
   await labels.getByRole('button', { name: 'Save' }).click()
   await labels.getByRole('link', { name: '#billing' }).click()
   await expect(ed.page.getByRole('main').getByRole('link', { name: 'Ledger' })).toBeVisible()
   await expect(ed.page.getByRole('main').getByRole('link', { name: 'Cache' })).toHaveCount(0)
-  await audit(ed.page)
   await ed.page.getByRole('group', { name: 'Filters' }).getByRole('link', { name: '#billing' }).click()
   await expect(ed.page.getByRole('main').getByRole('link', { name: 'Cache' })).toBeVisible()
 

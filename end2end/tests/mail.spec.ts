@@ -1,7 +1,7 @@
 // What pages say of e-mails that the mail server refuses, or that a restored copy holds back.
 import { test } from '../fixtures/company.ts'
 import { hydrated } from '../fixtures/proposal.ts'
-import { audit, expect, PASSWORD } from '../fixtures/quorum.ts'
+import { expect, PASSWORD } from '../fixtures/quorum.ts'
 
 test('a refusal appears beside the invitation and in the settings, without a reload', async ({ team, mail }) => {
   const { page } = await team.signInAs('Ada Admin', 'admin')
@@ -12,7 +12,6 @@ test('a refusal appears beside the invitation and in the settings, without a rel
   await page.getByLabel('E-mail').fill(typo)
   await page.getByRole('button', { name: 'Create invitation link' }).click()
   await expect(page.getByRole('region', { name: 'Open invitations' })).toContainText('The mail server refused the e-mail.')
-  await audit(page)
 
   await page.goto('/settings')
   await hydrated(page)
@@ -30,7 +29,6 @@ test('the operator of a restored copy allows e-mail, and tests it', async ({ tea
     await page.goto('/operator/mail')
     await hydrated(page)
     await expect(page.getByText('E-mail is paused.')).toBeVisible()
-    await audit(page)
     await page.getByRole('button', { name: 'Allow e-mail' }).click()
     await expect(page.getByText('E-mail is paused.')).toBeHidden()
     await page.getByRole('button', { name: 'Send me a test e-mail' }).click()

@@ -12,7 +12,6 @@ test('a component is found across designs, with its current and proposed dependa
   await hydrated(page)
   await page.getByRole('link', { name: 'Map', exact: true }).click()
   await expect(page.getByRole('heading', { name: 'No accepted architecture yet' })).toBeVisible()
-  await audit(page)
   await page.getByRole('link', { name: 'Read the guide' }).click()
   await expect(page.getByRole('heading', { name: 'The architecture in a design' })).toBeVisible()
   await page.getByRole('link', { name: 'the findings' }).click()

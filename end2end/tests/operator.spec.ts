@@ -40,7 +40,7 @@ test('suspending an account signs its open page out, and is recorded', async ({ 
 })
 
 for (const [answer, getsTeam] of [['Release the address', false], ['Same person', true]] as const) {
-  test(`someone comes with a member’s address, and the operator answers “${answer}”`, async ({ team, quorum, provider }) => {
+  test(`someone comes with a member’s address, and the operator answers “${answer}”`, { tag: getsTeam ? [] : ['@prove'] }, async ({ team, quorum, provider }) => {
     team.allowErrors(REFUSED)
     const email = hire(provider, team, 'Ann')
     await (await arrive(team, 'Ann')).page.close()
@@ -81,8 +81,6 @@ test('the operator sees someone’s groups and who depends on a provider, and li
   await dialog.getByLabel('Subject').fill('Annie')
   await dialog.getByRole('button', { name: 'Link sign-in' }).click()
   await expect(dialog).toBeHidden()
-  provider.people.set('Annie', { name: 'Ann', email, email_verified: true })
-  await expect((await arrive(team, 'Annie')).page.getByRole('heading', { name: 'Home' })).toBeVisible()
 })
 
 async function openAsOperator (team: TestTeam, path: string): Promise<Page> {

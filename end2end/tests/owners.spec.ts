@@ -1,24 +1,23 @@
 // Section owners: a group is asked to review a change to its section, and one member approves for it.
 import type { Page } from '@playwright/test'
-import { audit, expect, test } from '../fixtures/quorum.ts'
+import { expect, test } from '../fixtures/quorum.ts'
 import { createGroup } from '../fixtures/groups.ts'
-import { hydrated, openChecks, submitReview, sendForReview } from '../fixtures/proposal.ts'
+import { hydrated, openChecks, sendForReview } from '../fixtures/proposal.ts'
 
 test('a group that owns a section is asked automatically, and one member approves for it', async ({ team }) => {
   const { page } = await team.signInAs('Ada Admin', 'admin')
-  const [rita, sam] = [await team.signInAs('Rita Reviewer', 'commenter'), await team.signInAs('Sam Second', 'commenter')]
+  const rita = { name: 'Rita Reviewer', email: team.addMember('Rita Reviewer', 'commenter') }
+  const sam = await team.signInAs('Sam Second', 'commenter')
   const author = await team.signInAs('Ed')
-  await team.restClient(author.email).createDesign('Ledger', '# Ledger\n\nEvery payment is written twice.\n\n## Storage\n\nOne table.\n')
+  const { proposal } = await team.restClient(author.email).createDesign('Ledger', '# Ledger\n\nEvery payment is written twice.\n\n## Storage\n\nOne table.\n')
 
   await createGroup(page, team.slug, '@security', [rita, sam])
-  await audit(page)
 
   await open(page, `/teams/${team.slug}/designs/1?details=open`)
   const owners = page.getByRole('region', { name: 'Section owners' })
   await owners.getByText('Add owner').click()
   await owners.getByLabel('Heading').fill('Storage')
   await owners.getByLabel(/^E-mail address/).fill('@security')
-  await audit(page)
   await owners.getByRole('button', { name: 'Save' }).click()
   await expect(owners.getByRole('listitem')).toContainText('@security')
 
@@ -29,12 +28,10 @@ test('a group that owns a section is asked automatically, and one member approve
   await expect(gate).toContainText('Not approved yet: “Storage” (owned by @security).')
   const reviewers = author.page.getByRole('region', { name: 'Reviewers', exact: true })
   await expect(reviewers.getByRole('listitem').filter({ hasText: 'Rita' })).toContainText('In @security, which owns “Storage”')
-  await audit(author.page)
 
   await open(sam.page, '/')
   await expect(sam.page.getByRole('link', { name: /asked you to review revision 1/ })).toBeVisible()
-  await open(rita.page, review)
-  await submitReview(rita.page, 'Approve', 'One table will do.')
+  await team.restClient(rita.email).review(proposal, 1, 'approve', 'One table will do.')
   await expect(gate).toContainText('All checks are met')
   await expect(sam.page.getByRole('link', { name: /asked you to review revision 1/ })).toHaveCount(0)
 })

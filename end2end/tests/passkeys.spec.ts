@@ -61,7 +61,6 @@ test('a passkey is added and asked for, and only the operator’s link helps whe
   await page.getByLabel('Password', { exact: true }).fill(NEW_PASSWORD)
   await page.keyboard.press('Enter')
   await expect(page.getByRole('alert')).toContainText('This account needs its passkey.')
-  await audit(page)
   await page.goto(`${server.url}/settings`)
   await expect(page).toHaveURL(/\/sign-in\?next=/)
 

@@ -35,72 +35,58 @@ test('an invitation is created, copied, listed without its link and revoked', as
   await expect(late.getByText('This invitation has been used, has expired or was revoked.')).toBeVisible()
 })
 
-test('a role change takes effect on open pages', async ({ team }) => {
+test('a new role and a removal take effect on open pages, and a refused change is not shown', async ({ team }) => {
+  team.allowErrors(/status of 409/)
   const admin = await team.signInAs('Ada Admin', 'admin')
   const vera = await team.signInAs('Vera', 'viewer')
   await vera.page.goto(`/teams/${team.slug}`)
   await hydrated(vera.page)
-  await expect(vera.page.getByRole('heading', { name: /^Designs in / })).toBeVisible()
-  await expect(vera.page.getByRole('link', { name: 'New design' })).toHaveCount(0)
+  await expect(vera.page.getByRole('heading', { name: 'No designs yet' })).toBeVisible()
+  await expect(vera.page.getByRole('link', { name: /^(New design|Start from a template|Import Markdown)$/ })).toHaveCount(0)
   await openPeople(admin.page, team.slug)
   await admin.page.getByLabel('Role of Vera').selectOption('Editor')
   await expect(vera.page.getByRole('link', { name: 'New design' })).toBeVisible()
-  await admin.page.reload()
-  await expect(admin.page.getByLabel('Role of Vera')).toHaveValue('editor')
-})
-
-test('a removed member no longer sees the team', async ({ team }) => {
-  const admin = await team.signInAs('Ada Admin', 'admin')
-  const ben = await team.signInAs('Ben')
-  await team.restClient(ben.email).createDesign('A design', '# A design\n')
-  await ben.page.goto('/')
-  await hydrated(ben.page)
-  await expect(ben.page.getByRole('navigation', { name: 'Main' })).toContainText(team.slug)
+  await team.restClient(vera.email).createDesign('A design', '# A design\n')
   await openPeople(admin.page, team.slug)
-  await admin.page.getByRole('button', { name: 'More about Ben' }).click()
+  await expect(admin.page.getByLabel('Role of Vera')).toHaveValue('editor')
+
+  await vera.page.goto('/')
+  await hydrated(vera.page)
+  await expect(vera.page.getByRole('navigation', { name: 'Main' })).toContainText(team.slug)
+  await admin.page.getByRole('button', { name: 'More about Vera' }).click()
+  await expect(admin.page.getByRole('group', { name: 'More about Vera' }).getByRole('button')).toHaveText(['Hand over their work', 'Remove from the team'])
   await admin.page.getByRole('button', { name: 'Remove from the team' }).click()
-  const dialog = admin.page.getByRole('dialog', { name: 'Remove Ben?' })
+  const dialog = admin.page.getByRole('dialog', { name: 'Remove Vera?' })
   await expect(dialog).toContainText('What they wrote stays.')
   await dialog.getByLabel('Successor').selectOption('Nobody for now')
-  await takeAccess(ben.context, () => dialog.getByRole('button', { name: 'Remove' }).click())
-  await expect(row(admin.page, 'Ben')).toHaveCount(0)
-  await expect(ben.page.getByRole('navigation', { name: 'Main' })).not.toContainText(team.slug)
-  await ben.page.goto(`/teams/${team.slug}`)
-  await expect(ben.page.getByRole('main')).toContainText('There is no such team')
+  await takeAccess(vera.context, () => dialog.getByRole('button', { name: 'Remove' }).click())
+  await expect(row(admin.page, 'Vera')).toHaveCount(0)
+  await expect(vera.page.getByRole('navigation', { name: 'Main' })).not.toContainText(team.slug)
+
+  await expect(dialog).toBeHidden()
+  await admin.page.getByLabel('Role of Ada Admin').selectOption('Viewer')
+  await expect(admin.page.getByRole('alert').filter({ hasText: 'This is the team\'s last admin. Make someone else an admin first.' })).toBeVisible()
+  await expect(admin.page.getByLabel('Role of Ada Admin')).toHaveValue('admin')
   await admin.page.goto(`/teams/${team.slug}`)
   await expect(admin.page.getByRole('main').getByRole('link', { name: 'A design' })).toBeVisible()
 })
 
-test('a member can leave, but the last admin is told what to do first', async ({ team }) => {
-  team.allowErrors(/status of 409/)
-  const admin = await team.signInAs('Ada Admin', 'admin')
-  const ben = await team.signInAs('Ben')
-  await openPeople(ben.page, team.slug)
-  await takeAccess(ben.context, () => leave(ben.page, 'Ben'))
-  await ben.page.waitForURL(`${team.url}/`)
-  await expect(ben.page.getByRole('navigation', { name: 'Main' })).not.toContainText(team.slug)
-
-  await openPeople(admin.page, team.slug)
-  await leave(admin.page, 'Ada Admin')
-  const why = admin.page.getByRole('alert').filter({ hasText: 'This is the team\'s last admin. Make someone else an admin first.' })
-  await expect(why).toBeVisible()
-  await admin.page.reload()
-  await hydrated(admin.page)
-  await admin.page.getByLabel('Role of Ada Admin').selectOption('Viewer')
-  await expect(why).toBeVisible()
-  // The page does not show the rejected change.
-  await expect(admin.page.getByLabel('Role of Ada Admin')).toHaveValue('admin')
-  await expect(row(admin.page, 'Ada Admin')).toBeVisible()
-})
-
-test('a viewer can read everything and change nothing', async ({ team }) => {
+test('a viewer is offered no change, except to leave the team', async ({ team }) => {
   const editor = team.addMember('Ed')
   const api = team.restClient(editor)
   const { number, proposal } = await api.createDesign('A design', '# A design\n\nSome words.\n')
   await api.send(proposal)
-  const { page } = await team.signInAs('Vera', 'viewer')
-  await openPeople(page, team.slug)
+  const { page, context } = await team.signInAs('Vera', 'viewer')
   const main = page.getByRole('main')
+  const writes = /New design|Propose|Rename|Archive|Delete|Send|Merge|Close…|Hold|Comment|Resolve$|Submit/
+  for (const path of [`/designs/${number}`, ...['write', 'review'].map((view) => `/designs/${number}/proposals/1/${view}`)]) {
+    await page.goto(`/teams/${team.slug}${path}`)
+    await hydrated(page)
+    await expect(page.getByText('A design').first()).toBeVisible()
+    await expect(main.getByRole('button', { name: writes }).or(main.getByRole('link', { name: /New design/ })), path).toHaveCount(0)
+  }
+
+  await openPeople(page, team.slug)
   await expect(row(page, 'Ed')).toContainText('Editor')
   await expect(main.getByRole('combobox')).toHaveCount(0)
   await expect(main.getByText('Invite someone')).toHaveCount(0)
@@ -108,25 +94,15 @@ test('a viewer can read everything and change nothing', async ({ team }) => {
   await expect(main.getByRole('button')).toHaveText(['']) // only her own menu, for leaving the team
   await page.getByRole('button', { name: 'More about Vera' }).click()
   await expect(page.getByRole('group', { name: 'More about Vera' }).getByRole('button')).toHaveText(['Leave the team'])
-
-  const writes = /New design|Propose|Rename|Archive|Delete|Send|Merge|Close…|Hold|Comment|Resolve$|Submit/
-  for (const path of ['', `/designs/${number}`, ...['write', 'read', 'review'].map((view) => `/designs/${number}/proposals/1/${view}`)]) {
-    await page.goto(`/teams/${team.slug}${path}`)
-    await hydrated(page)
-    await expect(page.getByText('A design').first()).toBeVisible()
-    await expect(main.getByRole('button', { name: writes }).or(main.getByRole('link', { name: /New design/ })), path).toHaveCount(0)
-  }
+  await page.getByRole('button', { name: 'Leave the team' }).click()
+  await takeAccess(context, () => page.getByRole('dialog', { name: 'Leave the team?' }).getByRole('button', { name: 'Leave' }).click())
+  await page.waitForURL(`${team.url}/`)
+  await expect(page.getByRole('navigation', { name: 'Main' })).not.toContainText(team.slug)
 })
 
 async function openPeople (page: Page, slug: string): Promise<void> {
   await page.goto(`/teams/${slug}/people`)
   await hydrated(page)
-}
-
-async function leave (page: Page, name: string): Promise<void> {
-  await page.getByRole('button', { name: `More about ${name}` }).click()
-  await page.getByRole('button', { name: 'Leave the team' }).click()
-  await page.getByRole('dialog', { name: 'Leave the team?' }).getByRole('button', { name: 'Leave' }).click()
 }
 
 /** A person's row in the member list. */

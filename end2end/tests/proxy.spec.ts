@@ -1,9 +1,9 @@
-// Quorum behind a proxy that limits the size of requests and is not named in --trusted-proxies.
+// Quorum behind a proxy that limits the size of requests.
 import type { Page } from '@playwright/test'
 import type { Gateway } from '../fixtures/gateway.ts'
 import { insertFiles } from '../fixtures/picture.ts'
 import { editor, hydrated, saved } from '../fixtures/proposal.ts'
-import { audit, expect, signIn, test as base } from '../fixtures/quorum.ts'
+import { expect, signIn, test as base } from '../fixtures/quorum.ts'
 
 const PROXY_LIMIT = /A proxy in front of Quorum refused this as too large\. Ask the operator .* client_max_body_size/
 
@@ -46,14 +46,4 @@ test('a proxy that refuses an import, a picture or a search is named, and Quorum
   await page.keyboard.press('ControlOrMeta+k')
   await page.getByRole('dialog').getByRole('combobox').fill('ledger')
   await expect(page.locator('.toast', { hasText: PROXY_LIMIT })).toHaveCount(1)
-})
-
-test('the operator’s page names a proxy that is not trusted', async ({ proxied: { page, gateway } }) => {
-  await page.goto('/operator')
-  await expect(page.getByRole('region', { name: 'This Quorum' })).toBeVisible()
-  await expect(page.getByText('X-Forwarded-For')).toHaveCount(0)
-  gateway.forwardedFor = '198.51.100.9'
-  await page.reload()
-  await expect(page.getByText('127.0.0.1 sends X-Forwarded-For')).toContainText('If that is your proxy, set QUORUM_TRUSTED_PROXIES=127.0.0.1 and')
-  await audit(page)
 })

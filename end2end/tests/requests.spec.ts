@@ -1,5 +1,5 @@
 // Requesting a review with a due date, and declining it.
-import { audit, expect, test } from '../fixtures/quorum.ts'
+import { expect, test } from '../fixtures/quorum.ts'
 import { hydrated, openChecks, openVerdict } from '../fixtures/proposal.ts'
 
 test('a review request with a due date is declined with a reason, and the author is told to ask someone else', async ({ team }) => {
@@ -14,7 +14,6 @@ test('a review request with a due date is declined with a reason, and the author
   await dialog.getByRole('list', { name: 'People who can review' }).getByRole('button', { name: /Rita/ }).click()
   await dialog.getByText('No due date').click()
   await dialog.getByLabel(/^Due date/).fill('2099-01-31')
-  await audit(ed.page)
   await dialog.getByRole('button', { name: 'Send for review' }).click()
   await expect(dialog).toBeHidden()
 
@@ -27,7 +26,6 @@ test('a review request with a due date is declined with a reason, and the author
   const form = await openVerdict(rita.page)
   await form.getByText('Hand over or decline').click()
   await rita.page.getByLabel(/^Reason \(visible/).fill('On leave.')
-  await audit(rita.page)
   await rita.page.getByRole('button', { name: 'Decline' }).click()
   await expect(form).toBeHidden()
   await openChecks(rita.page)

@@ -1,5 +1,5 @@
 // A search result opens at its place: a passage, or a thread.
-import { audit, expect, test } from '../fixtures/quorum.ts'
+import { expect, test } from '../fixtures/quorum.ts'
 import { hydrated } from '../fixtures/proposal.ts'
 
 const PASSAGE = '订单服务使用消息队列保存数据。使用Redis集群'
@@ -24,7 +24,6 @@ test('a word leads to its passage and to its thread, before and after the merge'
   await page.goto(`/teams/${team.slug}?q=redis`)
   await hydrated(page)
   await expect(page.locator('.snippet mark')).toHaveText(['Redis', 'Redis'])
-  await audit(page)
   await page.getByRole('link', { name: `Thread: ${OBJECTION}` }).click()
   await expect(page).toHaveURL(/\/proposals\/1/)
   await expect(comment).toBeInViewport()

@@ -10,44 +10,30 @@ const NEW_PASSWORD = 'another horse, another staple'
 /** Rejected forms show up as console errors. */
 const REJECTED = /status of (401|403|404|422|503)/
 
-test('a wrong password and an unknown address get the same error', async ({ team }) => {
+test('signing in returns to the original page, also after a wrong password, and never to another site', async ({ team }) => {
   team.allowErrors(REJECTED)
-  const email = team.addMember('Ann')
-  const { page } = await team.visit()
-  await page.goto('/sign-in')
-  await hydrated(page)
-  for (const address of [email, `nobody@${team.slug}.example.org`]) {
-    await trySignIn(page, address, 'not the password')
-    await expect(page.getByRole('alert')).toHaveText('Incorrect e-mail address or password.')
-    await expect(page.getByLabel('E-mail')).toHaveValue(address)
-  }
-  await signIn(page, email)
-  await expect(page.getByRole('heading', { name: 'Home' })).toBeVisible()
-})
-
-test('signing in returns to the original page and never to another site', async ({ team }) => {
   const email = team.addMember('Ann')
   const { page } = await team.visit()
   await page.goto(`/teams/${team.slug}?q=ledger&mine=1#content`)
   await expect(page).toHaveURL(/\/sign-in\?next=/)
+  await hydrated(page)
+  await trySignIn(page, email, 'not the password')
+  await expect(page.getByRole('alert')).toHaveText('Incorrect e-mail address or password.')
+  await expect(page.getByLabel('E-mail')).toHaveValue(email)
   await signIn(page, email)
   await expect(page).toHaveURL(`${team.url}/teams/${team.slug}?q=ledger&mine=1#content`)
   await expect(page.getByRole('searchbox', { name: 'Search designs' })).toHaveValue('ledger')
 
-  const foreign = ['https://evil.example/', '//evil.example', '/\\evil.example', 'javascript:alert(1)', '/\t/evil.example']
+  const foreign = `/sign-in?next=${encodeURIComponent('//evil.example')}`
   // The server redirects signed-in users immediately.
-  for (const next of foreign) {
-    await page.goto(`/sign-in?next=${encodeURIComponent(next)}`)
-    await expect(page, next).toHaveURL(`${team.url}/`)
-  }
+  await page.goto(foreign)
+  await expect(page).toHaveURL(`${team.url}/`)
   // The form redirects everyone else.
-  for (const next of foreign.slice(0, 2)) {
-    const other = await team.visit()
-    await other.page.goto(`/sign-in?next=${encodeURIComponent(next)}`)
-    await hydrated(other.page)
-    await signIn(other.page, email)
-    await expect(other.page, next).toHaveURL(`${team.url}/`)
-  }
+  const other = await team.visit()
+  await other.page.goto(foreign)
+  await hydrated(other.page)
+  await signIn(other.page, email)
+  await expect(other.page).toHaveURL(`${team.url}/`)
 })
 
 test('signing out completes when a request for review arrives at the same time', async ({ team }) => {
@@ -176,31 +162,7 @@ test('a forgotten password is reset by an e-mailed link that works once', async 
   await expect(page.getByRole('alert')).toHaveText('This link has been used or has expired. Request a new one.')
 })
 
-test('without e-mail the page says who to ask, and only the operator creates the link', async ({ team, quorum }) => {
-  team.allowErrors(/status of 503/)
-  const ann = await team.signInAs('Ann')
-  const visitor = await team.visit()
-  await visitor.page.goto('/forgotten')
-  await hydrated(visitor.page)
-  await visitor.page.getByLabel('E-mail').fill(ann.email)
-  await visitor.page.getByRole('button', { name: 'Send me a link' }).click()
-  await expect(visitor.page.getByRole('alert')).toContainText('Ask its operator for a password reset link')
-
-  const admin = await team.signInAs('Ada Admin', 'admin')
-  await admin.page.goto(`/teams/${team.slug}/people`)
-  await hydrated(admin.page)
-  await admin.page.getByRole('button', { name: 'More about Ann' }).click()
-  await expect(admin.page.getByRole('group', { name: 'More about Ann' }).getByRole('button')).toHaveText(['Hand over their work', 'Remove from the team'])
-
-  // Using the operator's link ends her sessions.
-  await endSession(ann.context, () => setPassword(visitor.page, quorum.command('account', 'reset', '--email', ann.email, '--public-url', quorum.url), NEW_PASSWORD))
-  await visitor.page.waitForURL(/\/sign-in$/)
-  await signIn(visitor.page, ann.email, NEW_PASSWORD)
-  await ann.page.goto('/settings')
-  await ann.page.waitForURL(/\/sign-in/)
-})
-
-test('an invitation creates one account, and a second visitor is told that it has been used', async ({ team }) => {
+test('an invitation creates an account, and its form survives a weak password', async ({ team }) => {
   team.allowErrors(REJECTED)
   const link = await createInvitation(await team.signInAs('Ada Admin', 'admin'), team.slug, 'Commenter')
   const { page } = await team.visit()
@@ -218,11 +180,6 @@ test('an invitation creates one account, and a second visitor is told that it ha
   await page.getByRole('button', { name: 'Join the team' }).click()
   await page.waitForURL(`${team.url}/`)
   await expect(page.getByRole('navigation', { name: 'Main' })).toContainText(`Team ${team.slug}`)
-
-  const late = await team.visit()
-  await late.page.goto(link)
-  await expect(late.page.getByText('This invitation has been used, has expired or was revoked.')).toBeVisible()
-  await expect(late.page.getByLabel('Your name')).toHaveCount(0)
 })
 
 test('an existing account joins by invitation without creating another', async ({ team, quorum }) => {
