@@ -2,13 +2,14 @@
 import type { CDPSession } from '@playwright/test'
 import { expect, test } from '../fixtures/quorum.ts'
 import { chooseMode, editor, exportedText, openForTwo, replaceWords, saved } from '../fixtures/proposal.ts'
+import { open } from '../fixtures/review.ts'
 
 /** Where Ann composes, and where Bo types at the same time. */
 const PLACES = [['Head', 'one'], ['Plain', 'two'], ['bold', 'three'], ['Item', 'four'], ['Cell', 'five']] as const
 const TEXT = '# Head one\n\nPlain two\n\nSo **bold** three\n\n- Item four\n\n| a | b |\n| --- | --- |\n| Cell | five |\n'
 
 for (const mode of ['Edit', 'Suggest'] as const) {
-  test(`composed text is inserted once while someone else types beside it: ${mode}`, async ({ team }) => {
+  test(`composed text is inserted once while someone else types beside it: ${mode}`, { tag: mode === 'Edit' ? [] : '@prove' }, async ({ team }) => {
     const { ann: { page }, bo } = await openForTwo(team, TEXT, 'editor')
     await chooseMode(page, mode)
     if (mode === 'Suggest') await expect(editor(page)).toHaveAttribute('aria-label', /Your edits become suggestions/)
@@ -36,7 +37,9 @@ for (const mode of ['Edit', 'Suggest'] as const) {
 }
 
 test('composed text gets its live preview', async ({ team }) => {
-  const { ann: { page } } = await openForTwo(team, 'So **** it is\n', 'editor')
+  const { page, email } = await team.signInAs('Ann')
+  await team.restClient(email).createDesign('Ledger', 'So **** it is\n')
+  await open(page, team, 'write')
   await expect(page.locator('.cm-content[aria-autocomplete]')).toBeVisible()
   await replaceWords(page, '****', '****')
   await page.keyboard.press('ArrowLeft')

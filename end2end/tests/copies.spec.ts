@@ -7,25 +7,15 @@ test.use({ serviceWorkers: 'allow' })
 
 const TEXT = '# Ledger\n\nEvery payment is written twice.\n'
 
-test('a proposal that was only read opens offline', async ({ team }) => {
+test('a proposal that was only read opens offline, and its edits are sent without reopening it', async ({ team }) => {
   const { page, context, email } = await team.signInAs('Ann')
-  const address = writeUrl(team, await team.restClient(email).createDesign('Ledger', TEXT)).replace(/write$/, 'read')
-  await page.goto(address)
+  const design = await team.restClient(email).createDesign('Ledger', TEXT)
+  await page.goto(writeUrl(team, design).replace(/write$/, 'read'))
   await expect(page.locator('.prose')).toContainText('written twice')
   await waitForCopy(page)
   await context.setOffline(true)
   await page.reload()
   await expect(editor(page)).toContainText('written twice')
-  await typeAtEnd(page, 'Read in the train.')
-  await expect(status(page)).toContainText('Offline, 18 changes kept on this device')
-})
-
-test('offline edits are sent without reopening the proposal', async ({ team }) => {
-  const { page, context, email } = await team.signInAs('Ann')
-  const design = await team.restClient(email).createDesign('Ledger', TEXT)
-  await openAndCache(page, team, design)
-  await context.setOffline(true)
-  await page.reload()
   await typeAtEnd(page, 'In the train.\n')
   await expect(status(page)).toContainText('Offline, 14 changes kept on this device')
   await page.close()

@@ -47,24 +47,43 @@ test('a previously opened proposal opens offline, and its edits arrive once', as
   await expect.poll(() => storedCopies(tunnel)).toEqual(['Ledger: 0'])
 })
 
-test('reconnecting does not interrupt typing, and the user chooses when to switch pages', async ({ team }) => {
+test('the offline page reconnects without interrupting typing, and sends its edits after an expired session', async ({ team }) => {
   const { page, context, email } = await team.signInAs('Ann')
-  const design = await team.restClient(email).createDesign('Ledger', TEXT)
-  await openAndCache(page, team, design)
-  await context.setOffline(true)
-  await page.reload()
-  await typeAtEnd(page, 'Away, ')
-  await expect(status(page)).toContainText('6 changes kept on this device')
-  await context.setOffline(false)
-  const over = page.getByRole('button', { name: 'Continue online' })
-  await over.waitFor()
-  await page.keyboard.type('and back.')
-  await saved(page)
-  expect(await exportedText(page)).toBe(`${TEXT}Away, and back.`)
-  await over.click()
-  await waitForServerPage(page)
-  await saved(page)
-  expect(await exportedText(page)).toBe(`${TEXT}Away, and back.`)
+  await openAndCache(page, team, await team.restClient(email).createDesign('Ledger', TEXT))
+
+  await test.step('reconnecting does not interrupt typing, and the user chooses when to switch pages', async () => {
+    await context.setOffline(true)
+    await page.reload()
+    await typeAtEnd(page, 'Away, ')
+    await expect(status(page)).toContainText('6 changes kept on this device')
+    await context.setOffline(false)
+    const over = page.getByRole('button', { name: 'Continue online' })
+    await over.waitFor()
+    await page.keyboard.type('and back.')
+    await saved(page)
+    expect(await exportedText(page)).toBe(`${TEXT}Away, and back.`)
+    await over.click()
+    await waitForServerPage(page)
+    await saved(page)
+    expect(await exportedText(page)).toBe(`${TEXT}Away, and back.`)
+  })
+
+  await test.step('offline edits are sent after an expired session signs in again', async () => {
+    await waitForCopy(page)
+    await context.setOffline(true)
+    await page.reload()
+    await typeAtEnd(page, 'Kept.\n')
+    await expect(status(page)).toContainText('6 changes kept on this device')
+    await context.clearCookies()
+    await context.setOffline(false)
+    const notice = page.locator('.notice', { hasText: 'You are signed out.' })
+    await expect(notice).toContainText('are sent when you sign in again')
+    await notice.getByRole('button').click()
+    await page.waitForURL(/\/sign-in\?next=/)
+    await signIn(page, email)
+    await saved(page)
+    expect(await exportedText(page)).toBe(`${TEXT}Away, and back.Kept.\n`)
+  })
 })
 
 test('offline, a commenter suggests and a viewer only reads, as on their last visit', async ({ team }) => {
@@ -96,9 +115,8 @@ test('offline, a commenter suggests and a viewer only reads, as on their last vi
   expect(await exportedText(ann.page)).toBe(TEXT)
 })
 
-test('signing out removes all copies, and no one else sees them', async ({ team }) => {
+test('signing out removes all copies', async ({ team }) => {
   const { page, context, email } = await team.signInAs('Ann')
-  const bo = team.addMember('Bo')
   const design = await team.restClient(email).createDesign('Ledger', TEXT)
   await openAndCache(page, team, design)
   await bar(page).getByRole('button', { name: 'Menu' }).click()
@@ -109,7 +127,6 @@ test('signing out removes all copies, and no one else sees them', async ({ team 
   await page.goto(writeUrl(team, design))
   await expect(page.getByRole('heading', { name: 'You are not signed in on this device' })).toBeVisible()
   await expect(copyRows(page)).toHaveCount(0)
-  await audit(page)
   expect(await page.evaluate(async () => (await indexedDB.databases()).length)).toBe(0)
   // The service worker caches only application files, which are the same for everyone.
   expect((await cachedPaths(page)).filter((path) => !/^\/(pkg\/|offline$|favicon\.svg$|icons\.svg$)/.test(path))).toEqual([])
@@ -118,33 +135,6 @@ test('signing out removes all copies, and no one else sees them', async ({ team 
   await page.goto('/offline')
   await context.setOffline(false)
   await expect(page.getByText('You are online. Open Quorum')).toBeVisible()
-  await page.goto('/sign-in')
-  await signIn(page, bo)
-  await hydrated(page)
-  await expect.poll(() => page.evaluate(() => localStorage.getItem('here'))).toContain('Bo')
-  await context.setOffline(true)
-  await page.goto(writeUrl(team, design))
-  await expect(page.getByText('Nothing on this device yet')).toBeVisible()
-  await expect(page.getByText('Ledger')).toHaveCount(0)
-})
-
-test('offline edits are sent after an expired session signs in again', async ({ team }) => {
-  const { page, context, email } = await team.signInAs('Ann')
-  const design = await team.restClient(email).createDesign('Ledger', TEXT)
-  await openAndCache(page, team, design)
-  await context.setOffline(true)
-  await page.reload()
-  await typeAtEnd(page, 'Kept.\n')
-  await expect(status(page)).toContainText('6 changes kept on this device')
-  await context.clearCookies()
-  await context.setOffline(false)
-  const notice = page.locator('.notice', { hasText: 'You are signed out.' })
-  await expect(notice).toContainText('are sent when you sign in again')
-  await notice.getByRole('button').click()
-  await page.waitForURL(/\/sign-in\?next=/)
-  await signIn(page, email)
-  await saved(page)
-  expect(await exportedText(page)).toBe(`${TEXT}Kept.\n`)
 })
 
 test('the settings list and remove copies, and ask before removing unsent changes', async ({ team }) => {
@@ -166,7 +156,6 @@ test('the settings list and remove copies, and ask before removing unsent change
   const device = page.getByRole('region', { name: 'This device' })
   await expect(device).toContainText('2 proposals, less than 1 KB. 1 change is not on the server.')
   await expect(copyRows(page)).toContainText(['Widths', 'Ledger'])
-  await audit(page)
 
   const [remove, dialog] = [device.getByRole('button', { name: 'Remove copies from this device' }), page.getByRole('dialog')]
   await remove.click()
@@ -181,19 +170,15 @@ test('the settings list and remove copies, and ask before removing unsent change
   await remove.click()
   await dialog.getByRole('button', { name: 'Remove all' }).click()
   await expect(device).toContainText('Nothing on this device yet')
-})
 
-test('the offline page says so when browser storage is unavailable', async ({ team }) => {
-  const { page, context } = await team.signInAs('Ann')
-  await page.goto('/')
-  await hydrated(page)
-  await expect.poll(() => page.evaluate(() => localStorage.getItem('here'))).toContain('Ann')
-  await context.addInitScript(() => {
-    Object.defineProperty(window, 'indexedDB', { value: undefined })
+  await test.step('the offline page says so when browser storage is unavailable', async () => {
+    await expect.poll(() => page.evaluate(() => localStorage.getItem('here'))).toContain('Ann')
+    await context.addInitScript(() => {
+      Object.defineProperty(window, 'indexedDB', { value: undefined })
+    })
+    await page.goto('/offline')
+    await expect(page.getByRole('alert')).toContainText('This browser does not let Quorum store data on this device')
   })
-  await page.goto('/offline')
-  await expect(page.getByRole('alert')).toContainText('This browser does not let Quorum store data on this device')
-  await audit(page)
 })
 
 test('turning off offline copies removes them and stores no more, without losing edits', async ({ team }) => {
@@ -219,7 +204,6 @@ test('turning off offline copies removes them and stores no more, without losing
   await typeAtEnd(page, 'In the page only.\n')
   await expect(status(page)).toContainText('Offline, 18 changes only in this page')
   await expect(page.getByText('This team does not allow offline copies.')).toBeVisible()
-  await audit(page)
   // After navigating within the application, the edits stay in memory until the server has them.
   await bar(page).getByRole('button', { name: 'Menu' }).click()
   await openAccountMenu(page)

@@ -4,12 +4,18 @@ import { insertFiles } from '../fixtures/picture.ts'
 import { boxOf, editor, hydrated, saved, selectPassage } from '../fixtures/proposal.ts'
 import { expect, type TestTeam, test } from '../fixtures/quorum.ts'
 import { CODE_AND_DIAGRAM, openInRead } from '../fixtures/reading.ts'
+import { open } from '../fixtures/review.ts'
 
 const TABLE = 'Intro.\n\n| Store | Limit |\n| --- | --- |\n| The **ledger** | one replica |\n| Cache | no ledger |\n'
 
-test('Find marks its matches in a drawn table, and shows one in a diagram’s source', async ({ team }) => {
+test('a drawn table shows a thread and the matches of Find, which also opens a diagram’s source', async ({ team }) => {
   const { page } = await openInRead(team, `${TABLE}\n${CODE_AND_DIAGRAM}`)
+  await selectPassage(page, 'one replica')
+  await page.getByRole('toolbar', { name: 'Selection' }).getByRole('button', { name: 'Comment' }).click()
+  await post(page, 'Why only one?')
   await openEditor(page)
+  await expect.poll(() => painted(page, 'open')).toEqual(['one replica'])
+
   await editor(page).focus()
   await page.keyboard.press('Control+f')
   await page.keyboard.type('ledger')
@@ -23,15 +29,7 @@ test('Find marks its matches in a drawn table, and shows one in a diagram’s so
   await expect(page.locator('.cm-searchMatch-selected')).toHaveText('Ledger')
   await page.keyboard.press('Escape')
   await expect.poll(() => painted(page, 'found')).toEqual([])
-})
 
-test('a thread in a drawn table is highlighted, and opens from there', async ({ team }) => {
-  const { page } = await openInRead(team, TABLE)
-  await selectPassage(page, 'one replica')
-  await page.getByRole('toolbar', { name: 'Selection' }).getByRole('button', { name: 'Comment' }).click()
-  await post(page, 'Why only one?')
-  await openEditor(page)
-  await expect.poll(() => painted(page, 'open')).toEqual(['one replica'])
   await page
     .locator('.cm-table')
     .getByText('one replica')
@@ -39,7 +37,7 @@ test('a thread in a drawn table is highlighted, and opens from there', async ({ 
   await expect(card(page, 'Why only one?')).toHaveAttribute('data-active', 'true')
 })
 
-test('a diagram can be commented on while reading', async ({ team }) => {
+test('a diagram can be commented on while reading, and the card tells its age in few letters', async ({ team }) => {
   const { page } = await openInRead(team, `Intro.\n\n${CODE_AND_DIAGRAM}`)
   const frame = page.locator('.diagram-frame')
   await frame.locator('img').hover()
@@ -47,11 +45,14 @@ test('a diagram can be commented on while reading', async ({ team }) => {
   await post(page, 'Where is the queue?')
   await expect(frame).toHaveAttribute('data-marked', 'open')
   await expect(frame).toHaveAttribute('data-current')
+
+  await page.clock.setFixedTime(Date.now() + 2.5 * 60 * 60 * 1000)
+  await page.reload()
+  await expect(card(page, 'Where is the queue?').locator('time')).toHaveText('2 h')
 })
 
 test('a picture can be commented on while reading, by keyboard and however small it is', async ({ team }) => {
-  const { page } = await openInRead(team, 'Above.\n\n')
-  await openEditor(page)
+  const page = await openInEditor(team, 'Above.\n\n')
   await editor(page).focus()
   await page.keyboard.press('Control+End')
   await insertFiles(page, [{ name: 'a.png', width: 80, height: 60 }])
@@ -99,25 +100,23 @@ test('Escape while composing closes neither a form nor a dialog', async ({ team 
   await cancelComposition(page.locator('#new-thread textarea'))
 })
 
-test('a card tells its age in few letters', async ({ team }) => {
-  const { page } = await openInRead(team, TABLE)
-  await page.keyboard.press('c')
-  await post(page, 'All of it?')
-  await page.clock.setFixedTime(Date.now() + 2.5 * 60 * 60 * 1000)
-  await page.reload()
-  await expect(card(page, 'All of it?').locator('time')).toHaveText('2 h')
-})
-
 async function openEditor(page: Page): Promise<void> {
   await page.goto(page.url().replace(/read.*$/, 'write'))
   await hydrated(page)
   await page.locator('.cm-content[aria-autocomplete][contenteditable="true"]').waitFor()
 }
 
+async function openInEditor(team: TestTeam, text: string): Promise<Page> {
+  const { page, email } = await team.signInAs('Ann')
+  await team.restClient(email).createDesign('Ledger', text)
+  await open(page, team, 'write')
+  await page.locator('.cm-content[aria-autocomplete][contenteditable="true"]').waitFor()
+  return page
+}
+
 async function openLongText(team: TestTeam): Promise<Page> {
   const sections = Array.from({ length: 150 }, (_, number) => `## Part ${number}\n\n${'Words to print. '.repeat(20)}\n\n${TABLE}\n`)
-  const { page } = await openInRead(team, `${sections.join('')}The last words.\n`)
-  await openEditor(page)
+  const page = await openInEditor(team, `${sections.join('')}The last words.\n`)
   await expect.poll(async () => (await boxOf(page, 'Part 0')).height).toBeGreaterThan(0)
   return page
 }

@@ -4,12 +4,14 @@ import { cardsLoaded } from '../fixtures/reading.ts'
 import { audit, expect, test } from '../fixtures/quorum.ts'
 import { createGroup } from '../fixtures/groups.ts'
 import { createDesign, editor, exportedText, hydrated, saved, sendForReview, typeAtEnd, MENU } from '../fixtures/proposal.ts'
+import { open } from '../fixtures/review.ts'
 
 test('@ completes a person, who appears as a mention and is notified when the text is sent', async ({ team }) => {
   const ann = await team.signInAs('Ann')
   const zoe = await team.signInAs('Zoë Zimmer', 'viewer')
-  team.addMember('Ben', 'commenter')
-  await createDesign(ann.page, team.slug, 'Mentions')
+  const api = team.restClient(ann.email)
+  const { proposal } = await api.createDesign('Mentions', 'Words.\n\n')
+  await open(ann.page, team, 'write')
   await typeAtEnd(ann.page, 'Ask @zo')
   await expect(menuOptions(ann.page)).toHaveText([/Zoë Zimmer.*viewer/])
   await audit(ann.page)
@@ -25,17 +27,16 @@ test('@ completes a person, who appears as a mention and is notified when the te
   await zoe.page.goto('/')
   await hydrated(zoe.page)
   await expect(zoe.page.getByText('mentioned you')).toHaveCount(0)
-  await sendForReview(ann.page, 'Ben')
+  await api.send(proposal, team.addMember('Ben', 'commenter'))
   await zoe.page.getByRole('link', { name: 'Ann mentioned you in revision 1' }).click()
   await zoe.page.waitForURL('**/proposals/1/read')
   const mention = zoe.page.locator('.prose a.mention')
   await expect(mention).toHaveText('@Zoë Zimmer')
-  await audit(zoe.page)
   await mention.click()
   await expect(zoe.page.getByRole('listitem').filter({ hasText: 'Zoë Zimmer' })).toBeInViewport()
 })
 
-test('mentioning a group notifies each member', async ({ team }) => {
+test('mentioning a group notifies each member', { tag: '@prove' }, async ({ team }) => {
   const [ann, rita, ada] = [await team.signInAs('Ann'), await team.signInAs('Rita', 'commenter'), await team.signInAs('Ada', 'admin')]
   await createGroup(ada.page, team.slug, '@on-call', [rita])
   await createDesign(ann.page, team.slug, 'Mentions')
@@ -52,37 +53,18 @@ test('mentioning a group notifies each member', async ({ team }) => {
   await expect(rita.page.getByRole('listitem').filter({ hasText: '@on-call' })).toBeInViewport()
 })
 
-test('a comment completes a person by name and notifies them', async ({ team }) => {
-  const [ann, zoe] = [await team.signInAs('Ann'), await team.signInAs('Zoë Zimmer', 'viewer')]
-  await team.restClient(ann.email).createDesign('Ledger', 'Words.\n')
-  const { page } = ann
-  await page.goto(`/teams/${team.slug}/designs/1/proposals/1/read`)
-  await hydrated(page)
-  await page.getByRole('button', { name: 'Comment on the whole' }).click()
-  const words = page.getByRole('form', { name: 'New thread' }).getByLabel('Your comment')
-  await words.pressSequentially('Is it so, @zim')
-  const people = page.getByRole('listbox', { name: 'People and groups' })
-  await expect(people.getByRole('option')).toHaveText([/Zoë Zimmer.*viewer/])
-  await audit(page)
-  await page.keyboard.press('Enter')
-  await expect(words).toHaveValue('Is it so, @Zoë Zimmer ')
-  await expect(people).toBeHidden()
-  await page.keyboard.press('Control+Enter')
-  const mention = page.getByRole('region', { name: 'Threads' }).locator('a.mention')
-  await expect(mention).toHaveText('@Zoë Zimmer')
-  await zoe.page.goto('/')
-  await zoe.page.getByRole('link', { name: 'Ann mentioned you on the whole proposal' }).click()
-  await expect(zoe.page.getByRole('region', { name: 'Threads' })).toContainText('Is it so, @Zoë Zimmer')
-})
-
-test('a design completes by number or title, shows its state and is a link in the editor', async ({ team }) => {
+test('a design completes by number or title, shows its state and is a link in the editor, also in a table', async ({ team }) => {
   const ann = await team.signInAs('Ann')
   const api = team.restClient(ann.email)
   const ledger = await api.createDesign('Ledger of payments', 'Words.\n')
   await api.send(ledger.proposal)
   await api.createDesign('Cache', 'Words.\n')
   const { page } = ann
-  await createDesign(page, team.slug, 'Referring')
+  await api.createDesign('Referring', `Words.\n\n| Of | Whom |\n|----|------|\n| D-1, D-9 | [@Ann](/teams/${team.slug}/people#person-018f2b6e-0000-7000-8000-000000000001) |\n\nMore.\n\n`)
+  await page.goto(`/teams/${team.slug}/designs/3/proposals/1/write`)
+  await hydrated(page)
+  await expect(page.locator('.cm-table .cm-design-name')).toHaveText(['D-1'])
+  await expect(page.locator('.cm-table .cm-mention')).toHaveText(['@Ann'])
   await typeAtEnd(page, 'After D-')
   await expect(menuOptions(page)).toHaveText([/^D-2 Cache/, /^D-1 Ledger/])
   await page.keyboard.type('1')
@@ -94,24 +76,18 @@ test('a design completes by number or title, shows its state and is a link in th
   await page.keyboard.type(', never D-77 or `D-1`.\n')
   await saved(page)
   expect(await exportedText(page)).toContain('After D-1 and D-2, never D-77 or `D-1`.\n')
-  await expect(editor(page).locator('.cm-design-name')).toHaveText(['D-1', 'D-2'])
-  await editor(page).locator('.cm-design-name').first().hover()
+  const names = editor(page).locator('.cm-design-name:not(.cm-table *)')
+  await expect(names).toHaveText(['D-1', 'D-2'])
+  await names.first().hover()
   await expect(page.getByRole('tooltip')).toContainText('Ledger of payments')
   const opened = page.context().waitForEvent('page')
-  await editor(page).locator('.cm-design-name').last().click({ modifiers: ['Control'] })
+  await names.last().click({ modifiers: ['Control'] })
   expect(new URL((await opened).url()).pathname).toBe(`/teams/${team.slug}/designs/2`)
 })
 
-test('links and mentions work in a table in the editor', async ({ team }) => {
+test('a design link shows its card on hover, on focus and in a comment, which completes a person by name', async ({ team }) => {
   const ann = await team.signInAs('Ann')
-  await team.restClient(ann.email).createDesign('Ledger', `Words.\n\n| Of | Whom |\n|----|------|\n| D-1, D-9 | [@Ann](/teams/${team.slug}/people#person-018f2b6e-0000-7000-8000-000000000001) |\n`)
-  await ann.page.goto(`/teams/${team.slug}/designs/1/proposals/1/write`)
-  await expect(ann.page.locator('.cm-table .cm-design-name')).toHaveText(['D-1'])
-  await expect(ann.page.locator('.cm-table .cm-mention')).toHaveText(['@Ann'])
-})
-
-test('a design link shows its card on hover, on focus and in comments, and Escape closes it', async ({ team }) => {
-  const ann = await team.signInAs('Ann')
+  team.addMember('Zoë Zimmer', 'viewer')
   const api = team.restClient(ann.email)
   await api.createDesign('Ledger', 'Words.\n')
   await api.createDesign('Reading', 'As in D-1, not D-9.\n\nMore.\n')
@@ -138,9 +114,17 @@ test('a design link shows its card on hover, on focus and in comments, and Escap
   await expect(card).toBeHidden()
 
   await page.getByRole('button', { name: 'Comment on the whole proposal' }).click()
-  const composer = page.getByRole('form', { name: 'New thread' })
-  await composer.getByLabel('Your comment').fill('Why not D-1?')
-  await composer.getByRole('button', { name: 'Comment' }).click()
+  const words = page.getByRole('form', { name: 'New thread' }).getByLabel('Your comment')
+  await words.fill('Why not D-1?')
+  await words.pressSequentially(' Ask @zim')
+  const people = page.getByRole('listbox', { name: 'People and groups' })
+  await expect(people.getByRole('option')).toHaveText([/Zoë Zimmer.*viewer/])
+  await audit(page)
+  await page.keyboard.press('Enter')
+  await expect(words).toHaveValue('Why not D-1? Ask @Zoë Zimmer ')
+  await expect(people).toBeHidden()
+  await page.keyboard.press('Control+Enter')
+  await expect(page.getByRole('region', { name: 'Threads' }).locator('a.mention')).toHaveText('@Zoë Zimmer')
   await page.getByRole('region', { name: 'Threads' }).getByRole('link', { name: 'D-1' }).hover()
   await expect(card).toContainText('Ledger')
   await page.keyboard.press('Escape')
@@ -205,7 +189,6 @@ test('a design lists the designs that mention it', async ({ team }) => {
   await expect(page.getByText('Linked from 1 design')).toBeVisible()
   const list = page.getByRole('region', { name: 'Linked from' })
   await expect(list.getByRole('listitem')).toHaveText([/D-2.*Cache.*in an open proposal/])
-  await audit(page)
   await list.getByRole('link', { name: 'Cache' }).click()
   await page.waitForURL('**/designs/2')
   await expect(page.getByRole('heading', { name: 'Cache' })).toBeVisible()

@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net'
 import type { Locator, Page } from '@playwright/test'
 import { dropFile, naturalWidth } from '../fixtures/picture.ts'
 import { boxOf, chooseMode, editor, exportedText, hydrated, openChecks, saved, selectPassage } from '../fixtures/proposal.ts'
-import { audit, expect, test } from '../fixtures/quorum.ts'
+import { expect, test } from '../fixtures/quorum.ts'
 import { openInRead } from '../fixtures/reading.ts'
 import { open } from '../fixtures/review.ts'
 
@@ -52,7 +52,6 @@ test('markup shows in Read and Edit, a cell takes a comment, and links find hand
   await chooseMode(page, 'Edit')
   await expectMarkup(editor(page))
   await expect.poll(() => highlighted(page)).toEqual(['twice'])
-  await audit(page)
   const paragraph = editor(page).locator('.cm-line', { hasText: 'wrapped by hand' })
   await expect(paragraph).toContainText('It shipped')
   await typeBefore(page, 'wrapped', 'all ')

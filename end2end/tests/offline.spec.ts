@@ -9,30 +9,55 @@ import { bar, chooseMode, createDesign, editor, exportedText, hydrated, replaceW
 const STORED_OFFLINE = /Offline, \d+ changes? kept on this device/
 const TEXT = '# Ledger\n\nEvery payment is written twice.\n'
 
-test('offline edits survive a failed reload and are sent on reconnecting', async ({ team }) => {
-  const { page, context } = await team.signInAs('Ann')
-  await createWithLine(page, team, 'Online.\n')
-  await context.setOffline(true)
-  await typeAtEnd(page, 'In the train.\n')
-  // Wait for all of them: an edit that is not stored yet is not counted, and would be lost with the page.
-  await expect(status(page)).toContainText('Offline, 14 changes kept on this device')
-  const address = page.url()
-  await expect(page.reload()).rejects.toThrow(/ERR_INTERNET_DISCONNECTED/)
-  await context.setOffline(false)
-  await page.goto(address)
-  await saved(page)
-  await expect(editor(page)).toContainText('In the train.')
-  expect(await exportedText(page)).toBe('Online.\nIn the train.\n')
+test('offline edits survive a failed reload, and signing out warns about them', async ({ team }) => {
+  const { page, context, email } = await team.signInAs('Ann')
+  await openSaved(page, team, await team.restClient(email).createDesign('Ledger', TEXT))
+
+  await test.step('offline edits survive a failed reload and are sent on reconnecting', async () => {
+    await context.setOffline(true)
+    await typeAtEnd(page, 'In the train.\n')
+    // Wait for all of them: an edit that is not stored yet is not counted, and would be lost with the page.
+    await expect(status(page)).toContainText('Offline, 14 changes kept on this device')
+    const address = page.url()
+    await expect(page.reload()).rejects.toThrow(/ERR_INTERNET_DISCONNECTED/)
+    await context.setOffline(false)
+    await page.goto(address)
+    await saved(page)
+    await expect(editor(page)).toContainText('In the train.')
+    expect(await exportedText(page)).toBe(`${TEXT}In the train.\n`)
+  })
+
+  await test.step('signing out warns about unsent changes first', async () => {
+    await context.setOffline(true)
+    await typeAtEnd(page, 'Kept.\n')
+    await expect(status(page)).toContainText(STORED_OFFLINE)
+    const dialog = page.getByRole('dialog', { name: 'Sign out and lose changes?' })
+    const signOut = async (): Promise<void> => {
+      if (await page.locator('#navigation').isHidden()) await bar(page).getByRole('button', { name: 'Menu' }).click()
+      await openAccountMenu(page)
+      await page.getByRole('button', { name: 'Sign out', exact: true }).click()
+    }
+    await signOut()
+    await expect(dialog).toContainText(/\d+ changes are only on this device/)
+    const [file] = await Promise.all([page.waitForEvent('download'), dialog.getByRole('button', { name: 'Download the texts' }).click()])
+    expect(await readStream(file.createReadStream())).toBe(`${TEXT}In the train.\nKept.\n`)
+    await dialog.getByRole('button', { name: 'Stay signed in' }).click()
+    await context.setOffline(false)
+    await saved(page)
+    expect(await exportedText(page)).toBe(`${TEXT}In the train.\nKept.\n`)
+    await signOut()
+    await page.waitForURL(/\/sign-in$/)
+  })
 })
 
 test('edits survive a tab crash and are sent by the next tab', async ({ team }) => {
-  const { page, context } = await team.signInAs('Ann')
+  const { page, context, email } = await team.signInAs('Ann')
   let away = false
   await context.routeWebSocket(/\/sync\//, (socket) => {
     if (away) void socket.close({ code: 4509 })
     else socket.connectToServer()
   })
-  await createWithLine(page, team, 'Before.\n')
+  await openSaved(page, team, await team.restClient(email).createDesign('Ledger', TEXT))
   await context.setOffline(true)
   await typeAtEnd(page, 'Lost with the tab?\n')
   await expect(status(page)).toContainText('Offline, 19 changes kept on this device')
@@ -49,23 +74,21 @@ test('edits survive a tab crash and are sent by the next tab', async ({ team }) 
   await expect(status(next)).toContainText(STORED_OFFLINE)
   away = false
   await saved(next)
-  expect(await exportedText(next)).toBe('Before.\nLost with the tab?\n')
+  expect(await exportedText(next)).toBe(`${TEXT}Lost with the tab?\n`)
 })
 
 test('offline edits are not reported as stored when browser storage is unavailable', async ({ team }) => {
-  const { page, context } = await team.signInAs('Ann')
+  const { page, context, email } = await team.signInAs('Ann')
   await context.addInitScript(() => {
     Object.defineProperty(window, 'indexedDB', { value: undefined })
   })
-  await createWithLine(page, team, 'Online.\n')
-  await page.reload()
-  await saved(page)
+  await openSaved(page, team, await team.restClient(email).createDesign('Ledger', TEXT))
   await context.setOffline(true)
   await typeAtEnd(page, 'In the train.\n')
   await expect(status(page)).toContainText('Offline, 14 changes only in this page')
   await context.setOffline(false)
   await saved(page)
-  expect(await exportedText(page)).toBe('Online.\nIn the train.\n')
+  expect(await exportedText(page)).toBe(`${TEXT}In the train.\n`)
 })
 
 test('the offline edits of two tabs on one document both arrive', async ({ team }) => {
@@ -262,30 +285,6 @@ test('rejected edits can be downloaded, and are discarded only after confirmatio
   await expect.poll(() => countUnsent(page)).toBe(0)
 })
 
-test('signing out warns about unsent changes first', async ({ team }) => {
-  const { page, context } = await team.signInAs('Ann')
-  await createWithLine(page, team, 'Online.\n')
-  await context.setOffline(true)
-  await typeAtEnd(page, 'Kept.\n')
-  await expect(status(page)).toContainText(STORED_OFFLINE)
-  const dialog = page.getByRole('dialog', { name: 'Sign out and lose changes?' })
-  const signOut = async (): Promise<void> => {
-    if (await page.locator('#navigation').isHidden()) await bar(page).getByRole('button', { name: 'Menu' }).click()
-    await openAccountMenu(page)
-    await page.getByRole('button', { name: 'Sign out', exact: true }).click()
-  }
-  await signOut()
-  await expect(dialog).toContainText(/\d+ changes are only on this device/)
-  const [file] = await Promise.all([page.waitForEvent('download'), dialog.getByRole('button', { name: 'Download the texts' }).click()])
-  expect(await readStream(file.createReadStream())).toBe('Online.\nKept.\n')
-  await dialog.getByRole('button', { name: 'Stay signed in' }).click()
-  await context.setOffline(false)
-  await saved(page)
-  expect(await exportedText(page)).toBe('Online.\nKept.\n')
-  await signOut()
-  await page.waitForURL(/\/sign-in$/)
-})
-
 /** The panel of changes that are not saved. */
 const unsavedPanel = (page: Page): Locator => page.getByRole('region', { name: 'Unsaved changes' })
 
@@ -308,11 +307,16 @@ async function typeAtStart (page: Page, text: string): Promise<void> {
 
 const writeUrl = (team: TestTeam, design: Design, proposal: number): string => `/teams/${team.slug}/designs/${design.number}/proposals/${proposal}/write`
 
-/** Opens a proposal, goes offline and types. */
-async function openOffline ({ page, context }: Person, team: TestTeam, design: Design, proposal: number, text: string): Promise<void> {
+/** Opens a proposal and waits until the device has its text. */
+async function openSaved (page: Page, team: TestTeam, design: Design, proposal = 1): Promise<void> {
   await page.goto(writeUrl(team, design, proposal))
   await expect(editor(page)).toContainText('written twice')
   await saved(page)
+}
+
+/** Opens a proposal, goes offline and types. */
+async function openOffline ({ page, context }: Person, team: TestTeam, design: Design, proposal: number, text: string): Promise<void> {
+  await openSaved(page, team, design, proposal)
   await context.setOffline(true)
   await typeAtEnd(page, text)
   await expect(status(page)).toContainText(STORED_OFFLINE)

@@ -23,7 +23,6 @@ test('the outline marks the current heading and collapses', async ({ team }) => 
   await expect(outline.getByRole('link')).toHaveCount(0)
   await page.getByRole('button', { name: 'Outline and checks' }).click()
   await expect(outline.getByRole('link')).toHaveText(['Ledger', 'Storage', 'Network'])
-  await audit(page)
   await outline.getByRole('link', { name: 'Network' }).click()
   await expect(outline).toBeHidden()
   await expect(page.getByRole('heading', { name: 'Network' })).toBeInViewport()

@@ -1,6 +1,6 @@
 // The command palette and the shortcut list, by keyboard, on desktop and phone, in light and dark.
 import type { Locator, Page } from '@playwright/test'
-import { audit, expect, delayRequests, test, type TestTeam } from '../fixtures/quorum.ts'
+import { audit, expect, delayRequests, EVERY_VARIANT, test, type TestTeam } from '../fixtures/quorum.ts'
 import { bar, editor, exportedText, hydrated, saved } from '../fixtures/proposal.ts'
 
 /** Desktop and phone. */
@@ -21,89 +21,173 @@ ${'Words about money.\n\n'.repeat(60)}## What fails
 Everything, once.
 `
 
-test('a design is found by number, title or text and opened', async ({ team }) => {
+test('the palette finds designs and people, works offline and forgets its choices on signing out', async ({ team }) => {
   const { page, palette } = await setUpDesign(team)
-  await page.goto('/settings')
-  await hydrated(page)
-  await page.keyboard.press('Control+k')
-  await expect(palette.getByRole('combobox')).toBeFocused()
-  await page.keyboard.type('D-1')
-  await expect(selected(palette)).toHaveText(/^D-1 Ledger/)
-  await retype(page, 'ldgr')
-  await expect(selected(palette)).toHaveText(/^D-1 Ledger/)
-  await expect(selected(palette).locator('mark')).toHaveText(['L', 'dg', 'r'])
-  await retype(page, 'everything once')
-  await expect(selected(palette)).toContainText('Everything, once.')
-  await page.keyboard.press('Enter')
-  await page.waitForURL(`**/teams/${team.slug}/designs/1/proposals/1/read#found=Everything+once&near=Everything+once`)
-  await expect(page.locator('.prose p', { hasText: 'Everything, once.' })).toBeInViewport()
-  await expect(palette).toBeHidden()
 
-  // The most recent choice comes first, also after a reload.
-  await page.reload()
-  await hydrated(page)
-  await page.keyboard.press('Control+k')
-  await expect(palette.getByRole('group', { name: 'Recent' }).getByRole('option')).toHaveText([/^D-1 Ledger/])
-  await page.keyboard.type('zzzz')
-  await expect(palette.getByRole('status').filter({ hasText: 'No results for “zzzz”.' })).toBeVisible()
+  await test.step('a design is found by number, title or text and opened', async () => {
+    await page.goto('/settings')
+    await hydrated(page)
+    await page.keyboard.press('Control+k')
+    await expect(palette.getByRole('combobox')).toBeFocused()
+    await page.keyboard.type('D-1')
+    await expect(selected(palette)).toHaveText(/^D-1 Ledger/)
+    await retype(page, 'ldgr')
+    await expect(selected(palette)).toHaveText(/^D-1 Ledger/)
+    await expect(selected(palette).locator('mark')).toHaveText(['L', 'dg', 'r'])
+    await retype(page, 'everything once')
+    await expect(selected(palette)).toContainText('Everything, once.')
+    await page.keyboard.press('Enter')
+    await page.waitForURL(`**/teams/${team.slug}/designs/1/proposals/1/read#found=Everything+once&near=Everything+once`)
+    await expect(page.locator('.prose p', { hasText: 'Everything, once.' })).toBeInViewport()
+    await expect(palette).toBeHidden()
+
+    // The most recent choice comes first, also after a reload.
+    await page.reload()
+    await hydrated(page)
+    await page.keyboard.press('Control+k')
+    await expect(palette.getByRole('group', { name: 'Recent' }).getByRole('option')).toHaveText([/^D-1 Ledger/])
+    await page.keyboard.type('zzzz')
+    await expect(palette.getByRole('status').filter({ hasText: 'No results for “zzzz”.' })).toBeVisible()
+  })
+
+  await test.step('the palette finds people and opens them on the People page', async () => {
+    team.addMember('Zoë Zimmer')
+    await page.goto('/')
+    await hydrated(page)
+    await page.keyboard.press('Control+k')
+    await page.keyboard.type('@zoe')
+    await expect(selected(palette)).toHaveText(/^Zoë Zimmer/)
+    await page.keyboard.press('Enter')
+    await page.waitForURL(`**/teams/${team.slug}/people`)
+    await expect(page.getByRole('listitem').filter({ hasText: 'Zoë Zimmer' })).toBeFocused()
+  })
+
+  await test.step('offline, the palette offers the current page and says that designs are unavailable', async () => {
+    await page.goto('/')
+    await hydrated(page)
+    // Once loaded, the palette opens offline.
+    await page.keyboard.press('Control+k')
+    await expect(palette.getByRole('option').first()).toBeVisible()
+    await page.keyboard.press('Escape')
+    await page.context().setOffline(true)
+    await page.keyboard.press('Control+k')
+    await page.keyboard.type('set')
+    await expect(palette.getByRole('status').filter({ hasText: 'You are offline' })).toBeVisible()
+    await expect(selected(palette)).toHaveText('Settings')
+    await page.context().setOffline(false)
+  })
+
+  await test.step('signing out clears recent choices', async () => {
+    await page.goto('/')
+    await hydrated(page)
+    await page.keyboard.press('Control+k')
+    await page.keyboard.type('settings')
+    await expect(selected(palette)).toHaveText('Settings')
+    await page.keyboard.press('Enter')
+    await page.waitForURL('**/settings')
+    expect(await page.evaluate(() => Object.keys(localStorage).filter((key) => key.startsWith('recent ')))).toHaveLength(1)
+    await page.keyboard.press('Control+k')
+    await page.keyboard.type('log out')
+    await expect(selected(palette)).toHaveText('Sign out')
+    await page.keyboard.press('Enter')
+    await page.waitForURL('**/sign-in')
+    expect(await page.evaluate(() => Object.keys(localStorage).filter((key) => key.startsWith('recent ')))).toEqual([])
+  })
 })
 
-test('the palette jumps to headings in the rendered text and in the editor', async ({ team }) => {
+test('the palette jumps to headings and shares its shortcut with the editor', async ({ team }) => {
   const { page, palette, proposal } = await setUpDesign(team)
-  await page.goto(`${proposal}/read`)
-  await hydrated(page)
-  await page.keyboard.press('Control+k')
-  await page.keyboard.type('#')
-  await expect(palette.getByRole('option')).toHaveText(['Ledger', 'Double entry', 'What fails'])
-  await page.keyboard.type('fails')
-  await page.keyboard.press('Enter')
-  await expect(page.getByRole('heading', { name: 'What fails' })).toBeFocused()
-  await expect(page.getByRole('heading', { name: 'What fails' })).toBeInViewport()
 
-  await page.goto(`${proposal}/write`)
-  await page.locator('.cm-content[contenteditable="true"]').focus()
-  await page.keyboard.press('Control+k')
-  await page.keyboard.type('#')
-  await expect(palette.getByRole('option')).toHaveText(['Ledger', 'Double entry', 'What fails'])
-  await page.keyboard.press('ArrowUp')
-  await page.keyboard.press('Enter')
-  await expect(editor(page)).toBeFocused()
-  await page.keyboard.type(', and how')
-  await saved(page)
-  expect(await exportedText(page)).toContain('## What fails, and how\n')
+  await test.step('the palette jumps to headings in the rendered text and in the editor', async () => {
+    await page.goto(`${proposal}/read`)
+    await hydrated(page)
+    await page.keyboard.press('Control+k')
+    await page.keyboard.type('#')
+    await expect(palette.getByRole('option')).toHaveText(['Ledger', 'Double entry', 'What fails'])
+    await page.keyboard.type('fails')
+    await page.keyboard.press('Enter')
+    await expect(page.getByRole('heading', { name: 'What fails' })).toBeFocused()
+    await expect(page.getByRole('heading', { name: 'What fails' })).toBeInViewport()
+
+    await page.goto(`${proposal}/write`)
+    await page.locator('.cm-content[contenteditable="true"]').focus()
+    await page.keyboard.press('Control+k')
+    await page.keyboard.type('#')
+    await expect(palette.getByRole('option')).toHaveText(['Ledger', 'Double entry', 'What fails'])
+    await page.keyboard.press('ArrowUp')
+    await page.keyboard.press('Enter')
+    await expect(editor(page)).toBeFocused()
+    await page.keyboard.type(', and how')
+    await saved(page)
+    expect(await exportedText(page)).toContain('## What fails, and how\n')
+  })
+
+  await test.step('in the editor the shortcut links a selection, or else opens the palette and keeps the caret', async () => {
+    await page.keyboard.press('Control+Home')
+    await page.keyboard.press('End')
+    await page.keyboard.press('Control+k')
+    await expect(palette).toBeVisible()
+    // Typing in the palette does not reach the text.
+    await page.keyboard.type('nothing of this')
+    // A busy machine: the editor hears late where the browser has put the caret.
+    await page.evaluate(() => addEventListener('focusin', () => { for (const end = Date.now() + 250; Date.now() < end;); }, { once: true }))
+    await page.keyboard.press('Escape')
+    await expect(palette).toBeHidden()
+    await expect(editor(page)).toBeFocused()
+    await page.keyboard.type(' of money')
+    await page.keyboard.press('Control+Shift+ArrowLeft')
+    await page.keyboard.press('Control+k')
+    await expect(palette).toBeHidden()
+    await page.keyboard.type('https://example.com')
+    await saved(page)
+    expect(await exportedText(page)).toContain('# Ledger of [money](https://example.com)\n')
+  })
 })
 
-test('the palette offers only the current page’s actions', async ({ team }) => {
+test('the palette runs the current page’s actions, even before it has loaded', async ({ team }) => {
   const { page, palette, proposal } = await setUpDesign(team)
-  await page.goto(`${proposal}/write`)
-  await hydrated(page)
-  await page.locator('.cm-content[contenteditable="true"]').waitFor()
-  await page.keyboard.press('Control+k')
-  await page.keyboard.type('close…')
-  await expect(selected(palette)).toHaveText(/^Close…/)
-  await retype(page, 'sfr')
-  await expect(selected(palette)).toHaveText('Send for review')
-  await page.keyboard.press('Enter')
-  const dialog = page.getByRole('dialog', { name: 'Send for review' })
-  await expect(dialog).toBeVisible()
-  // An open dialog must be closed first.
-  await page.keyboard.press('Control+k')
-  await expect(palette).toBeHidden()
-  await page.keyboard.press('Escape')
-  await expect(dialog).toBeHidden()
-  await page.keyboard.press('Control+k')
-  await page.keyboard.type('history')
-  await expect(palette.getByRole('option', { name: 'History Text to show' })).toBeVisible()
-  await retype(page, '>new des')
-  await expect(selected(palette)).toHaveText(/^New design/)
-  await page.keyboard.press('Enter')
-  await page.waitForURL(`**/teams/${team.slug}/designs/new`)
-  await page.keyboard.press('Control+k')
-  await page.keyboard.type('>send for')
-  await expect(palette.getByRole('option')).toHaveCount(0)
-  await retype(page, '>dark')
-  await page.keyboard.press('Enter')
-  await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark')
+
+  await test.step('the palette offers only the current page’s actions', async () => {
+    await page.goto(`${proposal}/write`)
+    await hydrated(page)
+    await page.locator('.cm-content[contenteditable="true"]').waitFor()
+    await page.keyboard.press('Control+k')
+    await page.keyboard.type('close…')
+    await expect(selected(palette)).toHaveText(/^Close…/)
+    await retype(page, 'sfr')
+    await expect(selected(palette)).toHaveText('Send for review')
+    await page.keyboard.press('Enter')
+    const dialog = page.getByRole('dialog', { name: 'Send for review' })
+    await expect(dialog).toBeVisible()
+    // An open dialog must be closed first.
+    await page.keyboard.press('Control+k')
+    await expect(palette).toBeHidden()
+    await page.keyboard.press('Escape')
+    await expect(dialog).toBeHidden()
+    await page.keyboard.press('Control+k')
+    await page.keyboard.type('history')
+    await expect(palette.getByRole('option', { name: 'History Text to show' })).toBeVisible()
+    await retype(page, '>new des')
+    await expect(selected(palette)).toHaveText(/^New design/)
+    await page.keyboard.press('Enter')
+    await page.waitForURL(`**/teams/${team.slug}/designs/new`)
+    await page.keyboard.press('Control+k')
+    await page.keyboard.type('>send for')
+    await expect(palette.getByRole('option')).toHaveCount(0)
+  })
+
+  await test.step('a choice made before the palette has fully loaded still takes effect', async () => {
+    await page.goto('/settings')
+    await hydrated(page)
+    const release = await delayRequests(page, '**/pkg/*.js')
+    await page.keyboard.press('Control+k')
+    await page.keyboard.type('>dark')
+    await page.keyboard.press('Enter')
+    await expect(palette).toBeVisible()
+    release()
+    await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark')
+    await expect(palette).toBeHidden()
+  })
 })
 
 test('the palette finds every action of the bar', async ({ team }) => {
@@ -145,91 +229,6 @@ test('the palette finds every action of the bar', async ({ team }) => {
   await page.waitForURL(/\/read\?text=1$/)
   await run('Live text')
   await expect(bar(page).getByRole('button', { name: 'Text: Live text' })).toBeVisible()
-})
-
-test('a choice made before the palette has fully loaded still takes effect', async ({ team }) => {
-  const { page, palette } = await setUpDesign(team)
-  await page.goto('/settings')
-  await hydrated(page)
-  const release = await delayRequests(page, '**/pkg/*.js')
-  await page.keyboard.press('Control+k')
-  await page.keyboard.type('>dark')
-  await page.keyboard.press('Enter')
-  await expect(palette).toBeVisible()
-  release()
-  await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark')
-  await expect(palette).toBeHidden()
-})
-
-test('the palette finds people and opens them on the People page', async ({ team }) => {
-  const { page, palette } = await setUpDesign(team)
-  team.addMember('Zoë Zimmer')
-  await page.goto('/')
-  await hydrated(page)
-  await page.keyboard.press('Control+k')
-  await page.keyboard.type('@zoe')
-  await expect(selected(palette)).toHaveText(/^Zoë Zimmer/)
-  await page.keyboard.press('Enter')
-  await page.waitForURL(`**/teams/${team.slug}/people`)
-  await expect(page.getByRole('listitem').filter({ hasText: 'Zoë Zimmer' })).toBeFocused()
-})
-
-test('signing out clears recent choices', async ({ team }) => {
-  const { page, palette } = await setUpDesign(team)
-  await page.goto('/')
-  await hydrated(page)
-  await page.keyboard.press('Control+k')
-  await page.keyboard.type('settings')
-  await expect(selected(palette)).toHaveText('Settings')
-  await page.keyboard.press('Enter')
-  await page.waitForURL('**/settings')
-  expect(await page.evaluate(() => Object.keys(localStorage).filter((key) => key.startsWith('recent ')))).toHaveLength(1)
-  await page.keyboard.press('Control+k')
-  await page.keyboard.type('log out')
-  await expect(selected(palette)).toHaveText('Sign out')
-  await page.keyboard.press('Enter')
-  await page.waitForURL('**/sign-in')
-  expect(await page.evaluate(() => Object.keys(localStorage).filter((key) => key.startsWith('recent ')))).toEqual([])
-})
-
-test('in the editor the shortcut links a selection, or else opens the palette and keeps the caret', async ({ team }) => {
-  const { page, palette, proposal } = await setUpDesign(team)
-  await page.goto(`${proposal}/write`)
-  await page.locator('.cm-content[contenteditable="true"]').focus()
-  await page.keyboard.press('Control+Home')
-  await page.keyboard.press('End')
-  await page.keyboard.press('Control+k')
-  await expect(palette).toBeVisible()
-  // Typing in the palette does not reach the text.
-  await page.keyboard.type('nothing of this')
-  // A busy machine: the editor hears late where the browser has put the caret.
-  await page.evaluate(() => addEventListener('focusin', () => { for (const end = Date.now() + 250; Date.now() < end;); }, { once: true }))
-  await page.keyboard.press('Escape')
-  await expect(palette).toBeHidden()
-  await expect(editor(page)).toBeFocused()
-  await page.keyboard.type(' of money')
-  await page.keyboard.press('Control+Shift+ArrowLeft')
-  await page.keyboard.press('Control+k')
-  await expect(palette).toBeHidden()
-  await page.keyboard.type('https://example.com')
-  await saved(page)
-  expect(await exportedText(page)).toContain('# Ledger of [money](https://example.com)\n')
-})
-
-test('offline, the palette offers the current page and says that designs are unavailable', async ({ team }) => {
-  const { page, palette } = await setUpDesign(team)
-  await page.goto('/')
-  await hydrated(page)
-  // Once loaded, the palette opens offline.
-  await page.keyboard.press('Control+k')
-  await expect(palette.getByRole('option').first()).toBeVisible()
-  await page.keyboard.press('Escape')
-  await page.context().setOffline(true)
-  await page.keyboard.press('Control+k')
-  await page.keyboard.type('set')
-  await expect(palette.getByRole('status').filter({ hasText: 'You are offline' })).toBeVisible()
-  await expect(selected(palette)).toHaveText('Settings')
-  await page.context().setOffline(false)
 })
 
 test('shortcuts move between pages and through lists, are listed and can be turned off', async ({ team }) => {
@@ -300,43 +299,45 @@ test('page shortcuts are turned off with the others', async ({ team }) => {
   await expect(thread).not.toBeFocused()
 })
 
-test('the palette and the shortcut list are accessible and fit the screen', async ({ team }) => {
+test('the palette works on desktop and phone', async ({ team }) => {
   const { page, palette, proposal } = await setUpDesign(team)
-  await page.goto(`${proposal}/read`)
-  await hydrated(page)
-  for (const width of WIDTHS) {
-    await page.setViewportSize({ width, height: 800 })
-    await page.keyboard.press('Control+k')
-    for (const typed of ['', 'le', 'zzzz', '#', '@']) {
-      await retype(page, typed)
-      await expect(palette).not.toHaveAttribute('aria-busy', 'true')
-      await audit(page)
-    }
-    await retype(page, 'e')
-    await page.keyboard.press('ArrowUp')
-    await expect(selected(palette)).toBeInViewport({ ratio: 0.9 })
-    await page.keyboard.press('Escape')
-    await press(page, '?')
-    await expect(page.getByRole('dialog', { name: 'Keyboard shortcuts' })).toBeVisible()
-    await audit(page)
-    expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBeLessThanOrEqual(0)
-    await page.keyboard.press('Escape')
-  }
-})
 
-test('a button opens the palette on desktop and phone, and gets the focus back', async ({ team }) => {
-  const { page, palette } = await setUpDesign(team)
-  for (const width of WIDTHS) {
-    await page.setViewportSize({ width, height: 800 })
-    await page.goto('/')
+  await test.step('the palette and the shortcut list are accessible and fit the screen', async () => {
+    await page.goto(`${proposal}/read`)
     await hydrated(page)
-    const button = page.getByRole('button', { name: 'Search or run a command' })
-    await button.focus()
-    await page.keyboard.press('Enter')
-    await expect(palette.getByRole('combobox')).toBeFocused()
-    await page.keyboard.press('Escape')
-    await expect(button).toBeFocused()
-  }
+    for (const width of WIDTHS) {
+      await page.setViewportSize({ width, height: 800 })
+      await page.keyboard.press('Control+k')
+      for (const typed of ['', 'le', 'zzzz', '#', '@']) {
+        await retype(page, typed)
+        await expect(palette).not.toHaveAttribute('aria-busy', 'true')
+        if (EVERY_VARIANT || (width === WIDTHS[0] && typed === 'le')) await audit(page)
+      }
+      await retype(page, 'e')
+      await page.keyboard.press('ArrowUp')
+      await expect(selected(palette)).toBeInViewport({ ratio: 0.9 })
+      await page.keyboard.press('Escape')
+      await press(page, '?')
+      await expect(page.getByRole('dialog', { name: 'Keyboard shortcuts' })).toBeVisible()
+      if (EVERY_VARIANT || width === WIDTHS[0]) await audit(page)
+      expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBeLessThanOrEqual(0)
+      await page.keyboard.press('Escape')
+    }
+  })
+
+  await test.step('a button opens the palette on desktop and phone, and gets the focus back', async () => {
+    for (const width of WIDTHS) {
+      await page.setViewportSize({ width, height: 800 })
+      await page.goto('/')
+      await hydrated(page)
+      const button = page.getByRole('button', { name: 'Search or run a command' })
+      await button.focus()
+      await page.keyboard.press('Enter')
+      await expect(palette.getByRole('combobox')).toBeFocused()
+      await page.keyboard.press('Escape')
+      await expect(button).toBeFocused()
+    }
+  })
 })
 
 /** Creates a design and returns its author's page, the palette and the proposal's URL. */

@@ -9,27 +9,29 @@ It is $a^2 + b$ to the letter.
 
 ${CODE_AND_DIAGRAM}`
 
-test('print shows the text without controls', async ({ team }) => {
-  const { page } = await openInRead(team, TEXT)
-  await expect(page.locator('.prose p .katex').first()).toBeVisible()
-  await page.evaluate(() => window.dispatchEvent(new Event('beforeprint')))
-  await expect(page.locator('.prose .maths:not(.drawn)')).toHaveCount(0)
-  await page.emulateMedia({ media: 'print' })
-  await expect(page.locator('.prose')).toBeVisible()
-  for (const hidden of ['.navigation', '#outline', '#threads', '.review-bar .segments']) await expect(page.locator(hidden)).toBeHidden()
-  // The text's menu stays as a label that says which text this is.
-  await expect(page.getByRole('button').filter({ visible: true })).toHaveText(['Text: Live text'])
-})
+test('print shows the text and its URLs, without controls and notes', async ({ team }) => {
+  const { page } = await openInRead(team, `${TEXT}\n<!-- for writers -->\n\nSee [the rules](https://example.org/rules) and https://example.org/bare.\n`)
 
-test('print shows URLs after links unless the link text is the URL, and hides notes for writers', async ({ team }) => {
-  const { page } = await openInRead(team, '<!-- for writers -->\n\nSee [the rules](https://example.org/rules) and https://example.org/bare.\n')
-  const behind = (words: string) => page.getByRole('link', { name: words }).evaluate((link) => getComputedStyle(link, '::after').content)
-  await expect(async () => {
+  await test.step('print shows the text without controls', async () => {
+    await expect(page.locator('.prose p .katex').first()).toBeVisible()
+    await page.evaluate(() => window.dispatchEvent(new Event('beforeprint')))
+    await expect(page.locator('.prose .maths:not(.drawn)')).toHaveCount(0)
     await page.emulateMedia({ media: 'print' })
-    await page.evaluate(() => dispatchEvent(new Event('beforeprint')))
-    expect([await behind('the rules'), await behind('example.org/bare')]).toEqual(['" (https://example.org/rules)"', 'none'])
-  }).toPass()
-  await expect(page.getByText('for writers')).toBeHidden()
+    await expect(page.locator('.prose')).toBeVisible()
+    for (const hidden of ['.navigation', '#outline', '#threads', '.review-bar .segments']) await expect(page.locator(hidden)).toBeHidden()
+    // The text's menu stays as a label that says which text this is.
+    await expect(page.getByRole('button').filter({ visible: true })).toHaveText(['Text: Live text'])
+  })
+
+  await test.step('print shows URLs after links unless the link text is the URL, and hides notes for writers', async () => {
+    const behind = (words: string) => page.getByRole('link', { name: words }).evaluate((link) => getComputedStyle(link, '::after').content)
+    await expect(async () => {
+      await page.emulateMedia({ media: 'print' })
+      await page.evaluate(() => dispatchEvent(new Event('beforeprint')))
+      expect([await behind('the rules'), await behind('example.org/bare')]).toEqual(['" (https://example.org/rules)"', 'none'])
+    }).toPass()
+    await expect(page.getByText('for writers')).toBeHidden()
+  })
 })
 
 test('off-screen content is rendered for print once the page is idle', async ({ team }) => {

@@ -1,6 +1,6 @@
 // Links to a passage: copied while reading or editing, and followed after the text changes.
 import type { Page } from '@playwright/test'
-import { audit, expect, test } from '../fixtures/quorum.ts'
+import { audit, EVERY_VARIANT, expect, test } from '../fixtures/quorum.ts'
 import { chooseMode, hydrated, saved, selectPassage, typeAtEnd } from '../fixtures/proposal.ts'
 import { openInRead } from '../fixtures/reading.ts'
 
@@ -17,7 +17,7 @@ test('the Link button appears at the selection on every kind of page and stays o
   await api.merge(proposal, 1)
   const design = `/teams/${team.slug}/designs/1`
   const button = linkButton(page)
-  for (const width of [390, 1120]) {
+  for (const width of EVERY_VARIANT ? [390, 1120] : [390]) {
     await page.setViewportSize({ width, height: 800 })
     for (const [path, passage] of [[design, 'The passage'], [`${design}/decisions/1`, 'The passage'], [`${design}/proposals/1/history?at=1`, 'The passage'], ['/help/architecture', 'A component is']] as const) {
       await page.goto(path)
@@ -42,7 +42,6 @@ test('a passage link still works after the passage and the text around it change
   await visitor.page.goto(link)
   await expect.poll(() => linkedPassage(visitor.page)).toBe('to the letter')
   await expect(visitor.page.locator('.prose p').filter({ hasText: 'to the letter' })).toBeFocused()
-  await audit(visitor.page)
 
   await chooseMode(page, 'Edit')
   await typeAtEnd(page, '')

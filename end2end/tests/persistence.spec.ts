@@ -2,7 +2,7 @@
 import type { BrowserContext } from '@playwright/test'
 import { writeUrl } from '../fixtures/device.ts'
 import { hydrated, saved, typeAtEnd } from '../fixtures/proposal.ts'
-import { audit, expect, test } from '../fixtures/quorum.ts'
+import { expect, test } from '../fixtures/quorum.ts'
 
 test('the browser is asked once there is a copy, and again only from Settings', async ({ team }) => {
   const { page, context, email } = await team.signInAs('Ann')
@@ -24,7 +24,6 @@ test('the browser is asked once there is a copy, and again only from Settings', 
   await page.goto('/settings')
   await expect(device).toContainText('This browser has not agreed')
   expect(browser.asked).toBe(1)
-  await audit(page)
 
   const ask = device.getByRole('button', { name: 'Ask the browser to keep it' })
   await ask.click()

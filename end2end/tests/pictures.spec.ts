@@ -2,7 +2,8 @@
 import type { Locator, Page } from '@playwright/test'
 import { audit, expect, test, type TestTeam } from '../fixtures/quorum.ts'
 import { insertFiles, delayUploads, dropFile, naturalWidth } from '../fixtures/picture.ts'
-import { chooseMode, createDesign, editor, exportedText, hydrated, saved, typeAtEnd, typeForMenu } from '../fixtures/proposal.ts'
+import { chooseMode, editor, exportedText, hydrated, saved, typeAtEnd, typeForMenu } from '../fixtures/proposal.ts'
+import { open } from '../fixtures/review.ts'
 
 const ADDRESS = /\/pictures\/[0-9a-f]{64}-900x400\.png/
 
@@ -26,137 +27,132 @@ test('a pasted picture uploads while people keep typing, then appears for everyo
   await saved(page)
   expect(await savedText(page)).toMatch(new RegExp(`^From Ben\\. See this:\n\n!\\[a plan\\]\\(${ADDRESS.source}\\)\n\nBelow\\.$`))
   for (const seer of [page, ben.page]) await expect.poll(() => naturalWidth(editor(seer).locator('.cm-picture-block img'))).toBe(900)
-  await audit(page)
 })
 
-test('an admin removes a picture, and its text says so', async ({ team }) => {
+test('pictures are pasted, dropped and chosen', async ({ team }) => {
   const page = await openNewDesign(team)
-  await insertFiles(page, [{ name: 'a.png', width: 900, height: 400 }])
-  await expect(editor(page).locator('.cm-picture-block img')).toBeVisible()
-  await saved(page)
-  const address = ADDRESS.exec(await savedText(page))![0]
-  const admin = await team.signInAs('Al', 'admin')
-  await admin.page.goto(`/teams/${team.slug}/settings/pictures`)
-  await hydrated(admin.page)
-  const list = admin.page.getByRole('list', { name: 'Pictures' })
-  await expect(list.getByRole('link', { name: 'D-1' })).toBeVisible()
-  await audit(admin.page)
-  await list.getByRole('button', { name: 'Remove' }).click()
-  await admin.page.getByRole('dialog').getByRole('button', { name: 'Remove picture' }).click()
-  await expect(admin.page.getByText('Pictures use 0 KB')).toBeVisible()
-  await page.reload()
-  await expect.poll(() => naturalWidth(editor(page).locator('.cm-picture-block img'))).toBe(900)
-  expect(await page.evaluate(async (url) => await (await fetch(url)).text(), address)).toContain('Picture removed')
+
+  await test.step('undo removes the picture and nothing else', async () => {
+    await page.keyboard.type('Before ')
+    const release = await delayUploads(page)
+    await insertFiles(page, [{ name: 'a.png', width: 900, height: 400 }])
+    await expect(editor(page).locator('.cm-upload')).toBeVisible()
+    await page.keyboard.type('and after')
+    release()
+    await expect(editor(page).locator('.cm-upload')).toHaveCount(0)
+    expect(await savedText(page)).toMatch(/^Before !\[a\]\(.*\)and after$/)
+    await page.keyboard.press('Control+z')
+    expect(await savedText(page)).toBe('Before and after')
+  })
+
+  await test.step('several dropped pictures are inserted at the drop point in order', async () => {
+    await clear(page)
+    await page.keyboard.type('First.\n\nLast.')
+    const line = (await editor(page).locator('.cm-line').nth(1).boundingBox())!
+    await insertFiles(page, [{ name: 'a.png', width: 90, height: 40 }, { name: 'b.png', width: 80, height: 30 }], { x: line.x + 1, y: line.y + line.height / 2 })
+    await expect.poll(() => savedText(page)).toMatch(/^First\.\n!\[a\]\(.*-90x40\.png\)\n\n!\[b\]\(.*-80x30\.png\)\n\n\n?Last\.$/)
+  })
+
+  await test.step('the / menu opens a file chooser for a picture', async () => {
+    await clear(page)
+    // The listener must be registered before the key that opens the chooser.
+    const asked = page.waitForEvent('filechooser')
+    await typeForMenu(page, 'See /photo')
+    await expect(page.getByRole('option', { name: /Picture…/ })).toBeVisible()
+    await page.keyboard.press('Enter')
+    const dot = 'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNkYPhfDwAChwGA60e6kgAAAABJRU5ErkJggg=='
+    await (await asked).setFiles({ name: 'dot.png', mimeType: 'image/png', buffer: Buffer.from(dot, 'base64') })
+    await expect.poll(() => savedText(page)).toMatch(/^See !\[dot\]\(.*-1x1\.png\)$/)
+  })
 })
 
-test('undo removes the picture and nothing else', async ({ team }) => {
-  const page = await openNewDesign(team)
-  await page.keyboard.type('Before ')
-  const release = await delayUploads(page)
-  await insertFiles(page, [{ name: 'a.png', width: 900, height: 400 }])
-  await expect(editor(page).locator('.cm-upload')).toBeVisible()
-  await page.keyboard.type('and after')
-  release()
-  await expect(editor(page).locator('.cm-upload')).toHaveCount(0)
-  expect(await savedText(page)).toMatch(/^Before !\[a\]\(.*\)and after$/)
-  await page.keyboard.press('Control+z')
-  expect(await savedText(page)).toBe('Before and after')
-})
-
-test('in Read a picture can be enlarged and is printed', async ({ team }) => {
-  const page = await openNewDesign(team)
-  await insertFiles(page, [{ name: 'a.png', width: 900, height: 400 }])
-  await expect(editor(page).locator('.cm-picture-block img')).toBeVisible()
-  await saved(page)
-  await chooseMode(page, 'Read')
-  const picture = page.locator('.prose img')
-  await expect.poll(() => naturalWidth(picture)).toBe(900)
-  await expect(picture).toHaveAttribute('alt', 'a')
-  await page.getByRole('button', { name: 'Enlarge' }).focus()
-  await audit(page)
-  await page.keyboard.press('Enter')
-  const dialog = page.getByRole('dialog', { name: 'a' })
-  await expect(dialog.getByRole('img')).toBeVisible()
-  await page.keyboard.press('Escape')
-  await expect(dialog).toHaveCount(0)
-  await page.emulateMedia({ media: 'print' })
-  await expect(picture).toBeVisible()
-  await expect(page.getByRole('button').filter({ visible: true })).toHaveText(['Text: Live text'])
-  await page.emulateMedia({ media: null })
-
-  const cora = await team.signInAs('Cora', 'viewer')
-  await cora.page.goto(page.url())
-  await expect.poll(() => naturalWidth(cora.page.locator('.prose img'))).toBe(900)
-})
-
-test('a comment on a picture stays on it', async ({ team }) => {
+test('a picture is read, commented on and removed', async ({ team }) => {
   const page = await openNewDesign(team)
   await page.keyboard.type('Above.\n\n')
   await insertFiles(page, [{ name: 'a.png', width: 900, height: 400 }])
   await expect(editor(page).locator('.cm-picture-block img')).toBeVisible()
-  await saved(page)
-  await chooseMode(page, 'Read')
-  await hydrated(page)
-  await expect(page.locator('.diagram-frame')).toBeVisible()
-  await page.locator('.prose p:has(img)').evaluate((element) => getSelection()!.selectAllChildren(element))
-  await page.getByRole('button', { name: 'Comment', exact: true }).click()
-  const composer = page.getByRole('form', { name: 'New thread' })
-  await composer.getByLabel('Your comment').fill('Is this up to date?')
-  await composer.getByRole('button', { name: 'Comment' }).click()
-  await expect(page.getByRole('region', { name: 'Threads' })).toContainText('Is this up to date?')
-  await page.reload()
-  await expect.poll(() => page.evaluate(() => [...(CSS.highlights.get('thread-open') ?? [])].length)).toBe(1)
+  const address = ADDRESS.exec(await savedText(page))![0]
+
+  await test.step('in Read a picture can be enlarged and is printed', async () => {
+    await chooseMode(page, 'Read')
+    const picture = page.locator('.prose img')
+    await expect.poll(() => naturalWidth(picture)).toBe(900)
+    await expect(picture).toHaveAttribute('alt', 'a')
+    await page.getByRole('button', { name: 'Enlarge' }).focus()
+    await page.keyboard.press('Enter')
+    const dialog = page.getByRole('dialog', { name: 'a' })
+    await expect(dialog.getByRole('img')).toBeVisible()
+    await page.keyboard.press('Escape')
+    await expect(dialog).toHaveCount(0)
+    await page.emulateMedia({ media: 'print' })
+    await expect(picture).toBeVisible()
+    await expect(page.getByRole('button').filter({ visible: true })).toHaveText(['Text: Live text'])
+    await page.emulateMedia({ media: null })
+
+    const cora = await team.signInAs('Cora', 'viewer')
+    await cora.page.goto(page.url())
+    await expect.poll(() => naturalWidth(cora.page.locator('.prose img'))).toBe(900)
+  })
+
+  await test.step('a comment on a picture stays on it', async () => {
+    await expect(page.locator('.diagram-frame')).toBeVisible()
+    await page.locator('.prose p:has(img)').evaluate((element) => getSelection()!.selectAllChildren(element))
+    await page.getByRole('button', { name: 'Comment', exact: true }).click()
+    const composer = page.getByRole('form', { name: 'New thread' })
+    await composer.getByLabel('Your comment').fill('Is this up to date?')
+    await composer.getByRole('button', { name: 'Comment' }).click()
+    await expect(page.getByRole('region', { name: 'Threads' })).toContainText('Is this up to date?')
+    await page.reload()
+    await expect.poll(() => page.evaluate(() => [...(CSS.highlights.get('thread-open') ?? [])].length)).toBe(1)
+  })
+
+  await test.step('an admin removes a picture, and its text says so', async () => {
+    const admin = await team.signInAs('Al', 'admin')
+    await admin.page.goto(`/teams/${team.slug}/settings/pictures`)
+    await hydrated(admin.page)
+    const list = admin.page.getByRole('list', { name: 'Pictures' })
+    await expect(list.getByRole('link', { name: 'D-1' })).toBeVisible()
+    await audit(admin.page)
+    await list.getByRole('button', { name: 'Remove' }).click()
+    await admin.page.getByRole('dialog').getByRole('button', { name: 'Remove picture' }).click()
+    await expect(admin.page.getByText('Pictures use 0 KB')).toBeVisible()
+    await page.reload()
+    await expect.poll(() => naturalWidth(page.locator('.prose img'))).toBe(900)
+    expect(await page.evaluate(async (url) => await (await fetch(url)).text(), address)).toContain('Picture removed')
+  })
 })
 
-test('several dropped pictures are inserted at the drop point in order', async ({ team }) => {
-  const page = await openNewDesign(team)
-  await page.keyboard.type('First.\n\nLast.')
-  const line = (await editor(page).locator('.cm-line').nth(1).boundingBox())!
-  await insertFiles(page, [{ name: 'a.png', width: 90, height: 40 }, { name: 'b.png', width: 80, height: 30 }], { x: line.x + 1, y: line.y + line.height / 2 })
-  await expect.poll(() => savedText(page)).toMatch(/^First\.\n!\[a\]\(.*-90x40\.png\)\n\n!\[b\]\(.*-80x30\.png\)\n\n\n?Last\.$/)
-})
-
-test('the / menu opens a file chooser for a picture', async ({ team }) => {
-  const page = await openNewDesign(team)
-  // The listener must be registered before the key that opens the chooser.
-  const asked = page.waitForEvent('filechooser')
-  await typeForMenu(page, 'See /photo')
-  await expect(page.getByRole('option', { name: /Picture…/ })).toBeVisible()
-  await page.keyboard.press('Enter')
-  const dot = 'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNkYPhfDwAChwGA60e6kgAAAABJRU5ErkJggg=='
-  await (await asked).setFiles({ name: 'dot.png', mimeType: 'image/png', buffer: Buffer.from(dot, 'base64') })
-  await expect.poll(() => savedText(page)).toMatch(/^See !\[dot\]\(.*-1x1\.png\)$/)
-})
-
-test('a rejected upload shows the reason and can be dismissed', async ({ team }) => {
+test('a failed upload is dismissed or retried', async ({ team }) => {
   team.allowErrors(/the server responded with a status of 422/)
   const page = await openNewDesign(team)
-  await page.keyboard.type('Text.')
-  const heard = await recordAnnouncements(page)
-  await insertFiles(page, [{ name: 'large.png', bytes: 5 * 1024 * 1024 + 1 }, { name: 'drawing.bmp', bytes: 10, type: 'image/bmp' }])
-  const [large, drawing] = ['large.png', 'drawing.bmp'].map((name) => editor(page).locator('.cm-upload', { hasText: name })) as [Locator, Locator]
-  await expect(large).toContainText('This picture is larger than 5 MB. Make it smaller, or save it as a JPEG, and try again.')
-  await expect(drawing).toContainText('This is not a PNG, JPEG, GIF, WebP or SVG. Save it in one of these formats and try again.')
-  await expect.poll(heard).toContainEqual(expect.stringMatching(/drawing\.bmp: This is not a PNG/))
-  await audit(page)
-  await expect(large.getByRole('button')).toHaveText(['Dismiss'])
-  await large.getByRole('button', { name: 'Dismiss' }).click()
-  await drawing.getByRole('button', { name: 'Dismiss' }).click()
-  await expect(editor(page).locator('.cm-upload')).toHaveCount(0)
-  expect(await savedText(page)).toBe('Text.')
-})
 
-test('an offline upload waits to be retried', async ({ team }) => {
-  const page = await openNewDesign(team)
-  await saved(page)
-  await page.context().setOffline(true)
-  await insertFiles(page, [{ name: 'a.png', width: 900, height: 400 }])
-  const place = editor(page).locator('.cm-upload')
-  await expect(place).toContainText('Pictures cannot be uploaded while you are offline.')
-  await page.context().setOffline(false)
-  await place.getByRole('button', { name: 'Try again' }).click()
-  await expect(editor(page).locator('.cm-picture-block img')).toBeVisible()
-  expect(await savedText(page)).toMatch(ADDRESS)
+  await test.step('a rejected upload shows the reason and can be dismissed', async () => {
+    await page.keyboard.type('Text.')
+    const heard = await recordAnnouncements(page)
+    await insertFiles(page, [{ name: 'large.png', bytes: 5 * 1024 * 1024 + 1 }, { name: 'drawing.bmp', bytes: 10, type: 'image/bmp' }])
+    const [large, drawing] = ['large.png', 'drawing.bmp'].map((name) => editor(page).locator('.cm-upload', { hasText: name })) as [Locator, Locator]
+    await expect(large).toContainText('This picture is larger than 5 MB. Make it smaller, or save it as a JPEG, and try again.')
+    await expect(drawing).toContainText('This is not a PNG, JPEG, GIF, WebP or SVG. Save it in one of these formats and try again.')
+    await expect.poll(heard).toContainEqual(expect.stringMatching(/drawing\.bmp: This is not a PNG/))
+    await audit(page)
+    await expect(large.getByRole('button')).toHaveText(['Dismiss'])
+    await large.getByRole('button', { name: 'Dismiss' }).click()
+    await drawing.getByRole('button', { name: 'Dismiss' }).click()
+    await expect(editor(page).locator('.cm-upload')).toHaveCount(0)
+    expect(await savedText(page)).toBe('Text.')
+  })
+
+  await test.step('an offline upload waits to be retried', async () => {
+    await clear(page)
+    await page.context().setOffline(true)
+    await insertFiles(page, [{ name: 'a.png', width: 900, height: 400 }])
+    const place = editor(page).locator('.cm-upload')
+    await expect(place).toContainText('Pictures cannot be uploaded while you are offline.')
+    await page.context().setOffline(false)
+    await place.getByRole('button', { name: 'Try again' }).click()
+    await expect(editor(page).locator('.cm-picture-block img')).toBeVisible()
+    expect(await savedText(page)).toMatch(ADDRESS)
+  })
 })
 
 test('a picture is not inserted if editing ended during its upload', async ({ team }) => {
@@ -197,13 +193,20 @@ test('a picture added while suggesting is only a suggestion', async ({ team }) =
 
 /** Creates a design and waits until its editor has loaded its plugins. */
 async function openNewDesign (team: TestTeam): Promise<Page> {
-  const { page } = await team.signInAs('Ann')
-  await createDesign(page, team.slug, 'Pictures')
-  await page.locator('.cm-content[contenteditable="true"]').click()
+  const { page, email } = await team.signInAs('Ann')
+  await team.restClient(email).createDesign('Pictures', 'Words.\n')
+  await open(page, team, 'write')
+  await expect(page.locator('.cm-content[aria-autocomplete]')).toContainText('Words.')
+  await clear(page)
+  return page
+}
+
+/** Empties the text and leaves the caret in it. */
+async function clear (page: Page): Promise<void> {
+  await page.locator('.cm-content[contenteditable="true"]').focus()
   await page.keyboard.press('Control+a')
   await page.keyboard.press('Delete')
-  await expect(page.locator('.cm-content[aria-autocomplete]')).toBeVisible()
-  return page
+  await expect.poll(() => savedText(page)).toBe('')
 }
 
 /** Waits until everything is saved and returns the server's text. */

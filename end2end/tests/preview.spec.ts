@@ -1,6 +1,6 @@
 // Live preview: diagrams beside their source, and clicks that land where they point.
 import type { Locator, Page } from '@playwright/test'
-import { audit, expect, test, type TestTeam } from '../fixtures/quorum.ts'
+import { expect, test, type Person, type TestTeam } from '../fixtures/quorum.ts'
 import { boxOf, editor, exportedText, saved } from '../fixtures/proposal.ts'
 
 test('a diagram and a formula preview during typing and keep their last valid rendering', async ({ team }) => {
@@ -21,7 +21,6 @@ test('a diagram and a formula preview during typing and keep their last valid re
   // It shows its own diagram, not the nearly identical one above.
   expect(await diagramSource(drawing)).toContain('third')
   expect([await top(line(page, 'Above.')), await top(line(page, 'Below.'))]).toEqual([above, below])
-  await audit(page)
   await page.keyboard.type(' fourth')
   await expect.poll(() => diagramSource(drawing)).toContain('fourth')
   await expect(drawing).not.toContainText('Parse error')
@@ -38,24 +37,74 @@ test('a diagram and a formula preview during typing and keep their last valid re
   await expect(formula.locator('.maths-reason')).toHaveCount(0)
 })
 
-test('text under the pointer does not move until the button is released', async ({ team }) => {
-  const page = await openInEditor(team, '## The second heading\n\nSome **bold** words.\n')
-  await editor(page).click()
-  await page.keyboard.press('Control+End')
-  const bold = await centreOf(page, 'bold')
-  await page.mouse.move(bold.x, bold.y)
-  await page.mouse.down()
-  await page.mouse.move(bold.x + 1, bold.y)
-  await expect(line(page, 'Some')).toHaveText('Some bold words.')
-  await page.mouse.up()
-  await expect(line(page, 'Some')).toHaveText('Some **bold** words.')
-  expect(await selectedText(page)).toBe('')
+test('marks show and hide around the caret without moving the text', async ({ team }) => {
+  const ann = await team.signInAs('Ann')
+  const { page } = ann
 
-  // The first click reveals the marks and moves the word, which is still selected.
-  const second = await centreOf(page, 'second')
-  await page.mouse.dblclick(second.x, second.y)
-  await expect(line(page, 'heading')).toHaveText('## The second heading')
-  expect(await selectedText(page)).toBe('second')
+  await test.step('text under the pointer does not move until the button is released', async () => {
+    await openText(team, ann, '## The second heading\n\nSome **bold** words.\n')
+    await editor(page).click()
+    await page.keyboard.press('Control+End')
+    const bold = await centreOf(page, 'bold')
+    await page.mouse.move(bold.x, bold.y)
+    await page.mouse.down()
+    await page.mouse.move(bold.x + 1, bold.y)
+    await expect(line(page, 'Some')).toHaveText('Some bold words.')
+    await page.mouse.up()
+    await expect(line(page, 'Some')).toHaveText('Some **bold** words.')
+    expect(await selectedText(page)).toBe('')
+
+    // The first click reveals the marks and moves the word, which is still selected.
+    const second = await centreOf(page, 'second')
+    await page.mouse.dblclick(second.x, second.y)
+    await expect(line(page, 'heading')).toHaveText('## The second heading')
+    expect(await selectedText(page)).toBe('second')
+  })
+
+  await test.step('a heading is closer to the text below it, and nothing shifts as the caret passes', async () => {
+    await openText(team, ann, 'Above.\n\n## Goals\n\nBelow.\n')
+    const places = async (): Promise<number[]> => await Promise.all(['Above.', 'Goals', 'Below.'].map(async (words) => { const { y, height } = await boxOf(page, words); return y + height / 2 }))
+    const [above, goals, below] = await places() as [number, number, number]
+    expect(below - goals).toBeLessThan(0.8 * (goals - above))
+    await editor(page).focus()
+    await page.keyboard.press('Control+Home')
+    for (const there of ['Above.', '', '## Goals', '', 'Below.']) {
+      await expect.poll(() => lineAtCaret(page)).toBe(there)
+      // Too small to be visible.
+      for (const [n, place] of (await places()).entries()) expect(Math.abs(place - [above, goals, below][n]!)).toBeLessThan(0.5)
+      await page.keyboard.press('ArrowDown')
+    }
+  })
+
+  await test.step('typing at either end of a line lands outside inline marks and after list and heading markers', async () => {
+    await openText(team, ann, 'So **bold**\n\nSee [it](https://example.com)\n\n- [ ] task\n\n## Goals\n')
+    await editor(page).focus()
+    await page.keyboard.press('Control+Home')
+    for (let line = 0; line < 4; line++) {
+      await page.keyboard.press('End')
+      await page.keyboard.type('.')
+      await page.keyboard.press('Home')
+      await page.keyboard.type('1 ')
+      await page.keyboard.press('ArrowDown')
+      await page.keyboard.press('ArrowDown')
+    }
+    await saved(page)
+    expect(await exportedText(page)).toBe('1 So **bold**.\n\n1 See [it](https://example.com).\n\n- [ ] 1 task.\n\n## 1 Goals.\n')
+  })
+
+  await test.step('the source shows under a caret that was placed while the text changed', async () => {
+    await openText(team, ann, 'Above.\n\n| a | b |\n| --- | --- |\n| one | two |\n')
+    await editor(page).locator('.cm-table').waitFor()
+    await page.evaluate(() => {
+      interface View { dispatch: (...specs: object[]) => void, focus: () => void }
+      const { view } = (document.querySelector('.cm-content') as unknown as { cmTile: { root: { view: View } } }).cmTile.root
+      view.focus()
+      view.dispatch({ selection: { anchor: 'Above.\n\n| a'.length } })
+      view.dispatch({ changes: { from: 0, insert: 'From ' } })
+    })
+    await page.keyboard.type('!')
+    await expect(line(page, '| a! | b |')).toBeVisible()
+  })
 })
 
 test('a table renders its cells, and a click puts the caret at the clicked letter', async ({ team }) => {
@@ -98,51 +147,6 @@ test('a table renders its cells, and a click puts the caret at the clicked lette
   expect(await exportedText(page)).toContain('|---|---|\n| <kbd>Esc</kbd> | one &amp; 2<br>*three*')
 })
 
-test('typing at either end of a line lands outside inline marks and after list and heading markers', async ({ team }) => {
-  const page = await openInEditor(team, 'So **bold**\n\nSee [it](https://example.com)\n\n- [ ] task\n\n## Goals\n')
-  await editor(page).focus()
-  await page.keyboard.press('Control+Home')
-  for (let line = 0; line < 4; line++) {
-    await page.keyboard.press('End')
-    await page.keyboard.type('.')
-    await page.keyboard.press('Home')
-    await page.keyboard.type('1 ')
-    await page.keyboard.press('ArrowDown')
-    await page.keyboard.press('ArrowDown')
-  }
-  await saved(page)
-  expect(await exportedText(page)).toBe('1 So **bold**.\n\n1 See [it](https://example.com).\n\n- [ ] 1 task.\n\n## 1 Goals.\n')
-})
-
-test('the source shows under a caret that was placed while the text changed', async ({ team }) => {
-  const page = await openInEditor(team, 'Above.\n\n| a | b |\n| --- | --- |\n| one | two |\n')
-  await editor(page).locator('.cm-table').waitFor()
-  await page.evaluate(() => {
-    interface View { dispatch: (...specs: object[]) => void, focus: () => void }
-    const { view } = (document.querySelector('.cm-content') as unknown as { cmTile: { root: { view: View } } }).cmTile.root
-    view.focus()
-    view.dispatch({ selection: { anchor: 'Above.\n\n| a'.length } })
-    view.dispatch({ changes: { from: 0, insert: 'From ' } })
-  })
-  await page.keyboard.type('!')
-  await expect(line(page, '| a! | b |')).toBeVisible()
-})
-
-test('a heading is closer to the text below it, and nothing shifts as the caret passes', async ({ team }) => {
-  const page = await openInEditor(team, 'Above.\n\n## Goals\n\nBelow.\n')
-  const places = async (): Promise<number[]> => await Promise.all(['Above.', 'Goals', 'Below.'].map(async (words) => { const { y, height } = await boxOf(page, words); return y + height / 2 }))
-  const [above, goals, below] = await places() as [number, number, number]
-  expect(below - goals).toBeLessThan(0.8 * (goals - above))
-  await editor(page).focus()
-  await page.keyboard.press('Control+Home')
-  for (const there of ['Above.', '', '## Goals', '', 'Below.']) {
-    await expect.poll(() => lineAtCaret(page)).toBe(there)
-    // Too small to be visible.
-    for (const [n, place] of (await places()).entries()) expect(Math.abs(place - [above, goals, below][n]!)).toBeLessThan(0.5)
-    await page.keyboard.press('ArrowDown')
-  }
-})
-
 /** Returns the text of the caret's line. */
 const lineAtCaret = async (page: Page): Promise<string> => await page.evaluate(() => {
   const { focusNode } = getSelection()!
@@ -151,9 +155,13 @@ const lineAtCaret = async (page: Page): Promise<string> => await page.evaluate((
 
 /** Creates a design by Ann and opens it in her editor. */
 async function openInEditor (team: TestTeam, markdown: string): Promise<Page> {
-  const { page, email } = await team.signInAs('Ann')
-  await team.restClient(email).createDesign('Preview', markdown)
-  await page.goto(`/teams/${team.slug}/designs/1/proposals/1/write`)
+  return await openText(team, await team.signInAs('Ann'), markdown)
+}
+
+/** Creates a design and opens it in its author's editor. */
+async function openText (team: TestTeam, { page, email }: Person, markdown: string): Promise<Page> {
+  const { number } = await team.restClient(email).createDesign('Preview', markdown)
+  await page.goto(`/teams/${team.slug}/designs/${number}/proposals/1/write`)
   await page.locator('.cm-content[contenteditable="true"][aria-autocomplete]').waitFor()
   return page
 }

@@ -1,7 +1,8 @@
 // Table rows stay rows when they are moved.
 import type { Page } from '@playwright/test'
 import { boxOf, chooseText, editor, exportedText, openForTwo, saved } from '../fixtures/proposal.ts'
-import { expect, test } from '../fixtures/quorum.ts'
+import { expect, test, type TestTeam } from '../fixtures/quorum.ts'
+import { open } from '../fixtures/review.ts'
 
 const table = (...jobs: string[]): string => ['# Jobs', '', '| Job | Retries |', '| --- | --- |', ...jobs.map((job) => `| ${job} |`), ''].join('\n')
 const TEXT = table('sync | 1', 'report | 2', 'purge | 3')
@@ -9,6 +10,15 @@ const MOVED = table('sync | 1', 'purge | 3', 'report | 2')
 
 async function press (page: Page, ...keys: string[]): Promise<void> {
   for (const key of keys) await page.keyboard.press(key)
+}
+
+/** Opens the table in its author's editor. */
+async function openTable (team: TestTeam): Promise<Page> {
+  const { page, email } = await team.signInAs('Ann')
+  await team.restClient(email).createDesign('Ledger', TEXT)
+  await open(page, team, 'write')
+  await page.locator('.cm-content[contenteditable="true"]').waitFor()
+  return page
 }
 
 /** Shows the source and selects the last row with its line end. */
@@ -22,7 +32,7 @@ async function selectLastRow (page: Page): Promise<void> {
 }
 
 test('a row that is cut and pasted stays a row, at the start of another or inside it', async ({ team }) => {
-  const { ann: { page } } = await openForTwo(team, TEXT, 'editor')
+  const page = await openTable(team)
   await selectLastRow(page)
   await press(page, 'ControlOrMeta+x', 'ArrowUp', 'ControlOrMeta+v')
   await expect.poll(() => exportedText(page)).toBe(MOVED)
@@ -33,7 +43,7 @@ test('a row that is cut and pasted stays a row, at the start of another or insid
 })
 
 test('a dragged row moves', async ({ team }) => {
-  const { ann: { page } } = await openForTwo(team, TEXT, 'editor')
+  const page = await openTable(team)
   await selectLastRow(page)
   const [from, to] = [await boxOf(page, 'purge'), await boxOf(page, 'sync')]
   await page.mouse.move(from.x + from.width / 2, from.y + from.height / 2)
@@ -43,7 +53,7 @@ test('a dragged row moves', async ({ team }) => {
   await expect.poll(() => exportedText(page)).toBe(MOVED)
 })
 
-test('a suggester moves a row too', async ({ team }) => {
+test('a suggester moves a row too', { tag: '@prove' }, async ({ team }) => {
   const { ann, bo } = await openForTwo(team, TEXT, 'commenter')
   await selectLastRow(bo.page)
   await press(bo.page, 'ControlOrMeta+c', 'ArrowLeft', 'ArrowUp', 'ControlOrMeta+v')

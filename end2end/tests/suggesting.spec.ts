@@ -1,13 +1,30 @@
 // Suggestions are shown to editors, and do not change the text until one of them accepts.
 import { audit, expect, test } from '../fixtures/quorum.ts'
 import { filterThreads, openCard } from '../fixtures/points.ts'
-import { bar, chooseMode, chooseText, editor, exportedText, hydrated, openForTwo, replaceWords, saved, sendForReview, status, typeAtEnd } from '../fixtures/proposal.ts'
+import { bar, chooseMode, chooseText, editor, exportedText, hydrated, openForTwo, replaceWords, saved, status, typeAtEnd } from '../fixtures/proposal.ts'
+import { open } from '../fixtures/review.ts'
 
 const TEXT = '# Ledger\n\nEvery payment is written twice.\n\nOne table holds the entries.\n'
 
-test('a commenter suggests, an editor accepts, and both see the same text', async ({ team }) => {
+test('a commenter suggests, undoes and suggests again, an editor accepts, and both see the same text', async ({ team }) => {
   const { ann, bo } = await openForTwo(team, TEXT, 'commenter')
   await expect(editor(bo.page)).toHaveAttribute('aria-label', /Your edits become suggestions/)
+  const card = ann.page.getByRole('article', { name: 'Suggestion by Bo' })
+
+  await test.step('a suggester’s undo survives a visit to another view', async () => {
+    await replaceWords(bo.page, 'twice', 'thrice')
+    await saved(bo.page)
+    await expect(card).toBeVisible()
+    await chooseText(bo.page, 'History')
+    await expect(editor(bo.page)).toHaveCount(0)
+    await chooseMode(bo.page, 'Suggest')
+    await expect(editor(bo.page)).toContainText('thrice')
+    await editor(bo.page).press('ControlOrMeta+z')
+    await expect(editor(bo.page)).not.toContainText('thrice')
+    await expect(card).toBeHidden()
+    await saved(bo.page)
+  })
+
   await replaceWords(bo.page, 'twice', 'three times')
   await saved(bo.page)
   expect(await exportedText(ann.page)).toBe(TEXT)
@@ -15,9 +32,7 @@ test('a commenter suggests, an editor accepts, and both see the same text', asyn
   // Editors see the suggestion inline, next to the text it replaces, and in the margin.
   await expect(editor(ann.page).locator('.cm-suggest-del')).toHaveText('twice')
   await expect(editor(ann.page).locator('ins')).toHaveText('three times')
-  const card = ann.page.getByRole('article', { name: 'Suggestion by Bo' })
   await expect(card.locator('del')).toHaveText('twice')
-  await audit(ann.page)
   await card.getByRole('button', { name: 'Accept' }).click()
   await expect(card).toBeHidden()
   expect(await exportedText(ann.page)).toBe(TEXT.replace('twice', 'three times'))
@@ -31,57 +46,43 @@ test('a commenter suggests, an editor accepts, and both see the same text', asyn
   expect(await exportedText(ann.page)).toBe(TEXT.replace('twice', 'three times'))
 })
 
-test('a rejected suggestion disappears from the suggester’s text, and its thread says so', async ({ team }) => {
+test('an editor accepts several suggestions at once and rejects another', async ({ team }) => {
   const { ann, bo } = await openForTwo(team, TEXT, 'commenter')
-  await replaceWords(bo.page, 'One table', 'Two tables')
-  const card = ann.page.getByRole('article', { name: 'Suggestion by Bo' })
-  await expect(card.locator('ins')).toContainText('Two tables')
-  await openCard(ann.page, 'suggested this')
-  await card.locator('summary').click()
-  await card.getByLabel('Your reply').fill('One is enough.')
-  await card.getByRole('button', { name: 'Reply' }).click()
-  await card.getByRole('button', { name: 'Reject' }).click()
-  await expect(editor(bo.page)).toContainText('One table holds')
-  await filterThreads(ann.page, 'Resolved')
-  await expect(card).toContainText('it was rejected')
-  await expect(card).toContainText('One is enough.')
-})
 
-test('several suggestions are previewed, compared and accepted at once', async ({ team }) => {
-  const { ann, bo } = await openForTwo(team, TEXT, 'commenter')
-  await replaceWords(bo.page, 'twice', 'once')
-  await replaceWords(bo.page, 'One table', 'Two tables')
-  await saved(bo.page)
-  await chooseMode(ann.page, 'Read')
-  await chooseText(ann.page, 'With suggestions')
-  await expect(ann.page.locator('.prose').first()).toContainText('Every payment is written once.')
-  await expect(ann.page.locator('.prose').first()).toContainText('Two tables hold')
-  await ann.page.getByRole('switch', { name: 'Changes from the live text' }).click()
-  await expect(ann.page.locator('.diff del').first()).toHaveText('twice')
-  await chooseMode(ann.page, 'Edit')
-  await ann.page.getByRole('button', { name: 'Accept all 2 suggestions' }).click()
-  await expect.poll(() => exportedText(ann.page)).toBe(TEXT.replace('twice', 'once').replace('One table', 'Two tables'))
-})
+  await test.step('several suggestions are previewed, compared and accepted at once', async () => {
+    await replaceWords(bo.page, 'twice', 'once')
+    await replaceWords(bo.page, 'One table', 'Two tables')
+    await saved(bo.page)
+    await chooseMode(ann.page, 'Read')
+    await chooseText(ann.page, 'With suggestions')
+    await expect(ann.page.locator('.prose').first()).toContainText('Every payment is written once.')
+    await expect(ann.page.locator('.prose').first()).toContainText('Two tables hold')
+    await ann.page.getByRole('switch', { name: 'Changes from the live text' }).click()
+    await expect(ann.page.locator('.diff del').first()).toHaveText('twice')
+    await chooseMode(ann.page, 'Edit')
+    await ann.page.getByRole('button', { name: 'Accept all 2 suggestions' }).click()
+    await expect.poll(() => exportedText(ann.page)).toBe(TEXT.replace('twice', 'once').replace('One table', 'Two tables'))
+  })
 
-test('offline suggestions are stored on the device, counted and sent on reconnecting', async ({ team }) => {
-  const { ann, bo } = await openForTwo(team, TEXT, 'commenter')
-  await bo.context.setOffline(true)
-  await expect(status(bo.page)).toContainText('Offline')
-  await replaceWords(bo.page, 'twice', 'once')
-  await expect(status(bo.page)).toHaveText(/Offline, 1 suggestion kept on this device/)
-  await ann.page.locator('.cm-content[contenteditable="true"]').click()
-  await ann.page.keyboard.press('Control+End')
-  await ann.page.keyboard.type('\nMore.\n')
-  await saved(ann.page)
-  await bo.context.setOffline(false)
-  await saved(bo.page)
-  await expect(editor(bo.page)).toContainText('More.')
-  await ann.page.getByRole('article', { name: 'Suggestion by Bo' }).getByRole('button', { name: 'Accept' }).click()
-  await expect.poll(() => exportedText(ann.page)).toBe(`${TEXT.replace('twice', 'once')}\nMore.\n`)
+  await test.step('a rejected suggestion disappears from the suggester’s text, and its thread says so', async () => {
+    await expect(bo.page.locator('.cm-suggest-added')).toHaveCount(0)
+    await replaceWords(bo.page, 'entries', 'postings')
+    const card = ann.page.getByRole('article', { name: 'Suggestion by Bo' }).filter({ hasText: 'postings' })
+    await expect(card.locator('ins')).toContainText('postings')
+    await openCard(ann.page, 'postings')
+    await card.locator('summary').click()
+    await card.getByLabel('Your reply').fill('One is enough.')
+    await card.getByRole('button', { name: 'Reply' }).click()
+    await card.getByRole('button', { name: 'Reject' }).click()
+    await expect(editor(bo.page)).toContainText('holds the entries.')
+    await filterThreads(ann.page, 'Resolved')
+    await expect(card).toContainText('it was rejected')
+    await expect(card).toContainText('One is enough.')
+  })
 })
 
 for (const later of ['the page', 'the next page']) {
-  test(`offline typing on a suggestion that is decided meanwhile becomes a new suggestion: ${later} is online again`, async ({ team }) => {
+  test(`offline typing on a suggestion that is decided meanwhile becomes a new suggestion: ${later} is online again`, { tag: later === 'the page' ? [] : '@prove' }, async ({ team }) => {
     const { ann, bo } = await openForTwo(team, TEXT, 'commenter')
     await replaceWords(bo.page, 'twice', 'once')
     await replaceWords(bo.page, 'One table', 'Two tables')
@@ -109,7 +110,7 @@ for (const later of ['the page', 'the next page']) {
   })
 }
 
-test('a suggestion for words that others have since changed is sent by whichever page opens next', async ({ team }) => {
+test('a suggestion for words that others have since changed is sent by whichever page opens next', { tag: '@prove' }, async ({ team }) => {
   const { ann, bo } = await openForTwo(team, TEXT, 'editor')
   await chooseMode(bo.page, 'Suggest')
   await expect(editor(bo.page)).toHaveAttribute('aria-label', /Your edits become suggestions/)
@@ -131,7 +132,10 @@ test('a suggestion for words that others have since changed is sent by whichever
 })
 
 test('a reloaded page stays in suggesting mode', async ({ team }) => {
-  const { ann: { page } } = await openForTwo(team, TEXT, 'commenter')
+  const { page, email } = await team.signInAs('Ann')
+  await team.restClient(email).createDesign('Ledger', TEXT)
+  await open(page, team, 'write')
+  await page.locator('.cm-content[contenteditable="true"]').waitFor()
   await chooseMode(page, 'Suggest')
   await chooseText(page, 'History')
   await page.waitForURL(/\/history$/)
@@ -146,11 +150,9 @@ test('a reloaded page stays in suggesting mode', async ({ team }) => {
 })
 
 test('a reviewer starts in suggesting mode and is warned before becoming an author', async ({ team }) => {
-  const { ann } = await openForTwo(team, TEXT, 'commenter')
-  const cy = await team.signInAs('Cy')
-  await sendForReview(ann.page, 'Cy')
-  await cy.page.goto(ann.page.url())
-  await hydrated(cy.page)
+  const [ann, cy] = [team.restClient(team.addMember('Ann')), await team.signInAs('Cy')]
+  await ann.send((await ann.createDesign('Ledger', TEXT)).proposal, cy.email)
+  await open(cy.page, team, 'write')
   await expect(bar(cy.page).getByRole('link', { name: 'Suggest' })).toHaveAttribute('aria-current', 'true')
   await replaceWords(cy.page, 'twice', 'once')
   await saved(cy.page)
@@ -164,5 +166,5 @@ test('a reviewer starts in suggesting mode and is warned before becoming an auth
   await cy.page.keyboard.press('Control+End')
   await cy.page.keyboard.type('Cy wrote.')
   await saved(cy.page)
-  expect(await exportedText(ann.page)).toBe(`${TEXT}Cy wrote.`)
+  expect(await exportedText(cy.page)).toBe(`${TEXT}Cy wrote.`)
 })

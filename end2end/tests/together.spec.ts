@@ -1,72 +1,63 @@
 // Two browsers editing one text: concurrently, offline and across restarts.
 import type { Page } from '@playwright/test'
 import { expect, test } from '../fixtures/quorum.ts'
-import { createDesign, editor, exportedText, saved, status, typeAtEnd } from '../fixtures/proposal.ts'
+import { editor, exportedText, openForTwo, saved, status, typeAtEnd } from '../fixtures/proposal.ts'
 
-test('concurrent edits converge in both browsers and on the server', async ({ team }) => {
-  const [ann, ben] = [await team.signInAs('Ann'), await team.signInAs('Ben')]
-  await createDesign(ann.page, team.slug, 'Together')
-  await typeAtEnd(ann.page, 'Begin.\n')
-  await saved(ann.page)
-  await ben.page.goto(ann.page.url())
-  await expect(editor(ben.page)).toContainText('Begin.')
-  await Promise.all([typeAtEnd(ann.page, 'From Ann, word by word.\n'), typeAtEnd(ben.page, 'From Ben, as fast as he can.\n')])
-  await Promise.all([saved(ann.page), saved(ben.page)])
-  await expect.poll(async () => await text(ann.page) === await text(ben.page)).toBe(true)
-  const onServer = await exportedText(ann.page)
-  expect(onServer).toBe(await text(ann.page))
-  // Both typed at the same position, so their letters may interleave, but none is lost or duplicated.
-  const letters = (words: string): string => [...words].sort().join('')
-  expect(letters(onServer)).toBe(letters('Begin.\nFrom Ann, word by word.\nFrom Ben, as fast as he can.\n'))
+test('concurrent and offline edits reach both browsers and the server', async ({ team }) => {
+  const { ann, bo: ben } = await openForTwo(team, 'Begin.\n', 'editor')
+  for (const { page } of [ann, ben]) await expect(editor(page)).toContainText('Begin.')
+
+  await test.step('concurrent edits converge in both browsers and on the server', async () => {
+    await Promise.all([typeAtEnd(ann.page, 'From Ann, word by word.\n'), typeAtEnd(ben.page, 'From Ben, as fast as he can.\n')])
+    await Promise.all([saved(ann.page), saved(ben.page)])
+    await expect.poll(async () => await text(ann.page) === await text(ben.page)).toBe(true)
+    const onServer = await exportedText(ann.page)
+    expect(onServer).toBe(await text(ann.page))
+    // Both typed at the same position, so their letters may interleave, but none is lost or duplicated.
+    const letters = (words: string): string => [...words].sort().join('')
+    expect(letters(onServer)).toBe(letters('Begin.\nFrom Ann, word by word.\nFrom Ben, as fast as he can.\n'))
+  })
+
+  await test.step('offline edits are stored on the device and sent on reconnecting', async () => {
+    await ann.context.setOffline(true)
+    await typeAtEnd(ann.page, 'In the train.\n')
+    await expect(status(ann.page)).toContainText(/Offline, \d+ changes? kept on this device/)
+    await typeAtEnd(ben.page, 'At the desk.\n')
+    await saved(ben.page)
+
+    await ann.context.setOffline(false)
+    await saved(ann.page)
+    await expect(editor(ben.page)).toContainText('In the train.')
+    await expect(editor(ann.page)).toContainText('At the desk.')
+  })
 })
 
-test('offline edits are stored on the device and sent on reconnecting', async ({ team }) => {
-  const [ann, ben] = [await team.signInAs('Ann'), await team.signInAs('Ben')]
-  await createDesign(ann.page, team.slug, 'Offline')
-  await typeAtEnd(ann.page, 'Online.\n')
-  await saved(ann.page)
-  await ben.page.goto(ann.page.url())
-  await expect(editor(ben.page)).toContainText('Online.')
+test('people see each other again and keep writing through server restarts', async ({ team, quorum, servers }) => {
+  const { ann, bo: ben } = await openForTwo(team, 'Before.\n', 'editor')
 
-  await ann.context.setOffline(true)
-  await typeAtEnd(ann.page, 'In the train.\n')
-  await expect(status(ann.page)).toContainText(/Offline, \d+ changes? kept on this device/)
-  await typeAtEnd(ben.page, 'At the desk.\n')
-  await saved(ben.page)
+  await test.step('people see each other again after a server restart', async () => {
+    await typeAtEnd(ann.page, 'Ann.')
+    await saved(ann.page)
+    await expect(editor(ben.page)).toContainText('Ann.')
+    await typeAtEnd(ben.page, ' Ben.')
+    for (const { page } of [ann, ben]) await expect(page.locator('.cm-other-caret')).toHaveCount(1)
+    await servers.interrupt(quorum, 'SIGTERM')
+    for (const { page } of [ann, ben]) await expect(page.locator('.cm-other-caret')).toHaveCount(0)
+    await quorum.start()
+    for (const { page } of [ann, ben]) await expect(page.locator('.cm-other-caret')).toHaveCount(1)
+  })
 
-  await ann.context.setOffline(false)
-  await saved(ann.page)
-  await expect(editor(ben.page)).toContainText('In the train.')
-  await expect(editor(ann.page)).toContainText('At the desk.')
-})
-
-test('people keep writing through a server restart', async ({ team, quorum, servers }) => {
-  const ann = await team.signInAs('Ann')
-  await createDesign(ann.page, team.slug, 'Restart')
-  await typeAtEnd(ann.page, 'Before.\n')
-  await saved(ann.page)
-  await servers.interrupt(quorum, 'SIGKILL')
-  await typeAtEnd(ann.page, 'Meanwhile.\n')
-  await expect(status(ann.page)).not.toContainText('Saved')
-  await quorum.start()
-  await saved(ann.page)
-  await ann.page.reload()
-  await expect(editor(ann.page)).toContainText('Meanwhile.')
-})
-
-test('people see each other again after a server restart', async ({ team, quorum, servers }) => {
-  const [ann, ben] = [await team.signInAs('Ann'), await team.signInAs('Ben')]
-  await createDesign(ann.page, team.slug, 'Carets')
-  await typeAtEnd(ann.page, 'Ann.')
-  await saved(ann.page)
-  await ben.page.goto(ann.page.url())
-  await expect(editor(ben.page)).toContainText('Ann.')
-  await typeAtEnd(ben.page, ' Ben.')
-  for (const { page } of [ann, ben]) await expect(page.locator('.cm-other-caret')).toHaveCount(1)
-  await servers.interrupt(quorum, 'SIGTERM')
-  for (const { page } of [ann, ben]) await expect(page.locator('.cm-other-caret')).toHaveCount(0)
-  await quorum.start()
-  for (const { page } of [ann, ben]) await expect(page.locator('.cm-other-caret')).toHaveCount(1)
+  await test.step('people keep writing through a server restart', async () => {
+    await typeAtEnd(ann.page, '\nOnline.\n')
+    await saved(ann.page)
+    await servers.interrupt(quorum, 'SIGKILL')
+    await typeAtEnd(ann.page, 'Meanwhile.\n')
+    await expect(status(ann.page)).not.toContainText('Saved')
+    await quorum.start()
+    await saved(ann.page)
+    await ann.page.reload()
+    await expect(editor(ann.page)).toContainText('Meanwhile.')
+  })
 })
 
 /** Returns the editor's source. The lines on the screen differ from it where a paragraph flows. */

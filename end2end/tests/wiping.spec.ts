@@ -1,5 +1,5 @@
 // Saved text that is deleted comes back: from History, and by undo after a visit to another view.
-import { chooseMode, chooseText, editor, exportedText, openForTwo, replaceWords, saved, typeAtEnd } from '../fixtures/proposal.ts'
+import { chooseMode, chooseText, editor, exportedText, openForTwo, saved, typeAtEnd } from '../fixtures/proposal.ts'
 import { storedCopies } from '../fixtures/device.ts'
 import { expect, test } from '../fixtures/quorum.ts'
 
@@ -44,19 +44,4 @@ test('undo and redo survive visits to other views, and leave what others wrote m
   await editor(page).press('ControlOrMeta+y')
   await expect.poll(() => exportedText(page)).toBe('x By Bo.')
   await expect.poll(() => storedCopies(page)).toEqual(['Ledger: 0'])
-})
-
-test('a suggester’s undo survives a visit to another view', async ({ team }) => {
-  const { ann, bo: { page } } = await openForTwo(team, TEXT, 'commenter')
-  await replaceWords(page, 'twice', 'thrice')
-  await saved(page)
-  const card = ann.page.getByRole('article', { name: 'Suggestion by Bo' })
-  await expect(card).toBeVisible()
-  await chooseText(page, 'History')
-  await expect(editor(page)).toHaveCount(0)
-  await chooseMode(page, 'Suggest')
-  await expect(editor(page)).toContainText('thrice')
-  await editor(page).press('ControlOrMeta+z')
-  await expect(editor(page)).not.toContainText('thrice')
-  await expect(card).toBeHidden()
 })

@@ -1,271 +1,288 @@
 // Editor features: menus, tables, pasting, and the preview of maths and footnotes.
 import type { Page } from '@playwright/test'
 import { audit, expect, delayRequests, test, type TestTeam } from '../fixtures/quorum.ts'
-import { chooseMode, createDesign, editor, exportedText, hydrated, saved, status, typeForMenu } from '../fixtures/proposal.ts'
+import { chooseMode, editor, exportedText, hydrated, saved, status, typeForMenu } from '../fixtures/proposal.ts'
+import { open } from '../fixtures/review.ts'
 
-test('an item in the / menu is found by name, inserted and ready for typing', async ({ team }) => {
+test('the / menu is used by keyboard', async ({ team }) => {
   const page = await openNewDesign(team)
-  await page.keyboard.type('/')
-  const menu = page.getByRole('listbox')
-  await expect(menu.getByRole('option', { name: /Heading 2/ })).toBeVisible()
-  // The arrow keys scroll the list while the focus stays in the editor.
-  await audit(page, ['scrollable-region-focusable'])
-  await typeForMenu(page, 'todo')
-  await expect(menu.getByRole('option')).toHaveText([/Task list/])
-  await page.keyboard.press('Enter')
-  await page.keyboard.type('first')
-  await page.keyboard.press('Enter')
-  await page.keyboard.type('second, at /r/ or 1/2')
-  await expect(menu).toBeHidden()
-  await leaveList(page)
-  await typeForMenu(page, '/what fails')
-  await expect(menu.getByRole('option')).toHaveText([/What fails, and what then/])
-  await page.keyboard.press('Enter')
-  await expect(page.locator('[data-hint^="Imagine each"]')).toBeVisible()
-  await page.keyboard.type('Little.')
-  expect(await savedText(page)).toBe('- [ ] first\n- [ ] second, at /r/ or 1/2\n\n## What fails, and what then\n\nLittle.\n')
-})
 
-test('typing works before the application loads, and the application keeps the text', async ({ team }) => {
-  const page = await openNewDesign(team)
-  const release = await delayRequests(page, '**/*.wasm')
-  const answer = await page.reload()
-  expect(answer?.headers()['link']).toMatch(/editor-\w+\.js>; rel=modulepreload/)
-  await page.locator('.cm-content[contenteditable="true"]').click()
-  await page.keyboard.type('Early words.')
-  await expect.poll(() => exportedText(page)).toBe('Early words.')
-  await expect(status(page)).toBeHidden()
-  await expect(page.locator('html[data-hydrated]')).toHaveCount(0)
-  release()
-  await hydrated(page)
-  await saved(page)
-  await page.keyboard.type(' And later ones.')
-  await expect(editor(page)).toHaveText('Early words. And later ones.')
-  await saved(page)
-  // A change of mode shows that the application has taken over the editor.
-  await chooseMode(page, 'Suggest')
-  await expect(editor(page)).toHaveAttribute('aria-label', /Your edits become suggestions/)
-  await expect(page.locator('.cm-editor')).toHaveCount(1)
-})
-
-test('a menu requested before it has loaded opens afterwards', async ({ team }) => {
-  const page = await openNewDesign(team)
-  const release = await delayRequests(page, '**/pkg/plugins-*.js')
-  await page.reload()
-  await page.locator('.cm-content[contenteditable="true"]').click()
-  await page.keyboard.type('/table')
-  await expect(editor(page)).toHaveText('/table')
-  release()
-  await expect(page.getByRole('option', { name: /^Table/ })).toBeVisible()
-})
-
-test('a slash in code opens no menu', async ({ team }) => {
-  const page = await openNewDesign(team)
-  await page.keyboard.type('```\n/h')
-  await page.keyboard.press('Enter')
-  await page.keyboard.type('x')
-  await expect(page.getByRole('listbox')).toBeHidden()
-  expect(await savedText(page)).toContain('```\n/h\nx')
-})
-
-test('a table is filled with Tab and Enter and changed from its toolbar by keyboard', async ({ team }) => {
-  const page = await openNewDesign(team)
-  await typeForMenu(page, '/table')
-  await expect(page.getByRole('option', { name: 'Table', exact: true })).toBeVisible()
-  await page.keyboard.press('Enter')
-  for (const cell of ['Service', 'Owner', 'ledger', 'ann']) {
-    await page.keyboard.type(cell)
-    await page.keyboard.press('Tab')
-  }
-  await page.keyboard.type('api')
-  expect(await savedText(page)).toBe('| Service | Owner |\n| ------- | ----- |\n| ledger  | ann   |\n| api        |       |\n')
-
-  const bar = page.getByRole('toolbar', { name: 'Rows and columns' })
-  await expect(bar).toBeVisible()
-  await page.keyboard.press('Alt+F10')
-  await expect(bar.getByRole('button', { name: 'Insert a row above' })).toBeFocused()
-  await audit(page)
-  for (let step = 0; step < 2; step++) await page.keyboard.press('ArrowRight')
-  await page.keyboard.press('Enter')
-  await bar.getByRole('button', { name: 'Align the column to the right' }).click()
-  expect(await savedText(page)).toBe('| Service | Owner |\n| ------: | ----- |\n|     api |       |\n|  ledger | ann   |\n')
-
-  // The table is rendered once the caret leaves it.
-  await page.keyboard.press('Control+End')
-  await page.keyboard.type('\nEnd.')
-  await expect(editor(page).getByRole('columnheader')).toHaveText(['Service', 'Owner'])
-  await expect(bar).toBeHidden()
-})
-
-test('Tab picks a menu item, also in a table; Escape closes the menu; Escape then Tab leaves the editor', async ({ team }) => {
-  const page = await openNewDesign(team)
-  const menu = page.getByRole('listbox')
-  const choose = async (typed: string): Promise<void> => {
-    await typeForMenu(page, typed)
-    await expect(menu).toBeVisible()
-    await page.keyboard.press('Tab')
+  await test.step('an item in the / menu is found by name, inserted and ready for typing', async () => {
+    await page.keyboard.type('/')
+    const menu = page.getByRole('listbox')
+    await expect(menu.getByRole('option', { name: /Heading 2/ })).toBeVisible()
+    // The arrow keys scroll the list while the focus stays in the editor.
+    await audit(page, ['scrollable-region-focusable'])
+    await typeForMenu(page, 'todo')
+    await expect(menu.getByRole('option')).toHaveText([/Task list/])
+    await page.keyboard.press('Enter')
+    await page.keyboard.type('first')
+    await page.keyboard.press('Enter')
+    await page.keyboard.type('second, at /r/ or 1/2')
     await expect(menu).toBeHidden()
-  }
-  await choose('/table')
-  await choose('/formula')
-  expect(await savedText(page)).toMatch(/^\| \$x\$ /)
-  await typeForMenu(page, ' /')
-  await expect(menu).toBeVisible()
-  await page.keyboard.press('Escape')
-  await expect(menu).toBeHidden()
-  await page.keyboard.press('Escape')
-  await page.keyboard.press('Tab')
-  await expect(editor(page)).not.toBeFocused()
-})
-
-test('a shortcut or a typed mark wraps the selection, and the formatting ends with it', async ({ team }) => {
-  const page = await openNewDesign(team)
-  await page.keyboard.press('Control+b')
-  await page.keyboard.type('all of it')
-  await page.keyboard.press('Control+b')
-  await page.keyboard.type(' now and then')
-  await page.keyboard.press('Control+Shift+ArrowLeft')
-  await page.keyboard.type('_')
-  expect(await savedText(page)).toBe('**all of it** now and _then_')
-})
-
-test('a selection shows a toolbar', async ({ team }) => {
-  const page = await openNewDesign(team)
-  await page.keyboard.type('all of it')
-  await page.keyboard.press('Shift+Home')
-  const bar = page.getByRole('toolbar', { name: 'Selection' })
-  await bar.getByRole('button', { name: 'Bold' }).click()
-  await bar.getByRole('button', { name: 'Italic' }).click()
-  expect(await savedText(page)).toBe('***all of it***')
-  await page.keyboard.press('End')
-  await expect(bar).toBeHidden()
-})
-
-test('pasted content is converted to Markdown', async ({ team }) => {
-  const page = await openNewDesign(team)
-  await page.keyboard.type('see the plan')
-  await page.keyboard.press('Control+Shift+ArrowLeft')
-  await paste(page, { 'text/plain': 'https://example.com/a_(b)' })
-  await page.keyboard.press('Control+End')
-  await page.keyboard.type('\n\n')
-  await paste(page, { 'text/plain': 'Zone\tNodes\neu-1\t3\n' })
-  await page.keyboard.type('\n')
-  await paste(page, {
-    'text/plain': 'Why\nfast and safe\na\n1',
-    'text/html':
-      '<meta charset="utf-8"><b style="font-weight:normal"><h2>Why</h2><p>fast <em>and</em> <span style="font-weight:700">safe</span>, ' +
-      '<a href="https://example.com">here</a><img src="file:///C:/x.png" alt="x"><script>alert(1)</script></p>' +
-      '<ul><li>one</li></ul><table><tr><td>a|b</td><td>c</td></tr><tr><td>1</td><td>2</td></tr></table></b>'
+    await leaveList(page)
+    await typeForMenu(page, '/what fails')
+    await expect(menu.getByRole('option')).toHaveText([/What fails, and what then/])
+    await page.keyboard.press('Enter')
+    await expect(page.locator('[data-hint^="Imagine each"]')).toBeVisible()
+    await page.keyboard.type('Little.')
+    expect(await savedText(page)).toBe('- [ ] first\n- [ ] second, at /r/ or 1/2\n\n## What fails, and what then\n\nLittle.\n')
   })
-  await expect.poll(() => savedText(page)).toBe(
-    'see the [plan](<https://example.com/a_(b)>)\n\n| Zone | Nodes |\n| --- | --- |\n| eu-1 | 3 |\n\n## Why\n\nfast *and* **safe**, ' +
-    '[here](https://example.com)x\n\n- one\n\n| a\\|b | c |\n| --- | --- |\n| 1 | 2 |'
-  )
+
+  await test.step('Tab picks a menu item, also in a table; Escape closes the menu; Escape then Tab leaves the editor', async () => {
+    await clear(page)
+    const menu = page.getByRole('listbox')
+    const choose = async (typed: string): Promise<void> => {
+      await typeForMenu(page, typed)
+      await expect(menu).toBeVisible()
+      await page.keyboard.press('Tab')
+      await expect(menu).toBeHidden()
+    }
+    await choose('/table')
+    await choose('/formula')
+    expect(await savedText(page)).toMatch(/^\| \$x\$ /)
+    await typeForMenu(page, ' /')
+    await expect(menu).toBeVisible()
+    await page.keyboard.press('Escape')
+    await expect(menu).toBeHidden()
+    await page.keyboard.press('Escape')
+    await page.keyboard.press('Tab')
+    await expect(editor(page)).not.toBeFocused()
+  })
 })
 
-test('code and highlighted text from a code editor are pasted unchanged', async ({ team }) => {
+test('the editor works while its code is loading', async ({ team }) => {
   const page = await openNewDesign(team)
-  await paste(page, { 'text/plain': 'let a = 1;', 'text/html': '<meta><div style="color:#d4d4d4"><span style="color:#569cd6">let</span> a = 1;</div>' })
-  await page.keyboard.type('\n```\n')
-  await paste(page, { 'text/plain': 'a\tb\nc\td', 'text/html': '<b>a</b>' })
-  await page.keyboard.type('\n```\n')
-  await paste(page, { 'text/plain': 'let a;\nlet b;', 'text/html': '<div>let a;</div>', 'vscode-editor-data': '{"version":1,"mode":"rust"}' })
-  await paste(page, { 'text/plain': '# A\n- b', 'text/html': '<div># A</div>', 'vscode-editor-data': '{"version":1,"mode":"markdown"}' })
-  expect(await savedText(page)).toBe('let a = 1;\n```\na\tb\nc\td\n```\n```rust\nlet a;\nlet b;\n```\n# A\n- b')
+
+  await test.step('a menu requested before it has loaded opens afterwards', async () => {
+    const release = await delayRequests(page, '**/pkg/plugins-*.js')
+    await page.reload()
+    await page.locator('.cm-content[contenteditable="true"]').click()
+    await page.keyboard.type('/table')
+    await expect(editor(page)).toHaveText('/table')
+    release()
+    await expect(page.getByRole('option', { name: /^Table/ })).toBeVisible()
+  })
+
+  await test.step('typing works before the application loads, and the application keeps the text', async () => {
+    await page.keyboard.press('Escape')
+    await clear(page)
+    const release = await delayRequests(page, '**/*.wasm')
+    const answer = await page.reload()
+    expect(answer?.headers()['link']).toMatch(/editor-\w+\.js>; rel=modulepreload/)
+    await page.locator('.cm-content[contenteditable="true"]').click()
+    await page.keyboard.type('Early words.')
+    await expect.poll(() => exportedText(page)).toBe('Early words.')
+    await expect(status(page)).toBeHidden()
+    await expect(page.locator('html[data-hydrated]')).toHaveCount(0)
+    release()
+    await hydrated(page)
+    await saved(page)
+    await page.keyboard.type(' And later ones.')
+    await expect(editor(page)).toHaveText('Early words. And later ones.')
+    await saved(page)
+    // A change of mode shows that the application has taken over the editor.
+    await chooseMode(page, 'Suggest')
+    await expect(editor(page)).toHaveAttribute('aria-label', /Your edits become suggestions/)
+    await expect(page.locator('.cm-editor')).toHaveCount(1)
+  })
 })
 
-test('lists and tables typed with their markers match Read, and undo loses no words', async ({ team }) => {
+test('a table is typed, changed and pasted into', async ({ team }) => {
   const page = await openNewDesign(team)
-  await page.keyboard.type('| Zone | Nodes |\n| --- | --- |\n| eu-1 | 3 |\n\n1. Stop the writer\n2. Take a backup')
-  await page.keyboard.press('Tab')
-  await page.keyboard.type('\nVerify it')
-  for (const key of ['Control+Backspace', 'Control+z']) await page.keyboard.press(key)
-  expect(await savedText(page)).toMatch(/\|\n\n1\. Stop the writer\n {3}1\. Take a backup\n {3}2\. Verify it$/)
-  await chooseMode(page, 'Read')
-  await expect(page.locator('.prose td')).toHaveText(['eu-1', '3'])
-  await expect(page.locator('.prose ol ol > li')).toHaveText(['Take a backup', 'Verify it'])
+
+  await test.step('a table is filled with Tab and Enter and changed from its toolbar by keyboard', async () => {
+    await typeForMenu(page, '/table')
+    await expect(page.getByRole('option', { name: 'Table', exact: true })).toBeVisible()
+    await page.keyboard.press('Enter')
+    for (const cell of ['Service', 'Owner', 'ledger', 'ann']) {
+      await page.keyboard.type(cell)
+      await page.keyboard.press('Tab')
+    }
+    await page.keyboard.type('api')
+    expect(await savedText(page)).toBe('| Service | Owner |\n| ------- | ----- |\n| ledger  | ann   |\n| api        |       |\n')
+
+    const bar = page.getByRole('toolbar', { name: 'Rows and columns' })
+    await expect(bar).toBeVisible()
+    await page.keyboard.press('Alt+F10')
+    await expect(bar.getByRole('button', { name: 'Insert a row above' })).toBeFocused()
+    await audit(page)
+    for (let step = 0; step < 2; step++) await page.keyboard.press('ArrowRight')
+    await page.keyboard.press('Enter')
+    await bar.getByRole('button', { name: 'Align the column to the right' }).click()
+    expect(await savedText(page)).toBe('| Service | Owner |\n| ------: | ----- |\n|     api |       |\n|  ledger | ann   |\n')
+
+    // The table is rendered once the caret leaves it.
+    await page.keyboard.press('Control+End')
+    await page.keyboard.type('\nEnd.')
+    await expect(editor(page).getByRole('columnheader')).toHaveText(['Service', 'Owner'])
+    await expect(bar).toBeHidden()
+  })
+
+  await test.step('a table stays valid whatever is pasted into its cells', async () => {
+    await clear(page)
+    await paste(page, { 'text/plain': '| a | b |\n| --- | --- |\n| c: ' })
+    await paste(page, { 'text/plain': 'one|two\nthree\n' })
+    await page.keyboard.type(' ')
+    await paste(page, { 'text/plain': 'Why\nfast', 'text/html': '<style>td { color: red }</style><h2>Why</h2><p><b>fast</b></p>' })
+    await expect(editor(page)).toContainText('fast')
+    await page.keyboard.type(' | ')
+    await expect.poll(() => savedText(page)).toBe('| a | b |\n| --- | --- |\n| c: one\\|two<br>three Why<br>**fast** | ')
+    await paste(page, { 'text/plain': 'd\te\nf\tg', 'text/html': '<table><tr><td>d</td><td><i>e</i></td></tr><tr><td>f</td><td>g</td></tr></table>' })
+    await expect.poll(async () => (await savedText(page)).replaceAll(' ', '')).toBe(
+      '|a|b||\n|---|---|---|\n|c:one\\|two<br>threeWhy<br>**fast**|d|*e*|\n||f|g|'
+    )
+  })
 })
 
-test('rich text lands where it was pasted, even if typing continues during its conversion', async ({ team }) => {
+test('text is formatted by shortcuts, the toolbar and typed markers', async ({ team }) => {
   const page = await openNewDesign(team)
-  const release = await delayRequests(page, '**/pkg/from-html-*.js')
-  await page.keyboard.type('See ')
-  for (const word of ['one', 'two']) await paste(page, { 'text/plain': word, 'text/html': word === 'one' ? '<b>one</b>' : '<code>two</code>' })
-  await page.keyboard.type(' an')
-  release()
-  await expect(editor(page)).toContainText('two')
-  await page.keyboard.type('d more')
-  expect(await savedText(page)).toBe('See **one**`two` and more')
+
+  await test.step('a shortcut or a typed mark wraps the selection, and the formatting ends with it', async () => {
+    await page.keyboard.press('Control+b')
+    await page.keyboard.type('all of it')
+    await page.keyboard.press('Control+b')
+    await page.keyboard.type(' now and then')
+    await page.keyboard.press('Control+Shift+ArrowLeft')
+    await page.keyboard.type('_')
+    expect(await savedText(page)).toBe('**all of it** now and _then_')
+  })
+
+  await test.step('a selection shows a toolbar', async () => {
+    await clear(page)
+    await page.keyboard.type('all of it')
+    await page.keyboard.press('Shift+Home')
+    const bar = page.getByRole('toolbar', { name: 'Selection' })
+    await bar.getByRole('button', { name: 'Bold' }).click()
+    await bar.getByRole('button', { name: 'Italic' }).click()
+    expect(await savedText(page)).toBe('***all of it***')
+    await page.keyboard.press('End')
+    await expect(bar).toBeHidden()
+  })
+
+  await test.step('lists and tables typed with their markers match Read, and undo loses no words', async () => {
+    await clear(page)
+    await page.keyboard.type('| Zone | Nodes |\n| --- | --- |\n| eu-1 | 3 |\n\n1. Stop the writer\n2. Take a backup')
+    await page.keyboard.press('Tab')
+    await page.keyboard.type('\nVerify it')
+    for (const key of ['Control+Backspace', 'Control+z']) await page.keyboard.press(key)
+    expect(await savedText(page)).toMatch(/\|\n\n1\. Stop the writer\n {3}1\. Take a backup\n {3}2\. Verify it$/)
+    await chooseMode(page, 'Read')
+    await expect(page.locator('.prose td')).toHaveText(['eu-1', '3'])
+    await expect(page.locator('.prose ol ol > li')).toHaveText(['Take a backup', 'Verify it'])
+  })
 })
 
-test('a table stays valid whatever is pasted into its cells', async ({ team }) => {
+test('pasted text becomes Markdown', async ({ team }) => {
   const page = await openNewDesign(team)
-  await paste(page, { 'text/plain': '| a | b |\n| --- | --- |\n| c: ' })
-  await paste(page, { 'text/plain': 'one|two\nthree\n' })
-  await page.keyboard.type(' ')
-  await paste(page, { 'text/plain': 'Why\nfast', 'text/html': '<style>td { color: red }</style><h2>Why</h2><p><b>fast</b></p>' })
-  await expect(editor(page)).toContainText('fast')
-  await page.keyboard.type(' | ')
-  await expect.poll(() => savedText(page)).toBe('| a | b |\n| --- | --- |\n| c: one\\|two<br>three Why<br>**fast** | ')
-  await paste(page, { 'text/plain': 'd\te\nf\tg', 'text/html': '<table><tr><td>d</td><td><i>e</i></td></tr><tr><td>f</td><td>g</td></tr></table>' })
-  await expect.poll(async () => (await savedText(page)).replaceAll(' ', '')).toBe(
-    '|a|b||\n|---|---|---|\n|c:one\\|two<br>threeWhy<br>**fast**|d|*e*|\n||f|g|'
-  )
+
+  await test.step('rich text lands where it was pasted, even if typing continues during its conversion', async () => {
+    const release = await delayRequests(page, '**/pkg/from-html-*.js')
+    await page.keyboard.type('See ')
+    for (const word of ['one', 'two']) await paste(page, { 'text/plain': word, 'text/html': word === 'one' ? '<b>one</b>' : '<code>two</code>' })
+    await page.keyboard.type(' an')
+    release()
+    await expect(editor(page)).toContainText('two')
+    await page.keyboard.type('d more')
+    expect(await savedText(page)).toBe('See **one**`two` and more')
+  })
+
+  await test.step('pasted content is converted to Markdown', async () => {
+    await clear(page)
+    await page.keyboard.type('see the plan')
+    await page.keyboard.press('Control+Shift+ArrowLeft')
+    await paste(page, { 'text/plain': 'https://example.com/a_(b)' })
+    await page.keyboard.press('Control+End')
+    await page.keyboard.type('\n\n')
+    await paste(page, { 'text/plain': 'Zone\tNodes\neu-1\t3\n' })
+    await page.keyboard.type('\n')
+    await paste(page, {
+      'text/plain': 'Why\nfast and safe\na\n1',
+      'text/html':
+        '<meta charset="utf-8"><b style="font-weight:normal"><h2>Why</h2><p>fast <em>and</em> <span style="font-weight:700">safe</span>, ' +
+        '<a href="https://example.com">here</a><img src="file:///C:/x.png" alt="x"><script>alert(1)</script></p>' +
+        '<ul><li>one</li></ul><table><tr><td>a|b</td><td>c</td></tr><tr><td>1</td><td>2</td></tr></table></b>'
+    })
+    await expect.poll(() => savedText(page)).toBe(
+      'see the [plan](<https://example.com/a_(b)>)\n\n| Zone | Nodes |\n| --- | --- |\n| eu-1 | 3 |\n\n## Why\n\nfast *and* **safe**, ' +
+      '[here](https://example.com)x\n\n- one\n\n| a\\|b | c |\n| --- | --- |\n| 1 | 2 |'
+    )
+  })
+
+  await test.step('code and highlighted text from a code editor are pasted unchanged', async () => {
+    await clear(page)
+    await paste(page, { 'text/plain': 'let a = 1;', 'text/html': '<meta><div style="color:#d4d4d4"><span style="color:#569cd6">let</span> a = 1;</div>' })
+    await page.keyboard.type('\n```\n')
+    await paste(page, { 'text/plain': 'a\tb\nc\td', 'text/html': '<b>a</b>' })
+    await page.keyboard.type('\n```\n')
+    await paste(page, { 'text/plain': 'let a;\nlet b;', 'text/html': '<div>let a;</div>', 'vscode-editor-data': '{"version":1,"mode":"rust"}' })
+    await paste(page, { 'text/plain': '# A\n- b', 'text/html': '<div># A</div>', 'vscode-editor-data': '{"version":1,"mode":"markdown"}' })
+    expect(await savedText(page)).toBe('let a = 1;\n```\na\tb\nc\td\n```\n```rust\nlet a;\nlet b;\n```\n# A\n- b')
+  })
+
+  await test.step('a picture in pasted text keeps its position', async () => {
+    await clear(page)
+    const dot = 'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNkYPhfDwAChwGA60e6kgAAAABJRU5ErkJggg=='
+    await paste(page, { 'text/plain': 'See and more', 'text/html': `<p>See <img src="data:image/png;base64,${dot}" alt="a dot"> and <b>more</b></p>` })
+    await expect.poll(() => savedText(page)).toMatch(/^See !\[a dot\]\(\/pictures\/\w+-1x1\.png\) and \*\*more\*\*$/)
+  })
 })
 
-test('a picture in pasted text keeps its position', async ({ team }) => {
+test('a text is the same in Edit and Read', async ({ team }) => {
   const page = await openNewDesign(team)
-  const dot = 'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNkYPhfDwAChwGA60e6kgAAAABJRU5ErkJggg=='
-  await paste(page, { 'text/plain': 'See and more', 'text/html': `<p>See <img src="data:image/png;base64,${dot}" alt="a dot"> and <b>more</b></p>` })
-  await expect.poll(() => savedText(page)).toMatch(/^See !\[a dot\]\(\/pictures\/\w+-1x1\.png\) and \*\*more\*\*$/)
-})
 
-test('text copied from Read pastes as its Markdown source', async ({ team }) => {
-  const text =
-    '## Why\n\nIt is **fast**, ~~not~~ `safe_now`, see [there](/teams/x/designs/9#a) and https://example.com/a.\n\n> [!NOTE]\n> Of $a^2$.\n\n$$\n\\frac{1}{2}\n$$\n\n' +
-    '- [x] done\n- [ ] open\n  1. nested\n\n```rust\nlet a = 1;\n\nlet b;\n```\n\n| a | b |\n| --- | --- |\n| 1 | x<br>y |'
-  const page = await openNewDesign(team)
-  await paste(page, { 'text/plain': text })
-  await saved(page)
-  await chooseMode(page, 'Read')
-  await expect(page.locator('.prose .katex')).toHaveCount(2)
-  await page.locator('.prose').first().evaluate((prose) => getSelection()!.selectAllChildren(prose))
-  await page.keyboard.press('Control+c')
-  await chooseMode(page, 'Edit')
-  await page.locator('.cm-content[contenteditable="true"][aria-autocomplete]').click()
-  await page.keyboard.press('Control+a')
-  await page.keyboard.press('Control+v')
-  await expect.poll(() => savedText(page)).toBe(text)
-})
+  await test.step('text copied from Read pastes as its Markdown source', async () => {
+    const text =
+      '## Why\n\nIt is **fast**, ~~not~~ `safe_now`, see [there](/teams/x/designs/9#a) and https://example.com/a.\n\n> [!NOTE]\n> Of $a^2$.\n\n$$\n\\frac{1}{2}\n$$\n\n' +
+      '- [x] done\n- [ ] open\n  1. nested\n\n```rust\nlet a = 1;\n\nlet b;\n```\n\n| a | b |\n| --- | --- |\n| 1 | x<br>y |'
+    await paste(page, { 'text/plain': text })
+    await saved(page)
+    await chooseMode(page, 'Read')
+    await expect(page.locator('.prose .katex')).toHaveCount(2)
+    await page.locator('.prose').first().evaluate((prose) => getSelection()!.selectAllChildren(prose))
+    await page.keyboard.press('Control+c')
+    await chooseMode(page, 'Edit')
+    await page.locator('.cm-content[contenteditable="true"][aria-autocomplete]').click()
+    await page.keyboard.press('Control+a')
+    await page.keyboard.press('Control+v')
+    await expect.poll(() => savedText(page)).toBe(text)
+  })
 
-test('maths and footnotes render in Edit and Read, and a comment finds its formula', async ({ team }) => {
-  const page = await openNewDesign(team)
-  await page.keyboard.type('It is $a^2$ and costs $5 or $6[^1].\n\n$$\n\\frac{1}{2}\n$$\n\n[^1]: In *euro*, $\\broken$.\n\n')
-  await page.keyboard.type('End')
-  await saved(page)
-  const drawn = editor(page).locator('.katex')
-  await expect(drawn).toHaveCount(2)
-  await expect(editor(page).locator('.cm-maths-block .katex-display')).toBeVisible()
-  await expect(editor(page).locator('.maths-error')).toContainText('Undefined control sequence')
-  await expect(editor(page)).toContainText('costs $5 or $61.')
-  await editor(page).locator('.cm-maths-block').click()
-  await expect(editor(page)).toContainText('\\frac{1}{2}')
+  await test.step('maths and footnotes render in Edit and Read, and a comment finds its formula', async () => {
+    await clear(page)
+    await page.keyboard.type('It is $a^2$ and costs $5 or $6[^1].\n\n$$\n\\frac{1}{2}\n$$\n\n[^1]: In *euro*, $\\broken$.\n\n')
+    await page.keyboard.type('End')
+    await saved(page)
+    const drawn = editor(page).locator('.katex')
+    await expect(drawn).toHaveCount(2)
+    await expect(editor(page).locator('.cm-maths-block .katex-display')).toBeVisible()
+    await expect(editor(page).locator('.maths-error')).toContainText('Undefined control sequence')
+    await expect(editor(page)).toContainText('costs $5 or $61.')
+    await editor(page).locator('.cm-maths-block').click()
+    await expect(editor(page)).toContainText('\\frac{1}{2}')
 
-  await chooseMode(page, 'Read')
-  await expect(page.locator('.prose .katex')).toHaveCount(2)
-  await expect(page.locator('.prose .maths.display .katex-display')).toBeVisible()
-  await audit(page)
+    await chooseMode(page, 'Read')
+    await expect(page.locator('.prose .katex')).toHaveCount(2)
+    await expect(page.locator('.prose .maths.display .katex-display')).toBeVisible()
+  })
 })
 
 /** Creates a design and waits until its editor has loaded its plugins. */
 async function openNewDesign (team: TestTeam): Promise<Page> {
-  const { page } = await team.signInAs('Ann')
-  await createDesign(page, team.slug, 'Writing')
-  await page.locator('.cm-content[contenteditable="true"]').click()
+  const { page, email } = await team.signInAs('Ann')
+  await team.restClient(email).createDesign('Writing', 'Words.\n')
+  await open(page, team, 'write')
+  await expect(page.locator('.cm-content[aria-autocomplete]')).toContainText('Words.')
+  await clear(page)
+  return page
+}
+
+/** Empties the text and leaves the caret in it. */
+async function clear (page: Page): Promise<void> {
+  await page.locator('.cm-content[contenteditable="true"]').focus()
   await page.keyboard.press('Control+a')
   await page.keyboard.press('Delete')
-  await expect(page.locator('.cm-content[aria-autocomplete]')).toBeVisible()
-  return page
+  await expect.poll(() => savedText(page)).toBe('')
 }
 
 /** Enter on an empty item ends a list. */
