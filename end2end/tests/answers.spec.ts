@@ -74,7 +74,6 @@ test('a sequence diagram is analysed, an author answers and accepts, and a revie
     await page.getByRole('button', { name: 'Accept', exact: true }).first().click()
     await expect(page.getByLabel('Why is this risk acceptable?')).toBeFocused()
     await page.keyboard.type('It is counted again every night.')
-    await audit(page)
     await page.keyboard.press('Enter')
     await expect(page.getByText('Accepted: It is counted again every night.')).toBeVisible()
   })

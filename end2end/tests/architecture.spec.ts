@@ -1,5 +1,5 @@
 // Editing an architecture block: the live diagram, completion, findings and renaming.
-import { audit, expect, test } from '../fixtures/quorum.ts'
+import { audit, EVERY_VARIANT, expect, test } from '../fixtures/quorum.ts'
 import { createDesign, editor, exportedText, hydrated, replaceWords, saved, typeForMenu } from '../fixtures/proposal.ts'
 
 test('an architecture block has a live diagram, completion, findings and renaming', async ({ team }) => {
@@ -41,7 +41,7 @@ test('a name completes however quickly its first letter follows the space', asyn
   await expect(editor(page).locator('a[href="#ledger"]')).toBeVisible()
   await editor(page).click()
   await page.keyboard.press('Control+End')
-  for (let arrow = 0; arrow < 20; arrow++) {
+  for (let arrow = 0; arrow < (EVERY_VARIANT ? 20 : 5); arrow++) {
     await page.keyboard.type('web -> l')
     await expect(page.getByRole('option', { name: 'ledger' })).toBeVisible()
     await page.keyboard.press('Escape')

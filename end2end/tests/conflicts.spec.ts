@@ -1,30 +1,31 @@
 // Two proposals that collide: the later one keeps its words, a person resolves the conflicts, and both are merged.
-import { confirmMerge } from '../fixtures/merge.ts'
 import type { Locator, Page } from '@playwright/test'
 import { audit, expect, test, type Person, type TestTeam } from '../fixtures/quorum.ts'
-import type { Proposal } from '../fixtures/program.ts'
-import { act, chooseMode, chooseText, editor, exportedText, hydrated, replaceWords, saved, sendForReview, status, submitReview } from '../fixtures/proposal.ts'
+import type { Proposal, RestClient } from '../fixtures/program.ts'
+import { chooseMode, chooseText, editor, exportedText, hydrated, replaceWords, saved, status } from '../fixtures/proposal.ts'
 
 const TEXT = '# Calls\n\nThe timeout is 30 seconds.\n\n## Retries\n\nWait 5 minutes.\n\n## Jobs\n\n| Job | Days |\n|---|---|\n| purge | 2 |\n\nOne table holds them.\n'
 
 const cards = (page: Page): Locator => page.getByRole('article', { name: 'Conflict with version 2' })
 
-/** Has the text accepted, and opens a proposal each for Ann and Bo in the editor. */
-async function twoProposals (team: TestTeam, text = TEXT): Promise<{ ann: Person, bo: Person, anns: Proposal, bos: Proposal, mergeBos: () => Promise<void> }> {
-  const [ann, bo] = [await team.signInAs('Ann'), await team.signInAs('Bo')]
-  const [annsApi, bosApi] = [team.restClient(ann.email), team.restClient(bo.email)]
+/** Has the text accepted, starts a proposal each for Ann and Bo, and opens hers in the editor. */
+async function twoProposals (team: TestTeam, text = TEXT): Promise<{ ann: Person, annsApi: RestClient, bosApi: RestClient, anns: Proposal, bos: Proposal, mergeBos: (...changes: Array<[string, string]>) => Promise<void> }> {
+  const ann = await team.signInAs('Ann')
+  const [annsApi, bosApi] = [team.restClient(ann.email), team.restClient(team.addMember('Bo'))]
   const merge = async (proposal: Proposal, author: typeof annsApi, reviewer: typeof annsApi): Promise<void> => {
     await reviewer.review(proposal, await author.send(proposal), 'approve')
     await author.merge(proposal, 1)
   }
   await merge((await annsApi.createDesign('Calls', text)).proposal, annsApi, bosApi)
   const [anns, bos] = [await annsApi.propose(1, 'Patient'), await bosApi.propose(1, 'Quick')]
-  for (const [{ page }, { number }] of [[ann, anns], [bo, bos]] as const) {
-    await page.goto(`/teams/${team.slug}/designs/1/proposals/${number}/write`)
-    await hydrated(page)
-    await saved(page)
+  await ann.page.goto(`/teams/${team.slug}/designs/1/proposals/${anns.number}/write`)
+  await hydrated(ann.page)
+  await saved(ann.page)
+  const mergeBos = async (...changes: Array<[string, string]>): Promise<void> => {
+    for (const [old, words] of changes) await bosApi.edit(bos, old, words)
+    await merge(bos, bosApi, annsApi)
   }
-  return { ann, bo, anns, bos, mergeBos: async () => { await merge(bos, bosApi, annsApi) } }
+  return { ann, annsApi, bosApi, anns, bos, mergeBos }
 }
 
 async function edit (page: Page, ...changes: Array<[string, string]>): Promise<void> {
@@ -33,10 +34,9 @@ async function edit (page: Page, ...changes: Array<[string, string]>): Promise<v
 }
 
 test('conflicts appear beside their passages, and the proposal merges once they are resolved and approved', async ({ team }) => {
-  const { ann: { page }, bo, mergeBos } = await twoProposals(team)
+  const { ann: { page }, annsApi, bosApi, anns, mergeBos } = await twoProposals(team)
   await edit(page, ['30', '60'], ['5', '9'], ['2', '4'])
-  await edit(bo.page, ['30', '10'], ['5', '7'], ['2', '8'], ['One table', 'A log'])
-  await mergeBos()
+  await mergeBos(['30', '10'], ['5', '7'], ['2', '8'], ['One table', 'A log'])
 
   await expect(page.locator('.notices')).toContainText('3 passages conflict with the accepted text.')
   await expect(cards(page)).toHaveCount(3)
@@ -65,21 +65,15 @@ test('conflicts appear beside their passages, and the proposal merges once they 
   const resolved = TEXT.replace('| 2 |', '| 6 |').replace('30', '60').replace('5', '7').replace('One table', 'A log')
   expect(await exportedText(page)).toBe(resolved)
 
-  await page.setViewportSize({ width: 1280, height: 800 })
-  await sendForReview(page, 'Bo')
-  await bo.page.goto(page.url().replace(/write$/, 'review'))
-  await hydrated(bo.page)
-  await submitReview(bo.page, 'Approve', 'Settled.')
-  await act(page, 'Merge')
-  await confirmMerge(page)
-  await expect(page.getByRole('link', { name: 'Full record' })).toHaveAttribute('href', /\/decisions\/3$/)
+  await bosApi.review(anns, await annsApi.send(anns), 'approve')
+  await annsApi.merge(anns, 1)
 })
 
 test('a picture that both replaced is a conflict that shows the two pictures', async ({ team }) => {
   const drawing = (colour: string): string => `<svg xmlns="http://www.w3.org/2000/svg" width="160" height="90"><circle cx="80" cy="45" r="40" fill="${colour}"/></svg>`
-  const { ann: { page, email }, bo, anns, bos, mergeBos } = await twoProposals(team, `${TEXT}\n![Flow](img/flow.svg)\n`)
-  const mine = await team.restClient(email).replacePicture(1, anns, 'img/flow.svg', drawing('teal'))
-  const theirs = await team.restClient(bo.email).replacePicture(1, bos, 'img/flow.svg', drawing('orange'))
+  const { ann: { page }, annsApi, bosApi, anns, bos, mergeBos } = await twoProposals(team, `${TEXT}\n![Flow](img/flow.svg)\n`)
+  const mine = await annsApi.replacePicture(1, anns, 'img/flow.svg', drawing('teal'))
+  const theirs = await bosApi.replacePicture(1, bos, 'img/flow.svg', drawing('orange'))
   await mergeBos()
 
   await expect(cards(page)).toContainText('Both replaced the picture img/flow.svg.')
@@ -87,7 +81,6 @@ test('a picture that both replaced is a conflict that shows the two pictures', a
   await expect(cards(page).getByRole('img', { name: 'Theirs' })).toHaveAttribute('src', theirs)
   await expect(cards(page).getByRole('button')).toHaveText(['Keep mine', 'Take theirs'])
   await expect(cards(page)).toHaveAttribute('data-placed', 'true')
-  await audit(page)
   await cards(page).getByRole('button', { name: 'Take theirs' }).click()
   await expect(cards(page)).toHaveCount(0)
   await expect(editor(page).getByRole('img', { name: 'Flow' })).toHaveAttribute('src', theirs)
@@ -95,17 +88,16 @@ test('a picture that both replaced is a conflict that shows the two pictures', a
 
 /** Ann types 60 over 30 offline and leaves, and Bo's 10 is merged into her proposal. Returns her page, online again, and its address. */
 async function missMerge (team: TestTeam): Promise<{ page: Page, address: string, api: ReturnType<TestTeam['restClient']>, anns: Proposal }> {
-  const { ann: { page, context, email }, anns, bo, mergeBos } = await twoProposals(team)
+  const { ann: { page, context }, annsApi, anns, mergeBos } = await twoProposals(team)
   await context.setOffline(true)
   await replaceWords(page, '30', '60')
   await expect(status(page)).toContainText('Offline, 2 changes kept on this device')
   const address = page.url()
   await page.goto('about:blank')
-  await edit(bo.page, ['30', '10'])
-  await mergeBos()
-  await expect.poll(async () => await (await bo.page.request.get(address.replace(/write$/, 'export'))).text()).toContain('is 10 seconds')
+  await mergeBos(['30', '10'])
   await context.setOffline(false)
-  return { page, address, api: team.restClient(email), anns }
+  await expect.poll(async () => await (await page.request.get(address.replace(/write$/, 'export'))).text()).toContain('is 10 seconds')
+  return { page, address, api: annsApi, anns }
 }
 
 async function expectConflict (page: Page): Promise<void> {
@@ -113,15 +105,30 @@ async function expectConflict (page: Page): Promise<void> {
   await expect(editor(page)).toContainText('The timeout is 60 seconds.')
 }
 
-test('an edit made offline before a merge conflicts when it arrives', async ({ team }) => {
+test('an edit made offline before a merge conflicts when it arrives, and every view works when it is opened by its address', async ({ team }) => {
   const { page, address } = await missMerge(team)
   await page.goto(address)
   await expect(cards(page)).toContainText('Mine, written offline')
   await expectConflict(page)
+  await saved(page)
+
+  const base = page.url().replace(/\/write$/, '')
+  for (const view of ['', '/read', '/review?from=accepted&to=live']) {
+    await page.goto(base + view)
+    await hydrated(page)
+    await expect(page.getByRole('link', { name: 'Show it' })).toBeVisible()
+    await expect(cards(page).locator('mark')).toHaveText(['60', '10'])
+  }
+  for (const view of ['/architecture', '/history']) {
+    await page.goto(base + view)
+    await hydrated(page)
+    await chooseMode(page, 'Edit')
+    await expect(cards(page).locator('mark')).toHaveText(['60', '10'])
+  }
 })
 
 for (const action of ['Reopen', 'Move to a new proposal']) {
-  test(`an offline edit that a closed proposal has refused still conflicts after a reload and "${action}"`, async ({ team }) => {
+  test(`an offline edit that a closed proposal has refused still conflicts after a reload and "${action}"`, { tag: action === 'Reopen' ? [] : '@prove' }, async ({ team }) => {
     const { page, address, api, anns } = await missMerge(team)
     await api.close(anns, 'Overtaken.')
     for (const _ of ['first', 'again']) {
@@ -133,24 +140,3 @@ for (const action of ['Reopen', 'Move to a new proposal']) {
     await expectConflict(page)
   })
 }
-
-test('every view of a proposal with a conflict works when it is opened by its address', async ({ team }) => {
-  const { ann: { page }, bo, mergeBos } = await twoProposals(team)
-  await edit(page, ['30', '60'])
-  await edit(bo.page, ['30', '10'])
-  await mergeBos()
-  await expect(cards(page)).toHaveCount(1)
-  const address = page.url().replace(/\/write$/, '')
-  for (const view of ['', '/write', '/read', '/review?from=accepted&to=live']) {
-    await page.goto(address + view)
-    await hydrated(page)
-    await expect(page.getByRole('link', { name: 'Show it' })).toBeVisible()
-    await expect(cards(page).locator('mark')).toHaveText(['60', '10'])
-  }
-  for (const view of ['/architecture', '/history']) {
-    await page.goto(address + view)
-    await hydrated(page)
-    await chooseMode(page, 'Edit')
-    await expect(cards(page).locator('mark')).toHaveText(['60', '10'])
-  }
-})

@@ -2,7 +2,7 @@
 import type { Locator, Page } from '@playwright/test'
 import { button, card, comment, openCard } from '../fixtures/points.ts'
 import { openChecks, openSendDialog, replaceWords, saved } from '../fixtures/proposal.ts'
-import { audit, expect, test } from '../fixtures/quorum.ts'
+import { expect, test } from '../fixtures/quorum.ts'
 import { open, openReview } from '../fixtures/review.ts'
 
 const PHONE = { width: 390, height: 844 }
@@ -30,7 +30,6 @@ test('the checks take two lines a thing, count as their button does, and fit the
   await expect(checks.getByText(/Override/).filter({ visible: true })).toHaveCount(0)
   await expect(checks).toBeInViewport({ ratio: 1 })
   expect(await checks.evaluate((element) => element.scrollHeight - element.clientHeight)).toBe(0)
-  await audit(page)
 })
 
 test('Send names each reviewer once, keeps its button in view, and remembers the due date', async ({ team }) => {
@@ -84,8 +83,7 @@ test('a long outline shows two levels and the reader’s share, and a thread unf
   await comment(page, 'Rule 20a holds.', 'Does it?')
   await expect(rows.filter({ hasText: 'Topic 20' }), 'a folded row counts what it hides').toContainText('1 open')
   await team.restClient(rita.email).review(proposal, 1, 'request_changes', 'See my point.')
-  await replaceWords(ann.page, 'Rule 2b holds', 'Rule 2b is gone')
-  await saved(ann.page)
+  await api.edit(proposal, 'Rule 2b holds', 'Rule 2b is gone')
   await api.send(proposal)
 
   await open(page, team, 'review?from=1&to=2')
@@ -118,7 +116,8 @@ test('a comment’s buttons cover none of its words', async ({ team }) => {
 
 test('a phone shows the whole status, and a due date on one line', async ({ team }) => {
   const [ann, rita] = [await team.signInAs('Ann'), await team.signInAs('Rita', 'commenter')]
-  const { proposal } = await team.restClient(ann.email).createDesign('Ledger', '# Ledger\n\nEvery payment is written twice.\n')
+  const api = team.restClient(ann.email)
+  const { proposal } = await api.createDesign('Ledger', '# Ledger\n\nEvery payment is written twice.\n')
   await open(ann.page, team, 'write')
   const dialog = await openSendDialog(ann.page)
   await dialog.locator('.candidates').getByRole('button', { name: 'Rita' }).click()
@@ -145,9 +144,7 @@ test('a phone shows the whole status, and a due date on one line', async ({ team
   await comment(rita.page, 'written twice', 'Why twice?', { draft: true })
   await expectStatus(rita.page, 'review?from=accepted&to=1&view=source', 'In review')
   await team.restClient(rita.email).review(proposal, 1, 'request_changes', 'Why twice?')
-  await open(ann.page, team, 'write')
-  await replaceWords(ann.page, 'twice', 'once')
-  await saved(ann.page)
+  await api.edit(proposal, 'twice', 'once')
   await expectStatus(ann.page, 'write', 'Changes requested')
   await expectStatus(rita.page, 'review?from=1&to=live', 'Changes requested')
 })

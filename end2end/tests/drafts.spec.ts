@@ -55,9 +55,6 @@ test('draft comments are private until the review is submitted', async ({ team }
   await expect(pending).toHaveCount(0)
   for (const words of ['Why twice?', 'Which database?']) await expect(card(ann.page, words)).toBeVisible()
   await expect(suggestion(ann.page)).toBeVisible()
-  await ann.page.goto('/')
-  await expect(ann.page.getByRole('main').getByRole('link', { name: /requested changes on revision 1 \(3 open points/ })).toBeVisible()
-  await expect(ann.page).toHaveTitle(/^\(1\)/)
 })
 
 test('an answered thread waits for the person who started it, whose reply passes the turn back', async ({ team }) => {

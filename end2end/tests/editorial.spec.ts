@@ -1,25 +1,27 @@
 // Wording-only revisions, to which reviewers can carry their approval forward after seeing the changes.
 import { audit, expect, test } from '../fixtures/quorum.ts'
-import { bar, hydrated, openChecks, openSendDialog, openVerdict, submitReview, replaceWords, saved, typeAtEnd } from '../fixtures/proposal.ts'
+import { bar, hydrated, openChecks, openSendDialog, openVerdict, submitReview, saved, typeAtEnd } from '../fixtures/proposal.ts'
 
-test('an approval is carried forward to a wording-only revision, and the decision records it', async ({ team }) => {
+test('an approval offers Merge, is carried forward to a wording-only revision, and the decision records it', async ({ team }) => {
   const [ed, rita] = [await team.signInAs('Ed'), await team.signInAs('Rita Reviewer', 'commenter')]
   const api = team.restClient(ed.email)
   const { proposal } = await api.createDesign('Ledger', '# Ledger\n\nEvery payment is written twice.\n')
   await api.send(proposal, rita.email)
   const view = (name: string): string => `/teams/${team.slug}/designs/1/proposals/1/${name}`
+  await ed.page.goto(view('write'))
+  await hydrated(ed.page)
+  const merge = bar(ed.page).getByRole('button', { name: 'Merge', exact: true })
+  await expect(merge).toBeHidden()
   await rita.page.goto(view('review'))
   await hydrated(rita.page)
   await submitReview(rita.page, 'Approve', '')
-  await expect(await openChecks(rita.page)).toContainText('All checks are met')
+  await expect(merge).toHaveClass(/primary/)
 
-  await ed.page.goto(view('write'))
-  await hydrated(ed.page)
   await typeAtEnd(ed.page, 'That is, two times.')
   await saved(ed.page)
   const dialog = await openSendDialog(ed.page)
+  await expect(dialog).toContainText(/Rita Reviewer\s*Everything · 1 min/)
   await dialog.getByRole('checkbox', { name: /^Only wording changed/ }).check()
-  await audit(ed.page)
   await dialog.getByRole('button', { name: 'Send revision 2' }).click()
   await expect(dialog).toBeHidden()
 
@@ -36,21 +38,6 @@ test('an approval is carried forward to a wording-only revision, and the decisio
   await api.merge(proposal, 2)
   await rita.page.goto(`/teams/${team.slug}/designs/1/decisions/1`)
   await expect(rita.page.getByRole('region', { name: 'Votes', exact: true })).toContainText('carried forward from revision 1')
-})
-
-test('the dialog shows the current reviewers, and Merge is the primary action only when merging is possible', async ({ team }) => {
-  const [{ page, email }, rita] = [await team.signInAs('Ann'), team.addMember('Rita', 'commenter')]
-  const api = team.restClient(email)
-  const { proposal } = await api.createDesign('Ledger', '# Ledger\n\nTwice.\n')
-  await api.send(proposal, rita)
-  await page.goto(`/teams/${team.slug}/designs/1/proposals/1/write`)
-  await hydrated(page)
-  const merge = bar(page).getByRole('button', { name: 'Merge', exact: true })
-  await expect(merge).toBeHidden()
-  await team.restClient(rita).review(proposal, 1, 'approve')
-  await expect(merge).toHaveClass(/primary/)
-  await replaceWords(page, 'Twice', 'Once')
-  await expect(await openSendDialog(page)).toContainText(/Rita\s*Everything · 1 min/)
 })
 
 test('the only member of a team is told how to get reviewers', async ({ team }) => {

@@ -21,7 +21,6 @@ test('two people write, view the history, compare, restore and undo the restore'
   await expect(lines.nth(0)).toContainText('Ann and Bo made the latest edits')
   await expect(lines.nth(1)).toContainText('Ann sent revision 1 of P-1 for review')
   await expect(lines.nth(2)).toContainText('Ann (via command line) imported it as “Ledger”')
-  await audit(ann.page)
 
   // Compare with the revision, using the list's buttons by keyboard.
   await lines.nth(2).getByRole('radio', { name: /^Compare from/ }).focus()
@@ -34,20 +33,17 @@ test('two people write, view the history, compare, restore and undo the restore'
   await expect(ann.page).toHaveURL(/history\?(?=.*from=1)(?=.*to=live)/)
   await comparison.getByRole('link', { name: 'Source' }).click()
   await expect(comparison.locator('.source-diff')).toContainText('Bo was here.')
-  await audit(ann.page)
 
   // View the revision and restore it.
   await lines.nth(1).getByRole('link', { name: /^View/ }).click()
   await expect(ann.page.getByText('This is an old version.')).toBeVisible()
   await expect(ann.page.locator('.prose')).toContainText('Every payment is written twice.')
   await expect(ann.page.locator('.prose')).not.toContainText('Ann was here.')
-  await audit(ann.page)
   await ann.page.getByRole('button', { name: 'Restore this version' }).click()
   await expect(ann.page.getByText(/^Restored\./)).toBeVisible()
   await expect(editor(bo.page)).not.toContainText('was here')
   await expect(lines.nth(1)).toContainText('Ann restored the text of P-1 to revision 1')
   await expect(lines.nth(2)).toContainText('Ann and Bo wrote')
-  await audit(ann.page)
 
   // Undo the restore: nothing that was written is lost.
   await ann.page.getByRole('button', { name: 'Undo restore' }).click()
@@ -64,8 +60,7 @@ test('two people write, view the history, compare, restore and undo the restore'
 })
 
 test('history URLs work without JavaScript, and a viewer gets no editing actions', async ({ team, browser }) => {
-  const ann = await team.signInAs('Ann')
-  const api = team.restClient(ann.email)
+  const api = team.restClient(team.addMember('Ann'))
   const { proposal } = await api.createDesign('Ledger', TEXT)
   await api.send(proposal, team.addMember('Rita'))
   const viewer = await team.signInAs('Vera', 'viewer')

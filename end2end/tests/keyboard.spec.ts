@@ -27,9 +27,12 @@ test('from signing in to the decision without a mouse', { tag: '@prove' }, async
 })
 
 test('the shortcut list shows how to leave the editor, and that shortcut works', async ({ team }) => {
-  const author = await signIn(team, 'Ann')
-  await createDesign(author)
-  const { page, keyboard } = author
+  const { page, email } = await team.signInAs('Ann')
+  const keyboard = new Keyboard(page)
+  await team.restClient(email).createDesign('Ledger', '# Ledger\n')
+  await page.goto(`/teams/${team.slug}/designs/1/proposals/1/write`)
+  await hydrated(page)
+  await saved(page)
   await keyboard.tabTo(editor(page))
   await expect(editor(page)).toHaveAccessibleDescription(/press Escape, then Tab/)
   await keyboard.keys('Control+End')

@@ -1,78 +1,66 @@
 // What a proposal's page shows first: for each person, and for the addresses in bookmarks and in e-mails that were sent.
 import type { Page } from '@playwright/test'
 import { card, comment } from '../fixtures/points.ts'
-import { bar, boxOf, chooseText, editor, hydrated, openSendDialog, replaceWords, saved, submitReview } from '../fixtures/proposal.ts'
-import { delayRequests, expect, test } from '../fixtures/quorum.ts'
+import { bar, boxOf, chooseText, editor, hydrated, openSendDialog, replaceWords, saved } from '../fixtures/proposal.ts'
+import { delayRequests, EVERY_VARIANT, expect, test } from '../fixtures/quorum.ts'
 import { LEDGER, open, openReview } from '../fixtures/review.ts'
 import { LONG_DESIGN } from '../fixtures/rounds.ts'
 
 /** The end of the address, the chosen text and mode, and the page's only filled button. */
 type State = readonly [address: string, text: string, mode: string, filled: string | null]
 
-test('an address without a view lands each person at their next step', async ({ team }) => {
-  const { ann, rita, send } = await openReview(team)
-  await expectState(rita, ['read?text=1', 'Revision 1', 'Read', 'Finish review'])
-  await open(ann, team, 'review')
-  await expectState(ann, ['read?text=1', 'Revision 1', 'Read', null])
-
-  await submitReview(rita, 'Request changes', 'Once is enough.')
-  await expectState(rita, ['read?text=1', 'Revision 1', 'Read', null])
-  await open(ann, team, '')
-  await replaceWords(ann, 'twice', 'once')
-  await saved(ann)
-  await open(ann, team, 'review')
-  await expectState(ann, ['write', 'Live text', 'Edit', 'Send revision 2'])
-
-  await send()
-  await open(rita, team, 'review')
-  await expectState(rita, ['review?from=1&to=2', 'Revision 2', 'Read', 'Finish review'])
-  await expect(rita.getByRole('switch', { name: 'Changes since your review' })).toBeChecked()
-  await submitReview(rita, 'Approve', '')
-  await open(ann, team, '')
-  await expectState(ann, ['read?text=2', 'Revision 2', 'Read', 'Merge'])
-})
-
 test('an address that names a view opens it for the author and the reviewer', async ({ team }) => {
   const { ann, rita } = await openReview(team)
-  await open(ann, team, 'write')
+  await open(ann, team, 'write?typing=writing')
   await replaceWords(ann, 'twice', 'once')
   await saved(ann)
-  for (const [page, filled, typing] of [
-    [ann, 'Send revision 2', 'Edit'],
-    [rita, 'Finish review', 'Suggest'],
+  await expectState(ann, ['write?typing=writing', 'Live text', 'Edit', 'Send revision 2'])
+  for (const [page, state, words] of [
+    [ann, ['read?text=1', 'Revision 1', 'Read', 'Send revision 2'], 'written twice'],
+    [ann, ['write?typing=suggesting', 'Live text', 'Suggest', 'Send revision 2'], 'written once'],
+    [rita, ['read', 'Live text', 'Read', 'Finish review'], 'written once'],
+    [rita, ['write?typing=writing', 'Live text', 'Suggest', 'Finish review'], 'written once'],
   ] as const) {
-    for (const [address, text, mode, words] of [
-      ['read', 'Live text', 'Read', 'written once'],
-      ['read?text=1', 'Revision 1', 'Read', 'written twice'],
-      ['write?typing=suggesting', 'Live text', 'Suggest', 'written once'],
-      ['write?typing=writing', 'Live text', typing, 'written once'],
-    ] as const) {
-      await open(page, team, address)
-      await expectState(page, [address, text, mode, filled])
-      await expect(page.locator('.text-column')).toContainText(words)
-    }
+    await open(page, team, state[0])
+    await expectState(page, state)
+    await expect(page.locator('.text-column')).toContainText(words)
   }
   await open(rita, team, 'review#judgement')
   await expect(rita.getByRole('heading', { name: 'Your review of revision 1' })).toBeVisible()
 })
 
-test('a link to a thread or a comment shows it with its passage, in the view of whoever follows it', async ({ team }) => {
+test('a link to a thread or a comment shows it with its passage, even a rewritten one, in the view of whoever follows it', async ({
+  team,
+}) => {
   const { ann, rita } = await openReview(team, LONG_DESIGN)
+  const rewritten = 'The timeout is sixty seconds.'
+  await comment(rita, rewritten, 'Too long.')
+  await open(ann, team, 'write')
+  await replaceWords(ann, rewritten, 'Calls give up early.')
+  await saved(ann)
+  await ann.goto('/')
+  await ann.getByRole('link', { name: rewritten }).click()
+  await expect(ann.locator('.text-column').getByText('Calls give up early.')).toBeInViewport()
+  await expect(card(ann, 'Too long.')).toHaveAttribute('data-active', 'true')
+  await expect(card(ann, 'Too long.')).toBeInViewport()
+
   const [passage, words] = ['We launch on Friday.', 'Not before a weekend.']
-  await comment(rita, 'Keys live in Redis.', 'What if it is down?')
   await comment(rita, passage, words)
   const thread = (await card(rita, words).getAttribute('id'))!
   const first = (await card(rita, words).locator('li.comment').getAttribute('id'))!
   const query = thread.replace('thread-', '?thread=')
-  for (const [page, address, mode] of [
+  const links = [
     [ann, `read${query}`, 'Edit'],
+    [rita, `review#${thread}`, 'Read'],
+    [rita, `write#${first}`, 'Suggest'],
+  ] as const
+  const variants = [
     [ann, `read#${first}`, 'Read'],
     [ann, `write#${thread}`, 'Edit'],
     [rita, `read${query}`, 'Read'],
     [rita, `review${query}`, 'Read'],
-    [rita, `review#${thread}`, 'Read'],
-    [rita, `write#${first}`, 'Suggest'],
-  ] as const) {
+  ] as const
+  for (const [page, address, mode] of EVERY_VARIANT ? [...links, ...variants] : links) {
     await test.step(address, async () => {
       await open(page, team, address)
       await expect(bar(page).locator('.segments [aria-current]')).toHaveText(mode)

@@ -52,7 +52,7 @@ test('a review submitted while the checks load is shown', async ({ team }) => {
   await expect((await openChecks(page)).getByRole('region', { name: 'Gate' })).toContainText('All checks are met')
 })
 
-test('a revision sent while the history loads is shown', async ({ team }) => {
+test('a revision sent while the history loads is shown', { tag: '@prove' }, async ({ team }) => {
   const { page, email } = await team.signInAs('Ann')
   const ann = team.restClient(email)
   const { proposal } = await ann.createDesign('Ledger', '# Ledger\n')
@@ -62,7 +62,7 @@ test('a revision sent while the history loads is shown', async ({ team }) => {
   await expect(page.getByRole('region', { name: 'Timeline' })).toContainText('Ann (via command line) sent revision 1')
 })
 
-test('a review requested while Home loads is shown', async ({ team }) => {
+test('a review requested while Home loads is shown', { tag: '@prove' }, async ({ team }) => {
   const { page, email } = await team.signInAs('Rita')
   const ann = team.restClient(team.addMember('Ann'))
   const { proposal } = await ann.createDesign('Ledger', '# Ledger\n')

@@ -7,17 +7,24 @@ import { openInRead } from '../fixtures/reading.ts'
 
 const TEXT = '# Ledger\n\nEvery payment is written twice.\n\nThe ledger has one replica.\n'
 
-test('text selected before the script loads can be commented on', async ({ team }) => {
+test('a passage is highlighted from its selection, even before the script loads, to its card', async ({ team }) => {
   const { page } = await openInRead(team, TEXT)
   const release = await delayRequests(page, '**/pkg/reader-*.js')
   await page.reload()
   await selectPassage(page, 'one replica')
   release()
   await expect(page.getByRole('button', { name: 'Comment', exact: true })).toBeVisible()
-})
+  await hydrated(page)
 
-test('a card and its passage highlight each other', async ({ team }) => {
-  const { page } = await openInRead(team, TEXT)
+  const marked = () => page.evaluate(() => [...(CSS.highlights.get('thread-draft') ?? [])].map(String).join())
+  await page.getByRole('button', { name: 'Comment', exact: true }).click()
+  await expect.poll(marked).toBe('one replica')
+  await page.getByRole('form', { name: 'New thread' }).getByRole('button', { name: 'Cancel' }).click()
+  await expect.poll(marked).toBe('')
+  // Cancelling returns the focus to where the comment began.
+  await expect(page.getByRole('button', { name: 'Comment', exact: true })).toBeFocused()
+  expect(await page.evaluate(() => String(getSelection()))).toBe('one replica')
+
   await startThread(page, 'one replica', 'What happens when it is lost?')
   await startThread(page, 'written twice', 'Why twice?')
   const [above, below] = [card(page, 'Why twice?'), card(page, 'What happens when it is lost?')]
@@ -56,26 +63,25 @@ test('a click counts when the button slides away, but not when the pointer is dr
   await expect(card(page, 'Why not once?').getByRole('button', { name: 'edited' })).toBeVisible()
 })
 
-test('the passage stays highlighted while a comment is written, and is selected again on cancel', async ({ team }) => {
-  const { page } = await openInRead(team, TEXT)
-  const marked = () => page.evaluate(() => [...(CSS.highlights.get('thread-draft') ?? [])].map(String).join())
-  await selectPassage(page, 'one replica')
-  await page.getByRole('button', { name: 'Comment', exact: true }).click()
-  await expect.poll(marked).toBe('one replica')
-  await page.getByRole('form', { name: 'New thread' }).getByRole('button', { name: 'Cancel' }).click()
-  await expect.poll(marked).toBe('')
-  // Cancelling returns the focus to where the comment began.
-  await expect(page.getByRole('button', { name: 'Comment', exact: true })).toBeFocused()
-  expect(await page.evaluate(() => String(getSelection()))).toBe('one replica')
-})
-
-test('a card’s actions fit on one line, and on a phone its passage stays in view', async ({ team }) => {
+test('a card’s actions fit on one line, the drawer takes the focus and returns it, and on a phone the passage stays in view', async ({ team }) => {
   const { page } = await openInRead(team, `${'Words to scroll past.\n\n'.repeat(60)}The ledger has one replica.\n\n${'More of them.\n\n'.repeat(60)}`)
   await startThread(page, 'one replica', 'What happens when it is lost?')
   const thread = card(page, 'What happens')
   const middle = async (words: string): Promise<number> => await thread.getByText(words, { exact: true }).boundingBox().then((box) => box!.y + box!.height / 2)
   // Wait until the card has finished moving.
   await expect.poll(async () => Math.abs(await middle('Assign') - await middle('Reply'))).toBeLessThan(1)
+
+  await page.setViewportSize({ width: 900, height: 800 })
+  await page.reload()
+  await hydrated(page)
+  const button = page.getByRole('button', { name: /^Threads/ })
+  for (const close of [() => page.keyboard.press('Escape'), () => page.getByRole('button', { name: 'Close' }).click()]) {
+    await button.press('Enter')
+    await expect(page.getByRole('button', { name: 'Close' })).toBeFocused()
+    await close()
+    await expect(page.locator('.thread')).toBeHidden()
+    await expect(button).toBeFocused()
+  }
 
   await page.setViewportSize({ width: 390, height: 800 })
   await page.reload()
@@ -91,7 +97,7 @@ test('a card’s actions fit on one line, and on a phone its passage stays in vi
   expect((await boxOf(page, 'one replica')).y).toBe(passage.y)
 })
 
-test('the list can be filtered to your own threads', async ({ team }) => {
+test('the filter and a row on Home each lead to the thread that concerns a person', async ({ team }) => {
   const [ann, ben] = [await openInRead(team, TEXT), await team.signInAs('Ben', 'commenter')]
   await startThread(ann.page, 'one replica', 'Mine, says Ann.')
   await ben.page.goto(ann.page.url())
@@ -101,41 +107,15 @@ test('the list can be filtered to your own threads', async ({ team }) => {
   await expect(ben.page.locator('.thread')).toHaveCount(1)
   await expect(card(ben.page, 'Mine, says Ben.')).toBeVisible()
   await expect(ben.page.locator('.rail-filter')).toHaveText('1 point for you')
+
+  await ann.page.goto('/')
+  await hydrated(ann.page)
+  await ann.page.getByRole('link', { name: /written twice/ }).click()
+  await expect(card(ann.page, 'Mine, says Ben.')).toBeFocused()
 })
 
-test('reactions are added, counted, attributed and removed live, and a viewer cannot react', async ({ team }) => {
+test('a comment gets reactions live, and a viewer cannot react but reads its earlier versions', async ({ team }) => {
   const [ann, ben, vic] = [await openInRead(team, TEXT), await team.signInAs('Ben', 'commenter'), await team.signInAs('Vic', 'viewer')]
-  await startThread(ann.page, 'one replica', 'What happens when it is lost?')
-  for (const { page } of [ben, vic]) {
-    await page.goto(ann.page.url())
-    await hydrated(page)
-  }
-  await expect(vic.page.getByRole('button', { name: 'React' })).toHaveCount(0)
-  await ben.page.getByRole('button', { name: 'React' }).click()
-  await audit(ben.page)
-  await ben.page.getByRole('button', { name: 'Thumbs up' }).click()
-  const shown = ann.page.getByRole('button', { name: 'Thumbs up: Ben' })
-  await expect(shown).toHaveText(/1$/)
-  await expect(shown).toHaveAttribute('aria-pressed', 'false')
-  await shown.click()
-  const both = (page: Page) => page.getByRole('button', { name: 'Thumbs up: Ben and Ann' })
-  await expect(both(ben.page)).toHaveAttribute('aria-pressed', 'true')
-  await expect(both(ben.page)).toHaveAttribute('title', 'Thumbs up: Ben and Ann')
-  await expect(both(vic.page)).toHaveAttribute('aria-disabled', 'true')
-  await audit(vic.page)
-  await both(ben.page).click()
-  await expect(vic.page.getByRole('button', { name: 'Thumbs up: Ann' })).toHaveText(/1$/)
-  // Closing the picker changes nothing.
-  const react = ben.page.getByRole('button', { name: 'React' })
-  await react.click()
-  await expect(ben.page.getByRole('button', { name: 'Heart' })).toBeVisible()
-  await ben.page.keyboard.press('Escape')
-  await expect(ben.page.getByRole('button', { name: 'Heart' })).toHaveCount(0)
-  await expect(react).toBeFocused()
-})
-
-test('earlier versions of an edited comment can be read', async ({ team }) => {
-  const [ann, vic] = [await openInRead(team, TEXT), await team.signInAs('Vic', 'viewer')]
   await startThread(ann.page, 'one replica', 'What happens when it is lost?')
   const mine = ann.page.locator('.comment')
   for (const words of ['What happens when the disk is lost?', 'What **happens** when the disk is lost?']) {
@@ -145,8 +125,33 @@ test('earlier versions of an edited comment can be read', async ({ team }) => {
     await expect(ann.page.getByLabel('Your comment')).toHaveCount(0)
   }
   await expect(ann.page.locator('body')).not.toBeFocused()
-  await vic.page.goto(ann.page.url())
-  await hydrated(vic.page)
+
+  for (const { page } of [ben, vic]) {
+    await page.goto(ann.page.url())
+    await hydrated(page)
+  }
+  await expect(vic.page.getByRole('button', { name: 'React' })).toHaveCount(0)
+  await ben.page.getByRole('button', { name: 'React' }).click()
+  await ben.page.getByRole('button', { name: 'Thumbs up' }).click()
+  const shown = ann.page.getByRole('button', { name: 'Thumbs up: Ben' })
+  await expect(shown).toHaveText(/1$/)
+  await expect(shown).toHaveAttribute('aria-pressed', 'false')
+  await shown.click()
+  const both = (page: Page) => page.getByRole('button', { name: 'Thumbs up: Ben and Ann' })
+  await expect(both(ben.page)).toHaveAttribute('aria-pressed', 'true')
+  await expect(both(ben.page)).toHaveAttribute('title', 'Thumbs up: Ben and Ann')
+  await expect(both(vic.page)).toHaveAttribute('aria-disabled', 'true')
+  await both(ben.page).click()
+  await expect(vic.page.getByRole('button', { name: 'Thumbs up: Ann' })).toHaveText(/1$/)
+  // Closing the picker changes nothing.
+  const react = ben.page.getByRole('button', { name: 'React' })
+  await react.click()
+  await expect(ben.page.getByRole('button', { name: 'Heart' })).toBeVisible()
+  await audit(ben.page)
+  await ben.page.keyboard.press('Escape')
+  await expect(ben.page.getByRole('button', { name: 'Heart' })).toHaveCount(0)
+  await expect(react).toBeFocused()
+
   const edited = vic.page.getByRole('button', { name: 'edited' })
   await edited.press('Enter')
   const dialog = vic.page.getByRole('dialog', { name: 'Edit history' })
@@ -160,13 +165,14 @@ test('earlier versions of an edited comment can be read', async ({ team }) => {
   await expect(edited).toBeFocused()
 })
 
-for (const width of [1440, 900, 390]) {
-  test(`a link to a comment opens its card at ${width} px`, async ({ team }) => {
-    const [ann, ben] = [await openInRead(team, TEXT), await team.signInAs('Ben', 'viewer')]
-    await startThread(ann.page, 'one replica', 'What happens when it is lost?')
-    await card(ann.page, 'What happens').getByRole('button', { name: 'Resolve' }).click()
-    await filterThreads(ann.page, 'Resolved')
-    const link = await card(ann.page, 'What happens').getByRole('link', { name: /^Link to this comment/ }).evaluate((link: HTMLAnchorElement) => link.href)
+test('a link to a comment opens its card in the margin, the drawer and the sheet', async ({ team }) => {
+  const [ann, ben] = [await openInRead(team, TEXT), await team.signInAs('Ben', 'viewer')]
+  await startThread(ann.page, 'one replica', 'What happens when it is lost?')
+  await card(ann.page, 'What happens').getByRole('button', { name: 'Resolve' }).click()
+  await filterThreads(ann.page, 'Resolved')
+  const link = await card(ann.page, 'What happens').getByRole('link', { name: /^Link to this comment/ }).evaluate((link: HTMLAnchorElement) => link.href)
+  for (const width of [1440, 900, 390]) {
+    await ben.page.goto('about:blank')
     await ben.page.setViewportSize({ width, height: 800 })
     await ben.page.goto(link)
     await hydrated(ben.page)
@@ -176,33 +182,6 @@ for (const width of [1440, 900, 390]) {
     await expect(card(ben.page, 'What happens')).toHaveAttribute('data-active', 'true')
     await ben.page.goto(link.replace(/#comment-.*/, '#comment-00000000-0000-0000-0000-000000000000'))
     await expect(ben.page.getByText('The linked comment no longer exists.')).toBeVisible()
-  })
-}
-
-test('a row on Home links to its thread', async ({ team }) => {
-  const [ann, ben] = [await openInRead(team, TEXT), await team.signInAs('Ben', 'commenter')]
-  await ben.page.goto(ann.page.url())
-  await hydrated(ben.page)
-  await startThread(ben.page, 'one replica', 'What happens when it is lost?')
-  await ann.page.goto('/')
-  await hydrated(ann.page)
-  await ann.page.getByRole('link', { name: /one replica/ }).click()
-  await expect(card(ann.page, 'What happens')).toBeFocused()
-})
-
-test('the drawer takes the focus and returns it', async ({ team }) => {
-  const { page } = await openInRead(team, TEXT)
-  await startThread(page, 'one replica', 'What happens when it is lost?')
-  await page.setViewportSize({ width: 900, height: 800 })
-  await page.reload()
-  await hydrated(page)
-  const button = page.getByRole('button', { name: /^Threads/ })
-  for (const close of [() => page.keyboard.press('Escape'), () => page.getByRole('button', { name: 'Close' }).click()]) {
-    await button.press('Enter')
-    await expect(page.getByRole('button', { name: 'Close' })).toBeFocused()
-    await close()
-    await expect(page.locator('.thread')).toBeHidden()
-    await expect(button).toBeFocused()
   }
 })
 

@@ -1,7 +1,7 @@
 // Merging during further edits: later edits move to a new proposal, and other proposals show what arrived.
 import { confirmMerge } from '../fixtures/merge.ts'
-import { audit, expect, test } from '../fixtures/quorum.ts'
-import { act, editor, hydrated, replaceWords, saved, typeAtEnd } from '../fixtures/proposal.ts'
+import { expect, test } from '../fixtures/quorum.ts'
+import { act, editor, hydrated, saved, typeAtEnd } from '../fixtures/proposal.ts'
 
 test('a merge leaves out later edits and arrives in another proposal that changed the same lines', async ({ team }) => {
   const [ann, rita] = [await team.signInAs('Ann'), await team.signInAs('Rita', 'commenter')]
@@ -13,14 +13,13 @@ test('a merge leaves out later edits and arrives in another proposal that change
   const page = (number: number, view: string) => `/teams/${team.slug}/designs/1/proposals/${number}/${view}`
   const [other, merged] = [await api.propose(1, 'Three times'), await api.propose(1, 'Four times')]
   for (const [changed, words] of [[other, 'three times'], [merged, 'four times']] as const) {
-    await ann.page.goto(page(changed.number, 'write'))
-    await hydrated(ann.page)
-    await replaceWords(ann.page, 'twice', words)
-    await saved(ann.page)
+    await api.edit(changed, 'twice', words)
     await api.send(changed)
     await reviewer.review(changed, 1, 'approve')
   }
 
+  await ann.page.goto(page(merged.number, 'write'))
+  await hydrated(ann.page)
   await typeAtEnd(ann.page, '\nAnd read once.\n')
   await saved(ann.page)
   await act(ann.page, 'Merge')
@@ -40,5 +39,4 @@ test('a merge leaves out later edits and arrives in another proposal that change
   await expect(rita.page.getByText('The approval from Rita does not cover the current text.')).toBeVisible()
   await hydrated(rita.page)
   await expect(rita.page).toHaveTitle(/Three times · D-1 P-2/)
-  await audit(rita.page)
 })

@@ -1,6 +1,6 @@
 // Architecture changes in a review: the diagram, the summary and the merge requirement.
 import { audit, expect, test } from '../fixtures/quorum.ts'
-import { hydrated, openChecks, replaceWords, saved } from '../fixtures/proposal.ts'
+import { hydrated, openChecks } from '../fixtures/proposal.ts'
 
 test('a comparison shows architecture changes, and an error blocks the merge until it is accepted', async ({ team }) => {
   const { page, email } = await team.signInAs('Ann')
@@ -15,9 +15,7 @@ test('a comparison shows architecture changes, and an error blocks the merge unt
   await expect(gate).not.toContainText(/F\d{3}/)
   await expect(gate.getByRole('link', { name: 'See the architecture' })).toBeVisible()
 
-  await page.goto(`${at}/write`)
-  await replaceWords(page, 'postgres backup none replicas 2 in a b', 'sqlite backup none replicas 2 in b  # accept F104: it can be computed anew')
-  await saved(page)
+  await api.edit(proposal, 'postgres backup none replicas 2 in a b', 'sqlite backup none replicas 2 in b  # accept F104: it can be computed anew')
   await api.send(proposal)
   await page.goto(`${at}/review?from=1&to=2`)
   await hydrated(page)

@@ -1,27 +1,23 @@
 // The page leads each person to their next step, and leaves nothing that they wrote or have to read behind.
 import type { Locator, Page } from '@playwright/test'
-import { button, card, comment, openCard } from '../fixtures/points.ts'
-import { bar, hydrated, openChecks, openVerdict, replaceWords, saved, sendForReview, submitReview } from '../fixtures/proposal.ts'
+import { button, card, comment } from '../fixtures/points.ts'
+import { bar, hydrated, openChecks, openVerdict, saved, sendForReview } from '../fixtures/proposal.ts'
 import { audit, expect, test } from '../fixtures/quorum.ts'
-import { LEDGER, open, openReview } from '../fixtures/review.ts'
+import { LEDGER, open } from '../fixtures/review.ts'
 
 const filled = (page: Page): Locator => bar(page).locator('.acts .primary')
 
 test('after "Keep mine" the author sends, and the reviewer sees what that overturns', async ({ team }) => {
-  const [ann, bo, rita] = [await team.signInAs('Ann'), await team.signInAs('Bo'), await team.signInAs('Rita', 'commenter')]
-  const [anns, bos, ritas] = [team.restClient(ann.email), team.restClient(bo.email), team.restClient(rita.email)]
+  const [ann, bo, rita] = [await team.signInAs('Ann'), team.addMember('Bo'), await team.signInAs('Rita', 'commenter')]
+  const [anns, bos, ritas] = [team.restClient(ann.email), team.restClient(bo), team.restClient(rita.email)]
   const { proposal } = await anns.createDesign('Ledger', LEDGER)
   await ritas.review(proposal, await anns.send(proposal), 'approve')
   await anns.merge(proposal, 1)
   const [mine, theirs] = [await anns.propose(1, 'Once'), await bos.propose(1, 'Often')]
-  for (const [{ page }, { number }, word] of [
-    [ann, mine, 'once'],
-    [bo, theirs, 'often'],
-  ] as const) {
-    await open(page, team, 'write', number)
-    await replaceWords(page, 'twice', word)
-    await saved(page)
-  }
+  await anns.edit(mine, 'twice', 'once')
+  await bos.edit(theirs, 'twice', 'often')
+  await open(ann.page, team, 'write', mine.number)
+  await saved(ann.page)
   await ritas.review(mine, await anns.send(mine, rita.email), 'approve')
   await expect(filled(ann.page)).toHaveText('Merge')
   await ritas.review(theirs, await bos.send(theirs), 'approve')
@@ -55,21 +51,22 @@ test('`e` goes on from the last point into the other changes, and Finish names t
   const parts = ['Keys', 'Storage', 'Retries', 'Rollout'].map(
     (name) => `## ${name}\n\nThe ${name.toLowerCase()} plan is old. ${filler}\n\n${filler}\n`,
   )
-  const { ann, rita } = await openReview(team, parts.join('\n'))
-  await comment(rita, 'The keys plan is old.', 'Still?')
-  await submitReview(rita, 'Request changes', 'See the point.')
-  await open(ann, team, 'write')
-  for (const name of ['keys', 'storage', 'retries', 'rollout']) await replaceWords(ann, `${name} plan is old`, `${name} plan is fresh`)
-  await saved(ann)
-  await button(await openCard(ann, 'Still?'), 'Done').click()
-  await sendForReview(ann)
+  const [ann, { page: rita, email }] = [team.restClient(team.addMember('Ann')), await team.signInAs('Rita', 'commenter')]
+  const ritas = team.restClient(email)
+  const { proposal } = await ann.createDesign('Ledger', parts.join('\n'))
+  await ann.send(proposal, email)
+  const point = await ritas.comment(proposal, 'The keys plan is old.', 'Still?')
+  await ritas.review(proposal, 1, 'request_changes', 'See the point.')
+  for (const name of ['keys', 'storage', 'retries', 'rollout']) await ann.edit(proposal, `${name} plan is old`, `${name} plan is fresh`)
+  await ann.reply(point, 'No more.', 'done')
+  await ann.send(proposal)
 
   await rita.setViewportSize({ width: 1280, height: 560 })
   await open(rita, team, '')
   await expect(card(rita, 'Still?')).toHaveAttribute('data-active', 'true')
+  await expect(rita.getByRole('switch', { name: 'Changes since your review' })).toBeChecked()
   const form = await openVerdict(rita)
   await expect(form).toContainText('You have not seen 3 changes outside your points, in “Storage”, “Retries” and “Rollout”')
-  await audit(rita)
   await rita.keyboard.press('Escape')
   await expect(form).toBeHidden()
   for (const [change, left] of [
@@ -87,10 +84,10 @@ test('`e` goes on from the last point into the other changes, and Finish names t
 })
 
 test('a review that a merge overtakes can be asked about the accepted text', async ({ team }) => {
-  const [ann, bo, rita] = [await team.signInAs('Ann'), await team.signInAs('Bo'), await team.signInAs('Rita', 'commenter')]
+  const [ann, bo, rita] = [await team.signInAs('Ann'), team.addMember('Bo'), await team.signInAs('Rita', 'commenter')]
   const [api, { page }] = [team.restClient(ann.email), rita]
   const { proposal } = await api.createDesign('Ledger', LEDGER)
-  await team.restClient(bo.email).review(proposal, await api.send(proposal, rita.email), 'approve')
+  await team.restClient(bo).review(proposal, await api.send(proposal, rita.email), 'approve')
   await open(page, team, '')
   await comment(page, 'written twice', 'Why twice?', { draft: true })
   await (await openVerdict(page)).getByLabel('Summary').fill('The rollout is missing.')

@@ -1,16 +1,6 @@
 // A review as a list of points: the request, the authors' answers, and the reviewer's check of each.
 import { button, card, cards, comment, compose, openCard } from '../fixtures/points.ts'
-import {
-  boxOf,
-  openChecks,
-  openSendDialog,
-  openVerdict,
-  replaceWords,
-  saved,
-  selectWords,
-  sendForReview,
-  submitReview,
-} from '../fixtures/proposal.ts'
+import { boxOf, openChecks, openSendDialog, openVerdict, saved, selectWords, submitReview } from '../fixtures/proposal.ts'
 import { audit, expect, test } from '../fixtures/quorum.ts'
 import { LEDGER, open, openReview } from '../fixtures/review.ts'
 import { LONG_DESIGN } from '../fixtures/rounds.ts'
@@ -37,16 +27,6 @@ test('"Not yet" reopens a point when the review is submitted', async ({ team }) 
   await expect(button(await openCard(ann, 'The reason.'), 'Done')).toBeVisible()
 })
 
-test('each comment starts plain, whatever the last one was', async ({ team }) => {
-  const { rita } = await openReview(team)
-  await comment(rita, 'written twice', 'Why twice?', { blocking: true })
-  await expect(card(rita, 'Why twice?')).toHaveAccessibleName('Blocking by Rita')
-  const form = await compose(rita, 'One table')
-  const kinds = form.getByRole('group', { name: 'Kind of comment' })
-  await expect(kinds.getByRole('button', { pressed: false })).toHaveText(['Blocking', 'Nit', 'Praise'])
-  await expect(kinds.getByRole('button', { pressed: true })).toHaveCount(0)
-})
-
 test('a request names the sections for a reviewer, with their reading time', async ({ team }) => {
   const [ann, rita] = [await team.signInAs('Ann'), await team.signInAs('Rita', 'commenter')]
   await team.restClient(ann.email).createDesign('Payments', LONG_DESIGN)
@@ -70,23 +50,27 @@ test('a request names the sections for a reviewer, with their reading time', asy
 })
 
 test('a reviewer reads why a change is proposed', async ({ team }) => {
-  const [ann, rita] = [await team.signInAs('Ann'), await team.signInAs('Rita', 'commenter')]
-  const api = team.restClient(ann.email)
+  const [api, rita] = [team.restClient(team.addMember('Ann')), await team.signInAs('Rita', 'commenter')]
   const { proposal } = await api.createDesign('Ledger', LEDGER)
   await team.restClient(rita.email).review(proposal, await api.send(proposal), 'approve')
   await api.merge(proposal, 1)
   const change = await api.propose(1, 'Three times', 'Two copies were lost in March.')
-  await open(ann.page, team, 'write', change.number)
-  await replaceWords(ann.page, 'twice', 'thrice')
-  await saved(ann.page)
+  await api.edit(change, 'twice', 'thrice')
   await api.send(change, rita.email)
   await open(rita.page, team, 'review', change.number)
   await expect(rita.page.getByRole('region', { name: 'Why' }).getByText('Two copies were lost in March.')).toBeInViewport()
 })
 
-test('approving warns of one’s own blocking point, can resolve it, and is confirmed', async ({ team }) => {
+test('a blocking point leaves the next comment plain, and approving warns of it and can resolve it', async ({ team }) => {
   const { rita } = await openReview(team)
   await comment(rita, 'written twice', 'Why twice?', { blocking: true })
+  await expect(card(rita, 'Why twice?')).toHaveAccessibleName('Blocking by Rita')
+  const next = await compose(rita, 'One table')
+  const kinds = next.getByRole('group', { name: 'Kind of comment' })
+  await expect(kinds.getByRole('button', { pressed: false })).toHaveText(['Blocking', 'Nit', 'Praise'])
+  await expect(kinds.getByRole('button', { pressed: true })).toHaveCount(0)
+  await button(next, 'Cancel').click()
+
   await expect(await openChecks(rita)).toContainText('Your blocking point')
   const form = await openVerdict(rita)
   await form.getByRole('radio', { name: /^Approve/ }).check()
@@ -95,7 +79,6 @@ test('approving warns of one’s own blocking point, can resolve it, and is conf
   await resolve.uncheck()
   await expect(warning).toBeVisible()
   await expect(button(form, 'Approve')).toBeVisible()
-  await audit(rita)
   await resolve.check()
   await expect(warning).toHaveCount(0)
   await button(form, 'Approve and resolve my point').click()
@@ -104,56 +87,8 @@ test('approving warns of one’s own blocking point, can resolve it, and is conf
   await expect(await openChecks(rita)).toContainText('All checks are met')
 })
 
-test('a reviewer is added without sending the later edits', async ({ team }) => {
-  const [{ ann }, sam] = [await openReview(team), await team.signInAs('Sam', 'commenter')]
-  await open(ann, team, 'write')
-  await replaceWords(ann, 'twice', 'thrice')
-  await saved(ann)
-  const checks = await openChecks(ann)
-  await checks.getByText('Add a reviewer').click()
-  await checks.getByRole('searchbox', { name: 'Reviewers' }).fill('Sam')
-  await checks.getByRole('list', { name: 'People who can review' }).getByRole('button', { name: /Sam/ }).click()
-  await audit(ann)
-  await button(ann, 'Ask to review').click()
-  await expect(checks.getByRole('region', { name: 'Reviewers', exact: true })).toContainText('Sam')
-  await sam.page.goto('/')
-  await expect(sam.page.getByRole('link', { name: /asked you to review revision 1/ })).toBeVisible()
-})
-
-test('sending warns of an unanswered point and an empty section, and still sends', async ({ team }) => {
-  const { ann, rita } = await openReview(team)
-  await comment(rita, 'written twice', 'Why twice?')
-  await open(ann, team, 'write')
-  await selectWords(ann, 'One table holds the entries.')
-  await ann.keyboard.press('Delete')
-  await saved(ann)
-  const dialog = await openSendDialog(ann)
-  for (const words of ['Changed: Storage', 'Rita’s point has no answer', 'Storage is empty']) await expect(dialog).toContainText(words)
-  await expect(dialog.locator('.send-warnings'), 'it was empty before').not.toContainText('Rollout')
-  await audit(ann)
-  await dialog.getByRole('link', { name: 'Answer it' }).click()
-  await expect(dialog).toBeHidden()
-  await expect(card(ann, 'Why twice?')).toHaveAttribute('data-active', 'true')
-  await button(await openSendDialog(ann), 'Send revision 2').click()
-  // The checks come to say the same sentence.
-  await expect(ann.locator('.toast', { hasText: 'Revision 2 is in review.' })).toBeVisible()
-})
-
-test('a link to a thread whose sentence was rewritten lands on the new sentence', async ({ team }) => {
-  const { ann, rita } = await openReview(team, LONG_DESIGN)
-  const [passage, words] = ['The timeout is sixty seconds.', 'Too long.']
-  await comment(rita, passage, words)
-  await open(ann, team, 'write')
-  await replaceWords(ann, passage, 'Calls give up early.')
-  await saved(ann)
-  await ann.goto('/')
-  await ann.getByRole('link', { name: passage }).click()
-  await expect(ann.locator('.text-column').getByText('Calls give up early.')).toBeInViewport()
-  await expect(card(ann, words)).toHaveAttribute('data-active', 'true')
-  await expect(card(ann, words)).toBeInViewport()
-})
-
-test('a thread on deleted text stays at its spot and says so', async ({ team }) => {
+test('after deletions a thread keeps its spot, adding a reviewer sends nothing, and sending warns but still sends', async ({ team }) => {
+  team.addMember('Sam', 'commenter')
   const { ann, rita } = await openReview(team)
   await comment(rita, 'Every payment is written twice.', 'Why twice?')
   await open(ann, team, 'write')
@@ -164,18 +99,39 @@ test('a thread on deleted text stays at its spot and says so', async ({ team }) 
   await open(rita, team, 'read')
   await expect(rita.locator('.margin-cards .thread-note')).toHaveText('no longer in the text')
   for (const page of [ann, rita]) await expect(page.getByRole('region', { name: 'Detached' })).toHaveCount(0)
+  await selectWords(ann, 'One table holds the entries.')
+  await ann.keyboard.press('Delete')
+  await saved(ann)
+
+  const checks = await openChecks(ann)
+  await checks.getByText('Add a reviewer').click()
+  await checks.getByRole('searchbox', { name: 'Reviewers' }).fill('Sam')
+  await checks.getByRole('list', { name: 'People who can review' }).getByRole('button', { name: /Sam/ }).click()
+  await button(ann, 'Ask to review').click()
+  await expect(checks.getByRole('region', { name: 'Reviewers', exact: true })).toContainText('Sam')
+
+  const dialog = await openSendDialog(ann)
+  for (const words of [/Changed: Ledger(,| and) Storage/, 'Rita’s point has no answer', 'Storage is empty'])
+    await expect(dialog).toContainText(words)
+  await expect(dialog.locator('.send-warnings'), 'it was empty before').not.toContainText('Rollout')
+  await audit(ann)
+  await dialog.getByRole('link', { name: 'Answer it' }).click()
+  await expect(dialog).toBeHidden()
+  await expect(card(ann, 'Why twice?')).toHaveAttribute('data-active', 'true')
+  await button(await openSendDialog(ann), 'Send revision 2').click()
+  // The checks come to say the same sentence.
+  await expect(ann.locator('.toast', { hasText: 'Revision 2 is in review.' })).toBeVisible()
 })
 
 test('a phone’s sheet shows one point at a time, and checks it', async ({ team }) => {
-  const { ann, rita } = await openReview(team)
-  await comment(rita, 'written twice', 'Why twice?')
-  await comment(rita, 'One table', 'Which one?')
-  await open(ann, team, 'write')
-  await replaceWords(ann, 'twice', 'once')
-  await saved(ann)
-  for (const words of ['Why twice?', 'Which one?']) await button(await openCard(ann, words), 'Done').click()
-  await expect(ann.locator('.point-line')).toHaveCount(2)
-  await sendForReview(ann)
+  const [ann, { page: rita, email }] = [team.restClient(team.addMember('Ann')), await team.signInAs('Rita', 'commenter')]
+  const ritas = team.restClient(email)
+  const { proposal } = await ann.createDesign('Ledger', LEDGER)
+  await ann.send(proposal, email)
+  const points = [await ritas.comment(proposal, 'written twice', 'Why twice?'), await ritas.comment(proposal, 'One table', 'Which one?')]
+  await ann.edit(proposal, 'twice', 'once')
+  for (const point of points) await ann.reply(point, 'See the text.', 'done')
+  await ann.send(proposal)
 
   await rita.setViewportSize({ width: 390, height: 844 })
   await open(rita, team, '')
@@ -185,7 +141,6 @@ test('a phone’s sheet shows one point at a time, and checks it', async ({ team
   await expect(sheet).toContainText('1 of 2')
   const passage = await boxOf(rita, 'once')
   expect(passage.y + passage.height).toBeLessThan((await sheet.boundingBox())!.y)
-  await audit(rita)
   await button(shown, 'Satisfied').click()
   await expect(shown).toHaveText([/Which one\?.*Text unchanged/s])
   await button(sheet, 'All listed threads').click()

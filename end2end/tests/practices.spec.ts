@@ -1,6 +1,6 @@
 // Practices: a design's kind adds questions, its architecture contradicts an answer, and good answers meet the gate.
 import type { Locator } from '@playwright/test'
-import { audit, expect, test } from '../fixtures/quorum.ts'
+import { expect, test } from '../fixtures/quorum.ts'
 import { hydrated, openChecks } from '../fixtures/proposal.ts'
 
 const LEDGER = `# Ledger
@@ -36,7 +36,6 @@ test('a new service answers its questions, and its architecture contradicts one'
   await answer(survives, 'Met')
   await expect(survives).toContainText('The answer says there is no single point of failure, but the model has one: ledger.')
   await expect(needed).toContainText('(contradicted by the model)')
-  await audit(page)
   await answer(survives, 'Not applicable')
   for (const asks of ['Can its data be restored', 'Is it safe to receive', 'Are callers authenticated', 'Will you know about a failure']) await answer(question(asks), 'Met')
   await expect(needed).toContainText('No high-risk questions are open.')

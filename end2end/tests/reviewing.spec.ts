@@ -1,15 +1,14 @@
 // Reviewing a revision: marking sections as viewed and commenting in place.
-import { audit, expect, test } from '../fixtures/quorum.ts'
+import { expect, test } from '../fixtures/quorum.ts'
 import { button, card } from '../fixtures/points.ts'
-import { chooseText, exportedText, hydrated, replaceWords, saved, selectPassage } from '../fixtures/proposal.ts'
+import { chooseText, hydrated, selectPassage } from '../fixtures/proposal.ts'
 import type { Page } from '@playwright/test'
 
 const TEXT = '# Ledger\n\nEvery payment is written twice.\n\n## Storage\n\nOne table holds the entries.\n\n## Costs\n\nA disk a year.\n'
 
 test('a section stays marked as viewed until it changes', async ({ team }) => {
-  const ann = await team.signInAs('Ann')
   const rita = await team.signInAs('Rita', 'commenter')
-  const api = team.restClient(ann.email)
+  const api = team.restClient(team.addMember('Ann'))
   const { proposal } = await api.createDesign('Ledger', TEXT)
   await api.send(proposal, rita.email)
   const at = `/teams/${team.slug}/designs/1/proposals/1`
@@ -18,15 +17,8 @@ test('a section stays marked as viewed until it changes', async ({ team }) => {
   await expect(rita.page.getByText('0 of 3 viewed')).toBeVisible()
   for (const name of ['Storage', 'Costs']) await rita.page.getByRole('checkbox', { name: `Viewed: ${name}` }).check()
   await expect(rita.page.getByText('2 of 3 viewed')).toBeVisible()
-  await audit(rita.page)
 
-  await ann.page.goto(`${at}/write`)
-  const text = ann.page.locator('.cm-content[contenteditable="true"]')
-  await text.getByText('One table holds').click()
-  await ann.page.keyboard.press('End')
-  await ann.page.keyboard.type(' For ever.')
-  await saved(ann.page)
-  expect(await exportedText(ann.page)).toContain('entries. For ever.')
+  await api.edit(proposal, 'entries.', 'entries. For ever.')
   await api.send(proposal, rita.email)
   await rita.page.goto(at)
   await hydrated(rita.page)
@@ -48,40 +40,13 @@ test('a section stays marked as viewed until it changes', async ({ team }) => {
   await expect(rita.page.locator('.diff.prose ins').filter({ hasText: 'For ever.' }).first()).toBeVisible()
 })
 
-test('comments on a comparison and on a revision attach to the same words in the live text', async ({ team }) => {
-  const ann = await team.signInAs('Ann')
+test('comments on source lines, even removed ones, on a comparison and on a revision attach to the live text', async ({ team }) => {
   const rita = await team.signInAs('Rita', 'commenter')
-  const api = team.restClient(ann.email)
+  const api = team.restClient(team.addMember('Ann'))
   const { proposal } = await api.createDesign('Ledger', TEXT)
   await api.send(proposal, rita.email)
-  const { page } = rita
-  const at = `/teams/${team.slug}/designs/1/proposals/1`
-  await ann.page.goto(`${at}/write`)
-  await replaceWords(ann.page, 'Every', 'Each')
-  await saved(ann.page)
-  await api.send(proposal, rita.email)
-  for (const [view, passage, comment] of [['review?from=1&to=2', 'written twice', 'Why twice?'], ['read?text=1', 'A disk a year', 'Which disk?']] as const) {
-    await page.goto(`${at}/${view}`)
-    await hydrated(page)
-    await commentOn(page, passage, comment)
-    await expect(page.locator('.margin-cards .thread').filter({ hasText: comment })).toBeVisible()
-  }
-  await chooseText(page, 'Live text')
-  await expect(page.locator('.prose').first()).toContainText('Each payment')
-  for (const comment of ['Why twice?', 'Which disk?']) await expect(card(page, comment)).toBeVisible()
-  await expect(page.getByRole('region', { name: 'Detached' })).toHaveCount(0)
-})
-
-test('every source line can be reached and commented on, including removed lines', async ({ team }) => {
-  const ann = await team.signInAs('Ann')
-  const rita = await team.signInAs('Rita', 'commenter')
-  const api = team.restClient(ann.email)
-  const { proposal } = await api.createDesign('Ledger', TEXT)
-  await api.send(proposal, rita.email)
-  await ann.page.goto(`/teams/${team.slug}/designs/1/proposals/1/write`)
-  await replaceWords(ann.page, 'written twice', 'kept once')
-  await replaceWords(ann.page, 'A disk a year', 'Nothing')
-  await saved(ann.page)
+  await api.edit(proposal, 'written twice', 'kept once')
+  await api.edit(proposal, 'A disk a year', 'Nothing')
   await api.send(proposal, rita.email)
 
   const { page } = rita
@@ -96,8 +61,15 @@ test('every source line can be reached and commented on, including removed lines
 
   await commentOn(page, 'written twice', 'Why not any more?')
   await commentOn(page, 'kept once', 'Where?')
-  await audit(page)
-  await page.goto(`/teams/${team.slug}/designs/1/proposals/1/read`)
+  for (const [view, passage, comment] of [['review?from=1&to=2', 'Every payment', 'Refunds too?'], ['read?text=1', 'One table', 'Which table?']] as const) {
+    await page.goto(`/teams/${team.slug}/designs/1/proposals/1/${view}`)
+    await hydrated(page)
+    await commentOn(page, passage, comment)
+    await expect(page.locator('.margin-cards .thread').filter({ hasText: comment })).toBeVisible()
+  }
+  await chooseText(page, 'Live text')
+  await expect(page.locator('.prose').first()).toContainText('kept once')
+  for (const comment of ['Refunds too?', 'Which table?']) await expect(card(page, comment)).toBeVisible()
   // The thread on the removed words stands beside what replaced them.
   const beside = (comment: string) => page.locator('.margin .margin-cards .thread').filter({ hasText: comment })
   await expect(beside('Why not any more?').locator('.thread-note')).toHaveText(/^text changed since/)

@@ -4,11 +4,11 @@ import { open, openReview } from '../fixtures/review.ts'
 import { FULL_DESIGN, LONG_DESIGN, playTwoRounds } from '../fixtures/rounds.ts'
 import { KeyboardUser, MouseUser } from '../fixtures/user.ts'
 
-for (const [how, User, design] of [
-  ['with a mouse', MouseUser, FULL_DESIGN],
-  ['by keyboard alone', KeyboardUser, LONG_DESIGN],
+for (const [how, User, design, isVariant] of [
+  ['with a mouse', MouseUser, FULL_DESIGN, false],
+  ['by keyboard alone', KeyboardUser, LONG_DESIGN, true],
 ] as const) {
-  test(`two rounds without leaving the page, ${how}`, async ({ team }) => {
+  test(`two rounds without leaving the page, ${how}`, { tag: isVariant ? '@prove' : [] }, async ({ team }) => {
     test.slow()
     const [ann, rita] = [await team.signInAs('Ann'), await team.signInAs('Rita', 'commenter')]
     await playTwoRounds(team, ann.email, new User(ann.page), new User(rita.page), design)

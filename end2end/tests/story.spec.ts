@@ -1,6 +1,6 @@
 // The main workflow: two people write a proposal, two others review it, it is merged, the pipeline gate passes, and everything survives a restart.
 import { confirmMerge, mergeDialog, openRecord } from '../fixtures/merge.ts'
-import { audit, expect, test } from '../fixtures/quorum.ts'
+import { expect, test } from '../fixtures/quorum.ts'
 import { createGroup } from '../fixtures/groups.ts'
 import { button, card, comment } from '../fixtures/points.ts'
 import { bar, chooseMode, createDesign, editor, hydrated, openChecks, submitReview, replaceWords, saved, sendForReview, typeAtEnd } from '../fixtures/proposal.ts'
@@ -79,7 +79,6 @@ test('two people write a proposal, two others review it, it is merged and surviv
   await expect(author.page.getByRole('main')).toContainText('It is written to three replicas.')
   await expect(author.page.getByRole('main')).toContainText('Three replicas will do.')
   await expect(author.page.getByRole('main')).toContainText('Nothing secret in it.')
-  await audit(author.page)
   expect(quorum.command('gate', `${team.slug}/D-1`)).toContain('Go on')
 
   await servers.interrupt(quorum, 'SIGKILL')

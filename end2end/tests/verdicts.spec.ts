@@ -1,26 +1,16 @@
 // A verdict is only ever about the frozen revision on the screen.
 import type { Locator, Page } from '@playwright/test'
 import { button } from '../fixtures/points.ts'
-import {
-  bar,
-  chooseMode,
-  chooseText,
-  editor,
-  hydrated,
-  openChecks,
-  openVerdict,
-  replaceWords,
-  saved,
-  submitReview,
-} from '../fixtures/proposal.ts'
+import { bar, chooseMode, chooseText, editor, hydrated, openChecks, openVerdict } from '../fixtures/proposal.ts'
 import { expect, test, type TestTeam } from '../fixtures/quorum.ts'
-import { open, openReview } from '../fixtures/review.ts'
+import { LEDGER, open } from '../fixtures/review.ts'
 
 const text = (page: Page): Locator => page.getByRole('article', { name: 'Text', exact: true })
 
 test('finishing from the editor or the live text first shows the revision, and says that the live text differs', async ({ team }) => {
-  const { ann, rita } = await openReview(team)
-  await edit(ann, team, 'twice', 'once')
+  const { rita, edit } = await sendToRita(team)
+  await open(rita, team, '')
+  await edit('twice', 'once')
   for (const leave of [() => chooseMode(rita, 'Suggest'), () => chooseText(rita, 'Live text')]) {
     await leave()
     await expect(rita.locator('.text-column')).toContainText('written once')
@@ -38,10 +28,11 @@ test('finishing from the editor or the live text first shows the revision, and s
 })
 
 test('a newer revision is announced and not swapped in, and the verdict stays with the one on the screen', async ({ team }) => {
-  const { ann, rita, send } = await openReview(team)
+  const { rita, edit, send } = await sendToRita(team)
+  await open(rita, team, '')
   const form = await openVerdict(rita)
   await form.getByRole('radio', { name: /^Approve/ }).check()
-  await edit(ann, team, 'twice', 'once')
+  await edit('twice', 'once')
   await send()
   await expect(rita.getByRole('link', { name: 'Go to revision 2' })).toBeVisible()
   await expect(form).toContainText(/Your review of revision 1.*This is an older revision\./s)
@@ -59,11 +50,11 @@ test('a newer revision is announced and not swapped in, and the verdict stays wi
 })
 
 test('a comparison that skips changes which were not reviewed is named as such', async ({ team }) => {
-  const { ann, rita, send } = await openReview(team)
-  await submitReview(rita, 'Request changes', 'Once is enough.')
-  await edit(ann, team, 'twice', 'once')
+  const { rita, edit, send, requestChanges } = await sendToRita(team)
+  await requestChanges()
+  await edit('twice', 'once')
   await send()
-  await edit(ann, team, 'table', 'log')
+  await edit('table', 'log')
   await send()
   await open(rita, team, 'review?from=2&to=3')
   await expect(text(rita).locator('ins')).toHaveText(['log'])
@@ -77,8 +68,8 @@ test('a comparison that skips changes which were not reviewed is named as such',
 })
 
 test('reading and a verdict work without scripts', async ({ team, servers }) => {
-  const { ann, rita, send } = await openReview(team)
-  await edit(ann, team, 'twice', 'once')
+  const { rita, edit, send } = await sendToRita(team)
+  await edit('twice', 'once')
   await send()
   const context = await servers.newContext({
     baseURL: team.url,
@@ -103,8 +94,22 @@ test('reading and a verdict work without scripts', async ({ team, servers }) => 
   await expect(await openChecks(page)).toContainText(/All checks are met.*Read without scripts\./s)
 })
 
-async function edit(ann: Page, team: TestTeam, old: string, now: string): Promise<void> {
-  await open(ann, team, 'write')
-  await replaceWords(ann, old, now)
-  await saved(ann)
+interface SentReview {
+  rita: Page
+  edit: (old: string, now: string) => Promise<void>
+  send: () => Promise<number>
+  requestChanges: () => Promise<void>
+}
+
+/** Sends Ann's text to Rita, whose page is still blank. */
+async function sendToRita(team: TestTeam): Promise<SentReview> {
+  const [ann, { page, email }] = [team.restClient(team.addMember('Ann')), await team.signInAs('Rita', 'commenter')]
+  const { proposal } = await ann.createDesign('Ledger', LEDGER)
+  await ann.send(proposal, email)
+  return {
+    rita: page,
+    edit: (old, now) => ann.edit(proposal, old, now),
+    send: () => ann.send(proposal),
+    requestChanges: () => team.restClient(email).review(proposal, 1, 'request_changes', 'Once is enough.'),
+  }
 }

@@ -12,6 +12,8 @@ const SEED = Number(process.env.QUORUM_SEED ?? 1)
 const WALKS = Number(process.env.QUORUM_WALKS ?? 1)
 /** With the gestures that each consists of, some hundred in a walk. */
 const STEPS = 45
+/** Unless walks or a seed are asked for, a walk ends here, or as soon after as it has left a comment. */
+const LEAST_STEPS = process.env.QUORUM_WALKS || process.env.QUORUM_SEED ? STEPS : 20
 
 for (let seed = SEED; seed < SEED + WALKS; seed++) {
   for (const role of ['reviewer', 'author']) {
@@ -33,6 +35,7 @@ for (let seed = SEED; seed < SEED + WALKS; seed++) {
       for (let step = 1; step <= STEPS; step++) {
         const [name, make] = pick(walker.gestures)
         await test.step(`${step}: ${name}`, make)
+        if (step >= LEAST_STEPS && walker.commented.length > 0) break
       }
 
       expect(walker.commented).not.toEqual([])

@@ -1,7 +1,7 @@
 // The accepted design explains itself: "Why?", Ask, and changes proposed at a passage.
 import type { Page } from '@playwright/test'
 import { button } from '../fixtures/points.ts'
-import { boxOf, editor, hydrated, replaceWords, saved, selectPassage } from '../fixtures/proposal.ts'
+import { boxOf, editor, hydrated, saved, selectPassage } from '../fixtures/proposal.ts'
 import { audit, expect, test, type TestTeam } from '../fixtures/quorum.ts'
 
 const TEXT = `# Keys\n\n${'Filler.\n\n'.repeat(40)}## Goals\n\nRepeating a payment is harmless for 24 hours.\n\nOne table holds the keys.\n`
@@ -97,9 +97,7 @@ async function mergeAfterDebate(team: TestTeam): Promise<string> {
   })
   await call(ann.page, 'threads/reply', { thread, body: ANSWER })
   await call(rita.page, 'threads/resolve', { thread, resolved: true })
-  await ann.page.goto(`/teams/${team.slug}/designs/1/proposals/1/write`)
-  await replaceWords(ann.page, '24 hours', 'three days')
-  await saved(ann.page)
+  await api.edit(proposal, '24 hours', 'three days')
   const revision = await api.send(proposal)
   await team.restClient(rita.email).review(proposal, revision, 'approve')
   await call(ann.page, 'proposals/merge', { proposal: proposal.id, revision, summary: SUMMARY })
