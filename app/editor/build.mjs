@@ -62,7 +62,7 @@ const styleAsText = {
 
 const shared = { bundle: true, minify: !dev, sourcemap: dev && "linked", target: "es2022", metafile: true, legalComments: "none", logLevel: "warning" };
 
-/** Returns the architecture worker's script (`architecture/browser`), which `make/site/wasm.mjs` has already written to the folder. */
+/** Returns the architecture worker's script (`crates/architecture/browser`), which `make/site/wasm.mjs` has already written to the folder. */
 const architectureWorker = async () => (await readdir(out)).find((file) => /^architecture\..*\.js$/.test(file)) ?? "";
 
 async function buildModules() {

@@ -1,33 +1,14 @@
-//! One module per page; `routes.rs` maps URLs to them.
+//! The pages, by feature; `routes.rs` maps URLs to them.
 
-pub mod auth;
-pub mod confirm_identity;
-pub mod decision;
-pub mod decision_log;
-pub mod design;
-pub mod file;
-pub mod forgot_password;
 pub mod frame;
-pub mod hand_over;
-pub mod help;
-pub mod history;
-pub mod home;
-pub mod import;
 pub mod integrations;
-pub mod lifecycle;
+pub mod library;
 pub mod links;
-pub mod map;
-pub mod new_design;
 pub mod not_found;
-pub mod operator;
+pub mod notifications;
+pub mod operating;
 pub mod params;
-pub mod passkey;
 pub mod people;
-pub mod proposal;
-pub mod reset;
-pub mod set_up;
-pub mod settings;
-pub mod sign_in;
-pub mod sign_up;
-pub mod team;
-pub mod team_settings;
+pub mod review;
+pub mod signing_in;
+pub mod writing;

@@ -13,7 +13,7 @@ process.chdir(path.resolve(import.meta.dirname, '../..'))
 const pkg = path.resolve('target/site/pkg')
 const worker = fs.readdirSync(pkg).find((name) => /^architecture\.\w+\.js$/.test(name)) ?? (() => { throw new Error('Build the site first: node make/site/build.mjs') })()
 
-/** Generates the same design as `architecture/benches/model.rs`. */
+/** Generates the same design as `crates/architecture/benches/model.rs`. */
 function generateDesign (components, needs, flows) {
   const lines = ['```architecture\nsystem Large\n  slo 99.9% owner @team\nzone a b c']
   for (let one = 0; one < components; one++) {

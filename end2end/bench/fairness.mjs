@@ -1,7 +1,7 @@
 // Times one person's ordinary requests while other accounts send the costliest texts: `node end2end/bench/fairness.mjs [FILE…]`, part of `make bench`.
 //
 // Starts the server on a new database beside DATABASE_URL. FILE… replace the generated 5 KB architectures, for example with what
-// architecture/examples/slowest.rs finds. QUORUM names another binary, ONLY selects loads by name, and DURATION and ACCOUNTS size them.
+// crates/architecture/examples/slowest.rs finds. QUORUM names another binary, ONLY selects loads by name, and DURATION and ACCOUNTS size them.
 import { execFileSync, spawn } from 'node:child_process'
 import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'

@@ -10,7 +10,7 @@ facts=$(mktemp)
 trap 'bash make/database.sh drop keep; rm -f "$facts"' EXIT
 
 node make/releases/fill.mjs "$binary" "$facts"
-kept=server/tests/operations/formats/$(psql "$DATABASE_URL" -Atc "select to_char(max(version), 'FM0000') from _sqlx_migrations")
+kept=server/tests/operating/formats/$(psql "$DATABASE_URL" -Atc "select to_char(max(version), 'FM0000') from _sqlx_migrations")
 # Without the lines that only recent versions of psql and PostgreSQL understand.
 pg_dump --no-owner --no-privileges "$DATABASE_URL" | grep -Ev '^(\\(un)?restrict |SET transaction_timeout )' | gzip -9n >"$kept.sql.gz"
 cat "$facts" >"$kept.json"

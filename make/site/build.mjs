@@ -3,7 +3,7 @@
 //
 //   target/site/pkg/app.<hash>.js, app.<hash>_bg.wasm                     the Rust code that every page needs
 //   target/site/pkg/parts.<hash>.js, parts.<hash>.<part>.bin              the Rust code that only some pages need (app/src/routes)
-//   target/site/pkg/architecture.<hash>.js, architecture.<hash>_bg.wasm   the editor's architecture worker (architecture/browser)
+//   target/site/pkg/architecture.<hash>.js, architecture.<hash>_bg.wasm   the editor's architecture worker (crates/architecture/browser)
 //   target/site/pkg/frame-<hash>.js, …                                    the TypeScript code (app/editor)
 //   target/site/pkg/style-<hash>.css, fonts/, icons.svg                   style/ and public/
 //   target/site/service-worker.js, pkg/offline.html                       offline support
@@ -55,7 +55,7 @@ const packing = ['make/site/wasm.mjs', 'make/site/names.mjs', 'make/site/shrink.
 const appModule = compile(mode, strict)
 const wasm = part('the browser half (wasm)', [appModule, ...packing, 'make/site/parts.js'], () => pack(appModule, pkg, mode))
 const architectureModule = compileArchitecture(mode, strict)
-const architecture = part('what architectures mean (wasm)', [architectureModule, ...packing, 'architecture/browser/worker.js'],
+const architecture = part('what architectures mean (wasm)', [architectureModule, ...packing, 'crates/architecture/browser/worker.js'],
   () => packArchitecture(architectureModule, pkg, mode))
 const script = part('the editor (TypeScript)', [...architecture, ...files('app/editor/src'), ...files('crates/sample/templates'), 'app/editor/build.mjs', 'app/editor/merge-chunks.mjs', 'app/editor/tsconfig.json', 'app/editor/package-lock.json'], () => {
   // Removes the previous build's output, whatever its names.

@@ -78,7 +78,7 @@ export function packArchitecture (wasm, pkg, mode) {
   const out = 'target/wasm/architecture'
   bind(wasm, out, 'architecture', mode)
   const module = fs.readFileSync(`${out}/architecture_bg.wasm`)
-  const script = minify('', ['architecture/browser/worker.js', '--bundle', `--alias:architecture=./${out}/architecture.js`])
+  const script = minify('', ['crates/architecture/browser/worker.js', '--bundle', `--alias:architecture=./${out}/architecture.js`])
   const name = `${pkg}/architecture.${digest(script, module)}`
   fs.writeFileSync(`${name}_bg.wasm`, module)
   fs.writeFileSync(`${name}.js`, script.replaceAll('architecture_bg.wasm', path.basename(`${name}_bg.wasm`)))

@@ -1,46 +1,7 @@
-//! Tests of the whole server, as browsers, API clients and operators use it.
+//! Tests of what all pages and `/rpc` share: headers, forms, the offline page and the API's description.
 
-mod access_events;
-mod account_limits;
-mod accounts;
-mod address_corrections;
-mod address_disputes;
-mod addresses;
-mod cli;
-mod company_accounts;
-mod company_invitations;
-mod company_rules;
-mod company_sessions;
-mod company_sign_in;
-mod company_userinfo;
-mod credentials;
-mod event_search;
-mod guest_answers;
-mod guest_fixture;
-mod guest_links;
-mod invitation_endings;
-mod invitation_lists;
-mod invitations;
-mod leavers_cli;
-mod limits;
-mod mailboxes;
-mod mailing;
-mod model_cli;
 mod offline;
 mod openapi;
-mod operator;
 mod pages;
-mod password_links;
-mod password_sessions;
-mod pictures;
-mod provider;
-mod provider_change;
-mod provider_cli;
-mod provider_quirks;
-mod restricted_pictures;
 mod rpc;
 mod security;
-mod sessions;
-mod teams;
-mod tokens;
-mod upgrade;

@@ -13,9 +13,9 @@ use model::ids::ConnectionId;
 use model::integration::{Connection, ConnectionKind, Connections, Purpose};
 use model::team::Team;
 
-use super::operator::prompt::Prompt;
+use super::operating::operator::prompt::Prompt;
 use super::params::text_param;
-use super::team_settings::{settings_page, settings_section};
+use super::people::team_settings::{settings_page, settings_section};
 use crate::backend;
 use crate::components::{Icon, Notice, Refetchable, ResourceView, Tone, page_resource};
 

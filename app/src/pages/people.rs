@@ -1,11 +1,14 @@
 //! A team's people: members, invitations, groups and rules.
 
 mod groups;
+pub mod hand_over;
 mod invitations;
 mod invite;
 mod leavers;
 mod member;
 mod rules;
+pub mod settings;
+pub mod team_settings;
 
 use api::accounts::GetMe;
 use api::groups::ListGroups;
@@ -29,10 +32,10 @@ use self::invitations::Invitations;
 use self::invite::InviteForm;
 use self::member::MemberRow;
 pub use self::rules::RulesRoute;
-use super::auth::{hard_navigate, on_success};
 use super::links;
-use super::operator::prompt::Prompt;
+use super::operating::operator::prompt::Prompt;
 use super::params::text_param;
+use super::signing_in::auth::{hard_navigate, on_success};
 use crate::backend;
 use crate::components::{Call, FormError, Icon, LiveList, ResourceView, ShowMore, Tab, Tabs, field_errors, page_resource};
 

@@ -16,7 +16,7 @@ use leptos_router::hooks::use_params_map;
 use crate::backend::RequestContext;
 use crate::components::{Loaded, or_error};
 use crate::pages;
-use crate::pages::proposal::lazy::{preload_architecture, preload_history_view, preload_review};
+use crate::pages::writing::proposal::lazy::{preload_architecture, preload_history_view, preload_review};
 use crate::shell::EDITOR;
 
 type LocalFuture<T> = Pin<Box<dyn Future<Output = T>>>;
@@ -62,44 +62,44 @@ macro_rules! parts {
 
 parts! {
     door {
-        SIGN_IN: sign_in, preload_sign_in => pages::sign_in::SignIn,
-        CONFIRM: confirm, preload_confirm => pages::confirm_identity::ConfirmIdentity,
-        SET_UP: set_up, preload_set_up => pages::set_up::SetUp,
-        SIGN_UP: sign_up, preload_sign_up => pages::sign_up::SignUp,
-        FORGOTTEN: forgotten, preload_forgotten => pages::forgot_password::ForgotPassword,
-        RESET: reset, preload_reset => pages::reset::ResetPasswordRoute,
+        SIGN_IN: sign_in, preload_sign_in => pages::signing_in::sign_in::SignIn,
+        CONFIRM: confirm, preload_confirm => pages::signing_in::confirm_identity::ConfirmIdentity,
+        SET_UP: set_up, preload_set_up => pages::operating::set_up::SetUp,
+        SIGN_UP: sign_up, preload_sign_up => pages::signing_in::sign_up::SignUp,
+        FORGOTTEN: forgotten, preload_forgotten => pages::signing_in::forgot_password::ForgotPassword,
+        RESET: reset, preload_reset => pages::signing_in::reset::ResetPasswordRoute,
     }
     operator {
-        OPERATOR: operator, preload_operator => pages::operator::OperatorRoute,
+        OPERATOR: operator, preload_operator => pages::operating::operator::OperatorRoute,
     }
     integrations {
         INTEGRATIONS: integrations, preload_integrations => pages::integrations::IntegrationsRoute,
     }
     library {
-        HOME: home, preload_home => pages::home::HomeRoute,
-        SETTINGS: settings, preload_settings => pages::settings::Settings,
-        TEAM: team, preload_team => pages::team::TeamRoute,
+        HOME: home, preload_home => pages::notifications::home::HomeRoute,
+        SETTINGS: settings, preload_settings => pages::people::settings::Settings,
+        TEAM: team, preload_team => pages::library::team::TeamRoute,
         PEOPLE: people, preload_people => pages::people::People,
         GROUPS: groups, preload_groups => pages::people::TeamGroups,
         RULES: rules, preload_rules => pages::people::RulesRoute,
-        MERGING: merging, preload_merging => pages::team_settings::MergingSettings,
-        LABELS: labels, preload_labels => pages::team_settings::LabelSettings,
-        PRACTICES: practices, preload_practices => pages::team_settings::PracticeSettings,
-        DEVICES: devices, preload_devices => pages::team_settings::DeviceSettings,
-        ACCESS: access, preload_access => pages::team_settings::AccessSettings,
-        TIME_ZONE: time_zone, preload_time_zone => pages::team_settings::TimeZoneSettings,
-        ARCHIVE: archive, preload_archive => pages::team_settings::ArchiveSettings,
-        PICTURES: pictures, preload_pictures => pages::team_settings::PictureSettings,
-        GENERAL: general, preload_general => pages::team_settings::GeneralSettings,
-        IMPORT: import, preload_import => pages::import::ImportRoute,
-        FILE: file, preload_file => pages::file::FileRoute,
-        DECISION_LOG: decision_log, preload_decision_log => pages::decision_log::DecisionLog,
-        NEW_DESIGN: new_design, preload_new_design => pages::new_design::NewDesignRoute,
-        DESIGN: design, preload_design => pages::design::DesignRoute,
-        HISTORY: history, preload_history => pages::history::DesignHistory,
-        DECISION: decision, preload_decision => pages::decision::DecisionRoute,
-        MAP: map, preload_map => pages::map::MapRoute,
-        HELP: help, preload_help => pages::help::Help,
+        MERGING: merging, preload_merging => pages::people::team_settings::MergingSettings,
+        LABELS: labels, preload_labels => pages::people::team_settings::LabelSettings,
+        PRACTICES: practices, preload_practices => pages::people::team_settings::PracticeSettings,
+        DEVICES: devices, preload_devices => pages::people::team_settings::DeviceSettings,
+        ACCESS: access, preload_access => pages::people::team_settings::AccessSettings,
+        TIME_ZONE: time_zone, preload_time_zone => pages::people::team_settings::TimeZoneSettings,
+        ARCHIVE: archive, preload_archive => pages::people::team_settings::ArchiveSettings,
+        PICTURES: pictures, preload_pictures => pages::people::team_settings::PictureSettings,
+        GENERAL: general, preload_general => pages::people::team_settings::GeneralSettings,
+        IMPORT: import, preload_import => pages::library::import::ImportRoute,
+        FILE: file, preload_file => pages::library::file::FileRoute,
+        DECISION_LOG: decision_log, preload_decision_log => pages::review::decision_log::DecisionLog,
+        NEW_DESIGN: new_design, preload_new_design => pages::library::new_design::NewDesignRoute,
+        DESIGN: design, preload_design => pages::library::design::DesignRoute,
+        HISTORY: history, preload_history => pages::library::history::DesignHistory,
+        DECISION: decision, preload_decision => pages::review::decision::DecisionRoute,
+        MAP: map, preload_map => pages::library::map::MapRoute,
+        HELP: help, preload_help => pages::library::help::Help,
     }
 }
 
@@ -136,7 +136,7 @@ fn proposal() -> Loaded<AnyView> {
     if let Some(part) = view_chunk() {
         add_preload_headers(part);
     }
-    Ok(pages::proposal::ProposalRoute().into_any())
+    Ok(pages::writing::proposal::ProposalRoute().into_any())
 }
 
 /// On the server, adds preload headers for a chunk.

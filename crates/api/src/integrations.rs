@@ -14,6 +14,7 @@ use crate::rest::Route::{Delete, Get, Post};
 use crate::rest::enums::ConnectionKinds;
 
 pub mod answers;
+pub mod pull_requests;
 
 operations! {
     /// Lists a team's connections.

@@ -1,68 +1,33 @@
 //! Domain types and their pure rules: no I/O, no clock, no randomness.
 
-pub mod account;
-pub mod anchor;
-pub mod approval;
-pub mod architecture;
-pub mod architecture_edit;
-pub mod conflict;
-pub mod debate;
-pub mod decision;
-pub mod decision_log;
-pub mod design;
-pub mod diff;
-pub mod erasure;
+mod discussion;
 pub mod error;
 #[cfg(any(test, feature = "test-util"))]
 pub mod examples;
-pub mod file_path;
-pub mod gate;
-pub mod group;
-pub mod hand_over;
-pub mod home;
 pub mod ids;
-pub mod inbox;
-pub mod incoming;
-pub mod instance;
-pub mod integration;
-pub mod label;
-pub mod lifecycle;
-pub mod mailing;
-pub mod map;
+mod integrations;
+mod library;
 pub mod markup;
-pub mod name_list;
-pub mod next_step;
-pub mod origin;
-pub mod outline;
-pub mod owner;
+mod notifications;
+mod operating;
 pub mod page;
-pub mod picture;
-pub mod policy;
-pub mod practice;
-pub mod proposal;
-pub mod provider;
-pub mod pull_request;
-pub mod reaction;
-pub mod references;
-pub mod request;
+mod people;
 pub mod review;
-pub mod revision;
-pub mod role;
-pub mod rule;
-pub mod search;
-pub mod section;
 pub mod sentence;
-pub mod share;
-pub mod sign_in;
-pub mod source;
-pub mod status;
-pub mod stored;
-pub mod suggestion;
-pub mod team;
-pub mod team_life;
-pub mod text_edit;
-pub mod theme;
-pub mod thread;
-pub mod timeline;
-pub mod token;
-pub mod unsent;
+mod signing_in;
+mod writing;
+
+pub use discussion::{anchor, debate, reaction, suggestion, thread};
+pub use integrations::{integration, pull_request};
+pub use library::{
+    architecture, architecture_edit, design, file_path, label, lifecycle, map, name_list, origin, owner, picture, policy, references,
+    search, source,
+};
+pub use notifications::{home, inbox, mailing};
+pub use operating::instance;
+pub use people::{account, erasure, group, hand_over, role, rule, team, team_life, theme, token};
+pub use review::{
+    approval, decision, decision_log, gate, incoming, next_step, outline, practice, request, revision, section, share, status,
+};
+pub use signing_in::{provider, sign_in};
+pub use writing::{conflict, diff, proposal, stored, text_edit, timeline, unsent};

@@ -1,4 +1,18 @@
-//! Reviews: one person's verdict on one revision.
+//! Revisions, reviews and the decision. A review is one person's verdict on one revision.
+
+pub mod approval;
+pub mod decision;
+pub mod decision_log;
+pub mod gate;
+pub mod incoming;
+pub mod next_step;
+pub mod outline;
+pub mod practice;
+pub mod request;
+pub mod revision;
+pub mod section;
+pub mod share;
+pub mod status;
 
 use serde::{Deserialize, Serialize};
 use time::{Date, OffsetDateTime, Weekday};

@@ -15,8 +15,8 @@ use time::OffsetDateTime;
 use super::access::Grant;
 use super::jobs::Job;
 use super::{Actor, Result, Service};
-use crate::instance::{audit, security_events};
 use crate::library::history::{Event, Subject};
+use crate::operating::{audit, security_events};
 
 mod begin;
 mod notify;

@@ -2,6 +2,7 @@
 
 pub(crate) mod architectures;
 pub(crate) mod archives;
+mod arrival;
 pub(crate) mod designs;
 pub(crate) mod help;
 pub(crate) mod history;

@@ -6,7 +6,6 @@ pub(crate) mod credentials;
 pub(crate) mod erasure;
 pub(crate) mod groups;
 pub(crate) mod hand_over;
-pub(crate) mod idempotency;
 pub(crate) mod rules;
 pub(crate) mod teams;
 pub(crate) mod tokens;

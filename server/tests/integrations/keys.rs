@@ -8,7 +8,7 @@ use tempfile::TempDir;
 use super::fixture::{Fixture, KEY, Receiver, SLUG, integrations};
 use crate::common::port::free_port;
 use crate::common::{Server, ServerOptions};
-use crate::operations::support::{Running, empty_database, quorum, run, succeed, url_of, wait_until};
+use crate::operating::support::{Running, empty_database, quorum, run, succeed, url_of, wait_until};
 
 const NEW: &str = "fedcba9876543210fedcba9876543210";
 

@@ -18,7 +18,7 @@ use tokio::time::sleep;
 use super::fixture::{Answer, Fixture, Receiver, SLUG};
 use super::process::{post, serve};
 use crate::common::world::TEXT;
-use crate::operations::support::Running;
+use crate::operating::support::Running;
 
 const TURNS: usize = 6;
 const ROUNDS: usize = 20;

@@ -8,7 +8,7 @@ use sqlx::PgPool;
 
 use super::fixture::{Answer, Fixture, KEY, Receiver};
 use crate::common::world::block_writes;
-use crate::operations::support::{Running, quorum, url_of};
+use crate::operating::support::{Running, quorum, url_of};
 
 pub async fn serve(db: &PgPool) -> Running {
     Running::start(quorum(&url_of(db), &["serve"]).env("QUORUM_SECRETS_KEY", KEY).env("QUORUM_OUTGOING_ALLOW", "127.0.0.1")).await

@@ -8,7 +8,7 @@ use http::{HeaderMap, HeaderName, Method, StatusCode, Uri};
 use serde_json::Value;
 use tokio::net::TcpListener;
 
-use crate::operations::support::wait_until;
+use crate::operating::support::wait_until;
 
 #[derive(Clone, Debug)]
 pub struct Received {

@@ -15,7 +15,7 @@ use time::Duration;
 use tokio::process::Command;
 
 use super::fixture::{Fixture, Received, Receiver, SLUG};
-use crate::operations::support::run;
+use crate::operating::support::run;
 
 /// Asks the library of the standard's authors whether a request is signed with a secret.
 async fn is_verified(secret: &str, request: &Received) -> bool {

@@ -1,7 +1,7 @@
-/** What the reader and the editor share of "Analyse this". The server converts the diagram (`architecture/src/sequence.rs`). */
+/** What the reader and the editor share of "Analyse this". The server converts the diagram (`crates/architecture/src/sequence.rs`). */
 import { RpcError, rpc } from "../net/rpc.ts";
 
-/** `SequenceAnalysis` in `crates/model/src/architecture_edit.rs`. */
+/** `SequenceAnalysis` in `crates/model/src/library/architecture_edit.rs`. */
 export interface SequenceAnalysis {
   picture: string;
   lead: string[];

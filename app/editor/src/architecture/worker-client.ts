@@ -1,4 +1,4 @@
-/** The client of the architecture worker (`architecture/browser`, Rust). Analysis runs off the main thread so that typing never waits. */
+/** The client of the architecture worker (`crates/architecture/browser`, Rust). Analysis runs off the main thread so that typing never waits. */
 import type { EditorView } from "@codemirror/view";
 
 /** The worker script's hashed name, defined by `build.mjs`. */

@@ -10,7 +10,7 @@ export interface Author {
   name: string;
 }
 
-/** How text got into the document (`crates/model/src/timeline.rs`). */
+/** How text got into the document (`crates/model/src/writing/timeline.rs`). */
 export type TextOrigin = "wrote" | "brought" | "put_back" | "accepted" | "unknown" | { suggested: Author };
 
 /** One author's share of the passage. The server lists the largest first. */

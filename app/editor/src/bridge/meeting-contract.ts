@@ -1,4 +1,4 @@
-/** The interface between `app/src/pages/proposal/meeting.rs` and `meeting/`. Values cross it as JSON strings. */
+/** The interface between `app/src/pages/writing/proposal/meeting.rs` and `meeting/`. Values cross it as JSON strings. */
 
 /** What the page shows, and what its user may do. */
 export interface MeetingPage {

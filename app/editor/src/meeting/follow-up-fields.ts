@@ -6,7 +6,7 @@ import { focusInPlace } from "../viewport/focus.ts";
 /** The server names this many people at most, so a larger team needs the search. */
 const MAX_CANDIDATES = 20;
 
-/** The fields used from `Candidate` in `crates/model/src/request.rs`. */
+/** The fields used from `Candidate` in `crates/model/src/review/request.rs`. */
 interface Candidate {
   who: { person?: string };
   name: string;

@@ -4,7 +4,7 @@ import { rpc, type Page } from "./rpc.ts";
 /** That is 500 people. The rest can be found on the People page. */
 const MAX_PAGES = 10;
 
-/** The fields used from `Member` in `crates/model/src/team.rs`. */
+/** The fields used from `Member` in `crates/model/src/people/team.rs`. */
 export interface Member {
   account: string;
   name: string;

@@ -4,7 +4,7 @@ import { forgetChoicesWhere, recentChoices, type Choice } from "../palette/recen
 import { listStoredProposals, removeCopy, revokeCopy } from "./copies.ts";
 import type { FieldDraft, FieldDrafts } from "./field-drafts.ts";
 
-/** `StoredSubject` and `StoredAccess` in `crates/model/src/stored.rs`. */
+/** `StoredSubject` and `StoredAccess` in `crates/model/src/writing/stored.rs`. */
 type Subject = { id: string } | { team: string; design: number | null };
 type Access = "kept" | "restricted" | "lost";
 

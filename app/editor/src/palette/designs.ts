@@ -11,7 +11,7 @@ const DEBOUNCE_MS = 150;
 /** Each team costs one request. Designs of further teams can be found on their own pages. */
 const MAX_TEAMS = 8;
 
-/** The fields used from the rows of `designs/list` (`crates/model/src/design.rs`). */
+/** The fields used from the rows of `designs/list` (`crates/model/src/library/design.rs`). */
 interface DesignSummary {
   number: number;
   title: string;

@@ -6,7 +6,7 @@ import { navigate } from "./navigate.ts";
 import type { PaletteItem } from "./item.ts";
 import { currentTeam, type Team } from "./teams.ts";
 
-/** The fields used from `Me` in `crates/model/src/account.rs`. */
+/** The fields used from `Me` in `crates/model/src/people/account.rs`. */
 interface Me {
   teams: { slug: string; name: string; role: string }[];
 }

@@ -20,7 +20,7 @@ export interface MentionTarget {
   account?: string;
 }
 
-/** The fields used from `Group` in `crates/model/src/group.rs`. */
+/** The fields used from `Group` in `crates/model/src/people/group.rs`. */
 interface Group {
   id: string;
   name: string;

@@ -1,7 +1,7 @@
 /** Fetches and caches summaries of referenced designs, batching lookups into one request. */
 import { rpc } from "../net/rpc.ts";
 
-/** Mirrors `DesignCard` in `crates/model/src/design.rs`. */
+/** Mirrors `DesignCard` in `crates/model/src/library/design.rs`. */
 export interface DesignCard {
   number: number;
   title: string;

@@ -1,4 +1,4 @@
-/** How texts refer to designs and people. `crates/model/src/references.rs` has the same rules and explains them. */
+/** How texts refer to designs and people. `crates/model/src/library/references.rs` has the same rules and explains them. */
 
 /** Matches a design name at the start of a text, unless it continues into a longer token. */
 const DESIGN = /^D-([1-9]\d{0,8})(?![\p{L}\p{N}]|[-/@][\p{L}\p{N}]|\.\d)/u;

@@ -10,7 +10,7 @@ use model::ids::AccountId;
 use super::Session;
 use crate::components::{Call, CallForm, Dialog, Icon, Toasts};
 use crate::editor;
-use crate::pages::auth::hard_navigate;
+use crate::pages::signing_in::auth::hard_navigate;
 
 /// The state of a sign-out. The frame owns it because the navigation, which has the button, re-renders whenever its data changes.
 #[derive(Clone, Copy)]

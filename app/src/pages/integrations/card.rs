@@ -9,8 +9,8 @@ use super::log::log;
 use super::secret::{inbound_address, renewal_form};
 use super::{Context, hidden_fields};
 use crate::components::{Badge, Call, CallError, CallForm, Icon, Menu, Notice, SubmitButton, Tone};
-use crate::pages::auth::on_success;
-use crate::pages::operator::prompt::Question;
+use crate::pages::operating::operator::prompt::Question;
+use crate::pages::signing_in::auth::on_success;
 
 pub(super) fn card(page: Context, first: Connection) -> AnyView {
     let (id, name) = (first.id, format!("{} at {}", first.kind.title(), first.label));

@@ -11,7 +11,7 @@ use model::page::Page;
 use super::Context;
 use crate::backend;
 use crate::components::{Badge, Call, CallError, Icon, Notice, Refetchable, Skeleton, Timestamp, Tone};
-use crate::pages::auth::on_success;
+use crate::pages::signing_in::auth::on_success;
 
 /// Deliveries send no hints, so the log asks while it is open.
 const POLL_INTERVAL: Duration = Duration::from_secs(2);

@@ -9,7 +9,7 @@ use model::integration::{Connection, NewSecret};
 use super::guide::secret_steps;
 use super::{Context, hidden_fields};
 use crate::components::{Call, CallError, CallForm, CopyButton, OneTimeSecret, focus_first};
-use crate::pages::auth::on_success;
+use crate::pages::signing_in::auth::on_success;
 
 /// Creates the call of a form in the dialog. On success the secret takes the form's place.
 pub(super) fn call_for_secret<F: Operation<Output = NewSecret>>(page: Context) -> Call<F> {

@@ -13,8 +13,8 @@ use crate::backend;
 use crate::components::{
     Call, CallError, CallForm, FormError, Icon, ResourceView, Timestamp, delivery_badge, field_errors, page_resource, refetch_while_queued,
 };
-use crate::pages::auth::on_success;
-use crate::pages::operator::prompt::Prompt;
+use crate::pages::operating::operator::prompt::Prompt;
+use crate::pages::signing_in::auth::on_success;
 
 /// Renders nothing if there are none.
 #[component]

@@ -4,8 +4,8 @@ use leptos::prelude::*;
 use model::account::Person;
 
 use crate::components::{Notice, Tone};
-use crate::pages::hand_over::team_form;
-use crate::pages::operator::prompt::Prompt;
+use crate::pages::operating::operator::prompt::Prompt;
+use crate::pages::people::hand_over::team_form;
 
 pub fn without_successor(team: &str, leavers: Vec<Person>, prompt: Prompt) -> AnyView {
     let notice = |Person { id, name, .. }| {

@@ -9,7 +9,7 @@ use model::team::{Member, MemberSource};
 
 use super::{MemberActions, is_me};
 use crate::components::{Avatar, Badge, CallError, CallForm, Icon, Menu, Timestamp, Tone, submit_on_change, use_hydrated};
-use crate::pages::hand_over::{reactivation_question, suspend_form, team_form};
+use crate::pages::people::hand_over::{reactivation_question, suspend_form, team_form};
 
 #[component]
 pub fn MemberRow(team: String, role: Role, open: bool, me: Me, member: Member, actions: MemberActions) -> impl IntoView {

@@ -15,8 +15,8 @@ use crate::backend;
 use crate::components::{
     Call, CallError, CallForm, Field, FormError, Notice, ResourceView, SubmitButton, Tone, field_errors, page_resource,
 };
-use crate::pages::auth::on_success;
 use crate::pages::params::text_param;
+use crate::pages::signing_in::auth::on_success;
 
 #[component]
 pub fn RulesRoute() -> impl IntoView {

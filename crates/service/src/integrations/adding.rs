@@ -13,7 +13,7 @@ use url::{Position, Url};
 use super::connections::{commit, find};
 use super::secrets::Secrets;
 use super::{chat, code_hosts};
-use crate::instance::security_events::Action;
+use crate::operating::security_events::Action;
 use crate::{Error, Handle, Result, Service};
 
 /// Every event is a row for each of them.

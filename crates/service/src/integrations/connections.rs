@@ -16,7 +16,7 @@ use super::deliveries::CHANNEL_GIVE_UP;
 use super::secrets::{Opened, WRONG_KEY};
 use crate::access::{Grant, has_scope};
 use crate::change::Change;
-use crate::instance::security_events::Action;
+use crate::operating::security_events::Action;
 use crate::{Error, Handle, Result, Service};
 
 /// The type of a test's delivery.

@@ -5,7 +5,7 @@ use time::Duration;
 
 use super::attempt::Outcome;
 use super::deliveries::MAX_ATTEMPTS;
-use crate::instance::security_events::Action;
+use crate::operating::security_events::Action;
 use crate::{Result, Service};
 
 /// A connection that has failed for this long is switched off. It outlasts a long weekend's outage.

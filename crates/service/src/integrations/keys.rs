@@ -4,7 +4,7 @@ use db::connections::ConnectionRow;
 use db::locks::TeamLock;
 
 use super::secrets::WRONG_KEY;
-use crate::instance::security_events::Action;
+use crate::operating::security_events::Action;
 use crate::{Result, Service};
 
 impl Service {

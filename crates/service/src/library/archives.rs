@@ -12,7 +12,7 @@ use crate::blocking::run_cpu;
 use crate::people::account_limits::Cost;
 use crate::{Error, Handle, Result, Service};
 
-mod authors;
+pub(super) mod authors;
 mod export;
 mod file;
 mod import;

@@ -22,6 +22,7 @@ mod delete;
 mod labels;
 mod lifecycle;
 mod list;
+mod moving;
 mod owner;
 mod owners;
 mod propose;

@@ -13,7 +13,7 @@ use model::stored::StoredAccess;
 use super::history::Event;
 use crate::access::require_session;
 use crate::change::Change;
-use crate::instance::security_events::Action;
+use crate::operating::security_events::Action;
 use crate::{Error, Handle, Result, Service};
 
 mod requests;

@@ -8,7 +8,7 @@ use model::ids::AccountId;
 
 use crate::access::require_session;
 use crate::input::identifiers;
-use crate::instance::security_events::Action;
+use crate::operating::security_events::Action;
 use crate::signing_in::password_reset::replace_password;
 use crate::signing_in::{passwords, secrets};
 use crate::{ClientInfo, Error, Handle, Result, Service};

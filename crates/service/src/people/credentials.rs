@@ -12,8 +12,8 @@ use model::sign_in::{AccountSecurity, Passkey, ProviderLink, SecurityEvent};
 use crate::access::require_session;
 use crate::change::Change;
 use crate::input::identifiers;
-use crate::instance::security_events::Action;
 use crate::notifications::outgoing_mail::Topic;
+use crate::operating::security_events::Action;
 use crate::signing_in::challenges::{Challenge, ChallengeId, expired};
 use crate::{ClientInfo, Error, Handle, Result, Service};
 

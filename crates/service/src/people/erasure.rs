@@ -13,8 +13,8 @@ use super::hand_over::Heirs;
 use super::teams::{remove, require_not_erased};
 use crate::access::require_operator;
 use crate::change::{Change, NoRole};
-use crate::instance::audit::MemberEvent;
-use crate::instance::security_events::Action;
+use crate::operating::audit::MemberEvent;
+use crate::operating::security_events::Action;
 use crate::{Actor, Error, Handle, Result, Service};
 
 #[async_trait]

@@ -17,7 +17,7 @@ use serde_json::json;
 use crate::access::Grant;
 use crate::change::Change;
 use crate::input::identifiers;
-use crate::instance::security_events::Action;
+use crate::operating::security_events::Action;
 use crate::{Error, Handle, Result, Service};
 
 #[async_trait]

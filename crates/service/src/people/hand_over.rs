@@ -14,10 +14,10 @@ use serde_json::json;
 use super::teams;
 use crate::access::require_operator;
 use crate::change::Change;
-use crate::instance::audit::MemberEvent;
-use crate::instance::security_events::Action;
 use crate::jobs::Job;
 use crate::library::history::Event;
+use crate::operating::audit::MemberEvent;
+use crate::operating::security_events::Action;
 use crate::{Actor, Error, Handle, Result, Service};
 
 mod holdings;

@@ -12,9 +12,9 @@ use serde_json::json;
 
 use super::groups::log_group;
 use super::teams::{add_member, remove, set_role};
-use crate::instance::audit;
-use crate::instance::audit::MemberEvent;
-use crate::instance::security_events::Action;
+use crate::operating::audit;
+use crate::operating::audit::MemberEvent;
+use crate::operating::security_events::Action;
 use crate::{Actor, Error, Handle, Result, Service};
 
 const MAX_RULES: usize = 100;

@@ -9,7 +9,7 @@ use model::role::Permission;
 use model::team::{Invitation, Member, Team};
 
 use crate::access::Grant;
-use crate::instance::security_events::Action;
+use crate::operating::security_events::Action;
 use crate::{Error, Handle, Result, Service};
 
 mod invitations;

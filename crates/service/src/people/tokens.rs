@@ -16,7 +16,7 @@ use super::account_limits::Cost;
 use crate::access::require_session;
 use crate::change::Change;
 use crate::input::identifiers;
-use crate::instance::security_events::Action;
+use crate::operating::security_events::Action;
 use crate::signing_in::challenges::{Challenge, ChallengeId};
 use crate::signing_in::secrets;
 use crate::{Credential, Error, Handle, Result, Service};

@@ -14,7 +14,7 @@ use serde::Deserialize;
 use super::shares;
 use crate::change::{Change, NoRole};
 use crate::input::markdown_fields;
-use crate::instance::security_events::Action;
+use crate::operating::security_events::Action;
 use crate::signing_in::challenges::{Challenge, ChallengeId, expired};
 use crate::signing_in::secrets;
 use crate::{Actor, ClientInfo, Error, Result, Service};

@@ -12,8 +12,8 @@ use time::Duration;
 use super::company_sign_in::Arrival;
 use super::secrets;
 use crate::change::Change;
-use crate::instance::security_events::Action;
 use crate::notifications::outgoing_mail::{Letter, Topic};
+use crate::operating::security_events::Action;
 use crate::{Actor, Error, Result, Service};
 
 const MAX_TRIES: i32 = 5;

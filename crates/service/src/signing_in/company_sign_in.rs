@@ -8,7 +8,7 @@ use sign_in::oidc::{ProviderError, Secrets, is_same_issuer};
 use subtle::ConstantTimeEq;
 use url::Url;
 
-use crate::instance::security_events::Action;
+use crate::operating::security_events::Action;
 use crate::{Actor, ClientInfo, Error, PROOF_LIFETIME, Result, Service, SignedIn};
 
 mod confirm;

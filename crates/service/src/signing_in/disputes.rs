@@ -14,8 +14,8 @@ use super::identities::link_on_operators_word;
 use super::password_reset::replace_password;
 use crate::access::require_operator;
 use crate::change::{Change, NoRole};
-use crate::instance::operations::lock_operator;
-use crate::instance::security_events::Action;
+use crate::operating::operations::lock_operator;
+use crate::operating::security_events::Action;
 use crate::people::teams::set_suspension;
 use crate::{ClientInfo, Error, Handle, Result, Service};
 

@@ -13,7 +13,7 @@ use time::OffsetDateTime;
 use super::company_sign_in::remove_ways_in;
 use crate::access::require_operator;
 use crate::change::{Change, NoRole};
-use crate::instance::security_events::Action;
+use crate::operating::security_events::Action;
 use crate::{Error, Handle, Result, Service};
 
 /// OpenID Connect Core 1.0, section 2.

@@ -16,7 +16,7 @@ use super::sign_ins::suspended;
 use crate::access::require_session;
 use crate::change::Change;
 use crate::input::identifiers;
-use crate::instance::security_events::Action;
+use crate::operating::security_events::Action;
 use crate::{ClientInfo, Error, Handle, Result, Service, SignedIn};
 
 const MAX_PASSKEYS: usize = 20;

@@ -9,8 +9,8 @@ use time::Duration;
 use super::{passwords, secrets};
 use crate::change::Change;
 use crate::input::identifiers;
-use crate::instance::security_events::Action;
 use crate::notifications::outgoing_mail::{Letter, Topic};
+use crate::operating::security_events::Action;
 use crate::{Actor, ClientInfo, Error, Result, Service};
 
 /// Long enough to find the e-mail, and too short to be useful to someone who finds it later.

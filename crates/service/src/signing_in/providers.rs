@@ -10,7 +10,7 @@ use sign_in::oidc::{admission_warning, can_be_trusted, is_entra, is_google, is_p
 use url::Url;
 
 use crate::input::identifiers;
-use crate::instance::security_events::Action;
+use crate::operating::security_events::Action;
 use crate::{Actor, Error, Result, Service};
 
 const MAX_LISTED: i64 = 200;

@@ -11,7 +11,7 @@ use time::{Duration, OffsetDateTime};
 
 use crate::access::require_session;
 use crate::change::Change;
-use crate::instance::security_events::Action;
+use crate::operating::security_events::Action;
 use crate::{Actor, ClientInfo, Error, Handle, Result, Service};
 
 /// A session ends after this long without use.

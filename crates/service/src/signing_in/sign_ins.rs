@@ -8,7 +8,7 @@ use model::sign_in::{ProviderLink, SignInOptions};
 
 use super::company_sign_in::Arrival;
 use crate::access::require_session;
-use crate::instance::security_events::Action;
+use crate::operating::security_events::Action;
 use crate::{Actor, ClientInfo, Error, Result, Service, SignInStep, SignedIn};
 
 pub(crate) fn passwords_are_off() -> Error {

@@ -48,8 +48,8 @@ use sqlx::PgPool;
 use self::race::{Loss, race};
 use self::scene::Scene;
 pub use self::scene::picture;
-use crate::architecture_clicks::{DIAGRAM, acceptance, answer, shop};
 use crate::fixture::SLUG;
+use crate::library::architecture_clicks::{DIAGRAM, acceptance, answer, shop};
 
 mod membership;
 mod race;

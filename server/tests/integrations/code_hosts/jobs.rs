@@ -8,7 +8,7 @@ use sqlx::PgPool;
 
 use super::host::accept_design;
 use crate::integrations::fixture::{Fixture, SLUG};
-use crate::operations::support::{quorum, run, url_of};
+use crate::operating::support::{quorum, run, url_of};
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
 async fn the_command_asks_about_the_designs_that_a_file_names(db: PgPool) {

@@ -17,7 +17,7 @@ use super::host::{COMMIT, Host, NEXT_COMMIT, accept_design, change_state, design
 use crate::common::{Server, ServerOptions};
 use crate::integrations::fixture::{Fixture, KEY, SLUG, integrations};
 use crate::integrations::keys::back_up;
-use crate::operations::support::{empty_database, quorum, succeed};
+use crate::operating::support::{empty_database, quorum, succeed};
 
 const GREEN: &str = "success: D-1 is approved and current.";
 const NOTHING: [&str; 0] = [];

@@ -12,7 +12,7 @@ use crate::{Error, Result, Service};
 const MAX_AUTHORS: usize = 1_000;
 
 #[derive(Default)]
-pub(super) struct Authors {
+pub struct Authors {
     pub names: Vec<String>,
     pub members: Vec<Person>,
     /// The names of those who match no member. It is set and empty if the file has no authors at all.

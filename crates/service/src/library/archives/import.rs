@@ -9,10 +9,7 @@ use db::sources::SentFile;
 use model::account::Caller;
 use model::ids::{DesignId, ProposalId};
 use model::origin::Origin;
-use model::picture::PictureMap;
 use model::role::Permission;
-use model::section::Section;
-use model::source::ImportedFile;
 use model::token::Scope;
 use platform::clock::fresh_id;
 use serde_json::json;
@@ -26,33 +23,14 @@ use crate::blocking::run_cpu;
 use crate::change::Change;
 use crate::input::text_fields;
 use crate::jobs::Job;
+use crate::library::arrival::{Arrival, states};
 use crate::library::designs::seed;
 use crate::library::history::Event;
 use crate::review::revisions::sections;
 use crate::{Error, Handle, Result, Service};
 
-mod moving;
-mod states;
-
 /// A higher number is not kept, so that new designs can always count on.
 const MAX_CHOSEN_NUMBER: i32 = 999_999;
-
-/// A design that is about to be stored.
-struct Arrival {
-    design: DesignId,
-    proposal: ProposalId,
-    title: String,
-    file: ImportedFile,
-    pictures: PictureMap,
-    /// The text's Yjs state.
-    state: Vec<u8>,
-    /// Empty unless it arrives with an accepted text.
-    sections: Vec<Section>,
-    origin: Origin,
-    authors: Authors,
-    /// Its date, or else the time of the import.
-    at: OffsetDateTime,
-}
 
 #[async_trait]
 impl Handle<ImportFile> for Service {

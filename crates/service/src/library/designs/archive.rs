@@ -6,9 +6,9 @@ use model::account::Caller;
 use model::role::Permission;
 use serde_json::json;
 
-use crate::instance::security_events::Action;
 use crate::jobs::Job;
 use crate::library::history::Event;
+use crate::operating::security_events::Action;
 use crate::{Error, Handle, Result, Service};
 
 #[async_trait]

@@ -6,7 +6,7 @@ use model::account::Caller;
 use model::role::Permission;
 use serde_json::json;
 
-use crate::instance::security_events::Action;
+use crate::operating::security_events::Action;
 use crate::{Error, Handle, Result, Service};
 
 #[async_trait]

@@ -11,7 +11,7 @@ use serde_json::json;
 
 use super::inventory::{describe, is_removable};
 use crate::change::Change;
-use crate::instance::security_events::Action;
+use crate::operating::security_events::Action;
 use crate::{Error, Handle, Result, Service};
 
 #[async_trait]

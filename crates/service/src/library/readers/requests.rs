@@ -11,7 +11,7 @@ use model::role::Permission;
 
 use crate::access::require_session;
 use crate::change::Change;
-use crate::instance::security_events::Action;
+use crate::operating::security_events::Action;
 use crate::{Handle, Result, Service};
 
 #[async_trait]

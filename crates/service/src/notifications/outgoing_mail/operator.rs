@@ -9,7 +9,7 @@ use model::mailing::{Delivery, Outbox};
 
 use super::{Letter, Topic};
 use crate::access::require_operator;
-use crate::instance::security_events::Action;
+use crate::operating::security_events::Action;
 use crate::{Error, Handle, Result, Service};
 
 const MAX_LISTED: i64 = 50;

@@ -11,8 +11,8 @@ use model::ids::AccountId;
 use crate::access::require_operator;
 use crate::change::{Change, NoRole};
 use crate::input::identifiers;
-use crate::instance::operations::lock_operator;
-use crate::instance::security_events::Action;
+use crate::operating::operations::lock_operator;
+use crate::operating::security_events::Action;
 use crate::{Error, Handle, Result, Service};
 
 #[async_trait]

@@ -19,9 +19,9 @@ use super::add_member;
 use crate::access::require_operator;
 use crate::change::{Change, NoRole};
 use crate::input::identifiers;
-use crate::instance::audit::MemberEvent;
-use crate::instance::security_events::Action;
 use crate::notifications::outgoing_mail::Letter;
+use crate::operating::audit::MemberEvent;
+use crate::operating::security_events::Action;
 use crate::signing_in::secrets;
 use crate::{Actor, Error, Handle, Result, Service};
 

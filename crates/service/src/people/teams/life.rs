@@ -13,7 +13,7 @@ use serde_json::json;
 use crate::access::require_session;
 use crate::change::{Change, NoRole};
 use crate::input::identifiers;
-use crate::instance::security_events::Action;
+use crate::operating::security_events::Action;
 use crate::{Actor, Error, Handle, Result, Service};
 
 #[async_trait]

@@ -14,10 +14,10 @@ use sqlx::PgConnection;
 use super::invitations::end_invitations_to;
 use crate::access::{require_operator, require_session};
 use crate::change::{Change, NoRole};
-use crate::instance::audit;
-use crate::instance::audit::MemberEvent;
-use crate::instance::operations::lock_operator;
-use crate::instance::security_events::Action;
+use crate::operating::audit;
+use crate::operating::audit::MemberEvent;
+use crate::operating::operations::lock_operator;
+use crate::operating::security_events::Action;
 use crate::{Actor, Error, Handle, Result, Service};
 
 #[async_trait]

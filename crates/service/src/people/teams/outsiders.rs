@@ -6,7 +6,7 @@ use db::locks::TeamLock;
 use model::account::Caller;
 use serde_json::json;
 
-use crate::instance::security_events::Action;
+use crate::operating::security_events::Action;
 use crate::{Handle, Result, Service};
 
 #[async_trait]

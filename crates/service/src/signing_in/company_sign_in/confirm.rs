@@ -6,7 +6,7 @@ use model::sign_in::PendingIdentity;
 
 use super::Arrival;
 use crate::change::{Change, NoRole};
-use crate::instance::security_events::Action;
+use crate::operating::security_events::Action;
 use crate::signing_in::challenges::{Challenge, ChallengeId, expired};
 use crate::signing_in::password_reset::replace_password;
 use crate::signing_in::sign_ins::suspended;

@@ -10,7 +10,7 @@ use super::Outcome;
 use super::confirm::identity_challenge;
 use crate::change::{Change, NoRole};
 use crate::input::identifiers;
-use crate::instance::security_events::Action;
+use crate::operating::security_events::Action;
 use crate::people::accounts::{insert_account, redeem_invitation};
 use crate::people::credentials::link_challenge;
 use crate::signing_in::challenges::{Challenge, expired};

@@ -5,7 +5,7 @@ use db::locks::TeamLock;
 use model::ids::{AccountId, InvitationId, TeamId};
 
 use super::Arrival;
-use crate::instance::audit::MemberEvent;
+use crate::operating::audit::MemberEvent;
 use crate::people::teams::add_member;
 use crate::signing_in::secrets;
 use crate::{Actor, Result, Service};

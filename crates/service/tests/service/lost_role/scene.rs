@@ -27,7 +27,7 @@ use serde::de::DeserializeOwned;
 use sqlx::PgPool;
 
 use crate::fixture::{SLUG, TEXT, World};
-use crate::unsent::Device;
+use crate::writing::unsent::Device;
 
 pub struct Scene {
     pub world: World,

@@ -12,7 +12,7 @@ use model::team::{Invited, NewLink};
 
 use super::{LIFETIME, Unsent, addresses, describe, insert, log_sent};
 use crate::change::Change;
-use crate::instance::security_events::Action;
+use crate::operating::security_events::Action;
 use crate::signing_in::secrets;
 use crate::{Actor, Error, Handle, Result, Service};
 

@@ -1,0 +1,74 @@
+//! The form that asks about a selected passage of the accepted text.
+
+use api::debates::AskAboutPassage;
+use leptos::ev::KeyboardEvent;
+use leptos::prelude::*;
+
+use super::Margin;
+use crate::components::{Call, CallError, CallForm, FieldDraft, RawSelection, SubmitButton, submit_on_enter};
+use crate::editor;
+use crate::pages::signing_in::auth::on_success;
+
+/// Only one such field is open at a time.
+const FIELD_ID: &str = "question-field";
+
+#[component]
+pub(super) fn QuestionForm(margin: Margin, passage: RawSelection) -> impl IntoView {
+    let (ask, typed) = (Call::<AskAboutPassage>::new(), FieldDraft::new(format!("ask {}", margin.number), String::new()));
+    on_success(ask.value().into(), move |thread| {
+        typed.discard();
+        margin.marks.refetch();
+        margin.open(thread);
+    });
+    let cancel = move |_| {
+        typed.discard();
+        margin.asking.set(None);
+    };
+    let RawSelection { from, to, quote, .. } = passage;
+    // The reader keeps the passage highlighted while the element with this id has the focus.
+    view! {
+        <section
+            class="debate"
+            id="new-thread"
+            aria-label="Ask about this passage"
+            style=("--top", move || format!("{}px", margin.asking_top.get()))
+            on:keydown=move |event: KeyboardEvent| if event.key() == "Escape" { margin.asking.set(None); }
+        >
+            <CallForm to=ask class="stack tight">
+                <input type="hidden" name="team" value=margin.team.get_value()/>
+                <input type="hidden" name="number" value=margin.number.to_string()/>
+                <input type="hidden" name="version" value=margin.version.to_string()/>
+                <input type="hidden" name="from" value=from.to_string()/>
+                <input type="hidden" name="to" value=to.to_string()/>
+                <blockquote class="point-diff clamp">{quote}</blockquote>
+                <QuestionField typed label="Your question" hint="The design’s owner and the authors of this version are notified."/>
+                <CallError of=ask.value()/>
+                <div class="line">
+                    <SubmitButton pending=ask.pending() class="soft compact">"Send"</SubmitButton>
+                    <button type="button" class="button quiet compact" on:click=cancel>"Cancel"</button>
+                </div>
+            </CallForm>
+        </section>
+    }
+    .into_any()
+}
+
+/// The text area of a question or a reply. It takes the focus.
+#[component]
+pub(super) fn QuestionField(typed: FieldDraft, label: &'static str, hint: &'static str) -> impl IntoView {
+    Effect::new(|| editor::focus_in_place(FIELD_ID));
+    view! {
+        <textarea
+            class="input"
+            id=FIELD_ID
+            name="body"
+            aria-label=label
+            required
+            prop:value=typed.text
+            on:input=move |event| typed.on_input(event)
+            on:keydown=submit_on_enter
+        ></textarea>
+        <p class="muted small">{hint}</p>
+    }
+    .into_any()
+}

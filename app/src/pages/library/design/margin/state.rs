@@ -1,0 +1,101 @@
+//! What the margin of the accepted text knows, and what the reader's events do to it.
+
+use std::collections::BTreeMap;
+
+use api::debates::{GetDebate, ListDebates, ListProposedChanges};
+use leptos::prelude::*;
+use model::debate::{Debate, DebateMark, ProposedChange};
+use model::design::DesignPage;
+use model::ids::{ProposalId, ThreadId};
+use model::role::Permission;
+use uuid::Uuid;
+
+use crate::backend;
+use crate::components::{RawSelection, Refetchable, TextEvent};
+use crate::pages::library::design::propose_dialog::Proposing;
+
+#[derive(Clone, Copy)]
+pub(in crate::pages::library::design) struct Margin {
+    pub team: StoredValue<String>,
+    pub number: i32,
+    /// The version on the screen.
+    pub version: i32,
+    pub may_ask: bool,
+    pub proposing: Proposing,
+    pub marks: Refetchable<Vec<DebateMark>>,
+    pub changes: Refetchable<Vec<ProposedChange>>,
+    /// The thread whose card is wanted.
+    pub opened: RwSignal<Option<ThreadId>>,
+    /// The thread that was loaded last.
+    pub debate: Refetchable<Option<Debate>>,
+    /// The passage of the question that is being written.
+    pub asking: RwSignal<Option<RawSelection>>,
+    /// Where that passage is now, in px from the top of the text.
+    pub asking_top: RwSignal<i32>,
+    /// Each passage's distance from the top of the text, in px.
+    pub tops: RwSignal<BTreeMap<ThreadId, i32>>,
+    selection: StoredValue<Option<RawSelection>>,
+    proposals: StoredValue<Vec<ProposalId>>,
+}
+
+impl Margin {
+    pub fn new(team: String, design: &DesignPage, proposals: Vec<ProposalId>, proposing: Proposing) -> Self {
+        let (team, number, version, opened) = (StoredValue::new(team), design.number, design.version, RwSignal::new(None::<ThreadId>));
+        let debate = Refetchable::new(None, move || {
+            let wanted = opened.get_untracked().map(|thread| GetDebate { team: team.get_value(), number, version, thread });
+            async move {
+                match wanted {
+                    Some(wanted) => backend::call(wanted).await.map(Some),
+                    None => Ok(None),
+                }
+            }
+        });
+        Self {
+            team,
+            number,
+            version,
+            may_ask: design.role.may(Permission::Discuss) && !design.archived,
+            proposing,
+            marks: Refetchable::new(Vec::new(), move || backend::call(ListDebates { team: team.get_value(), number, version })),
+            changes: Refetchable::new(Vec::new(), move || backend::call(ListProposedChanges { team: team.get_value(), number, version })),
+            opened,
+            debate,
+            asking: RwSignal::new(None),
+            asking_top: RwSignal::new(0),
+            tops: RwSignal::new(BTreeMap::new()),
+            selection: StoredValue::new(None),
+            proposals: StoredValue::new(proposals),
+        }
+    }
+
+    pub fn apply(self, event: TextEvent) {
+        match event {
+            TextEvent::Layout { tops } => self.tops.set(tops),
+            TextEvent::Thread { thread } => self.open(thread),
+            TextEvent::Selection { selection } => self.selection.set_value(selection),
+            TextEvent::Compose { suggest: true } => self.proposing.start(self.selection.get_value().map(|selection| selection.from)),
+            TextEvent::Compose { suggest: false } => {
+                self.opened.set(None);
+                self.asking_top.set(self.selection.get_value().map_or(0, |selection| selection.top));
+                self.asking.set(self.selection.get_value());
+            }
+            TextEvent::DraftMoved { top } => self.asking_top.set(top),
+            _ => {}
+        }
+    }
+
+    pub fn open(self, thread: ThreadId) {
+        self.asking.set(None);
+        self.opened.set(Some(thread));
+    }
+
+    /// Loads the debates again, with the open one.
+    pub fn refetch(self) {
+        self.marks.refetch();
+        self.debate.refetch();
+    }
+
+    pub fn has_proposal(self, id: Uuid) -> bool {
+        self.proposals.try_with_value(|proposals| proposals.contains(&ProposalId(id))) == Some(true)
+    }
+}

@@ -1,0 +1,184 @@
+//! A team's list of designs. The search and filters are in the URL.
+
+mod filter;
+mod filters;
+mod row;
+
+use api::designs::ListDesigns;
+use leptos::prelude::*;
+use leptos_meta::Title;
+use leptos_router::hooks::use_query_map;
+use model::account::{Me, Membership};
+use model::design::{DesignFilter, DesignSummary};
+use model::page::Page;
+use model::role::Permission;
+use model::team_life::TeamState;
+
+use self::filter::from_query;
+use self::filters::Filters;
+use self::row::DesignListItem;
+use crate::backend;
+use crate::components::{Badge, EmptyState, Icon, LiveList, Refetchable, ResourceView, ShowMore, Tone, page_resource};
+use crate::live::{PageHint, on_hint};
+use crate::pages::frame::Session;
+use crate::pages::links;
+use crate::pages::params::text_param;
+
+#[component]
+pub fn TeamRoute() -> impl IntoView {
+    let slug = text_param("team");
+    let query = use_query_map();
+    let filter = Memo::new(move |_| query.with(from_query));
+    let first = page_resource(move || (slug.get(), filter.get()), |(slug, filter)| backend::call(ListDesigns { team: slug, filter }));
+    // Retries a failed load when the connection is back.
+    on_hint(move |hint| {
+        if matches!(hint, PageHint::All) && matches!(first.get_untracked(), Some(Err(_))) {
+            first.refetch();
+        }
+    });
+    let render = move |page| view! { <TeamDesigns slug filter=filter.get_untracked() page/> }.into_any();
+    view! {
+        <Title text="Designs"/>
+        <main class="page">
+            <header class="head">
+                <TeamHeader slug/>
+            </header>
+            <Filters slug filter/>
+            <ResourceView from=first render/>
+        </main>
+    }
+}
+
+/// Returns the user's membership of a team.
+fn find_membership(me: Me, slug: &str) -> Option<Membership> {
+    me.teams.into_iter().find(|team| team.slug == slug)
+}
+
+/// The two ways to create a first design, for users who may write.
+#[component]
+fn FirstDesignLinks(slug: Memo<String>) -> impl IntoView {
+    let session = expect_context::<Session>();
+    let show = move || {
+        let slug = slug.get();
+        Suspend::new(async move {
+            let writes = session
+                .me()
+                .await
+                .ok()
+                .and_then(|me| find_membership(me, &slug))
+                .is_some_and(|membership| membership.role.may(Permission::Write));
+            let link = |query, words| view! { <a class="button" href=format!("{}{query}", links::new_design(&slug))>{words}</a> };
+            let archive = view! { <a class="button" href=links::import(&slug)>"Import an archive"</a> };
+            writes.then(
+                || view! { <div class="line">{link("", "Start from a template")} {link("?from=file", "Import Markdown")} {archive}</div> },
+            )
+        })
+    };
+    view! { <Transition>{show}</Transition> }
+}
+
+/// The title, the links to the team's other pages and, for users who may write, the "New design" button.
+#[component]
+fn TeamHeader(slug: Memo<String>) -> impl IntoView {
+    let session = expect_context::<Session>();
+    let show = move || {
+        let slug = slug.get();
+        Suspend::new(async move {
+            let Some(membership) = session.me().await.ok().and_then(|me| find_membership(me, &slug)) else {
+                return view! { <h1>"Designs"</h1> }.into_any();
+            };
+            let button = view! {
+                <a class="button primary" href=links::new_design(&slug)>
+                    <Icon name="plus"/>
+                    "New design"
+                </a>
+            };
+            let state = match membership.state {
+                TeamState::Active => None,
+                TeamState::Archived => Some("Archived and read-only"),
+                TeamState::Deleted => Some("Deleted"),
+            };
+            let title = format!("Designs in {}", membership.name);
+            view! {
+                <Title text=title.clone()/>
+                <h1>{title}</h1>
+                <div class="line">
+                    {state.map(|text| view! { <a href=links::team_settings(&slug, "general")><Badge tone=Tone::Warning text/></a> })}
+                    {(!membership.is_member).then(|| view! { <span class="small muted">"You are visiting this open team."</span> })}
+                    <a class="button" href=links::map(&slug)>"Map"</a>
+                    {membership.is_member.then(|| view! {
+                        <a class="button" href=links::people(&slug)>"People"</a>
+                        <a class="button" href=links::team_settings(&slug, "merging")>"Team settings"</a>
+                    })}
+                    {membership.role.may(Permission::Write).then_some(button)}
+                </div>
+            }
+            .into_any()
+        })
+    };
+    view! { <Transition>{show}</Transition> }
+}
+
+/// The designs that match a filter. Rows keep their elements across updates, so that they lose neither the focus nor a click.
+#[component]
+fn TeamDesigns(slug: Memo<String>, filter: DesignFilter, page: Page<DesignSummary>) -> impl IntoView {
+    let same = |a: &DesignSummary, b: &DesignSummary| a.id == b.id;
+    let rows = LiveList::default();
+    rows.set_first_page("", page.clone(), same);
+    let filter = StoredValue::new(filter);
+    let list = move |after| backend::call(ListDesigns { team: slug.get_untracked(), filter: DesignFilter { after, ..filter.get_value() } });
+    let first = Refetchable::new(page, move || list(None));
+    Effect::watch(move || first.get(), move |page, _, _| rows.set_first_page("", page.clone(), same), false);
+    let session = expect_context::<Session>();
+    on_hint(move |hint| {
+        let me = session.me.get_untracked().and_then(Result::ok).flatten();
+        let ours = |id| me.and_then(|me| find_membership(me, &slug.get_untracked())).is_some_and(|membership| membership.team.0 == id);
+        if matches!(hint, PageHint::All) || matches!(hint, PageHint::Designs { team } if ours(team)) {
+            first.refetch();
+        }
+    });
+    let designs = Memo::new(move |_| rows.get());
+    let row = move |initial: DesignSummary| {
+        let design =
+            Memo::new(move |_| designs.with(|designs| designs.iter().find(|design| same(design, &initial)).unwrap_or(&initial).clone()));
+        move || view! { <DesignListItem team=slug.get_untracked() line=design.get()/> }
+    };
+    let fetch = move |after| Box::pin(list(Some(after))) as _;
+    view! {
+        <Show when=move || designs.with(|designs| !designs.is_empty()) fallback=move || view! { <NoDesigns slug filter=filter.get_value()/> }>
+            <ul class="rows linked card designs">
+                <For each=move || designs.get() key=|design| design.id children=row/>
+            </ul>
+        </Show>
+        <ShowMore pages=rows.pages fetch/>
+    }
+}
+
+#[component]
+fn NoDesigns(slug: Memo<String>, filter: DesignFilter) -> impl IntoView {
+    if filter == DesignFilter::default() {
+        return view! {
+            <EmptyState
+                icon="layers"
+                title="No designs yet"
+                text="A design is a document that your team writes, reviews and decides on before the code."
+            >
+                <FirstDesignLinks slug/>
+            </EmptyState>
+        }
+        .into_any();
+    }
+    let text = if filter.archived && filter.search.is_empty() {
+        "Nothing is archived."
+    } else if filter == (DesignFilter { search: filter.search.clone(), ..DesignFilter::default() }) {
+        "Try fewer words, or include archived designs."
+    } else {
+        "Try fewer words, or remove a filter."
+    };
+    view! {
+        <EmptyState icon="search" title="No designs found" text>
+            <a class="button" href="?">"Show all designs"</a>
+        </EmptyState>
+    }
+    .into_any()
+}

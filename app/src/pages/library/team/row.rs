@@ -1,0 +1,105 @@
+//! One design in a list.
+
+use leptos::prelude::*;
+use model::design::{CurrentProposal, DesignState, DesignSummary};
+use model::search::{HitKind, SearchHit};
+
+use crate::components::{Avatar, Badge, DesignBadge, Icon, ReviewerAvatars, StatusBadge, Timestamp};
+use crate::pages::frame::DesignName;
+use crate::pages::library::lifecycle::RecheckOverdue;
+use crate::pages::links;
+
+/// Shows the number, title, states, reviewers with their verdicts, open threads, owner and last change.
+#[component]
+pub fn DesignListItem(team: String, line: DesignSummary) -> impl IntoView {
+    let DesignSummary {
+        number,
+        title,
+        state,
+        proposal,
+        current,
+        owner,
+        reviewers,
+        open_threads,
+        labels,
+        archived,
+        overdue,
+        changed,
+        hits,
+        ..
+    } = line;
+    let threads = format!("{open_threads} open thread{}", if open_threads == 1 { "" } else { "s" });
+    let tooltip = threads.clone();
+    // A design that is only proposed links to its proposal, where the text is.
+    let open = match proposal {
+        Some((proposal, _)) if state == DesignState::Proposed && !archived => links::proposal(&team, number, proposal, ""),
+        _ => links::design(&team, number),
+    };
+    let open = hits.first().filter(|hit| hit.kind != HitKind::Title).map_or(open, |hit| hit.link.clone());
+    let label = |label: String| {
+        let address = links::labelled(&team, &label);
+        view! { <a class="above" href=address><Badge text=format!("#{label}")/></a> }
+    };
+    let owned = format!("Owner: {}", owner.name);
+    view! {
+        <li>
+            <span class="number"><DesignName team=team.clone() number/></span>
+            <div class="what">
+                <a class="open" href=open>{title}</a>
+                {hits.into_iter().map(hit_line).collect_view()}
+            </div>
+            <span class="states">
+                {states(&team, number, state, current)}
+                {labels.into_iter().map(label).collect_view()}
+                {overdue.then(|| view! { <RecheckOverdue/> })}
+                {archived.then(|| view! { <Badge text="Archived"/> })}
+            </span>
+            <span class="asked"><ReviewerAvatars people=reviewers/></span>
+            <span class="threads" title=tooltip>
+                {(open_threads > 0)
+                    .then(|| {
+                        view! {
+                            <Icon name="message-square"/>
+                            <span aria-hidden="true">{open_threads}</span>
+                            <span class="aside">{threads}</span>
+                        }
+                    })}
+            </span>
+            <span class="owner">
+                <Avatar person=owner size="small"/>
+                <span class="aside">{owned}</span>
+            </span>
+            <span class="changed"><Timestamp at=changed/></span>
+        </li>
+    }
+}
+
+/// A decision or thread has its own link. The row's link leads to the others.
+fn hit_line(SearchHit { kind, snippet, link }: SearchHit) -> impl IntoView {
+    let (label, link) = match kind {
+        HitKind::Title | HitKind::Text => (None, None),
+        HitKind::Decision => (Some("Decision"), Some(link)),
+        HitKind::Thread => (Some("Thread"), Some(link)),
+    };
+    // The server escapes the snippet, except for its highlights.
+    let html = label.map(|label| format!("<b>{label}:</b> ")).unwrap_or_default() + snippet.as_str();
+    view! { <a class="snippet" class:above=link.is_some() href=link inner_html=html></a> }
+}
+
+/// A proposed design has its proposal's status. Any other has its own state, and names the change that is open.
+fn states(team: &str, design: i32, state: DesignState, current: Option<CurrentProposal>) -> AnyView {
+    let Some(CurrentProposal { number, title, status, .. }) = current else { return view! { <DesignBadge state/> }.into_any() };
+    if state == DesignState::Proposed {
+        return view! { <StatusBadge status/> }.into_any();
+    }
+    view! {
+        <DesignBadge state/>
+        <a class="above change" href=links::proposal(team, design, number, "")>
+            // A first proposal has its design's title.
+            <span class="small muted">{(number > 1).then_some(title)}</span>
+            " "
+            <StatusBadge status/>
+        </a>
+    }
+    .into_any()
+}

@@ -1,0 +1,3 @@
+//! Telling people: Home, its entries and e-mail.
+
+pub mod home;

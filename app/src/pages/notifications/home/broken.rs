@@ -1,0 +1,31 @@
+//! Tells an admin of the connections that Quorum has switched off.
+
+use api::integrations::SwitchConnection;
+use leptos::prelude::*;
+use model::home::{BrokenConnection, Home};
+
+use crate::components::{Call, CallError, Notice, Refetchable, Tone};
+use crate::pages::links;
+use crate::pages::signing_in::auth::on_success;
+
+pub(super) fn notice(home: Refetchable<Home>) -> AnyView {
+    let broken = Memo::new(move |_| home.with(|home| home.broken.clone()));
+    let keep_off = Call::<SwitchConnection>::new();
+    on_success(keep_off.value().into(), move |()| home.refetch());
+    let one = move |BrokenConnection { id, team, team_name, kind, label }| {
+        let text = format!("Quorum has switched off a connection of {team_name}: {} at {label}.", kind.title());
+        let (href, request) = (links::integrations(&team), SwitchConnection { team, connection: id, on: false });
+        let dismiss = move |_| keep_off.send(&request);
+        view! {
+            <Notice tone=Tone::Warning>
+                <p>{text}</p>
+                <div class="line">
+                    <a class="button" href=href>"See why"</a>
+                    <button type="button" class="button quiet" on:click=dismiss>"Leave it off"</button>
+                </div>
+            </Notice>
+        }
+    };
+    view! { <div class="stack tight">{move || broken.get().into_iter().map(one).collect_view()} <CallError of=keep_off.value()/></div> }
+        .into_any()
+}

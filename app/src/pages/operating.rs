@@ -1,0 +1,4 @@
+//! Running an instance: its operator, settings, backups and records.
+
+pub mod operator;
+pub mod set_up;

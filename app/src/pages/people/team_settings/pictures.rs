@@ -1,0 +1,113 @@
+//! What fills a team's room for pictures, and removing one.
+
+use api::pictures::{ListTeamPictures, PictureDetails, PictureUsage, RemovePicture, StoredPicture};
+use api::teams::GetTeam;
+use leptos::prelude::*;
+use model::role::Permission;
+use model::team::Team;
+
+use super::{settings_page, settings_section};
+use crate::backend;
+use crate::components::{Badge, Icon, Pagination, ResourceView, ShowMore, Timestamp, Tone, page_resource};
+use crate::pages::links;
+use crate::pages::operating::operator::format_bytes;
+use crate::pages::operating::operator::prompt::{Prompt, Question};
+use crate::pages::params::text_param;
+
+#[component]
+pub fn PictureSettings() -> impl IntoView {
+    let (slug, prompt) = (text_param("team"), Prompt::default());
+    let from = page_resource(
+        move || (slug.get(), prompt.changes()),
+        |(slug, _)| async move {
+            let team = backend::call(GetTeam { team: slug.clone() }).await?;
+            let list = ListTeamPictures { team: slug, after: None };
+            let usage = if team.role.may(Permission::Administer) { Some(backend::call(list).await?) } else { None };
+            Ok((team, usage))
+        },
+    );
+    let render = move |(team, usage): (Team, Option<PictureUsage>)| {
+        settings_section(&team, |team, _| match usage {
+            Some(usage) => list(team, usage, prompt),
+            None => view! { <p class="muted">"Only the team’s admins can list and remove its pictures."</p> }.into_any(),
+        })
+    };
+    settings_page("Pictures", (view! { <ResourceView page=true from render/> }, prompt.view()).into_any())
+}
+
+fn list(team: String, PictureUsage { used, quota, pictures }: PictureUsage, prompt: Prompt) -> AnyView {
+    let usage = format!("Pictures use {} of this team’s {}.", format_bytes(used), format_bytes(quota));
+    if pictures.items.is_empty() {
+        return view! { <p class="muted">{usage + " Those that people add to designs are listed here."}</p> }.into_any();
+    }
+    let (team, pages) = (StoredValue::new(team), Pagination::<StoredPicture>::after(pictures.next));
+    let fetch = move |after| {
+        let list = ListTeamPictures { team: team.get_value(), after: Some(after) };
+        Box::pin(async move { backend::call(list).await.map(|usage| usage.pictures) }) as _
+    };
+    let rows =
+        move |pictures: Vec<StoredPicture>| pictures.into_iter().map(|picture| row(team.get_value(), picture, prompt)).collect_view();
+    view! {
+        <p>{usage + " The largest come first. A design uses a picture even if only an old version or a comment shows it."}</p>
+        <ul class="rows card" aria-label="Pictures">{rows(pictures.items)} {move || rows(pages.more.get())}</ul>
+        <ShowMore pages fetch/>
+    }
+    .into_any()
+}
+
+fn row(team: String, StoredPicture { key, size, designs, details }: StoredPicture, prompt: Prompt) -> AnyView {
+    let size = format_bytes(size.max(100));
+    let name = |number: &i32| format!("D-{number}");
+    let users: Vec<AnyView> = match &details {
+        Some(details) if designs.is_empty() => {
+            vec![muted(if details.is_in_file { "Used by an imported file" } else { "Used by no design that you can read" })]
+        }
+        Some(_) => designs.iter().map(|number| view! { <a href=links::design(&team, *number)>{name(number)}</a> }.into_any()).collect(),
+        None => designs.iter().map(|number| muted(&name(number))).collect(),
+    };
+    let (preview, about) = match details {
+        Some(details) => describe(details),
+        None if designs.is_empty() => (icon("lock"), muted("No design holds it, and it may have been meant for a restricted one.")),
+        None => (icon("lock"), muted("Only for the design’s readers. You can add yourself under Access.")),
+    };
+    let remove = key.map(|key| {
+        let question = Question {
+            title: format!("Remove this picture of {size}?"),
+            text: StoredPicture::REMOVAL,
+            button: "Remove picture",
+            danger: true,
+            done: "Picture removed.",
+            fields: vec![("team", team), ("picture", key)],
+        };
+        let ask = move |_| prompt.confirm::<RemovePicture>(question.clone());
+        view! { <button type="button" class="button quiet danger" on:click=ask>"Remove"</button> }
+    });
+    view! {
+        <li>
+            {preview}
+            <div class="grow"><p class="line"><strong>{size}</strong> {users}</p> {about}</div>
+            {remove}
+        </li>
+    }
+    .into_any()
+}
+
+fn describe(PictureDetails { url, by, at, is_lost, .. }: PictureDetails) -> (AnyView, AnyView) {
+    let advice = is_lost.then(|| {
+        view! { <p class="small"><Badge tone=Tone::Warning text="Lost"/> " To repair it, paste the same file into its design."</p> }
+    });
+    let about = view! { <p class="small muted">"Uploaded by " {by} ", " <Timestamp at/></p> {advice} }.into_any();
+    if is_lost {
+        return (icon("circle-alert"), about);
+    }
+    let href = url.clone();
+    (view! { <a class="thumbnail" href=href target="_blank"><img src=url alt="Open the picture" loading="lazy"/></a> }.into_any(), about)
+}
+
+fn icon(name: &'static str) -> AnyView {
+    view! { <span class="thumbnail"><Icon name/></span> }.into_any()
+}
+
+fn muted(text: &str) -> AnyView {
+    view! { <span class="small muted">{text.to_owned()}</span> }.into_any()
+}

@@ -1,0 +1,4 @@
+//! Revisions, reviews and the decision.
+
+pub mod decision;
+pub mod decision_log;

@@ -1,0 +1,140 @@
+//! The decision page: the permanent record of a merge, designed to be printed, e-mailed and read years later.
+
+mod dissent;
+mod guests;
+mod practices;
+mod text;
+mod threads;
+mod votes;
+
+use api::designs::GetDecision;
+use leptos::prelude::*;
+use leptos_meta::Title;
+use model::account::Person;
+use model::decision;
+
+use self::dissent::DissentSection;
+use self::guests::GuestsSection;
+use self::practices::PracticesSection;
+use self::text::{ArchitectureChanges, DecisionText, TextChanges};
+use self::threads::{open_threads, resolved_threads};
+use self::votes::VotesSection;
+use crate::backend;
+use crate::components::{DesignBadge, GatePanel, PageResource, ResourceView, Timestamp, page_resource};
+use crate::pages::frame::{DesignName, TeamCrumb};
+use crate::pages::library::lifecycle::{related_links, review_date};
+use crate::pages::links;
+use crate::pages::params::{number_param, text_param};
+
+#[component]
+pub fn DecisionRoute() -> impl IntoView {
+    let (team, number, version) = (text_param("team"), number_param("number"), number_param("version"));
+    let record: PageResource<(String, decision::Decision)> = page_resource(
+        move || (team.get(), number.get(), version.get()),
+        |(team, number, version)| async move { Ok((team.clone(), backend::call(GetDecision { team, number, version }).await?)) },
+    );
+    view! {
+        <main class="page decision">
+            <ResourceView page=true from=record render=|(team, decision): (String, decision::Decision)| view! { <DecisionRecord team decision/> }.into_any()/>
+        </main>
+    }
+    .into_any()
+}
+
+#[component]
+fn DecisionRecord(team: String, decision: decision::Decision) -> impl IntoView {
+    let (number, proposal) = (decision.design_number, decision.proposal);
+    let open = open_threads(&decision.risks, &decision.outcomes, &decision.assignees, &decision.exchanges);
+    let resolved = resolved_threads(&decision.settled, &decision.exchanges, links::proposal(&team, number, proposal, "read"));
+    // Quorum does not know who objected to an imported decision, or which risks were taken.
+    let is_reviewed = decision.imported.is_none();
+    let review = is_reviewed.then(|| view! { <DissentSection votes=decision.votes.clone()/> <VotesSection votes=decision.votes.clone()/> });
+    let gate = is_reviewed.then(|| view! { <GatePanel gate=decision.gate.clone() past=true/> });
+    let pictures = decision.pictures_hash.clone();
+    let pictures =
+        pictures.map(|hash| view! { <div class="wide"><dt>"Pictures hash (SHA-256)"</dt><dd class="mono hash">{hash}</dd></div> });
+    view! {
+        <Title text=format!("Decision: {}", decision.title)/>
+        <header class="decision-head">
+            <nav class="crumbs" aria-label="Breadcrumb">
+                <TeamCrumb slug=team.clone()/>
+                <a href=links::design(&team, number)><DesignName team=team.clone() number/></a>
+                <span>"Decision"</span>
+            </nav>
+            <div class="head-row">
+                <h1><span class="muted">"Decision: "</span>{decision.title.clone()}</h1>
+                // Fails only if printing is disabled.
+                <div class="acts"><button type="button" class="button" on:click=move |_| drop(window().print())>"Print"</button></div>
+            </div>
+            {decision.summary.clone().map(|summary| view! { <p class="decision-summary">{summary}</p> })}
+            <dl class="facts">{merge_facts(&team, &decision)} {current_status(&team, &decision)}</dl>
+            {(!decision.why.is_empty()).then(|| view! { <section aria-label="Why"><h2>"Why"</h2><p class="why">{decision.why}</p></section> })}
+        </header>
+        {review}
+        {decision.shares.map(|first| view! { <GuestsSection first/> })}
+        {is_reviewed.then_some(open)}
+        {resolved}
+        {gate}
+        <PracticesSection asked=decision.practices/>
+        <dl class="facts"><div class="wide"><dt>"Content hash (SHA-256)"</dt><dd class="mono hash">{decision.content_hash}</dd></div>{pictures}</dl>
+        {decision.architecture.map(|html| view! { <ArchitectureChanges html/> })}
+        {decision.changes.map(|html| view! { <TextChanges html before=decision.version - 1/> })}
+        <DecisionText html=decision.text.html/>
+    }
+    .into_any()
+}
+
+/// Renders who decided what, and when.
+fn merge_facts(team: &str, decision: &decision::Decision) -> AnyView {
+    let number = decision.design_number;
+    let proposal = links::proposal(team, number, decision.proposal, "review");
+    let name = view! { <a href=links::design(team, number)><DesignName team=team.to_owned() number/></a> };
+    let accepted = view! { <div><dt>"Accepted as"</dt><dd>{name}{format!(", version {}", decision.version)}</dd></div> };
+    if let Some(origin) = &decision.imported {
+        let fact = |term: &'static str, value: String| (!value.is_empty()).then(|| view! { <div><dt>{term}</dt><dd>{value}</dd></div> });
+        return view! {
+            {accepted}
+            {fact(if origin.moved { "Moved here by" } else { "Imported without votes by" }, decision.by.signature())}
+            {fact("Dated", origin.dated().unwrap_or_default())}
+            {fact("Written by", origin.authors.join(", "))}
+        }
+        .into_any();
+    }
+    view! {
+        {accepted}
+        <div><dt>"Merged by"</dt><dd>{decision.by.signature()}</dd></div>
+        <div><dt>"When"</dt><dd><Timestamp record=true at=decision.at/></dd></div>
+        <div><dt>"From"</dt><dd><a href=proposal>{format!("P-{}, revision {}", decision.proposal, decision.revision)}</a></dd></div>
+        {people_entry("Written by", &decision.authors)}
+        {people_entry("With suggestions by", &decision.suggesters)}
+    }
+    .into_any()
+}
+
+/// Renders what happened since, so that a later reader sees whether the decision still applies.
+fn current_status(team: &str, decision: &decision::Decision) -> AnyView {
+    let (number, newest) = (decision.design_number, decision.newest);
+    let lifecycle = &decision.life;
+    let newer = (newest > decision.version)
+        .then(|| view! { <div><dt>"Replaced by"</dt><dd><a href=links::decision(team, number, newest)>{format!("Version {newest}")}</a></dd></div> });
+    let successor = lifecycle
+        .successor
+        .as_ref()
+        .map(|successor| view! { <div><dt>"Superseded by"</dt><dd>{related_links(team, std::slice::from_ref(successor))}</dd></div> });
+    let replaced = (!lifecycle.replaced.is_empty())
+        .then(|| view! { <div><dt>"Supersedes"</dt><dd>{related_links(team, &lifecycle.replaced)}</dd></div> });
+    view! {
+        <div><dt>"Current state"</dt><dd class="line"><DesignBadge state=decision.state/> {review_date(lifecycle)}</dd></div>
+        {newer}
+        {successor}
+        {replaced}
+    }
+    .into_any()
+}
+
+/// Renders a labelled list of people, or nothing if it is empty.
+fn people_entry(term: &'static str, people: &[Person]) -> impl IntoView + use<> {
+    let names = people.iter().map(Person::signature).collect::<Vec<_>>();
+    let names = names.join(if people.iter().any(|person| person.via.is_some()) { "; " } else { ", " });
+    (!names.is_empty()).then(|| view! { <div><dt>{term}</dt><dd>{names}</dd></div> })
+}

@@ -1,0 +1,9 @@
+//! The ways to sign in, and sessions.
+
+pub mod auth;
+pub mod confirm_identity;
+pub mod forgot_password;
+pub mod passkey;
+pub mod reset;
+pub mod sign_in;
+pub mod sign_up;

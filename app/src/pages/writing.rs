@@ -1,0 +1,3 @@
+//! Proposals and their live texts.
+
+pub mod proposal;

@@ -1,0 +1,107 @@
+//! The proposal page: one bar above the outline, the text and the threads.
+
+mod address;
+mod architecture;
+mod author_notice;
+mod bar;
+mod board;
+mod checks;
+mod close_dialog;
+mod conflict_notice;
+mod context;
+mod dialogs;
+mod finish;
+mod history;
+mod initial_comparison;
+mod initial_data;
+mod landing;
+pub(crate) mod lazy;
+mod meeting;
+mod merge_dialog;
+mod mode;
+mod notices;
+mod options;
+mod part;
+mod rail;
+mod read;
+mod reading;
+mod recovery;
+mod request_note;
+mod reviewer_picker;
+mod send_dialog;
+mod side;
+mod unsaved;
+mod upstream_changes;
+mod view;
+mod write;
+
+use leptos::prelude::*;
+use leptos_router::hooks::use_query_map;
+use model::error::AppError;
+
+use self::bar::ReviewBar;
+use self::context::{ProposalData, ProposalPageContext, load_proposal_data};
+use self::dialogs::Dialogs;
+use self::notices::Notices;
+use self::options::editor_options;
+use self::part::{LazyPart, Part};
+use self::view::PageView;
+use self::write::WriteView;
+use crate::components::{ErrorView, LazyView, ResourceView, page_resource};
+use crate::editor;
+use crate::pages::params::{number_param, text_param};
+
+/// Loads once per proposal. Switches and hints update the page in place, so that the editor stays mounted.
+#[component]
+pub fn ProposalRoute() -> impl IntoView {
+    let (team, design, number) = (text_param("team"), number_param("number"), number_param("proposal"));
+    let (state, query) = (text_param("state"), use_query_map());
+    let first = page_resource(
+        move || (team.get(), design.get(), number.get()),
+        move |(team, design, number)| load_proposal_data(team, design, number, state.get_untracked(), query.get_untracked()),
+    );
+    view! {
+        <main class="page proposal">
+            <ResourceView page=true from=first render=move |first: ProposalData| view! { <ProposalContent first/> }.into_any()/>
+        </main>
+    }
+    .into_any()
+}
+
+#[component]
+fn ProposalContent(first: ProposalData) -> impl IntoView {
+    let (ctx, dialogs) = (ProposalPageContext::new(first), Dialogs::new());
+    provide_context(ctx);
+    provide_context(ctx.margin);
+    provide_context(dialogs);
+    dialogs.open_wanted(ctx.margin.proposal);
+    ctx.refetch_on_hints();
+    let restricted = Memo::new(move |_| ctx.page.with(|page| page.restricted));
+    // Changes only with the kind of view, so that one rendered text stays until the next has loaded.
+    let kind = Memo::new(move |_| std::mem::discriminant(&ctx.view.get()));
+    // The editor stores its own offline copy, but a restriction removes the copy in any view.
+    Effect::new(move || {
+        kind.with(|_| ());
+        if restricted.get() || ctx.view.get_untracked() != PageView::Edit {
+            editor::see(&untrack(|| editor_options(&ctx)));
+        }
+    });
+    let body = move || match kind.with(|_| ctx.view.get_untracked()) {
+        PageView::Edit => view! { <WriteView/> }.into_any(),
+        PageView::Read(_) => view! { <LazyPart part=Part::RenderedText/> }.into_any(),
+        PageView::Architecture => view! { <LazyView view=lazy::architecture/> }.into_any(),
+        PageView::History => view! { <LazyView view=lazy::history_view/> }.into_any(),
+        PageView::Unknown => view! { <ErrorView error=AppError::not_found("page")/> }.into_any(),
+    };
+    let has_text = Memo::new(move |_| matches!(ctx.view.get(), PageView::Edit | PageView::Read(_)));
+    view! {
+        <ReviewBar/>
+        <div class="review-page" class:whole-width=move || !has_text.get()>
+            <div class="beside"><LazyPart part=Part::Side/></div>
+            <div class="text-column"><Notices/> {body}</div>
+            <div class="beside">{move || has_text.get().then(|| view! { <LazyPart part=Part::Rail/> })}</div>
+        </div>
+        {dialogs.view()}
+    }
+    .into_any()
+}

@@ -1,0 +1,43 @@
+//! Asking more people to review the newest revision, without sending a new one.
+
+use api::proposals::AddReviewers;
+use leptos::prelude::*;
+use model::ids::ProposalId;
+use model::request::Candidate;
+
+use crate::components::{Call, CallError, Icon};
+use crate::pages::writing::proposal::reviewer_picker::ReviewerPicker;
+
+/// A collapsed form.
+#[component]
+pub(super) fn AddReviewersForm(
+    proposal: ProposalId,
+    /// Called on success.
+    changed: Callback<()>,
+) -> impl IntoView {
+    let (ask, chosen, open) = (Call::<AddReviewers>::new(), RwSignal::new(Vec::<Candidate>::new()), RwSignal::new(false));
+    let fold = NodeRef::<leptos::html::Details>::new();
+    Effect::new(move |_| {
+        if matches!(ask.value().get(), Some(Ok(()))) {
+            chosen.set(Vec::new());
+            if let Some(fold) = fold.get_untracked() {
+                fold.set_open(false);
+            }
+            changed.run(());
+        }
+    });
+    let send = move |_| ask.send(&AddReviewers { proposal, reviewers: chosen.get_untracked().iter().map(|one| one.who).collect() });
+    view! {
+        <details class="corner-fold" node_ref=fold on:toggle=move |_| open.set(fold.get_untracked().is_some_and(|fold| fold.open()))>
+            <summary><Icon name="plus"/>"Add a reviewer"</summary>
+            <Show when=move || open.get()>
+                <ReviewerPicker chosen open/>
+                <CallError of=ask.value()/>
+                <button type="button" class="button" disabled=move || ask.pending().get() || chosen.with(Vec::is_empty) on:click=send>
+                    "Ask to review"
+                </button>
+            </Show>
+        </details>
+    }
+    .into_any()
+}

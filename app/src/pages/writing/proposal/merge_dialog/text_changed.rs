@@ -1,0 +1,58 @@
+//! The options when the text was edited after the revision: send it, revert it, or merge without the edits.
+
+use api::proposals::RestoreRevision;
+use leptos::prelude::*;
+use model::proposal::ProposalPage;
+
+use crate::components::{Call, CallError};
+use crate::pages::links;
+use crate::pages::writing::proposal::context::ProposalPageContext;
+use crate::pages::writing::proposal::dialogs::Dialogs;
+
+/// The name of the button that submits the merge form without the later edits.
+pub(super) const WITHOUT_LATER_CHANGES: &str = "apart";
+
+#[component]
+pub(super) fn TextChangedOptions(
+    /// Whether the merge without the edits is under way.
+    pending: ReadSignal<bool>,
+) -> impl IntoView {
+    let ctx = expect_context::<ProposalPageContext>();
+    let dialogs = expect_context::<Dialogs>();
+    let revert = Call::<RestoreRevision>::new();
+    Effect::new(move |_| {
+        if matches!(revert.value().get(), Some(Ok(()))) {
+            ctx.refresh();
+        }
+    });
+    let newest = move || ctx.newest_revision();
+    let changes = move || {
+        let (design, number) = ctx.page.with(|page| (page.design_number, page.number));
+        ctx.team.with_value(|team| links::comparison(team, design, number, &newest().to_string(), "live"))
+    };
+    let send = move |_| {
+        dialogs.merging.set(false);
+        dialogs.sending.set(true);
+    };
+    // Going back to the revision would undo a version that was accepted since.
+    let can_go_back = move || !ctx.page.with(ProposalPage::is_outdated);
+    let restore = move |_| revert.send(&RestoreRevision { proposal: ctx.margin.proposal, revision: newest() });
+    view! {
+        <section class="moved-on" aria-label="The text has changed">
+            <p>
+                "The text or title changed after revision " {newest} ". " <a href=changes on:click=move |_| dialogs.merging.set(false)>"See what changed"</a> ", then either:"
+            </p>
+            <div class="line">
+                <button type="button" class="button" on:click=send>"Send it as revision " {move || newest() + 1}</button>
+                <button type="button" class="button" disabled=move || revert.pending().get() || !can_go_back() on:click=restore>
+                    "Restore revision " {newest}
+                </button>
+                <button class="button" name=WITHOUT_LATER_CHANGES disabled=move || pending.get() || !can_go_back() title="Later changes move to a new proposal">
+                    "Merge revision " {newest} " without it"
+                </button>
+            </div>
+            <CallError of=revert.value()/>
+        </section>
+    }
+    .into_any()
+}

@@ -1,0 +1,70 @@
+//! What goes with the revision, and what is still missing. Nothing here stops the sending.
+
+use leptos::prelude::*;
+use model::diff::SectionChange;
+use model::outline::OutlineEntry;
+use model::sentence::join_with_others;
+use model::thread::{Outcome, PointState, Thread};
+
+use crate::components::{Icon, Refetchable};
+use crate::pages::writing::proposal::context::ProposalPageContext;
+use crate::pages::writing::proposal::dialogs::Dialogs;
+
+/// How many sections a sentence names.
+const MAX_NAMED: usize = 3;
+
+#[component]
+pub(super) fn SendWarnings(outline: Refetchable<Vec<OutlineEntry>>) -> impl IntoView {
+    let ctx = expect_context::<ProposalPageContext>();
+    let (margin, open) = (ctx.margin, expect_context::<Dialogs>().sending);
+    let changed = move || {
+        let (names, _) = outline.with(|outline| name_sections(outline, |entry| entry.change.is_some()))?;
+        Some(view! { <li><Icon name="pencil"/><span>"Changed: " {names}</span></li> })
+    };
+    let answers = move || {
+        margin.threads.with(|all| describe_answers(all)).map(|text| view! { <li><Icon name="circle-check"/><span>{text}</span></li> })
+    };
+    let unanswered = move || {
+        let is_unanswered = |thread: &&Thread| thread.point_state(margin.round.get()) == PointState::ToAnswer && !thread.is_agreed();
+        let points: Vec<Thread> = margin.threads.with(|all| all.iter().filter(is_unanswered).cloned().collect());
+        let first = points.first()?;
+        let (text, action) = match (points.len(), first.started_by()) {
+            (1, Some(by)) => (format!("{}’s point has no answer", by.name), "Answer it"),
+            (count, _) => (format!("{count} points have no answer"), "Answer them"),
+        };
+        let link = format!("{}#thread-{}", ctx.url("write"), first.id);
+        Some(
+            view! { <li class="warning"><Icon name="triangle-alert"/><span>{text}</span> <a href=link on:click=move |_| open.set(false)>{action}</a></li> },
+        )
+    };
+    let empty = move || {
+        // What was empty in the last revision or the accepted text is not this change's business.
+        let is_first = ctx.page.with(|page| page.base == 0 && page.newest_revision().is_none());
+        let is_touched = |entry: &OutlineEntry| is_first || matches!(entry.change, Some(SectionChange::New | SectionChange::Changed));
+        let (names, count) = outline.with(|outline| name_sections(outline, |entry| entry.is_empty && is_touched(entry)))?;
+        Some(
+            view! { <li class="warning"><Icon name="triangle-alert"/><span>{names} {if count == 1 { " is empty" } else { " are empty" }}</span></li> },
+        )
+    };
+    view! { <ul class="plain send-warnings">{changed} {answers} {unanswered} {empty}</ul> }.into_any()
+}
+
+/// Names the sections that match, and counts them.
+fn name_sections(outline: &[OutlineEntry], matches: impl Fn(&OutlineEntry) -> bool) -> Option<(String, usize)> {
+    let names: Vec<String> = outline.iter().filter(|entry| entry.level > 0 && matches(entry)).map(|entry| entry.heading.clone()).collect();
+    let count = names.len();
+    (count > 0).then(|| (join_with_others(names.into_iter().take(MAX_NAMED).collect(), count.saturating_sub(MAX_NAMED)), count))
+}
+
+/// Returns "8 answers go with it: 7 done, 1 won't do".
+fn describe_answers(threads: &[Thread]) -> Option<String> {
+    let count = |outcome| threads.iter().filter(|thread| thread.drafted_outcome() == Some(outcome)).count();
+    let (done, declined) = (count(Outcome::Done), count(Outcome::WontDo));
+    let parts = [(done, "done"), (declined, "won’t do")].into_iter().filter(|(count, _)| *count > 0);
+    let parts = parts.map(|(count, word)| format!("{count} {word}")).collect::<Vec<_>>().join(", ");
+    match done + declined {
+        0 => None,
+        1 => Some(format!("1 answer goes with it: {parts}")),
+        all => Some(format!("{all} answers go with it: {parts}")),
+    }
+}

@@ -1,0 +1,137 @@
+//! The outline of the text on the screen.
+
+use std::time::Duration;
+
+use api::proposals::GetOutline;
+use leptos::ev::MouseEvent;
+use leptos::prelude::*;
+use model::diff::DiffMode;
+use model::outline::OutlineEntry;
+use model::review::RequestNote;
+use model::revision::ComparisonSide;
+use model::section::Heading;
+
+use super::marks::{OpenThreads, SectionMarks, count_threads};
+use super::share::{Share, folded_at_first, is_asked, listed_sections, with_subsections};
+use crate::backend;
+use crate::components::{Outline, OutlineRowState, OutlineState, ReadingAt, Refetchable};
+use crate::pages::writing::proposal::board::use_board;
+use crate::pages::writing::proposal::context::ProposalPageContext;
+use crate::pages::writing::proposal::view::{PageView, Reading};
+
+/// A longer outline shows this many sections before and after those around the current one.
+const STRETCH: usize = 100;
+/// How long a pause in typing must be, for each section, before the outline is fetched again.
+const PAUSE_PER_SECTION: Duration = Duration::from_millis(4);
+/// Where a chosen heading comes to stand, in px from the window's top.
+const HEADING_TOP: i32 = 72;
+
+/// Follows the text: on a switch, after typing, and when the live text is fetched again.
+pub(super) fn use_outline(initial: Option<Vec<OutlineEntry>>) -> Refetchable<Vec<OutlineEntry>> {
+    let ctx = expect_context::<ProposalPageContext>();
+    let texts = Memo::new(move |before: Option<&(Option<ComparisonSide>, ComparisonSide)>| match ctx.view.get() {
+        PageView::Read(Reading { from, to, .. }) => (from, to),
+        PageView::Edit => (ctx.page.with(|page| page.newest_revision().map(ComparisonSide::Revision)), ComparisonSide::Live),
+        _ => before.copied().unwrap_or((None, ComparisonSide::Live)),
+    });
+    let has_initial = initial.is_some();
+    let outline = Refetchable::new(initial.unwrap_or_default(), move || {
+        let (from, to) = texts.get_untracked();
+        backend::call(GetOutline { proposal: ctx.margin.proposal, from, to })
+    });
+    Effect::new(move |before: Option<()>| {
+        // Read and not only tracked, because a memo that was never read has no sources.
+        texts.with(|_| ());
+        if before.is_some() || !has_initial {
+            outline.refetch();
+        }
+    });
+    let after_pause = move || {
+        let sections = u32::try_from(outline.with_untracked(Vec::len)).unwrap_or(u32::MAX);
+        if let Ok(timer) = set_timeout_with_handle(move || outline.refetch(), PAUSE_PER_SECTION * sections) {
+            on_cleanup(move || timer.clear());
+        }
+    };
+    Effect::new(move |before: Option<()>| {
+        ctx.margin.paused.track();
+        if before.is_some() {
+            after_pause();
+        }
+    });
+    outline
+}
+
+/// Returns the anchors of the sections that the user was asked to read.
+pub(in crate::pages::writing::proposal) fn use_asked() -> Memo<Vec<String>> {
+    let board = use_board();
+    Memo::new(move |_| {
+        let anchors = |request: &RequestNote| request.sections.iter().map(|(_, anchor)| anchor.clone()).collect();
+        board.with(|board| board.as_ref()?.request.as_ref().map(anchors)).unwrap_or_default()
+    })
+}
+
+#[component]
+pub(super) fn SideOutline(outline: Refetchable<Vec<OutlineEntry>>, close: Callback<()>) -> impl IntoView {
+    let ctx = expect_context::<ProposalPageContext>();
+    let current = Memo::new(move |_| outline.with(|outline| ctx.margin.reading_at.with(|at| find_section(listed_sections(outline), at))));
+    let stretch = Memo::new(move |_| {
+        let count = outline.with(|outline| listed_sections(outline).len());
+        let first = (current.get() / STRETCH).saturating_sub(1) * STRETCH;
+        let first = first.min(count.saturating_sub(3 * STRETCH));
+        first..count.min(first + 3 * STRETCH)
+    });
+    let sections = Memo::new(move |_| outline.with(|outline| listed_sections(outline).get(stretch.get()).unwrap_or_default().to_vec()));
+    let headings = Memo::new(move |_| sections.with(|sections| sections.iter().map(to_heading).collect::<Vec<_>>()));
+    let counts = Memo::new(move |_| outline.with(|outline| count_threads(listed_sections(outline), &ctx.margin)));
+    let current_anchor = Memo::new(move |_| outline.with(|outline| listed_sections(outline).get(current.get())?.anchor.clone()));
+    let asked = use_asked();
+    let marks = Callback::new(move |OutlineRowState { index, is_folded, is_current }| {
+        let section = Memo::new(move |_| sections.with(|sections| sections.get(index).cloned()));
+        let count = Memo::new(move |_| {
+            let rows = if is_folded.get() { sections.with(|sections| with_subsections(sections, index).len()) } else { 1 };
+            counts.with(|counts| {
+                counts.iter().skip(stretch.get().start + index).take(rows).copied().fold(OpenThreads::default(), OpenThreads::and)
+            })
+        });
+        let is_mine = Memo::new(move |_| section.with(|section| section.as_ref().is_some_and(|one| asked.with(|all| is_asked(one, all)))));
+        view! { <SectionMarks section count is_mine is_current outline/> }.into_any()
+    });
+    // Only a rendered text has the link's target.
+    let on_choose = Callback::new(move |(index, event): (usize, MouseEvent)| {
+        close.run(());
+        let reading = ctx.view.get_untracked().reading();
+        let is_rendered = reading.is_some_and(|reading| reading.view == DiffMode::Rendered);
+        if let Some(from) = sections.with_untracked(|sections| Some(sections.get(index)?.from)).filter(|_| !is_rendered) {
+            event.prevent_default();
+            ctx.margin.position.show(reading.map_or(ComparisonSide::Live, |reading| reading.to), from, HEADING_TOP);
+        }
+    });
+    let folds = OutlineState::default();
+    let folded_at_first = Memo::new(move |_| outline.with(|outline| folded_at_first(outline, &asked.get())));
+    let label = move || {
+        let has_ticks = ticks_sections(&ctx);
+        let asked = if has_ticks { asked.get() } else { Vec::new() };
+        outline.with(|outline| Share::of(outline, &asked).describe(has_ticks))
+    };
+    view! {
+        <p class="side-label">{label}</p>
+        <div class="outline-list">{move || view! { <Outline headings=headings.get() current=current_anchor folds folded_at_first marks on_choose/> }}</div>
+    }
+    .into_any()
+}
+
+/// Returns whether the user ticks sections as viewed, which reviewers do while they read.
+pub(super) fn ticks_sections(ctx: &ProposalPageContext) -> bool {
+    ctx.margin.is_reviewer.get() && ctx.margin.may_discuss.get() && ctx.view.get().reading().is_some()
+}
+
+fn to_heading(entry: &OutlineEntry) -> Heading {
+    Heading { level: entry.level, text: entry.heading.clone(), anchor: entry.anchor.clone().unwrap_or_default() }
+}
+
+fn find_section(sections: &[OutlineEntry], at: &ReadingAt) -> usize {
+    match at {
+        ReadingAt::Heading(anchor) => sections.iter().position(|entry| entry.anchor.as_ref() == Some(anchor)).unwrap_or_default(),
+        ReadingAt::Offset(offset) => sections.partition_point(|entry| entry.from <= *offset).saturating_sub(1),
+    }
+}

@@ -1,0 +1,5 @@
+//! Threads, suggestions and mentions.
+
+pub mod debates;
+pub mod suggestions;
+pub mod threads;

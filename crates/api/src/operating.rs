@@ -1,0 +1,3 @@
+//! Running an instance: its operator, settings, backups and records.
+
+pub mod operator;

@@ -1,0 +1,4 @@
+//! The ways to sign in, and sessions.
+
+pub mod identities;
+pub mod sign_ins;

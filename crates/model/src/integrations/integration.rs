@@ -1,0 +1,136 @@
+//! A team's connections to other services, and what was sent to them.
+
+use serde::{Deserialize, Serialize};
+
+use crate::ids::ConnectionId;
+
+mod delivery;
+
+pub use delivery::{Delivery, DeliveryState};
+
+/// The types of event that a webhook can choose. The feed has the same.
+pub const EVENT_TYPES: [&str; 14] = [
+    "design.created",
+    "design.changed",
+    "design.state",
+    "design.gate",
+    "proposal.opened",
+    "proposal.edited",
+    "proposal.sent",
+    "proposal.reviewed",
+    "proposal.discussed",
+    "proposal.turn",
+    "proposal.gate",
+    "proposal.merged",
+    "proposal.closed",
+    "proposal.reopened",
+];
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum ConnectionKind {
+    #[default]
+    Webhook,
+    SlackChannel,
+    MattermostChannel,
+    TeamsChannel,
+    /// Sends direct messages.
+    SlackBot,
+    MattermostBot,
+    Github,
+    /// Also Forgejo.
+    Gitea,
+    Gitlab,
+}
+
+/// What a kind of connection is for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Purpose {
+    Webhook,
+    Channel,
+    DirectMessages,
+    CodeHost,
+}
+
+impl ConnectionKind {
+    pub const ALL: [Self; 9] = [
+        Self::Webhook,
+        Self::SlackChannel,
+        Self::MattermostChannel,
+        Self::TeamsChannel,
+        Self::SlackBot,
+        Self::MattermostBot,
+        Self::Github,
+        Self::Gitea,
+        Self::Gitlab,
+    ];
+
+    /// Returns the value used in the database and in forms.
+    pub fn as_str(self) -> &'static str {
+        self.describe().0
+    }
+
+    pub fn title(self) -> &'static str {
+        self.describe().1
+    }
+
+    pub fn purpose(self) -> Purpose {
+        self.describe().2
+    }
+
+    fn describe(self) -> (&'static str, &'static str, Purpose) {
+        match self {
+            Self::Webhook => ("webhook", "Webhook", Purpose::Webhook),
+            Self::SlackChannel => ("slack_channel", "Slack channel", Purpose::Channel),
+            Self::MattermostChannel => ("mattermost_channel", "Mattermost channel", Purpose::Channel),
+            Self::TeamsChannel => ("teams_channel", "Teams channel", Purpose::Channel),
+            Self::SlackBot => ("slack_bot", "Slack direct messages", Purpose::DirectMessages),
+            Self::MattermostBot => ("mattermost_bot", "Mattermost direct messages", Purpose::DirectMessages),
+            Self::Github => ("github", "GitHub", Purpose::CodeHost),
+            Self::Gitea => ("gitea", "Gitea or Forgejo", Purpose::CodeHost),
+            Self::Gitlab => ("gitlab", "GitLab", Purpose::CodeHost),
+        }
+    }
+}
+
+impl std::str::FromStr for ConnectionKind {
+    type Err = String;
+
+    fn from_str(word: &str) -> Result<Self, String> {
+        Self::ALL.into_iter().find(|kind| kind.as_str() == word).ok_or_else(|| format!("“{word}” is not a kind of connection"))
+    }
+}
+
+/// A connection without its secrets.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Connection {
+    pub id: ConnectionId,
+    pub kind: ConnectionKind,
+    /// The part of its address that is no secret.
+    pub label: String,
+    /// For a webhook, the types of event that it gets; `None` means all.
+    pub types: Option<Vec<String>>,
+    /// For a code host, whether a pull request must name a design.
+    pub requires_design: bool,
+    /// For a code host, the address to which it sends its own webhook.
+    pub inbound_url: Option<String>,
+    /// Why it is switched off.
+    pub off: Option<String>,
+    /// Why its last attempt failed, while none has succeeded since.
+    pub problem: Option<String>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Connections {
+    pub items: Vec<Connection>,
+    /// Whether the server has a key to seal secrets with. Without one, nothing can be connected.
+    pub has_key: bool,
+}
+
+/// A connection with its signing secret, which is shown only now.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct NewSecret {
+    pub connection: Connection,
+    /// `None` for chat, which signs nothing.
+    pub secret: Option<String>,
+}

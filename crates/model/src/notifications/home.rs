@@ -1,0 +1,115 @@
+//! Home: somebody's work across their teams, with one row for each proposal.
+
+use serde::{Deserialize, Serialize};
+use time::OffsetDateTime;
+
+use crate::account::Person;
+use crate::ids::{ConnectionId, ProposalId};
+use crate::integration::ConnectionKind;
+use crate::status::Status;
+
+/// How many rows of each kind Home starts with.
+pub const FIRST_ROWS: u32 = 20;
+
+/// The most that "Show more" leads to. Beyond it, the team's list has filters and a search.
+pub const MAX_ROWS: u32 = 640;
+
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Home {
+    /// In display order.
+    pub rows: Vec<HomeRow>,
+    /// Whether asking for more rows may bring more.
+    pub more: bool,
+    /// Whether the user is a member of any team.
+    pub has_team: bool,
+    /// For somebody without a team, the operators, who can give them one.
+    pub ask: Vec<Person>,
+    /// Those of the teams in which the user is an admin.
+    #[serde(default)]
+    pub broken: Vec<BrokenConnection>,
+}
+
+/// A connection that Quorum has switched off.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct BrokenConnection {
+    pub id: ConnectionId,
+    /// The team's slug.
+    pub team: String,
+    pub team_name: String,
+    pub kind: ConnectionKind,
+    pub label: String,
+}
+
+/// In display order. A proposal is in exactly one section.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Section {
+    /// It is the user's turn, or they have a follow-up in it.
+    NeedsYou,
+    /// It can be merged, whoever's turn it is.
+    Ready,
+    /// Its review is overdue, or nobody has taken a turn for three days.
+    Stuck,
+    /// Any other open proposal.
+    Waiting,
+    /// The newest decisions of the user's teams.
+    Decided,
+}
+
+impl Section {
+    /// Returns the heading.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::NeedsYou => "Needs you",
+            Self::Ready => "Ready",
+            Self::Stuck => "Stuck",
+            Self::Waiting => "Waiting",
+            Self::Decided => "Decided",
+        }
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct HomeRow {
+    pub proposal: ProposalId,
+    pub section: Section,
+    /// The person who opened the proposal.
+    pub by: Person,
+    /// The proposal's own title.
+    pub title: String,
+    /// The team's name, or "Changes D-5".
+    pub place: String,
+    /// What happened, who has it, or what was decided.
+    pub sentence: String,
+    pub status: Status,
+    /// When the last turn was taken, or the decision was made.
+    #[serde(with = "time::serde::rfc3339")]
+    pub at: OffsetDateTime,
+    /// Shown instead of the time: "Due tomorrow", "6 days".
+    pub deadline: Option<(String, Urgency)>,
+    /// An in-app link.
+    pub link: String,
+    pub action: Option<RowAction>,
+    /// Whether it is the user's turn, which they can mark as done. A follow-up is ticked off on the design instead.
+    pub turn: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Urgency {
+    Later,
+    /// Today or tomorrow.
+    Soon,
+    Late,
+}
+
+/// What a row offers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum RowAction {
+    Review,
+    Merge,
+    Nudge,
+    /// Somebody nudged within the last day.
+    Nudged,
+}

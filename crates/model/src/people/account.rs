@@ -1,0 +1,129 @@
+//! Accounts, sessions and the caller of a request.
+
+use std::net::IpAddr;
+
+use serde::{Deserialize, Serialize};
+use time::OffsetDateTime;
+
+use super::role::Role;
+use super::token::UsedToken;
+use crate::ids::{AccountId, TeamId};
+
+/// The password rule, shown next to the field.
+pub const PASSWORD_HINT: &str = "12 to 128 characters. A few unrelated words are easy to remember.";
+
+/// How the answer to a sign-up begins if all is well, and only the code is missing.
+pub const CODE_REQUEST: &str = "Enter the code that we are sending to";
+
+/// A person as others see them. A removed account's name is "former member".
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Person {
+    /// `None` for a former member.
+    pub id: Option<AccountId>,
+    pub name: String,
+    /// As the author of something: the name of the token that it came by.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub via: Option<String>,
+}
+
+impl Person {
+    #[must_use]
+    pub fn via(self, via: Option<String>) -> Self {
+        Self { via, ..self }
+    }
+
+    /// Returns "Ada", or "Ada, via laptop agent".
+    pub fn signature(&self) -> String {
+        self.via.as_ref().map_or_else(|| self.name.clone(), |via| format!("{}, via {via}", self.name))
+    }
+}
+
+/// The authenticated account behind a request. The entry point resolves it once per request.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Caller {
+    pub account: AccountId,
+    pub name: String,
+    pub email: String,
+    /// Whether the account operates this instance: it creates teams and suspends accounts.
+    pub operator: bool,
+    /// Set for requests with a token, whose team and scope limit what the caller may do.
+    pub token: Option<UsedToken>,
+    /// Where a browser's request came from, for the record of security events.
+    pub address: Option<IpAddr>,
+}
+
+/// The signed-in user, as the shell around every page shows them.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Me {
+    pub account: AccountId,
+    pub name: String,
+    pub email: String,
+    /// Whether the account operates this instance.
+    pub operator: bool,
+    /// Their own teams and then the open ones, each sorted by name.
+    pub teams: Vec<Membership>,
+    /// The number of proposals in which it is their turn or they have a follow-up, shown in the page title.
+    pub waiting: u32,
+    /// The designs in which they acted last.
+    #[serde(default)]
+    pub recent: Vec<RecentDesign>,
+}
+
+/// A link in the sidebar.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RecentDesign {
+    pub title: String,
+    pub link: String,
+}
+
+/// A team that the user can read, and their role in it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Membership {
+    pub team: TeamId,
+    /// The team's name in URLs.
+    pub slug: String,
+    pub name: String,
+    pub role: Role,
+    /// False if the user reads it only because it is open.
+    pub is_member: bool,
+    /// Whether devices may store offline copies of the team's texts.
+    pub device_copies: bool,
+    /// The letters before the numbers of its designs, if they are not `D`.
+    #[serde(default)]
+    pub prefix: Option<String>,
+    #[serde(default)]
+    pub state: super::team_life::TeamState,
+    /// Its earlier names in URLs, which lead to it.
+    #[serde(default)]
+    pub former_slugs: Vec<String>,
+}
+
+/// A browser in which the user is signed in.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct BrowserSession {
+    /// The key that `end_session` takes. It is not the cookie's secret.
+    pub key: String,
+    pub user_agent: String,
+    /// The IP address of its last request.
+    pub address: String,
+    /// When it signed in.
+    #[serde(with = "time::serde::rfc3339")]
+    pub since: OffsetDateTime,
+    /// When it was last seen.
+    #[serde(with = "time::serde::rfc3339")]
+    pub seen: OffsetDateTime,
+    /// Whether this session made the current request.
+    pub current: bool,
+}
+
+/// What an invitation's page shows before sign-up.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct InvitationPreview {
+    /// The team's name.
+    pub team: String,
+    pub role: Role,
+    /// The name of the person who sent the invitation.
+    pub by: String,
+    /// The invited e-mail address, used to prefill the form.
+    pub email: Option<String>,
+}

@@ -1,0 +1,226 @@
+//! Decisions: the permanent records of merges.
+
+mod leading;
+mod outcome;
+
+pub use leading::{Acceptance, AcceptedRisk, FollowUp, LeadingDecision, Refusal};
+pub use outcome::{Fate, MAX_SUMMARY, MAX_WORDS, MergeChoices, OpenPoint, ThreadOutcome};
+use serde::{Deserialize, Serialize};
+use time::OffsetDateTime;
+
+use super::gate::Gate;
+use super::practice::QuestionStatus;
+use crate::account::Person;
+use crate::design::DesignState;
+use crate::ids::ThreadId;
+use crate::lifecycle::Lifecycle;
+use crate::review::{ReviewStatus, Verdict};
+use crate::suggestion::{AnchoredEdit, SuggestionState};
+use crate::thread::Kind;
+
+/// A row in a design's list of decisions.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct DecisionSummary {
+    /// The version that the merge created.
+    pub version: i32,
+    pub title: String,
+    pub by: Person,
+    #[serde(with = "time::serde::rfc3339")]
+    pub at: OffsetDateTime,
+}
+
+/// The full record of a merge. Names in it are as they were at the time of the merge.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Decision {
+    /// The 12 in D-12.
+    pub design_number: i32,
+    /// The proposal's guest links, with their answers.
+    pub shares: Option<super::share::Shares>,
+    /// The version that the merge created.
+    pub version: i32,
+    pub title: String,
+    /// The proposal's reason for the change.
+    pub why: String,
+    /// What was decided and why, if the merge said so.
+    #[serde(default)]
+    pub summary: Option<String>,
+    /// The number of the merged proposal.
+    pub proposal: i32,
+    /// The number of the merged revision.
+    pub revision: i32,
+    /// SHA-256 over title and text, hex.
+    pub content_hash: String,
+    /// The pictures that the text names by a path.
+    #[serde(default)]
+    pub pictures: crate::picture::PictureMap,
+    /// SHA-256 over their paths and URLs, hex; `None` if there are none.
+    #[serde(default)]
+    pub pictures_hash: Option<String>,
+    /// Set if an import accepted the text, and no review.
+    #[serde(default)]
+    pub imported: Option<crate::origin::Origin>,
+    /// The authors of the merged revision.
+    pub authors: Vec<Person>,
+    /// The people whose suggestions were accepted in the proposal.
+    pub suggesters: Vec<Person>,
+    /// The accepted text, rendered.
+    pub text: crate::proposal::RenderedText,
+    /// The rendered diff against the previous version; `None` for the first version.
+    pub changes: Option<String>,
+    /// The architecture changes and accepted findings, as HTML; `None` if there are none.
+    pub architecture: Option<String>,
+    /// The design's current state.
+    pub state: DesignState,
+    pub life: Lifecycle,
+    /// The design's newest version.
+    pub newest: i32,
+    /// Every vote on every revision.
+    pub votes: Vec<Vote>,
+    /// The gate at the time of the merge.
+    pub gate: Gate,
+    pub practices: Vec<QuestionStatus>,
+    /// Threads that were open at the merge.
+    pub risks: Vec<OpenRisk>,
+    /// Threads that were resolved before the merge.
+    pub settled: Vec<ResolvedThread>,
+    /// What became of the open points. Empty in decisions from before they were sorted.
+    #[serde(default)]
+    pub outcomes: Vec<ThreadOutcome>,
+    /// The people of the follow-ups, with today's names, unless their account has been deleted.
+    #[serde(default)]
+    pub assignees: Vec<Person>,
+    /// What had been said in the open and the resolved threads.
+    #[serde(default)]
+    pub exchanges: Vec<Exchange>,
+    pub by: Person,
+    #[serde(with = "time::serde::rfc3339")]
+    pub at: OffsetDateTime,
+}
+
+/// A review as recorded in a decision.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Vote {
+    pub by: Person,
+    pub revision: i32,
+    pub verdict: Verdict,
+    pub summary: String,
+    #[serde(with = "time::serde::rfc3339")]
+    pub at: OffsetDateTime,
+    /// Whether this approval counted towards the gate.
+    pub counted: bool,
+    /// Its status at the merge. Older records lack the field and read as current.
+    #[serde(default = "default_standing")]
+    pub standing: ReviewStatus,
+    /// The revision that this approval was carried forward from.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub carried_from: Option<i32>,
+}
+
+fn default_standing() -> ReviewStatus {
+    ReviewStatus::Stands
+}
+
+/// Returns, oldest first, the requests for changes that were a reviewer's final position, even if dismissed or no longer counted.
+pub fn dissent(votes: &[Vote]) -> Vec<&Vote> {
+    let takes_a_side = |vote: &&Vote| vote.verdict != Verdict::Comment && vote.standing != ReviewStatus::Withdrawn;
+    let last = |vote: &Vote| match vote.by.id {
+        Some(_) => votes.iter().filter(takes_a_side).rfind(|other| other.by.id == vote.by.id).is_some_and(|other| other.at == vote.at),
+        // Former members cannot be told apart.
+        None => vote.standing != ReviewStatus::Replaced,
+    };
+    votes.iter().filter(takes_a_side).filter(|vote| vote.verdict == Verdict::RequestChanges && last(vote)).collect()
+}
+
+/// A thread that was open at the merge.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct OpenRisk {
+    pub thread: ThreadId,
+    pub kind: Kind,
+    pub quote: String,
+    /// The name of the person who started it.
+    pub by: String,
+    /// The edits that it suggested. Not stored with the record.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub edits: Vec<AnchoredEdit>,
+}
+
+/// A thread that was resolved before the merge.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct ResolvedThread {
+    pub thread: ThreadId,
+    pub kind: Kind,
+    pub quote: String,
+    /// The person who started it.
+    pub by: Person,
+    pub resolver: Person,
+    /// The last comment; empty for a suggestion without comments.
+    pub last: CommentExcerpt,
+    /// The edits that it suggested. Not stored with the record.
+    #[serde(default)]
+    pub edits: Vec<AnchoredEdit>,
+    /// The outcome of the suggestion.
+    #[serde(default)]
+    pub outcome: Option<SuggestionState>,
+}
+
+/// The beginning and the end of a thread, as it read at the merge.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Exchange {
+    pub thread: ThreadId,
+    /// The question or the objection.
+    pub first: CommentExcerpt,
+    /// The number of replies that are left out before `replies`.
+    pub omitted: i64,
+    /// The last replies, oldest first.
+    pub replies: Vec<CommentExcerpt>,
+}
+
+/// The first 1,000 characters of a comment, as Markdown. The thread has the rest.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct CommentExcerpt {
+    pub by: Person,
+    pub body: String,
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::ids::AccountId;
+
+    /// Builds votes one second apart. Person 0 is a former member.
+    fn votes(given: Vec<(u128, Verdict, ReviewStatus)>) -> Vec<Vote> {
+        let vote = |(nth, (person, verdict, standing))| Vote {
+            by: Person { id: Some(AccountId(uuid::Uuid::from_u128(person))).filter(|_| person > 0), name: person.to_string(), via: None },
+            revision: 1,
+            verdict,
+            summary: String::new(),
+            at: OffsetDateTime::UNIX_EPOCH + time::Duration::seconds(nth),
+            counted: false,
+            standing,
+            carried_from: None,
+        };
+        (0..).zip(given).map(vote).collect()
+    }
+
+    #[test]
+    fn dissent_lists_those_whose_final_vote_requested_changes() {
+        use ReviewStatus::{Lapsed, Replaced, Stands, Withdrawn};
+        use Verdict::{Approve, Comment, RequestChanges};
+        let dismissed =
+            || ReviewStatus::Dismissed { by: Person { id: None, name: "Di".into(), via: None }, reason: "Out of scope.".into() };
+        let (convinced, overruled, left, thought_again, gone) = (1, 2, 3, 4, 0);
+        let votes = votes(vec![
+            (convinced, RequestChanges, dismissed()),
+            (convinced, Approve, Stands),
+            (overruled, RequestChanges, Replaced),
+            (overruled, RequestChanges, dismissed()),
+            (overruled, Comment, Stands),
+            (left, RequestChanges, Lapsed),
+            (thought_again, RequestChanges, Withdrawn),
+            (gone, RequestChanges, Replaced),
+            (gone, RequestChanges, Lapsed),
+        ]);
+        let seconds: Vec<i64> = dissent(&votes).iter().map(|vote| vote.at.unix_timestamp()).collect();
+        assert_eq!(seconds, [3, 5, 8]);
+    }
+}

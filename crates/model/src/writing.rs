@@ -1,0 +1,9 @@
+//! Proposals and their live texts.
+
+pub mod conflict;
+pub mod diff;
+pub mod proposal;
+pub mod stored;
+pub mod text_edit;
+pub mod timeline;
+pub mod unsent;

@@ -1,0 +1,162 @@
+//! Conflicts: passages that a proposal and the accepted text changed differently, until a person resolves them.
+
+use serde::{Deserialize, Serialize};
+
+use crate::ids::ConflictId;
+use crate::thread::Anchor;
+
+/// What the two sides did. A passage with several kinds has the last of them.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum ConflictKind {
+    /// Both changed the same sentence, cell, item or line of code.
+    Edit,
+    /// One deleted what the other changed, moved or added to.
+    Deletion,
+    /// Both added a footnote or link definition with the same label.
+    Definition,
+    /// One changed a table's columns in a way that the other's changes do not fit.
+    Columns,
+    /// Both moved the same passage.
+    Order,
+}
+
+impl ConflictKind {
+    pub const ALL: [Self; 5] = [Self::Edit, Self::Deletion, Self::Definition, Self::Columns, Self::Order];
+
+    /// Returns the value used in the database and REST.
+    pub fn as_str(self) -> &'static str {
+        match self {
+            Self::Edit => "edit",
+            Self::Deletion => "deletion",
+            Self::Definition => "definition",
+            Self::Columns => "columns",
+            Self::Order => "order",
+        }
+    }
+
+    pub fn explanation(self) -> &'static str {
+        match self {
+            Self::Edit => "Both changed this passage.",
+            Self::Deletion => "One deleted this passage, and the other changed it.",
+            Self::Definition => "Both added a footnote or link with this label. To keep both, give one of them another label.",
+            Self::Columns => "One changed this table's columns, and the other's changes do not fit them.",
+            Self::Order => "Both moved parts of this passage, to different places.",
+        }
+    }
+}
+
+impl std::str::FromStr for ConflictKind {
+    type Err = String;
+
+    fn from_str(word: &str) -> Result<Self, String> {
+        Self::ALL.into_iter().find(|kind| kind.as_str() == word).ok_or_else(|| format!("“{word}” is not a kind of conflict"))
+    }
+}
+
+/// An unresolved conflict.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Conflict {
+    pub id: ConflictId,
+    pub kind: ConflictKind,
+    /// The accepted version that it conflicts with.
+    pub version: i32,
+    /// Whether the proposal's words were written offline, and reached the server after the version.
+    pub offline: bool,
+    /// What the proposal has there now. `None` if the passage can no longer be found.
+    pub mine: Option<String>,
+    /// What the accepted text has there.
+    pub theirs: String,
+    /// The path of a picture that both replaced. The two sides are then the addresses of their pictures.
+    #[serde(default)]
+    pub picture: Option<String>,
+    /// The passage, or its neighbour if the proposal has nothing there.
+    pub anchor: Anchor,
+}
+
+/// How a person resolves a conflict.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Resolution {
+    /// The proposal's text stays as it is.
+    Mine,
+    Theirs,
+    /// This text takes the passage's place.
+    New(String),
+}
+
+impl Resolution {
+    /// Returns the value used in the database and REST.
+    pub fn as_str(&self) -> &'static str {
+        match self {
+            Self::Mine => "mine",
+            Self::Theirs => "theirs",
+            Self::New(_) => "new",
+        }
+    }
+
+    /// Returns the text that replaces `mine`. A new text gets the spaces and line ends that set the passage off from its neighbours.
+    pub fn replacement(&self, mine: &str, theirs: &str) -> String {
+        let text = match self {
+            Self::Mine => return mine.to_owned(),
+            Self::Theirs => return theirs.to_owned(),
+            Self::New(text) => text.replace("\r\n", "\n").replace('\r', "\n"),
+        };
+        let passage = if mine.trim().is_empty() { theirs } else { mine };
+        let (indented, end) = (&passage[..passage.len() - passage.trim_start().len()], &passage[passage.trim_end().len()..]);
+        match without_blank_edges(&text) {
+            "" => String::new(),
+            text if indented.contains('\n') || text.starts_with([' ', '\t']) => {
+                [indented.trim_end_matches([' ', '\t']), text, end].concat()
+            }
+            text => [indented, text, end].concat(),
+        }
+    }
+}
+
+/// Returns a passage without the blank lines around it. Its first line keeps its indentation.
+pub fn without_blank_edges(passage: &str) -> &str {
+    passage.trim_end().trim_start_matches('\n')
+}
+
+/// What a proposal's conflicts mean for its gate.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct ConflictFacts {
+    pub open: u32,
+    /// The newest revision at the time the last conflict was resolved, or 0.
+    pub resolved_after: i32,
+}
+
+impl ConflictFacts {
+    /// Returns whether a revision was sent before all conflicts were resolved. Its reviewers did not know which side would be given up.
+    pub fn outdates(self, revision: i32) -> bool {
+        self.open > 0 || revision <= self.resolved_after
+    }
+}
+
+/// Returns "One passage conflicts with the accepted text.", or the same for several.
+pub fn describe_open(count: u32) -> String {
+    match count {
+        1 => "One passage conflicts with the accepted text.".into(),
+        _ => format!("{count} passages conflict with the accepted text."),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Resolution;
+
+    #[test]
+    fn a_new_text_is_set_off_like_the_passage_that_it_replaces() {
+        for (mine, theirs, typed, replacement) in [
+            ("It is 60.", "It is 10.", "It is 45.\r\n", "It is 45."),
+            ("", "Gone.\n\n", "Back,\r\nagain.", "Back,\nagain.\n\n"),
+            ("\nLast.\n", "", "\n\nEnd.", "\nEnd.\n"),
+            ("    wait(60)", "    wait(10)", "wait(45)", "    wait(45)"),
+            ("    wait(60)", "    wait(10)", "  wait(45)", "  wait(45)"),
+            ("Mine.\n\n", "", " \n", ""),
+        ] {
+            assert_eq!(Resolution::New(typed.into()).replacement(mine, theirs), replacement);
+        }
+    }
+}

@@ -1,0 +1,14 @@
+//! Threads, suggestions and mentions.
+
+mod accepted_threads;
+mod comments;
+mod debates;
+mod drafts;
+mod late_drafts;
+mod mentions;
+mod places;
+mod points;
+mod repeated_suggestions;
+mod replacements;
+mod suggestions;
+mod threads;

@@ -1,0 +1,15 @@
+//! A team's designs, and the ways to find them.
+
+mod access_requests;
+pub mod architecture_clicks;
+mod architectures;
+mod designs;
+mod import;
+mod lifecycle;
+mod map;
+mod moves;
+mod owners;
+mod references;
+mod removed_pictures;
+pub mod search;
+mod search_discussion;

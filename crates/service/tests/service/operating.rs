@@ -1,0 +1,6 @@
+//! Running an instance: its operator, settings, backups and records.
+
+mod audit;
+mod restored;
+mod sample_team;
+mod upgrade;

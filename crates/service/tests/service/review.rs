@@ -1,0 +1,15 @@
+//! Revisions, reviews and the decision.
+
+mod comment_time;
+mod decision_log;
+mod decisions;
+mod gate;
+mod merge;
+mod merge_races;
+mod next_steps;
+mod outcomes;
+mod outlines;
+mod practices;
+mod requests;
+mod reviews;
+mod revisions;

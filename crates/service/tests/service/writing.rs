@@ -1,0 +1,14 @@
+//! Proposals and their live texts.
+
+mod arrivals;
+mod authors;
+mod conflicts;
+mod deletions;
+mod fields;
+mod log;
+mod proposals;
+mod read_only;
+mod stored;
+mod timeline;
+pub mod unsent;
+mod who_wrote;

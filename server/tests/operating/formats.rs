@@ -1,0 +1,223 @@
+//! Databases that released versions filled are opened, backed up and restored by today's binary. `make/releases/keep.sh` makes them.
+
+use std::io::Read;
+use std::path::{Path, PathBuf};
+
+use model::decision::{Decision, LeadingDecision};
+use model::design::DesignSummary;
+use model::page::Page;
+use model::review::ReviewBoard;
+use model::thread::Thread;
+use reqwest::Method;
+use serde::Deserialize;
+use sha2::{Digest, Sha256};
+use sqlx::PgPool;
+use tokio::process::Command;
+
+use crate::common::TestResponse;
+use crate::common::browser::Browser;
+use crate::operating::support::{Running, empty_database, quorum, succeed};
+
+/// Sessions expire, so their times move forward by the age of the kept database.
+const MAKE_SESSIONS_RECENT: &str =
+    "update public.sessions set created_at = created_at + (now() - seen_at), expires_at = expires_at + (now() - seen_at), seen_at = now()";
+
+/// What the release stored, and every later one must serve.
+#[derive(Deserialize)]
+struct Facts {
+    name: String,
+    email: String,
+    password: String,
+    cookie: String,
+    files: Vec<File>,
+    votes: Vec<Vote>,
+    comments: Vec<Comment>,
+    heads: Vec<Head>,
+}
+
+/// A text or a picture.
+#[derive(Deserialize)]
+struct File {
+    path: String,
+    token: String,
+    sha256: String,
+}
+
+#[derive(Debug, Deserialize)]
+struct Vote {
+    proposal: String,
+    name: String,
+    verdict: model::review::Verdict,
+    summary: String,
+}
+
+#[derive(Debug, Deserialize)]
+struct Comment {
+    proposal: String,
+    body: String,
+}
+
+/// The last entry of a team's audit record.
+#[derive(Deserialize)]
+struct Head {
+    team: String,
+    hash: String,
+}
+
+fn kept(name: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/operating/formats").join(name)
+}
+
+/// Returns the formats in the table of `docs/formats.md`.
+fn released_formats() -> Vec<i64> {
+    include_str!("../../../docs/formats.md").lines().filter_map(|line| line.strip_prefix("| ")?.split_once(" |")?.0.parse().ok()).collect()
+}
+
+/// Loads a kept database, and returns its URL and facts.
+async fn load(beside: &PgPool, format: i64, folder: &Path) -> (String, Facts) {
+    let facts: Facts = serde_json::from_slice(&std::fs::read(kept(&format!("{format:04}.json"))).expect("facts")).expect("valid facts");
+    let mut dump = Vec::new();
+    let file = std::fs::File::open(kept(&format!("{format:04}.sql.gz"))).expect("a dump");
+    flate2::read::GzDecoder::new(file).read_to_end(&mut dump).expect("a whole dump");
+    std::fs::write(folder.join("dump.sql"), dump).expect("a file");
+    let url = empty_database(beside).await;
+    // psql does not know the options that sqlx adds to a URL.
+    let plain_url = url.split('?').next().expect("a URL");
+    let psql = ["-qX1", "-v", "ON_ERROR_STOP=1", "-d", plain_url, "-f", "dump.sql", "-c", MAKE_SESSIONS_RECENT];
+    succeed(Command::new("psql").current_dir(folder).args(psql)).await;
+    (url, facts)
+}
+
+async fn assert_serves(url: &str, facts: &Facts) {
+    let mut server = Running::start(&mut quorum(url, &["serve"])).await;
+    let browser = Browser::new(&server.url, &server.url).with_cookie(&facts.cookie);
+    assert_eq!(browser.signed_in_name().await.as_ref(), Some(&facts.name), "the old session works");
+    for file in &facts.files {
+        let program = Browser::new(&server.url, &server.url);
+        let response = program.request_without_origin(Method::GET, &file.path).bearer_auth(&file.token).send().await.expect("an answer");
+        assert_eq!(response.status(), 200, "{}", file.path);
+        let hash = Sha256::digest(response.bytes().await.expect("a body"));
+        assert_eq!(data_encoding::HEXLOWER.encode(&hash), file.sha256, "{}", file.path);
+    }
+    for vote in &facts.votes {
+        let board: ReviewBoard = browser.rpc("reviews/board", &[("proposal", &vote.proposal)]).await.json();
+        let found = board.reviews.iter().find(|review| review.by.name == vote.name);
+        assert_eq!(found.map(|review| (review.verdict, &review.summary)), Some((vote.verdict, &vote.summary)), "{vote:?}");
+    }
+    for comment in &facts.comments {
+        let threads: Vec<Thread> = browser.rpc("threads/list", &[("proposal", &comment.proposal)]).await.json();
+        assert!(threads.iter().flat_map(|thread| &thread.comments).any(|found| found.body == comment.body), "{comment:?}");
+        assert_found(&browser, facts, comment, &threads).await;
+    }
+    assert_shows_decisions(url, &browser).await;
+    Browser::new(&server.url, &server.url).sign_in(&facts.email, &facts.password).await.assert_ok();
+    for head in &facts.heads {
+        succeed(&mut quorum(url, &["audit", "verify", "--team", &head.team, "--head", &head.hash])).await;
+    }
+    server.child.kill().await.expect("it ends");
+}
+
+/// Searches the teams for a comment, and expects a link to its thread.
+async fn assert_found(browser: &Browser, facts: &Facts, comment: &Comment, threads: &[Thread]) {
+    let thread = threads.iter().find(|thread| thread.comments.iter().any(|found| found.body == comment.body)).expect("its thread");
+    let mut links = Vec::new();
+    for head in &facts.heads {
+        let search = serde_json::json!({ "team": head.team, "filter": { "search": comment.body } });
+        let page: Page<DesignSummary> = TestResponse::send(browser.request(Method::POST, "/rpc/designs/list").json(&search)).await.json();
+        links.extend(page.items.into_iter().flat_map(|design| design.hits).map(|hit| hit.link));
+    }
+    assert!(links.iter().any(|link| link.ends_with(&thread.id.to_string())), "{comment:?} is not among {links:?}");
+}
+
+/// Every decision leads its design, and its record has the words that its threads began with.
+async fn assert_shows_decisions(url: &str, browser: &Browser) {
+    let db = PgPool::connect(url).await.expect("a connection");
+    let decisions: Vec<(String, i32, i32, Vec<String>)> = sqlx::query_as(
+        "select teams.slug, designs.number, decisions.version, array(
+            select distinct on (threads.id) left(comments.body, 20)
+            from threads join comments on comments.thread = threads.id
+            where threads.origin = decisions.proposal and comments.created_at <= decisions.merged_at
+            order by threads.id, comments.created_at, comments.id
+        )
+        from decisions join designs on designs.id = decisions.design join teams on teams.id = designs.team",
+    )
+    .fetch_all(&db)
+    .await
+    .expect("decisions");
+    db.close().await;
+    let mut threads = 0;
+    for (team, number, version, beginnings) in decisions {
+        let (number, version) = (number.to_string(), version.to_string());
+        let design = [("team", team.as_str()), ("number", number.as_str()), ("version", version.as_str())];
+        let leading: Option<LeadingDecision> = browser.rpc("designs/leading_decision", &design[..2]).await.json();
+        assert!(matches!(leading, Some(LeadingDecision::Accepted(_))), "{design:?}");
+        let record: Decision = browser.rpc("designs/decision", &design).await.json();
+        for words in beginnings {
+            assert!(record.exchanges.iter().any(|exchange| exchange.first.body.starts_with(&words)), "{design:?} lacks {words}");
+            threads += 1;
+        }
+    }
+    assert!(threads > 0, "no decision has a thread");
+}
+
+/// Erases somebody who has voted. Only decisions and old audit entries keep the name, no record shows it, and the chain holds.
+async fn assert_erases(url: &str, facts: &Facts, format: i64) {
+    let (db, name) = (PgPool::connect(url).await.expect("a connection"), &facts.votes[0].name);
+    let email: String = sqlx::query_scalar("select email from accounts where name = $1").bind(name).fetch_one(&db).await.expect("a voter");
+    succeed(&mut quorum(url, &["account", "erase", "--email", &email, "--yes"])).await;
+    let search = r"select tablename::text from pg_tables where schemaname = 'public'
+        and query_to_xml(format('select 1 from %I as row where row::text ~* %L', tablename, '\m' || $1 || '\M'), true, true, '')::text <> ''
+        order by 1";
+    let tables: Vec<String> = sqlx::query_scalar(search).bind(name).fetch_all(&db).await.expect("tables");
+    assert_eq!(tables, if format < 56 { vec!["audit", "decisions"] } else { vec!["decisions"] });
+    db.close().await;
+
+    let mut server = Running::start(&mut quorum(url, &["serve"])).await;
+    let browser = Browser::new(&server.url, &server.url).with_cookie(&facts.cookie);
+    for page in ["", "/history", "/decisions/1", "/proposals/1"] {
+        let shown = TestResponse::send(browser.request(Method::GET, &format!("/teams/ledger/designs/1{page}"))).await.text;
+        let has_name = shown.split(|letter: char| !letter.is_alphanumeric()).any(|word| word == name);
+        assert!(shown.contains("former member") && !has_name, "{page}");
+    }
+    for head in &facts.heads {
+        succeed(&mut quorum(url, &["audit", "verify", "--team", &head.team, "--head", &head.hash])).await;
+    }
+    server.child.kill().await.expect("it ends");
+}
+
+async fn assert_comes_back(beside: &PgPool, url: &str, file: &Path, facts: &Facts) {
+    succeed(quorum(url, &["backup"]).arg(file)).await;
+    let drill = succeed(quorum(url, &["restore", "--drill"]).arg(file)).await;
+    assert!(drill.contains("can be brought back"), "{drill}");
+    let restored = empty_database(beside).await;
+    succeed(quorum(&restored, &["restore"]).arg(file)).await;
+    assert_serves(&restored, facts).await;
+}
+
+#[sqlx::test(migrations = false)]
+async fn every_kept_database_is_opened_backed_up_restored_and_erased_from(db: PgPool) {
+    let formats = released_formats().into_iter().filter(|format| kept(&format!("{format:04}.sql.gz")).exists());
+    futures::future::join_all(formats.map(async |format| {
+        let folder = tempfile::tempdir().expect("a folder");
+        let (url, facts) = load(&db, format, folder.path()).await;
+        assert_comes_back(&db, &url, &folder.path().join("before.tar"), &facts).await;
+        let plan = succeed(&mut quorum(&url, &["migrate", "--plan"])).await;
+        assert!(plan.contains(&format!("The database has format {format:04}")), "a backup does not migrate: {plan}");
+        assert_serves(&url, &facts).await;
+        assert_comes_back(&db, &url, &folder.path().join("after.tar"), &facts).await;
+        assert_erases(&url, &facts, format).await;
+    }))
+    .await;
+}
+
+#[test]
+fn every_earlier_format_has_a_kept_database() {
+    let newest = db::MIGRATIONS.iter().map(|migration| migration.version).max();
+    let formats = released_formats();
+    assert_eq!(formats.first(), Some(&31), "the table in docs/formats.md was read");
+    for format in formats.into_iter().filter(|format| Some(*format) != newest) {
+        for name in [format!("{format:04}.sql.gz"), format!("{format:04}.json")] {
+            assert!(kept(&name).exists(), "{name} is missing: run make/releases/keep.sh with the binary of that release");
+        }
+    }
+}

@@ -1,0 +1,5 @@
+//! Revisions, reviews and the decision.
+
+mod guest_answers;
+pub mod guest_fixture;
+mod guest_links;

@@ -1,0 +1,18 @@
+//! The ways to sign in, and sessions.
+
+mod address_disputes;
+mod company_accounts;
+mod company_sessions;
+mod company_sign_in;
+mod company_userinfo;
+mod credentials;
+mod limits;
+mod mailboxes;
+mod password_links;
+mod password_sessions;
+pub mod provider;
+mod provider_change;
+pub mod provider_cli;
+mod provider_quirks;
+mod sessions;
+mod upgrade;
