@@ -16,7 +16,12 @@ test('a new design takes the first words under its first heading', async ({ team
   await page.goto(`/teams/${team.slug}/designs/new`)
   await hydrated(page)
   await hands.type('Payments')
+  const openEditor = await delayRequests(page, '**/pkg/editor-*.js')
   await page.keyboard.press('Enter')
+  await page.locator('.editor-place').waitFor({ state: 'attached' })
+  // "g i" would lead to Home.
+  await page.keyboard.type('Begin')
+  openEditor()
   await expect(editor(page)).toBeFocused()
   await hands.type('We charge twice.')
   await saved(page)

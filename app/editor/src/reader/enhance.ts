@@ -6,6 +6,7 @@ import { drawFormula } from "./formula.ts";
 import { fitToPaper } from "./print.ts";
 import { runWhenIdle } from "./idle.ts";
 import { whenLoaded } from "../net/chunks.ts";
+import { holdBelow } from "../viewport/place-keeper.ts";
 
 const PRELOAD_MARGIN = "600px";
 /** The limit for diagrams, and separately for other elements, rendered off screen. More would cost more than the few who print would gain. */
@@ -13,7 +14,10 @@ const MAX_IDLE_RENDERS = 50;
 
 /** Highlights code and renders diagrams and maths under `root`. Calls `changed` when that shifts the layout or replaces nodes. Returns a cleanup function. */
 export function enhance(root: HTMLElement, changed: () => void): () => void {
-  const diagrams = [...root.querySelectorAll<HTMLElement>("pre:is(.mermaid-source, :has(> code.language-mermaid))")].map((pre) => drawInPlace(pre, changed));
+  const sources = [...root.querySelectorAll<HTMLElement>("pre:is(.mermaid-source, :has(> code.language-mermaid))")];
+  // The empty frames already take room, and the user may have selected words before this loaded.
+  sources.forEach(holdBelow);
+  const diagrams = sources.map((pre) => drawInPlace(pre, changed));
   const waiting = new Set(root.querySelectorAll<HTMLElement>('pre > code[class*="language-"]:not(.language-mermaid), .maths'));
   const enhanceOnce = (plain: HTMLElement) => {
     observer.unobserve(plain);

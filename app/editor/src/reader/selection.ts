@@ -3,7 +3,7 @@ import type { Emit } from "../bridge/contract.ts";
 import { mayCompose } from "../passage/actions.ts";
 import { copyLink } from "../passage/copy.ts";
 import type { Passage } from "../passage/link.ts";
-import { hasComposer, isComposing, keepsPassage, watchComposer } from "../threads/composer.ts";
+import { hasComposer, isAboutWhole, isComposing, keepsPassage, watchComposer } from "../threads/composer.ts";
 import { paint } from "../threads/highlights.ts";
 import { focusInPlace } from "../viewport/focus.ts";
 import { elementOf, FRAME, startOf } from "./geometry.ts";
@@ -133,6 +133,7 @@ export class SelectionTracker {
   readonly #onComposerFocus = (isInside: boolean): void => {
     if (!isInside) return this.#onChange();
     this.#toolbar.hide();
+    if (isAboutWhole()) this.#draft = draftPassage = null;
     const isDrawing = this.#draft && elementOf(this.#draft.commonAncestorContainer)?.closest(FRAME);
     paint("draft", this.#draft && !isDrawing ? [this.#draft] : []);
   };

@@ -7,9 +7,6 @@ import { stepInText, textCommands } from "./text-commands.ts";
 /** The keys of the registry that click the element which names them in `data-key`. */
 export const BUTTON_KEYS = "ertvf";
 
-/** A page whose editor is still opening and that has no thread to act on, so that a letter is meant for the text. */
-const AWAITED_DRAFT = "main:has(.editor-place):not(:has(.cm-content[aria-busy=false], article.thread))";
-
 const queue = new PressQueue({ act, isTyping: () => ownsKeys(document.activeElement), opensField: (key) => "csrf".includes(key) });
 
 let shownText: ReaderHandle | null = null;
@@ -22,7 +19,7 @@ export function handleProposalKey(event: KeyboardEvent, text: ReaderHandle | nul
   if (key === "j" || key === "k") return stepInText(key === "j" ? 1 : -1);
   if (!`cs${BUTTON_KEYS}`.includes(key)) return false;
   // A key that is held down would answer points unseen.
-  if (!event.repeat && !document.querySelector(AWAITED_DRAFT)) queue.press(key);
+  if (!event.repeat) queue.press(key);
   return true;
 }
 

@@ -18,7 +18,13 @@ export function isSingleKey(event: KeyboardEvent): boolean {
 
 /** Whether keys pressed in an element are not for the page. */
 export function ownsKeys(target: EventTarget | null): boolean {
-  return isField(target) || document.querySelector(LAYER) !== null;
+  return isField(target) || document.querySelector(LAYER) !== null || awaitsCaret();
+}
+
+/** Whether an editor that is still opening will take the caret, so that letters are meant for its text. */
+function awaitsCaret(): boolean {
+  const isPromised = history.state === "new-design" || location.hash.startsWith("#at=");
+  return isPromised && document.querySelector(".editor-place:not(:has(.cm-content[aria-busy=false]))") !== null;
 }
 
 /** Keeps the rest of a sentence from acting as shortcuts when somebody else's act removes the field that the user is typing in. */

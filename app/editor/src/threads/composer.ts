@@ -12,6 +12,11 @@ export function keepsPassage(): boolean {
   return document.querySelector(`${FORM}[data-replaced]`) !== null;
 }
 
+/** Whether the form is about the whole proposal, although it may have begun on a passage. */
+export function isAboutWhole(): boolean {
+  return document.querySelector(`${FORM}[data-whole]`) !== null;
+}
+
 /** Whether the form has the focus. */
 export function isComposing(): boolean {
   return document.activeElement?.closest(FORM) != null;

@@ -107,7 +107,8 @@ impl TextEvent {
             Self::Thread { thread } => margin.show_card(thread),
             Self::Hover { thread } => margin.hovered.set(thread),
             Self::Compose { suggest } => margin.compose(margin.selection.get_untracked(), suggest),
-            Self::DraftMoved { top } => margin.draft_top.set(Some(top)),
+            // A form on the whole proposal has no height to follow.
+            Self::DraftMoved { top } => margin.draft_top.update(|known| *known = known.and(Some(top))),
             Self::Paused {} => margin.paused.notify(),
             Self::Heading { anchor } => margin.reading_at.set(ReadingAt::Heading(anchor)),
             Self::Scrolled { offset } => margin.reading_at.set(ReadingAt::Offset(offset)),

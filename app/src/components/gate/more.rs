@@ -8,12 +8,13 @@ use crate::components::Icon;
 #[component]
 pub fn RowMore(
     /// What the row is about.
-    about: String,
+    #[prop(into)]
+    about: Signal<String>,
     children: Children,
 ) -> impl IntoView {
     view! {
         <details class="row-more">
-            <summary aria-label=format!("More about “{about}”") title="More"><Icon name="ellipsis"/></summary>
+            <summary aria-label=move || format!("More about “{}”", about.get()) title="More"><Icon name="ellipsis"/></summary>
             <div class="stack tight">{children()}</div>
         </details>
     }

@@ -67,6 +67,9 @@ pub fn NewDesignRoute() -> impl IntoView {
 fn open_when_created(team: Memo<String>, answer: Signal<Option<Result<NewDesignIds, AppError>>>) {
     let navigate = use_navigate();
     on_success(answer, move |created: NewDesignIds| {
-        navigate(&links::proposal(&team.get_untracked(), created.number, created.proposal_number, "write"), NavigateOptions::default());
+        // `shortcuts/single-keys.ts` reads the state, and takes no letter for a shortcut until the editor has the caret.
+        let options =
+            NavigateOptions { state: leptos_router::location::State::new(Some("new-design".into())), ..NavigateOptions::default() };
+        navigate(&links::proposal(&team.get_untracked(), created.number, created.proposal_number, "write"), options);
     });
 }

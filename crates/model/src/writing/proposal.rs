@@ -175,8 +175,8 @@ pub struct ProposalPage {
     #[serde(default)]
     pub changes_requested: bool,
     /// The newest revision on which the caller submitted a review of any kind.
-    #[serde(default)]
     /// Reviews from before the newest revision's accepted version are left out, so the next review starts from that version.
+    #[serde(default)]
     pub last_reviewed: Option<i32>,
     /// The caller's current approval or request for changes, and its revision.
     #[serde(default)]

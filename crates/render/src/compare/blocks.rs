@@ -9,7 +9,13 @@ use crate::tree::{Block, BlockKind};
 impl DiffWriter<'_, '_> {
     pub(super) fn write_changes(&mut self, changes: &[Change<'_>]) {
         self.start_change();
+        let mut is_adding = false;
         for change in changes {
+            // Each new section is a change of its own, or a glance at the first would count as having seen them all.
+            if is_adding && matches!(change, Change::Added(block) if matches!(block.kind, BlockKind::Heading(_))) {
+                self.start_change();
+            }
+            is_adding = matches!(change, Change::Added(_));
             self.write_change(change);
         }
     }

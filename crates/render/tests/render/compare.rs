@@ -44,6 +44,12 @@ fn only_the_new_paragraph_is_marked() {
 }
 
 #[test]
+fn each_added_section_is_a_change_of_its_own() {
+    let html = rendered_diff("Kept.\n", "Kept.\n\n## One\n\nFirst.\n\n## Two\n\nSecond.\n");
+    assert_eq!(html.matches("id=\"change-").count(), 2, "{html}");
+}
+
+#[test]
 fn a_paragraph_with_nothing_in_common_is_replaced() {
     let html = rendered_diff("alpha beta gamma", "one two three");
     assert_eq!(

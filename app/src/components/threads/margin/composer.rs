@@ -88,6 +88,7 @@ fn ComposerForm(start: Call<StartThread>, suggest: Call<SuggestReplacement>) -> 
             id="new-thread"
             aria-label="New thread"
             data-active="true"
+            data-whole=move || margin.draft.with(|draft| draft.as_ref().is_some_and(|draft| draft.on.is_none()))
             data-replaced=move || margin.has_typed_replacement()
             on:submit=submit
             on:focusin=move |_| margin.active.set(None)

@@ -142,7 +142,8 @@ fn Foot(editorial: RwSignal<bool>, children: Children) -> impl IntoView {
     let (ctx, open) = (expect_context::<ProposalPageContext>(), expect_context::<Dialogs>().sending);
     view! {
         <div class="send-foot">
-            <Show when=move || { ctx.newest_revision() > 0 }>
+            // No approval is carried over an accepted version or a conflict.
+            <Show when=move || { ctx.newest_revision() > 0 && !ctx.page.with(model::proposal::ProposalPage::is_outdated) }>
                 <label class="choice small muted" title="Reviewers who approved the last revision can carry their approval forward.">
                     <input type="checkbox" prop:checked=editorial on:change=move |event| editorial.set(event_target_checked(&event))/>
                     "Only wording changed"

@@ -69,7 +69,7 @@ async fn reply(change: &mut Change, context: &ProposalContext, (id, thread): (Co
 fn describe_edit(original: &str, replacement: &str) -> String {
     let quoted = |text: &str| text.lines().map(|line| format!("> {line}")).collect::<Vec<_>>().join("\n");
     if replacement.trim().is_empty() {
-        return format!("Suggested removing:\n\n{}", quoted(original));
+        return format!("Suggested removing:\n\n{}", quoted(&truncate_quote(original, MAX_QUOTE_CHARS)));
     }
     format!("Suggested instead of “{}”:\n\n{}", truncate_quote(original, MAX_QUOTE_CHARS), quoted(replacement))
 }

@@ -42,6 +42,7 @@ impl Handle<Reply> for Service {
         db::comments::insert(&mut change.tx, NewComment { id, thread, by: caller.account, body, at: change.at }).await?;
         let reply = apply_reply(&mut change, &context, thread, None).await?;
         notify_of_reply(&mut change, context.proposal, reply, &[]).await?;
+        change.end_nudge(context.proposal).await?;
         change.commit().await?;
         Ok(id)
     }

@@ -67,6 +67,9 @@ impl Handle<ResolveThread> for Service {
             db::drafts::delete_answer(&mut change.tx, thread, caller.account, Some(Outcome::NotYet)).await?;
         }
         end_turn(&mut change, thread).await?;
+        if let Some(proposal) = row.proposal {
+            change.end_nudge(proposal).await?;
+        }
         change.commit().await
     }
 }

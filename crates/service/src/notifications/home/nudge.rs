@@ -3,14 +3,16 @@
 use api::home::Nudge;
 use async_trait::async_trait;
 use bus::Hint;
+use db::inbox::DoneFilter;
 use model::account::Caller;
-use model::ids::AccountId;
+use model::ids::{AccountId, ProposalId};
 use model::inbox::{InboxDetail, InboxReason};
 use model::next_step::{Step, StepFacts, Turn};
 use model::proposal::ProposalState;
 use model::role::Permission;
 use time::Duration;
 
+use crate::change::Change;
 use crate::{Error, Handle, Result, Service};
 
 /// For each proposal, whoever nudges, so that a whole team cannot pile on.
@@ -51,5 +53,13 @@ impl Handle<Nudge> for Service {
         change.notify(&awaited, change.notification(proposal, InboxReason::ReviewRequested, &detail)).await?;
         change.notify(&people, change.notification(proposal, InboxReason::Nudged, &detail)).await?;
         change.commit().await
+    }
+}
+
+impl Change {
+    /// A nudge has done its work once its receiver acts in the proposal.
+    pub async fn end_nudge(&mut self, proposal: ProposalId) -> Result<()> {
+        let (account, reason) = (Some(self.by.account), Some(InboxReason::Nudged));
+        self.clear_notifications(DoneFilter { account, reason, proposal: Some(proposal), ..DoneFilter::default() }).await
     }
 }

@@ -3,7 +3,7 @@
 use api::designs::{CreateProposal, ListDesigns, ListProposals};
 use api::home::{GetHome, Nudge, SetTurnDone};
 use api::proposals::{GetProposal, MergeProposal, SendForReview};
-use api::threads::ResolveThread;
+use api::threads::{Reply, ResolveThread};
 use model::account::Caller;
 use model::design::DesignFilter;
 use model::home::Section::{Decided, NeedsYou, Ready, Stuck, Waiting};
@@ -128,6 +128,18 @@ async fn a_review_without_a_turn_for_three_days_is_stuck_and_can_be_nudged_once_
     assert_eq!(assert_row(&then, &world.ada, Stuck, "Waiting for Bo to review revision 1").await.action, Some(RowAction::Nudged));
     assert_eq!(conflict_code(then.service.call(&world.cy, Nudge { proposal }).await), "nudged-today");
     later(&world, 5).service.call(&world.cy, Nudge { proposal }).await.unwrap();
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn a_nudge_to_check_an_answer_ends_with_the_check(db: PgPool) {
+    let world = World::new(db).await;
+    let proposal = world.approved_proposal().await;
+    let thread = world.start_thread(&world.cy, proposal, "twice", Kind::Blocking).await;
+    world.service.call(&world.ada, Reply { thread, body: "It is safe.".into() }).await.unwrap();
+    world.service.call(&world.ada, Nudge { proposal }).await.unwrap();
+    assert!(only_row(&world, &world.cy).await.turn);
+    world.service.call(&world.cy, ResolveThread { thread, resolved: true }).await.unwrap();
+    assert_eq!(counter(&world, &world.cy).await, 0);
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]

@@ -40,7 +40,7 @@ pub(super) fn MergeRequirements(
             <p class="next-step muted small">{move || page.with(|page| page.next.as_ref().map(|next| next.sentence.clone()))}</p>
             <ul class="plain needs">
                 // Keyed, so that a half-written reason survives other people's reviews.
-                <For each=move || left.get() key=Need::clone let(need)><NeedRow need all changed/></For>
+                <For each=move || left.with(|left| row_keys(left)) key=|key| *key let(key)><NeedRow key left all changed/></For>
                 {move || overridden.get().into_iter().map(|requirement| overridden_row(requirement, changed)).collect_view()}
             </ul>
             <LaterChecks left all/>
@@ -78,9 +78,11 @@ fn LaterChecks(left: Memo<Vec<Need>>, all: Memo<Vec<Requirement>>) -> impl IntoV
 }
 
 #[component]
-fn NeedRow(need: Need, all: Memo<Vec<Requirement>>, changed: Callback<()>) -> impl IntoView {
+fn NeedRow(key: (RequirementName, usize), left: Memo<Vec<Need>>, all: Memo<Vec<Requirement>>, changed: Callback<()>) -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
-    let Need { requirement: name, words, detail } = need;
+    let (name, rank) = key;
+    let need = Memo::new(move |_| left.with(|left| left.iter().filter(|need| need.requirement == name).nth(rank).cloned()));
+    let (words, detail) = (move || need.get().map(|need| need.words), move || need.get().map(|need| need.detail));
     let requirement = Memo::new(move |_| all.with(|all| all.iter().find(|one| one.name == name).cloned().map(Requirement::for_page)));
     let returned = part(|board| board.returned.clone());
     // A draft lists only that it must be sent, and its authors can be named before that.
@@ -94,7 +96,7 @@ fn NeedRow(need: Need, all: Memo<Vec<Requirement>>, changed: Callback<()>) -> im
         Some(view! { <p>{why} {until}</p> <p class="muted">{who}</p> })
     };
     let overriding = requirement.get_untracked().map(|requirement| view! { <OverrideForm requirement changed/> });
-    let about = words.clone();
+    let about = Signal::derive(move || words().unwrap_or_default());
     view! {
         <li data-state="unmet">
             <Icon name="circle-dot"/>
@@ -107,6 +109,12 @@ fn NeedRow(need: Need, all: Memo<Vec<Requirement>>, changed: Callback<()>) -> im
         </li>
     }
     .into_any()
+}
+
+/// Names each row by its requirement and its rank in that, because its words change with every approval.
+fn row_keys(left: &[Need]) -> Vec<(RequirementName, usize)> {
+    let rank = |at: usize| left[..at].iter().filter(|earlier| earlier.requirement == left[at].requirement).count();
+    (0..left.len()).map(|at| (left[at].requirement, rank(at))).collect()
 }
 
 fn overridden_row(requirement: Requirement, changed: Callback<()>) -> AnyView {

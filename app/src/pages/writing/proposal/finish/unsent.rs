@@ -45,6 +45,11 @@ fn UnsentOffer(version: i32) -> impl IntoView {
             }
         }
     });
+    let is_warned = RwSignal::new(false);
+    // The second click of a double click confirms nothing.
+    let discard = move |click: leptos::ev::MouseEvent| {
+        if is_warned.get() && click.detail() < 2 { drop(settle.dispatch(false)) } else { is_warned.set(true) }
+    };
     view! {
         <Show when=move || has_summary() || !drafts.with(Vec::is_empty)>
             <section class="unsent-review" aria-label="Your unsent review">
@@ -56,8 +61,8 @@ fn UnsentOffer(version: i32) -> impl IntoView {
                         <button type="button" class="button soft compact" disabled=settle.pending() on:click=move |_| drop(settle.dispatch(true))>
                             "Ask about the accepted text"
                         </button>
-                        <button type="button" class="button quiet compact" disabled=settle.pending() on:click=move |_| drop(settle.dispatch(false))>
-                            "Discard"
+                        <button type="button" class="button quiet compact" disabled=settle.pending() on:click=discard>
+                            {move || if is_warned.get() { "Discard for good" } else { "Discard…" }}
                         </button>
                     </div>
                 </Notice>
@@ -67,15 +72,14 @@ fn UnsentOffer(version: i32) -> impl IntoView {
     .into_any()
 }
 
-/// Goes one by one, so that a failure leaves the rest to try again. Returns `asks`.
+/// Goes one by one, so that a draft that is refused stays and holds up no other. Returns `asks`.
 async fn post_or_discard(drafts: Vec<ThreadId>, summary: Option<AskAboutPassage>, asks: bool) -> Result<bool> {
+    let mut all = Ok(());
     for thread in drafts {
-        if asks {
-            backend::call(PublishDraft { thread }).await?;
-        } else {
-            backend::call(DiscardDraft { thread }).await?;
-        }
+        let one = if asks { backend::call(PublishDraft { thread }).await.map(drop) } else { backend::call(DiscardDraft { thread }).await };
+        all = all.and(one);
     }
+    all?;
     if let Some(summary) = summary {
         backend::call(summary).await?;
     }
