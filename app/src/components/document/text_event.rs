@@ -100,7 +100,7 @@ impl RawSelection {
 impl TextEvent {
     /// Applies the event to the margin, or returns it if the margin does not handle it.
     pub fn apply_to_margin(self, margin: &MarginState, texts: ShownTexts) -> Option<Self> {
-        use leptos::prelude::{GetUntracked, Notify, Set};
+        use leptos::prelude::{GetUntracked, Notify, Set, Update};
         match self {
             Self::Selection { selection } => margin.selection.set(selection.and_then(|selected| selected.into_selection(texts))),
             Self::Layout { tops } => margin.tops.set(tops),

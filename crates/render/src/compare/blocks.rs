@@ -9,13 +9,7 @@ use crate::tree::{Block, BlockKind};
 impl DiffWriter<'_, '_> {
     pub(super) fn write_changes(&mut self, changes: &[Change<'_>]) {
         self.start_change();
-        let mut is_adding = false;
         for change in changes {
-            // Each new section is a change of its own, or a glance at the first would count as having seen them all.
-            if is_adding && matches!(change, Change::Added(block) if matches!(block.kind, BlockKind::Heading(_))) {
-                self.start_change();
-            }
-            is_adding = matches!(change, Change::Added(_));
             self.write_change(change);
         }
     }
@@ -27,7 +21,13 @@ impl DiffWriter<'_, '_> {
                 self.start_change();
             }
             Change::Removed(old) => self.mark_block(DiffSide::Old, "block", old),
-            Change::Added(new) => self.mark_block(DiffSide::New, "block", new),
+            Change::Added(new) => {
+                // Each new section is a change of its own, or a glance at the first would count as having seen them all.
+                if matches!(new.kind, BlockKind::Heading(_)) {
+                    self.start_change();
+                }
+                self.mark_block(DiffSide::New, "block", new);
+            }
             Change::MovedFrom(old) => self.mark_block(DiffSide::Old, "block moved", old),
             Change::MovedTo(moved) => self.write_moved(moved),
             Change::Edited { old, new, inside } => {

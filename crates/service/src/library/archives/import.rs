@@ -13,10 +13,8 @@ use model::role::Permission;
 use model::token::Scope;
 use platform::clock::fresh_id;
 use serde_json::json;
-use time::OffsetDateTime;
 use time::macros::time;
 
-use super::authors::Authors;
 use super::file::{self, check_commit, check_path, check_word, path_taken};
 use crate::access::require_scope;
 use crate::blocking::run_cpu;
