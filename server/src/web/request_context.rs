@@ -109,7 +109,9 @@ impl RequestContext for BrowserRequest {
     }
 
     fn set_status(&self, status: u16) {
-        if let (Some(response), Ok(status)) = (use_context::<ResponseOptions>(), StatusCode::from_u16(status)) {
+        let (Some(response), Ok(status)) = (use_context::<ResponseOptions>(), StatusCode::from_u16(status)) else { return };
+        // The frame's redirect, to the sign-in page or to a team's new address, wins whichever is rendered first.
+        if !response.0.read().is_ok_and(|parts| parts.status.is_some_and(|set| set.is_redirection())) {
             response.set_status(status);
         }
     }

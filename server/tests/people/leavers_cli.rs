@@ -61,5 +61,7 @@ async fn pages_redirect_from_a_former_slug_and_rest_answers_under_it(db: PgPool)
         let page = browser.request(Method::GET, "/teams/payments/designs/1?details=open").header("accept", "text/html");
         let answer = TestResponse::send(page).await;
         assert_eq!((answer.status, answer.header("location")), (status, location));
+        let missing = browser.request(Method::GET, "/teams/payments/designs/9").header("accept", "text/html");
+        assert_eq!(TestResponse::send(missing).await.status, status, "a design that is not found changes nothing");
     }
 }
