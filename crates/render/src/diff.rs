@@ -1,10 +1,12 @@
 //! Diffs of texts and lists as pairs of ranges: the basis of everything that shows or applies a change.
 
+use std::collections::HashMap;
 use std::hash::Hash;
 use std::ops::Range;
 use std::time::{Duration, Instant};
 
-use similar::{Algorithm, DiffTag, TextDiff, capture_diff_slices_deadline};
+use similar::algorithms::{Capture, Compact, Replace, myers};
+use similar::{DiffTag, TextDiff};
 use unicode_segmentation::UnicodeSegmentation;
 
 /// After this long a search gives up and reports the rest as changed. Only crafted input comes close.
@@ -22,8 +24,21 @@ pub struct Hunk {
 
 /// Returns the hunks between two lists, in order.
 pub fn lists<T: Hash + Eq>(old: &[T], new: &[T]) -> Vec<Hunk> {
-    let operations = capture_diff_slices_deadline(Algorithm::Myers, old, new, Some(Instant::now() + DIFF_TIMEOUT));
-    let changed = operations.into_iter().filter(|operation| operation.tag() != DiffTag::Equal);
+    let mut known = HashMap::with_capacity(old.len());
+    let mut number = |item| {
+        let next = known.len();
+        *known.entry(item).or_insert(next)
+    };
+    let numbers: Vec<usize> = old.iter().chain(new).map(&mut number).collect();
+    let (old, new) = numbers.split_at(old.len());
+    numbered_lists(old, new)
+}
+
+/// Not generic over the items, so that the search is compiled once.
+fn numbered_lists(old: &[usize], new: &[usize]) -> Vec<Hunk> {
+    let mut found = Compact::new(Replace::new(Capture::new()), old, new);
+    let Ok(()) = myers::diff_deadline(&mut found, old, 0..old.len(), new, 0..new.len(), Some(Instant::now() + DIFF_TIMEOUT));
+    let changed = found.into_inner().into_inner().into_ops().into_iter().filter(|operation| operation.tag() != DiffTag::Equal);
     let mut hunks: Vec<Hunk> = Vec::new();
     for operation in changed {
         match hunks.last_mut() {
@@ -35,6 +50,13 @@ pub fn lists<T: Hash + Eq>(old: &[T], new: &[T]) -> Vec<Hunk> {
         }
     }
     hunks
+}
+
+/// Returns the percentage of two words' bytes that they share in order, rounded down.
+pub fn likeness(one: &str, other: &str) -> usize {
+    let changed: usize = lists(one.as_bytes(), other.as_bytes()).iter().map(|hunk| hunk.old.len() + hunk.new.len()).sum();
+    let all = one.len() + other.len();
+    (100 * (all - changed)).checked_div(all).unwrap_or(100)
 }
 
 /// Returns the line diff of two texts as byte ranges of whole lines.

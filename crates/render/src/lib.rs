@@ -49,7 +49,7 @@ mod words;
 mod write;
 
 pub use compare::excerpt::Excerpt;
-pub use diff::{Hunk, unified_diff};
+pub use diff::{Hunk, likeness, unified_diff};
 pub use mentions::{link_mentions, strip_mentions};
 pub use merge::{MergedText, TextConflict};
 pub use model_difference::ModelDifference;

@@ -12,8 +12,8 @@ use super::file::{self, Entry};
 
 pub const DEFAULT_SETTINGS_FILE: &str = "/etc/quorum/quorum.env";
 
-/// How similar a name must be to a setting's to count as a misspelling of it.
-const MIN_SIMILARITY: f32 = 0.9;
+/// How similar a name must be to a setting's to count as a misspelling of it, in percent.
+const MIN_SIMILARITY: usize = 90;
 
 /// The environment and the settings file.
 pub struct Sources {
@@ -95,7 +95,8 @@ impl Sources {
         let suggestion = |name: &str| {
             let upper = name.to_ascii_uppercase();
             let setting = without_suffix(&upper);
-            let closest = similar::get_close_matches(setting, known, 1, MIN_SIMILARITY).into_iter().next()?;
+            let close = known.iter().map(|name| (render::likeness(setting, name), name)).filter(|(alike, _)| *alike >= MIN_SIMILARITY);
+            let (_, closest) = close.min_by_key(|&(alike, name)| (std::cmp::Reverse(alike), name))?;
             Some(format!(" Did you mean {closest}{}?", &upper[setting.len()..]))
         };
         let variables = self.variables.keys().filter(|name| name.starts_with("QUORUM_") && is_unknown(name)).filter_map(|name| {
