@@ -5,7 +5,8 @@ use rooms::scan::scan;
 use rooms::varint::{put, put_bytes};
 use rooms::{Limits, wire};
 use sqlx::PgPool;
-use yrs::{Any, Map, Text, Transact};
+use yrs::updates::decoder::Decode;
+use yrs::{Any, Map, ReadTxn, Text, Transact};
 
 use crate::rooms::client::{Client, Server, document};
 use crate::rooms::support::{World, test_limits};
@@ -214,7 +215,7 @@ fn any_bytes_are_scanned_or_refused_without_a_panic() {
         .unwrap();
 }
 
-/// Mutates real updates. yrs must apply whatever the scan accepts without a panic or gaps.
+/// Mutates real updates. yrs must apply whatever the scan accepts without a panic, and a copy must have the same text.
 #[test]
 fn updates_that_pass_the_scan_can_be_applied() {
     let mut runner = TestRunner::new(Config { cases: 5_000, ..Config::default() });
@@ -228,6 +229,7 @@ fn updates_that_pass_the_scan_can_be_applied() {
         edit.encode_update_v1()
     };
     let changes = proptest::collection::vec((proptest::num::usize::ANY, proptest::num::u8::ANY), 0..4);
+    let applied = std::cell::Cell::new(0);
     runner
         .run(&changes, |changes| {
             let mut bytes = base.clone();
@@ -237,10 +239,20 @@ fn updates_that_pass_the_scan_can_be_applied() {
             }
             if scan(&bytes, |_| 0).is_ok_and(|scan| !scan.has_missing) {
                 let doc = rooms::document::new_doc(1);
+                let mut edit = doc.transact_mut();
+                // Past the room's guard against panics, so that one fails this test.
+                edit.apply_update(yrs::Update::decode_v1(&bytes)?)?;
                 // The scan cannot detect cycles. They are found after applying.
-                let _ = rooms::document::apply(&doc, &bytes);
+                if !edit.has_missing_updates() {
+                    drop(edit);
+                    let copy = rooms::document::new_doc(2);
+                    rooms::document::apply(&copy, &rooms::document::encode(&doc)?)?;
+                    proptest::prop_assert_eq!(rooms::document::text_of(&copy)?, rooms::document::text_of(&doc)?);
+                    applied.set(applied.get() + 1);
+                }
             }
             Ok(())
         })
         .unwrap();
+    assert!(applied.get() > 1_000, "only {} updates passed the scan", applied.get());
 }

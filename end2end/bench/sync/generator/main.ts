@@ -48,4 +48,4 @@ for (let repetition = 1; repetition <= option('reps', 3); repetition++) {
   const machine = { node: process.version, processor: os.cpus()[0]?.model, cores: os.availableParallelism() }
   if (out) fs.writeFileSync(out, JSON.stringify({ command: process.argv.slice(2), ...machine, results }, null, 1))
 }
-process.exit(results.some((figures) => 'error' in figures) ? 1 : 0)
+process.exit(results.some((figures) => 'error' in figures || figures.same === false) ? 1 : 0)
