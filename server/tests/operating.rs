@@ -15,6 +15,7 @@ mod operator;
 mod outside;
 mod providers;
 mod proxies;
+mod schema;
 mod settings;
 mod store;
 pub mod support;

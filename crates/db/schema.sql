@@ -1,0 +1,2831 @@
+-- The schema after migrations/0061_pull_requests.sql. `make queries` writes this file; only a new migration changes the schema.
+-- In the spelling of PostgreSQL 15.
+
+CREATE FUNCTION accepted_pictures(of_design uuid, up_to integer) RETURNS jsonb
+    LANGUAGE sql STABLE
+    AS $$
+    select coalesce(jsonb_object_agg(entry.key, entry.value order by versions.number), '{}')
+    from versions, jsonb_each(versions.pictures) as entry
+    where versions.design = of_design and versions.number <= up_to
+$$;
+
+CREATE FUNCTION account_changed() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+begin
+    insert into changes (account) values (coalesce(new.account, old.account));
+    return null;
+end
+$$;
+
+CREATE FUNCTION ask_again(team uuid) RETURNS void
+    LANGUAGE sql
+    AS $$
+    insert into jobs (kind, payload, run_at)
+    select 'ask', jsonb_build_object('team', ask_again.team), 'epoch'
+    where exists (
+        select from proposals join designs on designs.id = proposals.design
+        where proposals.state = 'in_review' and designs.team = ask_again.team
+    )
+$$;
+
+CREATE FUNCTION fold(words text) RETURNS text
+    LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE
+    AS $$
+    select case
+        when octet_length(words) = length(words) then lower(words)
+        else normalize(
+            replace(replace(replace(replace(
+                lower(translate(
+                    regexp_replace(normalize(words, nfd), '[\u0300-\u036f\u05b0-\u05bd\u064b-\u0652]', '', 'g'),
+                    'ŁłØøĐđÐðĦħıςẞÆŒÞ', 'llooddddhhiσßæœþ'
+                )),
+            'ß', 'ss'), 'æ', 'ae'), 'œ', 'oe'), 'þ', 'th'),
+            nfc
+        )
+    end
+$$;
+
+CREATE FUNCTION unspaced_letters() RETURNS text
+    LANGUAGE sql IMMUTABLE PARALLEL SAFE
+    RETURN '\u0e01-\u0e3a\u0e40-\u0e4e\u0e81-\u0ece\u0edc-\u0edf\u1000-\u103f\u1100-\u11ff\u1780-\u17d3\u3005-\u3007\u3041-\u3096\u309d-\u309f\u30a1-\u30fa\u30fc-\u30ff\u3131-\u318e\u31f0-\u31ff\u3400-\u4dbf\u4e00-\u9fff\uac00-\ud7a3\uf900-\ufaff\uff66-\uff9f\U00020000-\U000323af'::text;
+
+CREATE FUNCTION has_unspaced(words text) RETURNS boolean
+    LANGUAGE sql IMMUTABLE PARALLEL SAFE
+    RETURN ((octet_length(words) <> length(words)) AND (words ~ (('['::text || unspaced_letters()) || ']'::text)));
+
+CREATE FUNCTION letter_pairs(words text) RETURNS tsvector
+    LANGUAGE sql IMMUTABLE PARALLEL SAFE
+    RETURN (SELECT (COALESCE(string_agg((((spelled.letter || rtrim(spelled.following)) || ':'::text) || LEAST(spelled.place, (16383)::bigint)), ' '::text), ''::text))::tsvector AS "coalesce" FROM (SELECT letters.letter, lead(letters.letter, 1, ' '::text) OVER (ORDER BY letters.place) AS following, letters.place FROM string_to_table(regexp_replace(letter_pairs.words, (('[^'::text || unspaced_letters()) || ']+'::text), ' '::text, 'g'::text), NULL::text) WITH ORDINALITY letters(letter, place)) spelled WHERE (spelled.letter <> ' '::text));
+
+CREATE FUNCTION search_words(words text) RETURNS tsvector
+    LANGUAGE sql IMMUTABLE PARALLEL SAFE
+    RETURN CASE WHEN has_unspaced(words) THEN (letter_pairs(fold(words)) || to_tsvector('simple'::regconfig, regexp_replace(fold(words), (('['::text || unspaced_letters()) || '\u3000-\u303f\u30fb\uff01-\uff0f\uff1a-\uff20./:@_<>&~+-]+'::text), ' '::text, 'g'::text))) ELSE to_tsvector('simple'::regconfig, translate(fold(words), './:@_-<>&~+'::text, '           '::text)) END;
+
+CREATE TABLE designs (
+    id uuid NOT NULL,
+    team uuid NOT NULL,
+    number integer NOT NULL,
+    title text NOT NULL,
+    owner uuid,
+    state text DEFAULT 'proposed'::text NOT NULL,
+    version integer DEFAULT 0 NOT NULL,
+    next_proposal integer DEFAULT 1 NOT NULL,
+    imported jsonb,
+    created_at timestamp with time zone NOT NULL,
+    changed_at timestamp with time zone NOT NULL,
+    archived_at timestamp with time zone,
+    policy jsonb,
+    successor uuid,
+    review_by date,
+    labels text[] DEFAULT '{}'::text[] NOT NULL,
+    kind text,
+    restricted boolean DEFAULT false NOT NULL,
+    title_words tsvector GENERATED ALWAYS AS (search_words(title)) STORED NOT NULL,
+    passes boolean DEFAULT false NOT NULL,
+    moved_to uuid,
+    CONSTRAINT designs_check CHECK (((successor IS NULL) OR ((state = 'superseded'::text) AND (successor <> id)))),
+    CONSTRAINT designs_check1 CHECK (((review_by IS NULL) OR (state = ANY (ARRAY['accepted'::text, 'implemented'::text])))),
+    CONSTRAINT designs_kind_check CHECK ((kind = ANY (ARRAY['new_service'::text, 'data_migration'::text, 'api_change'::text, 'incident_follow_up'::text]))),
+    CONSTRAINT designs_policy_check CHECK (((((policy ->> 'approvals'::text))::integer >= 1) AND (((policy ->> 'approvals'::text))::integer <= 10))),
+    CONSTRAINT designs_state_check CHECK ((state = ANY (ARRAY['proposed'::text, 'accepted'::text, 'implemented'::text, 'superseded'::text, 'withdrawn'::text]))),
+    CONSTRAINT designs_title_check CHECK (((length(title) >= 1) AND (length(title) <= 200)))
+);
+
+CREATE FUNCTION barred(design designs, account uuid) RETURNS text
+    LANGUAGE sql STABLE
+    AS $$
+    select case
+        when accounts.suspended_at is not null then 'suspended'
+        when members.role = 'viewer' then 'viewer'
+        when not readable(design, accounts.id) then 'no_reader'
+    end
+    from members
+    join accounts on accounts.id = members.account
+    where members.team = design.team and members.account = barred.account
+$$;
+
+CREATE TABLE accounts (
+    id uuid NOT NULL,
+    email text NOT NULL,
+    name text NOT NULL,
+    password_hash text,
+    operator boolean DEFAULT false NOT NULL,
+    suspended_at timestamp with time zone,
+    created_at timestamp with time zone NOT NULL,
+    mail text DEFAULT 'turn'::text NOT NULL,
+    mail_key uuid DEFAULT gen_random_uuid() NOT NULL,
+    mail_after timestamp with time zone,
+    kind text DEFAULT 'person'::text NOT NULL,
+    email_confirmed_at timestamp with time zone,
+    email_changed_at timestamp with time zone,
+    operator_reset_at timestamp with time zone,
+    operator_link_at timestamp with time zone,
+    erased_at timestamp with time zone,
+    email_by_operator boolean DEFAULT false NOT NULL,
+    chat text,
+    CONSTRAINT accounts_chat_check CHECK ((chat = ANY (ARRAY['off'::text, 'instead'::text, 'both'::text]))),
+    CONSTRAINT accounts_email_check CHECK (((length(email) >= 3) AND (length(email) <= 254))),
+    CONSTRAINT accounts_erased_check CHECK (((erased_at IS NULL) OR (suspended_at IS NOT NULL))),
+    CONSTRAINT accounts_kind_check CHECK ((kind = ANY (ARRAY['person'::text, 'guest'::text, 'machine'::text]))),
+    CONSTRAINT accounts_mail_check CHECK ((mail = ANY (ARRAY['never'::text, 'turn'::text, 'watched'::text]))),
+    CONSTRAINT accounts_name_check CHECK (((length(name) >= 1) AND (length(name) <= 100)))
+);
+
+CREATE FUNCTION chat_address(person accounts) RETURNS text
+    LANGUAGE sql STABLE
+    AS $$
+    select person.email where person.email_confirmed_at is not null and person.suspended_at is null and not is_reassigned(person.id)
+$$;
+
+CREATE FUNCTION chat_choice(person accounts) RETURNS text
+    LANGUAGE sql IMMUTABLE
+    AS $$
+    select coalesce(person.chat, case when person.mail = 'never' then 'off' else 'both' end)
+$$;
+
+CREATE FUNCTION checklist_event() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+begin
+    perform proposal_event('design.changed', new.proposal, new.account, '{}');
+    return null;
+end
+$$;
+
+CREATE FUNCTION claim_slug() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+begin
+    insert into team_slugs values (new.slug, new.id) on conflict (slug) do update set team = new.id where team_slugs.team = new.id;
+    if not found then
+        raise unique_violation using constraint = 'teams_slug_key';
+    end if;
+    return null;
+end
+$$;
+
+CREATE FUNCTION connection_statuses() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+begin
+    insert into deliveries (connection, type, subject, created_at, due_at)
+    select new.id, 'status', id, now(), 'epoch' from pull_requests where connection = new.id and state = 'open';
+    return null;
+end
+$$;
+
+CREATE FUNCTION current_via() RETURNS text
+    LANGUAGE sql STABLE
+    AS $$
+    select nullif(current_setting('quorum.via', true), '')
+$$;
+
+CREATE FUNCTION deletion_statuses() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+begin
+    perform queue_statuses(old.team, old.number);
+    return null;
+end
+$$;
+
+CREATE FUNCTION discussion_event() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+begin
+    case tg_table_name
+        when 'comments' then perform thread_event(new.thread, new.author, case when tg_op = 'INSERT' then 'commented' else 'edited' end, new.id);
+        when 'suggestions' then perform thread_event(new.thread, null, 'suggested', null);
+        when 'landed' then perform thread_event(split_part(new.cause, ' ', 2)::uuid, new.account, 'accepted', null);
+        when 'threads' then perform thread_event(new.id, new.resolved_by, case when new.resolved_at is null then 'reopened' else 'resolved' end, null);
+    end case;
+    return null;
+end
+$$;
+
+CREATE FUNCTION document_changed() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+begin
+    insert into changes (document, team) values (old.id, old.team);
+    return null;
+end
+$$;
+
+CREATE FUNCTION end_admin_tokens() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+begin
+    update tokens set revoked_at = now() where team = new.team and account = new.account and scope = 'admin' and revoked_at is null;
+    return null;
+end
+$$;
+
+CREATE FUNCTION event_statuses() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+begin
+    perform queue_statuses(team, number) from designs
+    where id = new.design and exists (select from named_designs where team = designs.team and number = designs.number);
+    return null;
+end
+$$;
+
+CREATE FUNCTION has_bot(person uuid) RETURNS boolean
+    LANGUAGE sql STABLE
+    AS $$
+    select exists (select from active_members as members join team_bots using (team) where members.account = person)
+$$;
+
+CREATE FUNCTION head(document uuid) RETURNS bigint
+    LANGUAGE plpgsql
+    AS $$
+begin
+    return (select logs.head from logs where logs.id = document);
+end
+$$;
+
+CREATE FUNCTION history_event() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+declare
+    kind text = case
+        when new.verb in ('created', 'imported') then 'design.created'
+        when new.verb = 'proposed' then 'proposal.opened'
+        when new.verb in ('sent', 'edited', 'merged', 'closed', 'reopened') then 'proposal.' || new.verb
+        else 'design.changed'
+    end;
+    fields jsonb = '{}';
+begin
+    if new.verb = 'sent' then
+        select jsonb_build_object(
+            'revision', new.detail -> 'revision', 'due', proposals.due,
+            'asked', (select coalesce(jsonb_agg(account), '[]') from awaited where proposal = new.proposal)
+        ) into fields from proposals where id = new.proposal;
+    elsif new.verb in ('merged', 'closed', 'reopened') then
+        select jsonb_build_object('revision', (select max(number) from revisions where proposal = new.proposal), 'version', merged_version)
+        into fields from proposals where id = new.proposal;
+    end if;
+    if new.verb not in ('became', 'archived', 'restored') then
+        insert into events (team, type, design, proposal, actor, data) values (new.team, kind, new.design, new.proposal, new.account, fields);
+    end if;
+    -- The state changed before anything said who did it. A new id puts that event after its cause.
+    update events set actor = new.account, id = default
+    where team = new.team and position is null and design = new.design and type = 'design.state' and at = now();
+    return null;
+end
+$$;
+
+CREATE FUNCTION hold_pictures(holder uuid, writer uuid, words text) RETURNS void
+    LANGUAGE sql
+    AS $$
+    with named as (
+        select pictures.team, pictures.hash
+        from designs
+        join pictures on pictures.team = designs.team
+        where designs.id = holder and pictures.hash in (select pictures_in(words))
+    ),
+    uploaded as (
+        delete from picture_uploads using named
+        where picture_uploads.team = named.team and picture_uploads.hash = named.hash and picture_uploads.account = writer
+        returning picture_uploads.hash
+    )
+    insert into picture_holders (team, hash, design)
+    select team, hash, holder
+    from named
+    where hash in (select hash from uploaded) or not is_restricted_picture(team, hash)
+    on conflict do nothing
+$$;
+
+CREATE FUNCTION index_closing() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+begin
+    delete from search_passages where proposal = new.id;
+    insert into search_passages (design, team, proposal, body)
+    select id, team, new.id, coalesce(new.close_reason, '') from designs where id = new.design and new.closed_as is not null;
+    return null;
+end
+$$;
+
+CREATE FUNCTION index_comment() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+begin
+    insert into search_passages (design, team, comment, body)
+    select design, team, new.id, new.body from threads where id = new.thread
+    on conflict (comment) where comment is not null do update set body = excluded.body;
+    return null;
+end
+$$;
+
+CREATE FUNCTION index_decision() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+begin
+    insert into search_passages (design, team, proposal, body)
+    select id, team, new.proposal, concat_ws(E'\n', new.summary, new.why) from designs where id = new.design
+    on conflict (proposal) where proposal is not null do update set body = excluded.body;
+    return null;
+end
+$$;
+
+CREATE FUNCTION index_section() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+begin
+    if tg_op = 'UPDATE' then
+        delete from search_passages where design = new.design and ordinal = new.ordinal;
+    end if;
+    if has_unspaced(new.heading || new.body) then
+        insert into search_passages (design, team, ordinal, heading, body) values (new.design, new.team, new.ordinal, new.heading, new.body);
+    end if;
+    return null;
+end
+$$;
+
+CREATE TABLE invitations (
+    id uuid NOT NULL,
+    team uuid NOT NULL,
+    token_hash bytea NOT NULL,
+    email text,
+    role text NOT NULL,
+    invited_by uuid NOT NULL,
+    created_at timestamp with time zone NOT NULL,
+    expires_at timestamp with time zone NOT NULL,
+    used_at timestamp with time zone,
+    used_by uuid,
+    revoked_at timestamp with time zone,
+    addressee uuid,
+    CONSTRAINT invitations_role_check CHECK ((role = ANY (ARRAY['viewer'::text, 'commenter'::text, 'editor'::text, 'admin'::text])))
+);
+
+CREATE FUNCTION is_addressed_to(invitation invitations, account accounts) RETURNS boolean
+    LANGUAGE sql STABLE
+    AS $$
+    select invitation.addressee = account.id or lower(invitation.email) = lower(account.email) or (
+        is_same_mailbox(invitation.email, account.email) or exists (
+            select from invitations as used
+            where used.used_by = account.id and (used.used_at < account.email_changed_at) is not true
+                and is_same_mailbox(invitation.email, used.email)
+        )
+    ) and not exists (select from accounts where lower(accounts.email) = lower(invitation.email) and accounts.kind <> 'guest')
+$$;
+
+CREATE FUNCTION is_reader(design uuid, account uuid) RETURNS boolean
+    LANGUAGE sql STABLE
+    AS $$
+    select exists (
+        select from readers
+        left join group_members on group_members."group" = readers."group" and group_members.account = is_reader.account
+        where readers.design = is_reader.design and is_reader.account in (readers.account, group_members.account)
+    )
+$$;
+
+CREATE FUNCTION is_reassigned(account uuid) RETURNS boolean
+    LANGUAGE sql STABLE
+    AS $$
+    select exists (
+        select from address_disputes as disputes
+        where disputes.account = is_reassigned.account and disputes.verified and disputes.at >= (
+            select max(proved_at) from identities where identities.account = disputes.account and identities.provider = disputes.provider
+        )
+    )
+$$;
+
+CREATE FUNCTION is_restricted_picture(team uuid, hash bytea) RETURNS boolean
+    LANGUAGE sql STABLE
+    AS $$
+    select coalesce(bool_and(designs.restricted is not false), false)
+    from picture_holders
+    left join designs on designs.id = picture_holders.design
+    where picture_holders.team = is_restricted_picture.team and picture_holders.hash = is_restricted_picture.hash
+$$;
+
+CREATE FUNCTION is_same_mailbox(one text, other text) RETURNS boolean
+    LANGUAGE sql IMMUTABLE
+    AS $$
+    select a in (b, regexp_replace(b, '\+[^@]*@', '@')) or b = regexp_replace(a, '\+[^@]*@', '@')
+    from lower(replace(one, '"', '')) as a, lower(replace(other, '"', '')) as b
+$$;
+
+CREATE FUNCTION keep_browser_approvals() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+begin
+    new.policy = jsonb_build_object('browser_approvals', old.policy -> 'browser_approvals') || new.policy;
+    return new;
+end
+$$;
+
+CREATE FUNCTION keep_comment_days() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+begin
+    new.policy = jsonb_build_object('comment_days', old.policy -> 'comment_days') || new.policy;
+    return new;
+end
+$$;
+
+CREATE FUNCTION kind_event() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+begin
+    perform thread_event(new.id, null, 'reclassified', null);
+    return null;
+end
+$$;
+
+CREATE FUNCTION note_written() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+begin
+    perform hold_pictures(design, new.note_by, new.note) from proposals where id = new.proposal;
+    return null;
+end
+$$;
+
+CREATE FUNCTION pictures_in(words text) RETURNS SETOF bytea
+    LANGUAGE sql IMMUTABLE
+    AS $_$
+    select distinct decode(left(rest, 64), 'hex')
+    from unnest(string_to_array(words, '/pictures/')) as rest
+    where left(rest, 64) ~ '^[0-9a-f]{64}$'
+$_$;
+
+CREATE FUNCTION pictures_written() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+begin
+    case tg_table_name
+        when 'updates' then perform hold_pictures(design, new.account, encode(new.bytes, 'escape')) from proposals where id = new.document;
+        -- An address that arrived in pieces is whole in these two.
+        when 'checkpoints' then perform hold_pictures(design, null, new.text) from proposals where id = new.document;
+        when 'revisions' then perform hold_pictures(design, null, new.text) from proposals where id = new.proposal;
+        when 'proposals' then perform hold_pictures(new.design, new.created_by, new.why);
+        when 'reviews' then perform hold_pictures(design, new.account, new.summary) from proposals where id = new.proposal;
+        when 'comments' then perform hold_pictures(design, new.author, new.body) from threads where id = new.thread;
+        when 'suggested_edits' then perform hold_pictures(design, created_by, new.replacement) from threads where id = new.thread;
+    end case;
+    return null;
+end
+$$;
+
+CREATE FUNCTION proposal_event(event_type text, subject uuid, person uuid, fields jsonb) RETURNS void
+    LANGUAGE plpgsql
+    AS $$
+begin
+    insert into events (team, type, design, proposal, actor, data)
+    select designs.team, event_type, designs.id, proposals.id, person, fields
+    from proposals join designs on designs.id = proposals.design
+    where proposals.id = subject;
+end
+$$;
+
+CREATE FUNCTION proposal_reopened() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+begin
+    new.closed_as := null;
+    return new;
+end
+$$;
+
+CREATE FUNCTION queue_chat() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+begin
+    if new.done_at is not null then
+        new.chat_since := null;
+    elsif (tg_op = 'INSERT' or new.at <> old.at) and exists (select from team_bots where team = new.team) then
+        select coalesce(new.chat_since, new.at) into new.chat_since
+        from accounts
+        where id = new.account and chat_choice(accounts) <> 'off' and chat_address(accounts) is not null
+            and (new.untold_since is not null or mail = 'never' and new.reason <> 'watched' and id is distinct from new.actor);
+    end if;
+    return new;
+end
+$$;
+
+CREATE FUNCTION queue_deliveries() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+begin
+    insert into deliveries (connection, position, type, created_at, due_at)
+    select id, new.position, new.type, new.at, 'epoch'
+    from connections
+    where team = new.team and created_at <= new.at and (types is null or new.type = any(types))
+    -- This passes over a connection that is being removed, where the foreign key would fail.
+    for key share;
+    return null;
+end
+$$;
+
+CREATE FUNCTION queue_gates() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+begin
+    insert into jobs (kind, payload, run_at)
+    select distinct 'gates', jsonb_build_object('design', designs.id), now()
+    from proposals join designs on designs.id = proposals.design
+    where designs.team = (to_jsonb(coalesce(new, old)) ->> tg_argv[0])::uuid and proposals.state = 'in_review';
+    return null;
+end
+$$;
+
+CREATE FUNCTION queue_statuses(team uuid, number integer) RETURNS void
+    LANGUAGE sql
+    AS $_$
+    insert into deliveries (connection, type, subject, created_at, due_at)
+    select connections.id, 'status', pull_requests.id, now(), 'epoch'
+    from pull_requests join connections on connections.id = pull_requests.connection
+    where state = 'open' and pull_requests.id in (select pull_request from named_designs where team = $1 and number = $2)
+    for key share of connections
+$_$;
+
+CREATE FUNCTION readable(design designs, account uuid) RETURNS boolean
+    LANGUAGE sql STABLE
+    AS $$
+    select not design.restricted or is_reader(design.id, account)
+$$;
+
+CREATE FUNCTION readers_changed() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+declare
+    changed record := coalesce(new, old);
+begin
+    case tg_table_name
+        when 'teams' then insert into changes (account) select id from accounts where kind = 'person';
+        else insert into changes (account) select account from roles where team = changed.team;
+    end case;
+    return null;
+end
+$$;
+
+CREATE FUNCTION release_pictures() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+begin
+    delete from picture_holders where design = old.id;
+    return null;
+end
+$$;
+
+CREATE FUNCTION remove_updates() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+begin
+    delete from updates where document = old.id;
+    return old;
+end
+$$;
+
+CREATE FUNCTION review_event() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+begin
+    if tg_op = 'INSERT' then
+        perform proposal_event('proposal.reviewed', new.proposal, new.account, jsonb_build_object('revision', new.revision, 'verdict', new.verdict));
+    else
+        perform proposal_event('design.changed', new.proposal, coalesce(new.dismissed_by, new.account), '{}');
+    end if;
+    return null;
+end
+$$;
+
+CREATE FUNCTION reviewers_changed() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+declare
+    changed record := coalesce(new, old);
+begin
+    case tg_table_name
+        when 'accounts' then perform ask_again(team) from members where account = changed.id;
+        when 'owners' then perform ask_again(coalesce(changed.team, (select team from designs where id = changed.design)));
+        when 'proposals' then perform ask_again(team) from designs where id = changed.design;
+        else perform ask_again(changed.team);
+    end case;
+    return null;
+end
+$$;
+
+CREATE FUNCTION search_query(words text, pairs text) RETURNS tsquery
+    LANGUAGE plpgsql IMMUTABLE PARALLEL SAFE
+    AS $$
+begin
+    if pairs = '' then
+        return to_tsquery('simple', words);
+    elsif words = '' then
+        return pairs::tsquery;
+    end if;
+    return to_tsquery('simple', words) && pairs::tsquery;
+end
+$$;
+
+CREATE FUNCTION sees_picture(team uuid, hash bytea, account uuid) RETURNS boolean
+    LANGUAGE sql STABLE
+    AS $$
+    select not is_restricted_picture(team, hash)
+        or exists (
+            select from picture_holders
+            join designs on designs.id = picture_holders.design and readable(designs, sees_picture.account)
+            where picture_holders.team = sees_picture.team and picture_holders.hash = sees_picture.hash
+        )
+        or exists (
+            select from picture_uploads as uploads
+            where uploads.team = sees_picture.team and uploads.hash = sees_picture.hash and uploads.account = sees_picture.account
+        )
+$$;
+
+CREATE FUNCTION state_event() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+begin
+    insert into events (team, type, design, data)
+    values (
+        new.team, 'design.state', new.id,
+        jsonb_build_object(
+            'from', case when old.archived_at is null then old.state else 'archived' end,
+            'to', case when new.archived_at is null then new.state else 'archived' end,
+            'successor', (select number from designs where id = new.successor)
+        )
+    );
+    return null;
+end
+$$;
+
+CREATE FUNCTION suspension_changed() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+begin
+    insert into changes (account) values (new.id);
+    return null;
+end
+$$;
+
+CREATE FUNCTION team_of(slug text) RETURNS uuid
+    LANGUAGE sql STABLE
+    AS $$
+    select team from team_slugs where team_slugs.slug = team_of.slug
+$$;
+
+CREATE TABLE teams (
+    id uuid NOT NULL,
+    slug text NOT NULL,
+    name text NOT NULL,
+    next_design integer DEFAULT 1 NOT NULL,
+    time_zone text DEFAULT 'UTC'::text NOT NULL,
+    created_at timestamp with time zone NOT NULL,
+    device_copies boolean DEFAULT true NOT NULL,
+    policy jsonb,
+    checklists jsonb,
+    open boolean DEFAULT false NOT NULL,
+    guests boolean DEFAULT false NOT NULL,
+    prefix text,
+    archived_at timestamp with time zone,
+    deleted_at timestamp with time zone,
+    CONSTRAINT teams_deleted_check CHECK (((deleted_at IS NULL) OR (archived_at IS NOT NULL))),
+    CONSTRAINT teams_name_check CHECK (((length(name) >= 1) AND (length(name) <= 100))),
+    CONSTRAINT teams_policy_check CHECK (((((policy ->> 'approvals'::text))::integer >= 1) AND (((policy ->> 'approvals'::text))::integer <= 10))),
+    CONSTRAINT teams_prefix_check CHECK ((prefix ~ '^[A-Z]{1,10}$'::text)),
+    CONSTRAINT teams_slug_check CHECK ((slug ~ '^[a-z0-9][a-z0-9-]{0,38}$'::text))
+);
+
+CREATE FUNCTION team_state(team teams) RETURNS text
+    LANGUAGE sql IMMUTABLE
+    AS $$
+    select case when team.deleted_at is not null then 'deleted' when team.archived_at is not null then 'archived' else 'active' end
+$$;
+
+CREATE FUNCTION tells(person uuid, reason text, actor uuid) RETURNS boolean
+    LANGUAGE sql STABLE
+    AS $$
+    select accounts.id is distinct from actor and (accounts.mail = 'watched' or accounts.mail = 'turn' and reason <> 'watched')
+    from accounts
+    where accounts.id = person
+$$;
+
+CREATE FUNCTION thread_event(subject uuid, person uuid, action text, comment uuid) RETURNS void
+    LANGUAGE plpgsql
+    AS $$
+begin
+    insert into events (team, type, design, proposal, actor, data)
+    select team, 'proposal.discussed', design, coalesce(proposal, origin), case when action = 'suggested' then created_by else person end,
+        jsonb_build_object('thread', id, 'comment', comment, 'action', action)
+    from threads
+    where id = subject;
+end
+$$;
+
+CREATE FUNCTION tokens_asleep(account accounts, at timestamp with time zone) RETURNS boolean
+    LANGUAGE sql STABLE
+    AS $$
+    select account.kind = 'person' and not account.operator and (select passwords = 'operators' from instance) and not exists (
+        select from identities where identities.account = account.id and identities.proved_at > at - interval '7 days'
+    )
+$$;
+
+CREATE FUNCTION turn_event() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+begin
+    perform proposal_event('proposal.turn', new.proposal, new.actor, jsonb_build_object('person', new.account, 'reason', new.reason));
+    return null;
+end
+$$;
+
+CREATE TABLE inbox (
+    id uuid NOT NULL,
+    account uuid NOT NULL,
+    team uuid NOT NULL,
+    proposal uuid NOT NULL,
+    thread uuid,
+    reason text NOT NULL,
+    actor uuid,
+    detail jsonb DEFAULT '{}'::jsonb NOT NULL,
+    at timestamp with time zone NOT NULL,
+    done_at timestamp with time zone,
+    untold_since timestamp with time zone,
+    put_away boolean DEFAULT false NOT NULL,
+    chat_since timestamp with time zone,
+    CONSTRAINT inbox_reason_check CHECK ((reason = ANY (ARRAY['review_requested'::text, 'reply'::text, 'verdict'::text, 'mentioned'::text, 'declined'::text, 'watched'::text, 'guest_answered'::text, 'reader_joined'::text, 'conflict'::text, 'design_changed'::text, 'nudged'::text, 'comment_time'::text, 'follow_up'::text, 'access_asked'::text, 'access_given'::text])))
+);
+
+CREATE FUNCTION waits_for_chat(entry inbox, queued_after timestamp with time zone) RETURNS boolean
+    LANGUAGE sql STABLE
+    AS $$
+    select exists (
+        select from accounts join team_bots on team_bots.team = entry.team
+        where accounts.id = entry.account and accounts.chat = 'instead' and entry.chat_since > queued_after
+    )
+$$;
+
+CREATE FUNCTION whole_words(words text[]) RETURNS text
+    LANGUAGE sql IMMUTABLE
+    AS $$
+    select '(?<![[:alnum:]._+-])(' || string_agg(regexp_replace(word, '([!-/:-@[-`{-~])', '\\\1', 'g'), '|' order by length(word) desc)
+        || ')(?![[:alnum:]-]|\.[[:alnum:]])'
+    from unnest(words) as word
+$$;
+
+CREATE TABLE access_requests (
+    team uuid NOT NULL,
+    design uuid NOT NULL,
+    account uuid NOT NULL,
+    at timestamp with time zone NOT NULL
+);
+
+CREATE TABLE connections (
+    id uuid NOT NULL,
+    team uuid NOT NULL,
+    kind text NOT NULL,
+    label text NOT NULL,
+    secrets bytea NOT NULL,
+    types text[],
+    requires_design boolean DEFAULT false NOT NULL,
+    off text,
+    is_broken boolean DEFAULT false NOT NULL,
+    failing_since timestamp with time zone,
+    problem text,
+    busy_until timestamp with time zone,
+    paused_until timestamp with time zone,
+    created_at timestamp with time zone NOT NULL,
+    status_name text,
+    CONSTRAINT connections_kind_check CHECK ((kind = ANY (ARRAY['webhook'::text, 'slack_channel'::text, 'mattermost_channel'::text, 'teams_channel'::text, 'slack_bot'::text, 'mattermost_bot'::text, 'github'::text, 'gitea'::text, 'gitlab'::text])))
+);
+
+CREATE TABLE instance (
+    one boolean DEFAULT true NOT NULL,
+    passwords text DEFAULT 'everybody'::text NOT NULL,
+    mail_error text,
+    mail_error_at timestamp with time zone,
+    backed_up_at timestamp with time zone,
+    restored_at timestamp with time zone,
+    mail_paused boolean DEFAULT false NOT NULL,
+    restored_from timestamp with time zone,
+    CONSTRAINT instance_one_check CHECK (one),
+    CONSTRAINT instance_passwords_check CHECK ((passwords = ANY (ARRAY['everybody'::text, 'operators'::text])))
+);
+
+CREATE VIEW active_connections AS
+ SELECT connections.id,
+    connections.team,
+    connections.failing_since,
+    GREATEST(connections.busy_until, connections.paused_until, '1970-01-01 00:00:00+00'::timestamp with time zone) AS ready_at
+   FROM connections
+  WHERE ((connections.off IS NULL) AND (EXISTS ( SELECT
+           FROM teams
+          WHERE ((teams.id = connections.team) AND (teams.archived_at IS NULL)))) AND (NOT (EXISTS ( SELECT
+           FROM instance
+          WHERE instance.mail_paused))));
+
+CREATE TABLE members (
+    team uuid NOT NULL,
+    account uuid NOT NULL,
+    role text NOT NULL,
+    joined_at timestamp with time zone NOT NULL,
+    by_rule boolean DEFAULT false NOT NULL,
+    CONSTRAINT members_role_check CHECK ((role = ANY (ARRAY['viewer'::text, 'commenter'::text, 'editor'::text, 'admin'::text])))
+);
+
+CREATE VIEW active_members AS
+ SELECT members.team,
+    members.account
+   FROM (members
+     JOIN teams ON (((teams.id = members.team) AND (teams.archived_at IS NULL))));
+
+CREATE TABLE address_disputes (
+    id uuid NOT NULL,
+    provider uuid NOT NULL,
+    subject text NOT NULL,
+    account uuid NOT NULL,
+    name text,
+    verified boolean NOT NULL,
+    at timestamp with time zone NOT NULL
+);
+
+CREATE TABLE answers (
+    nth bigint NOT NULL,
+    proposal uuid NOT NULL,
+    question text NOT NULL,
+    choice text NOT NULL,
+    reason text NOT NULL,
+    evidence text NOT NULL,
+    account uuid,
+    at timestamp with time zone NOT NULL,
+    taken_over boolean DEFAULT false NOT NULL,
+    CONSTRAINT answers_choice_check CHECK ((choice = ANY (ARRAY['met'::text, 'not_met'::text, 'not_applicable'::text]))),
+    CONSTRAINT answers_reason_check CHECK ((reason <> ''::text))
+);
+
+ALTER TABLE answers ALTER COLUMN nth ADD GENERATED ALWAYS AS IDENTITY (
+    SEQUENCE NAME answers_nth_seq
+    START WITH 1
+    INCREMENT BY 1
+    NO MINVALUE
+    NO MAXVALUE
+    CACHE 1
+);
+
+CREATE TABLE arrivals (
+    proposal uuid NOT NULL,
+    version integer NOT NULL,
+    marker bigint NOT NULL,
+    state bytea NOT NULL
+);
+
+CREATE TABLE contributions (
+    document uuid NOT NULL,
+    client bigint NOT NULL,
+    account uuid NOT NULL,
+    first_seq bigint NOT NULL,
+    first_at timestamp with time zone
+)
+WITH (fillfactor='50');
+
+CREATE TABLE group_members (
+    team uuid NOT NULL,
+    "group" uuid NOT NULL,
+    account uuid NOT NULL,
+    by_rule boolean DEFAULT false NOT NULL
+);
+
+CREATE TABLE owners (
+    id uuid NOT NULL,
+    design uuid,
+    heading text,
+    account uuid,
+    "group" uuid,
+    team uuid,
+    label text,
+    CONSTRAINT owners_heading_check CHECK ((heading <> ''::text)),
+    CONSTRAINT owners_one CHECK ((num_nonnulls(account, "group") = 1)),
+    CONSTRAINT owners_what CHECK (((num_nonnulls(design, heading) = ANY (ARRAY[0, 2])) AND (num_nonnulls(team, label) = ANY (ARRAY[0, 2])) AND (num_nonnulls(design, label) = 1)))
+);
+
+CREATE TABLE review_requests (
+    proposal uuid NOT NULL,
+    account uuid,
+    requested_by uuid,
+    requested_at timestamp with time zone NOT NULL,
+    "group" uuid,
+    owner uuid,
+    delegated boolean DEFAULT false NOT NULL,
+    components text[],
+    CONSTRAINT review_requests_components CHECK (((components IS NULL) OR (("group" IS NOT NULL) AND (cardinality(components) > 0)))),
+    CONSTRAINT review_requests_one CHECK ((num_nonnulls(account, "group", owner) = 1))
+);
+
+CREATE TABLE revisions (
+    proposal uuid NOT NULL,
+    number integer NOT NULL,
+    title text NOT NULL,
+    text text NOT NULL,
+    content_hash bytea NOT NULL,
+    sections jsonb NOT NULL,
+    state bytea NOT NULL,
+    seq bigint NOT NULL,
+    base integer NOT NULL,
+    created_by uuid,
+    created_at timestamp with time zone NOT NULL,
+    editorial boolean DEFAULT false NOT NULL,
+    architecture_errors text[],
+    note text,
+    note_by uuid,
+    via text DEFAULT current_via(),
+    note_via text,
+    pictures jsonb DEFAULT '{}'::jsonb NOT NULL,
+    pictures_hash bytea,
+    CONSTRAINT revisions_check CHECK (((NOT editorial) OR (number > 1))),
+    CONSTRAINT revisions_note_check CHECK (((length(note) >= 1) AND (length(note) <= 20000)))
+);
+ALTER TABLE ONLY revisions ALTER COLUMN text SET COMPRESSION lz4;
+ALTER TABLE ONLY revisions ALTER COLUMN state SET COMPRESSION lz4;
+
+CREATE VIEW asked AS
+ SELECT requests.proposal,
+    COALESCE(requests.account, owners.account, group_members.account) AS account,
+    COALESCE(requests."group", owners."group") AS "group",
+    COALESCE(owners.heading, ('#'::text || owners.label)) AS heading,
+    requests.requested_by,
+    requests.requested_at,
+    requests.delegated,
+    requests.components
+   FROM ((review_requests requests
+     LEFT JOIN owners ON ((owners.id = requests.owner)))
+     LEFT JOIN group_members ON ((group_members."group" = COALESCE(requests."group", owners."group"))))
+  WHERE ((requests.account IS NOT NULL) OR ((COALESCE(owners.account, group_members.account) IS NOT NULL) AND (NOT (EXISTS ( SELECT
+           FROM contributions
+          WHERE ((contributions.document = requests.proposal) AND (contributions.account = COALESCE(owners.account, group_members.account)) AND (contributions.first_seq <= ( SELECT max(revisions.seq) AS max
+                   FROM revisions
+                  WHERE (revisions.proposal = requests.proposal)))))))));
+
+CREATE TABLE audit (
+    team uuid NOT NULL,
+    nth bigint NOT NULL,
+    entry text NOT NULL,
+    at timestamp with time zone NOT NULL,
+    previous bytea NOT NULL,
+    hash bytea NOT NULL,
+    CONSTRAINT audit_nth_check CHECK ((nth > 0))
+);
+
+CREATE TABLE declined (
+    proposal uuid NOT NULL,
+    account uuid NOT NULL,
+    reason text NOT NULL,
+    at timestamp with time zone NOT NULL,
+    excused boolean DEFAULT false NOT NULL
+);
+
+CREATE VIEW eligible AS
+ SELECT members.team,
+    members.account
+   FROM (members
+     JOIN accounts ON ((accounts.id = members.account)))
+  WHERE ((members.role <> 'viewer'::text) AND (accounts.suspended_at IS NULL));
+
+CREATE TABLE proposals (
+    id uuid NOT NULL,
+    design uuid NOT NULL,
+    number integer NOT NULL,
+    title text NOT NULL,
+    why text DEFAULT ''::text NOT NULL,
+    base integer NOT NULL,
+    state text DEFAULT 'draft'::text NOT NULL,
+    created_by uuid,
+    created_at timestamp with time zone NOT NULL,
+    held_by uuid,
+    held_at timestamp with time zone,
+    closed_by uuid,
+    closed_at timestamp with time zone,
+    close_reason text,
+    merged_version integer,
+    due date,
+    closed_as text,
+    nudged_at timestamp with time zone,
+    comment_time_told timestamp with time zone,
+    met boolean DEFAULT false NOT NULL,
+    pictures jsonb DEFAULT '{}'::jsonb NOT NULL,
+    CONSTRAINT proposals_closed_as_check CHECK ((closed_as = ANY (ARRAY['rejected'::text, 'deferred'::text]))),
+    CONSTRAINT proposals_state_check CHECK ((state = ANY (ARRAY['draft'::text, 'in_review'::text, 'merged'::text, 'closed'::text]))),
+    CONSTRAINT proposals_title_check CHECK (((length(title) >= 1) AND (length(title) <= 200)))
+);
+
+CREATE TABLE reviews (
+    id uuid NOT NULL,
+    proposal uuid NOT NULL,
+    revision integer NOT NULL,
+    account uuid,
+    verdict text NOT NULL,
+    summary text DEFAULT ''::text NOT NULL,
+    at timestamp with time zone NOT NULL,
+    withdrawn_at timestamp with time zone,
+    dismissed_at timestamp with time zone,
+    dismissed_by uuid,
+    dismiss_reason text,
+    lapsed_at timestamp with time zone,
+    carried_from integer,
+    after_operator_reset boolean DEFAULT false NOT NULL,
+    after_operator_link boolean DEFAULT false NOT NULL,
+    via text DEFAULT current_via(),
+    CONSTRAINT reviews_check CHECK (((carried_from IS NULL) OR ((verdict = 'approve'::text) AND (carried_from < revision)))),
+    CONSTRAINT reviews_verdict_check CHECK ((verdict = ANY (ARRAY['approve'::text, 'request_changes'::text, 'comment'::text])))
+);
+
+CREATE VIEW awaited AS
+ SELECT asked.proposal,
+    asked.account,
+    min(asked.requested_at) AS since
+   FROM (((asked
+     JOIN proposals ON ((proposals.id = asked.proposal)))
+     JOIN designs ON ((designs.id = proposals.design)))
+     JOIN eligible ON (((eligible.team = designs.team) AND (eligible.account = asked.account) AND readable(designs.*, asked.account))))
+  WHERE ((NOT (EXISTS ( SELECT
+           FROM declined
+          WHERE ((declined.proposal = asked.proposal) AND (declined.account = asked.account))))) AND (NOT (EXISTS ( SELECT
+           FROM (reviews
+             JOIN asked answering ON (((answering.proposal = reviews.proposal) AND (answering.account = reviews.account))))
+          WHERE ((reviews.proposal = asked.proposal) AND (reviews.revision = ( SELECT max(revisions.number) AS max
+                   FROM revisions
+                  WHERE (revisions.proposal = asked.proposal))) AND (reviews.withdrawn_at IS NULL) AND (reviews.dismissed_at IS NULL) AND (reviews.lapsed_at IS NULL) AND ((reviews.verdict = 'request_changes'::text) OR ((reviews.verdict = 'approve'::text) AND (EXISTS ( SELECT
+                   FROM eligible givers
+                  WHERE ((givers.team = designs.team) AND (givers.account = reviews.account) AND readable(designs.*, givers.account)))))) AND ((asked.requested_by IS NULL) OR (reviews.at >= asked.requested_at)) AND ((answering.account = asked.account) OR (answering."group" = asked."group")))))))
+  GROUP BY asked.proposal, asked.account;
+
+CREATE TABLE backlinks (
+    design uuid NOT NULL,
+    number integer NOT NULL,
+    team uuid NOT NULL,
+    accepted boolean NOT NULL
+);
+
+CREATE TABLE challenges (
+    id bytea NOT NULL,
+    data jsonb NOT NULL,
+    code_hash bytea,
+    tries integer DEFAULT 0 NOT NULL,
+    expires_at timestamp with time zone NOT NULL
+);
+
+CREATE TABLE changes (
+    tx xid8 DEFAULT pg_current_xact_id() NOT NULL,
+    at timestamp with time zone DEFAULT clock_timestamp() NOT NULL,
+    account uuid,
+    document uuid,
+    team uuid
+);
+
+CREATE TABLE checkpoints (
+    document uuid NOT NULL,
+    seq bigint NOT NULL,
+    began_at timestamp with time zone NOT NULL,
+    ended_at timestamp with time zone NOT NULL,
+    authors uuid[] NOT NULL,
+    text text NOT NULL,
+    first boolean DEFAULT false NOT NULL,
+    replaced boolean DEFAULT false NOT NULL,
+    before_deletion boolean DEFAULT false NOT NULL
+);
+ALTER TABLE ONLY checkpoints ALTER COLUMN text SET COMPRESSION lz4;
+
+CREATE TABLE comments (
+    id uuid NOT NULL,
+    thread uuid NOT NULL,
+    author uuid,
+    body text NOT NULL,
+    created_at timestamp with time zone NOT NULL,
+    edited_at timestamp with time zone,
+    outcome text,
+    via text DEFAULT current_via(),
+    CONSTRAINT comments_body_check CHECK (((length(body) >= 1) AND (length(body) <= 20000))),
+    CONSTRAINT comments_outcome_check CHECK ((outcome = ANY (ARRAY['done'::text, 'wont_do'::text, 'not_yet'::text, 'agreed'::text, 'follow_up'::text, 'parked'::text])))
+);
+
+CREATE TABLE conflicts (
+    id uuid NOT NULL,
+    proposal uuid NOT NULL,
+    version integer NOT NULL,
+    kind text NOT NULL,
+    offline boolean NOT NULL,
+    theirs text NOT NULL,
+    start_at bytea,
+    end_at bytea,
+    passage jsonb NOT NULL,
+    spot text NOT NULL,
+    created_at timestamp with time zone NOT NULL,
+    resolution text,
+    resolved_after integer,
+    CONSTRAINT conflicts_check CHECK (((resolution IS NULL) = (resolved_after IS NULL))),
+    CONSTRAINT conflicts_kind_check CHECK ((kind = ANY (ARRAY['edit'::text, 'deletion'::text, 'definition'::text, 'columns'::text, 'order'::text]))),
+    CONSTRAINT conflicts_resolution_check CHECK ((resolution = ANY (ARRAY['mine'::text, 'theirs'::text, 'new'::text, 'replaced'::text]))),
+    CONSTRAINT conflicts_spot_check CHECK ((spot = ANY (ARRAY['passage'::text, 'before'::text, 'after'::text])))
+);
+
+CREATE TABLE decisions (
+    design uuid NOT NULL,
+    version integer NOT NULL,
+    proposal uuid NOT NULL,
+    revision integer NOT NULL,
+    why text NOT NULL,
+    votes jsonb NOT NULL,
+    gate jsonb NOT NULL,
+    risks jsonb NOT NULL,
+    merged_by uuid,
+    merged_at timestamp with time zone NOT NULL,
+    authors jsonb DEFAULT '[]'::jsonb NOT NULL,
+    suggesters jsonb DEFAULT '[]'::jsonb NOT NULL,
+    recorded bigint,
+    settled jsonb DEFAULT '[]'::jsonb NOT NULL,
+    practices jsonb DEFAULT '[]'::jsonb NOT NULL,
+    summary text,
+    outcomes jsonb,
+    via text DEFAULT current_via(),
+    imported jsonb,
+    erased_names text[] DEFAULT '{}'::text[] NOT NULL,
+    CONSTRAINT decisions_summary_check CHECK (((length(summary) >= 1) AND (length(summary) <= 2000)))
+);
+
+CREATE VIEW decision_log AS
+ SELECT decisions.design,
+    decisions.proposal,
+    decisions.version,
+    'accepted'::text AS outcome,
+    decisions.merged_at AS at,
+    decisions.merged_by AS account,
+    decisions.summary,
+    decisions.why
+   FROM decisions
+UNION ALL
+ SELECT proposals.design,
+    proposals.id AS proposal,
+    NULL::integer AS version,
+    proposals.closed_as AS outcome,
+    proposals.closed_at AS at,
+    proposals.closed_by AS account,
+    proposals.close_reason AS summary,
+    proposals.why
+   FROM proposals
+  WHERE (proposals.closed_as IS NOT NULL);
+
+CREATE TABLE deliveries (
+    id uuid DEFAULT gen_random_uuid() NOT NULL,
+    nth bigint NOT NULL,
+    connection uuid NOT NULL,
+    "position" bigint,
+    type text NOT NULL,
+    subject uuid,
+    state text DEFAULT 'waiting'::text NOT NULL,
+    attempts integer DEFAULT 0 NOT NULL,
+    outcome text,
+    created_at timestamp with time zone NOT NULL,
+    due_at timestamp with time zone NOT NULL,
+    CONSTRAINT deliveries_state_check CHECK ((state = ANY (ARRAY['waiting'::text, 'delivered'::text, 'skipped'::text, 'failed'::text])))
+);
+
+ALTER TABLE deliveries ALTER COLUMN nth ADD GENERATED ALWAYS AS IDENTITY (
+    SEQUENCE NAME deliveries_nth_seq
+    START WITH 1
+    INCREMENT BY 1
+    NO MINVALUE
+    NO MAXVALUE
+    CACHE 1
+);
+
+CREATE TABLE documents (
+    id uuid NOT NULL,
+    team uuid NOT NULL,
+    state text DEFAULT 'open'::text NOT NULL,
+    indexed bigint DEFAULT 0 NOT NULL,
+    committer uuid,
+    CONSTRAINT documents_state_check CHECK ((state = ANY (ARRAY['open'::text, 'held'::text, 'closed'::text])))
+);
+
+CREATE TABLE drafts (
+    id uuid NOT NULL,
+    proposal uuid NOT NULL,
+    account uuid NOT NULL,
+    kind text,
+    anchor_start bytea,
+    anchor_end bytea,
+    quote text DEFAULT ''::text NOT NULL,
+    quote_before text DEFAULT ''::text NOT NULL,
+    quote_after text DEFAULT ''::text NOT NULL,
+    revision integer,
+    body text,
+    created_at timestamp with time zone NOT NULL,
+    thread uuid,
+    edits jsonb,
+    edition integer DEFAULT 1 NOT NULL,
+    withdrawn boolean DEFAULT false NOT NULL,
+    outcome text,
+    CONSTRAINT drafts_body_check CHECK (((length(body) >= 1) AND (length(body) <= 20000))),
+    CONSTRAINT drafts_kind_check CHECK ((kind = ANY (ARRAY['blocking'::text, 'question'::text, 'suggestion'::text, 'nit'::text, 'praise'::text]))),
+    CONSTRAINT drafts_outcome_check CHECK ((outcome = ANY (ARRAY['done'::text, 'wont_do'::text, 'not_yet'::text]))),
+    CONSTRAINT drafts_place CHECK ((num_nonnulls(thread, kind) = 1)),
+    CONSTRAINT drafts_words CHECK ((num_nonnulls(body, edits) > 0))
+);
+
+CREATE TABLE earlier_wordings (
+    comment uuid NOT NULL,
+    nth integer NOT NULL,
+    body text NOT NULL,
+    written_at timestamp with time zone NOT NULL
+);
+
+CREATE TABLE events (
+    id bigint NOT NULL,
+    team uuid NOT NULL,
+    "position" bigint,
+    type text NOT NULL,
+    design uuid NOT NULL,
+    proposal uuid,
+    actor uuid,
+    via text DEFAULT current_via(),
+    data jsonb DEFAULT '{}'::jsonb NOT NULL,
+    at timestamp with time zone DEFAULT now() NOT NULL
+);
+
+ALTER TABLE events ALTER COLUMN id ADD GENERATED ALWAYS AS IDENTITY (
+    SEQUENCE NAME events_id_seq
+    START WITH 1
+    INCREMENT BY 1
+    NO MINVALUE
+    NO MAXVALUE
+    CACHE 1
+);
+
+CREATE TABLE feeds (
+    team uuid NOT NULL,
+    head bigint DEFAULT 0 NOT NULL,
+    expired bigint DEFAULT 0 NOT NULL
+);
+
+CREATE TABLE field_drafts (
+    team uuid NOT NULL,
+    account uuid NOT NULL,
+    field text NOT NULL,
+    text text NOT NULL,
+    at timestamp with time zone NOT NULL
+);
+
+CREATE TABLE groups (
+    id uuid NOT NULL,
+    team uuid NOT NULL,
+    name text NOT NULL,
+    CONSTRAINT groups_name_check CHECK ((name ~ '^[a-z0-9][a-z0-9-]{0,38}$'::text))
+);
+
+CREATE TABLE history (
+    id uuid NOT NULL,
+    team uuid NOT NULL,
+    design uuid NOT NULL,
+    proposal uuid,
+    account uuid,
+    verb text NOT NULL,
+    detail jsonb DEFAULT '{}'::jsonb NOT NULL,
+    at timestamp with time zone NOT NULL,
+    via text DEFAULT current_via()
+);
+
+CREATE TABLE idempotency_keys (
+    token uuid NOT NULL,
+    key text NOT NULL,
+    request bytea NOT NULL,
+    answer bytea,
+    created_at timestamp with time zone NOT NULL
+);
+
+CREATE TABLE identities (
+    provider uuid NOT NULL,
+    subject text NOT NULL,
+    account uuid NOT NULL,
+    groups text[] NOT NULL,
+    proved_at timestamp with time zone NOT NULL
+);
+
+CREATE TABLE invitation_links (
+    token_hash bytea NOT NULL,
+    invitation uuid NOT NULL
+);
+
+CREATE TABLE jobs (
+    id bigint NOT NULL,
+    kind text NOT NULL,
+    payload jsonb NOT NULL,
+    attempts integer DEFAULT 0 NOT NULL,
+    run_at timestamp with time zone NOT NULL,
+    last_error text,
+    done_at timestamp with time zone
+);
+
+ALTER TABLE jobs ALTER COLUMN id ADD GENERATED ALWAYS AS IDENTITY (
+    SEQUENCE NAME jobs_id_seq
+    START WITH 1
+    INCREMENT BY 1
+    NO MINVALUE
+    NO MAXVALUE
+    CACHE 1
+);
+
+CREATE TABLE kept_files (
+    team uuid NOT NULL,
+    path text NOT NULL,
+    design uuid,
+    text text NOT NULL,
+    pictures jsonb NOT NULL,
+    fingerprint text NOT NULL
+);
+
+CREATE TABLE labels (
+    team uuid NOT NULL,
+    name text NOT NULL,
+    policy jsonb,
+    CONSTRAINT labels_name_check CHECK ((name ~ '^[a-z0-9][a-z0-9-]{0,38}$'::text)),
+    CONSTRAINT labels_policy_check CHECK (((((policy ->> 'approvals'::text))::integer >= 1) AND (((policy ->> 'approvals'::text))::integer <= 10)))
+);
+
+CREATE TABLE landed (
+    document uuid NOT NULL,
+    cause text NOT NULL,
+    seq bigint NOT NULL,
+    account uuid,
+    at timestamp with time zone
+);
+
+CREATE TABLE snapshots (
+    document uuid NOT NULL,
+    seq bigint NOT NULL,
+    state bytea NOT NULL,
+    text_hash bytea NOT NULL,
+    created_at timestamp with time zone NOT NULL,
+    crc integer
+);
+ALTER TABLE ONLY snapshots ALTER COLUMN state SET COMPRESSION lz4;
+
+CREATE TABLE updates (
+    document uuid NOT NULL,
+    seq bigint NOT NULL,
+    bytes bytea NOT NULL,
+    account uuid,
+    cause text,
+    at timestamp with time zone NOT NULL,
+    crc integer
+);
+ALTER TABLE ONLY updates ALTER COLUMN bytes SET STORAGE EXTERNAL;
+
+CREATE VIEW logs AS
+ SELECT documents.id,
+    documents.team,
+    documents.state,
+    documents.indexed,
+    COALESCE(( SELECT updates.seq
+           FROM updates
+          WHERE (updates.document = documents.id)
+          ORDER BY updates.seq DESC
+         LIMIT 1), ( SELECT snapshots.seq
+           FROM snapshots
+          WHERE (snapshots.document = documents.id)
+          ORDER BY snapshots.seq DESC
+         LIMIT 1), (0)::bigint) AS head
+   FROM documents;
+
+CREATE TABLE named_designs (
+    pull_request uuid NOT NULL,
+    nth integer NOT NULL,
+    team uuid NOT NULL,
+    number integer NOT NULL,
+    version integer,
+    proposal integer
+);
+
+CREATE TABLE threads (
+    id uuid NOT NULL,
+    team uuid NOT NULL,
+    design uuid NOT NULL,
+    proposal uuid,
+    origin uuid,
+    kind text NOT NULL,
+    anchor_start bytea,
+    anchor_end bytea,
+    quote text DEFAULT ''::text NOT NULL,
+    quote_before text DEFAULT ''::text NOT NULL,
+    quote_after text DEFAULT ''::text NOT NULL,
+    revision integer,
+    detached boolean DEFAULT false NOT NULL,
+    created_by uuid,
+    created_at timestamp with time zone NOT NULL,
+    resolved_by uuid,
+    resolved_at timestamp with time zone,
+    answered_by uuid,
+    answered_at timestamp with time zone,
+    assignee uuid,
+    share uuid,
+    due date,
+    follow_up text,
+    via text DEFAULT current_via(),
+    CONSTRAINT threads_follow_up_check CHECK (((length(follow_up) >= 1) AND (length(follow_up) <= 500))),
+    CONSTRAINT threads_kind_check CHECK ((kind = ANY (ARRAY['blocking'::text, 'question'::text, 'suggestion'::text, 'nit'::text, 'praise'::text])))
+);
+
+CREATE VIEW open_follow_ups AS
+ SELECT threads.id,
+    threads.assignee AS account,
+    threads.team,
+    proposals.id AS proposal,
+    threads.due
+   FROM (((threads
+     JOIN active_members members ON (((members.team = threads.team) AND (members.account = threads.assignee))))
+     JOIN proposals ON (((proposals.id = COALESCE(threads.proposal, threads.origin)) AND (proposals.state <> 'closed'::text))))
+     JOIN designs ON (((designs.id = threads.design) AND (designs.archived_at IS NULL) AND readable(designs.*, threads.assignee))))
+  WHERE ((threads.due IS NOT NULL) AND (threads.resolved_at IS NULL));
+
+CREATE TABLE outgoing_mail (
+    id uuid NOT NULL,
+    topic text NOT NULL,
+    label text NOT NULL,
+    recipient text NOT NULL,
+    letter jsonb,
+    state text DEFAULT 'waiting'::text NOT NULL,
+    attempts integer DEFAULT 0 NOT NULL,
+    error text,
+    created_at timestamp with time zone NOT NULL,
+    due_at timestamp with time zone NOT NULL,
+    expires_at timestamp with time zone NOT NULL,
+    CONSTRAINT outgoing_mail_state_check CHECK ((state = ANY (ARRAY['waiting'::text, 'sent'::text, 'refused'::text, 'given_up'::text])))
+);
+
+CREATE TABLE overrides (
+    proposal uuid NOT NULL,
+    revision integer NOT NULL,
+    requirement text NOT NULL,
+    account uuid,
+    reason text NOT NULL,
+    at timestamp with time zone NOT NULL,
+    CONSTRAINT overrides_reason_check CHECK ((reason <> ''::text))
+);
+
+CREATE TABLE passkeys (
+    id uuid NOT NULL,
+    account uuid NOT NULL,
+    name text NOT NULL,
+    credential_id bytea NOT NULL,
+    credential jsonb NOT NULL,
+    created_at timestamp with time zone NOT NULL,
+    used_at timestamp with time zone,
+    CONSTRAINT passkeys_name_check CHECK (((length(name) >= 1) AND (length(name) <= 100)))
+);
+
+CREATE TABLE password_resets (
+    token_hash bytea NOT NULL,
+    account uuid NOT NULL,
+    created_at timestamp with time zone NOT NULL,
+    expires_at timestamp with time zone NOT NULL,
+    used_at timestamp with time zone,
+    by_operator boolean DEFAULT false NOT NULL,
+    created_by uuid
+);
+
+CREATE TABLE picture_holders (
+    team uuid NOT NULL,
+    hash bytea NOT NULL,
+    design uuid NOT NULL
+);
+
+CREATE TABLE picture_uploads (
+    team uuid NOT NULL,
+    hash bytea NOT NULL,
+    account uuid NOT NULL
+);
+
+CREATE TABLE pictures (
+    team uuid NOT NULL,
+    hash bytea NOT NULL,
+    media_type text NOT NULL,
+    width integer NOT NULL,
+    height integer NOT NULL,
+    size integer NOT NULL,
+    bytes bytea,
+    brought_by uuid,
+    brought_at timestamp with time zone NOT NULL,
+    removed boolean DEFAULT false NOT NULL,
+    lost_at timestamp with time zone,
+    CONSTRAINT pictures_hash_check CHECK ((length(hash) = 32)),
+    CONSTRAINT pictures_height_check CHECK (((height >= 1) AND (height <= 65535))),
+    CONSTRAINT pictures_media_type_check CHECK ((media_type = ANY (ARRAY['image/png'::text, 'image/jpeg'::text, 'image/gif'::text, 'image/svg+xml'::text]))),
+    CONSTRAINT pictures_size_check CHECK (
+CASE
+    WHEN removed THEN ((size = 0) AND (bytes IS NULL) AND (lost_at IS NULL))
+    ELSE (size > 0)
+END),
+    CONSTRAINT pictures_width_check CHECK (((width >= 1) AND (width <= 65535)))
+);
+ALTER TABLE ONLY pictures ALTER COLUMN bytes SET STORAGE EXTERNAL;
+
+CREATE TABLE providers (
+    id uuid NOT NULL,
+    slug text NOT NULL,
+    name text NOT NULL,
+    issuer text NOT NULL,
+    client_id text NOT NULL,
+    secret text NOT NULL,
+    scopes text[] NOT NULL,
+    groups_claim text NOT NULL,
+    domains text[] NOT NULL,
+    trusted boolean NOT NULL,
+    makes_accounts boolean NOT NULL,
+    succeeded_at timestamp with time zone,
+    problem text,
+    problem_at timestamp with time zone
+);
+
+CREATE TABLE pull_requests (
+    id uuid DEFAULT gen_random_uuid() NOT NULL,
+    connection uuid NOT NULL,
+    host_id bigint NOT NULL,
+    name text NOT NULL,
+    title text NOT NULL,
+    url text,
+    state text NOT NULL,
+    repository text NOT NULL,
+    head text NOT NULL,
+    pipeline bigint DEFAULT 0 NOT NULL,
+    names_other_team boolean NOT NULL,
+    posted text,
+    changed_at timestamp with time zone NOT NULL,
+    CONSTRAINT pull_requests_state_check CHECK ((state = ANY (ARRAY['open'::text, 'merged'::text, 'closed'::text])))
+);
+
+CREATE TABLE rate_limits (
+    key text NOT NULL,
+    tokens double precision NOT NULL,
+    updated_at timestamp with time zone NOT NULL
+);
+
+CREATE TABLE reactions (
+    comment uuid NOT NULL,
+    account uuid NOT NULL,
+    kind text NOT NULL,
+    at timestamp with time zone NOT NULL,
+    CONSTRAINT reactions_kind_check CHECK ((kind = ANY (ARRAY['thumbs_up'::text, 'thumbs_down'::text, 'party'::text, 'heart'::text, 'eyes'::text])))
+);
+
+CREATE TABLE readers (
+    id uuid NOT NULL,
+    team uuid NOT NULL,
+    design uuid NOT NULL,
+    account uuid,
+    "group" uuid,
+    CONSTRAINT readers_check CHECK ((num_nonnulls(account, "group") = 1))
+);
+
+CREATE TABLE reading_lists (
+    proposal uuid NOT NULL,
+    account uuid,
+    "group" uuid,
+    sections jsonb NOT NULL,
+    CONSTRAINT reading_lists_one CHECK ((num_nonnulls(account, "group") = 1))
+);
+
+CREATE TABLE retired_numbers (
+    team uuid NOT NULL,
+    number integer NOT NULL
+);
+
+CREATE TABLE returned_edits (
+    document uuid NOT NULL,
+    seq bigint NOT NULL,
+    account uuid,
+    clients bigint[] NOT NULL,
+    named boolean DEFAULT false NOT NULL,
+    outsiders text[]
+);
+
+CREATE VIEW roles AS
+ SELECT teams.id AS team,
+    accounts.id AS account,
+        CASE
+            WHEN (teams.archived_at IS NULL) THEN COALESCE(members.role, 'viewer'::text)
+            ELSE 'viewer'::text
+        END AS role,
+    (members.role IS NOT NULL) AS is_member,
+    (teams.archived_at IS NOT NULL) AS is_archived
+   FROM ((teams
+     CROSS JOIN accounts)
+     LEFT JOIN members ON (((members.team = teams.id) AND (members.account = accounts.id))))
+  WHERE ((accounts.suspended_at IS NULL) AND ((members.role IS NOT NULL) OR (teams.open AND (accounts.kind = 'person'::text))) AND ((teams.deleted_at IS NULL) OR (members.role = 'admin'::text)));
+
+CREATE TABLE rules (
+    id uuid NOT NULL,
+    team uuid NOT NULL,
+    provider uuid NOT NULL,
+    value text NOT NULL,
+    role text NOT NULL,
+    "group" uuid,
+    CONSTRAINT rules_role_check CHECK ((role = ANY (ARRAY['viewer'::text, 'commenter'::text, 'editor'::text, 'admin'::text])))
+);
+
+CREATE TABLE schema_stop (
+    one boolean DEFAULT true NOT NULL,
+    migration bigint NOT NULL,
+    CONSTRAINT schema_stop_one_check CHECK (one)
+);
+
+CREATE TABLE search_passages (
+    design uuid NOT NULL,
+    team uuid NOT NULL,
+    ordinal integer,
+    proposal uuid,
+    comment uuid,
+    heading text DEFAULT ''::text NOT NULL,
+    body text NOT NULL,
+    words tsvector GENERATED ALWAYS AS (
+CASE
+    WHEN (comment IS NOT NULL) THEN search_words(regexp_replace(body, '\]\(/teams/[^/)]+/people#(person|group)-[0-9a-f-]{36}\)'::text, ']'::text, 'g'::text))
+    WHEN (heading = ''::text) THEN setweight(search_words(body), 'C'::"char")
+    ELSE (setweight(search_words(heading), 'B'::"char") || setweight(search_words(body), 'C'::"char"))
+END) STORED NOT NULL,
+    CONSTRAINT search_passages_check CHECK ((num_nonnulls(ordinal, proposal, comment) = 1))
+);
+
+CREATE TABLE search_sections (
+    design uuid NOT NULL,
+    ordinal integer NOT NULL,
+    team uuid NOT NULL,
+    heading text NOT NULL,
+    body text NOT NULL,
+    words tsvector GENERATED ALWAYS AS ((setweight(to_tsvector('simple'::regconfig, translate(fold(heading), './:@_-<>&~+'::text, '           '::text)),
+CASE
+    WHEN (ordinal = 0) THEN 'A'::"char"
+    ELSE 'B'::"char"
+END) || setweight(to_tsvector('simple'::regconfig, translate(fold(body), './:@_-<>&~+'::text, '           '::text)), 'D'::"char"))) STORED NOT NULL
+);
+ALTER TABLE ONLY search_sections ALTER COLUMN body SET COMPRESSION lz4;
+ALTER TABLE ONLY search_sections ALTER COLUMN words SET COMPRESSION lz4;
+
+CREATE TABLE security_events (
+    id uuid NOT NULL,
+    at timestamp with time zone NOT NULL,
+    action text NOT NULL,
+    actor uuid,
+    subject uuid,
+    address text,
+    detail text NOT NULL,
+    awaits_log boolean DEFAULT false NOT NULL
+);
+
+CREATE TABLE sessions (
+    id bytea NOT NULL,
+    account uuid NOT NULL,
+    user_agent text NOT NULL,
+    address text NOT NULL,
+    created_at timestamp with time zone NOT NULL,
+    seen_at timestamp with time zone NOT NULL,
+    expires_at timestamp with time zone NOT NULL,
+    previous_id bytea,
+    provider uuid,
+    proof_ends_at timestamp with time zone,
+    proof_extended boolean DEFAULT false NOT NULL
+);
+
+CREATE TABLE shares (
+    id uuid NOT NULL,
+    token_hash bytea NOT NULL,
+    token text,
+    proposal uuid NOT NULL,
+    revision integer NOT NULL,
+    kind text NOT NULL,
+    account uuid,
+    name text,
+    email text,
+    created_by uuid NOT NULL,
+    created_at timestamp with time zone NOT NULL,
+    expires_at timestamp with time zone NOT NULL,
+    revoked_by uuid,
+    revoked_at timestamp with time zone,
+    approved boolean,
+    answer text,
+    answered_at timestamp with time zone,
+    CONSTRAINT shares_check CHECK ((num_nulls(token, account, name, email) =
+CASE
+    WHEN (kind = 'read'::text) THEN 4
+    ELSE 0
+END)),
+    CONSTRAINT shares_kind_check CHECK ((kind = ANY (ARRAY['read'::text, 'comment'::text, 'sign_off'::text])))
+);
+
+CREATE TABLE sources (
+    design uuid NOT NULL,
+    team uuid NOT NULL,
+    path text NOT NULL,
+    origin jsonb,
+    name_key text,
+    repository text,
+    commit text,
+    fingerprint text,
+    text text,
+    pictures jsonb DEFAULT '{}'::jsonb NOT NULL,
+    proposal uuid,
+    version integer
+);
+
+CREATE TABLE suggested_edits (
+    thread uuid NOT NULL,
+    nth integer NOT NULL,
+    anchor_start bytea NOT NULL,
+    anchor_end bytea NOT NULL,
+    original text NOT NULL,
+    original_before text NOT NULL,
+    original_after text NOT NULL,
+    replacement text NOT NULL,
+    CONSTRAINT suggested_edits_check CHECK ((replacement <> original))
+);
+
+CREATE TABLE suggestions (
+    thread uuid NOT NULL,
+    state text DEFAULT 'open'::text NOT NULL,
+    edition integer DEFAULT 1 NOT NULL,
+    CONSTRAINT suggestions_state_check CHECK ((state = ANY (ARRAY['open'::text, 'accepted'::text, 'rejected'::text, 'withdrawn'::text])))
+);
+
+CREATE VIEW team_bots AS
+ SELECT DISTINCT ON (connections.team) connections.team,
+    connections.id AS connection
+   FROM connections
+  WHERE ((connections.kind = ANY (ARRAY['slack_bot'::text, 'mattermost_bot'::text])) AND (connections.off IS NULL))
+  ORDER BY connections.team, connections.id;
+
+CREATE TABLE team_slugs (
+    slug text NOT NULL,
+    team uuid
+);
+
+CREATE TABLE tokens (
+    id uuid NOT NULL,
+    account uuid NOT NULL,
+    team uuid NOT NULL,
+    name text NOT NULL,
+    token_hash bytea NOT NULL,
+    hint text NOT NULL,
+    scope text NOT NULL,
+    created_at timestamp with time zone NOT NULL,
+    expires_at timestamp with time zone,
+    used_at timestamp with time zone,
+    revoked_at timestamp with time zone,
+    CONSTRAINT tokens_name_check CHECK (((length(name) >= 1) AND (length(name) <= 100))),
+    CONSTRAINT tokens_scope_check CHECK ((scope = ANY (ARRAY['read'::text, 'draft'::text, 'agent'::text, 'write'::text, 'admin'::text])))
+);
+
+CREATE VIEW turns AS
+ SELECT inbox.id,
+    inbox.account,
+    inbox.team,
+    inbox.at,
+    inbox.proposal
+   FROM (((inbox
+     JOIN active_members members ON (((members.team = inbox.team) AND (members.account = inbox.account))))
+     JOIN proposals ON ((proposals.id = inbox.proposal)))
+     JOIN designs ON (((designs.id = proposals.design) AND (designs.archived_at IS NULL) AND readable(designs.*, inbox.account))))
+  WHERE ((inbox.done_at IS NULL) AND (inbox.reason <> 'watched'::text) AND ((proposals.state <> 'closed'::text) OR ((inbox.detail ->> 'within'::text) = ANY (ARRAY['closing'::text, 'state'::text]))));
+
+CREATE TABLE versions (
+    design uuid NOT NULL,
+    number integer NOT NULL,
+    title text NOT NULL,
+    text text NOT NULL,
+    content_hash bytea NOT NULL,
+    sections jsonb NOT NULL,
+    update bytea NOT NULL,
+    state bytea NOT NULL,
+    created_at timestamp with time zone NOT NULL,
+    pictures jsonb DEFAULT '{}'::jsonb NOT NULL,
+    pictures_hash bytea,
+    CONSTRAINT versions_number_check CHECK ((number > 0))
+);
+ALTER TABLE ONLY versions ALTER COLUMN text SET COMPRESSION lz4;
+ALTER TABLE ONLY versions ALTER COLUMN update SET COMPRESSION lz4;
+ALTER TABLE ONLY versions ALTER COLUMN state SET COMPRESSION lz4;
+
+CREATE TABLE viewed_sections (
+    proposal uuid NOT NULL,
+    account uuid NOT NULL,
+    wording bytea NOT NULL,
+    at timestamp with time zone NOT NULL,
+    CONSTRAINT viewed_sections_wording_check CHECK ((length(wording) = 32))
+);
+
+ALTER TABLE ONLY access_requests
+    ADD CONSTRAINT access_requests_pkey PRIMARY KEY (design, account);
+
+ALTER TABLE ONLY accounts
+    ADD CONSTRAINT accounts_mail_key UNIQUE (mail_key);
+
+ALTER TABLE ONLY accounts
+    ADD CONSTRAINT accounts_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY address_disputes
+    ADD CONSTRAINT address_disputes_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY address_disputes
+    ADD CONSTRAINT address_disputes_provider_subject_key UNIQUE (provider, subject);
+
+ALTER TABLE ONLY answers
+    ADD CONSTRAINT answers_pkey PRIMARY KEY (nth);
+
+ALTER TABLE ONLY arrivals
+    ADD CONSTRAINT arrivals_pkey PRIMARY KEY (proposal, version);
+
+ALTER TABLE ONLY audit
+    ADD CONSTRAINT audit_pkey PRIMARY KEY (team, nth);
+
+ALTER TABLE ONLY backlinks
+    ADD CONSTRAINT backlinks_pkey PRIMARY KEY (design, number);
+
+ALTER TABLE ONLY challenges
+    ADD CONSTRAINT challenges_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY checkpoints
+    ADD CONSTRAINT checkpoints_pkey PRIMARY KEY (document, seq);
+
+ALTER TABLE ONLY comments
+    ADD CONSTRAINT comments_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY conflicts
+    ADD CONSTRAINT conflicts_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY connections
+    ADD CONSTRAINT connections_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY contributions
+    ADD CONSTRAINT contributions_pkey PRIMARY KEY (document, client);
+
+ALTER TABLE ONLY decisions
+    ADD CONSTRAINT decisions_pkey PRIMARY KEY (design, version);
+
+ALTER TABLE ONLY declined
+    ADD CONSTRAINT declined_pkey PRIMARY KEY (proposal, account);
+
+ALTER TABLE ONLY deliveries
+    ADD CONSTRAINT deliveries_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY designs
+    ADD CONSTRAINT designs_number_key UNIQUE (team, number);
+
+ALTER TABLE ONLY designs
+    ADD CONSTRAINT designs_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY documents
+    ADD CONSTRAINT documents_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY drafts
+    ADD CONSTRAINT drafts_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY earlier_wordings
+    ADD CONSTRAINT earlier_wordings_pkey PRIMARY KEY (comment, nth);
+
+ALTER TABLE ONLY events
+    ADD CONSTRAINT events_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY feeds
+    ADD CONSTRAINT feeds_pkey PRIMARY KEY (team);
+
+ALTER TABLE ONLY field_drafts
+    ADD CONSTRAINT field_drafts_pkey PRIMARY KEY (team, account, field);
+
+ALTER TABLE ONLY group_members
+    ADD CONSTRAINT group_members_pkey PRIMARY KEY ("group", account);
+
+ALTER TABLE ONLY groups
+    ADD CONSTRAINT groups_name_key UNIQUE (team, name);
+
+ALTER TABLE ONLY groups
+    ADD CONSTRAINT groups_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY groups
+    ADD CONSTRAINT groups_team_id_key UNIQUE (team, id);
+
+ALTER TABLE ONLY history
+    ADD CONSTRAINT history_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY idempotency_keys
+    ADD CONSTRAINT idempotency_keys_pkey PRIMARY KEY (token, key);
+
+ALTER TABLE ONLY identities
+    ADD CONSTRAINT identities_pkey PRIMARY KEY (provider, subject);
+
+ALTER TABLE ONLY inbox
+    ADD CONSTRAINT inbox_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY instance
+    ADD CONSTRAINT instance_pkey PRIMARY KEY (one);
+
+ALTER TABLE ONLY invitation_links
+    ADD CONSTRAINT invitation_links_pkey PRIMARY KEY (token_hash);
+
+ALTER TABLE ONLY invitations
+    ADD CONSTRAINT invitations_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY invitations
+    ADD CONSTRAINT invitations_token_key UNIQUE (token_hash);
+
+ALTER TABLE ONLY jobs
+    ADD CONSTRAINT jobs_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY kept_files
+    ADD CONSTRAINT kept_files_pkey PRIMARY KEY (team, path);
+
+ALTER TABLE ONLY labels
+    ADD CONSTRAINT labels_pkey PRIMARY KEY (team, name);
+
+ALTER TABLE ONLY landed
+    ADD CONSTRAINT landed_pkey PRIMARY KEY (document, cause);
+
+ALTER TABLE ONLY members
+    ADD CONSTRAINT members_pkey PRIMARY KEY (team, account);
+
+ALTER TABLE ONLY named_designs
+    ADD CONSTRAINT named_designs_pkey PRIMARY KEY (pull_request, nth);
+
+ALTER TABLE ONLY outgoing_mail
+    ADD CONSTRAINT outgoing_mail_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY overrides
+    ADD CONSTRAINT overrides_pkey PRIMARY KEY (proposal, revision, requirement);
+
+ALTER TABLE ONLY owners
+    ADD CONSTRAINT owners_key UNIQUE NULLS NOT DISTINCT (design, heading, team, label, account, "group");
+
+ALTER TABLE ONLY owners
+    ADD CONSTRAINT owners_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY passkeys
+    ADD CONSTRAINT passkeys_credential_key UNIQUE (credential_id);
+
+ALTER TABLE ONLY passkeys
+    ADD CONSTRAINT passkeys_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY password_resets
+    ADD CONSTRAINT password_resets_pkey PRIMARY KEY (token_hash);
+
+ALTER TABLE ONLY picture_holders
+    ADD CONSTRAINT picture_holders_pkey PRIMARY KEY (team, hash, design);
+
+ALTER TABLE ONLY picture_uploads
+    ADD CONSTRAINT picture_uploads_pkey PRIMARY KEY (team, hash, account);
+
+ALTER TABLE ONLY pictures
+    ADD CONSTRAINT pictures_pkey PRIMARY KEY (team, hash);
+
+ALTER TABLE ONLY proposals
+    ADD CONSTRAINT proposals_number_key UNIQUE (design, number);
+
+ALTER TABLE ONLY proposals
+    ADD CONSTRAINT proposals_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY providers
+    ADD CONSTRAINT providers_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY providers
+    ADD CONSTRAINT providers_slug_key UNIQUE (slug);
+
+ALTER TABLE ONLY pull_requests
+    ADD CONSTRAINT pull_requests_connection_host_id_key UNIQUE (connection, host_id);
+
+ALTER TABLE ONLY pull_requests
+    ADD CONSTRAINT pull_requests_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY rate_limits
+    ADD CONSTRAINT rate_limits_pkey PRIMARY KEY (key);
+
+ALTER TABLE ONLY reactions
+    ADD CONSTRAINT reactions_pkey PRIMARY KEY (comment, account, kind);
+
+ALTER TABLE ONLY readers
+    ADD CONSTRAINT readers_design_account_group_key UNIQUE NULLS NOT DISTINCT (design, account, "group");
+
+ALTER TABLE ONLY readers
+    ADD CONSTRAINT readers_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY reading_lists
+    ADD CONSTRAINT reading_lists_key UNIQUE NULLS NOT DISTINCT (proposal, account, "group");
+
+ALTER TABLE ONLY retired_numbers
+    ADD CONSTRAINT retired_numbers_pkey PRIMARY KEY (team, number);
+
+ALTER TABLE ONLY returned_edits
+    ADD CONSTRAINT returned_edits_pkey PRIMARY KEY (document, seq);
+
+ALTER TABLE ONLY reviews
+    ADD CONSTRAINT reviews_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY revisions
+    ADD CONSTRAINT revisions_pkey PRIMARY KEY (proposal, number);
+
+ALTER TABLE ONLY rules
+    ADD CONSTRAINT rules_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY schema_stop
+    ADD CONSTRAINT schema_stop_pkey PRIMARY KEY (one);
+
+ALTER TABLE ONLY search_sections
+    ADD CONSTRAINT search_sections_pkey PRIMARY KEY (design, ordinal);
+
+ALTER TABLE ONLY security_events
+    ADD CONSTRAINT security_events_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY sessions
+    ADD CONSTRAINT sessions_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY shares
+    ADD CONSTRAINT shares_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY shares
+    ADD CONSTRAINT shares_token_hash_key UNIQUE (token_hash);
+
+ALTER TABLE ONLY snapshots
+    ADD CONSTRAINT snapshots_pkey PRIMARY KEY (document, seq);
+
+ALTER TABLE ONLY sources
+    ADD CONSTRAINT sources_path_key UNIQUE (team, path);
+
+ALTER TABLE ONLY sources
+    ADD CONSTRAINT sources_pkey PRIMARY KEY (design);
+
+ALTER TABLE ONLY suggested_edits
+    ADD CONSTRAINT suggested_edits_pkey PRIMARY KEY (thread, nth);
+
+ALTER TABLE ONLY suggestions
+    ADD CONSTRAINT suggestions_pkey PRIMARY KEY (thread);
+
+ALTER TABLE ONLY team_slugs
+    ADD CONSTRAINT team_slugs_pkey PRIMARY KEY (slug);
+
+ALTER TABLE ONLY teams
+    ADD CONSTRAINT teams_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY teams
+    ADD CONSTRAINT teams_slug_key UNIQUE (slug);
+
+ALTER TABLE ONLY threads
+    ADD CONSTRAINT threads_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY tokens
+    ADD CONSTRAINT tokens_hash_key UNIQUE (token_hash);
+
+ALTER TABLE ONLY tokens
+    ADD CONSTRAINT tokens_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY updates
+    ADD CONSTRAINT updates_pkey PRIMARY KEY (document, seq);
+
+ALTER TABLE ONLY versions
+    ADD CONSTRAINT versions_pkey PRIMARY KEY (design, number);
+
+ALTER TABLE ONLY viewed_sections
+    ADD CONSTRAINT viewed_sections_pkey PRIMARY KEY (proposal, account, wording);
+
+CREATE UNIQUE INDEX accounts_email_key ON accounts USING btree (lower(email));
+
+CREATE INDEX address_disputes_account ON address_disputes USING btree (account);
+
+CREATE INDEX answers_account ON answers USING btree (account);
+
+CREATE INDEX answers_proposal ON answers USING btree (proposal, nth);
+
+CREATE INDEX backlinks_number ON backlinks USING btree (team, number);
+
+CREATE INDEX changes_tx ON changes USING btree (tx);
+
+CREATE INDEX checkpoints_ended ON checkpoints USING btree (document, ended_at DESC, seq DESC);
+
+CREATE INDEX comments_thread ON comments USING btree (thread, created_at, id);
+
+CREATE INDEX conflicts_proposal ON conflicts USING btree (proposal);
+
+CREATE INDEX connections_team ON connections USING btree (team);
+
+CREATE INDEX contributions_account ON contributions USING btree (account, document);
+
+CREATE INDEX decisions_newest ON decisions USING btree (merged_at DESC);
+
+CREATE INDEX decisions_unrecorded ON decisions USING btree (design, version) WHERE (recorded IS NULL);
+
+CREATE INDEX declined_account ON declined USING btree (account);
+
+CREATE INDEX deliveries_age ON deliveries USING btree (created_at);
+
+CREATE INDEX deliveries_direct ON deliveries USING btree (subject, nth) WHERE (type = 'direct_message'::text);
+
+CREATE INDEX deliveries_due ON deliveries USING btree (connection, due_at, "position", nth) WHERE (state = 'waiting'::text);
+
+CREATE INDEX deliveries_log ON deliveries USING btree (connection, nth);
+
+CREATE INDEX designs_archived ON designs USING btree (team, changed_at DESC, id DESC) WHERE (archived_at IS NOT NULL);
+
+CREATE INDEX designs_changed ON designs USING btree (team, changed_at DESC, id DESC);
+
+CREATE INDEX designs_moved_to ON designs USING btree (moved_to) WHERE (moved_to IS NOT NULL);
+
+CREATE INDEX designs_owner ON designs USING btree (owner);
+
+CREATE INDEX designs_restricted ON designs USING btree (team) WHERE restricted;
+
+CREATE INDEX designs_successor ON designs USING btree (successor) WHERE (successor IS NOT NULL);
+
+CREATE INDEX designs_title_words ON designs USING gin (title_words);
+
+CREATE INDEX drafts_account ON drafts USING btree (account);
+
+CREATE INDEX drafts_proposal ON drafts USING btree (proposal, account);
+
+CREATE INDEX drafts_thread ON drafts USING btree (thread) WHERE (thread IS NOT NULL);
+
+CREATE UNIQUE INDEX events_feed ON events USING btree (team, "position") WHERE ("position" IS NOT NULL);
+
+CREATE INDEX events_unnumbered ON events USING btree (team) WHERE ("position" IS NULL);
+
+CREATE INDEX group_members_account ON group_members USING btree (team, account);
+
+CREATE INDEX history_account ON history USING btree (account, at DESC);
+
+CREATE INDEX history_design ON history USING btree (design, at DESC, id DESC);
+
+CREATE INDEX history_proposal ON history USING btree (proposal, at DESC, id DESC) WHERE (proposal IS NOT NULL);
+
+CREATE INDEX identities_account ON identities USING btree (account);
+
+CREATE INDEX inbox_asked ON inbox USING btree (proposal, account) WHERE ((done_at IS NULL) AND (reason = 'review_requested'::text));
+
+CREATE INDEX inbox_chat ON inbox USING btree (team, account) WHERE (chat_since IS NOT NULL);
+
+CREATE INDEX inbox_done ON inbox USING btree (account, done_at DESC, id DESC) WHERE (done_at IS NOT NULL);
+
+CREATE UNIQUE INDEX inbox_open_key ON inbox USING btree (account, reason, proposal, thread) NULLS NOT DISTINCT WHERE (done_at IS NULL);
+
+CREATE INDEX inbox_own ON inbox USING btree (account, proposal) WHERE ((done_at IS NULL) AND (reason <> 'watched'::text));
+
+CREATE INDEX inbox_proposal ON inbox USING btree (proposal) WHERE (done_at IS NULL);
+
+CREATE INDEX inbox_put_away ON inbox USING btree (proposal) WHERE (put_away AND (reason = 'review_requested'::text));
+
+CREATE INDEX inbox_turns ON inbox USING btree (account, at DESC, id DESC) WHERE ((done_at IS NULL) AND (reason <> 'watched'::text));
+
+CREATE INDEX inbox_untold ON inbox USING btree (account) WHERE ((done_at IS NULL) AND (untold_since IS NOT NULL));
+
+CREATE INDEX inbox_watched ON inbox USING btree (account, at DESC, id DESC) WHERE ((done_at IS NULL) AND (reason = 'watched'::text));
+
+CREATE INDEX invitation_links_invitation ON invitation_links USING btree (invitation);
+
+CREATE INDEX invitations_team ON invitations USING btree (team, created_at DESC);
+
+CREATE INDEX invitations_used_by ON invitations USING btree (used_by) WHERE (used_by IS NOT NULL);
+
+CREATE INDEX jobs_due ON jobs USING btree (run_at) WHERE (done_at IS NULL);
+
+CREATE INDEX kept_files_design ON kept_files USING btree (design);
+
+CREATE INDEX landed_at ON landed USING btree (document, at DESC, seq DESC) WHERE (at IS NOT NULL);
+
+CREATE INDEX members_account ON members USING btree (account);
+
+CREATE INDEX named_designs_design ON named_designs USING btree (team, number);
+
+CREATE INDEX outgoing_mail_due ON outgoing_mail USING btree (due_at) WHERE (state = 'waiting'::text);
+
+CREATE INDEX outgoing_mail_topic ON outgoing_mail USING btree (topic);
+
+CREATE INDEX owners_account ON owners USING btree (account) WHERE (account IS NOT NULL);
+
+CREATE INDEX owners_group ON owners USING btree ("group") WHERE ("group" IS NOT NULL);
+
+CREATE INDEX owners_label ON owners USING btree (team, label) WHERE (label IS NOT NULL);
+
+CREATE INDEX passkeys_account ON passkeys USING btree (account);
+
+CREATE INDEX picture_holders_design ON picture_holders USING btree (design);
+
+CREATE INDEX pictures_hash ON pictures USING btree (hash);
+
+CREATE INDEX pictures_lost ON pictures USING btree (team) WHERE (lost_at IS NOT NULL);
+
+CREATE INDEX proposals_design ON proposals USING btree (design, number DESC);
+
+CREATE INDEX proposals_in_review ON proposals USING btree (created_by) WHERE (state = 'in_review'::text);
+
+CREATE INDEX proposals_open ON proposals USING btree (created_by) WHERE (state = ANY (ARRAY['draft'::text, 'in_review'::text]));
+
+CREATE INDEX proposals_said_no ON proposals USING btree (closed_at DESC) WHERE (closed_as IS NOT NULL);
+
+CREATE INDEX pull_requests_open ON pull_requests USING btree (connection, repository, head) WHERE (state = 'open'::text);
+
+CREATE INDEX rate_limits_updated_at ON rate_limits USING btree (updated_at);
+
+CREATE INDEX reactions_account ON reactions USING btree (account);
+
+CREATE INDEX returned_edits_account ON returned_edits USING btree (account);
+
+CREATE UNIQUE INDEX review_requests_key ON review_requests USING btree (proposal, account, "group", owner, ((components IS NULL))) NULLS NOT DISTINCT;
+
+CREATE INDEX reviews_account ON reviews USING btree (account);
+
+CREATE INDEX reviews_proposal ON reviews USING btree (proposal, at);
+
+CREATE INDEX rules_provider ON rules USING btree (provider, value);
+
+CREATE UNIQUE INDEX search_passages_comment ON search_passages USING btree (comment) WHERE (comment IS NOT NULL);
+
+CREATE UNIQUE INDEX search_passages_design ON search_passages USING btree (design, ordinal);
+
+CREATE UNIQUE INDEX search_passages_proposal ON search_passages USING btree (proposal) WHERE (proposal IS NOT NULL);
+
+CREATE INDEX search_passages_words ON search_passages USING gin (words);
+
+CREATE INDEX search_sections_titles ON search_sections USING gin (words) WHERE (ordinal = 0);
+
+CREATE INDEX search_sections_words ON search_sections USING gin (words);
+
+CREATE INDEX security_events_actor ON security_events USING btree (actor, at DESC);
+
+CREATE INDEX security_events_at ON security_events USING btree (at DESC, id DESC);
+
+CREATE INDEX security_events_awaiting ON security_events USING btree (at) WHERE awaits_log;
+
+CREATE INDEX security_events_subject ON security_events USING btree (subject, at DESC);
+
+CREATE INDEX sessions_account ON sessions USING btree (account, seen_at DESC);
+
+CREATE INDEX sessions_expires_at ON sessions USING btree (expires_at);
+
+CREATE INDEX sessions_previous_id ON sessions USING btree (previous_id) WHERE (previous_id IS NOT NULL);
+
+CREATE INDEX shares_created_by ON shares USING btree (created_by);
+
+CREATE INDEX shares_proposal ON shares USING btree (proposal);
+
+CREATE INDEX sources_name ON sources USING btree (team, name_key) WHERE (name_key IS NOT NULL);
+
+CREATE INDEX sources_proposal ON sources USING btree (proposal);
+
+CREATE INDEX team_slugs_team ON team_slugs USING btree (team);
+
+CREATE INDEX threads_design ON threads USING btree (design, created_at);
+
+CREATE INDEX threads_follow_ups ON threads USING btree (assignee) WHERE ((due IS NOT NULL) AND (resolved_at IS NULL));
+
+CREATE INDEX threads_origin ON threads USING btree (origin) WHERE (proposal IS NULL);
+
+CREATE INDEX threads_proposal ON threads USING btree (proposal, created_at);
+
+CREATE INDEX threads_share ON threads USING btree (share) WHERE (share IS NOT NULL);
+
+CREATE INDEX tokens_account ON tokens USING btree (account, created_at DESC);
+
+CREATE UNIQUE INDEX updates_cause_key ON updates USING btree (document, cause) WHERE (cause IS NOT NULL);
+
+CREATE INDEX versions_architecture ON versions USING btree (design, number) WHERE (text ~ '[`~]{3}[[:space:]]*architecture'::text);
+
+CREATE INDEX viewed_sections_account ON viewed_sections USING btree (account);
+
+CREATE TRIGGER accounts_changed AFTER UPDATE OF suspended_at ON accounts FOR EACH ROW EXECUTE FUNCTION suspension_changed();
+
+CREATE TRIGGER accounts_review AFTER UPDATE OF suspended_at ON accounts FOR EACH ROW EXECUTE FUNCTION reviewers_changed();
+
+CREATE TRIGGER answers_events AFTER INSERT ON answers FOR EACH ROW WHEN ((NOT new.taken_over)) EXECUTE FUNCTION checklist_event();
+
+CREATE TRIGGER checkpoints_pictures AFTER INSERT ON checkpoints FOR EACH ROW WHEN ((strpos(new.text, '/pictures/'::text) > 0)) EXECUTE FUNCTION pictures_written();
+
+CREATE TRIGGER comments_events AFTER INSERT OR UPDATE OF body ON comments FOR EACH ROW EXECUTE FUNCTION discussion_event();
+
+CREATE TRIGGER comments_pictures AFTER INSERT OR UPDATE OF body ON comments FOR EACH ROW WHEN ((strpos(new.body, '/pictures/'::text) > 0)) EXECUTE FUNCTION pictures_written();
+
+CREATE TRIGGER comments_search AFTER INSERT OR UPDATE OF body ON comments FOR EACH ROW EXECUTE FUNCTION index_comment();
+
+CREATE TRIGGER connections_statuses AFTER UPDATE OF off, secrets ON connections FOR EACH ROW WHEN ((new.off IS NULL)) EXECUTE FUNCTION connection_statuses();
+
+CREATE TRIGGER decisions_search AFTER INSERT OR UPDATE OF summary, why ON decisions FOR EACH ROW EXECUTE FUNCTION index_decision();
+
+CREATE TRIGGER designs_browser_approvals BEFORE UPDATE OF policy ON designs FOR EACH ROW WHEN ((old.policy ? 'browser_approvals'::text)) EXECUTE FUNCTION keep_browser_approvals();
+
+CREATE TRIGGER designs_changed AFTER UPDATE OF restricted ON designs FOR EACH ROW EXECUTE FUNCTION readers_changed();
+
+CREATE TRIGGER designs_comment_days BEFORE UPDATE OF policy ON designs FOR EACH ROW WHEN ((old.policy ? 'comment_days'::text)) EXECUTE FUNCTION keep_comment_days();
+
+CREATE TRIGGER designs_events AFTER UPDATE OF state, archived_at ON designs FOR EACH ROW WHEN (((old.state <> new.state) OR ((old.archived_at IS NULL) <> (new.archived_at IS NULL)))) EXECUTE FUNCTION state_event();
+
+CREATE TRIGGER designs_pictures AFTER DELETE ON designs FOR EACH ROW WHEN ((NOT old.restricted)) EXECUTE FUNCTION release_pictures();
+
+CREATE TRIGGER designs_review AFTER UPDATE OF restricted ON designs FOR EACH ROW EXECUTE FUNCTION reviewers_changed();
+
+CREATE TRIGGER designs_statuses AFTER DELETE ON designs FOR EACH ROW EXECUTE FUNCTION deletion_statuses();
+
+CREATE TRIGGER documents_changed AFTER DELETE OR UPDATE OF state ON documents FOR EACH ROW EXECUTE FUNCTION document_changed();
+
+CREATE TRIGGER documents_remove_updates BEFORE DELETE ON documents FOR EACH ROW EXECUTE FUNCTION remove_updates();
+
+CREATE TRIGGER events_deliveries AFTER UPDATE OF "position" ON events FOR EACH ROW WHEN (((old."position" IS NULL) AND (new."position" IS NOT NULL))) EXECUTE FUNCTION queue_deliveries();
+
+CREATE TRIGGER events_statuses AFTER UPDATE OF "position" ON events FOR EACH ROW WHEN (((old."position" IS NULL) AND (new."position" IS NOT NULL) AND ((new.type ~~ 'design.%'::text) OR (new.type = ANY (ARRAY['proposal.opened'::text, 'proposal.merged'::text, 'proposal.closed'::text, 'proposal.reopened'::text]))))) EXECUTE FUNCTION event_statuses();
+
+CREATE TRIGGER group_members_changed AFTER INSERT OR DELETE ON group_members FOR EACH ROW EXECUTE FUNCTION account_changed();
+
+CREATE TRIGGER group_members_review AFTER INSERT OR DELETE ON group_members FOR EACH ROW EXECUTE FUNCTION reviewers_changed();
+
+CREATE TRIGGER history_events AFTER INSERT ON history FOR EACH ROW EXECUTE FUNCTION history_event();
+
+CREATE TRIGGER inbox_chat BEFORE INSERT OR UPDATE OF at, done_at ON inbox FOR EACH ROW EXECUTE FUNCTION queue_chat();
+
+CREATE TRIGGER inbox_events AFTER INSERT OR UPDATE OF at ON inbox FOR EACH ROW WHEN (((new.done_at IS NULL) AND (new.reason <> ALL (ARRAY['watched'::text, 'design_changed'::text])))) EXECUTE FUNCTION turn_event();
+
+CREATE TRIGGER labels_browser_approvals BEFORE UPDATE OF policy ON labels FOR EACH ROW WHEN ((old.policy ? 'browser_approvals'::text)) EXECUTE FUNCTION keep_browser_approvals();
+
+CREATE TRIGGER labels_comment_days BEFORE UPDATE OF policy ON labels FOR EACH ROW WHEN ((old.policy ? 'comment_days'::text)) EXECUTE FUNCTION keep_comment_days();
+
+CREATE TRIGGER labels_gates AFTER INSERT OR DELETE OR UPDATE ON labels FOR EACH ROW EXECUTE FUNCTION queue_gates('team');
+
+CREATE TRIGGER labels_review AFTER UPDATE OF labels ON designs FOR EACH ROW EXECUTE FUNCTION reviewers_changed();
+
+CREATE TRIGGER landed_events AFTER INSERT ON landed FOR EACH ROW WHEN ((new.cause ~~ 'suggestion %'::text)) EXECUTE FUNCTION discussion_event();
+
+CREATE TRIGGER members_admin_tokens AFTER UPDATE OF role ON members FOR EACH ROW WHEN (((old.role = 'admin'::text) AND (new.role <> 'admin'::text))) EXECUTE FUNCTION end_admin_tokens();
+
+CREATE TRIGGER members_changed AFTER INSERT OR DELETE OR UPDATE OF role ON members FOR EACH ROW EXECUTE FUNCTION account_changed();
+
+CREATE TRIGGER members_review AFTER INSERT OR DELETE OR UPDATE OF role ON members FOR EACH ROW EXECUTE FUNCTION reviewers_changed();
+
+CREATE TRIGGER owners_review AFTER INSERT OR DELETE ON owners FOR EACH ROW EXECUTE FUNCTION reviewers_changed();
+
+CREATE TRIGGER proposals_pictures AFTER INSERT OR UPDATE OF why ON proposals FOR EACH ROW WHEN ((strpos(new.why, '/pictures/'::text) > 0)) EXECUTE FUNCTION pictures_written();
+
+CREATE TRIGGER proposals_reopened BEFORE UPDATE OF state ON proposals FOR EACH ROW WHEN (((new.state <> 'closed'::text) AND (new.closed_as IS NOT NULL))) EXECUTE FUNCTION proposal_reopened();
+
+CREATE TRIGGER proposals_search AFTER UPDATE OF state, closed_as, close_reason ON proposals FOR EACH ROW WHEN (((old.closed_as IS NOT NULL) OR (new.closed_as IS NOT NULL))) EXECUTE FUNCTION index_closing();
+
+CREATE TRIGGER readers_changed AFTER INSERT OR DELETE ON readers FOR EACH ROW EXECUTE FUNCTION readers_changed();
+
+CREATE TRIGGER readers_review AFTER INSERT OR DELETE ON readers FOR EACH ROW EXECUTE FUNCTION reviewers_changed();
+
+CREATE TRIGGER reopened_review AFTER UPDATE OF state ON proposals FOR EACH ROW WHEN ((old.state = 'closed'::text)) EXECUTE FUNCTION reviewers_changed();
+
+CREATE TRIGGER reviews_events AFTER INSERT OR UPDATE OF withdrawn_at, dismissed_at ON reviews FOR EACH ROW EXECUTE FUNCTION review_event();
+
+CREATE TRIGGER reviews_pictures AFTER INSERT ON reviews FOR EACH ROW WHEN ((strpos(new.summary, '/pictures/'::text) > 0)) EXECUTE FUNCTION pictures_written();
+
+CREATE TRIGGER revisions_note_pictures AFTER INSERT OR UPDATE OF note ON revisions FOR EACH ROW WHEN ((strpos(new.note, '/pictures/'::text) > 0)) EXECUTE FUNCTION note_written();
+
+CREATE TRIGGER revisions_pictures AFTER INSERT ON revisions FOR EACH ROW WHEN ((strpos(new.text, '/pictures/'::text) > 0)) EXECUTE FUNCTION pictures_written();
+
+CREATE TRIGGER search_sections_search AFTER INSERT OR UPDATE OF heading, body ON search_sections FOR EACH ROW WHEN ((new.ordinal > 0)) EXECUTE FUNCTION index_section();
+
+CREATE TRIGGER sessions_changed AFTER DELETE ON sessions FOR EACH ROW EXECUTE FUNCTION account_changed();
+
+CREATE TRIGGER sessions_renewed AFTER UPDATE OF id ON sessions FOR EACH ROW EXECUTE FUNCTION account_changed();
+
+CREATE TRIGGER suggested_edits_pictures AFTER INSERT OR UPDATE OF replacement ON suggested_edits FOR EACH ROW WHEN ((strpos(new.replacement, '/pictures/'::text) > 0)) EXECUTE FUNCTION pictures_written();
+
+CREATE TRIGGER suggestions_events AFTER INSERT ON suggestions FOR EACH ROW EXECUTE FUNCTION discussion_event();
+
+CREATE TRIGGER teams_archived AFTER UPDATE OF archived_at, deleted_at ON teams FOR EACH ROW EXECUTE FUNCTION readers_changed();
+
+CREATE TRIGGER teams_browser_approvals BEFORE UPDATE OF policy ON teams FOR EACH ROW WHEN ((old.policy ? 'browser_approvals'::text)) EXECUTE FUNCTION keep_browser_approvals();
+
+CREATE TRIGGER teams_changed AFTER UPDATE OF open ON teams FOR EACH ROW EXECUTE FUNCTION readers_changed();
+
+CREATE TRIGGER teams_comment_days BEFORE UPDATE OF policy ON teams FOR EACH ROW WHEN ((old.policy ? 'comment_days'::text)) EXECUTE FUNCTION keep_comment_days();
+
+CREATE TRIGGER teams_gates AFTER UPDATE OF policy ON teams FOR EACH ROW EXECUTE FUNCTION queue_gates('id');
+
+CREATE TRIGGER teams_slug AFTER INSERT OR UPDATE OF slug ON teams FOR EACH ROW EXECUTE FUNCTION claim_slug();
+
+CREATE TRIGGER threads_events AFTER UPDATE OF resolved_at ON threads FOR EACH ROW WHEN (((old.resolved_at IS NULL) <> (new.resolved_at IS NULL))) EXECUTE FUNCTION discussion_event();
+
+CREATE TRIGGER threads_kind_events AFTER UPDATE OF kind ON threads FOR EACH ROW WHEN ((old.kind <> new.kind)) EXECUTE FUNCTION kind_event();
+
+CREATE TRIGGER tokens_changed AFTER DELETE OR UPDATE OF revoked_at ON tokens FOR EACH ROW EXECUTE FUNCTION account_changed();
+
+CREATE TRIGGER updates_pictures AFTER INSERT ON updates FOR EACH ROW WHEN (((length(new.bytes) > 64) AND (POSITION(('\x2f70696374757265732f'::bytea) IN (new.bytes)) > 0))) EXECUTE FUNCTION pictures_written();
+
+ALTER TABLE ONLY access_requests
+    ADD CONSTRAINT access_requests_design_fkey FOREIGN KEY (design) REFERENCES designs(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY access_requests
+    ADD CONSTRAINT access_requests_team_account_fkey FOREIGN KEY (team, account) REFERENCES members(team, account) ON DELETE CASCADE;
+
+ALTER TABLE ONLY address_disputes
+    ADD CONSTRAINT address_disputes_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY address_disputes
+    ADD CONSTRAINT address_disputes_provider_fkey FOREIGN KEY (provider) REFERENCES providers(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY answers
+    ADD CONSTRAINT answers_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE SET NULL;
+
+ALTER TABLE ONLY answers
+    ADD CONSTRAINT answers_proposal_fkey FOREIGN KEY (proposal) REFERENCES proposals(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY arrivals
+    ADD CONSTRAINT arrivals_proposal_fkey FOREIGN KEY (proposal) REFERENCES proposals(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY audit
+    ADD CONSTRAINT audit_team_fkey FOREIGN KEY (team) REFERENCES teams(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY backlinks
+    ADD CONSTRAINT backlinks_design_fkey FOREIGN KEY (design) REFERENCES designs(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY backlinks
+    ADD CONSTRAINT backlinks_team_fkey FOREIGN KEY (team) REFERENCES teams(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY checkpoints
+    ADD CONSTRAINT checkpoints_document_fkey FOREIGN KEY (document) REFERENCES documents(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY comments
+    ADD CONSTRAINT comments_author_fkey FOREIGN KEY (author) REFERENCES accounts(id) ON DELETE SET NULL;
+
+ALTER TABLE ONLY comments
+    ADD CONSTRAINT comments_thread_fkey FOREIGN KEY (thread) REFERENCES threads(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY conflicts
+    ADD CONSTRAINT conflicts_proposal_fkey FOREIGN KEY (proposal) REFERENCES proposals(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY connections
+    ADD CONSTRAINT connections_team_fkey FOREIGN KEY (team) REFERENCES teams(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY contributions
+    ADD CONSTRAINT contributions_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY contributions
+    ADD CONSTRAINT contributions_document_fkey FOREIGN KEY (document) REFERENCES documents(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY decisions
+    ADD CONSTRAINT decisions_design_fkey FOREIGN KEY (design) REFERENCES designs(id) ON DELETE RESTRICT;
+
+ALTER TABLE ONLY decisions
+    ADD CONSTRAINT decisions_design_version_fkey FOREIGN KEY (design, version) REFERENCES versions(design, number) ON DELETE RESTRICT;
+
+ALTER TABLE ONLY decisions
+    ADD CONSTRAINT decisions_merged_by_fkey FOREIGN KEY (merged_by) REFERENCES accounts(id) ON DELETE SET NULL;
+
+ALTER TABLE ONLY decisions
+    ADD CONSTRAINT decisions_proposal_fkey FOREIGN KEY (proposal) REFERENCES proposals(id) ON DELETE RESTRICT;
+
+ALTER TABLE ONLY declined
+    ADD CONSTRAINT declined_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY declined
+    ADD CONSTRAINT declined_proposal_fkey FOREIGN KEY (proposal) REFERENCES proposals(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY deliveries
+    ADD CONSTRAINT deliveries_connection_fkey FOREIGN KEY (connection) REFERENCES connections(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY designs
+    ADD CONSTRAINT designs_moved_to_fkey FOREIGN KEY (moved_to) REFERENCES designs(id) ON DELETE SET NULL;
+
+ALTER TABLE ONLY designs
+    ADD CONSTRAINT designs_owner_fkey FOREIGN KEY (owner) REFERENCES accounts(id) ON DELETE SET NULL;
+
+ALTER TABLE ONLY designs
+    ADD CONSTRAINT designs_successor_fkey FOREIGN KEY (successor) REFERENCES designs(id);
+
+ALTER TABLE ONLY designs
+    ADD CONSTRAINT designs_team_fkey FOREIGN KEY (team) REFERENCES teams(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY documents
+    ADD CONSTRAINT documents_id_fkey FOREIGN KEY (id) REFERENCES proposals(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY documents
+    ADD CONSTRAINT documents_team_fkey FOREIGN KEY (team) REFERENCES teams(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY drafts
+    ADD CONSTRAINT drafts_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY drafts
+    ADD CONSTRAINT drafts_proposal_fkey FOREIGN KEY (proposal) REFERENCES proposals(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY drafts
+    ADD CONSTRAINT drafts_thread_fkey FOREIGN KEY (thread) REFERENCES threads(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY earlier_wordings
+    ADD CONSTRAINT earlier_wordings_comment_fkey FOREIGN KEY (comment) REFERENCES comments(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY feeds
+    ADD CONSTRAINT feeds_team_fkey FOREIGN KEY (team) REFERENCES teams(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY field_drafts
+    ADD CONSTRAINT field_drafts_team_account_fkey FOREIGN KEY (team, account) REFERENCES members(team, account) ON DELETE CASCADE;
+
+ALTER TABLE ONLY group_members
+    ADD CONSTRAINT group_members_team_account_fkey FOREIGN KEY (team, account) REFERENCES members(team, account) ON DELETE CASCADE;
+
+ALTER TABLE ONLY group_members
+    ADD CONSTRAINT group_members_team_group_fkey FOREIGN KEY (team, "group") REFERENCES groups(team, id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY groups
+    ADD CONSTRAINT groups_team_fkey FOREIGN KEY (team) REFERENCES teams(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY history
+    ADD CONSTRAINT history_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE SET NULL;
+
+ALTER TABLE ONLY history
+    ADD CONSTRAINT history_design_fkey FOREIGN KEY (design) REFERENCES designs(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY history
+    ADD CONSTRAINT history_proposal_fkey FOREIGN KEY (proposal) REFERENCES proposals(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY history
+    ADD CONSTRAINT history_team_fkey FOREIGN KEY (team) REFERENCES teams(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY idempotency_keys
+    ADD CONSTRAINT idempotency_keys_token_fkey FOREIGN KEY (token) REFERENCES tokens(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY identities
+    ADD CONSTRAINT identities_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY identities
+    ADD CONSTRAINT identities_provider_fkey FOREIGN KEY (provider) REFERENCES providers(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY inbox
+    ADD CONSTRAINT inbox_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY inbox
+    ADD CONSTRAINT inbox_actor_fkey FOREIGN KEY (actor) REFERENCES accounts(id) ON DELETE SET NULL;
+
+ALTER TABLE ONLY inbox
+    ADD CONSTRAINT inbox_proposal_fkey FOREIGN KEY (proposal) REFERENCES proposals(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY inbox
+    ADD CONSTRAINT inbox_team_fkey FOREIGN KEY (team) REFERENCES teams(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY inbox
+    ADD CONSTRAINT inbox_thread_fkey FOREIGN KEY (thread) REFERENCES threads(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY invitation_links
+    ADD CONSTRAINT invitation_links_invitation_fkey FOREIGN KEY (invitation) REFERENCES invitations(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY invitations
+    ADD CONSTRAINT invitations_addressee_fkey FOREIGN KEY (addressee) REFERENCES accounts(id) ON DELETE SET NULL;
+
+ALTER TABLE ONLY invitations
+    ADD CONSTRAINT invitations_invited_by_fkey FOREIGN KEY (invited_by) REFERENCES accounts(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY invitations
+    ADD CONSTRAINT invitations_team_fkey FOREIGN KEY (team) REFERENCES teams(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY invitations
+    ADD CONSTRAINT invitations_used_by_fkey FOREIGN KEY (used_by) REFERENCES accounts(id) ON DELETE SET NULL;
+
+ALTER TABLE ONLY kept_files
+    ADD CONSTRAINT kept_files_design_fkey FOREIGN KEY (design) REFERENCES designs(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY kept_files
+    ADD CONSTRAINT kept_files_team_fkey FOREIGN KEY (team) REFERENCES teams(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY labels
+    ADD CONSTRAINT labels_team_fkey FOREIGN KEY (team) REFERENCES teams(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY landed
+    ADD CONSTRAINT landed_document_fkey FOREIGN KEY (document) REFERENCES documents(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY members
+    ADD CONSTRAINT members_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY members
+    ADD CONSTRAINT members_team_fkey FOREIGN KEY (team) REFERENCES teams(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY named_designs
+    ADD CONSTRAINT named_designs_pull_request_fkey FOREIGN KEY (pull_request) REFERENCES pull_requests(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY named_designs
+    ADD CONSTRAINT named_designs_team_fkey FOREIGN KEY (team) REFERENCES teams(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY overrides
+    ADD CONSTRAINT overrides_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE SET NULL;
+
+ALTER TABLE ONLY overrides
+    ADD CONSTRAINT overrides_proposal_revision_fkey FOREIGN KEY (proposal, revision) REFERENCES revisions(proposal, number) ON DELETE CASCADE;
+
+ALTER TABLE ONLY owners
+    ADD CONSTRAINT owners_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY owners
+    ADD CONSTRAINT owners_design_fkey FOREIGN KEY (design) REFERENCES designs(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY owners
+    ADD CONSTRAINT owners_group_fkey FOREIGN KEY ("group") REFERENCES groups(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY owners
+    ADD CONSTRAINT owners_label_fkey FOREIGN KEY (team, label) REFERENCES labels(team, name) ON DELETE CASCADE;
+
+ALTER TABLE ONLY passkeys
+    ADD CONSTRAINT passkeys_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY password_resets
+    ADD CONSTRAINT password_resets_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY password_resets
+    ADD CONSTRAINT password_resets_created_by_fkey FOREIGN KEY (created_by) REFERENCES accounts(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY picture_holders
+    ADD CONSTRAINT picture_holders_team_hash_fkey FOREIGN KEY (team, hash) REFERENCES pictures(team, hash) ON DELETE CASCADE;
+
+ALTER TABLE ONLY picture_uploads
+    ADD CONSTRAINT picture_uploads_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY picture_uploads
+    ADD CONSTRAINT picture_uploads_team_hash_fkey FOREIGN KEY (team, hash) REFERENCES pictures(team, hash) ON DELETE CASCADE;
+
+ALTER TABLE ONLY pictures
+    ADD CONSTRAINT pictures_brought_by_fkey FOREIGN KEY (brought_by) REFERENCES accounts(id) ON DELETE SET NULL;
+
+ALTER TABLE ONLY pictures
+    ADD CONSTRAINT pictures_team_fkey FOREIGN KEY (team) REFERENCES teams(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY proposals
+    ADD CONSTRAINT proposals_closed_by_fkey FOREIGN KEY (closed_by) REFERENCES accounts(id) ON DELETE SET NULL;
+
+ALTER TABLE ONLY proposals
+    ADD CONSTRAINT proposals_created_by_fkey FOREIGN KEY (created_by) REFERENCES accounts(id) ON DELETE SET NULL;
+
+ALTER TABLE ONLY proposals
+    ADD CONSTRAINT proposals_design_fkey FOREIGN KEY (design) REFERENCES designs(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY proposals
+    ADD CONSTRAINT proposals_held_by_fkey FOREIGN KEY (held_by) REFERENCES accounts(id) ON DELETE SET NULL;
+
+ALTER TABLE ONLY pull_requests
+    ADD CONSTRAINT pull_requests_connection_fkey FOREIGN KEY (connection) REFERENCES connections(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY reactions
+    ADD CONSTRAINT reactions_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY reactions
+    ADD CONSTRAINT reactions_comment_fkey FOREIGN KEY (comment) REFERENCES comments(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY readers
+    ADD CONSTRAINT readers_design_fkey FOREIGN KEY (design) REFERENCES designs(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY readers
+    ADD CONSTRAINT readers_group_fkey FOREIGN KEY ("group") REFERENCES groups(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY readers
+    ADD CONSTRAINT readers_team_account_fkey FOREIGN KEY (team, account) REFERENCES members(team, account) ON DELETE CASCADE;
+
+ALTER TABLE ONLY reading_lists
+    ADD CONSTRAINT reading_lists_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY reading_lists
+    ADD CONSTRAINT reading_lists_group_fkey FOREIGN KEY ("group") REFERENCES groups(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY reading_lists
+    ADD CONSTRAINT reading_lists_proposal_fkey FOREIGN KEY (proposal) REFERENCES proposals(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY retired_numbers
+    ADD CONSTRAINT retired_numbers_team_fkey FOREIGN KEY (team) REFERENCES teams(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY returned_edits
+    ADD CONSTRAINT returned_edits_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE SET NULL;
+
+ALTER TABLE ONLY returned_edits
+    ADD CONSTRAINT returned_edits_document_fkey FOREIGN KEY (document) REFERENCES documents(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY review_requests
+    ADD CONSTRAINT review_requests_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY review_requests
+    ADD CONSTRAINT review_requests_group_fkey FOREIGN KEY ("group") REFERENCES groups(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY review_requests
+    ADD CONSTRAINT review_requests_owner_fkey FOREIGN KEY (owner) REFERENCES owners(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY review_requests
+    ADD CONSTRAINT review_requests_proposal_fkey FOREIGN KEY (proposal) REFERENCES proposals(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY review_requests
+    ADD CONSTRAINT review_requests_requested_by_fkey FOREIGN KEY (requested_by) REFERENCES accounts(id) ON DELETE SET NULL;
+
+ALTER TABLE ONLY reviews
+    ADD CONSTRAINT reviews_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE SET NULL;
+
+ALTER TABLE ONLY reviews
+    ADD CONSTRAINT reviews_dismissed_by_fkey FOREIGN KEY (dismissed_by) REFERENCES accounts(id) ON DELETE SET NULL;
+
+ALTER TABLE ONLY reviews
+    ADD CONSTRAINT reviews_proposal_revision_fkey FOREIGN KEY (proposal, revision) REFERENCES revisions(proposal, number) ON DELETE CASCADE;
+
+ALTER TABLE ONLY revisions
+    ADD CONSTRAINT revisions_created_by_fkey FOREIGN KEY (created_by) REFERENCES accounts(id) ON DELETE SET NULL;
+
+ALTER TABLE ONLY revisions
+    ADD CONSTRAINT revisions_note_by_fkey FOREIGN KEY (note_by) REFERENCES accounts(id) ON DELETE SET NULL;
+
+ALTER TABLE ONLY revisions
+    ADD CONSTRAINT revisions_proposal_fkey FOREIGN KEY (proposal) REFERENCES proposals(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY rules
+    ADD CONSTRAINT rules_group_fkey FOREIGN KEY ("group") REFERENCES groups(id) ON DELETE SET NULL;
+
+ALTER TABLE ONLY rules
+    ADD CONSTRAINT rules_provider_fkey FOREIGN KEY (provider) REFERENCES providers(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY rules
+    ADD CONSTRAINT rules_team_fkey FOREIGN KEY (team) REFERENCES teams(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY search_passages
+    ADD CONSTRAINT search_passages_comment_fkey FOREIGN KEY (comment) REFERENCES comments(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY search_passages
+    ADD CONSTRAINT search_passages_design_ordinal_fkey FOREIGN KEY (design, ordinal) REFERENCES search_sections(design, ordinal) ON DELETE CASCADE;
+
+ALTER TABLE ONLY search_passages
+    ADD CONSTRAINT search_passages_proposal_fkey FOREIGN KEY (proposal) REFERENCES proposals(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY search_sections
+    ADD CONSTRAINT search_sections_design_fkey FOREIGN KEY (design) REFERENCES designs(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY security_events
+    ADD CONSTRAINT security_events_actor_fkey FOREIGN KEY (actor) REFERENCES accounts(id) ON DELETE SET NULL;
+
+ALTER TABLE ONLY security_events
+    ADD CONSTRAINT security_events_subject_fkey FOREIGN KEY (subject) REFERENCES accounts(id) ON DELETE SET NULL;
+
+ALTER TABLE ONLY sessions
+    ADD CONSTRAINT sessions_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY sessions
+    ADD CONSTRAINT sessions_provider_fkey FOREIGN KEY (provider) REFERENCES providers(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY shares
+    ADD CONSTRAINT shares_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY shares
+    ADD CONSTRAINT shares_created_by_fkey FOREIGN KEY (created_by) REFERENCES accounts(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY shares
+    ADD CONSTRAINT shares_proposal_fkey FOREIGN KEY (proposal) REFERENCES proposals(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY shares
+    ADD CONSTRAINT shares_revoked_by_fkey FOREIGN KEY (revoked_by) REFERENCES accounts(id) ON DELETE SET NULL;
+
+ALTER TABLE ONLY snapshots
+    ADD CONSTRAINT snapshots_document_fkey FOREIGN KEY (document) REFERENCES documents(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY sources
+    ADD CONSTRAINT sources_design_fkey FOREIGN KEY (design) REFERENCES designs(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY sources
+    ADD CONSTRAINT sources_proposal_fkey FOREIGN KEY (proposal) REFERENCES proposals(id) ON DELETE SET NULL;
+
+ALTER TABLE ONLY sources
+    ADD CONSTRAINT sources_team_fkey FOREIGN KEY (team) REFERENCES teams(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY suggested_edits
+    ADD CONSTRAINT suggested_edits_thread_fkey FOREIGN KEY (thread) REFERENCES suggestions(thread) ON DELETE CASCADE;
+
+ALTER TABLE ONLY suggestions
+    ADD CONSTRAINT suggestions_thread_fkey FOREIGN KEY (thread) REFERENCES threads(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY team_slugs
+    ADD CONSTRAINT team_slugs_team_fkey FOREIGN KEY (team) REFERENCES teams(id) ON DELETE SET NULL;
+
+ALTER TABLE ONLY threads
+    ADD CONSTRAINT threads_answered_by_fkey FOREIGN KEY (answered_by) REFERENCES accounts(id) ON DELETE SET NULL;
+
+ALTER TABLE ONLY threads
+    ADD CONSTRAINT threads_assignee_fkey FOREIGN KEY (assignee) REFERENCES accounts(id) ON DELETE SET NULL;
+
+ALTER TABLE ONLY threads
+    ADD CONSTRAINT threads_created_by_fkey FOREIGN KEY (created_by) REFERENCES accounts(id) ON DELETE SET NULL;
+
+ALTER TABLE ONLY threads
+    ADD CONSTRAINT threads_design_fkey FOREIGN KEY (design) REFERENCES designs(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY threads
+    ADD CONSTRAINT threads_origin_fkey FOREIGN KEY (origin) REFERENCES proposals(id) ON DELETE SET NULL;
+
+ALTER TABLE ONLY threads
+    ADD CONSTRAINT threads_proposal_fkey FOREIGN KEY (proposal) REFERENCES proposals(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY threads
+    ADD CONSTRAINT threads_resolved_by_fkey FOREIGN KEY (resolved_by) REFERENCES accounts(id) ON DELETE SET NULL;
+
+ALTER TABLE ONLY threads
+    ADD CONSTRAINT threads_share_fkey FOREIGN KEY (share) REFERENCES shares(id) ON DELETE SET NULL;
+
+ALTER TABLE ONLY threads
+    ADD CONSTRAINT threads_team_fkey FOREIGN KEY (team) REFERENCES teams(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY tokens
+    ADD CONSTRAINT tokens_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY tokens
+    ADD CONSTRAINT tokens_team_fkey FOREIGN KEY (team) REFERENCES teams(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY versions
+    ADD CONSTRAINT versions_design_fkey FOREIGN KEY (design) REFERENCES designs(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY viewed_sections
+    ADD CONSTRAINT viewed_sections_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY viewed_sections
+    ADD CONSTRAINT viewed_sections_proposal_fkey FOREIGN KEY (proposal) REFERENCES proposals(id) ON DELETE CASCADE;
+
