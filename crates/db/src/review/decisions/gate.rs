@@ -33,17 +33,3 @@ impl StoredRequirement {
         }
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn rows_without_a_state_are_still_readable() {
-        for (met, state) in [(true, RequirementStatus::Met), (false, RequirementStatus::Unmet)] {
-            let stored = format!(r#"{{"name":"approved","met":{met},"why":"Bo approved revision 2.","who":""}}"#);
-            let read = serde_json::from_str::<StoredRequirement>(&stored).unwrap().into_requirement();
-            assert_eq!((read.name, read.state, read.overridden), (RequirementName::Approved, state, None));
-        }
-    }
-}

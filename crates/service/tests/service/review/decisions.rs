@@ -5,7 +5,7 @@ use api::proposals::MergeProposal;
 use api::reviews::SubmitReview;
 use api::suggestions::{AcceptSuggestion, RejectSuggestion};
 use model::error::AppError;
-use model::gate::RequirementName;
+use model::gate::{RequirementName, RequirementStatus};
 use model::review::Verdict;
 use model::suggestion::SuggestionState;
 use model::thread::Kind;
@@ -49,6 +49,19 @@ async fn a_decision_keeps_votes_gate_risks_and_text(db: PgPool) {
     assert_eq!((decision.proposal, decision.revision, decision.version, decision.title.as_str()), (1, 2, 1, "Ledger"));
     assert_eq!((decision.by.name.as_str(), decision.content_hash.len()), ("Ada", 64));
     assert!(decision.text.html.contains("<strong"), "{}", decision.text.html);
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn a_gate_that_was_stored_without_states_is_still_readable(db: PgPool) {
+    let world = World::new(db).await;
+    world.service.call(&world.ada, MergeProposal::new(world.approved_proposal().await, 1)).await.unwrap();
+    for (met, state) in [(true, RequirementStatus::Met), (false, RequirementStatus::Unmet)] {
+        let stored = serde_json::json!([{ "name": "approved", "met": met, "why": "Bo approved revision 2.", "who": "" }]);
+        sqlx::query("update decisions set gate = $1").bind(stored).execute(&world.db).await.unwrap();
+        let decision = world.service.call(&world.vi, GetDecision { team: SLUG.into(), number: 1, version: 1 }).await.unwrap();
+        let read = &decision.gate.requirements[0];
+        assert_eq!((read.name, read.state, &read.overridden), (RequirementName::Approved, state, &None));
+    }
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
