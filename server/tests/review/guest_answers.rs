@@ -1,10 +1,9 @@
 //! A guest's questions and answer, and what they mean for the team.
 
-use api::inboxes::GetInbox;
+use api::home::GetHome;
 use api::proposals::MergeProposal;
 use api::reviews::{GetGate, SubmitReview};
 use api::threads::{DraftReply, ListThreads, Reply, StartThread};
-use model::inbox::InboxList;
 use model::review::Verdict;
 use model::share::ShareKind;
 use model::thread::{Kind, NewThread, ThreadTarget};
@@ -25,8 +24,9 @@ async fn a_guest_answers_once_and_the_team_is_told(db: PgPool) {
     assert!(rita.page().await.text.contains("You requested changes on revision 1."));
     let link = review.shares().await.links.pop().unwrap();
     assert_eq!([link.summary, link.answer], ["Guest Rita Ray, rita@bank.example, requested changes on revision 1", "Keep it ten years."]);
-    let inbox = review.server.service.call(&review.ada.caller(), GetInbox { list: InboxList::Turn, after: None }).await.unwrap();
-    assert_eq!(inbox.items.iter().map(|item| item.who.name.as_str()).collect::<Vec<_>>(), ["Rita Ray (guest)"]);
+    let home = review.server.service.call(&review.ada.caller(), GetHome { all_teams: false, rows: 0 }).await.unwrap();
+    let news: Vec<_> = home.rows.iter().filter(|row| row.turn).filter_map(|row| row.sentence.split(" · ").next()).collect();
+    assert_eq!(news, ["Rita Ray (guest) requested changes on revision 1"]);
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
@@ -122,8 +122,8 @@ async fn what_a_guest_types_stays_text(db: PgPool) {
     for page in [rita.page().await.text, refused.text] {
         assert!(page.contains("&lt;marquee") && !page.contains("<marquee") && !page.contains("href=\"javascript"), "{page}");
     }
-    let inbox = review.server.service.call(&review.di.caller(), GetInbox { list: InboxList::Turn, after: None }).await.unwrap();
-    assert!(inbox.items.is_empty(), "a guest mentions nobody");
+    let home = review.server.service.call(&review.di.caller(), GetHome { all_teams: false, rows: 0 }).await.unwrap();
+    assert!(home.rows.iter().all(|row| !row.turn), "a guest mentions nobody");
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]

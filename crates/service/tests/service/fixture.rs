@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use api::groups::{AddGroupMember, CreateGroup, ListGroups};
-use api::inboxes::GetInbox;
+use api::home::{GetHome, SetTurnDone};
 use api::proposals::SendForReview;
 use api::reviews::{GetGate, GetReviewBoard, SubmitReview};
 use api::suggestions::Suggest;
@@ -11,11 +11,12 @@ use api::threads::StartThread;
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use bus::Bus;
+use db::inbox::InboxPosition;
 use model::account::Caller;
 use model::error::{AppError, Result};
 use model::gate::RequirementName;
+use model::home::HomeRow;
 use model::ids::{AccountId, GroupId, ProposalId, ReviewId, TeamId, ThreadId};
-use model::inbox::InboxList;
 use model::review::Verdict;
 use model::suggestion::{SuggestedEdit, SuggestionInput, SuggestionSaveResult};
 use model::thread::{Kind, NewThread, ThreadTarget};
@@ -193,15 +194,36 @@ impl World {
         gate.requirements.into_iter().filter(|requirement| !requirement.passes()).map(|requirement| requirement.name).collect()
     }
 
-    /// Returns a person's "Your turn" entries as sentences.
-    pub async fn your_turn(&self, who: &Caller) -> Vec<String> {
-        self.inbox(who, InboxList::Turn).await
+    /// Returns the rows of a person's Home in which it is their turn.
+    pub async fn turn_rows(&self, who: &Caller) -> Vec<HomeRow> {
+        let home = self.service.call(who, GetHome { all_teams: false, rows: 0 }).await.unwrap();
+        home.rows.into_iter().filter(|row| row.turn).collect()
     }
 
-    /// Returns one list of a person's inbox as sentences.
-    pub async fn inbox(&self, who: &Caller, list: InboxList) -> Vec<String> {
-        let page = self.service.call(who, GetInbox { list, after: None }).await.unwrap();
-        page.items.into_iter().map(|item| format!("{} {}", item.who.name, item.what)).collect()
+    /// Returns the sentences of those rows, without the next step.
+    pub async fn your_turn(&self, who: &Caller) -> Vec<String> {
+        let is_news = |part: &&str| !part.starts_with("Next: ") && !part.starts_with("Waiting for ");
+        let rows = self.turn_rows(who).await;
+        rows.iter().map(|row| row.sentence.split(" · ").filter(is_news).collect::<Vec<_>>().join(" · ")).collect()
+    }
+
+    /// Marks all of those rows as done.
+    pub async fn end_turns(&self, who: &Caller) {
+        for row in self.turn_rows(who).await {
+            self.service.call(who, SetTurnDone { proposal: row.proposal, done: true }).await.unwrap();
+        }
+    }
+
+    /// Returns the open entries behind those rows as sorted sentences. It is only for what no row can show: a row that sums up reviews
+    /// neither names nor counts its entries, and of two entries from the same moment a row names either.
+    pub async fn stored_turns(&self, who: &Caller) -> Vec<String> {
+        let open = sqlx::query_as("select id, at from turns where account = $1").bind(who.account.0).fetch_all(&self.db).await.unwrap();
+        let open: Vec<_> = open.into_iter().map(|(id, at)| InboxPosition { id, at }).collect();
+        let entries = db::inbox::load_entries(&self.db, &open).await.unwrap();
+        let mut sentences: Vec<_> =
+            entries.iter().map(|entry| format!("{} {}", entry.actor.name, entry.detail.sentence(entry.reason))).collect();
+        sentences.sort();
+        sentences
     }
 }
 

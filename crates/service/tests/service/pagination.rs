@@ -1,11 +1,9 @@
 //! Pagination of unbounded lists: each row appears once and in order, and an invalid cursor is refused.
 
 use api::designs::{GetDesign, GetHistory, ListDecisions, ListProposals};
-use api::inboxes::GetInbox;
 use api::proposals::{GetProposal, MergeProposal};
 use api::threads::Reply;
 use model::error::Result;
-use model::inbox::InboxList;
 use model::page::Page;
 use model::review::Verdict;
 use sqlx::PgPool;
@@ -90,18 +88,13 @@ async fn an_exactly_full_last_page_has_no_next_page(db: PgPool) {
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
-async fn invalid_cursors_are_refused_everywhere(db: PgPool) {
+async fn invalid_cursors_are_refused(db: PgPool) {
     let world = World::new(db).await;
     world.create_design().await;
     for word in ["", "x", "1.x", "99999999999999999999999999.00000000000000000000000000000000", "-1.x", "\0"] {
-        let after = || Some(word.to_owned());
+        let after = Some(word.to_owned());
         assert_eq!(
-            invalid_field(world.service.call(&world.vi, GetHistory { team: SLUG.into(), number: 1, after: after() }).await),
-            "after",
-            "{word:?}"
-        );
-        assert_eq!(
-            invalid_field(world.service.call(&world.vi, GetInbox { list: InboxList::Turn, after: after() }).await),
+            invalid_field(world.service.call(&world.vi, GetHistory { team: SLUG.into(), number: 1, after }).await),
             "after",
             "{word:?}"
         );

@@ -79,7 +79,8 @@ async fn drafts_are_published_with_the_review_as_one_inbox_entry(db: PgPool) {
     world.write(&world.ada, proposal, &longer).await;
     world.review(&world.bo, proposal, 1, Verdict::RequestChanges).await.unwrap();
 
-    assert_eq!(world.your_turn(&world.ada).await, ["Bo requested changes on revision 1 with 2 comments"]);
+    assert_eq!(world.your_turn(&world.ada).await, ["Bo requested changes on revision 1 (2 open points, 1 blocking)"]);
+    assert_eq!(world.stored_turns(&world.ada).await, ["Bo requested changes on revision 1 with 2 comments"]);
     let published = threads(&world, &world.ada, proposal).await;
     assert_eq!(
         published.iter().map(|thread| (thread.id, thread.draft)).collect::<Vec<_>>(),
@@ -95,7 +96,7 @@ async fn drafts_are_published_with_the_review_as_one_inbox_entry(db: PgPool) {
 
     // The next review has no drafts left to publish.
     world.review(&world.bo, proposal, 1, Verdict::Comment).await.unwrap();
-    assert_eq!(world.your_turn(&world.ada).await, ["Bo reviewed revision 1"]);
+    assert_eq!(world.stored_turns(&world.ada).await, ["Bo reviewed revision 1"]);
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
@@ -120,7 +121,8 @@ async fn draft_replies_and_suggestions_are_published_with_the_review(db: PgPool)
 
     world.review(&world.bo, proposal, 1, Verdict::Comment).await.unwrap();
     let told = ["Bo reviewed revision 1 with 1 comment and 2 suggestions", "Cy started a discussion on “twice”"];
-    assert_eq!(world.your_turn(&world.ada).await, told, "once, whatever came with it");
+    assert_eq!(world.your_turn(&world.ada).await, ["Bo reviewed revision 1 (3 open points)"]);
+    assert_eq!(world.stored_turns(&world.ada).await, told, "once, whatever came with it");
     assert_eq!(world.your_turn(&world.cy).await, ["Bo replied on “twice”"]);
     assert_eq!(
         conflict_code(world.service.call(&world.ada, AcceptSuggestion { thread: first, edition: 1 }).await),
@@ -139,10 +141,10 @@ async fn a_draft_can_be_published_alone_and_a_discarded_draft_is_never_published
     let comment = save_draft(&world, &world.bo, proposal, "entries", Kind::Nit).await.unwrap();
     let reply = world.service.call(&world.bo, DraftReply { thread: asked, body: "For the audit.".into() }).await.unwrap();
     let [alone, never] = [world.suggest(proposal, "Every", "Each").await, world.suggest(proposal, "One table", "Two tables").await];
-    for draft in [ThreadId(reply.0), alone] {
+    for (draft, told) in [(ThreadId(reply.0), "Bo replied on “twice”"), (alone, "Bo suggested changes (and 1 more)")] {
         world.service.call(&world.bo, PublishDraft { thread: draft }).await.unwrap();
+        assert_eq!(world.your_turn(&world.ada).await, [told]);
     }
-    assert_eq!(world.your_turn(&world.ada).await, ["Bo suggested changes", "Bo replied on “twice”"]);
 
     world.service.call(&world.bo, DiscardDraft { thread: never }).await.unwrap();
     let own = threads(&world, &world.bo, proposal).await;

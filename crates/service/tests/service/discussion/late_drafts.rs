@@ -62,7 +62,8 @@ async fn comments_suggestions_and_a_summary_become_questions(db: PgPool) {
         ("twice", "Why?"),
     ];
     assert_eq!(questions(&world).await, expected.map(|(quote, body)| (quote.to_owned(), body.to_owned())));
-    assert_eq!((world.your_turn(&world.bo).await.len(), world.your_turn(&world.ada).await.len()), (0, 4));
+    assert!(world.your_turn(&world.bo).await.is_empty());
+    assert_eq!(world.your_turn(&world.ada).await, ["Bo started a discussion on the whole proposal (and 3 more)"]);
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
@@ -75,7 +76,7 @@ async fn a_late_not_yet_is_only_said_and_discarding_the_rest_ends_the_turn(db: P
     let other = draft(&world, proposal, "One table").await;
     merge(&world, proposal).await;
     world.service.call(&world.bo, PublishDraft { thread: ThreadId(reply.0) }).await.unwrap();
-    assert_eq!(world.your_turn(&world.bo).await.len(), 1);
+    assert_eq!(world.your_turn(&world.bo).await, ["Ada merged revision 1 before you sent your 2 comments"]);
     world.service.call(&world.bo, DiscardDraft { thread: other }).await.unwrap();
     assert!(world.your_turn(&world.bo).await.is_empty());
     let threads = world.service.call(&world.ada, ListThreads { proposal }).await.unwrap();

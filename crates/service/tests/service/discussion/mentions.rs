@@ -1,11 +1,9 @@
 //! A mention notifies a person once, wherever it is written.
 
-use api::inboxes::{GetInbox, MarkInboxItemDone};
 use api::proposals::CloseProposal;
 use api::reviews::{DeclineReview, DismissReview, GetReviewBoard, OverrideRequirement, SubmitReview};
 use api::threads::{EditComment, Reply};
 use model::gate::RequirementName;
-use model::inbox::InboxList::Turn;
 use model::review::Verdict;
 use model::thread::Kind;
 use sqlx::PgPool;
@@ -20,12 +18,12 @@ async fn an_edited_comment_notifies_only_newly_mentioned_people(db: PgPool) {
     let comment = world.service.call(&world.bo, Reply { thread, body: "Who knows?".into() }).await.unwrap();
     world.service.call(&world.bo, EditComment { comment, body: "@Cy knows.".into() }).await.unwrap();
     assert_eq!(world.your_turn(&world.cy).await, ["Bo mentioned you on “twice”"]);
-    let item = world.service.call(&world.cy, GetInbox { list: Turn, after: None }).await.unwrap().items.remove(0).id.unwrap();
-    world.service.call(&world.cy, MarkInboxItemDone { item }).await.unwrap();
+    world.end_turns(&world.cy).await;
     for words in ["Nobody knows.", "@Cy or @Di knows."] {
         world.service.call(&world.bo, EditComment { comment, body: words.into() }).await.unwrap();
     }
-    assert_eq!((world.your_turn(&world.cy).await.len(), world.your_turn(&world.di).await.len()), (0, 1));
+    assert!(world.your_turn(&world.cy).await.is_empty());
+    assert_eq!(world.your_turn(&world.di).await, ["Bo mentioned you on “twice”"]);
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
@@ -76,6 +74,7 @@ async fn every_reason_notifies_the_people_it_mentions(db: PgPool) {
         .await
         .unwrap();
     service.call(&world.ada, CloseProposal::new(world.sent_proposal().await, reason)).await.unwrap();
-    let told = ["Ada", "Di", "Di", "Bo"].map(|who| format!("{who} mentioned you: “{reason}”"));
+    // The override made its proposal ready, so that row comes last.
+    let told = ["Ada", "Di", "Bo", "Di"].map(|who| format!("{who} mentioned you: “{reason}”"));
     assert_eq!(world.your_turn(&world.cy).await, told);
 }

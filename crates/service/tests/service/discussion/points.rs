@@ -3,13 +3,11 @@
 mod checking;
 mod meetings;
 
-use api::inboxes::GetInbox;
 use api::proposals::SendForReview;
 use api::threads::{AnswerPoint, DraftReply, EditComment, ListThreads, PublishDraft, Reply, ResolveThread};
 use model::account::Caller;
 use model::error::{AppError, Result};
 use model::ids::{CommentId, ProposalId, ThreadId};
-use model::inbox::InboxList;
 use model::review::Verdict;
 use model::thread::{Kind, Outcome, Thread};
 use sqlx::PgPool;
@@ -68,8 +66,8 @@ async fn answers_to_an_unchanged_text_wait_in_the_inbox_until_they_are_checked(d
         answer(&world, &world.ada, thread, Outcome::WontDo, "It is right.").await.unwrap();
     }
     assert_eq!(send(&world, proposal).await, 1);
-    let inbox = world.service.call(&world.bo, GetInbox { list: InboxList::Turn, after: None }).await.unwrap().items;
-    assert!(inbox[0].link.ends_with("/proposals/1/review"), "{inbox:?}");
+    let rows = world.turn_rows(&world.bo).await;
+    assert!(rows[0].link.ends_with("/proposals/1/review"), "{rows:?}");
     for thread in threads {
         assert_eq!(world.your_turn(&world.bo).await, ["Ada answered 2 of your points"]);
         world.service.call(&world.bo, ResolveThread { thread, resolved: true }).await.unwrap();
@@ -104,8 +102,9 @@ async fn an_answer_is_edited_before_and_after_it_is_posted_and_is_stored_with_wo
         assert_eq!((last.outcome, last.body.as_str()), (Some(Outcome::Done), body));
     };
     edit("").await;
+    world.end_turns(&world.bo).await;
     world.service.call(&world.ada, PublishDraft { thread: ThreadId(comment.0) }).await.unwrap();
-    assert!(world.your_turn(&world.bo).await.contains(&"Ada answered the discussion on “twice”".into()));
+    assert_eq!(world.your_turn(&world.bo).await, ["Ada answered the discussion on “twice”"]);
     edit("See the table.").await;
     edit("").await;
     let stored: String = sqlx::query_scalar("select body from comments where id = $1").bind(comment.0).fetch_one(&world.db).await.unwrap();

@@ -30,7 +30,8 @@ async fn readers_hear_of_a_request_and_answer_it(db: PgPool) {
 
     world.service.call(&world.ada, AddReader { team: SLUG.into(), number: 1, who: world.bo.email.clone() }).await.unwrap();
     assert_eq!(world.your_turn(&world.bo).await, ["Ada gave you access to this restricted design"]);
-    assert_eq!((asking(&world).await, world.your_turn(&world.ada).await.len()), (vec!["Vi".to_owned()], 1));
+    assert_eq!(asking(&world).await, ["Vi"]);
+    assert_eq!(world.your_turn(&world.ada).await, ["Vi asked for access to this restricted design"]);
 
     world.service.call(&world.ada, DeclineAccess { team: SLUG.into(), number: 1, account: world.vi.account }).await.unwrap();
     assert_eq!((asking(&world).await.len(), world.your_turn(&world.ada).await.len()), (0, 0));

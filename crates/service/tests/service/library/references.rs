@@ -3,16 +3,13 @@
 use api::designs::{
     ArchiveDesign, CreateProposal, DeleteDesign, FindDesigns, GetDecision, GetDesign, GetDesignCards, ListBacklinks, ReadAccepted,
 };
-use api::inboxes::{GetInbox, MarkInboxItemDone};
 use api::proposals::{CompareSides, MergeProposal, ReadProposal};
 use api::reviews::{GetReviewBoard, SubmitReview};
 use api::threads::{ListThreads, Reply, StartThread};
-use model::account::Caller;
 use model::design::DesignState;
 use model::diff::DiffMode;
 use model::error::AppError;
 use model::ids::{AccountId, GroupId, ProposalId};
-use model::inbox::InboxList;
 use model::proposal::ProposalState;
 use model::review::Verdict;
 use model::revision::ComparisonSide;
@@ -258,7 +255,7 @@ async fn a_person_is_notified_once_when_a_revision_first_mentions_them(db: PgPoo
     world.send(proposal).await.unwrap();
     assert_eq!(world.your_turn(&world.vi).await, ["Ada mentioned you in revision 1"]);
     assert_eq!(world.your_turn(&world.ada).await, [] as [String; 0], "who sends knows");
-    archive_inbox(&world, &world.vi).await;
+    world.end_turns(&world.vi).await;
 
     world.write(&world.ada, proposal, &words(&format!("`{}`", mention(world.cy.account)))).await;
     world.send(proposal).await.unwrap();
@@ -269,24 +266,24 @@ async fn a_person_is_notified_once_when_a_revision_first_mentions_them(db: PgPoo
     world.send(proposal).await.unwrap();
     assert_eq!(world.your_turn(&world.cy).await, ["Ada mentioned you in revision 3"]);
     assert_eq!(world.your_turn(&world.eve).await, [] as [String; 0], "of another team");
-    let item = world.service.call(&world.cy, GetInbox { list: InboxList::Turn, after: None }).await.unwrap().items.remove(0);
-    assert_eq!(item.link, "/teams/payments/designs/1/proposals/1/read");
+    assert_eq!(world.turn_rows(&world.cy).await[0].link, "/teams/payments/designs/1/proposals/1/read");
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
 async fn each_member_of_a_mentioned_group_is_notified_once(db: PgPool) {
     let world = World::new(db).await;
-    let security = world.create_group("security", &["bo@example.org", "cy@example.org", "ada@example.org"]).await;
+    let security = world.create_group("security", &["bo@example.org", "cy@example.org", "di@example.org", "ada@example.org"]).await;
     let on_call = world.create_group("on-call", &["cy@example.org"]).await;
     let group = |id| format!("[@group](/teams/{SLUG}/people#group-{id})");
     let proposal = world.draft_proposal().await;
-    let first = format!("Ask {} and {}.\n", group(security), mention(world.bo.account));
+    let first = format!("Ask {} and {}.\n", group(security), mention(world.di.account));
     world.write(&world.ada, proposal, &first).await;
     world.send(proposal).await.unwrap();
-    assert_eq!(world.your_turn(&world.bo).await, ["Ada asked you to review revision 1", "Ada mentioned you in revision 1"]);
+    assert_eq!(world.your_turn(&world.bo).await, ["Ada asked you to review revision 1 (and 1 more)"]);
+    assert_eq!(world.your_turn(&world.di).await, ["Ada mentioned you in revision 1"], "not for the group, too");
     assert_eq!(world.your_turn(&world.cy).await, ["Ada mentioned @security in revision 1"]);
     assert_eq!(world.your_turn(&world.ada).await, [] as [String; 0], "who sends knows");
-    archive_inbox(&world, &world.cy).await;
+    world.end_turns(&world.cy).await;
 
     world.write(&world.ada, proposal, &format!("{first}\nAnd {0} or {0}, not {1}.\n", group(on_call), group(GroupId(fresh_id())))).await;
     world.send(proposal).await.unwrap();
@@ -323,7 +320,7 @@ async fn a_person_mentioned_in_a_comment_is_notified_once(db: PgPool) {
         body: body.into(),
         draft: false,
     };
-    archive_inbox(&world, &world.bo).await;
+    world.end_turns(&world.bo).await;
     let thread =
         world.service.call(&world.cy, StartThread { thread: start("Is it, @vi? `@Bo`, mail@Di and @Somebody are nobody.") }).await.unwrap();
     assert_eq!(world.your_turn(&world.vi).await, ["Cy mentioned you on the whole proposal"]);
@@ -337,10 +334,4 @@ async fn a_person_mentioned_in_a_comment_is_notified_once(db: PgPool) {
     assert_eq!(world.your_turn(&world.cy).await, ["Ada mentioned you on the whole proposal"], "not that she replied, too");
     world.service.call(&world.cy, Reply { thread, body: "I will.".into() }).await.unwrap();
     assert_eq!(world.your_turn(&world.cy).await, [] as [String; 0], "whoever answers has read it");
-}
-
-async fn archive_inbox(world: &World, who: &Caller) {
-    for item in world.service.call(who, GetInbox { list: InboxList::Turn, after: None }).await.unwrap().items {
-        world.service.call(who, MarkInboxItemDone { item: item.id.unwrap() }).await.unwrap();
-    }
 }

@@ -2,14 +2,12 @@
 
 use api::designs::AddOwner;
 use api::groups::{AddGroupMember, RemoveGroup, RemoveGroupMember};
-use api::inboxes::{GetInbox, MarkInboxItemDone};
 use api::proposals::{GetProposal, MergeProposal, SendForReview};
 use api::reviews::{DeclineReview, GetGate, GetReviewBoard};
 use api::teams::{ChangeRole, SetSuspended};
 use model::approval::IneligibleReason;
 use model::gate::RequirementName::Approved;
 use model::ids::ProposalId;
-use model::inbox::InboxList::Turn;
 use model::request::Party;
 use model::review::{ReviewStatus, Verdict};
 use model::role::Role;
@@ -132,8 +130,7 @@ async fn the_approval_of_a_viewer_or_suspended_account_is_kept_but_does_not_coun
 async fn an_archived_request_returns_only_with_the_next_revision(db: PgPool) {
     let world = World::new(db).await;
     let (proposal, security) = sent_to_group(&world).await;
-    let item = world.service.call(&world.bo, GetInbox { list: Turn, after: None }).await.unwrap().items.remove(0).id.unwrap();
-    world.service.call(&world.bo, MarkInboxItemDone { item }).await.unwrap();
+    world.end_turns(&world.bo).await;
     world.service.call(&world.di, AddGroupMember { team: SLUG.into(), group: security, email: "di@example.org".into() }).await.unwrap();
     world.service.run_due_jobs().await.unwrap();
     assert_eq!(world.your_turn(&world.bo).await, [""; 0]);
@@ -156,7 +153,8 @@ async fn a_review_with_its_comments_is_one_inbox_entry_for_the_author(db: PgPool
     world.start_thread(&world.cy, proposal, "payment", Kind::Question).await;
     world.review(&world.bo, proposal, 1, Verdict::RequestChanges).await.unwrap();
     let lines = ["Bo requested changes on revision 1 with 2 comments and 1 suggestion", "Cy started a discussion on “payment”"];
-    assert_eq!(world.your_turn(&world.ada).await, lines);
+    assert_eq!(world.stored_turns(&world.ada).await, lines);
+    assert_eq!(world.your_turn(&world.ada).await, ["Bo requested changes on revision 1 (4 open points)"]);
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]

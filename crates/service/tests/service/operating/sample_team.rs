@@ -2,14 +2,12 @@
 
 use api::accounts::LoadSample;
 use api::designs::{GetDesign, ListDesigns};
-use api::inboxes::GetInbox;
 use api::proposals::{GetProposal, ReadProposal};
 use api::reviews::GetReviewBoard;
 use api::teams::ListMembers;
 use model::account::Caller;
 use model::design::{DesignFilter, DesignState};
 use model::error::AppError;
-use model::inbox::InboxList;
 use model::proposal::ProposalState;
 use model::revision::ComparisonSide;
 use sample::{SampleStage, designs};
@@ -64,7 +62,8 @@ async fn a_review_waits_for_the_person_who_loaded_the_sample(db: PgPool) {
     let world = World::new(db).await;
     let operator = operator(&world).await;
     world.service.call(&operator, LoadSample {}).await.unwrap();
-    assert!(!world.service.call(&operator, GetInbox { list: InboxList::Turn, after: None }).await.unwrap().items.is_empty());
+    let turns = world.your_turn(&operator).await;
+    assert!(turns.iter().any(|turn| turn.contains("asked you to review")), "{turns:?}");
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]

@@ -1,13 +1,11 @@
 //! A deleted account's work stays under the name "former member", but its reviews no longer count.
 
 use api::designs::{GetDecision, GetDesign, GetHistory, ListDecisions};
-use api::inboxes::GetInbox;
 use api::proposals::{GetProposal, MergeProposal};
 use api::reviews::{DismissReview, GetGate, GetReviewBoard};
 use api::threads::{ListThreads, ResolveThread};
 use model::account::{Caller, Person};
 use model::gate::RequirementName::Approved;
-use model::inbox::InboxList;
 use model::review::{ReviewStatus, Verdict};
 use model::thread::Kind;
 use sqlx::PgPool;
@@ -46,8 +44,8 @@ async fn a_deleted_accounts_text_revisions_and_comments_stay_without_its_name(db
     assert!(threads.iter().any(|thread| thread.resolved.as_ref().is_some_and(|resolved| resolved.by == former_member())));
     let gate = world.service.call(&world.vi, GetGate { proposal }).await.unwrap();
     assert!(gate.unmet_reasons().contains("A blocking thread started by former member is open."), "{}", gate.unmet_reasons());
-    let waiting = world.service.call(&world.bo, GetInbox { list: InboxList::Turn, after: None }).await.unwrap().items;
-    assert!(!waiting.is_empty() && waiting.iter().all(|item| item.who == former_member()));
+    assert_eq!(world.your_turn(&world.bo).await, ["former member asked you to review revision 1"]);
+    assert_eq!(world.turn_rows(&world.bo).await[0].by, former_member());
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]

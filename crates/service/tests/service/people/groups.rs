@@ -216,5 +216,9 @@ async fn a_group_is_a_review_candidate_and_is_requested_again_with_each_revision
         assert_eq!(world.your_turn(who).await, ["Ada asked you to review revision 2"]);
     }
     world.review(&world.bo, proposal, 2, Verdict::Approve).await.unwrap();
-    assert_eq!(world.your_turn(&world.cy).await.len(), 1, "his approval of revision 1 asks him again for himself");
+    assert_eq!(
+        world.your_turn(&world.cy).await,
+        ["Ada asked you to review revision 2"],
+        "his approval of revision 1 asks him again for himself"
+    );
 }

@@ -38,7 +38,8 @@ async fn assert_cy_took_over(world: &World) {
     let (first, second) = (design(world, &world.cy, 1).await, design(world, &world.cy, 2).await);
     assert_eq!([&first.owner.name, &first.owners[0].name, &second.owner.name], ["Cy"; 3]);
     assert_eq!(world.service.call(&world.di, ListLabels { team: SLUG.into() }).await.unwrap()[0].owners[0].name, "Cy");
-    let turns = world.your_turn(&world.cy).await;
+    assert_eq!(world.turn_rows(&world.cy).await.len(), 2, "one for each proposal");
+    let turns = world.stored_turns(&world.cy).await;
     for (turn, count) in [("assigned the discussion on “twice”", 1), ("handed this proposal over to you", 2)] {
         assert_eq!(turns.iter().filter(|found| found.ends_with(turn)).count(), count, "{turns:?}");
     }

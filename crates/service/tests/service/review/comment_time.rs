@@ -51,8 +51,11 @@ async fn the_authors_are_told_once_when_it_has_passed(db: PgPool) {
     let proposal = world.approved_proposal().await;
     assert_eq!(notices(&world, 0).await, 0);
     world.at(APPROVED + Duration::DAY).review(&world.cy, proposal, 1, Verdict::Approve).await.unwrap();
+    // Home would sum up the reviews instead.
+    world.end_turns(&world.ada).await;
     assert_eq!((notices(&world, 3).await, notices(&world, 4).await), (0, 1));
-    assert!(world.your_turn(&world.ada).await.contains(&"Cy approved revision 1, and the time for comments has passed".into()));
+    let told = world.at(APPROVED + Duration::days(4)).your_turn(&world.ada).await;
+    assert_eq!(told, ["Cy approved revision 1, and the time for comments has passed"]);
 
     sqlx::query("update inbox set done_at = now()").execute(&world.db).await.unwrap();
     let later = world.at(APPROVED + Duration::days(5));

@@ -51,8 +51,10 @@ async fn an_offline_edit_conflicts_with_a_version_that_it_has_missed(db: PgPool)
         assert_eq!(sides(&world, proposal).await, [["The timeout is 60 seconds.", "The timeout is 10 seconds."]]);
     }
     assert!(conflicts(&world, proposal).await[0].offline);
-    let told = world.your_turn(&world.ada).await.iter().filter(|sentence| !sentence.ends_with("your design")).count();
-    assert_eq!((authors(&world, proposal).await, told), (vec!["Ada".into()], 1));
+    let mut told = world.your_turn(&world.ada).await;
+    told.retain(|sentence| !sentence.ends_with("your design"));
+    assert_eq!(told, ["Di merged version 2, which conflicts with this proposal"]);
+    assert_eq!(authors(&world, proposal).await, ["Ada"]);
     resolve(&world, &world.ada, proposal, Resolution::Theirs).await.unwrap();
     assert_eq!(world.text(proposal).await, TEXT.replace("30", "10").replace('5', "9"));
 }
