@@ -8,7 +8,7 @@ export QUORUM_DELAYS=${DELAYS:-}
 bash make/tools.sh test
 trap '[ -z "$site" ] || stop_job "$site"; [ ${#busy[@]} = 0 ] || kill "${busy[@]}"; bash make/database.sh drop browser' EXIT
 start_site
-build_tests --quiet
+build_server --quiet
 wait "$site"
 start_test_database browser
 if [ -n "${LOAD:-}" ]; then

@@ -27,12 +27,12 @@ done
 ! cargo tree -p service -e normal --prefix none | grep '^leptos' >/dev/null || fail "A crate below the doors needs Leptos: see 'cargo tree -p service -i leptos'"
 features=$(grep -rn 'cfg(feature' app/src | wc -l)
 [ "$features" -le 2 ] || fail "$features cfg(feature) lines in app; two at most"
+! grep -rn 'cfg(test)' crates/api/src crates/db/src || fail "Tests in api and db never run. Put them into crates/service/tests."
 node --test make/checks/migrations.test.mjs >/dev/null || fail "The guard for migrations is broken: see 'node --test make/checks/migrations.test.mjs'."
 node make/checks/migrations.mjs
 
-stage "Clippy, queries, building the tests"
-# As a test, so that the program stays in place for a site that is being built.
-linted test --quiet --no-run --package wasm-parts
+stage "Clippy and queries${LINTED:+, building the tests}"
+clippy --quiet --package wasm-parts
 # Asking a database about the queries compiles `db` and all above it anew, so it is done only when something has changed.
 queries=$(git ls-files -z --cached --others --exclude-standard crates/db migrations .sqlx Cargo.lock | xargs -0 sha256sum 2>&1 | sha256sum) || true
 if [ "$queries" != "$(cat target/queries 2>/dev/null)" ]; then
@@ -40,4 +40,4 @@ if [ "$queries" != "$(cat target/queries 2>/dev/null)" ]; then
     diff -rq .sqlx target/sqlx-fresh || fail "Run 'make queries' and commit .sqlx."
     echo "$queries" >target/queries
 fi
-build_tests --quiet --all-targets
+clippy --quiet "${tested[@]}"

@@ -6,8 +6,7 @@
 source "$(dirname "$0")/lib.sh"
 verb=$1 name=$2 mode=${3:-}
 
-bin=$(ls -d /usr/lib/postgresql/*/bin 2>/dev/null | sort -V | tail -n 1)
-[ -n "$bin" ] || bin=$(dirname "$(command -v initdb)")
+bin=$(postgres_programs)
 folder=$root/.data/$name
 as_server=()
 if [ "$(id -u)" = 0 ]; then
@@ -32,7 +31,11 @@ case $verb in
         if ! running; then
             port=$(node -e 'const s = require("net").createServer().listen(0, "127.0.0.1", () => { console.log(s.address().port); s.close() })')
             settings="-p $port -k $folder -c listen_addresses=127.0.0.1 -c max_connections=200"
-            [ "$mode" = fast ] && settings="$settings -c fsync=off -c synchronous_commit=off -c full_page_writes=off"
+            if [ "$mode" = fast ]; then
+                settings="$settings -c fsync=off -c synchronous_commit=off -c full_page_writes=off"
+                # A test's connections live for a second, and would spend much of that asking the system for memory and giving it back.
+                export GLIBC_TUNABLES=glibc.malloc.top_pad=16777216:glibc.malloc.trim_threshold=268435456:glibc.malloc.mmap_threshold=33554432
+            fi
             echo "$port" >"$folder/port"
             # In its own session, so that Ctrl-C reaches the server first and the database shuts down cleanly.
             (cd "$folder" && setsid "${as_server[@]}" "$bin/pg_ctl" -D "$folder/data" -l "$folder/log" -w -t 60 -o "$settings" start >/dev/null 2>&1) ||

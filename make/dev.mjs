@@ -1,7 +1,10 @@
-// Serves a debug build and rebuilds it when a source changes: `make dev`. Open pages reload when the server is back.
+// Serves a debug build and rebuilds what a changed source affects: `make dev`. Open pages reload when the server is back.
 import { spawn, spawnSync, execFileSync } from 'node:child_process'
+import { once } from 'node:events'
 import fs from 'node:fs'
 import path from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { say } from './lib.mjs'
 
 const root = path.resolve(import.meta.dirname, '..')
 process.chdir(root)
@@ -11,42 +14,63 @@ const own = !process.env.DATABASE_URL
 const url = process.env.DATABASE_URL ?? execFileSync('bash', ['make/database.sh', 'start', 'postgres'], { encoding: 'utf8' }).trim()
 console.error(`· DATABASE_URL=${url}`)
 // Queries are checked against .sqlx, because the database is migrated only once the server runs.
-const env = { SQLX_OFFLINE: 'true', ...process.env, DATABASE_URL: url, QUORUM_LISTEN: `127.0.0.1:${port}`, QUORUM_DEV: 'true' }
+const env = { SQLX_OFFLINE: 'true', ...process.env, DATABASE_URL: url, QUORUM_LISTEN: `127.0.0.1:${port}` }
 const findKey = 'source make/lib.sh; use_secrets_key; printf %s "${QUORUM_SECRETS_KEY_FILE:-}"'
 env.QUORUM_SECRETS_KEY_FILE = execFileSync('bash', ['-c', findKey], { encoding: 'utf8' })
 
+/** The sources that no Rust is built from. */
+const WITHOUT_RUST = /^(style|public|app\/editor)\//
+
 let server
 let building = false
-let again = false
+/** What has changed since the last build began. Rust counts as changed until it has been built. */
+const stale = { site: true, rust: true }
 
-/** Builds the site and the server, and returns whether both succeeded. */
-const build = () => spawnSync('node', ['make/site/build.mjs', '--dev'], { stdio: 'inherit' }).status === 0 &&
-  spawnSync('cargo', ['build', '-p', 'server'], { stdio: 'inherit', env }).status === 0
+const succeeds = async (command, ...args) => (await once(spawn(command, args, { stdio: 'inherit', env }), 'exit'))[0] === 0
+
+/** Builds the site and the server side by side, and returns whether both succeeded. */
+async function build (withRust) {
+  const site = succeeds('node', 'make/site/build.mjs', '--dev', ...(withRust ? [] : ['--no-rust']))
+  return (await Promise.all([site, !withRust || succeeds('bash', '-c', 'source make/lib.sh; build_server')])).every(Boolean)
+}
+
+const isRunning = () => server !== undefined && server.exitCode === null && server.signalCode === null
 
 async function stop () {
-  if (!server || server.exitCode !== null) return
-  const ended = new Promise((resolve) => server.once('exit', resolve))
+  if (!isRunning()) return
   server.kill('SIGTERM')
-  await ended
+  await once(server, 'exit')
+}
+
+/** The server reads the names of the site's files when it starts. make/site/reload.js waits for build.json to change. */
+async function restart () {
+  await stop()
+  server = spawn('target/debug/quorum', ['serve'], { stdio: 'inherit', env })
+  while (isRunning() && !await fetch(`http://127.0.0.1:${port}/readyz`).then((answer) => answer.ok, () => false)) await sleep(30)
+  fs.writeFileSync('target/site/pkg/build.json', String(Date.now()))
 }
 
 async function rebuild () {
-  if (building) { again = true; return }
+  if (building) return
   building = true
-  do {
-    again = false
-    if (build()) {
-      await stop()
-      server = spawn('target/debug/quorum', ['serve'], { stdio: 'inherit', env })
-    }
-  } while (again)
+  while (stale.site) {
+    const [withRust, began] = [stale.rust, Date.now()]
+    stale.site = stale.rust = false
+    if (await build(withRust)) {
+      await restart()
+      say(`rebuilt in ${((Date.now() - began) / 1000).toFixed(1)} s`)
+    } else stale.rust ||= withRust
+  }
   building = false
 }
 
-for (const folder of ['app', 'architecture', 'crates', 'server', 'migrations', 'style', 'public']) {
-  let timer
-  fs.watch(folder, { recursive: true }, (_, name) => {
-    if (!name || /node_modules|(^|\/)(dist|target)\//.test(name)) return
+let timer
+// Only their own files, because watching the node_modules below them would take seconds and thousands of the system's watches.
+const SHALLOW = ['app', 'server']
+for (const folder of [...SHALLOW, 'app/src', 'app/editor/src', 'client/src', 'crates', 'server/src', 'migrations', '.sqlx', 'style', 'public']) {
+  fs.watch(folder, { recursive: !SHALLOW.includes(folder) }, () => {
+    stale.site = true
+    stale.rust ||= !WITHOUT_RUST.test(`${folder}/`)
     // Editors write a file in several steps; one build is enough for all of them.
     clearTimeout(timer)
     timer = setTimeout(rebuild, 100)
@@ -55,6 +79,7 @@ for (const folder of ['app', 'architecture', 'crates', 'server', 'migrations', '
 for (const signal of ['SIGINT', 'SIGTERM']) {
   process.on(signal, async () => {
     await stop()
+    fs.rmSync('target/site/pkg/build.json', { force: true })
     if (own) spawnSync('bash', ['make/database.sh', 'stop', 'postgres'])
     process.exit(0)
   })

@@ -19,26 +19,36 @@ total() {
     awk '{ passed += $1; failed += $2 } END { print passed " passed, " failed " failed" }' "$TOTALS"
 }
 
-# Runs cargo with Clippy's driver, which lints while it compiles, so nothing is compiled twice for lints and tests.
-linted() { CLIPPY_ARGS=-Dwarnings__CLIPPY_HACKERY__ RUSTC_WORKSPACE_WRAPPER=clippy-driver cargo "$@"; }
+# Runs cargo for this machine. With LINTED=1, Clippy's driver lints while it compiles, so one build serves `make check` and `make test`.
+native() {
+    local lints=()
+    [ -z "${LINTED:-}" ] || lints=(CLIPPY_ARGS=-Dwarnings__CLIPPY_HACKERY__ RUSTC_WORKSPACE_WRAPPER=clippy-driver)
+    env SQLX_OFFLINE="${SQLX_OFFLINE:-true}" "${lints[@]}" cargo "$@"
+}
 
-# Every script builds the tests with these, because other packages or features would trigger another build.
+# Lints every target of some packages.
+clippy() { if [ -n "${LINTED:-}" ]; then native test --no-run --all-targets "$@"; else native clippy --all-targets "$@" -- -Dwarnings; fi; }
+
+# Every script builds with these, because other packages or features would trigger another build.
 tested=(--workspace --exclude wasm-parts --no-default-features --features app/ssr)
 
-# Builds the Rust tests and target/debug/quorum.
-build_tests() { SQLX_OFFLINE=${SQLX_OFFLINE:-true} linted test --no-run "${tested[@]}" "$@"; }
+# Builds target/debug/quorum. Naming an example makes Cargo give the dependencies the features that they have in tests, so both share one build.
+build_server() { native build "${tested[@]}" --bins --example analyse "$@"; }
 
-# Builds the same, and prints the list of binaries from which nextest runs them without building again.
-list_tests() { SQLX_OFFLINE=${SQLX_OFFLINE:-true} linted nextest list --list-type binaries-only --message-format json "${tested[@]}" "$@"; }
+# Builds the same and the Rust tests, and prints the list of binaries from which nextest runs them without building again.
+list_tests() { native nextest list --list-type binaries-only --message-format json "${tested[@]}" "$@"; }
 
-# Starts a release build of the site in the background, after any that is running, and sets $site to the job. It mostly uses one processor.
+# Starts a build of the site in the background, after any that is running, and sets $site to the job. SITE=release builds it as for a release.
 start_site() {
-    setsid flock target/site.lock node make/site/build.mjs --strict &
+    setsid flock target/site.lock node make/site/build.mjs "--${SITE:-quick}" --strict &
     site=$!
 }
 
 # Kills such a job and its children.
 stop_job() { kill -- "-$1" 2>/dev/null || true; }
+
+# Prints the folder of the newest PostgreSQL's programs.
+postgres_programs() { ls -d /usr/lib/postgresql/*/bin 2>/dev/null | sort -V | tail -n 1 | grep . || dirname "$(command -v initdb)"; }
 
 # Starts an empty PostgreSQL and sets DATABASE_URL. Each test's database is a copy of template1, so migrations run once.
 start_test_database() {
@@ -46,13 +56,16 @@ start_test_database() {
     DATABASE_URL=$(bash make/database.sh start "$1" fast)
     export DATABASE_URL
     DATABASE_URL=${DATABASE_URL%/*}/template1 target/debug/quorum migrate
+    # Otherwise every copy would read past the catalogue rows that later migrations replaced.
+    psql -Xq "${DATABASE_URL%/*}/template1" -c 'vacuum (full, freeze)' -c 'vacuum freeze'
 }
 
 # Runs Playwright against the debug binary, because an optimised build costs more time than it saves.
 browser_tests() {
     # Browser storage waits for the disk, so flush the build's writes first.
     sync
-    (cd end2end && QUORUM_BINARY=$root/target/debug/quorum npx playwright test "$@")
+    # Debian's psql is a Perl script that takes longer to find the real one than that takes to run.
+    (cd end2end && PATH=$(postgres_programs):$PATH QUORUM_BINARY=$root/target/debug/quorum npx playwright test "$@")
 }
 
 # Gives the server a key for secrets that is kept in .data, unless the environment has one.

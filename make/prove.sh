@@ -50,7 +50,10 @@ corpus() {
 }
 
 # `make operations` tries the binary of `make test`.
-operations() { build_tests --quiet && start_site && wait "$site" && make operations ONLY=; }
+operations() { build_server --quiet && start_site && wait "$site" && make operations ONLY=; }
+
+# Plays the main story on the browser half as it is released, and holds that to its budget.
+released() { SITE=release make browser ONLY=/story.spec TIMES=1 && node make/site/budget.mjs; }
 
 # Runs one file of end2end/contracts.
 contract() { bash make/tools.sh contracts && CONTRACT=$1 make browser ONLY=--config=contracts TIMES=1; }
@@ -81,6 +84,7 @@ prove fuzz bash make/fuzz.sh "$((60 * times))"
 prove slowest cargo run --release -p architecture --example slowest -- "$((600 * times))"
 corpus traces CORPUS_TRACES --test server
 corpus designs CORPUS_DESIGNS --test render --test service
+prove released released
 prove typist env QUORUM_TYPIST_MINUTES="$((60 * times))" QUORUM_SEED="$((RANDOM * 32768))" QUORUM_PAGES=all make browser ONLY=typist TIMES=1
 prove walks env QUORUM_WALKS="$((20 * times))" QUORUM_SEED="$((RANDOM * 32768))" make browser ONLY=walk TIMES=1
 prove upgrades bash make/releases/upgrade.sh

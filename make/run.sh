@@ -3,13 +3,13 @@
 source "$(dirname "$0")/lib.sh"
 port=${PORT:-3000}
 
-[ -e target/debug/quorum ] || say "The first build can take 15 to 20 minutes on two processors. Later builds take seconds."
+[ -e target/debug/quorum ] || say "The first build takes about ten minutes on two processors."
 bash make/tools.sh
 # In parallel, because each has long single-threaded phases.
 node make/site/build.mjs --quick &
 site=$!
 say "building the server"
-SQLX_OFFLINE=true cargo build --package server --no-default-features
+build_server
 wait $site
 
 if [ -z "${DATABASE_URL:-}" ]; then

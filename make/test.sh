@@ -32,9 +32,8 @@ if [ -z "$only" ]; then
     wait "$editor" || broken=1
     cat "$logs/editor"
 
-    stage "the rest of the site's build, sizes"
+    stage "the rest of the site's build"
     wait "$site" || fail "$(cat target/site.log)"
-    node make/site/budget.mjs || broken=1
 
     stage "browser tests"
     browser_tests 2>&1 | tee "$logs/browser" || broken=1

@@ -12,7 +12,7 @@ permissions:
 jobs:
   check:
     runs-on: ubuntu-24.04
-    # Only ends a run that hangs: a private repository's runner has two cores and starts without caches.
+    # Only ends a run that hangs: a private repository's runner has two cores and may start without caches.
     timeout-minutes: 120
     container:
       # The scripts install Debian's packages.
@@ -22,6 +22,7 @@ jobs:
     env:
       # Nothing is built a second time, and the runner's disk is small.
       CARGO_INCREMENTAL: 0
+      LINTED: 1
     steps:
       - name: Install the system's tools
         run: apt-get update -qq && apt-get install -y -qq --no-install-recommends ca-certificates curl git gcc libc6-dev make procps xz-utils
@@ -29,6 +30,15 @@ jobs:
         with:
           persist-credentials: false
       - uses: ./.github/actions/toolchain
+      - name: Reuse nextest and the compiled dependencies
+        uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+        with:
+          path: |
+            ~/.cargo/bin/cargo-nextest
+            ~/.cargo/registry
+            target/debug
+            target/wasm
+          key: check-${{ hashFiles('Cargo.lock', 'Cargo.toml', '.cargo/config.toml', '.config/nextest.toml', 'rust-toolchain.toml') }}
       - run: make check
       - run: make test
       - name: Keep the logs and the screenshots of failures

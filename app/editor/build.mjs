@@ -1,7 +1,6 @@
-// Bundles the browser scripts: `node build.mjs [folder] [--dev]`. Writes hashed modules, Mermaid's sandbox page and `editor.json`, which lists the
+// Bundles the browser scripts: `node build.mjs [folder] [--dev]`. Writes hashed modules and `editor.json`, which lists the
 // editor's chunks, into the folder (default ../../target/site/pkg).
 import { build as esbuild } from "esbuild";
-import { createHash } from "node:crypto";
 import { mkdir, readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { basename, dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -106,24 +105,6 @@ async function inlineEntry(metafile) {
   return JSON.parse(renameChunk(JSON.stringify(metafile)));
 }
 
-// With an opaque origin the sandboxed page cannot load modules, so this is one classic script that contains all of Mermaid.
-async function buildSandbox() {
-  const { metafile, outputFiles } = await esbuild({
-    ...shared,
-    entryPoints: [join(here, "src/mermaid-frame.ts")],
-    format: "iife",
-    write: false,
-    sourcemap: false,
-    outdir: out,
-  });
-  const code = outputFiles[0].contents;
-  const name = `mermaid-frame-${createHash("sha256").update(code).digest("hex").slice(0, 8).toUpperCase()}.js`;
-  await writeFile(join(out, name), code);
-  const page = await readFile(join(here, "src/mermaid-frame.html"), "utf8");
-  await writeFile(join(out, "mermaid-frame.html"), page.replace("{{script}}", name));
-  return metafile;
-}
-
 function assertSingle(metafile) {
   for (const name of SINGLETONS) {
     const copies = new Set(
@@ -134,12 +115,6 @@ function assertSingle(metafile) {
     const files = Object.keys(metafile.inputs).filter((path) => path.includes(`node_modules/${name}/dist/`));
     if (copies.size !== 1 || files.length !== 1) throw new Error(`${name} must be in the bundle once, found: ${files.join(", ") || "none"}`);
   }
-}
-
-async function removeOld() {
-  await mkdir(out, { recursive: true });
-  const ours = /-[A-Z0-9]{8}\.js(\.map)?(\.br)?$/;
-  for (const file of await readdir(out)) if (ours.test(file)) await rm(join(out, file));
 }
 
 /** Lists the editor's static imports for preloading. Discovering them would cost one round trip per level. */
@@ -161,8 +136,8 @@ async function addEagerCompileHint(file) {
   await writeFile(file, `//# allFunctionsCalledOnLoad\n${await readFile(file, "utf8")}`);
 }
 
-await removeOld();
-const [metafile] = await Promise.all([buildModules(), buildSandbox()]);
+await mkdir(out, { recursive: true });
+const metafile = await buildModules();
 assertSingle(metafile);
 await listEditor(metafile);
 const entry = Object.entries(metafile.outputs).find(([, output]) => output.entryPoint?.endsWith("src/frame.ts"));

@@ -4,7 +4,7 @@
 source "$(dirname "$0")/../lib.sh"
 
 bash make/tools.sh code-hosts
-[ -n "${QUORUM_BINARY:-}" ] || build_tests --quiet
+[ -n "${QUORUM_BINARY:-}" ] || build_server --quiet
 
 bash make/database.sh drop code_hosts
 DATABASE_URL=$(bash make/database.sh start code_hosts fast)

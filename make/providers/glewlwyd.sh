@@ -4,7 +4,7 @@
 source "$(dirname "$0")/../lib.sh"
 
 bash make/tools.sh glewlwyd
-[ -n "${QUORUM_BINARY:-}" ] || build_tests --quiet
+[ -n "${QUORUM_BINARY:-}" ] || build_server --quiet
 
 bash make/database.sh drop glewlwyd
 DATABASE_URL=$(bash make/database.sh start glewlwyd fast)

@@ -17,7 +17,7 @@ if [ -z "${QUORUM_PREVIOUS:-}" ]; then
         rm -rf "$source"
     fi
 fi
-[ -n "${QUORUM_BINARY:-}" ] || build_tests --quiet
+[ -n "${QUORUM_BINARY:-}" ] || build_server --quiet
 
 bash make/database.sh drop upgrades
 DATABASE_URL=$(bash make/database.sh start upgrades fast)

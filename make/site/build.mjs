@@ -1,5 +1,5 @@
-// Builds the browser assets into target/site: `node make/site/build.mjs [--dev|--quick] [--strict]`. --quick builds several times faster than a release
-// but larger. --strict turns compiler warnings into errors.
+// Builds the browser assets into target/site: `node make/site/build.mjs [--release|--quick|--dev] [--strict] [--no-rust]`. --quick builds several
+// times faster than a release but larger, and --dev rebuilds fastest. --strict turns compiler warnings into errors. --no-rust keeps the last wasm.
 //
 //   target/site/pkg/app.<hash>.js, app.<hash>_bg.wasm                     the Rust code that every page needs
 //   target/site/pkg/parts.<hash>.js, parts.<hash>.<part>.bin              the Rust code that only some pages need (app/src/routes)
@@ -9,7 +9,7 @@
 //   target/site/service-worker.js, pkg/offline.html                       offline support
 //   target/site.stamp                                                     changes with any of the above, so that the server embeds them again
 //
-// Every file has a brotli copy. Hashed names can be cached forever; the service worker and the offline page refer to them.
+// In a release every file has a brotli copy. Hashed names can be cached forever; the service worker and the offline page refer to them.
 import fs from 'node:fs'
 import path from 'node:path'
 import zlib from 'node:zlib'
@@ -40,40 +40,56 @@ function part (name, sources, build) {
   return made
 }
 
-/** Writes the brotli copy of a compressible file. */
+/** Writes the brotli copy of a release's compressible file. Other builds are served on the same machine. */
 function compress (file) {
-  if (!/\.(js|css|wasm|bin|svg|html|json)$/.test(file)) return
+  fs.rmSync(`${file}.br`, { force: true })
+  if (mode !== 'release' || !/\.(js|css|wasm|bin|svg|html|json)$/.test(file)) return
   const bytes = fs.readFileSync(file)
-  const quality = mode === 'release' ? 11 : 4
   fs.writeFileSync(`${file}.br`, zlib.brotliCompressSync(bytes, { params: {
-    [zlib.constants.BROTLI_PARAM_QUALITY]: quality, [zlib.constants.BROTLI_PARAM_SIZE_HINT]: bytes.length } }))
+    [zlib.constants.BROTLI_PARAM_QUALITY]: 11, [zlib.constants.BROTLI_PARAM_SIZE_HINT]: bytes.length } }))
 }
 
-fs.mkdirSync(pkg, { recursive: true })
-const packing = ['make/site/wasm.mjs', 'make/site/names.mjs', 'make/site/shrink.mjs', ...files('make/wasm-parts'), 'Cargo.lock', 'app/editor/package-lock.json']
-// Cargo always runs, because only it knows all of a module's inputs.
-const appModule = compile(mode, strict)
-const wasm = part('the browser half (wasm)', [appModule, ...packing, 'make/site/parts.js'], () => pack(appModule, pkg, mode))
-const architectureModule = compileArchitecture(mode, strict)
-const architecture = part('what architectures mean (wasm)', [architectureModule, ...packing, 'crates/architecture/browser/worker.js'],
-  () => packArchitecture(architectureModule, pkg, mode))
-const script = part('the editor (TypeScript)', [...architecture, ...files('app/editor/src'), ...files('crates/sample/templates'), 'app/editor/build.mjs', 'app/editor/merge-chunks.mjs', 'app/editor/tsconfig.json', 'app/editor/package-lock.json'], () => {
-  // Removes the previous build's output, whatever its names.
-  for (const file of files(pkg)) if (/\.(js|js\.map|html)(\.br)?$/.test(file) && !/^(app|architecture|parts)\./.test(path.basename(file))) fs.rmSync(file)
-  const before = new Set(files(pkg))
-  run('node', ['app/editor/build.mjs', pkg, ...(dev ? ['--dev'] : [])])
-  return files(pkg).filter((file) => !before.has(file) && !/\.(br|map)$/.test(file))
-})
-const style = part('the style sheet', [...files('style'), ...files('public'), 'app/editor/package-lock.json'], () => {
-  const out = 'target/site-style'
+function buildWasm () {
+  const packing = ['make/site/wasm.mjs', 'make/site/names.mjs', 'make/site/shrink.mjs', ...files('make/wasm-parts'), 'Cargo.lock', 'app/editor/package-lock.json']
+  // Cargo always runs, because only it knows all of a module's inputs.
+  const [app, analysis] = [compile(mode, strict), compileArchitecture(mode, strict)]
+  return [
+    part(APP, [app, ...packing, 'make/site/parts.js', 'make/site/reload.js'], () => pack(app, pkg, mode)),
+    part(ARCHITECTURE, [analysis, ...packing, 'crates/architecture/browser/worker.js'], () => packArchitecture(analysis, pkg, mode)),
+  ]
+}
+
+/** Bundles one entry into the site under a hashed name, and returns all the files that this made. */
+function bundle (entry, name, ...options) {
+  const out = `target/site-${name}`
   fs.rmSync(out, { recursive: true, force: true })
-  run('app/editor/node_modules/.bin/esbuild', ['style/index.css', '--bundle', '--minify', `--outdir=${out}`, '--entry-names=style-[hash]', '--asset-names=[name]-[hash]', '--loader:.woff2=file', '--loader:.svg=file', '--log-level=warning', '--target=chrome120,firefox121,safari17.5'])
+  run('app/editor/node_modules/.bin/esbuild', [entry, '--bundle', '--minify', `--outdir=${out}`, `--entry-names=${name}-[hash]`, '--log-level=warning', ...options])
   return files(out).map((file) => {
     const to = path.join(pkg, path.relative(out, file))
     fs.copyFileSync(file, to)
     return to
   })
+}
+
+fs.mkdirSync(pkg, { recursive: true })
+const [APP, ARCHITECTURE] = ['the browser half (wasm)', 'what architectures mean (wasm)']
+const [wasm, architecture] = process.argv.includes('--no-rust') ? [seen[APP].made, seen[ARCHITECTURE].made] : buildWasm()
+const script = part('the editor (TypeScript)', [...architecture, ...files('app/editor/src'), ...files('crates/sample/templates'), 'app/editor/build.mjs', 'app/editor/merge-chunks.mjs', 'app/editor/tsconfig.json', 'app/editor/package-lock.json'], () => {
+  // Removes the previous build's output, whatever its names.
+  for (const file of files(pkg)) if (/\.(js|js\.map)(\.br)?$/.test(file) && !/^((app|architecture|parts)\.|mermaid-frame)/.test(path.basename(file))) fs.rmSync(file)
+  const before = new Set(files(pkg))
+  run('node', ['app/editor/build.mjs', pkg, ...(dev ? ['--dev'] : [])])
+  return files(pkg).filter((file) => !before.has(file) && !/\.(br|map)$/.test(file))
 })
+// With an opaque origin the sandboxed page cannot load modules, so its one classic script contains all of Mermaid.
+const frame = 'app/editor/src/mermaid-frame'
+const diagrams = part('the frame that draws diagrams', [`${frame}.ts`, `${frame}.html`, 'app/editor/package-lock.json'], () => {
+  const [code] = bundle(`${frame}.ts`, 'mermaid-frame', '--format=iife', '--target=es2022', '--legal-comments=none')
+  fs.writeFileSync(`${pkg}/mermaid-frame.html`, fs.readFileSync(`${frame}.html`, 'utf8').replace('{{script}}', path.basename(code)))
+  return [code, `${pkg}/mermaid-frame.html`]
+})
+const style = part('the style sheet', [...files('style'), ...files('public'), 'app/editor/package-lock.json'], () =>
+  bundle('style/index.css', 'style', '--asset-names=[name]-[hash]', '--loader:.woff2=file', '--loader:.svg=file', '--target=chrome120,firefox121,safari17.5'))
 // Excludes fonts, which the style sheet build copies under hashed names.
 const fixed = part('public files', files('public'), () => files('public').filter((file) => /^public\/[^/]+\.svg$/.test(file)).map((file) => {
   const to = path.join(site, path.relative('public', file))
@@ -87,6 +103,6 @@ const offlineFiles = offline(site, pkg, dev)
 for (const file of offlineFiles) compress(file)
 
 // Written only when it differs, because the server's build watches it.
-const stamp = JSON.stringify([wasm, architecture, script, style, fixed, offlineFiles.map((file) => [file, digest(fs.readFileSync(file))])], null, 2)
+const stamp = JSON.stringify([wasm, architecture, script, diagrams, style, fixed, offlineFiles.map((file) => [file, digest(fs.readFileSync(file))])], null, 2)
 const at = 'target/site.stamp'
 if (!fs.existsSync(at) || fs.readFileSync(at, 'utf8') !== stamp) fs.writeFileSync(at, stamp)

@@ -4,9 +4,6 @@ import { initSync } from './app.js'
 /** Each part's file, and the names of the modules in it. */
 const PARTS = {}
 
-/** Constants that the modules of a debug build import to prove that they belong together. */
-const MARKS = {}
-
 /** Instantiated and pending modules, by name. */
 const modules = new Map()
 
@@ -29,7 +26,7 @@ async function load ({ file, modules: names }) {
 function instantiate (name, bytes) {
   if (!modules.has(name)) {
     // The main module's exports: its memory and function table.
-    const instance = WebAssembly.instantiate(bytes, { __wasm_split: { ...initSync(), ...MARKS } })
+    const instance = WebAssembly.instantiate(bytes, { __wasm_split: initSync() })
     modules.set(name, instance)
     instance.catch(() => modules.delete(name))
   }

@@ -7,13 +7,23 @@ import { dropNames } from './names.mjs'
 
 const tools = 'app/editor/node_modules/.bin'
 
-/** Cargo's profile for each mode of build.mjs. */
-const PROFILES = { release: 'wasm-release', quick: 'wasm-quick', dev: 'dev' }
+/** A release is a tenth smaller without panic messages. A panic then shows as "unreachable" with a stack trace. */
+const SMALL = ['-Zunstable-options', '-Cpanic=immediate-abort', '-Zlocation-detail=none', '-Zfmt-debug=none']
+
+/** Cargo's profile and further settings for each mode of build.mjs. `dev` shares all but the pages with `quick`, and does not optimise those. */
+const MODES = {
+  release: ['wasm-release', `build.rustflags=${JSON.stringify(SMALL)}`],
+  quick: ['wasm-quick'],
+  dev: ['wasm-quick', ...['opt-level=0', 'incremental=true', 'codegen-units=256'].map((setting) => `profile.wasm-quick.package.app.${setting}`)],
+}
 
 /** Compiles the app. */
 export function compile (mode, strict) {
-  // The splitter moves functions and data, so it needs all relocations and unmerged data segments.
-  return compileCrate(mode, strict, ['-p', 'app', '--lib', '--features', 'hydrate'], ['-Clink-arg=--emit-relocs', '-Clink-arg=--no-merge-data-segments'])
+  // A release keeps its data in many segments, so that each can move to its part. In other builds, listing them in every part and
+  // spelling out the types in every symbol would take more room than the code.
+  const flags = mode === 'release' ? ['-Clink-arg=--no-merge-data-segments'] : ['-Zunstable-options', '-Csymbol-mangling-version=hashed']
+  // The splitter moves functions and data, so it needs all relocations.
+  return compileCrate(mode, strict, ['-p', 'app', '--lib', '--features', 'hydrate'], ['-Clink-arg=--emit-relocs', ...flags])
 }
 
 /** Compiles the editor's architecture worker. */
@@ -25,21 +35,18 @@ export const compileAnalysis = () => compileCrate('release', false, ['-p', 'arch
 /**
  * Compiles a crate and the standard library to wasm, using rustup's library source or else Debian's compiler.
  *
- * Rebuilding the library for size and without panic messages makes the module a tenth smaller. A panic then shows as "unreachable" with a stack
- * trace; `make dev` shows its message. RUSTC_BOOTSTRAP enables these unstable flags. `strict` turns warnings into errors.
+ * RUSTC_BOOTSTRAP enables the unstable flags. `strict` fails on warnings, also on those of an earlier build.
  */
-function compileCrate (mode, strict, crate, link = []) {
-  const profile = PROFILES[mode]
-  const small = ['-Zunstable-options', '-Cpanic=immediate-abort', '-Zlocation-detail=none', '-Zfmt-debug=none']
+function compileCrate (mode, strict, crate, flags = []) {
+  const [profile, ...settings] = MODES[mode]
   const args = ['rustc', ...crate, '--crate-type', 'cdylib', '--target', 'wasm32-unknown-unknown',
     '--profile', profile, '--target-dir', 'target/wasm', '-Zbuild-std=std,panic_abort', '-Zbuild-std-features=optimize_for_size',
-    // Added to those of .cargo/config.toml.
-    ...(mode === 'dev' ? [] : ['--config', `build.rustflags=${JSON.stringify(small)}`]), '--', ...link, ...(strict ? ['-Dwarnings'] : [])]
+    ...settings.flatMap((setting) => ['--config', setting]), ...(strict ? ['-Zwarnings', '--config', 'build.warnings="deny"'] : []), '--', ...flags]
   const sysroot = spawnSync('rustc', ['--print', 'sysroot'], { encoding: 'utf8' }).stdout.trim()
   if (fs.existsSync(`${sysroot}/lib/rustlib/src/rust/library/std`)) run('cargo', args, { RUSTC_BOOTSTRAP: '1' })
   else run('/usr/bin/cargo', args, { RUSTC_BOOTSTRAP: '1', RUSTC: '/usr/bin/rustc', RUSTDOC: '/usr/bin/rustdoc', RUSTUP_TOOLCHAIN: '' })
   const made = crate.includes('--example') ? `examples/${crate.at(-1)}` : crate[1].replace('-', '_')
-  return `target/wasm/wasm32-unknown-unknown/${mode === 'dev' ? 'debug' : profile}/${made}.wasm`
+  return `target/wasm/wasm32-unknown-unknown/${profile}/${made}.wasm`
 }
 
 /** Writes app.<hash>.js, app.<hash>_bg.wasm, parts.<hash>.js and parts.<hash>.<part>.bin; returns their paths. */
@@ -48,7 +55,6 @@ export function pack (wasm, pkg, mode) {
   const needs = JSON.parse(wasmParts('split', wasm, out, 'app'))
   if (fs.existsSync(`${out}/snippets`)) throw new Error('a crate brought JavaScript snippets: give them hashed names here first')
   const all = files(out).filter((file) => file.endsWith('.wasm'))
-  const marks = mode === 'dev' ? marksOf(all) : {}
   shrink(all, mode)
 
   // These parts only appear inside the proposal page, whose modules are already loaded.
@@ -57,7 +63,7 @@ export function pack (wasm, pkg, mode) {
     .map(([part, modules]) => ({ part, modules, bytes: bundle(modules.map((name) => fs.readFileSync(`${out}/${name}.wasm`))) }))
   const main = fs.readFileSync(`${out}/app_bg.wasm`)
   const script = fs.readFileSync(`${out}/app.js`, 'utf8')
-  const loader = fs.readFileSync('make/site/parts.js', 'utf8').replace('const MARKS = {}', `const MARKS = ${JSON.stringify(marks)}`)
+  const loader = fs.readFileSync('make/site/parts.js', 'utf8') + (mode === 'dev' ? fs.readFileSync('make/site/reload.js', 'utf8') : '')
   // One hash for all, because the parts call each other by table index and only work together.
   const hash = digest(script, loader, main, ...bundles.map(({ bytes }) => bytes))
 
@@ -97,16 +103,10 @@ function wasmParts (verb, wasm, out, name) {
   return execFileSync('target/debug/wasm-parts', [verb, wasm, out, name], { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] })
 }
 
-/** Shrinks modules in place: fully for a release, and only by dropping names for a quick build. */
+/** Shrinks modules in place: fully for a release, and otherwise only by dropping names. */
 function shrink (modules, mode) {
-  if (mode !== 'dev') modules.forEach(dropNames)
+  modules.forEach(dropNames)
   if (mode === 'release') run('node', ['make/site/shrink.mjs', ...modules])
-}
-
-/** Returns the unused constants that debug parts import to prove that they belong to one build. */
-function marksOf (modules) {
-  const imports = modules.flatMap((file) => WebAssembly.Module.imports(new WebAssembly.Module(fs.readFileSync(file))))
-  return Object.fromEntries(imports.filter(({ name }) => name.startsWith('__canary')).map(({ name }) => [name, 0]))
 }
 
 /**
