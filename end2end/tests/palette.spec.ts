@@ -233,7 +233,7 @@ test('the palette finds every action of the bar', async ({ team }) => {
 
 test('shortcuts move between pages and through lists, are listed and can be turned off', async ({ team }) => {
   const { page, palette } = await setUpDesign(team)
-  const api = team.restClient(team.addMember('Ann'))
+  const api = team.restClient(team.addMember('Bo'))
   await api.createDesign('Second', 'Words.\n')
   await page.goto('/settings')
   await hydrated(page)

@@ -45,6 +45,8 @@ pub struct ProposalRow {
     pub turn_at: Option<OffsetDateTime>,
     /// How many open entries the viewer has.
     pub turns: i64,
+    /// How many of those are neither a review nor a reply, such as a mention.
+    pub other_turns: i64,
     pub follow_up: Option<Json<FollowUp>>,
     pub follow_up_due: Option<Date>,
 }
@@ -89,14 +91,14 @@ pub async fn load_rows(
                 designs.changed_at
             ) as "moved_at!",
             left(coalesce(decisions.summary, decisions.why, proposals.close_reason), 1000) as "summary?",
-            turns.id as "turn?", turns.at as "turn_at?", turns.count as "turns!",
+            turns.id as "turn?", turns.at as "turn_at?", turns.count as "turns!", turns.others as "other_turns!",
             follow_up.what as "follow_up?: Json<FollowUp>", follow_up.due as "follow_up_due?"
         from proposals
         join designs on designs.id = proposals.design and readable(designs, $2)
         left join decisions on decisions.design = proposals.design and decisions.version = proposals.merged_version
         cross join lateral (
             select (array_agg(id order by reason = 'review_requested' desc, reason = 'conflict' desc, reason = 'verdict' desc, at desc))[1] as id,
-                max(at) as at, count(*) as count
+                max(at) as at, count(*) as count, count(*) filter (where reason not in ('verdict', 'reply')) as others
             from inbox
             where account = $2 and proposal = proposals.id and done_at is null and reason <> 'watched'
                 -- a follow-up's entry only announces it

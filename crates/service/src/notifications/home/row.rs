@@ -97,9 +97,11 @@ impl Listed<'_> {
             return;
         }
         // The row is cut at its end, so the person's own words come first.
-        let news = reviews.unwrap_or_else(|| {
-            format!("{}{note} {}{}", item.who.name, item.what, and_more(usize::try_from(self.row.turns).unwrap_or_default()))
-        });
+        let news = match reviews {
+            // The sum has all reviews and points already.
+            Some(reviews) => reviews + &and_more(1 + usize::try_from(self.row.other_turns).unwrap_or_default()),
+            None => format!("{}{note} {}{}", item.who.name, item.what, and_more(usize::try_from(self.row.turns).unwrap_or_default())),
+        };
         let is_named = self.next.as_ref().is_some_and(|next| news::names_step(reason, next));
         row.sentence = if is_named { news } else { self.with_next_step(Some(news)) };
         row.link = item.link;

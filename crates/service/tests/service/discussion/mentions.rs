@@ -27,6 +27,16 @@ async fn an_edited_comment_notifies_only_newly_mentioned_people(db: PgPool) {
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn a_review_does_not_hide_a_mention_on_home(db: PgPool) {
+    let world = World::new(db).await;
+    let proposal = world.sent_proposal().await;
+    world.review(&world.bo, proposal, 1, model::review::Verdict::RequestChanges).await.unwrap();
+    let thread = world.start_thread(&world.cy, proposal, "twice", Kind::Praise).await;
+    world.service.call(&world.cy, Reply { thread, body: "@Ada thought of this.".into() }).await.unwrap();
+    assert_eq!(world.your_turn(&world.ada).await, ["Bo requested changes on revision 1 (and 1 more)"]);
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
 async fn a_review_summary_notifies_and_links_the_people_it_mentions(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
