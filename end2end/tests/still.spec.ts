@@ -77,14 +77,21 @@ test('a question, a proposal and its conflict each land at their passage, also a
 })
 
 test('a second round opens at its first point, and a key settles only a passage on the screen', async ({ team }) => {
-  const [ann, { page, email }] = [team.restClient(team.addMember('Ann')), await team.signInAs('Rita', 'commenter')]
-  const [rita, hands] = [team.restClient(email), new Hands(page)]
+  const [author, { page, email }] = [await team.signInAs('Ann'), await team.signInAs('Rita', 'commenter')]
+  const [ann, rita, hands] = [team.restClient(author.email), team.restClient(email), new Hands(page)]
   const { proposal } = await ann.createDesign('Payments', DESIGN)
   await ann.send(proposal, email)
   const passages = ['Note 9 third', 'Note 17 third', 'Note 22 third', 'The timeout is 30 seconds.']
   const points = []
   for (const passage of passages) points.push(await rita.comment(proposal, passage, `About “${passage}”`))
   await rita.review(proposal, 1, 'request_changes', 'Four points.')
+  const authors = new Hands(author.page)
+  await open(author.page, team, '')
+  await authors.screen.expectPassage(passages[0]!)
+  await authors.wheel(2000)
+  await authors.click(button(author.page.locator('.review-bar'), 'Answer 4 points'), { moves: true })
+  await authors.screen.expectPassage(passages[0]!)
+  await author.page.close()
   // Its thread loses its own anchor, and so is listed first until the server has placed it.
   await ann.edit(proposal, passages[3]!, 'Callers wait for one minute.')
   for (const point of points) await ann.reply(point, 'Done.', 'done')
