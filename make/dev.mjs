@@ -2,6 +2,7 @@
 import { spawn, spawnSync, execFileSync } from 'node:child_process'
 import { once } from 'node:events'
 import fs from 'node:fs'
+import http from 'node:http'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { say } from './lib.mjs'
@@ -26,6 +27,14 @@ let building = false
 /** What has changed since the last build began. Rust counts as changed until it has been built. */
 const stale = { site: true, rust: true }
 
+/** Counts the server's starts. make/site/reload.js asks for a script that arrives after the next one. */
+let starts = 0
+const restarts = new EventTarget()
+const reloader = http.createServer(async (request, response) => {
+  if (request.url === `/${starts}`) await once(restarts, 'restart')
+  response.writeHead(200, { 'content-type': 'text/javascript', 'access-control-allow-origin': '*', 'cache-control': 'no-store' }).end('location.reload()')
+}).listen(0, '127.0.0.1')
+
 const succeeds = async (command, ...args) => (await once(spawn(command, args, { stdio: 'inherit', env }), 'exit'))[0] === 0
 
 /** Builds the site and the server side by side, and returns whether both succeeded. */
@@ -42,12 +51,13 @@ async function stop () {
   await once(server, 'exit')
 }
 
-/** The server reads the names of the site's files when it starts. make/site/reload.js waits for build.json to change. */
+/** The server reads the names of the site's files when it starts. */
 async function restart () {
   await stop()
   server = spawn('target/debug/quorum', ['serve'], { stdio: 'inherit', env })
   while (isRunning() && !await fetch(`http://127.0.0.1:${port}/readyz`).then((answer) => answer.ok, () => false)) await sleep(30)
-  fs.writeFileSync('target/site/pkg/build.json', String(Date.now()))
+  fs.writeFileSync('target/site/pkg/reload.json', JSON.stringify(`http://127.0.0.1:${reloader.address().port}/${++starts}`))
+  restarts.dispatchEvent(new Event('restart'))
 }
 
 async function rebuild () {
@@ -79,7 +89,7 @@ for (const folder of [...SHALLOW, 'app/src', 'app/editor/src', 'client/src', 'cr
 for (const signal of ['SIGINT', 'SIGTERM']) {
   process.on(signal, async () => {
     await stop()
-    fs.rmSync('target/site/pkg/build.json', { force: true })
+    fs.rmSync('target/site/pkg/reload.json', { force: true })
     if (own) spawnSync('bash', ['make/database.sh', 'stop', 'postgres'])
     process.exit(0)
   })

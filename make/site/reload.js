@@ -1,11 +1,5 @@
 // Reloads the page once `make dev` serves a new build. Only that command's pages get this script.
-async function readBuild() {
-  const answer = await fetch('/pkg/build.json', { cache: 'no-store' }).catch(() => null)
-  return answer?.ok ? await answer.text() : null
-}
-
-const shownBuild = readBuild()
-setInterval(async () => {
-  const build = document.hidden ? null : await readBuild()
-  if (build && build !== (await shownBuild)) location.reload()
-}, 250)
+// It imports a script that make/dev.mjs holds back until then, because the page's policy allows no other request to another port.
+fetch('/pkg/reload.json', { cache: 'no-store' })
+  .then(async (answer) => await import(await answer.json()))
+  .catch(() => console.info('This page no longer reloads by itself.'))
