@@ -1,11 +1,14 @@
 //! Quorum's pages. The crate compiles for the browser (`hydrate`) and the server (`ssr`).
 
+// First, and with every `#[wasm_split]` in it: that macro names a function after its position among all sources, and new names after each
+// edit of a page would make the compiler repeat most of its work.
+pub mod routes;
+
 pub mod backend;
 pub mod components;
 pub mod editor;
 pub mod live;
 pub mod pages;
-pub mod routes;
 pub mod shell;
 
 /// Hydrates the server-rendered page. It waits until the editor accepts input, because hydration takes longer than that.

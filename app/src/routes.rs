@@ -1,6 +1,7 @@
 //! Every route of the application and its page.
 
 pub(crate) mod lazy;
+pub(crate) mod proposal_parts;
 
 use std::sync::Arc;
 

@@ -13,10 +13,10 @@ use leptos::wasm_split::wasm_split;
 use leptos_router::ChooseView;
 use leptos_router::hooks::use_params_map;
 
+use super::proposal_parts::{preload_architecture, preload_history_view, preload_review};
 use crate::backend::RequestContext;
 use crate::components::{Loaded, or_error};
 use crate::pages;
-use crate::pages::writing::proposal::lazy::{preload_architecture, preload_history_view, preload_review};
 use crate::shell::EDITOR;
 
 type LocalFuture<T> = Pin<Box<dyn Future<Output = T>>>;

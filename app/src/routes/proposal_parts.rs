@@ -10,28 +10,28 @@ use leptos::wasm_split::wasm_split;
 use leptos_router::params::ParamsMap;
 use model::ids::ProposalId;
 
-use super::architecture::ArchitectureView;
-use super::author_notice::AuthorNotice;
-use super::bar::{ActionItems, ChangesSwitch, TextItems};
-use super::close_dialog::CloseDialog;
-use super::history::HistoryView;
-use super::initial_data::{InitialData, load_reading};
-use super::merge_dialog::MergeDialog;
-use super::part::Part;
-use super::rail::Rail;
-use super::read::ReadView;
-use super::recovery::RecoveryPanel;
-use super::send_dialog::SendDialog;
-use super::side::Side;
-use super::view::Reading;
-use super::{architecture, history};
 use crate::components::Loaded;
+use crate::pages::writing::proposal::architecture::ArchitectureView;
+use crate::pages::writing::proposal::author_notice::AuthorNotice;
+use crate::pages::writing::proposal::bar::{ActionItems, ChangesSwitch, TextItems};
+use crate::pages::writing::proposal::close_dialog::CloseDialog;
+use crate::pages::writing::proposal::history::HistoryView;
+use crate::pages::writing::proposal::initial_data::{InitialData, load_reading};
+use crate::pages::writing::proposal::merge_dialog::MergeDialog;
+use crate::pages::writing::proposal::part::Part;
+use crate::pages::writing::proposal::rail::Rail;
+use crate::pages::writing::proposal::read::ReadView;
+use crate::pages::writing::proposal::recovery::RecoveryPanel;
+use crate::pages::writing::proposal::send_dialog::SendDialog;
+use crate::pages::writing::proposal::side::Side;
+use crate::pages::writing::proposal::view::Reading;
+use crate::pages::writing::proposal::{architecture, history};
 
 type InitialDataFuture = Pin<Box<dyn Future<Output = InitialData> + Send>>;
 
 /// One function for all parts, because each function must be preloaded by itself before it can hydrate.
 #[wasm_split(review, wasm_split_path = leptos::wasm_split, preload(preload_part), fallible)]
-pub(super) fn part(part: Part) -> Loaded<AnyView> {
+pub fn part(part: Part) -> Loaded<AnyView> {
     Ok(match part {
         Part::RenderedText => view! { <ReadView/> }.into_any(),
         Part::Side => view! { <Side/> }.into_any(),
@@ -47,7 +47,7 @@ pub async fn preload_review() -> Loaded<()> {
 }
 
 #[wasm_split(review, wasm_split_path = leptos::wasm_split, fallible)]
-pub(super) fn reading_initial_data(proposal: ProposalId, reading: Reading) -> Loaded<InitialDataFuture> {
+pub fn reading_initial_data(proposal: ProposalId, reading: Reading) -> Loaded<InitialDataFuture> {
     Ok(Box::pin(load_reading(proposal, reading)))
 }
 
@@ -57,7 +57,7 @@ pub fn architecture() -> Loaded<AnyView> {
 }
 
 #[wasm_split(architecture, wasm_split_path = leptos::wasm_split, fallible)]
-pub(super) fn architecture_initial_data(proposal: ProposalId, query: ParamsMap) -> Loaded<InitialDataFuture> {
+pub fn architecture_initial_data(proposal: ProposalId, query: ParamsMap) -> Loaded<InitialDataFuture> {
     Ok(Box::pin(architecture::load_initial_data(proposal, query)))
 }
 
@@ -67,7 +67,7 @@ pub fn history_view() -> Loaded<AnyView> {
 }
 
 #[wasm_split(history, wasm_split_path = leptos::wasm_split, fallible)]
-pub(super) fn history_initial_data(proposal: ProposalId, query: ParamsMap) -> Loaded<InitialDataFuture> {
+pub fn history_initial_data(proposal: ProposalId, query: ParamsMap) -> Loaded<InitialDataFuture> {
     Ok(Box::pin(history::load_initial_data(proposal, query)))
 }
 

@@ -1,38 +1,37 @@
 //! The proposal page: one bar above the outline, the text and the threads.
 
 mod address;
-mod architecture;
-mod author_notice;
-mod bar;
+pub(crate) mod architecture;
+pub(crate) mod author_notice;
+pub(crate) mod bar;
 mod board;
 mod checks;
-mod close_dialog;
+pub(crate) mod close_dialog;
 mod conflict_notice;
 mod context;
 mod dialogs;
 mod finish;
-mod history;
+pub(crate) mod history;
 mod initial_comparison;
-mod initial_data;
+pub(crate) mod initial_data;
 mod landing;
-pub(crate) mod lazy;
 mod meeting;
-mod merge_dialog;
+pub(crate) mod merge_dialog;
 mod mode;
 mod notices;
 mod options;
-mod part;
-mod rail;
-mod read;
+pub(crate) mod part;
+pub(crate) mod rail;
+pub(crate) mod read;
 mod reading;
-mod recovery;
+pub(crate) mod recovery;
 mod request_note;
 mod reviewer_picker;
-mod send_dialog;
-mod side;
+pub(crate) mod send_dialog;
+pub(crate) mod side;
 mod unsaved;
 mod upstream_changes;
-mod view;
+pub(crate) mod view;
 mod write;
 
 use leptos::prelude::*;
@@ -50,6 +49,7 @@ use self::write::WriteView;
 use crate::components::{ErrorView, LazyView, ResourceView, page_resource};
 use crate::editor;
 use crate::pages::params::{number_param, text_param};
+use crate::routes::proposal_parts;
 
 /// Loads once per proposal. Switches and hints update the page in place, so that the editor stays mounted.
 #[component]
@@ -89,8 +89,8 @@ fn ProposalContent(first: ProposalData) -> impl IntoView {
     let body = move || match kind.with(|_| ctx.view.get_untracked()) {
         PageView::Edit => view! { <WriteView/> }.into_any(),
         PageView::Read(_) => view! { <LazyPart part=Part::RenderedText/> }.into_any(),
-        PageView::Architecture => view! { <LazyView view=lazy::architecture/> }.into_any(),
-        PageView::History => view! { <LazyView view=lazy::history_view/> }.into_any(),
+        PageView::Architecture => view! { <LazyView view=proposal_parts::architecture/> }.into_any(),
+        PageView::History => view! { <LazyView view=proposal_parts::history_view/> }.into_any(),
         PageView::Unknown => view! { <ErrorView error=AppError::not_found("page")/> }.into_any(),
     };
     let has_text = Memo::new(move |_| matches!(ctx.view.get(), PageView::Edit | PageView::Read(_)));

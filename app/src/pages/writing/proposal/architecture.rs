@@ -48,7 +48,7 @@ async fn fetch(proposal: ProposalId, (text, query): Request) -> Result<Architect
 }
 
 /// Loads the initial data, as JSON so that the rest of the page does not need its types.
-pub(super) async fn load_initial_data(proposal: ProposalId, query: ParamsMap) -> InitialData {
+pub(crate) async fn load_initial_data(proposal: ProposalId, query: ParamsMap) -> InitialData {
     InitialData { beside: serde_json::to_string(&fetch(proposal, parse_query(&query)).await).ok(), ..InitialData::default() }
 }
 
@@ -61,7 +61,7 @@ async fn load_architecture(ctx: &ProposalPageContext, request: Request) -> Resul
 }
 
 #[component]
-pub(super) fn ArchitectureView() -> impl IntoView {
+pub(crate) fn ArchitectureView() -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
     let query = use_query_map();
     let request = Memo::new(move |_| query.with(parse_query));

@@ -7,7 +7,7 @@ use crate::components::{Notice, Tone};
 
 /// Shown to a requested reviewer who switches to writing, until they decide.
 #[component]
-pub(super) fn AuthorNotice() -> impl IntoView {
+pub(crate) fn AuthorNotice() -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
     view! {
         <Notice tone=Tone::Warning>

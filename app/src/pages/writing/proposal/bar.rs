@@ -10,11 +10,11 @@ use leptos::prelude::*;
 use leptos_meta::Title;
 use model::proposal::ProposalPage;
 
-pub(super) use self::actions::ActionItems;
-pub(super) use self::changes_switch::ChangesSwitch;
+pub(crate) use self::actions::ActionItems;
+pub(crate) use self::changes_switch::ChangesSwitch;
 use self::main_button::MainButton;
 use self::modes::ModeSegments;
-pub(super) use self::text_menu::TextItems;
+pub(crate) use self::text_menu::TextItems;
 use self::text_menu::TextMenu;
 use super::context::ProposalPageContext;
 use super::part::{LazyPart, Part};

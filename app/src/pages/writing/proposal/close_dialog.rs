@@ -8,7 +8,7 @@ use super::dialogs::Dialogs;
 use crate::components::{Call, CallError, CallForm, Dialog, FieldDraft, SubmitButton};
 
 #[component]
-pub(super) fn CloseDialog() -> impl IntoView {
+pub(crate) fn CloseDialog() -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
     let open = expect_context::<Dialogs>().closing;
     let close = Call::<CloseProposal>::new();

@@ -3,9 +3,9 @@
 use leptos::prelude::*;
 use model::ids::ProposalId;
 
-use super::lazy;
 use crate::components::LazyView;
 use crate::pages::frame::MergeWanted;
+use crate::routes::proposal_parts;
 
 /// Which dialog is open.
 #[derive(Clone, Copy)]
@@ -46,6 +46,6 @@ impl Dialogs {
     /// Renders nothing until a dialog opens, then stays mounted so that typed text is not lost.
     pub fn view(self) -> impl IntoView {
         let was_opened = Memo::new(move |before| before == Some(&true) || self.sending.get() || self.merging.get() || self.closing.get());
-        view! { <Show when=move || was_opened.get()><LazyView view=lazy::dialogs/></Show> }
+        view! { <Show when=move || was_opened.get()><LazyView view=proposal_parts::dialogs/></Show> }
     }
 }

@@ -35,7 +35,7 @@ struct HistoryData {
 }
 
 /// Loads the data that the URL shows. Everything but the texts is JSON, so that the rest of the page does not need its types.
-pub(super) async fn load_initial_data(proposal: ProposalId, query: ParamsMap) -> InitialData {
+pub(crate) async fn load_initial_data(proposal: ProposalId, query: ParamsMap) -> InitialData {
     let (selection, mut initial) = (HistorySelection::from_query(&query), InitialData::default());
     match selection {
         HistorySelection::TimelineOnly => {
@@ -75,7 +75,7 @@ async fn load_point(ctx: &ProposalPageContext, side: ComparisonSide) -> Result<T
 }
 
 #[component]
-pub(super) fn HistoryView() -> impl IntoView {
+pub(crate) fn HistoryView() -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
     let query = use_query_map();
     let selection = Memo::new(move |_| query.with(HistorySelection::from_query));

@@ -14,7 +14,7 @@ type ComparisonRequest = (ComparisonSide, ComparisonSide, DiffMode);
 
 /// A comparison together with its request.
 #[derive(Clone, Debug, PartialEq)]
-pub(super) enum InitialComparison {
+pub(crate) enum InitialComparison {
     /// Fetched in this process.
     Fetched(Box<(ComparisonRequest, Result<Comparison>)>),
     /// Received as JSON with the server-rendered page.

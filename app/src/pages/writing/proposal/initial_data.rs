@@ -15,16 +15,16 @@ use serde::{Deserialize, Serialize, Serializer};
 
 use super::board::Surroundings;
 use super::initial_comparison::InitialComparison;
-use super::lazy;
 use super::view::{PageView, Reading};
 use crate::backend;
+use crate::routes::proposal_parts;
 
 /// From this many bytes of HTML on, the outline is fetched later, so that the text does not wait for it.
 const LONG_HTML: usize = 300_000;
 
 /// The initial data of at most one view.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub(super) struct InitialData {
+pub(crate) struct InitialData {
     #[serde(serialize_with = "beside_its_html")]
     pub text: Option<(ComparisonSide, Result<RenderedText>)>,
     pub comparison: Option<InitialComparison>,
@@ -45,9 +45,9 @@ fn beside_its_html<S: Serializer>(
 impl InitialData {
     pub async fn load(view: PageView, query: ParamsMap, proposal: ProposalId) -> Self {
         let loading = match view {
-            PageView::Read(reading) => lazy::reading_initial_data(proposal, reading).await,
-            PageView::Architecture => lazy::architecture_initial_data(proposal, query).await,
-            PageView::History => lazy::history_initial_data(proposal, query).await,
+            PageView::Read(reading) => proposal_parts::reading_initial_data(proposal, reading).await,
+            PageView::Architecture => proposal_parts::architecture_initial_data(proposal, query).await,
+            PageView::History => proposal_parts::history_initial_data(proposal, query).await,
             PageView::Edit | PageView::Unknown => return Self::default(),
         };
         // A chunk that fails to load is reported when the view is shown.
@@ -57,7 +57,7 @@ impl InitialData {
 }
 
 /// Loads a rendered text with what stands around it. The browser fetches what fails here.
-pub(super) async fn load_reading(proposal: ProposalId, Reading { from, to, view }: Reading) -> InitialData {
+pub(crate) async fn load_reading(proposal: ProposalId, Reading { from, to, view }: Reading) -> InitialData {
     let mut initial = InitialData::default();
     let length = if let Some(from) = from {
         initial.comparison.insert(InitialComparison::fetch(proposal, (from, to, view)).await).html_length()

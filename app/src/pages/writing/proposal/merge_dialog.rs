@@ -67,7 +67,7 @@ impl MergeForm {
 
 /// Navigates to the design on success.
 #[component]
-pub(super) fn MergeDialog() -> impl IntoView {
+pub(crate) fn MergeDialog() -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
     let open = expect_context::<Dialogs>().merging;
     let form = MergeForm::new(&ctx);

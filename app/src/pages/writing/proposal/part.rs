@@ -3,11 +3,11 @@
 use leptos::prelude::*;
 
 use super::context::ProposalPageContext;
-use super::lazy;
 use crate::components::LazyView;
+use crate::routes::proposal_parts;
 
 #[derive(Clone, Copy)]
-pub(super) enum Part {
+pub(crate) enum Part {
     RenderedText,
     Side,
     Rail,
@@ -20,5 +20,5 @@ pub(super) enum Part {
 #[component]
 pub(super) fn LazyPart(part: Part) -> impl IntoView {
     let has_parts = expect_context::<ProposalPageContext>().has_parts;
-    (move || has_parts.get().then(|| view! { <LazyView view=move || lazy::part(part)/> })).into_any()
+    (move || has_parts.get().then(|| view! { <LazyView view=move || proposal_parts::part(part)/> })).into_any()
 }

@@ -27,7 +27,7 @@ pub(super) fn share_summaries(board: Board) {
 }
 
 #[component]
-pub(super) fn Rail() -> impl IntoView {
+pub(crate) fn Rail() -> impl IntoView {
     let summaries = expect_context::<ProposalPageContext>().summaries;
     let list = move || {
         let summary = |(by, verdict, html): (Person, _, String)| {

@@ -16,7 +16,7 @@ use crate::components::{AsyncView, DiffBody, MountPoint, Notice, Refetchable, Sh
 use crate::{backend, editor};
 
 #[component]
-pub(super) fn ReadView() -> impl IntoView {
+pub(crate) fn ReadView() -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
     let reading = Memo::new(move |before: Option<&Reading>| {
         ctx.view.get().reading().or(before.copied()).unwrap_or(Reading::plain(ComparisonSide::Live))

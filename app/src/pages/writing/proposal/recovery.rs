@@ -73,7 +73,7 @@ impl RejectedChanges {
 
 /// The lower part of the unsaved changes panel.
 #[component]
-pub(super) fn RecoveryPanel() -> impl IntoView {
+pub(crate) fn RecoveryPanel() -> impl IntoView {
     let (ctx, rejected) = (expect_context::<ProposalPageContext>(), expect_context::<RejectedChanges>());
     let why = move || ctx.page.with(|page| rejected.explanation(page));
     let recoverable = rejected.is_recoverable();

@@ -43,7 +43,7 @@ impl Request {
 }
 
 #[component]
-pub(super) fn SendDialog() -> impl IntoView {
+pub(crate) fn SendDialog() -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
     let (open, toasts, proposal) = (expect_context::<Dialogs>().sending, expect_context::<Toasts>(), ctx.margin.proposal);
     let note = FieldDraft::new(format!("request {proposal}"), String::new());

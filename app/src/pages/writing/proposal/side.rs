@@ -26,7 +26,7 @@ use crate::components::Icon;
 const MAX_NEEDS: usize = 4;
 
 #[component]
-pub(super) fn Side() -> impl IntoView {
+pub(crate) fn Side() -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
     let (first, first_outline) = initial_surroundings(&ctx);
     let (board, outline, element) = (new_board(&ctx, first), use_outline(first_outline), NodeRef::<Aside>::new());

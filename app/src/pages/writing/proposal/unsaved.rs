@@ -3,9 +3,9 @@
 use leptos::prelude::*;
 
 use super::context::ProposalPageContext;
-use super::lazy;
 use super::recovery::RejectedChanges;
 use crate::components::{LazyView, MountPoint, Notice, RejectionReason, SaveState, SaveStatus, Tone, reveal_first};
+use crate::routes::proposal_parts;
 
 /// Shown when typed text will not be saved. The other recovery options are loaded on demand.
 #[component]
@@ -49,7 +49,7 @@ pub(super) fn UnsavedChanges(
                         <p><strong>"Your last changes are not saved."</strong> {storage_note}</p>
                         <button type="button" class="button" on:click=download>"Download the text"</button>
                     </Notice>
-                    <LazyView view=lazy::recovery_panel/>
+                    <LazyView view=proposal_parts::recovery_panel/>
                 </section>
             }
         })

@@ -8,7 +8,7 @@ use model::revision::ComparisonSide::{self, Accepted, Live, Revision, Suggested,
 use super::initial_data::{diff_view_param, text_side_param};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum PageView {
+pub(crate) enum PageView {
     /// The live text in the editor.
     Edit,
     Read(Reading),
@@ -56,7 +56,7 @@ impl PageView {
 
 /// A rendered text, with its changes if there is an old text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Reading {
+pub(crate) struct Reading {
     pub from: Option<ComparisonSide>,
     pub to: ComparisonSide,
     pub view: DiffMode,

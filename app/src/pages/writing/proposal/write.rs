@@ -7,12 +7,12 @@ use model::proposal::ProposalPage;
 use model::revision::ComparisonSide;
 
 use super::context::ProposalPageContext;
-use super::lazy;
 use super::mode::{EditorMode, would_lose_approval};
 use super::options::editor_options;
 use super::unsaved::UnsavedChanges;
 use crate::components::{LazyView, MountPoint, SaveState, SaveStatus, ShownTexts, TextEvent, ThreadedText, Toasts};
 use crate::editor;
+use crate::routes::proposal_parts;
 
 #[component]
 pub(super) fn WriteView() -> impl IntoView {
@@ -44,7 +44,7 @@ pub(super) fn WriteView() -> impl IntoView {
     });
     on_cleanup(move || _ = ctx.save_state.try_set(None));
     view! {
-        <Show when=move || warned.get()><LazyView view=lazy::author_notice/></Show>
+        <Show when=move || warned.get()><LazyView view=proposal_parts::author_notice/></Show>
         <UnsavedChanges mount_point remount/>
         <NoOfflineCopyNotice/>
         <article
