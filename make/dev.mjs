@@ -89,7 +89,6 @@ for (const folder of [...SHALLOW, 'app/src', 'app/editor/src', 'client/src', 'cr
 for (const signal of ['SIGINT', 'SIGTERM']) {
   process.on(signal, async () => {
     await stop()
-    fs.rmSync('target/site/pkg/reload.json', { force: true })
     if (own) spawnSync('bash', ['make/database.sh', 'stop', 'postgres'])
     process.exit(0)
   })

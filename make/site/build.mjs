@@ -72,6 +72,8 @@ function bundle (entry, name, ...options) {
 }
 
 fs.mkdirSync(pkg, { recursive: true })
+// Only `make dev` has a use for it.
+if (!dev) fs.rmSync(`${pkg}/reload.json`, { force: true })
 const [APP, ARCHITECTURE] = ['the browser half (wasm)', 'what architectures mean (wasm)']
 const [wasm, architecture] = process.argv.includes('--no-rust') ? [seen[APP].made, seen[ARCHITECTURE].made] : buildWasm()
 const script = part('the editor (TypeScript)', [...architecture, ...files('app/editor/src'), ...files('crates/sample/templates'), 'app/editor/build.mjs', 'app/editor/merge-chunks.mjs', 'app/editor/tsconfig.json', 'app/editor/package-lock.json'], () => {

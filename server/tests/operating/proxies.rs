@@ -31,6 +31,8 @@ async fn an_untrusted_proxy_is_logged_once_and_shown_to_the_operator_behind_it(d
     assert_eq!(reported_proxy(&olive).await, None, "what other visitors send is no advice for the operator");
     let proxy = UntrustedProxy { address: "127.0.0.1".into(), setting: "10.0.0.0/8,127.0.0.1".into() };
     assert_eq!(reported_proxy(&olive.at_address("198.51.100.3")).await, Some(proxy));
+    let page = olive.at_address("198.51.100.3").get("/operator").await.text;
+    assert!(page.contains("QUORUM_TRUSTED_PROXIES=10.0.0.0/8,127.0.0.1"), "{page}");
 
     let log = whole_log(&server).await;
     assert_eq!(log.matches(WARNING).count(), 1, "{log}");

@@ -59,7 +59,7 @@ test("the listed page shortcuts match the Rust listeners", async () => {
 });
 
 test("Home’s listed shortcuts match their buttons", async () => {
-  const lines = await readFile(new URL("../../../src/pages/home/done.rs", import.meta.url), "utf8");
+  const lines = await readFile(new URL("../../../src/pages/notifications/home/done.rs", import.meta.url), "utf8");
   for (const name of ["markDone", "restore"] as const) assert.ok(lines.includes(`"${SHORTCUTS[name].keys[0].toUpperCase()}"`), name);
 });
 
