@@ -1,9 +1,10 @@
 //! Quorum behind a proxy: the warning about one that is not trusted, and Strict-Transport-Security.
 
+use http::Method;
 use model::instance::{InstanceStatus, UntrustedProxy};
 use sqlx::PgPool;
 
-use crate::common::Browser;
+use crate::common::{Browser, TestResponse};
 use crate::operating::outside::operator;
 use crate::operating::support::{Running, quorum, run, url_of, wait_until};
 
@@ -31,7 +32,7 @@ async fn an_untrusted_proxy_is_logged_once_and_shown_to_the_operator_behind_it(d
     assert_eq!(reported_proxy(&olive).await, None, "what other visitors send is no advice for the operator");
     let proxy = UntrustedProxy { address: "127.0.0.1".into(), setting: "10.0.0.0/8,127.0.0.1".into() };
     assert_eq!(reported_proxy(&olive.at_address("198.51.100.3")).await, Some(proxy));
-    let page = olive.at_address("198.51.100.3").get("/operator").await.text;
+    let page = TestResponse::send(olive.at_address("198.51.100.3").request(Method::GET, "/operator")).await.text;
     assert!(page.contains("QUORUM_TRUSTED_PROXIES=10.0.0.0/8,127.0.0.1"), "{page}");
 
     let log = whole_log(&server).await;
