@@ -75,7 +75,7 @@ async function rebuild () {
 }
 
 let timer
-// Only their own files, because watching the node_modules below them would take seconds and thousands of the system's watches.
+// Watched without their subfolders, because the node_modules there would take seconds and thousands of the system's watches.
 const SHALLOW = ['app', 'server']
 for (const folder of [...SHALLOW, 'app/src', 'app/editor/src', 'client/src', 'crates', 'server/src', 'migrations', '.sqlx', 'style', 'public']) {
   fs.watch(folder, { recursive: !SHALLOW.includes(folder) }, () => {

@@ -64,7 +64,7 @@ start_test_database() {
 browser_tests() {
     # Browser storage waits for the disk, so flush the build's writes first.
     sync
-    # Debian's psql is a Perl script that takes longer to find the real one than that takes to run.
+    # Debian's psql is a Perl wrapper, which takes longer to start than a test's query takes to run.
     (cd end2end && PATH=$(postgres_programs):$PATH QUORUM_BINARY=$root/target/debug/quorum npx playwright test "$@")
 }
 

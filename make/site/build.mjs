@@ -72,7 +72,7 @@ function bundle (entry, name, ...options) {
 }
 
 fs.mkdirSync(pkg, { recursive: true })
-// Only `make dev` has a use for it.
+// Left by `make dev`, and a release would embed the file.
 if (!dev) fs.rmSync(`${pkg}/reload.json`, { force: true })
 const [APP, ARCHITECTURE] = ['the browser half (wasm)', 'what architectures mean (wasm)']
 const [wasm, architecture] = process.argv.includes('--no-rust') ? [seen[APP].made, seen[ARCHITECTURE].made] : buildWasm()
