@@ -30,4 +30,4 @@ pub use review::{
     approval, decision, decision_log, gate, incoming, next_step, outline, practice, request, revision, section, share, status,
 };
 pub use signing_in::{provider, sign_in};
-pub use writing::{conflict, diff, proposal, stored, text_edit, timeline, unsent};
+pub use writing::{conflict, diff, invisible, proposal, stored, text_edit, timeline, unsent};

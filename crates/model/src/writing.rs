@@ -2,6 +2,7 @@
 
 pub mod conflict;
 pub mod diff;
+pub mod invisible;
 pub mod proposal;
 pub mod stored;
 pub mod text_edit;

@@ -8,6 +8,7 @@ use architecture::analysis::Analysis;
 use architecture::diagram::svg;
 use architecture::parse::parse_model;
 use architecture::{Model, overview};
+use model::invisible::spell_out;
 
 use super::escape;
 
@@ -25,7 +26,7 @@ pub fn insert_diagram(html: String, markdown: &str) -> String {
     if model.components.is_empty() {
         return html;
     }
-    let mut picture = Some(svg(&model) + &caption(&model));
+    let mut picture = Some(spell_out(&(svg(&model) + &caption(&model))));
     let (mut out, mut rest) = (String::with_capacity(html.len()), html.as_str());
     while let Some(code) = rest.find(CODE) {
         let start = rest[..code].rfind(BLOCK.0).unwrap_or(code);

@@ -4,6 +4,8 @@ use std::io::Cursor;
 
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
+use image::codecs::png::PngDecoder;
+use image::codecs::webp::WebPDecoder;
 use image::{ImageFormat, ImageReader};
 use model::picture::MAX_PIXELS;
 
@@ -18,6 +20,17 @@ const PREFIXES: [(&str, ImageFormat); 3] = [
 pub fn parse(address: &str) -> Option<(ImageFormat, &str)> {
     let (format, payload) = PREFIXES.iter().find_map(|(kind, format)| Some((*format, address.strip_prefix(kind)?)))?;
     payload.bytes().all(|letter| letter.is_ascii_alphanumeric() || b"+/=".contains(&letter)).then_some((format, payload))
+}
+
+/// Returns whether an address is an embedded PNG or WebP with several frames.
+pub fn is_animated(address: &str) -> bool {
+    let Some((format, payload)) = parse(address) else { return false };
+    let bytes = || Cursor::new(BASE64_STANDARD.decode(payload).unwrap_or_default());
+    match format {
+        ImageFormat::Png => PngDecoder::new(bytes()).and_then(|png| png.is_apng()).unwrap_or(false),
+        ImageFormat::WebP => WebPDecoder::new(bytes()).is_ok_and(|webp| webp.has_animation()),
+        _ => false,
+    }
 }
 
 /// Returns the width and height, or `None` if it is not a picture or has too many pixels for a browser to decode.

@@ -25,6 +25,7 @@ pub mod escape;
 pub mod front_matter;
 mod glossary;
 mod heading_id;
+mod invisible;
 mod links;
 mod markdown;
 mod mentions;
@@ -50,6 +51,7 @@ mod write;
 
 pub use compare::excerpt::Excerpt;
 pub use diff::{Hunk, likeness, unified_diff};
+pub use invisible::{InvisibleRun, invisible_runs};
 pub use mentions::{link_mentions, strip_mentions};
 pub use merge::{MergedText, TextConflict};
 pub use model_difference::ModelDifference;

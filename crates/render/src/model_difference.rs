@@ -5,6 +5,7 @@
 use architecture::compare::{FailureChange, ModelComparison, describe_failure_changes};
 use architecture::diagram::difference::svg;
 use architecture::parse::parse_model;
+use model::invisible::spell_out;
 
 use super::escape;
 
@@ -48,7 +49,7 @@ impl ModelDifference {
         }
         html.push_str("</ul>");
         let failures = failure_section("What this changes when something fails", &failures);
-        Some(Self { summary: comparison.summary(), long: lines.len() > MAX_OPEN_LINES, failures, html })
+        Some(Self { summary: comparison.summary(), long: lines.len() > MAX_OPEN_LINES, failures, html: spell_out(&html) })
     }
 
     /// Returns the whole diff, for a section of its own.
@@ -83,7 +84,7 @@ fn failure_section(title: &str, sentences: &[(bool, String)]) -> String {
     let mut html = format!("<div class=\"model-failures\" role=\"group\" aria-label=\"{title}\"><p><strong>{title}</strong></p><ul>");
     for (is_worse, sentence) in sentences.iter().take(MAX_FAILURES) {
         html.push_str(if *is_worse { "<li class=\"worse\">" } else { "<li>" });
-        escape::content(&mut html, sentence);
+        escape::content(&mut html, &spell_out(sentence));
         html.push_str("</li>");
     }
     let more = sentences.len().saturating_sub(MAX_FAILURES);

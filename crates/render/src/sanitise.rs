@@ -8,7 +8,7 @@ use std::sync::LazyLock;
 use ammonia::{Builder, UrlRelative};
 use model::picture::PictureName;
 
-use super::{embedded, links};
+use super::{embedded, invisible, links};
 
 mod fast_path;
 
@@ -60,8 +60,8 @@ const TAGS: [&str; 43] = [
 ];
 
 /// Inert attributes, allowed on any element. The content security policy forbids `style`.
-const ATTRIBUTES: [&str; 12] =
-    ["aria-label", "class", "data-b", "data-e", "data-picture", "data-s", "dir", "id", "role", "scope", "tabindex", "title"];
+const ATTRIBUTES: [&str; 13] =
+    ["aria-label", "class", "data-b", "data-e", "data-label", "data-picture", "data-s", "dir", "id", "role", "scope", "tabindex", "title"];
 
 /// Attributes allowed on one element only.
 const TAG_ATTRIBUTES: [(&str, &[&str]); 7] = [
@@ -107,7 +107,8 @@ fn is_allowed(tag: &str, attribute: &str, value: &str) -> bool {
     }
 }
 
-/// Removes everything that is not on the allow list.
+/// Removes everything that is not on the allow list. All HTML passes here, so this is also where hidden characters are drawn.
 pub fn clean(html: String) -> String {
+    let html = invisible::draw(html);
     if fast_path::is_clean(&html) { html } else { AMMONIA.clean(&html).to_string() }
 }

@@ -21,6 +21,8 @@ pub struct Targets {
     pub pictures: PictureMap,
     /// The pictures of the old text of a comparison.
     pub old_pictures: PictureMap,
+    /// Why a reviewer may not see all of a picture, by its URL: words such as "changes with time".
+    pub picture_warnings: BTreeMap<String, &'static str>,
 }
 
 impl Targets {

@@ -15,6 +15,7 @@ mod html;
 mod inline;
 mod marks;
 mod markup;
+mod picture_size;
 
 pub use html::{Element, remove_comments};
 
@@ -154,6 +155,8 @@ pub struct Picture {
     pub size: (u32, u32),
     /// Its share of the line's width, which comes before `size`.
     pub percent: Option<u8>,
+    /// Whether it is shown as a thumbnail of a much larger picture.
+    pub is_shrunk: bool,
     pub align: Align,
     /// `None` if it is for both themes.
     pub theme: Option<Theme>,

@@ -1,5 +1,5 @@
-//! Source that renders to nothing, such as an unused link definition. A text under review gets a block that shows it, and so does a
-//! diff where it changed.
+//! Source that renders to nothing, such as an unused link definition, or that is [`obscured`]. A text under review gets a block that
+//! shows it, and so does a diff where it changed.
 
 use std::borrow::Cow;
 use std::collections::HashSet;
@@ -14,6 +14,11 @@ use crate::markdown::Events;
 use crate::targets::Targets;
 use crate::tree::{Block, BlockAnchor, BlockKind, Inline, Run, TextSpan, Tree};
 use crate::{diff, embedded, front_matter, links, tree};
+
+mod colours;
+mod maths;
+mod mermaid;
+mod obscured;
 
 /// Of a longer piece only this much is shown. It is data, such as an embedded picture that nothing uses.
 const MAX_WORD_BYTES: usize = 500;
@@ -36,7 +41,11 @@ pub fn parse<'a>(source: &'a str, targets: &'a Targets, mut observe: impl FnMut(
         scan.observe(events, event, span.clone());
     });
     scan.add_definitions(scan.covered..source.len());
-    scan.pieces.extend(tree.unused.drain(..).map(|(span, text)| (span, text.into())));
+    scan.add_rows(std::mem::take(&mut tree.unused));
+    scan.add_rows(obscured::drawings(&tree.blocks, targets));
+    let shown = scan.pieces.iter().filter(|(span, _)| !scan.used.contains(&span.start));
+    let characters = obscured::characters(source, &tree.blocks, shown.map(|(span, text)| (span, &**text)));
+    scan.add_rows(characters);
     Parsed { tree, scan }
 }
 
@@ -146,6 +155,10 @@ impl<'a> Scan<'a> {
         if !text.trim().is_empty() {
             self.pieces.push((span, text.trim().to_owned().into()));
         }
+    }
+
+    fn add_rows(&mut self, rows: Vec<obscured::Row>) {
+        self.pieces.extend(rows.into_iter().map(|(span, text)| (span, text.into())));
     }
 
     fn add_source(&mut self, span: Range<usize>) {

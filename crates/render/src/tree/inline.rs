@@ -8,7 +8,7 @@ use model::picture::PictureName;
 use pulldown_cmark::{CowStr, Event, Tag};
 
 use super::builder::{Builder, Opened};
-use super::{Align, Block, BlockKind, Inline, InlineMark, Picture, Run, TextSpan};
+use super::{Align, Block, BlockKind, Inline, InlineMark, Picture, Run, TextSpan, picture_size};
 use crate::{embedded, links};
 
 impl<'a> Builder<'a> {
@@ -54,9 +54,10 @@ impl<'a> Builder<'a> {
     /// Returns the picture at an address, if it is one that a page can show.
     pub(super) fn find_picture(&self, address: &str, title: &str, span: Range<usize>) -> Option<Picture> {
         let (key, mapped) = self.targets.picture(address).unzip();
-        let ours = mapped.or_else(|| PictureName::from_url(address)).map(|name| (name.url().into(), (name.width, name.height)));
+        let ours = mapped.or_else(|| PictureName::from_url(address)).map(|name| (name.url().into(), picture_size::natural(&name)));
         let (address, size) = ours.or_else(|| embedded::size(address).map(|size| (address.into(), size)))?;
-        Some(Picture { address, key, size, percent: None, align: Align::None, theme: None, alt: String::new(), title: title.into(), span })
+        let (alt, title) = (String::new(), title.into());
+        Some(Picture { address, key, size, percent: None, is_shrunk: false, align: Align::None, theme: None, alt, title, span })
     }
 
     /// Opens an image. An image on another host becomes a link, because loading it would tell that host who reads what.

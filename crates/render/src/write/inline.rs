@@ -87,7 +87,7 @@ impl Writer<'_, '_> {
 
     /// Writes a picture with its size, so that the layout does not shift when it loads.
     fn picture(&mut self, picture: &Picture) {
-        let Picture { address, key, size: (width, height), percent, align, theme, alt, title, span } = picture;
+        let Picture { address, key, size: (width, height), percent, align, theme, alt, title, span, .. } = picture;
         // A reviewer sees every variant.
         let theme = match theme.filter(|_| self.purpose == Purpose::Reading) {
             Some(Theme::Neither) => return,

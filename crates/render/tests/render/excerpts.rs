@@ -150,7 +150,7 @@ proptest! {
         prop_assert_eq!(excerpts.len(), ranges.len());
         for Excerpt { html, changed } in excerpts {
             html::check_safe(&html)?;
-            prop_assert!(["<h", "<p", "<div", "<t", "<img", " id=\"", " data-"].iter().all(|part| !html.contains(part)), "{}", html);
+            prop_assert!(["<h", "<p", "<div", "<t", "<img", " id=\"", " data-s", " data-b"].iter().all(|part| !html.contains(part)), "{}", html);
             prop_assert!(changed || !(html.contains("<del") || html.contains("<ins")), "{}", html);
         }
     }

@@ -14,7 +14,8 @@ pub enum Piece {
 /// Elements without an end tag.
 pub const VOID: [&str; 4] = ["br", "hr", "img", "input"];
 
-const ATTRIBUTES: [&str; 22] = [
+const ATTRIBUTES: [&str; 23] = [
+    "data-label",
     "data-picture",
     "aria-label",
     "checked",
@@ -159,7 +160,7 @@ pub fn check_offsets(source: &str, html: &str) -> TestCaseResult {
 pub fn check_both_offsets(old: &str, new: &str, html: &str) -> TestCaseResult {
     let (old, new) = (super::utf16(old), super::utf16(new));
     let mut open: Vec<Option<(usize, Option<usize>)>> = Vec::new();
-    let mut deleted = false;
+    let (mut deleted, mut is_drawn) = (false, false);
     for piece in pieces(html) {
         match &piece {
             Piece::Open(name, _) if name == "del" => deleted = true,
@@ -176,17 +177,23 @@ pub fn check_both_offsets(old: &str, new: &str, html: &str) -> TestCaseResult {
                     let (start, end) = (start.parse::<usize>().unwrap(), end.parse::<usize>().unwrap());
                     prop_assert!(start <= end && end <= units.len(), "{}", range);
                 }
+                // A drawn invisible character belongs to the run around it.
+                is_drawn = attributes.iter().any(|(key, value)| key == "class" && value == "invisible");
                 if !VOID.contains(&name.as_str()) {
                     open.push(number("data-s").map(|start| (start, number("data-e"))));
                 }
             }
-            Piece::Close(_) => drop(open.pop()),
-            Piece::Text(text) => match open.last() {
+            Piece::Close(_) => {
+                open.pop();
+                is_drawn = false;
+            }
+            Piece::Text(text) => match open.iter_mut().rev().nth(usize::from(is_drawn)) {
                 Some(Some((start, None))) => {
                     let text = super::utf16(&text);
-                    prop_assert_eq!(units.get(*start..start + text.len()), Some(text.as_slice()));
+                    prop_assert_eq!(units.get(*start..*start + text.len()), Some(text.as_slice()));
+                    *start += text.len();
                 }
-                Some(Some((start, Some(end)))) => prop_assert!(start < end && *end <= units.len()),
+                Some(Some((start, Some(end)))) => prop_assert!(*start < *end && *end <= units.len()),
                 _ => {}
             },
         }

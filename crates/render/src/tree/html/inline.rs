@@ -6,12 +6,11 @@ use std::sync::Arc;
 use crate::raw::Tag;
 use crate::slugs;
 use crate::tree::builder::{Builder, Opened};
+use crate::tree::picture_size::WantedSize;
 use crate::tree::{Align, BlockKind, Inline, InlineMark, Picture, Theme};
 
 /// GitHub allows these, and they change nothing that we show.
 const WITHOUT_EFFECT: [&str; 11] = ["abbr", "col", "colgroup", "font", "mark", "picture", "span", "tbody", "tfoot", "thead", "wbr"];
-/// No picture is shown larger, in pixels.
-const MAX_SIDE: u32 = 10_000;
 
 impl Builder<'_> {
     /// Adds what an inline tag stands for. Returns false if it is none.
@@ -80,12 +79,10 @@ impl Builder<'_> {
             return;
         };
         let (title, align) = (tag.take_text("title").unwrap_or_default(), tag.take("align", Align::from_attribute).unwrap_or(Align::None));
-        let percent = tag.take("width", |width| width.strip_suffix('%')?.parse().ok().filter(|percent| (1..=100).contains(percent)));
-        let width = tag.take("width", pixels);
-        let height = tag.take("height", |height| pixels(height).filter(|_| width.is_none() && percent.is_none()));
+        let wanted = WantedSize::take(tag, picture.size);
         for variant in variants(picture, std::mem::take(&mut self.sources)) {
-            let (size, alt, title) = (scale(variant.size, width, height), alt.clone(), title.clone());
-            self.add(Inline::Picture(Box::new(Picture { size, percent, align, alt, title, span: span.clone(), ..variant })), span.start);
+            let (alt, title) = (alt.clone(), title.clone());
+            self.add(Inline::Picture(Box::new(wanted.apply(Picture { align, alt, title, span: span.clone(), ..variant }))), span.start);
         }
     }
 }
@@ -112,18 +109,4 @@ fn variants(fallback: Picture, mut sources: Vec<Picture>) -> Vec<Picture> {
         sources.push(Picture { theme: lacking.or(Some(Theme::Neither)), ..fallback });
     }
     sources
-}
-
-fn pixels(length: &str) -> Option<u32> {
-    length.trim_end_matches("px").parse().ok().filter(|pixels| (1..=MAX_SIDE).contains(pixels))
-}
-
-/// Returns the size with the wanted width or else height, in the picture's own proportions.
-fn scale((wide, high): (u32, u32), width: Option<u32>, height: Option<u32>) -> (u32, u32) {
-    let other = |given: u32, from: u32, to: u32| (given.saturating_mul(to) / from.max(1)).clamp(1, MAX_SIDE);
-    match (width, height) {
-        (Some(width), _) => (width, other(width, wide, high)),
-        (None, Some(height)) => (other(height, high, wide), height),
-        (None, None) => (wide, high),
-    }
 }

@@ -1,0 +1,101 @@
+//! What a text renders, but not so that a reviewer can see all of it: parts of formulas and diagrams, pictures, and hidden characters
+//! outside the words.
+
+use std::ops::Range;
+
+use model::invisible;
+
+use super::{maths, mermaid};
+use crate::embedded;
+use crate::invisible::{invisible_runs, is_covered};
+use crate::targets::Targets;
+use crate::tree::{Block, Inline, Picture};
+
+/// How much of its line is shown on each side of a hidden character.
+const CONTEXT_BYTES: usize = 60;
+
+/// A place in the source, and what a reviewer is shown of it.
+pub type Row = (Range<usize>, String);
+
+/// Returns the rows for formulas, diagrams and pictures.
+pub fn drawings(blocks: &[Block<'_>], targets: &Targets) -> Vec<Row> {
+    let mut rows = Vec::new();
+    visit(blocks, &mut |block| {
+        if block.kind.is_diagram() {
+            let source: String = block.runs.iter().map(crate::tree::Run::plain_text).collect();
+            rows.extend(mermaid::unseen(&source).map(|text| (block.span.clone(), text)));
+        }
+        for run in &block.runs {
+            match &run.content {
+                Inline::Text(tex) if run.is_formula() && maths::hides(&tex.displayed) => {
+                    rows.push((tex.span.clone(), tex.displayed.trim().to_owned()));
+                }
+                Inline::Picture(picture) => rows.extend(warning(picture, targets).map(|text| (picture.span.clone(), text))),
+                _ => {}
+            }
+        }
+    });
+    rows
+}
+
+/// Returns a row for the hidden characters that neither the blocks nor the `shown` rows draw, such as those in an address or a label.
+pub fn characters<'s>(source: &str, blocks: &[Block<'_>], shown: impl Iterator<Item = (&'s Range<usize>, &'s str)>) -> Vec<Row> {
+    let runs = invisible_runs(source);
+    if runs.is_empty() {
+        return Vec::new();
+    }
+    let mut drawn: Vec<Range<usize>> = shown.filter(|(_, text)| invisible::is_in(text)).map(|(span, _)| span.clone()).collect();
+    visit(blocks, &mut |block| {
+        drawn.extend(block.runs.iter().filter_map(|run| match &run.content {
+            Inline::Text(text) if invisible::is_in(&text.displayed) => Some(text.span.clone()),
+            _ => None,
+        }));
+    });
+    let drawn = without_overlaps(drawn);
+    let (mut rows, mut end) = (Vec::new(), 0);
+    for run in runs {
+        if run.span.end > end && !is_covered(&drawn, run.span.start) {
+            let around = context(source, &run.span);
+            end = around.end;
+            rows.push((run.span, source[around].to_owned()));
+        }
+    }
+    rows
+}
+
+fn visit<'a>(blocks: &[Block<'a>], each: &mut impl FnMut(&Block<'a>)) {
+    for block in blocks {
+        each(block);
+        visit(&block.blocks, each);
+    }
+}
+
+fn warning(picture: &Picture, targets: &Targets) -> Option<String> {
+    let reason = match targets.picture_warnings.get(&*picture.address) {
+        // The hash makes a comparison show the row again when another file takes the picture's path.
+        Some(reason) => format!("{reason} (file {})", picture.address.rsplit('/').next()?.get(..8)?),
+        None if embedded::is_animated(&picture.address) => "changes with time".to_owned(),
+        None if picture.is_shrunk => "is shown too small to read".to_owned(),
+        None => return None,
+    };
+    let name = picture.key.as_deref().unwrap_or(&picture.alt);
+    Some(if name.is_empty() { format!("A picture above {reason}.") } else { format!("The picture “{name}” {reason}.") })
+}
+
+fn without_overlaps(mut ranges: Vec<Range<usize>>) -> Vec<Range<usize>> {
+    ranges.sort_by_key(|range| range.start);
+    ranges.dedup_by(|next, last| {
+        let overlaps = next.start <= last.end;
+        if overlaps {
+            last.end = last.end.max(next.end);
+        }
+        overlaps
+    });
+    ranges
+}
+
+fn context(source: &str, span: &Range<usize>) -> Range<usize> {
+    let before = &source[source.floor_char_boundary(span.start.saturating_sub(CONTEXT_BYTES))..span.start];
+    let after = &source[span.end..source.floor_char_boundary(span.end + CONTEXT_BYTES)];
+    span.start - before.rsplit('\n').next().map_or(0, str::len)..span.end + after.find('\n').unwrap_or(after.len())
+}
