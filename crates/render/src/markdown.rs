@@ -28,6 +28,13 @@ impl<'a> Events<'a> {
         let definition = self.inner.reference_definitions().get(label)?;
         Some(shift(definition.span.clone(), self.front_matter.end))
     }
+
+    /// Returns each link definition's label, its address and title, and its range.
+    pub fn definitions(&self) -> impl Iterator<Item = (&str, [&str; 2], Range<usize>)> {
+        self.inner.reference_definitions().iter().map(|(label, link)| {
+            (label, [&*link.dest, link.title.as_deref().unwrap_or_default()], shift(link.span.clone(), self.front_matter.end))
+        })
+    }
 }
 
 impl<'a> Iterator for Events<'a> {

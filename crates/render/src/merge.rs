@@ -1,29 +1,41 @@
 //! A three-way merge of Markdown texts by sentence, item, cell and line of code.
 //!
 //! Each text is cut into [`units`]. Each side is matched with the base ([`matching`]), which gives its changes ([`side`]). The three texts
-//! are then laid side by side in the merged order ([`order`], [`rows`]), searched for [`clashes`] and written ([`write`]).
+//! are then laid side by side in the merged order ([`order`], [`rows`]), paired where both added the same ([`duplicates`],
+//! [`entries`]), searched for [`clashes`] and written ([`write`]).
 //!
 //! In a conflict the merged text keeps `mine` whole, and the conflict carries what `theirs` has there.
 
+use std::collections::HashSet;
 use std::ops::Range;
 
 use model::conflict::ConflictKind;
 use model::picture::PictureMap;
 
+use self::labels::Labels;
 use self::side::Side;
 use self::units::{PADDING, Unit};
 
 mod anchors;
 mod cells;
+mod citations;
 mod clashes;
+mod columns;
 mod duplicates;
+mod entries;
+mod html_tables;
+mod keys;
+mod labels;
 mod leads;
 mod markers;
 mod matching;
+mod nesting;
 mod order;
 mod pictures;
+mod rewrites;
 mod rows;
 mod side;
+mod ties;
 mod units;
 mod write;
 
@@ -37,6 +49,9 @@ const THEIRS: usize = 2;
 
 /// The units of the three texts.
 type Texts<'a> = [&'a [Unit<'a>]; 3];
+
+/// Paragraphs, tables and code blocks, each as the index of its text and of its first unit.
+type Leaves = HashSet<(usize, usize)>;
 
 /// The result of a three-way merge.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -54,6 +69,8 @@ pub struct TextConflict {
     pub range: Range<usize>,
     /// Their version, which can replace the range as it is.
     pub theirs: String,
+    /// Shared by conflicts that make sense only if the same side is chosen in all, such as a footnote and the sentences that cite it.
+    pub group: Option<usize>,
 }
 
 /// Merges the changes from `base` to `theirs` into `mine`. `replaced` are the pictures that the two sides gave to paths.
@@ -69,9 +86,9 @@ pub fn merge([base, mine, theirs]: [&str; 3], replaced: [&PictureMap; 2]) -> Mer
     merged.unwrap_or_else(|| one_conflict(mine, theirs))
 }
 
-/// Returns `None` if a text has too many units.
-fn merge_units(texts: [&str; 3], dropped: &[Vec<Range<usize>>; 2]) -> Option<MergedText> {
-    let padded = texts.map(|text| [PADDING, text].concat());
+/// Returns `None` if a text has too many units, or one conflict leads to too many others.
+fn merge_units(sources: [&str; 3], dropped: &[Vec<Range<usize>>; 2]) -> Option<MergedText> {
+    let padded = sources.map(|text| [PADDING, text].concat());
     let (base, mut mine, mut theirs) = (units::split(&padded[BASE])?, units::split(&padded[MINE])?, units::split(&padded[THEIRS])?);
     pictures::mark(&mut mine, &dropped[0]);
     pictures::mark(&mut theirs, &dropped[1]);
@@ -79,9 +96,15 @@ fn merge_units(texts: [&str; 3], dropped: &[Vec<Range<usize>>; 2]) -> Option<Mer
     let [my_matching, their_matching] = matching::find(texts);
     let sides = [Side::new(&base, &mine, my_matching), Side::new(&base, &theirs, their_matching)];
     let mut rows = rows::build(texts, &sides);
-    duplicates::pair_definitions(texts, &mut rows);
-    duplicates::pair_insertions(texts, &mut rows);
-    let passages = clashes::find(texts, &sides, &mut rows);
+    let labels = [BASE, MINE, THEIRS].map(|text| Labels::find(sources[text], texts[text]));
+    keys::gather(texts, &mut rows);
+    // Before the entries, which would cut an insertion in two, and after them, when only their values had differed.
+    duplicates::join_equal(texts, &mut rows);
+    entries::pair(texts, &labels, &mut rows);
+    duplicates::join_equal(texts, &mut rows);
+    duplicates::mark_rivals(texts, &mut rows);
+    keys::judge(texts, &mut rows);
+    let passages = clashes::find(texts, &sides, &labels, &mut rows)?;
     Some(write::text(texts, &rows, &passages))
 }
 
@@ -90,8 +113,8 @@ fn one_conflict(mine: &str, theirs: &str) -> MergedText {
     let same = |(mine, theirs): (&str, &str)| (mine == theirs).then_some(mine.len());
     let start: usize = mine.split_inclusive('\n').zip(theirs.split_inclusive('\n')).map_while(same).sum();
     let end: usize = mine[start..].split_inclusive('\n').rev().zip(theirs[start..].split_inclusive('\n').rev()).map_while(same).sum();
-    let conflict =
-        TextConflict { kind: ConflictKind::Edit, range: start..mine.len() - end, theirs: theirs[start..theirs.len() - end].to_owned() };
+    let theirs = theirs[start..theirs.len() - end].to_owned();
+    let conflict = TextConflict { kind: ConflictKind::Edit, range: start..mine.len() - end, theirs, group: None };
     MergedText { text: mine.to_owned(), conflicts: vec![conflict] }
 }
 

@@ -41,7 +41,13 @@ impl<'a> Leads<'a> {
         let own_marker = only.filter(|_| row.has_rival_markers).and_then(|side| row.unit(self.texts, side)).map(|unit| unit.marker);
         let only =
             only.filter(|side| row.units[*side].is_some_and(|index| Some(self.lead(*side, index).previous) == previous.units[*side]));
-        let lead = |text: usize| row.units[text].filter(|_| only.is_none_or(|side| side == text)).map(|index| self.lead(text, index));
+        let lead = |text: usize| {
+            let index = row.units[text].filter(|_| only.is_none_or(|side| side == text))?;
+            let lead = self.lead(text, index);
+            // A unit no longer opens its block if a later one has moved before it.
+            let overtaker = previous.unit(self.texts, text).filter(|unit| lead.opens_block && unit.block == self.texts[text][index].block);
+            Some(overtaker.map_or(lead, |unit| Lead { gap: unit.gap, opens_block: false, ..lead }))
+        };
         let leads = [lead(BASE), lead(MINE), lead(THEIRS)];
         let (mut chosen, marker) = match leads {
             [Some(base), Some(mine), Some(theirs)] => {
@@ -74,7 +80,8 @@ impl<'a> Leads<'a> {
             let next = &self.texts[side][index + 1];
             return (next.gap, if next.kind == Kind::Sentence { next.marker } else { marker });
         }
-        let can_continue = matches!(self.texts[side][index].kind, Kind::Sentence | Kind::Item);
+        let can_continue =
+            matches!(self.texts[side][index].kind, Kind::Sentence | Kind::Item | Kind::HtmlRow) || lead.marked.kind == Kind::HtmlRow;
         let shares_block = |text: usize| Some(previous.unit(self.texts, text)?.block == row.unit(self.texts, text)?.block);
         let are_apart = [BASE, MINE, THEIRS].into_iter().filter_map(shares_block).max() == Some(false);
         let needed = if lead.opens_block || are_apart { 2 } else { usize::from(!can_continue) };

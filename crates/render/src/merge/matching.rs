@@ -6,8 +6,8 @@ use std::ops::Range;
 
 use unicode_segmentation::UnicodeSegmentation;
 
-use super::Texts;
 use super::units::{Kind, Unit};
+use super::{Texts, cells};
 use crate::diff;
 
 /// The share of common words from which a unit counts as edited, if it is still in its place.
@@ -255,8 +255,12 @@ pub struct Words(Vec<u64>);
 
 impl Words {
     pub fn of<'a>(units: impl IntoIterator<Item = &'a Unit<'a>>) -> Self {
-        let mut words: Vec<u64> =
-            units.into_iter().flat_map(|unit| unit.key.unicode_words()).map(|word| hash(&word.to_lowercase())).collect();
+        let mut words = Vec::new();
+        for unit in units {
+            // All rows have the same tags.
+            let content = (unit.kind == Kind::HtmlRow).then(|| cells::without_tags(unit.body));
+            words.extend(content.as_deref().unwrap_or(&unit.key).unicode_words().map(|word| hash(&word.to_lowercase())));
+        }
         words.sort_unstable();
         words.dedup();
         Self(words)

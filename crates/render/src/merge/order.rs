@@ -5,6 +5,8 @@ use std::ops::Range;
 use super::side::Side;
 use super::units::Unit;
 
+mod peers;
+
 /// Each move that is combined with the other side's costs a pass over the units. A shuffle with more is a conflict.
 const MAX_COMBINED_MOVES: usize = 100;
 
@@ -68,11 +70,15 @@ fn merge_orders(base: &[Unit<'_>], sides: &[Side; 2], mine: &[usize], theirs: &[
         let stretch = std::mem::replace(&mut start, index + 1)..index + 1;
         let (mine, theirs) = (&mine[stretch.clone()], &theirs[stretch.clone()]);
         let survives = |unit: &&usize| sides.iter().all(|side| side.deleted[**unit].is_none());
+        let has_both = |combined: &Vec<usize>| {
+            let old: Vec<usize> = (first + stretch.start..first + stretch.end).collect();
+            peers::has_both_orders(base, &[&old[..], mine, theirs, combined].map(|order| order.iter().filter(survives).copied().collect()))
+        };
         if mine.is_sorted() {
             merged.units.extend(theirs);
         } else if theirs.is_sorted() || mine.iter().filter(survives).eq(theirs.iter().filter(survives)) {
             merged.units.extend(mine);
-        } else if let Some(combined) = combine(base, mine, theirs) {
+        } else if let Some(combined) = combine(base, mine, theirs).filter(has_both) {
             merged.units.extend(combined);
         } else {
             merged.units.extend(mine);

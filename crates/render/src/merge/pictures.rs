@@ -5,7 +5,7 @@ use std::ops::Range;
 
 use model::picture::PictureMap;
 
-use super::units::{PADDING, Unit};
+use super::units::Unit;
 use crate::sections::{picture_keys, picture_places};
 
 /// Returns where a text has the `replaced` pictures that `base` had and the `other` text lacks, in order.
@@ -21,11 +21,9 @@ pub fn find_dropped(text: &str, replaced: &PictureMap, base: &str, other: &str) 
 
 /// Marks the units that overlap these places.
 pub fn mark(units: &mut [Unit<'_>], places: &[Range<usize>]) {
-    let (mut places, mut end) = (places.iter().peekable(), 0);
+    let mut places = places.iter().peekable();
     for unit in units {
-        let start = end + unit.gap.len() + unit.marker.len();
-        end = start + unit.body.len();
-        while places.next_if(|place| place.end + PADDING.len() <= start).is_some() {}
-        unit.has_dropped_picture = places.peek().is_some_and(|place| place.start + PADDING.len() < end);
+        while places.next_if(|place| place.end <= unit.start).is_some() {}
+        unit.has_dropped_picture = places.peek().is_some_and(|place| place.start < unit.start + unit.body.len());
     }
 }

@@ -1,6 +1,8 @@
 //! Lays the three texts side by side in the merged order, one row for each unit.
 
+use std::cmp::Reverse;
 use std::collections::HashMap;
+use std::ops::Range;
 
 use model::conflict::ConflictKind;
 
@@ -22,6 +24,10 @@ pub struct Row {
     pub cells: Option<MergedCells>,
     /// Whether the sides disagree about its marker, so that its conflict includes that.
     pub has_rival_markers: bool,
+    /// Whether it is one conflict with its neighbours that are bound too.
+    pub is_bound: bool,
+    /// Whether both sides added it under one name, so that it does not depend on what they added around it.
+    pub is_named: bool,
 }
 
 impl Row {
@@ -38,9 +44,43 @@ impl Row {
         self.units[MINE].is_some() && self.units[THEIRS].is_some()
     }
 
+    /// Returns whether it has a unit in this side that is new or differs from the base's.
+    pub fn is_changed_by(&self, texts: Texts<'_>, side: usize) -> bool {
+        self.unit(texts, side).is_some_and(|unit| self.unit(texts, BASE).is_none_or(|base| base.key != unit.key))
+    }
+
     /// Returns whether neither side deleted it.
     pub fn survives(&self) -> bool {
         self.units[BASE].is_none() || self.is_in_both()
+    }
+}
+
+/// Returns the row of each unit of a text.
+pub fn index(texts: Texts<'_>, rows: &[Row], text: usize) -> Vec<usize> {
+    let mut row_of = vec![0; texts[text].len()];
+    for (row, unit) in rows.iter().enumerate().filter_map(|(index, row)| Some((index, row.units[text]?))) {
+        row_of[unit] = row;
+    }
+    row_of
+}
+
+/// Moves the unit of one inserted row into the other side's row. That leaves an empty row.
+pub fn join(rows: &mut [Row], into: usize, from: usize) {
+    let Row { units, parts, .. } = std::mem::take(&mut rows[from]);
+    let row = &mut rows[into];
+    row.units = std::array::from_fn(|text| row.units[text].or(units[text]));
+    row.parts = std::array::from_fn(|side| row.parts[side].or(parts[side]));
+}
+
+/// Makes each span of rows one conflict.
+pub fn bind(rows: &mut [Row], mut spans: Vec<(Range<usize>, ConflictKind)>) {
+    spans.sort_by_key(|(span, _)| span.start);
+    let mut done = 0;
+    for (span, kind) in spans {
+        for row in &mut rows[span.start.max(done)..span.end.max(done)] {
+            (row.clash, row.is_bound) = (row.clash.max(Some(kind)), true);
+        }
+        done = done.max(span.end);
     }
 }
 
@@ -75,7 +115,9 @@ pub fn build(texts: Texts<'_>, sides: &[Side; 2]) -> Vec<Row> {
     for unit in order.units {
         first_rows.push(rows.len());
         let mut around = insertions.remove(&unit).unwrap_or_default();
-        around.sort_by_key(|placed| placed.slot);
+        // The deeper continuation comes first, because it would otherwise stand under the other side's new item or key.
+        let depth = |placed: &Placed<'_>| texts[MINE + placed.side][placed.insertion.units.start].depth;
+        around.sort_by_key(|placed| (placed.slot, (placed.slot == Slot::Continuation).then(|| Reverse(depth(placed)))));
         let (before, after) = around.split_at(around.partition_point(|placed| placed.slot < Slot::Continuation));
         let units = [Some(unit), sides[0].matching.to_side[unit], sides[1].matching.to_side[unit]];
         rows.extend(before.iter().flat_map(inserted_rows));

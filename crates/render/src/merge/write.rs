@@ -31,33 +31,33 @@ pub fn text<'a>(texts: Texts<'a>, rows: &'a [Row], passages: &[Passage]) -> Merg
             pending = *passage;
             continue;
         }
-        let clash = passage.map(|passage| passage.kind);
         match pending.take() {
-            Some(passage) => writer.passage(&rows[passage.rows.clone()], passage.kind, row),
-            None if clash.is_some() && row.has_rival_markers => {
-                writer.marked_unit(row);
+            Some(passage) => writer.passage(rows, passage, row),
+            None if passage.is_some() && row.has_rival_markers => {
+                writer.marked_unit(row, passage.and_then(|passage| passage.group));
                 continue;
             }
             None => writer.merged.text.extend(<[&str; 2]>::from(writer.leads.between(writer.previous, row, None))),
         }
-        writer.body(row, clash);
+        writer.body(row, *passage);
     }
     remove_padding(writer.merged)
 }
 
 impl<'a> Writer<'a> {
-    fn body(&mut self, row: &'a Row, clash: Option<ConflictKind>) {
+    fn body(&mut self, row: &'a Row, passage: Option<&Passage>) {
         self.previous = row;
         let start = self.merged.text.len();
         let [base, mine, theirs] = [BASE, MINE, THEIRS].map(|text| row.unit(self.texts, text));
-        match (base, mine, theirs, clash, &row.cells) {
-            (_, Some(mine), Some(theirs), Some(kind), _) => self.conflict(kind, mine.body, theirs.body),
+        match (base, mine, theirs, passage, &row.cells) {
+            (_, Some(mine), Some(theirs), Some(passage), _) => self.conflict(passage.kind, passage.group, mine.body, theirs.body),
             (.., Some(cells)) => {
                 self.merged.text.push_str(&cells.body);
                 self.merged.conflicts.extend(cells.conflicts.iter().map(|(range, theirs)| TextConflict {
                     kind: ConflictKind::Edit,
                     range: start + range.start..start + range.end,
                     theirs: theirs.clone(),
+                    group: None,
                 }));
             }
             (Some(base), Some(mine), Some(theirs), ..) => {
@@ -70,22 +70,23 @@ impl<'a> Writer<'a> {
     }
 
     /// Writes a unit whose conflict includes its marker.
-    fn marked_unit(&mut self, row: &'a Row) {
+    fn marked_unit(&mut self, row: &'a Row, group: Option<usize>) {
         self.merged.text.push_str(self.leads.between(self.previous, row, Some(MINE)).0);
         let whole = |side: usize| row.unit(self.texts, side).map(|unit| [unit.marker, unit.body].concat()).unwrap_or_default();
         let (mine, theirs) = (whole(MINE), whole(THEIRS));
-        self.conflict(ConflictKind::Edit, &mine, &theirs);
+        self.conflict(ConflictKind::Edit, group, &mine, &theirs);
         self.previous = row;
     }
 
     /// Writes my version of a passage and the lead of the next row. The conflict leaves out the leads that both versions share.
-    fn passage(&mut self, rows: &[Row], kind: ConflictKind, next: &Row) {
+    fn passage(&mut self, rows: &[Row], passage: &Passage, next: &Row) {
+        let rows = &rows[passage.rows.clone()];
         let ((mine, my_lead), (theirs, their_lead)) = (self.version(rows, MINE, next), self.version(rows, THEIRS, next));
         let is_blank = |letter: char| letter.is_whitespace() || letter == '>';
         let start = common_length(mine.chars().take_while(|letter| is_blank(*letter)), theirs.chars());
         let end = common_length(mine[start..].chars().rev(), theirs[start..].chars().rev()).min(my_lead).min(their_lead);
         self.merged.text.push_str(&mine[..start]);
-        self.conflict(kind, &mine[start..mine.len() - end], &theirs[start..theirs.len() - end]);
+        self.conflict(passage.kind, passage.group, &mine[start..mine.len() - end], &theirs[start..theirs.len() - end]);
         self.merged.text.push_str(&mine[mine.len() - end..]);
     }
 
@@ -104,11 +105,11 @@ impl<'a> Writer<'a> {
     }
 
     /// Writes my version, and records the conflict unless the two are the same.
-    fn conflict(&mut self, kind: ConflictKind, mine: &str, theirs: &str) {
+    fn conflict(&mut self, kind: ConflictKind, group: Option<usize>, mine: &str, theirs: &str) {
         let start = self.merged.text.len();
         self.merged.text.push_str(mine);
         if mine != theirs {
-            self.merged.conflicts.push(TextConflict { kind, range: start..self.merged.text.len(), theirs: theirs.to_owned() });
+            self.merged.conflicts.push(TextConflict { kind, range: start..self.merged.text.len(), theirs: theirs.to_owned(), group });
         }
     }
 }

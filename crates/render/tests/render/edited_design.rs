@@ -1,14 +1,24 @@
-//! A random design, two random sets of edits to it, and the checks that their merge must pass.
+//! A random design, and two random sets of edits to it.
 //!
 //! Every word with a digit is typed only once, so it can be traced through a merge.
-
-use std::collections::{BTreeMap, BTreeSet};
 
 use rand::rngs::StdRng;
 use rand::{Rng, SeedableRng};
 
+// The service's tests include this file by its path.
+#[path = "edited_design/checks.rs"]
+mod checks;
+
 /// Words that repeat, as in real prose.
 const COMMON: [&str; 5] = ["the", "is", "of", "never", "stored"];
+
+/// Few names, so that both sides often choose the same.
+const KEYS: [&str; 3] = ["owner", "status", "team"];
+const ROWS: [&str; 2] = ["purge", "report"];
+const LABELS: [&str; 4] = ["^note", "^aside", "spec", "guide"];
+
+/// A zero-width space, a direction override, a soft hyphen and a tag character.
+const INVISIBLE: [char; 4] = ['\u{200b}', '\u{202e}', '\u{ad}', '\u{e0041}'];
 
 /// A sentence, item, cell or line of code.
 type Words = Vec<String>;
@@ -19,7 +29,15 @@ enum Kind {
     Bullets,
     Numbers,
     Table,
+    /// With what stands between its cells.
+    HtmlTable(&'static str),
     Code,
+}
+
+impl Kind {
+    fn is_table(self) -> bool {
+        matches!(self, Self::Table | Self::HtmlTable(_))
+    }
 }
 
 /// Its parts have one cell each, except in a table.
@@ -36,10 +54,21 @@ struct Section {
     blocks: Vec<Block>,
 }
 
+#[derive(Clone, Debug, Default)]
+struct Design {
+    /// The front matter. Several values are written as a list.
+    keys: Vec<(&'static str, Words)>,
+    sections: Vec<Section>,
+    /// Footnotes and links: a label and a word.
+    definitions: Vec<(&'static str, String)>,
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Edits {
     /// Both sides do anything anywhere.
     Any,
+    /// Both sides edit the same block.
+    InOneBlock,
     /// Each side edits other blocks.
     InOtherBlocks,
     /// One side edits inside blocks, and the other moves sections.
@@ -64,7 +93,8 @@ struct Author {
 impl Author {
     fn word(&mut self) -> String {
         self.count += 1;
-        format!("{}{}", self.letter, self.count)
+        let invisible = INVISIBLE.get(self.below(60)).map(char::to_string).unwrap_or_default();
+        format!("{}{}{invisible}", self.letter, self.count)
     }
 
     fn below(&mut self, end: usize) -> usize {
@@ -81,12 +111,13 @@ impl Author {
     }
 
     fn part(&mut self, kind: Kind, cells: usize) -> Vec<Words> {
-        (0..cells).map(|_| self.words(if kind == Kind::Table { 2 } else { 5 })).collect()
+        (0..cells).map(|_| self.words(if kind.is_table() { 2 } else { 5 })).collect()
     }
 
     fn block(&mut self) -> Block {
-        let kind = [Kind::Paragraph, Kind::Paragraph, Kind::Bullets, Kind::Numbers, Kind::Table, Kind::Code][self.below(6)];
-        let cells = if kind == Kind::Table { 2 + self.below(2) } else { 1 };
+        let html = Kind::HtmlTable(["", "\n"][self.below(2)]);
+        let kind = [Kind::Paragraph, Kind::Paragraph, Kind::Bullets, Kind::Numbers, Kind::Table, html, Kind::Code][self.below(7)];
+        let cells = if kind.is_table() { 2 + self.below(2) } else { 1 };
         Block { id: self.count, kind, parts: (0..2 + self.below(3)).map(|_| self.part(kind, cells)).collect() }
     }
 
@@ -105,21 +136,32 @@ impl Author {
 
     fn edit_block(&mut self, Block { kind, parts, .. }: &mut Block) {
         // A table's header stays first.
-        let first = usize::from(*kind == Kind::Table);
+        let first = usize::from(kind.is_table());
         let (part, cells) = (self.below(parts.len()), parts[0].len());
-        match self.below(9) {
+        match self.below(12) {
             0 | 1 => parts.insert((part + self.below(2)).max(first), self.part(*kind, cells)),
             2 if parts.len() > 2 => drop(parts.remove(part.max(first))),
             3 => {
                 let moved = parts.remove(part.max(first));
                 parts.insert(self.below(parts.len() + 1).max(first), moved);
             }
-            4 if *kind == Kind::Table => {
+            4 if part > first => parts.swap(part - 1, part),
+            5 if kind.is_table() => {
                 let column = self.below(cells + 1);
                 for row in parts {
                     row.insert(column, self.words(2));
                 }
             }
+            6 if kind.is_table() && cells > 2 => parts.iter_mut().for_each(|row| drop(row.remove(part % cells))),
+            7 if kind.is_table() => {
+                let mut row = self.part(*kind, cells);
+                row[0] = vec![ROWS[self.below(ROWS.len())].into()];
+                if !parts.iter().flatten().flatten().any(|word| *word == row[0][0]) {
+                    parts.insert(part + 1, row);
+                }
+            }
+            // A column keeps the first word of its heading, by which the checks know the column.
+            _ if part < first => parts[0][self.below(cells)].push(self.word()),
             _ => {
                 let cell = self.below(cells);
                 self.edit_words(&mut parts[part][cell]);
@@ -132,7 +174,42 @@ impl Author {
         design.insert(self.below(design.len() + 1), moved);
     }
 
-    fn edit(&mut self, design: &mut Vec<Section>) {
+    fn edit_keys(&mut self, keys: &mut Vec<(&'static str, Words)>) {
+        let name = KEYS[self.below(KEYS.len())];
+        match keys.iter().position(|(other, _)| *other == name) {
+            None => keys.insert(self.below(keys.len() + 1), (name, (0..=self.below(2)).map(|_| self.word()).collect())),
+            Some(at) if self.below(3) == 0 => drop(keys.remove(at)),
+            Some(at) => self.edit_words(&mut keys[at].1),
+        }
+    }
+
+    /// Cites a footnote or link, or removes one with its citations.
+    fn edit_citations(&mut self, Design { sections, definitions, .. }: &mut Design) {
+        let label = LABELS[self.below(LABELS.len())];
+        let prose = blocks(sections).filter(|block| !matches!(block.kind, Kind::Code | Kind::HtmlTable(_)));
+        let mut passages: Vec<&mut Words> = prose.flat_map(|block| block.parts.iter_mut().flatten()).collect();
+        let defined = definitions.iter().position(|(other, _)| *other == label);
+        if let Some(at) = defined.filter(|_| self.below(2) == 0) {
+            definitions.remove(at);
+            passages.into_iter().for_each(|words| words.retain(|word| !word.ends_with(&format!("[{label}]"))));
+        } else if !passages.is_empty() {
+            let (at, word) = (self.below(passages.len()), self.word());
+            passages[at].push(if label.starts_with('^') { format!("{word}[{label}]") } else { format!("[{word}][{label}]") });
+            if defined.is_none() {
+                definitions.insert(self.below(definitions.len() + 1), (label, self.word()));
+            }
+        }
+    }
+
+    fn edit(&mut self, design: &mut Design) {
+        match self.below(6) {
+            0 => self.edit_keys(&mut design.keys),
+            1 => self.edit_citations(design),
+            _ => self.edit_sections(&mut design.sections),
+        }
+    }
+
+    fn edit_sections(&mut self, design: &mut Vec<Section>) {
         let (section, other) = (self.below(design.len()), self.below(design.len()));
         let (blocks, block) = (design[section].blocks.len(), self.below(design[section].blocks.len()));
         match self.below(16) {
@@ -156,7 +233,7 @@ fn blocks(design: &mut [Section]) -> impl Iterator<Item = &mut Block> {
     design.iter_mut().flat_map(|section| &mut section.blocks)
 }
 
-fn markdown(design: &[Section]) -> String {
+fn markdown(Design { keys, sections, definitions }: &Design) -> String {
     let block = |Block { kind, parts, .. }: &Block| {
         let parts = parts.iter().map(|cells| cells.iter().map(|words| words.join(" ")).collect::<Vec<_>>());
         let lines = parts.enumerate().map(|(index, cells)| match kind {
@@ -165,14 +242,26 @@ fn markdown(design: &[Section]) -> String {
             Kind::Numbers => format!("{}. {}\n", index + 1, cells[0]),
             Kind::Table if index == 0 => format!("| {} |\n|{}\n", cells.join(" | "), "---|".repeat(cells.len())),
             Kind::Table => format!("| {} |\n", cells.join(" | ")),
+            Kind::HtmlTable(gap) => format!("<tr>{gap}<td>{}</td>{gap}</tr>\n", cells.join(&format!("</td>{gap}<td>"))),
             Kind::Code => format!("{};\n", cells[0]),
         });
         let text = lines.collect::<String>();
-        if *kind == Kind::Code { format!("```\n{text}```") } else { text.trim_end().to_owned() }
+        match kind {
+            Kind::Code => format!("```\n{text}```"),
+            Kind::HtmlTable(_) => format!("<table>\n{text}</table>"),
+            _ => text.trim_end().to_owned(),
+        }
     };
-    let sections =
-        design.iter().flat_map(|section| [format!("## {}", section.heading.join(" "))].into_iter().chain(section.blocks.iter().map(block)));
-    sections.collect::<Vec<_>>().join("\n\n") + "\n"
+    let key = |(name, values): &(&str, Words)| match &values[..] {
+        [value] => format!("{name}: {value}\n"),
+        _ => format!("{name}:\n  - {}\n", values.join("\n  - ")),
+    };
+    let front_matter = (!keys.is_empty()).then(|| format!("---\n{}---", keys.iter().map(key).collect::<String>()));
+    let sections = sections
+        .iter()
+        .flat_map(|section| [format!("## {}", section.heading.join(" "))].into_iter().chain(section.blocks.iter().map(block)));
+    let definitions = definitions.iter().map(|(label, word)| format!("[{label}]: {word}"));
+    front_matter.into_iter().chain(sections).chain(definitions).collect::<Vec<_>>().join("\n\n") + "\n"
 }
 
 impl Case {
@@ -180,7 +269,11 @@ impl Case {
         let author =
             |letter: char| Author { rng: StdRng::seed_from_u64(seed.wrapping_mul(128).wrapping_add(letter.into())), letter, count: 0 };
         let (mut first, mut me, mut they) = (author('B'), author('M'), author('T'));
-        let base: Vec<Section> = (0..2 + first.below(3)).map(|_| first.section()).collect();
+        let mut base = Design { sections: (0..2 + first.below(3)).map(|_| first.section()).collect(), ..Design::default() };
+        for _ in 0..first.below(4) {
+            first.edit_keys(&mut base.keys);
+            first.edit_citations(&mut base);
+        }
         let (mut mine, mut theirs) = (base.clone(), base.clone());
         let expected = match edits {
             Edits::Any => {
@@ -188,9 +281,14 @@ impl Case {
                 (0..=they.below(4)).for_each(|_| they.edit(&mut theirs));
                 None
             }
+            Edits::InOneBlock => {
+                (0..=me.below(2)).for_each(|_| me.edit_block(&mut mine.sections[0].blocks[0]));
+                (0..=they.below(2)).for_each(|_| they.edit_block(&mut theirs.sections[0].blocks[0]));
+                None
+            }
             Edits::InOtherBlocks => {
                 let mut both = base.clone();
-                for ((my, their), both) in blocks(&mut mine).zip(blocks(&mut theirs)).zip(blocks(&mut both)) {
+                for ((my, their), both) in blocks(&mut mine.sections).zip(blocks(&mut theirs.sections)).zip(blocks(&mut both.sections)) {
                     let (author, block) = if first.below(2) == 0 { (&mut me, my) } else { (&mut they, their) };
                     (0..first.below(3)).for_each(|_| author.edit_block(block));
                     both.clone_from(block);
@@ -198,11 +296,11 @@ impl Case {
                 Some(both)
             }
             Edits::AgainstMoves => {
-                (0..=they.below(2)).for_each(|_| they.move_section(&mut theirs));
+                (0..=they.below(2)).for_each(|_| they.move_section(&mut theirs.sections));
                 let mut both = theirs.clone();
-                for block in blocks(&mut mine).filter(|_| first.below(2) == 0) {
+                for block in blocks(&mut mine.sections).filter(|_| first.below(2) == 0) {
                     me.edit_block(block);
-                    blocks(&mut both).find(|other| other.id == block.id).unwrap().clone_from(block);
+                    blocks(&mut both.sections).find(|other| other.id == block.id).unwrap().clone_from(block);
                 }
                 if first.below(2) == 0 {
                     std::mem::swap(&mut mine, &mut theirs);
@@ -210,52 +308,6 @@ impl Case {
                 Some(both)
             }
         };
-        Self { base: markdown(&base), mine: markdown(&mine), theirs: markdown(&theirs), expected: expected.as_deref().map(markdown) }
+        Self { base: markdown(&base), mine: markdown(&mine), theirs: markdown(&theirs), expected: expected.as_ref().map(markdown) }
     }
-
-    /// Checks the merged text, and the text after taking their side of every conflict.
-    pub fn check(&self, merged: &str, with_theirs: &str, conflicts: usize) {
-        let story =
-            format!("base:\n{}\nmine:\n{}\ntheirs:\n{}\nmerged:\n{merged}\nwith theirs:\n{with_theirs}", self.base, self.mine, self.theirs);
-        if let Some(expected) = &self.expected {
-            assert!(conflicts == 0 && merged == expected, "{conflicts} conflicts, or not the edits of both\n{story}");
-        }
-        let (base, mine, theirs) = (trace(&self.base), trace(&self.mine), trace(&self.theirs));
-        let typed: BTreeSet<&str> = words(&self.mine).chain(words(&self.theirs)).collect();
-        for (text, own) in [(merged, &mine), (with_theirs, &theirs)] {
-            let found = trace(text);
-            assert_eq!(words(text).find(|word| !typed.contains(word)), None, "nobody typed this\n{story}");
-            assert_eq!(words(text).filter(|word| found.contains_key(word)).count(), found.len(), "a word is doubled\n{story}");
-            for word in own.keys().filter(|word| !base.contains_key(*word) || (mine.contains_key(*word) && theirs.contains_key(*word))) {
-                assert!(found.contains_key(word), "{word} is lost\n{story}");
-            }
-            for (word, line) in &found {
-                assert!(own.contains_key(word) || !base.contains_key(word), "{word} was deleted, and is back\n{story}");
-                assert!([&mine, &theirs].iter().any(|side| side.get(word) == Some(line)), "{word} is in another kind of block\n{story}");
-            }
-        }
-    }
-}
-
-fn words(text: &str) -> impl Iterator<Item = &str> {
-    text.split(|letter: char| !letter.is_alphanumeric()).filter(|word| word.starts_with(char::is_alphabetic))
-}
-
-/// Returns each traceable word with the kind of its line: how it starts, whether it fits the first line of its block, and whether it is fenced.
-fn trace(text: &str) -> BTreeMap<&str, (Option<char>, bool, bool)> {
-    let start =
-        |line: &str| line.trim_start_matches(|letter: char| letter.is_ascii_digit()).chars().next().filter(|start| !start.is_alphabetic());
-    let (mut found, mut is_fenced) = (BTreeMap::new(), false);
-    for block in text.split("\n\n") {
-        let first = block.lines().next().unwrap_or_default();
-        let has_delimiter = block.lines().nth(1).is_some_and(|line| line.starts_with("|-"));
-        for line in block.lines() {
-            is_fenced ^= line == "```";
-            let fits = start(line) == start(first)
-                && line.matches('|').count() == first.matches('|').count()
-                && has_delimiter == line.starts_with('|');
-            found.extend(words(line).filter(|word| !COMMON.contains(word)).map(|word| (word, (start(line), fits, is_fenced))));
-        }
-    }
-    found
 }

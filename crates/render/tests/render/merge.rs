@@ -1,7 +1,7 @@
 //! The three-way merge: what is merged, what is a conflict, and that no text is lost or made up.
 
 use model::conflict::ConflictKind;
-use model::conflict::ConflictKind::{Columns, Definition, Deletion, Edit, Order};
+use model::conflict::ConflictKind::{Columns, Deletion, Edit, Order};
 use model::picture::{MappedPicture, PictureMap};
 use proptest::prelude::*;
 use render::{MergedText, merge_texts, merge_texts_with_pictures};
@@ -9,12 +9,32 @@ use render::{MergedText, merge_texts, merge_texts_with_pictures};
 use crate::edited_design::{Case, Edits};
 use crate::growth::assert_linear;
 
+mod citations;
+mod designs;
+mod entries;
+mod html_tables;
+mod moves;
+mod rewrites;
+
 fn take_theirs(merged: &MergedText) -> String {
+    choose(merged, u64::MAX)
+}
+
+/// Takes their side of the conflicts whose bit is set. The conflicts of a group share a bit.
+fn choose(merged: &MergedText, bits: u64) -> String {
     let mut text = merged.text.clone();
-    for conflict in merged.conflicts.iter().rev() {
-        text.replace_range(conflict.range.clone(), &conflict.theirs);
+    for (index, conflict) in merged.conflicts.iter().enumerate().rev() {
+        let first = merged.conflicts.iter().position(|other| other.group.is_some() && other.group == conflict.group).unwrap_or(index);
+        if (bits >> (first % 64)) & 1 == 1 {
+            text.replace_range(conflict.range.clone(), &conflict.theirs);
+        }
     }
     text
+}
+
+/// Returns my and their version of each conflict.
+fn versions(merged: &MergedText) -> Vec<[&str; 2]> {
+    merged.conflicts.iter().map(|conflict| [merged.text[conflict.range.clone()].trim(), conflict.theirs.trim()]).collect()
 }
 
 /// Checks that two changes merge to `both`, whichever side made which.
@@ -215,22 +235,14 @@ fn a_change_that_both_sides_have_appears_once() {
 }
 
 #[test]
-fn footnotes_and_links_with_one_label_conflict() {
-    let (mine, theirs) = ("One.[^1]\n\nTwo.\n\n[^1]: Mine.\n", "One.\n\nTwo.[^1]\n\n[^1]: Theirs.\n");
-    let merged = merge_texts("One.\n\nTwo.\n", mine, theirs);
-    let found: Vec<_> = merged.conflicts.iter().map(|conflict| (conflict.kind, conflict.theirs.as_str())).collect();
-    assert_eq!((merged.text.as_str(), found), (mine, vec![(Definition, "Two.[^1]"), (Definition, "[^1]: Theirs.")]));
-    conflicts("See [x].\n", "See [x].\n\n[x]: /mine\n", "See [x].\n\n[X]: /theirs\n", Definition, &["[x]: /mine"]);
-    let other = merge_texts("One.\n\nTwo.\n", mine, &theirs.replace("^1", "^2"));
-    assert_eq!((other.text.as_str(), other.conflicts.len()), ("One.[^1]\n\nTwo.[^2]\n\n[^2]: Theirs.\n\n[^1]: Mine.\n", 0));
-}
-
-#[test]
 fn a_new_column_conflicts_with_a_new_row_or_column_but_not_with_a_cell() {
     conflicts(TABLE, WIDER, &format!("{TABLE}| sync | 1 |\n"), Columns, &[WIDER.trim()]);
     conflicts(TABLE, WIDER, &WIDER.replace("Owner", "Team").replace("Ada", "Ops"), Columns, &[WIDER.trim()]);
     merges(TABLE, WIDER, &TABLE.replace('3', "9"), &WIDER.replace('3', "9"));
     conflicts(WIDER, TABLE, &WIDER.replace("Bo", "Cy"), Columns, &[TABLE.trim()]);
+    let (longer, in_hours) = (format!("{TABLE}| sync | 1 |\n"), TABLE.replace("Days", "Hours").replace('2', "48").replace('3', "72"));
+    conflicts(TABLE, &in_hours, &longer, Columns, &[in_hours.trim()]);
+    merges(TABLE, &TABLE.replace("Days", "Age"), &longer, &longer.replace("Days", "Age"));
 }
 
 #[test]
@@ -252,10 +264,30 @@ fn merging_takes_linear_time() {
     }
 }
 
+#[test]
+fn merging_keys_rows_and_citations_takes_linear_time() {
+    for (start, piece, end) in [
+        ("---\n", "key#:\n  - a@\n", "---\n"),
+        ("| a | b |\n|---|---|\n", "| # | a@ |\n", ""),
+        ("<table>\n", "<tr><td rowspan=9>#</td><td>a@</td></tr>\n", "</table>\n"),
+        ("", "<table><tr><td>\n# a@\n", "</table>\n"),
+        ("", "Note @ #.[^#]\n\n[^#]: a@\n\n", ""),
+    ] {
+        assert_linear(piece, 4_000, |size| {
+            let text = |value: &str, count: usize| {
+                let pieces = (0..count).map(|index| piece.replace('#', &index.to_string()).replace('@', value));
+                [start, &pieces.collect::<String>(), end].concat()
+            };
+            merge_texts(&text("x", size / 2), &text("y", size), &text("z", size))
+        });
+    }
+}
+
 fn check(seed: u64, edits: Edits) {
     let case = Case::new(seed, edits);
     let merged = merge_texts(&case.base, &case.mine, &case.theirs);
     case.check(&merged.text, &take_theirs(&merged), merged.conflicts.len());
+    case.check_meaning(&choose(&merged, seed));
 }
 
 fn scraps() -> impl Strategy<Value = String> {
@@ -266,6 +298,7 @@ proptest! {
     #[test]
     fn no_word_is_made_up_and_no_edit_is_gone_without_a_conflict(seed: u64) {
         check(seed, Edits::Any);
+        check(seed, Edits::InOneBlock);
     }
 
     #[test]

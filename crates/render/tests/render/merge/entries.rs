@@ -1,0 +1,100 @@
+//! Keys of the front matter and table rows that both sides added.
+
+use render::merge_texts;
+
+use super::{TABLE, merges, take_theirs, versions};
+
+fn front_matter(lines: &str) -> String {
+    format!("---\n{lines}\n---\n\n# T\n")
+}
+
+#[test]
+fn one_key_with_two_values_conflicts_wherever_it_stands() {
+    let text = |first: &str, last: &str| front_matter(format!("{first}\ntitle: T\nteam:\n  name: Ops\n{last}").trim());
+    for (my, their) in [
+        ("owner: Ada", "owner: Bo"),
+        ("owner: Ada", "\"owner\": Bo"),
+        ("Owner: Ada", "'owner' : Bo"),
+        ("owners:\n  - Ada\n  - Cy", "owners:\n- Bo"),
+        ("owners: [Ada]", "owners:\n  - Bo"),
+        ("owners:\n  - Ada", "owners:\n  - Ada\n  - Bo"),
+        ("why: |\n  One.", "why: |\n  Two."),
+    ] {
+        for (mine, taken) in [(text(my, ""), text(their, "")), (text("", my), text("", their))] {
+            let merged = merge_texts(&text("", ""), &mine, &text("", their));
+            assert_eq!((versions(&merged), &merged.text, take_theirs(&merged)), (vec![[my, their]], &mine, taken));
+        }
+    }
+    let merged = merge_texts(&text("", ""), &text("", "  lead: Ada\ndue: May"), &text("", "  lead: Bo\nsize: 3"));
+    assert_eq!(versions(&merged), [["lead: Ada", "lead: Bo"]]);
+    assert!(["\ndue: May\n", "\nsize: 3\n"].iter().all(|line| merged.text.contains(line)), "{merged:?}");
+}
+
+#[test]
+fn other_changes_that_would_spoil_the_front_matter_conflict() {
+    for [base, one, other] in [
+        ["author: Ada Lovelace\ntitle: T", "owner: Ada Lovelace\ntitle: T", "author: Ada Lovelace\ntitle: T\nowner: Bo"],
+        ["title: T\nowners:\n  - Ada", "title: T", "title: T\nowners:\n  - Ada\n  - Bo"],
+        ["title: T\nowners:\n  - Ada", "title: T\nowners: Ada", "title: T\nowners:\n  - Ada\n  - Bo"],
+    ] {
+        for (mine, theirs) in [(one, other), (other, one)] {
+            let merged = merge_texts(&front_matter(base), &front_matter(mine), &front_matter(theirs));
+            assert_eq!((take_theirs(&merged), merged.text), (front_matter(theirs), front_matter(mine)));
+        }
+    }
+}
+
+#[test]
+fn equal_keys_appear_once_and_others_are_both_kept() {
+    let merge = |base: &str, mine: &str, theirs: &str| {
+        let merged = merge_texts(base, &front_matter(mine), &front_matter(theirs));
+        assert_eq!(merged.conflicts, []);
+        merged.text
+    };
+    assert_eq!(merge(&front_matter("a: 1"), "b: Ada\na: 1", "a: 1\nb: \"Ada\""), front_matter("b: Ada\na: 1"));
+    assert_eq!(merge("# T\n", "a: 1", "b: 2"), front_matter("b: 2\na: 1"));
+    for lines in [
+        [
+            "a:\n  x: 1\nb:\n  x: 1",
+            "a:\n  x: 1\n  y: 2\nb:\n  x: 1",
+            "a:\n  x: 1\nb:\n  x: 1\n  y: 3",
+            "a:\n  x: 1\n  y: 2\nb:\n  x: 1\n  y: 3",
+        ],
+        ["a:\n- x: 1", "a:\n- x: 2\n- x: 1", "a:\n- x: 1\n- x: 3", "a:\n- x: 2\n- x: 1\n- x: 3"],
+        ["a: |\n  One.", "a: |\n  Note: 2\n  One.", "a: |\n  One.\n  Note: 3", "a: |\n  Note: 2\n  One.\n  Note: 3"],
+        ["a:\n  - x", "a:\n  - x\n  - y", "a:\n  - x\nb: 1", "a:\n  - x\n  - y\nb: 1"],
+    ] {
+        let [base, one, other, both] = lines.map(front_matter);
+        merges(&base, &one, &other, &both);
+    }
+    merges("# T\n", &front_matter("a: 1"), "Draft.\n\n# T\n", "---\na: 1\n---\n\nDraft.\n\n# T\n");
+    merges("- a\n  - b\n", "- a\n  - b\n  - c\n", "- a\n  - b\n- d\n", "- a\n  - b\n  - c\n- d\n");
+}
+
+#[test]
+fn two_rows_with_one_first_cell_conflict_unless_they_are_equal() {
+    let (first, last) = (|row: &str| TABLE.replace("| report", &format!("{row}\n| report")), |row: &str| format!("{TABLE}{row}\n"));
+    let my = "| sync | 1 |";
+    for their in ["| sync | 7 |", "|**Sync**|7|", "| `sync` | 7 |", "| sy\u{200b}nc | 7 |"] {
+        for (mine, taken) in [(first(my), first(their)), (last(my), last(their))] {
+            let merged = merge_texts(TABLE, &mine, &last(their));
+            assert_eq!((versions(&merged), &merged.text, take_theirs(&merged)), (vec![[my, their]], &mine, taken));
+        }
+    }
+    let merged = merge_texts(TABLE, &first(my), &last("|sync|1|"));
+    assert_eq!((merged.text, merged.conflicts), (first(my), Vec::new()));
+    let (renamed, added) = (TABLE.replace("report", "sync"), last(my));
+    let merged = merge_texts(TABLE, &renamed, &added);
+    assert_eq!((take_theirs(&merged), merged.text), (added, renamed));
+}
+
+#[test]
+fn a_first_column_that_repeats_or_is_empty_names_no_row() {
+    for (rows, name) in [("| GET | /a |\n| GET | /b |\n", "PUT"), ("| GET | /a |\n", "GET"), ("| a | /a |\n", ""), ("| a | /a |\n", "-")] {
+        let table = |first: &str, last: &str| format!("| Verb | Path |\n|---|---|\n{first}{rows}{last}");
+        let (my, their) = (format!("| {name} | /mine |\n"), format!("| {name} | /theirs |\n"));
+        merges(&table("", ""), &table(&my, ""), &table("", &their), &table(&my, &their));
+    }
+    let two = |one: &str, other: &str| format!("{TABLE}{one}\n| Job | Owner |\n|---|---|\n| audit | Bo |\n{other}");
+    merges(&two("", ""), &two("| sync | 1 |\n", ""), &two("", "| sync | Ada |\n"), &two("| sync | 1 |\n", "| sync | Ada |\n"));
+}

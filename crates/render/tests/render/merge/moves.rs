@@ -1,0 +1,57 @@
+//! Moves by both sides.
+
+use model::conflict::ConflictKind::Order;
+use render::merge_texts;
+
+use super::{conflicts, merges, take_theirs};
+
+const STEPS: [&str; 4] = ["Stop the writers", "Copy all tables", "Switch over traffic", "Drop old disks"];
+
+fn orders() -> Vec<[usize; 4]> {
+    let all = (0..256).map(|number| [number % 4, number / 4 % 4, number / 16 % 4, number / 64]);
+    all.filter(|order| (0..4).all(|step| order.contains(&step))).collect()
+}
+
+#[test]
+fn two_swaps_that_share_a_step_conflict() {
+    let list = |[first, second, third]: [usize; 3]| format!("1. {}\n2. {}\n3. {}\n", STEPS[first], STEPS[second], STEPS[third]);
+    conflicts(&list([0, 1, 2]), &list([1, 0, 2]), &list([0, 2, 1]), Order, &[list([1, 0, 2]).trim()]);
+}
+
+#[test]
+fn two_orders_are_merged_only_if_each_pair_stands_as_the_sides_want_it() {
+    for (start, piece, end) in [
+        ("Steps:\n\n", "- @\n", ""),
+        ("Steps:\n\n", "- @\n  - Check: @\n", ""),
+        ("| Step |\n|---|\n", "| @ |\n", ""),
+        ("<table>\n<tr><th>Step</th></tr>\n", "<tr>\n<td>@</td>\n</tr>\n", "</table>\n"),
+        ("First.", " @.", "\n"),
+        ("# T\n", "\n@. Then check: @.\n", ""),
+        ("# T\n", "\n## @\n\nCheck: @.\n", ""),
+    ] {
+        let text = |order: [usize; 4]| [start, &order.map(|step| piece.replace('@', STEPS[step])).concat(), end].concat();
+        merges(&text([0, 1, 2, 3]), &text([1, 0, 2, 3]), &text([0, 1, 3, 2]), &text([1, 0, 3, 2]));
+        for (mine, theirs) in orders().into_iter().flat_map(|mine| orders().into_iter().map(move |theirs| (mine, theirs))) {
+            let merged = merge_texts(&text([0, 1, 2, 3]), &text(mine), &text(theirs));
+            let [kept, taken] = [merged.text.clone(), take_theirs(&merged)].map(|found| {
+                orders().into_iter().find(|order| text(*order) == found).unwrap_or_else(|| panic!("{mine:?} {theirs:?}: {found}"))
+            });
+            for (one, later) in [(0, 1), (0, 2), (0, 3), (1, 2), (1, 3), (2, 3)] {
+                let is_swapped = |order: [usize; 4]| order.iter().find(|step| [one, later].contains(step)) == Some(&later);
+                let [my, their, kept, taken] = [mine, theirs, kept, taken].map(is_swapped);
+                let is_right = (kept, taken) == (my || their, my || their) || (kept, taken) == (my, their);
+                assert!(is_right, "{one} and {later} of {mine:?} and {theirs:?}: {merged:?}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_paragraph_moves_into_or_out_of_a_section_that_the_other_side_moved() {
+    let text = |blocks: &str| -> String {
+        let block = |name: char| if name.is_uppercase() { format!("\n## {name}\n") } else { format!("\nText {name}.\n") };
+        "# T\n".to_owned() + &blocks.chars().map(block).collect::<String>()
+    };
+    merges(&text("AabBcdeCfgh"), &text("BcdeAabCfgh"), &text("AagbBcdeCfh"), &text("BcdeAagbCfh"));
+    merges(&text("AabBcdeCfgh"), &text("BcdeAabCfgh"), &text("AabBceCfgdh"), &text("BceAabCfgdh"));
+}
