@@ -1,10 +1,15 @@
 //! Owners of sections and labels, who review changes to them.
 
+use std::collections::HashMap;
+
 use serde::{Deserialize, Serialize};
 
+use self::heading_name::HeadingName;
 use super::policy::ApprovalScope;
-use crate::approval::{ChangeLocation, CoverageInput, compute_coverage};
+use crate::approval::{ChangeLocation, Coverage, CoverageInput, compute_coverage};
 use crate::ids::{AccountId, OwnerId};
+
+mod heading_name;
 
 /// A person or a group that owns a section of a design, or all designs with a label.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -25,31 +30,29 @@ pub struct Owner {
 impl Owner {
     /// The maximum number of owners of a design, so that the list needs no pagination.
     pub const MAX_PER_DESIGN: usize = 100;
-
-    /// Returns whether they own this location. Headings are typed by hand, so the comparison ignores case.
-    pub fn owns(&self, location: ChangeLocation<'_>) -> bool {
-        match location {
-            _ if self.label => true,
-            ChangeLocation::Section(path, _) => path.iter().any(|heading| normalise_heading(heading).eq(normalise_heading(&self.heading))),
-            ChangeLocation::Whole | ChangeLocation::Title => false,
-        }
-    }
 }
 
-/// Lowercases a heading and drops a trailing anchor such as `{#storage}`.
-fn normalise_heading(heading: &str) -> impl Iterator<Item = char> {
-    heading
-        .strip_suffix('}')
-        .and_then(|rest| rest.rsplit_once(" {#"))
-        .map_or(heading, |(words, _)| words)
-        .chars()
-        .flat_map(char::to_lowercase)
+/// Returns each owner who owns any of the changes, with those changes.
+pub fn owned_changes<'o, 'c>(owners: &'o [Owner], changes: &'c [Coverage<'c>]) -> Vec<(&'o Owner, Vec<&'c Coverage<'c>>)> {
+    // Each heading is read once, although it is in the path of every section below it.
+    let mut names: HashMap<&str, HeadingName> = HashMap::new();
+    let mut of_owner = |owner: &Owner| -> Vec<&'c Coverage<'c>> {
+        let owned = HeadingName::new(&owner.heading);
+        let mut is_owned = |heading: &'c String| names.entry(heading).or_insert_with(|| HeadingName::new(heading)).reads_as(&owned);
+        let owns = |change: &&'c Coverage<'c>| match change.location {
+            _ if owner.label => true,
+            ChangeLocation::Section(path, _) => path.iter().any(&mut is_owned),
+            ChangeLocation::Whole | ChangeLocation::Title => false,
+        };
+        changes.iter().filter(owns).collect()
+    };
+    owners.iter().map(|owner| (owner, of_owner(owner))).filter(|(_, changes)| !changes.is_empty()).collect()
 }
 
 /// Returns the owners of the sections that the newest revision changes or removes.
 pub fn affected_owners<'a>(owners: &'a [Owner], input: CoverageInput<'_>) -> Vec<&'a Owner> {
     let changed = compute_coverage(&[], CoverageInput { scope: ApprovalScope::BySection, ..input });
-    owners.iter().filter(|owner| changed.iter().any(|changed| owner.owns(changed.location))).collect()
+    owned_changes(owners, &changed).into_iter().map(|(owner, _)| owner).collect()
 }
 
 #[cfg(test)]
@@ -62,6 +65,10 @@ mod tests {
 
     fn owner(heading: &str) -> Owner {
         Owner { id: OwnerId(Uuid::nil()), heading: heading.into(), label: false, name: "@security".into(), accounts: vec![] }
+    }
+
+    fn owns(owner: Owner, location: ChangeLocation<'_>) -> bool {
+        !owned_changes(&[owner], &[Coverage { location, removed: false, by: vec![], outdated: vec![] }]).is_empty()
     }
 
     /// Parses sections written as "Ledger/Storage=a": the path and the hash.
@@ -77,13 +84,14 @@ mod tests {
     #[test]
     fn a_heading_is_owned_with_everything_below_it() {
         let path = ["Ledger", "Storage", "Indexes"].map(String::from);
-        for (heading, owns) in [("Ledger", true), ("storage", true), ("Indexes", true), ("Store", false)] {
-            assert_eq!(owner(heading).owns(ChangeLocation::Section(&path, 0)), owns, "{heading}");
+        for (heading, is_owned) in [("Ledger", true), ("storage", true), ("Indexes", true), ("Store", false)] {
+            assert_eq!(owns(owner(heading), ChangeLocation::Section(&path, 0)), is_owned, "{heading}");
         }
-        assert!(!owner("Storage").owns(ChangeLocation::Section(&path[..1], 0)), "a parent section is not owned");
-        assert!(!owner("Title").owns(ChangeLocation::Title));
-        let label = Owner { label: true, ..owner("#billing") };
-        assert!(label.owns(ChangeLocation::Title) && label.owns(ChangeLocation::Section(&path, 0)), "with a label, everything");
+        assert!(!owns(owner("Storage"), ChangeLocation::Section(&path[..1], 0)), "a parent section is not owned");
+        assert!(!owns(owner("Title"), ChangeLocation::Title));
+        for location in [ChangeLocation::Title, ChangeLocation::Section(&path, 0)] {
+            assert!(owns(Owner { label: true, ..owner("#billing") }, location), "with a label, everything");
+        }
     }
 
     #[test]

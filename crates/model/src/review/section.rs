@@ -13,7 +13,7 @@ pub struct Section {
     pub occurrence: u32,
     /// Its index among all sections of the text.
     pub order: u32,
-    /// SHA-256 over path, order among siblings, bytes, and the bytes of definitions it uses, in hex.
+    /// SHA-256 over path, order among siblings, bytes, the definitions it uses and what encloses or continues it, in hex.
     pub hash: String,
 }
 
@@ -22,6 +22,11 @@ impl Section {
     pub fn is_same_section(&self, other: &Self) -> bool {
         self.path == other.path && self.occurrence == other.occurrence
     }
+}
+
+/// Returns whether a character is a letter or a digit that a reader sees. Unicode counts the blank Hangul fillers as letters.
+pub fn is_legible(sign: char) -> bool {
+    sign.is_alphanumeric() && !matches!(sign, '\u{115f}' | '\u{1160}' | '\u{3164}' | '\u{ffa0}')
 }
 
 /// One heading of a rendered text, for the outline.

@@ -3,7 +3,7 @@
 use super::requirements::{met, not_applicable, unmet};
 use super::{GateFacts, Requirement, RequirementName};
 use crate::approval::Coverage;
-use crate::owner::Owner;
+use crate::owner::{Owner, owned_changes};
 use crate::sentence::join_with_others;
 
 /// The number of owners that a sentence lists before "and N others".
@@ -13,8 +13,7 @@ const MAX_LISTED: usize = 4;
 pub(super) fn owners_approved(facts: &GateFacts) -> Requirement {
     let name = RequirementName::OwnersApproved;
     let changed = if facts.owners.is_empty() { Vec::new() } else { facts.coverage_by_section() };
-    let theirs = |owner: &Owner| changed.iter().filter(|changed| owner.owns(changed.location)).collect::<Vec<_>>();
-    let affected: Vec<&Owner> = facts.owners.iter().filter(|owner| !theirs(owner).is_empty()).collect();
+    let affected: Vec<&Owner> = owned_changes(&facts.owners, &changed).into_iter().map(|(owner, _)| owner).collect();
     if affected.is_empty() {
         return not_applicable(name, "None of the changed sections has an owner.");
     }
@@ -32,8 +31,8 @@ pub(super) fn owners_approved(facts: &GateFacts) -> Requirement {
 
 /// Returns the owners who have not approved all changes in their sections.
 pub(super) fn pending_owners<'a>(facts: &'a GateFacts, changed: &[Coverage<'_>]) -> Vec<&'a Owner> {
-    let is_pending = |owner: &&Owner| changed.iter().any(|changed| owner.owns(changed.location) && !approves(facts, owner, changed));
-    facts.owners.iter().filter(is_pending).collect()
+    let owned = owned_changes(&facts.owners, changed).into_iter();
+    owned.filter(|(owner, changes)| !changes.iter().all(|changed| approves(facts, owner, changed))).map(|(owner, _)| owner).collect()
 }
 
 /// Returns whether someone who can act for the owner approved the change. Authors' approvals are already excluded from the coverage.
