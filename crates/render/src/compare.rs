@@ -22,6 +22,7 @@ mod columns;
 pub mod excerpt;
 mod fingerprint;
 mod fold;
+mod grid;
 mod leaf;
 mod plan;
 pub mod sections;
@@ -50,7 +51,7 @@ pub fn texts(from: &str, to: &str, view: DiffMode, targets: &Targets) -> Compari
 fn rendered<'a>(from: &'a str, to: &'a str, (before, after): (&'a Targets, &'a Targets)) -> ((String, u32), Vec<ChangedSection>) {
     let parse = |text: &'a str, targets: &'a Targets| {
         let mut scanner = Scanner::default();
-        let parsed = unseen::parse(text, targets, |events, event, span| scanner.observe(text, events, event, span));
+        let parsed = unseen::parse(text, targets, |events, event, span| scanner.observe(events, event, span));
         (parsed, scanner, Utf16Offsets::new(text))
     };
     let ((new, new_scanner, new_units), (old, old_scanner, old_units)) = side_by_side(|| parse(to, after), || parse(from, before));
@@ -61,8 +62,8 @@ fn rendered<'a>(from: &'a str, to: &'a str, (before, after): (&'a Targets, &'a T
         || write_diff((Some(&old_units), writer), &blocks, DiffWriter::write_folded),
         || {
             sections::changed(
-                &wordings(from, &old_scanner.finish(from, &before.pictures)),
-                &wordings(to, &new_scanner.finish(to, &after.pictures)),
+                &wordings(from, &old_scanner.finish(from, &blocks.0, &before.pictures)),
+                &wordings(to, &new_scanner.finish(to, &blocks.1, &after.pictures)),
             )
         },
     );

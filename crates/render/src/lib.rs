@@ -82,7 +82,7 @@ pub struct SectionText<'a> {
     pub heading: String,
     /// The source, including the heading line.
     pub text: &'a str,
-    /// The hashes of the link and footnote definitions that it uses.
+    /// The hashes of the link and footnote definitions that it uses, and of what encloses or continues it.
     pub definitions: Vec<[u8; 32]>,
 }
 

@@ -2,6 +2,7 @@
 
 use std::ops::Range;
 
+use model::section::is_legible;
 use pulldown_cmark::{DefaultBrokenLinkCallback, Event, OffsetIter, Options, Parser, Tag, TagEnd};
 
 use super::front_matter::FrontMatter;
@@ -92,7 +93,13 @@ const MAX_NAME_CHARS: usize = 200;
 
 /// Returns the name by which sections, anchors and the outline all identify a heading.
 pub fn heading_name(heading: &str) -> String {
-    heading.trim().chars().take(MAX_NAME_CHARS).collect()
+    let (heading, cut) = (heading.trim(), |text: &str| text.chars().take(MAX_NAME_CHARS).collect::<String>());
+    let name = cut(heading);
+    // Invisible padding must not push the words out of the name.
+    if name.len() < heading.len() && name.matches(is_legible).count() < MAX_NAME_CHARS / 2 {
+        return cut(&heading.split(|sign| !is_legible(sign)).filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" "));
+    }
+    name
 }
 
 /// Returns the visible text of an event, for building a heading's text.

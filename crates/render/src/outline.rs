@@ -35,8 +35,8 @@ pub struct OutlineSection {
 
 pub fn of(old: Option<&str>, new: &str, targets: &Targets) -> Vec<OutlineSection> {
     let mut scanner = Scanner::default();
-    let tree = tree::build_observed(new, targets, |events, event, span| scanner.observe(new, events, event, span));
-    let (sections, units) = (sections::wordings(new, &scanner.finish(new, &targets.pictures)), Utf16Offsets::new(new));
+    let tree = tree::build_observed(new, targets, |events, event, span| scanner.observe(events, event, span));
+    let (sections, units) = (sections::wordings(new, &scanner.finish(new, &tree.blocks, &targets.pictures)), Utf16Offsets::new(new));
     let describe = |(index, section): (usize, &Wording<'_>)| OutlineSection {
         heading: section.heading.clone(),
         level: section.level,

@@ -9,8 +9,8 @@ use outline::OutlinePosition;
 use sha2::{Digest, Sha256};
 
 use super::SectionText;
-use super::slugs::Slugs;
 
+mod context;
 mod outline;
 mod uses;
 
@@ -45,8 +45,8 @@ fn split_scanned<'a>(text: &'a str, scan: &Scan) -> Vec<SectionText<'a>> {
 
 /// Like [`split`], with the `id` that the renderer gives each heading. The first section has no heading.
 pub fn with_anchors(text: &str) -> Vec<(SectionText<'_>, Option<String>)> {
-    let (scan, mut slugs) = (scan(text, &PictureMap::new()), Slugs::default());
-    let anchors = scan.headings.iter().map(|heading| Some(slugs.next(&heading.text, heading.id.as_deref())));
+    let scan = scan(text, &PictureMap::new());
+    let anchors = scan.headings.iter().map(|heading| Some(heading.anchor.clone()));
     split_scanned(text, &scan).into_iter().zip(std::iter::once(None).chain(anchors)).collect()
 }
 
@@ -64,14 +64,14 @@ pub struct Wording<'a> {
     pub text: &'a str,
     /// The source under the heading.
     pub body: &'a str,
-    /// The hashes of the link and footnote definitions that it uses.
+    /// The hashes of the link and footnote definitions that it uses, and of what encloses or continues it.
     pub definitions: Vec<uses::Hash>,
 }
 
 /// Returns the same sections as [`split`], for comparing and listing them.
 pub fn wordings<'a>(text: &'a str, scan: &Scan) -> Vec<Wording<'a>> {
-    let (mut slugs, mut places) = (Slugs::default(), outline::OutlineCursor::default());
-    let section = |heading: Option<&uses::ScannedHeading>, next: usize| {
+    let mut places = outline::OutlineCursor::default();
+    let section = |heading: Option<&context::ScannedHeading>, next: usize| {
         let (start, end) = (heading.map_or(0, |heading| heading.start), scan.headings.get(next).map_or(text.len(), |next| next.start));
         Wording {
             heading: heading.map(|heading| crate::emoji::in_words(&heading.text)).unwrap_or_default(),
@@ -80,12 +80,12 @@ pub fn wordings<'a>(text: &'a str, scan: &Scan) -> Vec<Wording<'a>> {
             path: Vec::new(),
             start,
             text: &text[start..end],
-            body: &text[heading.map_or(0, |heading| heading.end.min(end))..end],
+            body: &text[heading.map_or(0, |heading| heading.end.clamp(start, end))..end],
             definitions: scan.used_in(&(start..end)).into_iter().collect(),
         }
     };
     let headed = scan.headings.iter().enumerate().map(|(index, heading)| Wording {
-        anchor: Some(slugs.next(&heading.text, heading.id.as_deref())),
+        anchor: Some(heading.anchor.clone()),
         path: places.next(heading.level, &heading.text).path,
         ..section(Some(heading), index + 1)
     });

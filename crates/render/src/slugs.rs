@@ -38,6 +38,11 @@ pub fn id(name: &str) -> String {
     PREFIX.chars().chain(name.chars().filter(|c| !c.is_whitespace())).collect()
 }
 
+/// Returns the name from which [`id`] made an `id`.
+pub fn name(id: &str) -> &str {
+    id.strip_prefix(PREFIX).unwrap_or(id)
+}
+
 /// Lowercases the text, keeps letters, digits, `-` and `_`, turns spaces into `-` and drops the rest.
 fn slug(text: &str) -> String {
     let kept = text.trim().chars().filter(|&c| c.is_alphanumeric() || matches!(c, ' ' | '-' | '_'));

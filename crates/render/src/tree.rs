@@ -11,12 +11,15 @@ use super::markdown::Events;
 use super::targets::Targets;
 
 mod builder;
+mod front_matter;
+mod headings;
 mod html;
 mod inline;
 mod marks;
 mod markup;
 mod picture_size;
 
+pub use headings::SectionStart;
 pub use html::{Element, remove_comments};
 
 /// What stands for the address of a `data:` URL that is no picture.
@@ -110,8 +113,8 @@ pub enum Align {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum BlockAnchor {
     None,
-    /// A heading's slug.
-    Section(String),
+    /// A heading, in Markdown or in HTML.
+    Section(Box<SectionStart>),
     /// A footnote's number.
     Note(usize),
     /// The number of a term's definition.

@@ -58,6 +58,8 @@ pub struct Writer<'o, 'a> {
     pub purpose: Purpose,
     /// Whether the block holds a change, so that it must not start folded.
     pub expanded: bool,
+    /// The columns and rows that the next HTML cell covers in a comparison, which has those of both tables.
+    pub cell_span: Option<(usize, usize)>,
     /// Whether the next tag also carries the offsets of its only run.
     is_run: bool,
     /// For each open block, whether it runs from right to left.
@@ -66,7 +68,16 @@ pub struct Writer<'o, 'a> {
 
 impl<'o, 'a> Writer<'o, 'a> {
     pub fn new(units: Option<&'o Utf16Offsets<'a>>, headings: HeadingStyle) -> Self {
-        Self { out: String::new(), units, headings, purpose: Purpose::Reading, expanded: false, is_run: false, rtl: Vec::new() }
+        Self {
+            out: String::new(),
+            units,
+            headings,
+            purpose: Purpose::Reading,
+            expanded: false,
+            cell_span: None,
+            is_run: false,
+            rtl: Vec::new(),
+        }
     }
 
     pub fn blocks(&mut self, blocks: &[Block<'_>]) {
@@ -172,11 +183,11 @@ impl<'o, 'a> Writer<'o, 'a> {
     pub fn tag(&mut self, name: &str, attributes: &str, block: &Block<'_>) {
         let dir = self.dir();
         self.out.extend(["<", name, attributes, dir]);
-        if let BlockAnchor::Term(number) = block.anchor {
-            let _ = write!(self.out, " id=\"t-{number}\"");
-        }
-        if let BlockAnchor::Named(id) = &block.anchor {
-            self.id(id);
+        match &block.anchor {
+            BlockAnchor::Term(number) => self.attribute("id", &format!("t-{number}")),
+            BlockAnchor::Named(id) => self.id(id),
+            BlockAnchor::Section(section) => self.id(&section.anchor),
+            BlockAnchor::None | BlockAnchor::Note(_) => {}
         }
         if let Some(units) = self.units {
             self.number(" data-b=\"", units.at(block.span.start), "-");
@@ -224,26 +235,19 @@ impl<'o, 'a> Writer<'o, 'a> {
     }
 
     fn open_heading(&mut self, level: u8, block: &Block<'_>) {
-        match (&block.anchor, self.headings) {
-            (_, HeadingStyle::Bold) => {
-                let _ = write!(self.out, "<p{}><strong>", self.dir());
-            }
-            (BlockAnchor::Section(anchor), HeadingStyle::Linked) => {
-                let mut id = String::from(" id=\"");
-                escape::attribute(&mut id, anchor);
-                id.push('"');
-                self.tag(&format!("h{level}"), &id, block);
-            }
-            _ => self.tag(&format!("h{level}"), "", block),
+        if self.headings == HeadingStyle::Bold {
+            let _ = write!(self.out, "<p{}><strong>", self.dir());
+        } else {
+            self.tag(&format!("h{level}"), "", block);
         }
     }
 
     fn close_heading(&mut self, level: u8, block: &Block<'_>) {
         match (&block.anchor, self.headings) {
             (_, HeadingStyle::Bold) => self.out.push_str("</strong></p>"),
-            (BlockAnchor::Section(anchor), HeadingStyle::Linked) => {
+            (BlockAnchor::Section(section), HeadingStyle::Linked) => {
                 self.out.push_str("<a class=\"anchor\" href=\"#");
-                escape::attribute(&mut self.out, anchor);
+                escape::attribute(&mut self.out, &section.anchor);
                 let _ = write!(self.out, "\" aria-label=\"Link to this section\"></a></h{level}>");
             }
             _ => {

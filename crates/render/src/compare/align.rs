@@ -38,7 +38,19 @@ pub fn blocks(old: &[Block<'_>], new: &[Block<'_>]) -> Vec<Step> {
 
 /// Aligns the rows of two tables by the cells in the given columns.
 pub fn rows((old, old_columns): (&[Block<'_>], &[usize]), (new, new_columns): (&[Block<'_>], &[usize])) -> Vec<Step> {
-    align(Side::new(old, Some(old_columns)), Side::new(new, Some(new_columns)))
+    rows_by((old, cells_in(old, old_columns)), (new, cells_in(new, new_columns)))
+}
+
+/// Aligns the rows of two tables by the given cells of each.
+pub fn rows_by<'t>((old, old_cells): (&'t [Block<'t>], Cells<'t>), (new, new_cells): (&'t [Block<'t>], Cells<'t>)) -> Vec<Step> {
+    align(Side::new(old, Some(old_cells)), Side::new(new, Some(new_cells)))
+}
+
+/// Some cells of each row.
+type Cells<'t> = Vec<Vec<&'t Block<'t>>>;
+
+fn cells_in<'t>(rows: &'t [Block<'t>], columns: &[usize]) -> Cells<'t> {
+    rows.iter().map(|row| columns.iter().filter_map(|&column| row.blocks.get(column)).collect()).collect()
 }
 
 fn align<'t>(old: Side<'t>, new: Side<'t>) -> Vec<Step> {
@@ -67,7 +79,7 @@ fn align<'t>(old: Side<'t>, new: Side<'t>) -> Vec<Step> {
 struct Side<'t> {
     blocks: &'t [Block<'t>],
     /// For rows, the cells that count.
-    columns: Option<&'t [usize]>,
+    cells: Option<Cells<'t>>,
     fingerprints: Vec<u64>,
     /// Empty for blocks that are unchanged and in place.
     words: Vec<WordHashes>,
@@ -76,17 +88,21 @@ struct Side<'t> {
 }
 
 impl<'t> Side<'t> {
-    fn new(blocks: &'t [Block<'t>], columns: Option<&'t [usize]>) -> Self {
-        let fingerprints = blocks.iter().map(|block| fingerprint::of(parts(block, columns))).collect();
-        Self { blocks, columns, fingerprints, words: Vec::new(), links: vec![None; blocks.len()] }
+    fn new(blocks: &'t [Block<'t>], cells: Option<Cells<'t>>) -> Self {
+        let mut side = Self { blocks, cells, fingerprints: Vec::new(), words: Vec::new(), links: vec![None; blocks.len()] };
+        side.fingerprints = (0..blocks.len()).map(|index| fingerprint::of(side.parts(index))).collect();
+        side
     }
 
     fn read_words(&mut self) {
-        let words = |(block, link): (_, &Option<usize>)| match link {
-            Some(_) => WordHashes::default(),
-            None => WordHashes::of(parts(block, self.columns)),
-        };
-        self.words = self.blocks.iter().zip(&self.links).map(words).collect();
+        let words = |index: usize| if self.is_free(index) { WordHashes::of(self.parts(index)) } else { WordHashes::default() };
+        self.words = (0..self.blocks.len()).map(words).collect();
+    }
+
+    /// Returns a row's cells that count, or else the block itself.
+    fn parts(&self, index: usize) -> impl Iterator<Item = &'t Block<'t>> {
+        let cells = self.cells.iter().flat_map(move |cells| &cells[index]).copied();
+        cells.chain(self.cells.is_none().then_some(&self.blocks[index]))
     }
 
     fn kind(&self, index: usize) -> &'t BlockKind {
@@ -97,12 +113,6 @@ impl<'t> Side<'t> {
     fn is_free(&self, index: usize) -> bool {
         self.links.get(index) == Some(&None)
     }
-}
-
-/// Returns a row's cells in the given columns, or else the block itself.
-fn parts<'t>(block: &'t Block<'t>, columns: Option<&'t [usize]>) -> impl Iterator<Item = &'t Block<'t>> {
-    let cells = columns.into_iter().flatten().filter_map(|&column| block.blocks.get(column));
-    cells.chain(columns.is_none().then_some(block))
 }
 
 /// Old blocks and the new blocks that they became.

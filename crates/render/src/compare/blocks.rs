@@ -5,6 +5,7 @@ use std::slice::from_ref;
 use super::plan::{Change, Inside};
 use super::{DiffSide, DiffWriter, structure};
 use crate::tree::{Block, BlockKind};
+use crate::write::HeadingStyle;
 
 impl DiffWriter<'_, '_> {
     pub(super) fn write_changes(&mut self, changes: &[Change<'_>]) {
@@ -23,7 +24,7 @@ impl DiffWriter<'_, '_> {
             Change::Removed(old) => self.mark_block(DiffSide::Old, "block", old),
             Change::Added(new) => {
                 // Each new section is a change of its own, or a glance at the first would count as having seen them all.
-                if matches!(new.kind, BlockKind::Heading(_)) {
+                if new.section().is_some() {
                     self.start_change();
                 }
                 self.mark_block(DiffSide::New, "block", new);
@@ -60,6 +61,11 @@ impl DiffWriter<'_, '_> {
             Inside::Words => self.diff_words(old, new),
             Inside::Diagram => self.diff_diagram(&old[0], &new[0]),
             Inside::Cells => self.diff_table(&old[0], &new[0]),
+            Inside::Grid(grid) => {
+                self.open_block(&new[0]);
+                self.write_grid(grid);
+                self.writer.close(&new[0]);
+            }
             Inside::Blocks(changes) => {
                 self.open_block(&new[0]);
                 self.write_changes(changes);
@@ -97,12 +103,17 @@ impl DiffWriter<'_, '_> {
         self.writer.close(block);
     }
 
-    /// Opens a block outside any mark, where offsets refer to the new text, so an old block gets none.
+    /// Opens a block outside any mark, where offsets and ids refer to the new text, so an old block gets none.
     pub(super) fn open_on(&mut self, side: DiffSide, block: &Block<'_>) {
-        let units = self.writer.units;
-        self.writer.units = units.filter(|_| side == DiffSide::New);
+        let before = (self.writer.units, self.writer.headings);
+        if side == DiffSide::Old {
+            self.writer.units = None;
+            if self.writer.headings == HeadingStyle::Linked {
+                self.writer.headings = HeadingStyle::Plain;
+            }
+        }
         self.open_block(block);
-        self.writer.units = units;
+        (self.writer.units, self.writer.headings) = before;
     }
 
     /// Opens a block that holds a change. Waiting labels go before it, or else to the first place inside where HTML allows them.

@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 
 use super::align::longest_ascending;
+use super::fingerprint;
 use super::similarity::{MIN_SIMILARITY, WordHashes};
 use crate::tree::Block;
 
@@ -17,6 +18,17 @@ pub enum Column {
     Added(usize),
 }
 
+impl Column {
+    /// Says what happened to the column, unless it stayed in its place.
+    pub fn label(&self) -> Option<&'static str> {
+        match self {
+            Self::Kept { moved, .. } => moved.then_some("Moved column"),
+            Self::Removed(_) => Some("Removed column"),
+            Self::Added(_) => Some("New column"),
+        }
+    }
+}
+
 /// Returns `count` columns that stay where they are.
 pub fn unchanged(count: usize) -> Vec<Column> {
     (0..count).map(|index| Column::Kept { old: index, new: index, moved: false }).collect()
@@ -29,11 +41,15 @@ pub fn kept(columns: &[Column]) -> (Vec<usize>, Vec<usize>) {
 
 /// Returns the new table's columns in order, with the removed ones at their old place. The first row of each table is its header.
 pub fn align(old: &[Block<'_>], new: &[Block<'_>]) -> Vec<Column> {
-    let width = |rows: &[Block<'_>]| rows.first().map_or(0, |header| header.blocks.len());
-    let (old_width, new_width) = (width(old), width(new));
+    align_words(&words(old), &words(new))
+}
+
+/// Like [`align`], for columns that are known by their words.
+pub fn align_words(old: &[ColumnWords], new: &[ColumnWords]) -> Vec<Column> {
+    let (old_width, new_width) = (old.len(), new.len());
     let mut partners = vec![None; new_width];
     if old_width.max(new_width) <= MAX_COLUMNS {
-        match_by_words(&words(old, old_width), &words(new, new_width), &mut partners);
+        match_by_words(old, new, &mut partners);
     }
     let pairs: Vec<(usize, usize)> = partners.iter().enumerate().filter_map(|(new, old)| Some(((*old)?, new))).collect();
     let staying = longest_ascending(&pairs.iter().map(|&(old, _)| old).collect::<Vec<_>>());
@@ -60,22 +76,45 @@ fn between(removed: &[usize], first: usize, partners: &[Option<usize>]) -> Vec<C
 }
 
 /// The words of a column's header and of its other cells.
-type ColumnWords = (WordHashes, WordHashes);
-
-fn words(rows: &[Block<'_>], width: usize) -> Vec<ColumnWords> {
-    let of = |rows: &[Block<'_>], column: usize| WordHashes::of(rows.iter().filter_map(|row| row.blocks.get(column)));
-    (0..width).map(|column| (of(&rows[..1], column), of(&rows[1..], column))).collect()
+pub struct ColumnWords {
+    /// `None` in a table without a header.
+    header: Option<WordHashes>,
+    cells: WordHashes,
+    /// Tells apart columns with the same words in another order, such as "yes" and "no".
+    fingerprint: u64,
 }
 
-/// Gives each new column the most similar old one, best pairs first. The header counts a little less than the cells.
+impl ColumnWords {
+    pub fn new(header: &[&Block<'_>], cells: &[&Block<'_>]) -> Self {
+        let [header_words, words] = [WordHashes::of(header.iter().copied()), WordHashes::of(cells.iter().copied())];
+        Self { header: (!header.is_empty()).then_some(header_words), cells: words, fingerprint: fingerprint::of(cells.iter().copied()) }
+    }
+
+    /// The header counts a little less than the cells, unless it has stayed in its place: values that swap their columns have changed.
+    fn similarity(&self, other: &Self, is_same_place: bool) -> u32 {
+        let cells = self.cells.overlap(&other.cells).similarity();
+        let (Some(own), Some(others)) = (&self.header, &other.header) else { return cells * 7 / 4 };
+        let header = own.overlap(others);
+        let has_stayed = is_same_place && header.common > 0 && header.similarity() == 1000;
+        cells + header.similarity() * if has_stayed { 105 } else { 75 } / 100
+    }
+}
+
+fn words(rows: &[Block<'_>]) -> Vec<ColumnWords> {
+    let Some((header, rows)) = rows.split_first() else { return Vec::new() };
+    let cells = |column: usize| rows.iter().filter_map(|row| row.blocks.get(column)).collect::<Vec<_>>();
+    header.blocks.iter().enumerate().map(|(column, header)| ColumnWords::new(&[header], &cells(column))).collect()
+}
+
+/// Gives each new column the most similar old one, best pairs first.
 fn match_by_words(old: &[ColumnWords], new: &[ColumnWords], partners: &mut [Option<usize>]) {
     let mut pairs = Vec::new();
-    for (i, (old_header, old_cells)) in old.iter().enumerate() {
-        for (j, (new_header, new_cells)) in new.iter().enumerate() {
-            pairs.push((old_header.overlap(new_header).similarity() * 3 / 4 + old_cells.overlap(new_cells).similarity(), i, j));
+    for (i, old) in old.iter().enumerate() {
+        for (j, new) in new.iter().enumerate() {
+            pairs.push((old.similarity(new, i == j), i, j));
         }
     }
-    pairs.sort_by_key(|&(score, i, j)| (Reverse(score), i.abs_diff(j)));
+    pairs.sort_by_key(|&(score, i, j)| (Reverse(score), old[i].fingerprint != new[j].fingerprint, i.abs_diff(j)));
     for (score, i, j) in pairs {
         if score >= MIN_SIMILARITY && partners[j].is_none() && !partners.contains(&Some(i)) {
             partners[j] = Some(i);

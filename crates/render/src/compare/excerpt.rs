@@ -53,14 +53,16 @@ fn compare(old: &str, new: &str, passages: &[Hunk], targets: &Targets) -> Vec<Ex
         let old_blocks = sources.0.as_ref().map_or_else(|| before.blocks(&selection.old), |source| vec![source]);
         let new_blocks = sources.1.as_ref().map_or_else(|| after.blocks(&selection.new), |source| vec![source]);
         let compared = Compared::new(&old_blocks, &new_blocks);
-        let is_same = !compared.is_changed() && !selection.is_moved;
+        let is_renested = !compared.is_changed() && before.depths(&selection.old) != after.depths(&selection.new);
+        let note = if selection.is_moved { Some("Moved here") } else { is_renested.then_some("Nested differently") };
+        let is_same = !compared.is_changed() && note.is_none();
         // A point is often answered by a new paragraph beside its own.
         let extra = if is_same { after.extra_around(&selection.new, &pairs) } else { Default::default() };
         let [above, below] = extra.map(|blocks| (!blocks.is_empty()).then(|| Compared::new(&[], &blocks)));
         for &(_, index) in group {
             let (pieces, start) = between(above.as_ref(), compared.pieces(&passages[index]), below.as_ref());
             let mut pieces = cut::shorten(&pieces, start, selection.is_cut);
-            pieces.extend(selection.is_moved.then_some((Role::Note, Content::Text("Moved here"))));
+            pieces.extend(note.map(|note| (Role::Note, Content::Text(note))));
             excerpts[index] = Excerpt { html: html::write(&pieces), changed: !is_same || above.is_some() || below.is_some() };
         }
     }

@@ -3,7 +3,7 @@
 use super::DiffWriter;
 use super::plan::Change;
 use crate::escape;
-use crate::tree::{Block, BlockKind};
+use crate::tree::Block;
 
 mod summary;
 
@@ -83,7 +83,7 @@ fn is_same(change: &Change<'_>) -> bool {
 }
 
 fn is_heading(block: &Block<'_>) -> bool {
-    matches!(block.kind, BlockKind::Heading(_))
+    block.section().is_some()
 }
 
 fn starts_section(change: &Change<'_>) -> bool {

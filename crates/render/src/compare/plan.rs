@@ -5,6 +5,7 @@ use std::slice::from_ref;
 use super::align::Step;
 use super::align::moves::{MIN_MOVED, likely_pairs};
 use super::columns::MAX_COLUMNS;
+use super::grid::Grid;
 use super::similarity::{WordHashes, is_same_family};
 use super::{align, fingerprint};
 use crate::tree::{Block, BlockKind};
@@ -35,6 +36,8 @@ pub enum Inside<'t> {
     Diagram,
     /// By rows and columns.
     Cells,
+    /// By rows and columns, for HTML tables.
+    Grid(Grid<'t>),
     /// Block by block, inside the one new block.
     Blocks(Vec<Change<'t>>),
     /// Block by block. The old block around them is gone.
@@ -75,7 +78,7 @@ fn edited<'t>(old: &'t [Block<'t>], new: &'t [Block<'t>]) -> Change<'t> {
             BlockKind::Table(_) if is_ragged(old) || is_ragged(new) => Inside::Words,
             BlockKind::Table(_) | BlockKind::FrontMatter => Inside::Cells,
             _ if new.kind.is_leaf() => Inside::Words,
-            _ => Inside::Blocks(children(old, new)),
+            _ => Grid::new(old, new).map_or_else(|| Inside::Blocks(children(old, new)), Inside::Grid),
         },
         ([old], [new]) if is_wrapper(old) && is_wrapper(new) => Inside::Blocks(children(old, new)),
         (_, [new]) if wraps(new, old) => Inside::Blocks(siblings(old, &new.blocks)),
@@ -83,6 +86,19 @@ fn edited<'t>(old: &'t [Block<'t>], new: &'t [Block<'t>]) -> Change<'t> {
         _ => Inside::Words,
     };
     Change::Edited { old, new, inside }
+}
+
+/// Compares a cell of an HTML table with the old cells whose place it takes.
+pub fn cell<'t>(old: &[&'t Block<'t>], new: &'t Block<'t>) -> Change<'t> {
+    match *old {
+        [] => Change::Added(new),
+        [old] if fingerprint::of([old]) == fingerprint::of([new]) => Change::Same(old, new),
+        [first, ref others @ ..] => {
+            let mut changes = children(first, new);
+            changes.extend(others.iter().flat_map(|other| &other.blocks).map(Change::Removed));
+            Change::Edited { old: from_ref(first), new: from_ref(new), inside: Inside::Blocks(changes) }
+        }
+    }
 }
 
 fn children<'t>(old: &'t Block<'t>, new: &'t Block<'t>) -> Vec<Change<'t>> {

@@ -36,7 +36,7 @@ struct Pairing<'a> {
 }
 
 impl Pairing<'_> {
-    fn changes(&mut self, changes: &[Change<'_>], strand: usize) {
+    fn changes<'c>(&mut self, changes: impl IntoIterator<Item = &'c Change<'c>>, strand: usize) {
         for change in changes {
             match change {
                 Change::Removed(old) => self.removed.push(old.span.clone()),
@@ -48,6 +48,7 @@ impl Pairing<'_> {
                     self.pair_replaced(strand);
                     match inside {
                         Inside::Blocks(inner) | Inside::Unwrapped(inner) => self.changes(inner, strand),
+                        Inside::Grid(grid) => self.changes(grid.changes(), strand),
                         Inside::Cells => self.table(&old[0], &new[0], strand),
                         Inside::Words | Inside::Diagram => self.pair(spans(old, new), strand),
                     }

@@ -72,14 +72,9 @@ impl DiffWriter<'_, '_> {
     }
 
     fn label_column(&mut self, column: Column, old_header: &Block<'_>, new_header: &Block<'_>) {
-        let (old, new, moved) = match column {
-            Column::Kept { old, new, moved } => (&old_header.blocks[old].kind, &new_header.blocks[new].kind, moved),
-            Column::Removed(_) => return self.label("Removed column"),
-            Column::Added(_) => return self.label("New column"),
-        };
-        if moved {
-            self.label("Moved column");
-        }
+        self.labels.extend(column.label().map(str::to_owned));
+        let Column::Kept { old, new, .. } = column else { return };
+        let (old, new) = (&old_header.blocks[old].kind, &new_header.blocks[new].kind);
         match new {
             _ if old == new => {}
             BlockKind::Cell(_, Align::Left) => self.label("Now aligned left"),

@@ -137,7 +137,11 @@ fn describe_style(old: &[InlineMark], new: &[InlineMark]) -> String {
     let only = |these: &[InlineMark], others: &[InlineMark], prefix: &str| -> Vec<String> {
         these.iter().filter_map(|mark| style_name(mark).filter(|_| !others.contains(mark))).map(|name| format!("{prefix} {name}")).collect()
     };
-    [only(new, old, "now"), only(old, new, "no longer")].concat().join(", ")
+    let changes = [only(new, old, "now"), only(old, new, "no longer")].concat();
+    // An exponent of an exponent has the same marks as an exponent.
+    let is_script = |mark: &&InlineMark| matches!(mark, InlineMark::Tag("sub" | "sup" | "small"));
+    let is_renested = changes.is_empty() && !old.iter().filter(is_script).eq(new.iter().filter(is_script));
+    if is_renested { "nested differently".into() } else { changes.join(", ") }
 }
 
 fn style_name(mark: &InlineMark) -> Option<&'static str> {

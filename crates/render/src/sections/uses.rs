@@ -1,4 +1,4 @@
-//! A single pass that finds a text's headings and where it uses link and footnote definitions, and pictures by path.
+//! A single pass that finds where a text uses link and footnote definitions, and pictures by path.
 //!
 //! Changing a definition or a picture changes the meaning of the sections that use it, so it must make their approvals stale.
 
@@ -10,8 +10,11 @@ use model::picture::PictureMap;
 use pulldown_cmark::{CodeBlockKind, Event, LinkType, Tag, TagEnd};
 use sha2::{Digest, Sha256};
 
-use crate::markdown::{Events, heading_name, plain_text};
+use super::context::{Context, ScannedHeading};
+use crate::markdown::Events;
 use crate::raw::{self, Piece};
+use crate::targets::Targets;
+use crate::tree::{self, Block};
 
 /// A SHA-256 hash.
 pub type Hash = [u8; 32];
@@ -20,22 +23,10 @@ pub type Hash = [u8; 32];
 pub struct Scan {
     /// Headings, in order.
     pub headings: Vec<ScannedHeading>,
-    /// The offset of each use and the hash of its definition, in order.
+    /// The offset of each use and the hash of its definition, in order. A section also uses its [`Context`].
     uses: Vec<(usize, Hash)>,
     /// A hash of all `architecture` blocks. Any section may depend on any of them, so it is part of every section's hash.
     pub architecture: Hash,
-}
-
-pub struct ScannedHeading {
-    /// 1 to 6.
-    pub level: u8,
-    pub text: String,
-    /// The explicit anchor.
-    pub id: Option<String>,
-    /// The start of its line.
-    pub start: usize,
-    /// The start of what stands under it.
-    pub end: usize,
 }
 
 /// A reference to a definition elsewhere in the text.
@@ -51,9 +42,6 @@ enum Use {
 /// Collects a scan from the parser's events, which a tree can be built from at the same time.
 #[derive(Default)]
 pub struct Scanner {
-    /// The heading that is being read.
-    heading: Option<ScannedHeading>,
-    headings: Vec<ScannedHeading>,
     uses: Vec<(usize, Use)>,
     /// The outermost footnotes in order, so that each byte is read once however deeply they nest.
     notes: Vec<Range<usize>>,
@@ -66,7 +54,9 @@ pub struct Scanner {
 }
 
 pub fn scan(text: &str, pictures: &PictureMap) -> Scan {
-    Scanner::read(text).finish(text, pictures)
+    let (mut scanner, targets) = (Scanner::default(), Targets::default());
+    let tree = tree::build_observed(text, &targets, |events, event, span| scanner.observe(events, event, span));
+    scanner.finish(text, &tree.blocks, pictures)
 }
 
 /// Returns the keys of the pictures that a text names by a path, or by an address on another host.
@@ -83,7 +73,7 @@ impl Scanner {
     fn read(text: &str) -> Self {
         let (mut scanner, mut events) = (Self::default(), Events::new(text));
         while let Some((event, span)) = events.next() {
-            scanner.observe(text, &events, &event, &span);
+            scanner.observe(&events, &event, &span);
         }
         scanner
     }
@@ -110,14 +100,9 @@ impl Scanner {
         }
     }
 
-    pub fn observe(&mut self, text: &str, events: &Events<'_>, event: &Event<'_>, span: &Range<usize>) {
+    pub fn observe(&mut self, events: &Events<'_>, event: &Event<'_>, span: &Range<usize>) {
         self.observe_pictures(events, event, span);
         match event {
-            Event::Start(Tag::Heading { level, id, .. }) => {
-                let (id, start) = (id.as_deref().map(str::to_owned), line_start(text, span.start));
-                self.heading = Some(ScannedHeading { level: *level as u8, text: String::new(), id, start, end: span.end });
-            }
-            Event::End(TagEnd::Heading(_)) => self.headings.extend(self.heading.take().map(ScannedHeading::finished)),
             Event::Start(Tag::Link { link_type, id, .. } | Tag::Image { link_type, id, .. }) if is_reference(*link_type) => {
                 self.uses.extend(events.definition(id).map(|definition| (span.start, Use::Link(definition))));
             }
@@ -133,16 +118,15 @@ impl Scanner {
             }
             _ => {}
         }
-        if let (Some(heading), Some(words)) = (&mut self.heading, plain_text(event)) {
-            heading.text.push_str(words);
-        }
     }
 
     /// A picture that the map lacks adds nothing, so a text without such pictures has the hashes that it always had.
-    pub fn finish(mut self, text: &str, pictures: &PictureMap) -> Scan {
+    pub fn finish(mut self, text: &str, blocks: &[Block<'_>], pictures: &PictureMap) -> Scan {
         self.uses.sort_by_key(|&(at, _)| at);
-        let uses = Definitions::new(text, &self, pictures).resolve(&self.uses);
-        Scan { uses, architecture: digest(text, &self.architecture), headings: self.headings }
+        let (mut uses, context) = (Definitions::new(text, &self, pictures).resolve(&self.uses), Context::of(text, blocks));
+        uses.extend(context.parts);
+        uses.sort_by_key(|&(at, _)| at);
+        Scan { uses, architecture: digest(text, &self.architecture), headings: context.headings }
     }
 }
 
@@ -151,12 +135,6 @@ impl Scan {
     pub fn used_in(&self, span: &Range<usize>) -> BTreeSet<Hash> {
         let first = self.uses.partition_point(|&(at, _)| at < span.start);
         self.uses[first..].iter().take_while(|&&(at, _)| at < span.end).map(|&(_, hash)| hash).collect()
-    }
-}
-
-impl ScannedHeading {
-    fn finished(self) -> Self {
-        Self { text: heading_name(&self.text), ..self }
     }
 }
 
@@ -237,9 +215,4 @@ fn digest(text: &str, places: &[Range<usize>]) -> Hash {
 /// Returns whether a link refers to a definition by label.
 fn is_reference(link: LinkType) -> bool {
     matches!(link, LinkType::Reference | LinkType::Collapsed | LinkType::Shortcut)
-}
-
-/// Returns the start of the line. A heading in a quotation or list starts after their markers, but its section starts before them.
-fn line_start(text: &str, at: usize) -> usize {
-    text[..at].rfind('\n').map_or(0, |newline| newline + 1)
 }

@@ -4,15 +4,13 @@ use std::collections::HashMap;
 use std::ops::Range;
 use std::sync::Arc;
 
-use model::section::Heading;
 use pulldown_cmark::{BlockQuoteKind, CodeBlockKind, Event, Tag, TagEnd};
 
+use super::html::OpenTags;
 use super::marks::MarkStack;
 use super::markup::Markup;
-use super::{Align, Block, BlockAnchor, BlockKind, Inline, Picture, TableRole, Tree};
-use crate::front_matter::FrontMatter;
+use super::{Align, Block, BlockAnchor, BlockKind, Inline, Picture, SectionStart, TableRole, Tree, headings};
 use crate::markdown::{Events, heading_name, plain_text};
-use crate::slugs::Slugs;
 use crate::targets::Targets;
 use crate::{autolink, emoji, markdown, references};
 
@@ -35,13 +33,10 @@ pub(super) struct Builder<'a> {
     pub(super) sources: Vec<Picture>,
     /// The elements whose end tags stand in the current paragraph.
     pub(super) closing: Vec<&'static str>,
-    slugs: Slugs,
+    pub(super) open_tags: OpenTags,
     notes: HashMap<String, usize>,
-    headings: Vec<Heading>,
     /// The text of the current heading.
     heading: Option<String>,
-    /// The current heading's explicit anchor.
-    id: Option<String>,
     /// The current table's column alignments, and the index of the next column.
     columns: (Vec<Align>, usize),
 }
@@ -91,11 +86,9 @@ impl<'a> Builder<'a> {
             links: Vec::new(),
             sources: Vec::new(),
             closing: Vec::new(),
-            slugs: Slugs::default(),
+            open_tags: OpenTags::default(),
             notes: HashMap::new(),
-            headings: Vec::new(),
             heading: None,
-            id: None,
             columns: (Vec::new(), 0),
         }
     }
@@ -112,7 +105,8 @@ impl<'a> Builder<'a> {
                 (Event::Start(tag), _) => self.start(tag, span),
                 (Event::End(end), _) => self.end(end),
                 (Event::Html(line), Some(Opened::Html(html))) => html.push(&line, span),
-                // The indentation of an HTML block comes as text.
+                // Indentation comes as text: that of the block, which means nothing, or the rest of a tab in a later line.
+                (Event::Text(spaces), Some(Opened::Html(html))) if !html.text.is_empty() => html.push(&spaces, span),
                 (_, Some(Opened::Html(_))) => {}
                 (Event::Text(line), Some(Opened::Formula(tex, _))) => tex.push_str(&line),
                 (inline, _) => self.inline(inline, span),
@@ -126,15 +120,18 @@ impl<'a> Builder<'a> {
         let empty = self.links.into_iter().filter(|(_, href)| Arc::strong_count(href) == 1);
         self.unused.extend(empty.map(|(span, href)| (span, href.to_string())));
         self.unused.extend(self.sources.into_iter().map(|source| (source.span, source.address.to_string())));
-        Tree { blocks: self.stack.remove(0).block.blocks, headings: self.headings, unused: self.unused }
+        let mut blocks = self.stack.remove(0).block.blocks;
+        Tree { headings: headings::finish(&mut blocks), blocks, unused: self.unused }
     }
 
     fn start(&mut self, tag: Tag<'a>, span: Range<usize>) {
         let opened = match tag {
             Tag::Paragraph => self.open(BlockKind::Paragraph, span),
             Tag::Heading { level, id, .. } => {
-                (self.heading, self.id) = (Some(String::new()), id.map(|id| id.to_string()));
-                self.open(BlockKind::Heading(level as u8), span)
+                self.heading = Some(String::new());
+                let opened = self.open(BlockKind::Heading(level as u8), span);
+                self.start_section(level as u8, id.as_deref());
+                opened
             }
             Tag::BlockQuote(kind) => self.container(BlockKind::Quote(kind.map(alert)), span),
             Tag::CodeBlock(kind) if language(&kind) == "math" => {
@@ -164,8 +161,8 @@ impl<'a> Builder<'a> {
     fn end(&mut self, end: TagEnd) {
         match self.opened.pop() {
             Some(Opened::Block) => {
-                if let (TagEnd::Heading(level), Some(text)) = (end, self.heading.take()) {
-                    self.name_heading(level as u8, &heading_name(&text));
+                if let (Some(text), BlockAnchor::Section(section)) = (self.heading.take(), &mut self.frame().block.anchor) {
+                    section.name = heading_name(&text);
                 }
                 while self.pop() != OpenedBy::Event {}
                 for name in std::mem::take(&mut self.closing) {
@@ -243,10 +240,10 @@ impl<'a> Builder<'a> {
         *self.notes.entry(label.to_lowercase()).or_insert(next)
     }
 
-    fn name_heading(&mut self, level: u8, text: &str) {
-        let anchor = self.slugs.next(text, self.id.as_deref());
-        self.frame().block.anchor = BlockAnchor::Section(anchor.clone());
-        self.headings.push(Heading { level, text: crate::emoji::in_words(text), anchor });
+    /// Makes the innermost open block the heading of a section.
+    pub(super) fn start_section(&mut self, level: u8, id: Option<&str>) {
+        let section = SectionStart { level, id: id.map(str::to_owned), open_tags: self.open_tags.hash(), ..SectionStart::default() };
+        self.frame().block.anchor = BlockAnchor::Section(Box::new(section));
     }
 
     /// Returns the kind of the innermost open block.
@@ -309,34 +306,6 @@ impl<'a> Builder<'a> {
         block.span.end = block.span.end.max(inside);
         self.frame().block.blocks.push(block);
         by
-    }
-
-    /// Adds the front matter as a table of keys and values.
-    fn front_matter(&mut self, matter: &FrontMatter) {
-        if matter.entries.is_empty() {
-            return;
-        }
-        self.push(BlockKind::FrontMatter, 0..matter.end, OpenedBy::Event);
-        for entry in &matter.entries {
-            let end = entry.value.last().map_or(entry.key.end, |line| line.end);
-            self.push(BlockKind::Row(TableRole::Data), entry.key.start..end, OpenedBy::Event);
-            self.front_cell(TableRole::Row, std::slice::from_ref(&entry.key));
-            self.front_cell(TableRole::Data, &entry.value);
-            self.pop();
-        }
-        self.pop();
-    }
-
-    fn front_cell(&mut self, role: TableRole, lines: &[Range<usize>]) {
-        let start = lines.first().map_or(0, |line| line.start);
-        self.push(BlockKind::Cell(role, Align::None), start..start, OpenedBy::Event);
-        for (index, line) in lines.iter().enumerate() {
-            if index > 0 {
-                self.line_break();
-            }
-            self.text(line.clone());
-        }
-        self.pop();
     }
 }
 

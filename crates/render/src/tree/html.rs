@@ -11,8 +11,10 @@ use crate::raw::{self, Piece, Tag};
 
 mod blocks;
 mod inline;
+mod open_tags;
 
 pub use blocks::Element;
+pub use open_tags::OpenTags;
 
 /// A tag such as `<B>` is more often a type's parameter. It counts only if its end tag is this near.
 const MAX_CAPITAL_BYTES: usize = 500;
@@ -59,9 +61,11 @@ impl<'a> Builder<'a> {
 
     fn tag(&mut self, mut tag: Tag<'_>, html: &Markup, part: Range<usize>, is_inline: bool) {
         let span = html.span(&part);
-        let is_used = !self.is_type_parameter(&html.text[part.clone()], span.end)
-            && (self.inline_tag(&mut tag, &span) || self.block_tag(&mut tag, &span, is_inline));
-        if is_used {
+        let is_element = !self.is_type_parameter(&html.text[part.clone()], span.end);
+        if is_element || !is_inline {
+            self.open_tags.tag(&tag, &html.text[part.clone()], is_inline);
+        }
+        if is_element && (self.inline_tag(&mut tag, &span) || self.block_tag(&mut tag, &span, is_inline)) {
             self.note_attributes(&tag, span);
         } else if !is_inline && matches!(self.leaf(|| BlockKind::Raw { comment: false }, span.start).kind, BlockKind::Raw { .. }) {
             self.literal(html, part);
@@ -90,6 +94,7 @@ impl<'a> Builder<'a> {
     /// Adds a comment. It is a block of its own unless it is inside other text, or between the rows of a table.
     fn comment(&mut self, html: &Markup, part: Range<usize>) {
         let span = html.span(&part);
+        self.open_tags.comment(&html.text[part.clone()]);
         if self.top().is_leaf() {
             return self.marked_literal(InlineMark::Comment, html, part);
         }

@@ -9,17 +9,20 @@ mod addresses;
 mod compare;
 mod corpus;
 mod edited_design;
+mod enclosures;
 mod excerpts;
 mod folds;
 mod for_review;
 mod growth;
 mod hostile;
 mod html;
+mod html_tables;
 mod invisible;
 mod markdown;
 mod marks;
 mod markup;
 mod maths;
+mod meaning;
 mod mentions;
 mod merge;
 mod names;
@@ -83,6 +86,9 @@ const PIECES: &[&str] = &[
     "<table>\n<tr><td colspan=2 style=\"position:fixed\">",
     "</td><td>",
     "</table>\n",
+    "<tr><th rowspan=2>",
+    "<h2>",
+    "</h2>",
     "<ul><li>",
     "<p align=center onclick=x>",
     "<a name=\"main\" href=\"javascript:x\">",
@@ -100,6 +106,7 @@ const PIECES: &[&str] = &[
     "- [ ] open\n",
     "---\n",
     "---\ntitle: T\n---\n",
+    "---\nlimits: |\n  soft: 1\n\n    hard: 2\n---\n",
     "https://a.example/b_c?d=1&e=2.",
     "word ",
     "two words ",

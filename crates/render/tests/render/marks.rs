@@ -16,6 +16,8 @@ pub struct Marks {
     /// How many blocks are marked as having moved to their place.
     pub moved: usize,
     pub places: u32,
+    /// How many of the places are in sight.
+    pub in_sight: u32,
     pub html: String,
 }
 
@@ -54,6 +56,7 @@ impl Marks {
         if has_class("diff-note") && !around.hidden {
             self.notes.push(String::new());
         }
+        self.in_sight += u32::from(has_class("change") && !around.hidden);
         self.moved += usize::from(has_class("moved") && name != "del");
         let sign = match name {
             "del" if !has_class("moved") => Some('-'),

@@ -20,6 +20,8 @@ enum Shape {
     Introduced(&'static str),
     NestedList,
     Table,
+    /// With this tag for the cells of the first row.
+    HtmlTable(&'static str),
 }
 
 const SHAPES: [Shape; 17] = [
@@ -68,6 +70,13 @@ impl Section {
             Shape::Introduced(before) => format!("{before}{}\n\n{}", lines[0], each("- ", &lines[1..])),
             Shape::NestedList => format!("- {}\n{}", lines[0], each("  - ", &lines[1..])),
             Shape::Table => format!("| {}\n{}|\n{}", lines[0], "|---".repeat(self.lines[0].len()), each("| ", &lines[1..])),
+            Shape::HtmlTable(first) => {
+                let row = |(index, line): (usize, &Vec<String>)| {
+                    let tag = if index == 0 { first } else { "<td>" };
+                    ["<tr>", tag, &line.join(tag), "\n"].concat()
+                };
+                format!("<table>\n{}</table>", self.lines.iter().enumerate().map(row).collect::<String>())
+            }
         };
         let wrapped = self.wrappers.iter().fold(body, |body, wrapper| match wrapper {
             Wrapper::Quote => format!("> {}", body.replace('\n', "\n> ")),
@@ -128,9 +137,9 @@ fn restructure() -> impl Strategy<Value = Restructure> {
 
 impl Restructure {
     /// Changes the section `at`, and returns the words that this deletes and inserts.
-    fn apply(self, old: &mut [Section], new: &mut [Section], at: usize) -> (Vec<String>, Vec<String>) {
+    fn apply(self, old: &mut [Section], new: &mut [Section], at: usize, table: Shape) -> (Vec<String>, Vec<String>) {
         if matches!(self, Self::AddColumn(_) | Self::RemoveColumn(_) | Self::MoveColumn(..) | Self::MoveRow(..)) {
-            (old[at].shape, new[at].shape) = (Shape::Table, Shape::Table);
+            (old[at].shape, new[at].shape) = (table, table);
         }
         let add_column = |section: &mut Section, column: Index| -> Vec<String> {
             let cells: Vec<String> = (0..section.lines.len()).map(|row| format!("cell{row}")).collect();
@@ -178,6 +187,7 @@ proptest! {
     fn the_changed_word_is_marked_and_visible(
         mut old in design(),
         restructure in restructure(),
+        table in select(vec![Shape::Table, Shape::HtmlTable("<th>"), Shape::HtmlTable("<td>")]),
         (section, word) in any::<(Index, Index)>(),
         elsewhere in prop::option::weighted(0.2, any::<Index>()),
     ) {
@@ -186,7 +196,7 @@ proptest! {
         let mut words: Vec<&mut String> = heading.iter_mut().chain(lines.iter_mut().flatten()).collect();
         let old_word = std::mem::replace(words.swap_remove(word.index(words.len())), NEW_WORD.into());
         let at = section.index(old.len());
-        let (mut deleted, mut inserted) = restructure.apply(&mut old, &mut new, at);
+        let (mut deleted, mut inserted) = restructure.apply(&mut old, &mut new, at, table);
         deleted.push(old_word);
         inserted.push(NEW_WORD.into());
 

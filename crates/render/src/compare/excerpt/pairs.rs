@@ -32,7 +32,7 @@ impl Pairs {
         self.0[..self.0.partition_point(|pair| pair.new.start <= offset)].last().filter(|pair| offset < pair.new.end)
     }
 
-    fn collect(&mut self, changes: &[Change<'_>], is_moved: bool) {
+    fn collect<'c>(&mut self, changes: impl IntoIterator<Item = &'c Change<'c>>, is_moved: bool) {
         let mut replaces = false;
         for change in changes {
             match change {
@@ -44,6 +44,7 @@ impl Pairs {
                     Inside::Blocks(inner) | Inside::Unwrapped(inner) if !matches!(new[0].kind, BlockKind::Row(_)) => {
                         self.collect(inner, is_moved);
                     }
+                    Inside::Grid(grid) => self.collect(grid.changes(), is_moved),
                     Inside::Cells if old[0].kind == new[0].kind => self.collect(&plan::changes(&old[0].blocks, &new[0].blocks), is_moved),
                     _ => self.link(old, new, is_moved),
                 },

@@ -20,23 +20,30 @@ const MIN_NEIGHBOUR_WORDS: usize = 3;
 pub struct Units<'t> {
     text: &'t str,
     all: Vec<(&'t Block<'t>, OnceCell<u64>)>,
+    /// How many blocks enclose each unit.
+    depths: Vec<usize>,
 }
 
 impl<'t> Units<'t> {
     pub fn new(text: &'t str, blocks: &'t [Block<'t>]) -> Self {
-        let mut units = Self { text, all: Vec::new() };
-        units.collect(blocks);
+        let mut units = Self { text, all: Vec::new(), depths: Vec::new() };
+        units.collect(blocks, 0);
         units
     }
 
-    fn collect(&mut self, blocks: &'t [Block<'t>]) {
+    fn collect(&mut self, blocks: &'t [Block<'t>], depth: usize) {
         for block in blocks {
             if matches!(block.kind, BlockKind::Row(_)) || !block.runs.is_empty() {
                 self.all.push((block, OnceCell::new()));
+                self.depths.push(depth);
             } else {
-                self.collect(&block.blocks);
+                self.collect(&block.blocks, depth + 1);
             }
         }
+    }
+
+    pub fn depths(&self, units: &Range<usize>) -> &[usize] {
+        &self.depths[units.clone()]
     }
 
     pub fn blocks(&self, units: &Range<usize>) -> Vec<&'t Block<'t>> {
@@ -60,7 +67,7 @@ impl<'t> Units<'t> {
 
     /// Returns the units that were added right before and right after some others, in the same section.
     pub fn extra_around(&self, units: &Range<usize>, pairs: &Pairs) -> [Vec<&'t Block<'t>>; 2] {
-        let is_heading = |block: &Block<'_>| matches!(block.kind, BlockKind::Heading(_));
+        let is_heading = |block: &Block<'_>| block.section().is_some();
         let is_extra = |block: &&'t Block<'t>| !is_heading(block) && pairs.at(block.span.start).is_some_and(|pair| pair.is_extra);
         let Some((first, _)) = self.all[units.clone()].first() else { return Default::default() };
         let earlier = if is_heading(first) { &self.all[..0] } else { &self.all[..units.start] };

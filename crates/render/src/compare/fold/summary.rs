@@ -1,7 +1,7 @@
 //! Says in plain words what a fold hides.
 
-use crate::markdown::heading_name;
-use crate::tree::{Block, BlockKind, Run};
+use crate::emoji;
+use crate::tree::{Block, BlockKind};
 
 /// More sections or kinds of blocks than this would not fit on the fold's line.
 const MAX_NAMED: usize = 3;
@@ -14,8 +14,7 @@ pub fn of(blocks: &[&Block<'_>], headings: &[&Block<'_>]) -> String {
 }
 
 fn sections(headings: &[&Block<'_>]) -> String {
-    let name =
-        |heading: &&Block<'_>| heading_name(&heading.runs.iter().filter(|run| !run.is_comment()).map(Run::plain_text).collect::<String>());
+    let name = |heading: &&Block<'_>| heading.section().map(|section| emoji::in_words(&section.name)).unwrap_or_default();
     let names: Vec<String> = headings.iter().take(MAX_NAMED).map(name).filter(|name| !name.is_empty()).collect();
     let count = if headings.len() == 1 { "1 unchanged section".into() } else { format!("{} unchanged sections", headings.len()) };
     match headings.len() - names.len() {

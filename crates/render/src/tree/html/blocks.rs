@@ -79,10 +79,12 @@ impl Builder<'_> {
         if tag.is_end {
             self.close_element(kind.tag_name(), span.end);
         } else if self.make_room(&kind) && self.can_nest() {
-            let kind = with_attributes(kind, tag);
+            let (level, kind) = (heading_level(kind.tag_name()), with_attributes(kind, tag));
             self.push(kind, span.clone(), OpenedBy::Html);
             // The attribute stays, so that a reviewer sees it.
-            if let Some(id) = tag.get("id") {
+            if let Some(level) = level {
+                self.start_section(level, tag.get("id").map(|id| id.replace(char::is_whitespace, "")).as_deref());
+            } else if let Some(id) = tag.get("id") {
                 self.frame().block.anchor = BlockAnchor::Named(slugs::id(id));
             }
             if *self.top() == BlockKind::Rule {
@@ -105,7 +107,13 @@ impl Builder<'_> {
         if name == "li" && !is_end {
             self.inexact_text("• ".into(), span.clone());
         }
-        matches!(name, "li" | "p" | "div" | "ul" | "ol") || (name.starts_with('h') && *self.top() == BlockKind::Summary)
+        let level = heading_level(name).filter(|_| *self.top() == BlockKind::Summary);
+        if let Some(level) = level.filter(|_| !is_end) {
+            let anchor = &self.frame().block.anchor;
+            let id = if let BlockAnchor::Named(id) = anchor { Some(slugs::name(id).to_owned()) } else { None };
+            self.start_section(level, id.as_deref());
+        }
+        matches!(name, "li" | "p" | "div" | "ul" | "ol") || level.is_some()
     }
 
     /// Closes what stands between a new block and its parent. Returns false if it needs a parent and has none.
@@ -136,6 +144,10 @@ impl Builder<'_> {
         span.end = span.end.max(end);
         self.pop();
     }
+}
+
+fn heading_level(name: &str) -> Option<u8> {
+    name.strip_prefix('h')?.parse().ok()
 }
 
 fn kind_of(name: &str) -> Option<BlockKind> {

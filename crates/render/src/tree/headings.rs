@@ -1,0 +1,71 @@
+//! The headings of a tree, whether they are written in Markdown or in HTML.
+
+use model::section::Heading;
+
+use super::{Block, BlockAnchor, BlockKind, Inline, InlineMark, Run};
+use crate::markdown::heading_name;
+use crate::slugs::Slugs;
+
+/// What a block that starts a section says about the section.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct SectionStart {
+    /// 1 to 6.
+    pub level: u8,
+    /// The heading without markup.
+    pub name: String,
+    /// The `id` that the author chose.
+    pub id: Option<String>,
+    /// The `id` in the rendered text.
+    pub anchor: String,
+    /// A hash of the HTML before the heading that is still open there.
+    pub open_tags: Option<[u8; 32]>,
+}
+
+/// Names the HTML headings, gives every heading its anchor, and returns the outline.
+pub fn finish(blocks: &mut [Block<'_>]) -> Vec<Heading> {
+    let mut outline = Vec::new();
+    collect(blocks, &mut Slugs::default(), &mut outline);
+    outline
+}
+
+fn collect(blocks: &mut [Block<'_>], slugs: &mut Slugs, outline: &mut Vec<Heading>) {
+    for block in blocks {
+        let is_html = block.section().is_some() && !matches!(block.kind, BlockKind::Heading(_));
+        let name = if is_html { first_words(block) } else { None };
+        if let BlockAnchor::Section(section) = &mut block.anchor {
+            if let Some(name) = name {
+                section.name = name;
+            }
+            section.anchor = slugs.next(&section.name, section.id.as_deref());
+            outline.push(Heading { level: section.level, text: crate::emoji::in_words(&section.name), anchor: section.anchor.clone() });
+        }
+        collect(&mut block.blocks, slugs, outline);
+    }
+}
+
+/// Returns the first text in a block, because a heading without an end tag holds everything after it.
+fn first_words(block: &Block<'_>) -> Option<String> {
+    if block.kind == (BlockKind::Raw { comment: true }) {
+        return None;
+    }
+    let own = heading_name(&block.runs.iter().filter(|run| is_wording(run)).map(Run::plain_text).collect::<String>());
+    if own.is_empty() { block.blocks.iter().find_map(first_words) } else { Some(own) }
+}
+
+/// Comments, anchors and the address that stands for a missing picture are no part of a name.
+fn is_wording(run: &Run<'_>) -> bool {
+    match (run.marks.last(), &run.content) {
+        (Some(InlineMark::Comment | InlineMark::Anchor(_) | InlineMark::Raw), _) => false,
+        (Some(InlineMark::Image(address) | InlineMark::Link { href: address, image: true, .. }), Inline::Text(text)) => {
+            **address != *text.displayed
+        }
+        _ => true,
+    }
+}
+
+impl Block<'_> {
+    /// Returns the section that starts with this block, if the block is a heading.
+    pub fn section(&self) -> Option<&SectionStart> {
+        if let BlockAnchor::Section(section) = &self.anchor { Some(section) } else { None }
+    }
+}
