@@ -37,6 +37,7 @@ mod rows;
 mod side;
 mod ties;
 mod units;
+mod words;
 mod write;
 
 /// Nobody resolves more conflicts one by one, so more become a single conflict.

@@ -9,7 +9,8 @@ use model::conflict::ConflictKind;
 use super::clashes::Passage;
 use super::labels::{self, Labels};
 use super::rows::{self, Row};
-use super::{BASE, MINE, THEIRS, Texts};
+use super::words::Words;
+use super::{BASE, MINE, THEIRS, Texts, rewrites};
 
 /// The labels that mean something else in the two sides.
 pub struct Disputes(Vec<Dispute>);
@@ -19,6 +20,8 @@ struct Dispute {
     definitions: Vec<usize>,
     /// Whether both sides changed the definition.
     has_rivals: bool,
+    /// Readers see a footnote even if nothing cites it, so a new one comes and goes with its citations.
+    is_new_note: bool,
     citations: Vec<Citation>,
 }
 
@@ -60,9 +63,14 @@ impl Disputes {
             passage_of[passage.rows.clone()].fill(Some(index));
         }
         let (mut leaders, mut has_marked): (Vec<usize>, _) = ((0..passages.len()).collect(), false);
-        for Dispute { definitions, has_rivals, citations } in &self.0 {
+        for Dispute { definitions, has_rivals, is_new_note, citations } in &self.0 {
             let possible = || citations.iter().filter(|citation| citation.is_written || passage_of[citation.row].is_some());
-            if !has_rivals && definitions.iter().all(|row| passage_of[*row].is_none()) && !possible().any(|citation| citation.is_outdated) {
+            let may_be_uncited = !citations.is_empty() && citations.iter().all(|citation| passage_of[citation.row].is_some());
+            let needs_choice = *has_rivals
+                || (*is_new_note && may_be_uncited)
+                || definitions.iter().any(|row| passage_of[*row].is_some())
+                || possible().any(|citation| citation.is_outdated);
+            if !needs_choice {
                 continue;
             }
             let mut group = None;
@@ -119,15 +127,20 @@ impl Finder<'_> {
                 }
             }
         }
-        Some(Dispute { definitions, has_rivals, citations })
+        Some(Dispute { definitions, has_rivals, is_new_note: values[BASE].is_none() && label.starts_with('^'), citations })
     }
 
-    /// Returns whether a side gave a label to something else: the old definition has another label, or no old citation is left.
+    /// Returns whether a side gave a label to something else: the old definition has another label, no old citation is left, or the
+    /// footnote was rewritten.
     fn is_reused(&self, label: &str, side: usize) -> bool {
         let Some(old) = self.labels[BASE].value(label).filter(|old| self.labels[side].value(label) != Some(old)) else { return false };
         let citing = |text: usize| self.labels[text].citing(label).map(|unit| self.row_of[text][unit]).collect::<HashSet<usize>>();
-        let (before, after) = (citing(BASE), citing(side));
-        self.new_values[side].contains(old) || (!before.is_empty() && !after.is_empty() && before.is_disjoint(&after))
+        let words = |text: usize| {
+            Words::of(self.labels[text].definitions.get(label).into_iter().flat_map(|own| &self.texts[text][own.units.clone()]))
+        };
+        self.new_values[side].contains(old)
+            || citing(BASE).is_disjoint(&citing(side))
+            || (label.starts_with('^') && words(BASE).similarity(&words(side)) < rewrites::SIMILAR)
     }
 
     fn mentions(&mut self, text: usize, row: usize, label: &str) -> bool {

@@ -4,9 +4,9 @@ use std::collections::HashSet;
 
 use model::conflict::ConflictKind;
 
-use super::matching::Words;
 use super::rows::{Row, join};
 use super::units::{Kind, Unit};
+use super::words::Words;
 use super::{MINE, THEIRS, Texts};
 
 /// The share of common words from which two insertions in one place are versions of one passage.
@@ -14,6 +14,9 @@ const SIMILAR: f32 = 0.75;
 
 /// Fewer words can be the same by chance.
 const DISTINCTIVE_WORDS: usize = 4;
+
+/// The rows that one side inserted, and their units.
+type Inserted<'a> = (Vec<usize>, Vec<&'a Unit<'a>>);
 
 /// Joins the two sides' insertions if one includes the other, wherever no common unit lies between them.
 pub fn join_equal(texts: Texts<'_>, rows: &mut Vec<Row>) {
@@ -39,10 +42,10 @@ pub fn mark_rivals(texts: Texts<'_>, rows: &mut [Row]) {
     }
 }
 
-/// Returns the rows and units that each side inserted, if both did.
-fn find_insertions<'a>(texts: Texts<'a>, stretch: &[Row]) -> Option<[(Vec<usize>, Vec<&'a Unit<'a>>); 2]> {
+/// Returns what each side inserted, if both did.
+fn find_insertions<'a>(texts: Texts<'a>, stretch: &[Row]) -> Option<[Inserted<'a>; 2]> {
     let free = || stretch.iter().enumerate().filter(|(_, row)| !row.is_named);
-    let inserted: [(Vec<usize>, Vec<_>); 2] =
+    let inserted: [Inserted<'a>; 2] =
         [MINE, THEIRS].map(|side| free().filter_map(|(index, row)| Some((index, row.inserted_by(texts, side)?))).unzip());
     inserted.iter().all(|(rows, _)| !rows.is_empty()).then_some(inserted)
 }

@@ -15,6 +15,7 @@ const MAX_SPAN: usize = 200;
 pub struct HtmlTable {
     pub start_tag: Range<usize>,
     pub rows: Vec<HtmlRow>,
+    /// Empty if the table is never closed.
     pub end_tag: Range<usize>,
 }
 
@@ -71,7 +72,7 @@ struct Reader {
     cell: Option<HtmlCell>,
 }
 
-/// Returns the tables that have an end tag. Their offsets are greater by `shift`.
+/// Returns the tables of a text. Their offsets are greater by `shift`.
 pub fn find(text: &str, shift: usize) -> Vec<HtmlTable> {
     if !has_table(text) {
         return Vec::new();
@@ -91,6 +92,9 @@ pub fn find(text: &str, shift: usize) -> Vec<HtmlTable> {
                 reader.read(&tag, shift + start..shift + end, shift + text[..start].trim_end().len());
             }
         }
+    }
+    if let Some(end) = reader.table.rows.last().map(|row| row.range.end) {
+        reader.tables.push(HtmlTable { end_tag: end..end, ..reader.table });
     }
     reader.tables
 }

@@ -1,13 +1,13 @@
 //! Finds which unit of the base each unit of a side is, even if it was edited or moved.
 
 use std::collections::{HashMap, HashSet};
-use std::hash::{DefaultHasher, Hash, Hasher};
 use std::ops::Range;
 
 use unicode_segmentation::UnicodeSegmentation;
 
+use super::Texts;
 use super::units::{Kind, Unit};
-use super::{Texts, cells};
+use super::words::{Words, hash};
 use crate::diff;
 
 /// The share of common words from which a unit counts as edited, if it is still in its place.
@@ -65,7 +65,8 @@ fn find_one(base: &[Unit<'_>], side: &[Unit<'_>]) -> Matching {
     let mut matcher = Matcher { base, side, matching, budget: BUDGET };
     matcher.pair(0, 0);
     matcher.pair(base.len() - 1, side.len() - 1);
-    matcher.pair_unique();
+    matcher.pair_unique(|key| ("", key));
+    matcher.pair_unique(around_number);
     matcher.extend_within_blocks();
     matcher.gaps().iter().for_each(|gap| matcher.pair_equal(gap));
     matcher.gaps().iter().for_each(|gap| matcher.pair_similar(gap));
@@ -90,13 +91,14 @@ impl Matcher<'_> {
         }
     }
 
-    /// Pairs the units that occur once in each text. Mere punctuation proves nothing.
-    fn pair_unique(&mut self) {
-        let mut places: HashMap<&str, [(usize, usize); 2]> = HashMap::new();
+    /// Pairs the units of which these two parts occur once in each text. Mere punctuation proves nothing.
+    fn pair_unique(&mut self, parts: fn(&str) -> (&str, &str)) {
+        let mut places: HashMap<_, [(usize, usize); 2]> = HashMap::new();
         for (text, units) in [self.base, self.side].into_iter().enumerate() {
             for (index, unit) in units.iter().enumerate() {
-                if !is_anonymous(unit) && unit.key.contains(char::is_alphanumeric) {
-                    let place = &mut places.entry(&unit.key).or_default()[text];
+                let (start, rest) = parts(&unit.key);
+                if !is_anonymous(unit) && rest.contains(char::is_alphanumeric) {
+                    let place = &mut places.entry((start, rest)).or_default()[text];
                     *place = (place.0 + 1, index);
                 }
             }
@@ -232,6 +234,12 @@ impl Matcher<'_> {
     }
 }
 
+/// Returns a key without a leading number as in "Step 2: Copy", which changes when the step is moved.
+fn around_number(key: &str) -> (&str, &str) {
+    let number = key.unicode_word_indices().take(2).find(|(_, word)| word.chars().all(|letter| letter.is_ascii_digit() || letter == '.'));
+    number.map_or(("", key), |(at, number)| (&key[..at], &key[at + number.len()..]))
+}
+
 fn is_anonymous(unit: &Unit<'_>) -> bool {
     matches!(unit.kind, Kind::Fence | Kind::TableDelimiter)
 }
@@ -248,43 +256,4 @@ pub fn unmatched_runs(matched: &[Option<usize>]) -> impl Iterator<Item = Range<u
         Some(start..*at)
     });
     runs.filter(|run| matched[run.start].is_none())
-}
-
-/// The distinct words of some units, as sorted hashes.
-pub struct Words(Vec<u64>);
-
-impl Words {
-    pub fn of<'a>(units: impl IntoIterator<Item = &'a Unit<'a>>) -> Self {
-        let mut words = Vec::new();
-        for unit in units {
-            // All rows have the same tags.
-            let content = (unit.kind == Kind::HtmlRow).then(|| cells::without_tags(unit.body));
-            words.extend(content.as_deref().unwrap_or(&unit.key).unicode_words().map(|word| hash(&word.to_lowercase())));
-        }
-        words.sort_unstable();
-        words.dedup();
-        Self(words)
-    }
-
-    pub fn count(&self) -> usize {
-        self.0.len()
-    }
-
-    /// Returns the Sørensen–Dice coefficient, from 0 to 1.
-    #[expect(clippy::cast_precision_loss, reason = "a ratio needs no exact counts")]
-    pub fn similarity(&self, other: &Self) -> f32 {
-        let (mut one, mut two, mut common) = (0, 0, 0_usize);
-        while let (Some(first), Some(second)) = (self.0.get(one), other.0.get(two)) {
-            common += usize::from(first == second);
-            one += usize::from(first <= second);
-            two += usize::from(second <= first);
-        }
-        (2 * common) as f32 / (self.count() + other.count()).max(1) as f32
-    }
-}
-
-fn hash(text: &str) -> u64 {
-    let mut hasher = DefaultHasher::new();
-    text.hash(&mut hasher);
-    hasher.finish()
 }

@@ -2,13 +2,13 @@
 
 use model::conflict::ConflictKind;
 
-use super::matching::Words;
 use super::rows::{self, Row};
 use super::units::{Kind, Unit};
+use super::words::Words;
 use super::{BASE, Leaves, MINE, THEIRS, Texts};
 
-/// The share of common words below which a sentence or line is rewritten, and not merely edited.
-const SIMILAR: f32 = 0.5;
+/// The share of common words below which a sentence, line or footnote is rewritten, and not merely edited.
+pub const SIMILAR: f32 = 0.5;
 
 /// Fewer words are all new after any edit.
 const MIN_WORDS: usize = 4;

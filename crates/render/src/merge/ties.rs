@@ -36,22 +36,29 @@ pub fn find(texts: Texts<'_>, rows: &[Row], reshaped: &Leaves, rewritten: &Leave
             rows.iter().filter(|row| row.units[BASE].is_some()).filter_map(|row| row.parts[side - MINE]).collect();
         let is_in_place = |row: &Row| row.units[BASE].is_some() || row.parts[side - MINE].is_some();
         tie(&is_in_place, &|one, next| is_one_change(texts, side, &deletions, [one, next]));
+        // What a rewritten paragraph lost can have become a new paragraph beside it.
+        let sentence = |row: &Row, text: usize| row.unit(texts, text).filter(|unit| unit.kind == Kind::Sentence);
+        let is_lost =
+            |row: &Row| row.units[side].is_none() && sentence(row, BASE).is_some_and(|unit| rewritten.contains(&(BASE, unit.leaf)));
+        let is_new = |row: &Row| row.units[BASE].is_none() && sentence(row, side).is_some();
+        tie(&is_in_place, &|one, next| (is_lost(one) && is_new(next)) || (is_new(one) && is_lost(next)));
     }
     tie(&|_| true, &|one, next| (one.clash == Some(ConflictKind::Order) && next.clash == one.clash) || (one.is_bound && next.is_bound));
     ties
 }
 
-/// Returns whether two rows are one deletion, replacement or new block, or perhaps a sentence that was split or joined.
+/// Returns whether two rows are one deletion, replacement or new block, or perhaps a sentence or key that was split or joined.
 fn is_one_change(texts: Texts<'_>, side: usize, deletions: &HashSet<Part>, rows: [&Row; 2]) -> bool {
     let is_edited = |row: &Row| row.unit(texts, BASE).zip(row.unit(texts, side)).is_some_and(|(base, unit)| base.key != unit.key);
-    let is_one_paragraph = |text: usize| {
-        let [one, next] = rows.map(|row| row.unit(texts, text).filter(|unit| unit.kind == Kind::Sentence).map(|unit| unit.leaf));
-        one.is_some() && one == next
+    let are_related = |text: usize| match rows.map(|row| row.unit(texts, text)) {
+        [Some(key), Some(next)] if key.is_front_matter => next.is_front_matter && next.depth > key.depth,
+        [Some(one), Some(next)] => one.kind == Kind::Sentence && one.leaf == next.leaf,
+        _ => false,
     };
     let [block, next_block] = rows.map(|row| row.unit(texts, side).filter(|_| !row.is_named).map(|unit| unit.block));
     match rows.map(|row| row.parts[side - MINE]) {
         [Some(one), Some(next)] => one == next && (deletions.contains(&one) || (block.is_some() && block == next_block)),
         [None, None] => false,
-        _ => rows.into_iter().any(is_edited) && (is_one_paragraph(BASE) || is_one_paragraph(side)),
+        _ => rows.into_iter().any(is_edited) && (are_related(BASE) || are_related(side)),
     }
 }

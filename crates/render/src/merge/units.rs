@@ -157,7 +157,7 @@ fn table_bodies(text: &str, HtmlTable { start_tag, rows, end_tag }: HtmlTable) -
     for body in rows.into_iter().map(|row| (Kind::HtmlRow, row.range, row.cells)).chain([(Kind::Fence, end_tag, Vec::new())]) {
         bodies.extend(lines(text, at..body.1.start).map(|line| (Kind::Line, line, Vec::new())));
         at = body.1.end;
-        bodies.push(body);
+        bodies.extend((!body.1.is_empty()).then_some(body));
     }
     bodies
 }

@@ -55,12 +55,15 @@ fn a_definition_that_is_taken_away_conflicts_with_a_new_citation() {
     is_one_choice(base, &base.replace("[a]", "[b]"), &base.replace("Two", "Two [a]"));
     let base = "Zero.\n\nOne.[^1]\n\nTwo.\n\n[^1]: The old note.\n";
     is_one_choice(base, "Zero.[^1]\n\nOne.[^2]\n\nTwo.\n\n[^1]: New.\n\n[^2]: The old note.\n", &base.replace("Two.", "Two.[^1]"));
+    is_one_choice(base, &base.replace("The old note", "Something else wholly"), &base.replace("Two.", "Two.[^1]"));
+    is_one_choice("One.\n\nTwo.\n\n[a]: /a\n", "One [a].\n\nTwo.\n\n[a]: /b\n", "One.\n\nTwo [a].\n\n[a]: /a\n");
 }
 
 #[test]
-fn a_sentence_that_is_taken_back_has_its_definition() {
+fn a_footnote_comes_and_goes_with_its_only_sentence() {
     let base = "It takes 5 days.[^1]\n\nTwo.\n\n[^1]: Measured.\n";
     is_one_choice(base, "Two.\n", &base.replace('5', "9"));
+    is_one_choice("It takes 2 days.\n\nTwo.\n", "It takes 3 days.\n\nTwo.\n", base);
 }
 
 #[test]

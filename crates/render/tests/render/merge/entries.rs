@@ -35,6 +35,7 @@ fn other_changes_that_would_spoil_the_front_matter_conflict() {
     for [base, one, other] in [
         ["author: Ada Lovelace\ntitle: T", "owner: Ada Lovelace\ntitle: T", "author: Ada Lovelace\ntitle: T\nowner: Bo"],
         ["title: T\nowners:\n  - Ada", "title: T", "title: T\nowners:\n  - Ada\n  - Bo"],
+        ["owners:\n  - Ada\nteams:\n  - Ops", "owners: Ada", "owners:\n  - Ada\nteams:\n  - Web"],
         ["title: T\nowners:\n  - Ada", "title: T\nowners: Ada", "title: T\nowners:\n  - Ada\n  - Bo"],
     ] {
         for (mine, theirs) in [(one, other), (other, one)] {

@@ -45,6 +45,8 @@ fn changes_that_would_put_a_value_under_another_heading_conflict() {
     }
     let [base, wider, shorter] = [BASE, WIDER, "Job Days/report 2"].map(|rows| table(rows, LAYOUTS[1]));
     conflicts(&base, &wider, &shorter, Deletion, &[wider.trim()]);
+    let [base, wider, longer] = [BASE, WIDER, &format!("{BASE}/sync 1")].map(|rows| table(rows, LAYOUTS[0]).replace("</table>\n", ""));
+    conflicts(&base, &wider, &longer, Columns, &[wider.trim()]);
 }
 
 #[test]

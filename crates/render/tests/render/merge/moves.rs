@@ -16,6 +16,16 @@ fn orders() -> Vec<[usize; 4]> {
 fn two_swaps_that_share_a_step_conflict() {
     let list = |[first, second, third]: [usize; 3]| format!("1. {}\n2. {}\n3. {}\n", STEPS[first], STEPS[second], STEPS[third]);
     conflicts(&list([0, 1, 2]), &list([1, 0, 2]), &list([0, 2, 1]), Order, &[list([1, 0, 2]).trim()]);
+    for (start, piece) in
+        [("Plan:\n", "\n- Step #: @"), ("# T", "\n\n## Step #: @\n\nCheck: @."), ("| N | Step |\n|---|---|", "\n| # | @ |")]
+    {
+        let [base, mine, theirs] = [["stop", "copy", "start"], ["copy", "stop", "start"], ["stop", "start", "copy"]].map(|steps| {
+            let steps = steps.iter().zip(1..).map(|(step, number)| piece.replace(" #", &format!(" {number}")).replace('@', step));
+            [start, &steps.collect::<String>(), "\n"].concat()
+        });
+        let merged = merge_texts(&base, &mine, &theirs);
+        assert_eq!((take_theirs(&merged), merged.text), (theirs, mine));
+    }
 }
 
 #[test]

@@ -23,6 +23,8 @@ fn a_rewritten_paragraph_conflicts_as_a_whole() {
             }
         }
     }
+    let split = "The cache holds no entries.\n\nEach read goes to disk. That costs little.";
+    conflicts(base, &edited, split, Edit, &[&edited]);
 }
 
 #[test]
