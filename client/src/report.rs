@@ -59,10 +59,11 @@ fn comment(Comment { by, body, outcome }: &Comment) -> String {
     said(&format!("{}{outcome}", person(by)), body)
 }
 
-pub fn conflict(label: &str, Conflict { version, mine, theirs, picture, .. }: &Conflict) -> String {
+pub fn conflict(label: &str, Conflict { version, mine, theirs, picture, linked, .. }: &Conflict) -> String {
     let picture = picture.as_ref().map(|path| format!(": both replaced the picture {path}")).unwrap_or_default();
+    let linked = model::conflict::describe_linked(linked.len()).map(|note| format!("{note}\n\n")).unwrap_or_default();
     format!(
-        "## Conflict {label} with version {version}{picture}\n\n{}",
+        "## Conflict {label} with version {version}{picture}\n\n{linked}{}",
         versions(("Mine", mine.as_deref().unwrap_or_default()), ("Theirs", theirs))
     )
 }

@@ -96,6 +96,8 @@ pub struct Design {
     pub title: String,
     /// 0 while nothing is accepted.
     pub version: i32,
+    #[serde(default)]
+    pub restricted: bool,
 }
 
 #[derive(Deserialize)]
@@ -194,6 +196,8 @@ pub struct Conflict {
     pub mine: Option<String>,
     pub theirs: String,
     pub picture: Option<String>,
+    #[serde(default)]
+    pub linked: Vec<Uuid>,
 }
 
 #[derive(Deserialize)]

@@ -3,8 +3,10 @@
 //! Yjs interleaves concurrent edits character by character, which turns `60` and `10` into `6010`. So the other side's update is applied
 //! as it is, to keep the lineage that later updates build on, and a repair then changes the text to the merged one.
 
+use std::collections::HashMap;
+
 use db::conflicts::{Arrival, ConflictRow, MergeRecord, Spot};
-use model::anchor::{Passage, passage_at};
+use model::anchor::{IndexedText, Passage};
 use model::conflict::ConflictKind;
 use model::ids::ConflictId;
 use model::picture::PictureMap;
@@ -100,7 +102,9 @@ pub fn unseen_markers(document: &Document, step2: &UpdateScan<'_>) -> Vec<u64> {
 pub fn anchor_conflicts(document: &mut Document, merged: MergedText, version: i32, offline: bool) -> Result<Vec<ConflictRow>, Damaged> {
     let MergedText { text, conflicts } = merged;
     let units = |bytes: usize| u32::try_from(text[..bytes].encode_utf16().count()).unwrap_or(u32::MAX);
-    let anchored = conflicts.into_iter().map(|TextConflict { kind, range, theirs }| {
+    let index = IndexedText::new(&text);
+    let mut groups = HashMap::new();
+    let anchored = conflicts.into_iter().map(|TextConflict { kind, range, theirs, group }| {
         let (spot, from, to) = if !range.is_empty() {
             (Spot::Passage, range.start, range.end)
         } else if let Some(line) = text[range.end..].split_inclusive('\n').next() {
@@ -110,8 +114,9 @@ pub fn anchor_conflicts(document: &mut Document, merged: MergedText, version: i3
         };
         let (from, to) = (units(from), units(to));
         let range = document.anchor(&[(from, to)])?.pop().flatten();
-        let passage = passage_at(&text, from, to);
-        Ok(ConflictRow { id: ConflictId(fresh_id()), version, kind, offline, theirs, range, passage, spot, is_picture: false })
+        let passage = index.passage_at(from, to);
+        let group = group.map(|group| *groups.entry(group).or_insert_with(fresh_id));
+        Ok(ConflictRow { id: ConflictId(fresh_id()), version, kind, offline, theirs, range, passage, spot, is_picture: false, group })
     });
     anchored.collect()
 }
@@ -129,6 +134,7 @@ pub fn picture_conflicts([mine, theirs]: [&PictureMap; 2], version: i32) -> Vec<
         passage: Passage { quote: path.clone(), ..Passage::default() },
         spot: Spot::Passage,
         is_picture: true,
+        group: None,
     });
     conflicts.collect()
 }

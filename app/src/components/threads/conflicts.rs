@@ -2,7 +2,7 @@
 
 use api::conflicts::{ListConflicts, ResolveConflict};
 use leptos::prelude::*;
-use model::conflict::{Conflict, Resolution, without_blank_edges};
+use model::conflict::{Conflict, Resolution, describe_linked, without_blank_edges};
 use model::ids::ThreadId;
 
 use super::margin::MarginState;
@@ -45,6 +45,7 @@ fn ConflictCard(first: Conflict, conflicts: Refetchable<Vec<Conflict>>) -> impl 
         first.picture.as_ref().map_or_else(|| first.kind.explanation().to_owned(), |path| format!("Both replaced the picture {path}."));
     let (my_name, their_name) = if first.offline { ("Mine, written offline", "Theirs, written meanwhile") } else { ("Mine", "Theirs") };
     let conflict = Memo::new(move |_| conflicts.get().into_iter().find(|conflict| conflict.id == id).unwrap_or_else(|| first.clone()));
+    let linked = move || describe_linked(conflict.with(|conflict| conflict.linked.len())).map(|note| view! { <p class="muted">{note}</p> });
     let versions = move || {
         let Conflict { mine, theirs, picture, .. } = conflict.get();
         let version_view =
@@ -71,6 +72,7 @@ fn ConflictCard(first: Conflict, conflicts: Refetchable<Vec<Conflict>>) -> impl 
             </header>
             <p>{explanation}</p>
             {versions}
+            {linked}
             <Show when=move || margin.is_editor.get() fallback=|| view! { <p class="muted">"An editor can resolve it."</p> }>
                 <ConflictActions conflict conflicts/>
             </Show>

@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 use sqlx::types::Json;
 use sqlx::{PgConnection, PgExecutor};
 use time::OffsetDateTime;
+use uuid::Uuid;
 
 use crate::Writer;
 use crate::decode::parse_enum;
@@ -37,6 +38,8 @@ pub struct ConflictRow {
     pub spot: Spot,
     /// Whether both replaced the picture whose path is the passage's quote. `theirs` is then the accepted picture's address.
     pub is_picture: bool,
+    /// Shared by the conflicts that are resolved alike.
+    pub group: Option<Uuid>,
 }
 
 impl ConflictRow {
@@ -53,6 +56,8 @@ struct StoredPassage {
     passage: Passage,
     #[serde(default)]
     is_picture: bool,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    group: Option<Uuid>,
 }
 
 /// A proposal just before an accepted version reached it.
@@ -91,7 +96,7 @@ pub async fn insert(db: &mut PgConnection, proposal: ProposalId, conflicts: &[Co
             conflict.theirs,
             conflict.range.as_ref().map(|range| range.start.as_slice()),
             conflict.range.as_ref().map(|range| range.end.as_slice()),
-            Json(StoredPassage { passage: conflict.passage.clone(), is_picture: conflict.is_picture }) as _,
+            Json(StoredPassage { passage: conflict.passage.clone(), is_picture: conflict.is_picture, group: conflict.group }) as _,
             conflict.spot as Spot,
             at,
         )
@@ -124,6 +129,7 @@ pub async fn list_open(db: impl PgExecutor<'_>, proposal: ProposalId) -> sqlx::R
                 theirs: row.theirs,
                 range: row.start_at.zip(row.end_at).map(|(start, end)| AnchorRange { start, end }),
                 is_picture: row.passage.is_picture,
+                group: row.passage.group,
                 passage: row.passage.0.passage,
                 spot: row.spot,
             })
@@ -131,10 +137,25 @@ pub async fn list_open(db: impl PgExecutor<'_>, proposal: ProposalId) -> sqlx::R
         .collect()
 }
 
-pub async fn exists(db: impl PgExecutor<'_>, proposal: ProposalId, conflict: ConflictId) -> sqlx::Result<bool> {
-    sqlx::query_scalar!(r#"select exists (select from conflicts where proposal = $1 and id = $2) as "exists!""#, proposal.0, conflict.0)
-        .fetch_one(db)
-        .await
+/// Returns whether a conflict belongs to a group and was resolved in this way, or `None` if the proposal has no such conflict.
+pub async fn is_resolved_in_group(
+    db: impl PgExecutor<'_>,
+    proposal: ProposalId,
+    conflict: ConflictId,
+    resolution: &str,
+) -> sqlx::Result<Option<bool>> {
+    sqlx::query_scalar!(
+        r#"
+        select (passage->>'group' is not null and resolution is not distinct from $3) as "is_resolved!"
+        from conflicts
+        where proposal = $1 and id = $2
+        "#,
+        proposal.0,
+        conflict.0,
+        resolution,
+    )
+    .fetch_optional(db)
+    .await
 }
 
 pub async fn find_facts(db: impl PgExecutor<'_>, proposal: ProposalId) -> sqlx::Result<ConflictFacts> {

@@ -9,11 +9,11 @@ use crate::thread::Anchor;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ConflictKind {
-    /// Both changed the same sentence, cell, item or line of code.
+    /// Both changed the same sentence, cell, item or line of code, or added the same key or row with different values.
     Edit,
     /// One deleted what the other changed, moved or added to.
     Deletion,
-    /// Both added a footnote or link definition with the same label.
+    /// Both defined the same label of a footnote or link, or one took away a definition that the other cites.
     Definition,
     /// One changed a table's columns in a way that the other's changes do not fit.
     Columns,
@@ -39,7 +39,9 @@ impl ConflictKind {
         match self {
             Self::Edit => "Both changed this passage.",
             Self::Deletion => "One deleted this passage, and the other changed it.",
-            Self::Definition => "Both added a footnote or link with this label. To keep both, give one of them another label.",
+            Self::Definition => {
+                "Both gave a footnote or link the same label, or one removed what the other cites. To keep two, give yours another label first."
+            }
             Self::Columns => "One changed this table's columns, and the other's changes do not fit them.",
             Self::Order => "Both moved parts of this passage, to different places.",
         }
@@ -70,6 +72,9 @@ pub struct Conflict {
     /// The path of a picture that both replaced. The two sides are then the addresses of their pictures.
     #[serde(default)]
     pub picture: Option<String>,
+    /// The conflicts that keeping mine or taking theirs resolves too, such as those of a footnote and of the sentences that cite it.
+    #[serde(default)]
+    pub linked: Vec<ConflictId>,
     /// The passage, or its neighbour if the proposal has nothing there.
     pub anchor: Anchor,
 }
@@ -140,6 +145,12 @@ pub fn describe_open(count: u32) -> String {
         1 => "One passage conflicts with the accepted text.".into(),
         _ => format!("{count} passages conflict with the accepted text."),
     }
+}
+
+/// Returns what a choice does to a conflict's linked conflicts, if it has any.
+pub fn describe_linked(count: usize) -> Option<String> {
+    let others = if count == 1 { "one other conflict".to_owned() } else { format!("{count} other conflicts") };
+    (count > 0).then(|| format!("Keeping mine or taking theirs also resolves {others} about the same footnote or link."))
 }
 
 #[cfg(test)]

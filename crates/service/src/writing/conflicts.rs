@@ -2,22 +2,19 @@
 
 use api::conflicts::{ChooseResolution, ListConflicts, ResolveConflict};
 use async_trait::async_trait;
-use data_encoding::HEXLOWER;
 use model::account::Caller;
 use model::conflict::{Conflict, Resolution};
 use model::ids::ProposalId;
 use model::picture::PictureMap;
 use model::role::Permission;
 use model::token::Scope;
-use rooms::{AnchorRange, CommittedText, RangeReplacement, RoomError, ServerEdit, TextChange};
-use sha2::{Digest, Sha256};
 
-use self::locate::LocatedConflict;
 use crate::access::Grant;
 use crate::library::history::Event;
 use crate::{Error, Handle, Result, Service};
 
 mod locate;
+mod replace;
 
 #[async_trait]
 impl Handle<ListConflicts> for Service {
@@ -57,24 +54,38 @@ impl Handle<ResolveConflict> for Service {
         if matches!(&resolution, Resolution::New(text) if text.contains('\0')) {
             return Err(Error::invalid("text", "This contains a null character (U+0000). Remove it."));
         }
-        let Some(row) = db::conflicts::list_open(&self.db, proposal).await?.into_iter().find(|row| row.id == conflict) else {
-            let exists = db::conflicts::exists(&self.db, proposal, conflict).await?;
-            return Err(if exists { already_resolved() } else { Error::not_found("conflict") });
+        let mut rows = db::conflicts::list_open(&self.db, proposal).await?;
+        let Some((version, group)) = rows.iter().find(|row| row.id == conflict).map(|row| (row.version, row.group)) else {
+            // A program that works through a list comes to conflicts that its first choice has resolved too.
+            let is_repeated = db::conflicts::is_resolved_in_group(&self.db, proposal, conflict, resolution.as_str()).await?;
+            let is_repeated = is_repeated.ok_or_else(|| Error::not_found("conflict"))? && !matches!(resolution, Resolution::New(_));
+            return if is_repeated { Ok(()) } else { Err(already_resolved()) };
         };
-        let version = row.version;
+        let group = group.filter(|_| !matches!(resolution, Resolution::New(_)));
+        rows.retain(|row| row.id == conflict || (group.is_some() && row.group == group));
+        let mut linked = Vec::new();
         if resolution != Resolution::Mine {
             self.require_editable(proposal).await?;
-            let (live, mut located) = self.locate_conflicts(proposal, vec![row]).await?;
-            let located = located.pop().filter(|located| mine.is_none() || located.conflict.mine == mine).ok_or_else(passage_changed)?;
-            match &located.conflict.picture {
+            let (live, mut located) = self.locate_conflicts(proposal, rows).await?;
+            let chosen = located.iter().map(|located| &located.conflict).find(|other| other.id == conflict);
+            let chosen = chosen.filter(|chosen| mine.is_none() || chosen.mine == mine).ok_or_else(passage_changed)?.clone();
+            linked = chosen.linked;
+            located.retain(|other| other.conflict.id == conflict || linked.contains(&other.conflict.id));
+            match &chosen.picture {
                 Some(path) if resolution == Resolution::Theirs => self.take_picture(grant, proposal, version, path).await?,
                 Some(_) => return Err(Error::invalid("resolution", "To use a third picture, replace this one and then keep yours.")),
-                None => self.replace_passage(caller, proposal, &live, located, &resolution).await?,
+                None => self.replace_passages(caller, proposal, &live, &located, &resolution).await?,
             }
+        } else if group.is_some() {
+            let located = self.locate_conflicts(proposal, rows).await?.1;
+            linked.extend(located.into_iter().filter(|other| other.conflict.id == conflict).flat_map(|chosen| chosen.conflict.linked));
         }
         let (mut change, context) = self.change_proposal(grant, proposal).await?;
         if !db::conflicts::resolve(&mut change.tx, conflict, resolution.as_str()).await? {
             return Err(already_resolved());
+        }
+        for other in linked {
+            db::conflicts::resolve(&mut change.tx, other, resolution.as_str()).await?;
         }
         if db::conflicts::find_facts(&mut *change.tx, proposal).await?.open == 0 {
             change.announce_last_resolution(&context, version).await?;
@@ -90,30 +101,6 @@ impl Service {
         let accepted = db::versions::find_by_proposal(&self.db, proposal, version).await?.ok_or_else(|| Error::not_found("version"))?;
         let theirs: PictureMap = accepted.pictures.0.into_iter().filter(|(key, _)| key == path).collect();
         self.change_pictures(grant, proposal, &theirs, &[]).await
-    }
-
-    /// Replaces the proposal's side of a conflict, as an edit of the caller's.
-    async fn replace_passage(
-        &self,
-        caller: &Caller,
-        proposal: ProposalId,
-        live: &CommittedText,
-        LocatedConflict { conflict, place }: LocatedConflict,
-        resolution: &Resolution,
-    ) -> Result<()> {
-        let (Some(mine), Some(place)) = (conflict.mine, place) else { return Err(passage_changed()) };
-        let text = resolution.replacement(&mine, &conflict.theirs);
-        // In an empty text there are no positions, and none are needed.
-        let range = self.rooms.anchor(proposal, live.seq, vec![place.anchored]).await?.pop().flatten();
-        let range = range.unwrap_or(AnchorRange { start: vec![0], end: vec![0] });
-        let replacement = RangeReplacement { range, replacement: place.with_words(&text), original: place.quote };
-        // A repeated request must not insert the text twice.
-        let cause = format!("conflict {} {}", conflict.id, HEXLOWER.encode(&Sha256::digest(&text)));
-        let edit = ServerEdit { account: Some(caller.account), cause: Some(cause), change: TextChange::Replace(vec![replacement]) };
-        match self.rooms.edit(proposal, edit).await {
-            Err(RoomError::Outdated) => Err(passage_changed()),
-            edited => Ok(edited.map(drop)?),
-        }
     }
 }
 

@@ -37,10 +37,14 @@ pub struct ConflictItem {
     theirs: String,
     /// The path of a picture that both replaced. `mine` and `theirs` are then the addresses of the two pictures, and `new` is refused.
     picture: Option<String>,
+    /// The conflicts that `mine` or `theirs` resolves together with this one, such as a footnote's and those of the sentences that cite it.
+    /// Left out if there are none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    linked: Vec<Uuid>,
 }
 
 impl From<Conflict> for ConflictItem {
-    fn from(Conflict { id, kind, version, offline, mine, theirs, picture, .. }: Conflict) -> Self {
-        Self { id: id.0, kind, version, offline, mine, theirs, picture }
+    fn from(Conflict { id, kind, version, offline, mine, theirs, picture, linked, .. }: Conflict) -> Self {
+        Self { id: id.0, kind, version, offline, mine, theirs, picture, linked: linked.into_iter().map(|other| other.0).collect() }
     }
 }

@@ -5,7 +5,7 @@ use base64::prelude::BASE64_STANDARD;
 use db::conflicts::{ConflictRow, Spot};
 use model::anchor::{Placement, locate, slice};
 use model::conflict::Conflict;
-use model::ids::ProposalId;
+use model::ids::{ConflictId, ProposalId};
 use model::picture::PictureMap;
 use model::thread::Anchor;
 use rooms::{AnchorRange, CommittedText};
@@ -34,7 +34,7 @@ impl LocatedConflict {
 pub(crate) struct Place {
     /// In UTF-16 units.
     pub anchored: (u32, u32),
-    pub quote: String,
+    quote: String,
     spot: Spot,
     is_changed: bool,
 }
@@ -47,15 +47,6 @@ impl Place {
             Spot::Passage => (from, to),
             Spot::Before => (from, from),
             Spot::After => (to, to),
-        }
-    }
-
-    /// Returns the anchored passage with other words in place of the proposal's.
-    pub fn with_words(&self, words: &str) -> String {
-        match self.spot {
-            Spot::Passage => words.to_owned(),
-            Spot::Before => [words, &self.quote].concat(),
-            Spot::After => [&self.quote, words].concat(),
         }
     }
 }
@@ -80,9 +71,23 @@ impl Service {
         let offsets = found.iter().map_while(|(place, _)| Some(place.as_ref()?.anchored)).collect();
         let mut positions = self.rooms.anchor(proposal, live.seq, offsets).await?.into_iter();
         let pictures = self.proposal_context(proposal).await?.pictures;
-        let located = found.into_iter().map(|(place, row)| to_located(row, place, positions.next().flatten(), &pictures)).collect();
-        Ok((live, located))
+        let linked = find_linked(&found);
+        let located = found
+            .into_iter()
+            .zip(linked)
+            .map(|((place, row), linked)| to_located(row, place, positions.next().flatten(), &pictures, linked));
+        Ok((live, located.collect()))
     }
+}
+
+/// Returns for each conflict the others of its group. Whoever edits a passage settles it by hand, which takes it out of its group.
+fn find_linked(found: &[(Option<Place>, ConflictRow)]) -> Vec<Vec<ConflictId>> {
+    let is_intact = |place: &Place| place.spot != Spot::Passage || !place.is_changed;
+    let groups: Vec<_> = found.iter().map(|(place, row)| (row.id, row.group.filter(|_| place.as_ref().is_some_and(is_intact)))).collect();
+    let linked = groups.iter().map(|(id, group)| {
+        groups.iter().filter(|other| group.is_some() && other.1 == *group && other.0 != *id).map(|(other, _)| *other).collect()
+    });
+    linked.collect()
 }
 
 fn find_place(text: &str, resolved: Option<(u32, u32)>, row: &ConflictRow) -> Option<Place> {
@@ -105,7 +110,13 @@ fn find_place(text: &str, resolved: Option<(u32, u32)>, row: &ConflictRow) -> Op
     Some(Place { anchored: (from, to), quote: slice(text, from, to)?.to_owned(), spot: row.spot, is_changed })
 }
 
-fn to_located(row: ConflictRow, place: Option<Place>, positions: Option<AnchorRange>, pictures: &PictureMap) -> LocatedConflict {
+fn to_located(
+    row: ConflictRow,
+    place: Option<Place>,
+    positions: Option<AnchorRange>,
+    pictures: &PictureMap,
+    linked: Vec<ConflictId>,
+) -> LocatedConflict {
     let picture = row.picture().map(str::to_owned);
     let ConflictRow { id, kind, version, offline, theirs, .. } = row;
     let anchor = place.as_ref().zip(positions).map_or(Anchor::Detached, |(place, AnchorRange { start, end })| Anchor::At {
@@ -120,5 +131,5 @@ fn to_located(row: ConflictRow, place: Option<Place>, positions: Option<AnchorRa
         None if place.spot == Spot::Passage => place.quote.clone(),
         None => String::new(),
     });
-    LocatedConflict { conflict: Conflict { id, kind, version, offline, mine, theirs, picture, anchor }, place }
+    LocatedConflict { conflict: Conflict { id, kind, version, offline, mine, theirs, picture, linked, anchor }, place }
 }

@@ -23,6 +23,7 @@ use crate::fixture::{SLUG, World, conflict_code, invalid_field};
 use crate::random::cases;
 
 mod behind;
+mod linked;
 mod offline;
 mod parallel;
 mod pictures;
@@ -31,8 +32,11 @@ const TEXT: &str = "# Calls\n\nThe timeout is 30 seconds.\n\n## Retries\n\nWait 
 
 /// Creates a design with this accepted text, and returns its number.
 async fn accept(world: &World, text: &str) -> i32 {
-    let created =
-        world.service.import_design(&world.ada, SLUG, DesignImport { title: "Calls".into(), markdown: text.into() }).await.unwrap();
+    let created = world
+        .service
+        .import_design(&world.ada, SLUG, DesignImport { title: "Calls".into(), markdown: text.into(), restricted: false })
+        .await
+        .unwrap();
     merge(world, created.proposal).await;
     created.number
 }
@@ -281,13 +285,16 @@ async fn random_proposals_lose_no_edit_and_gain_no_word(db: PgPool) {
     for seed in first..first + count {
         let case = Case::new(
             seed,
-            [Edits::InOtherBlocks, Edits::AgainstMoves].get(usize::try_from(seed % 6).unwrap()).copied().unwrap_or(Edits::Any),
+            [Edits::InOtherBlocks, Edits::AgainstMoves, Edits::InOneBlock]
+                .get(usize::try_from(seed % 6).unwrap())
+                .copied()
+                .unwrap_or(Edits::Any),
         );
         let design = accept(&world, &case.base).await;
         let proposal = propose(&world, &world.ada, design, &case.mine).await;
         merge(&world, propose(&world, &world.cy, design, &case.theirs).await).await;
         let (merged, found) = (world.text(proposal).await, conflicts(&world, proposal).await.len());
-        for _ in 0..found {
+        while !conflicts(&world, proposal).await.is_empty() {
             resolve(&world, &world.ada, proposal, Resolution::Theirs).await.unwrap();
         }
         case.check(&merged, &world.text(proposal).await, found);

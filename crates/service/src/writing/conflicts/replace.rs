@@ -1,0 +1,73 @@
+//! Replaces the proposal's side of conflicts.
+
+use data_encoding::HEXLOWER;
+use model::account::Caller;
+use model::anchor::IndexedText;
+use model::conflict::Resolution;
+use model::ids::ProposalId;
+use rooms::{AnchorRange, CommittedText, RangeReplacement, RoomError, ServerEdit, TextChange};
+use sha2::{Digest, Sha256};
+
+use super::locate::LocatedConflict;
+use super::passage_changed;
+use crate::{Result, Service};
+
+/// A stretch of anchored passages, in UTF-16 units. An empty passage is anchored to its neighbour, which can be another of them.
+struct Stretch {
+    range: (u32, u32),
+    /// The proposal's words in it, and what takes their place.
+    edits: Vec<((u32, u32), String)>,
+}
+
+impl Service {
+    /// Makes one edit of the caller's, so that linked conflicts change together or not at all. They must be in text order.
+    pub(super) async fn replace_passages(
+        &self,
+        caller: &Caller,
+        proposal: ProposalId,
+        live: &CommittedText,
+        located: &[LocatedConflict],
+        resolution: &Resolution,
+    ) -> Result<()> {
+        let stretches = find_stretches(located, resolution).ok_or_else(passage_changed)?;
+        let ranges = self.rooms.anchor(proposal, live.seq, stretches.iter().map(|stretch| stretch.range).collect()).await?;
+        let text = IndexedText::new(&live.text);
+        let replacements = stretches.iter().zip(ranges).map(|(stretch, range)| stretch.replacement(&text, range));
+        let change = TextChange::Replace(replacements.collect::<Option<_>>().ok_or_else(passage_changed)?);
+        // A repeated request must not insert the text twice.
+        let texts: String = stretches.iter().flat_map(|stretch| &stretch.edits).map(|(_, text)| text.as_str()).collect();
+        let cause = located.first().map(|first| format!("conflict {} {}", first.conflict.id, HEXLOWER.encode(&Sha256::digest(&texts))));
+        match self.rooms.edit(proposal, ServerEdit { account: Some(caller.account), cause, change }).await {
+            Err(RoomError::Outdated) => Err(passage_changed()),
+            edited => Ok(edited.map(drop)?),
+        }
+    }
+}
+
+/// Returns `None` if a passage can no longer be found.
+fn find_stretches(located: &[LocatedConflict], resolution: &Resolution) -> Option<Vec<Stretch>> {
+    let mut stretches: Vec<Stretch> = Vec::new();
+    for LocatedConflict { conflict, place } in located {
+        let (place, text) = (place.as_ref()?, resolution.replacement(conflict.mine.as_deref()?, &conflict.theirs));
+        let mut stretch = Stretch { range: place.anchored, edits: vec![(place.words(), text)] };
+        while let Some(Stretch { range: (from, to), edits }) = stretches.pop_if(|last| last.range.1 >= stretch.range.0) {
+            stretch = Stretch { range: (from.min(stretch.range.0), to.max(stretch.range.1)), edits: [edits, stretch.edits].concat() };
+        }
+        stretches.push(stretch);
+    }
+    Some(stretches)
+}
+
+impl Stretch {
+    fn replacement(&self, text: &IndexedText<'_>, range: Option<AnchorRange>) -> Option<RangeReplacement> {
+        let ((mut at, end), mut replacement) = (self.range, String::new());
+        for ((from, to), words) in &self.edits {
+            replacement.extend([text.slice(at, *from)?, words.as_str()]);
+            at = *to;
+        }
+        replacement.push_str(text.slice(at, end)?);
+        // In an empty text there are no positions, and none are needed.
+        let range = range.unwrap_or(AnchorRange { start: vec![0], end: vec![0] });
+        Some(RangeReplacement { range, replacement, original: text.slice(self.range.0, end)?.to_owned() })
+    }
+}

@@ -1,0 +1,49 @@
+//! A definition and the passages that cite it are resolved alike.
+
+use api::conflicts::ResolveConflict;
+use model::conflict::Resolution;
+use sqlx::PgPool;
+
+use super::{accept, conflicts, merge, propose, resolve};
+use crate::fixture::{World, conflict_code};
+
+const FOOTNOTES: [&str; 3] = ["One.\n\nTwo.\n", "One.[^1]\n\nTwo.\n\n[^1]: Mine.\n", "One.\n\nTwo.[^1]\n\n[^1]: Theirs.\n"];
+const LINK: [&str; 3] = ["Read it.\n\nEnd.\n\n[a]: /a\n", "Read it.\n\nEnd.\n", "Read [a].\n\nEnd.\n\n[a]: /a\n"];
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn one_choice_settles_a_definition_and_its_citations(db: PgPool) {
+    let world = World::new(db).await;
+    for ([base, mine, theirs], chosen, resolution) in
+        [(FOOTNOTES, 0, Resolution::Mine), (FOOTNOTES, 1, Resolution::Theirs), (LINK, 0, Resolution::Theirs), (LINK, 1, Resolution::Mine)]
+    {
+        let design = accept(&world, base).await;
+        let proposal = propose(&world, &world.ada, design, mine).await;
+        merge(&world, propose(&world, &world.cy, design, theirs).await).await;
+        let listed = conflicts(&world, proposal).await;
+        assert!(listed.iter().all(|conflict| conflict.linked.len() == listed.len() - 1));
+        let choose = async |index: usize, resolution: &Resolution| {
+            let (conflict, mine) = (listed[index].id, listed[index].mine.clone());
+            world.service.call(&world.ada, ResolveConflict { proposal, conflict, resolution: resolution.clone(), mine }).await
+        };
+        choose(chosen, &resolution).await.unwrap();
+        let (text, opposite) = if resolution == Resolution::Mine { (mine, Resolution::Theirs) } else { (theirs, Resolution::Mine) };
+        assert_eq!(conflicts(&world, proposal).await, []);
+        // A program that works through its list can repeat the choice, but not change it.
+        choose(1 - chosen, &resolution).await.unwrap();
+        assert_eq!(conflict_code(choose(1 - chosen, &opposite).await), "already-resolved");
+        assert_eq!(world.text(proposal).await, text);
+    }
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn passages_that_were_rewritten_by_hand_are_resolved_alone(db: PgPool) {
+    let (world, [base, mine, theirs]) = (World::new(db).await, FOOTNOTES);
+    accept(&world, base).await;
+    let proposal = propose(&world, &world.ada, 1, mine).await;
+    merge(&world, propose(&world, &world.cy, 1, theirs).await).await;
+    world.write(&world.ada, proposal, &mine.replace("^1", "^2")).await;
+    for resolution in [Resolution::Mine, Resolution::Theirs, Resolution::New("[^1]: Theirs.\n\n[^2]: Mine.".into())] {
+        resolve(&world, &world.ada, proposal, resolution).await.unwrap();
+    }
+    assert_eq!(world.text(proposal).await, "One.[^2]\n\nTwo.[^1]\n\n[^1]: Theirs.\n\n[^2]: Mine.\n");
+}
