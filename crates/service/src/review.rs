@@ -11,4 +11,5 @@ pub(crate) mod reviewers;
 pub(crate) mod reviews;
 pub(crate) mod revisions;
 pub(crate) mod shares;
+mod snapshots;
 pub(crate) mod statuses;

@@ -1,12 +1,14 @@
 //! Read-only queries for the texts of accepted versions and revisions. Merging and "Send for review" write them.
 
-use model::approval;
+use model::approval::AcceptedSnapshot;
 use model::ids::{DesignId, ProposalId};
 use model::picture::PictureMap;
 use model::section::Section;
 use sqlx::PgExecutor;
 use sqlx::types::Json;
 use time::OffsetDateTime;
+
+use crate::revisions::Stored;
 
 /// The title and text of a version or revision.
 pub struct VersionText {
@@ -43,15 +45,23 @@ pub async fn find_by_number(db: impl PgExecutor<'_>, design: DesignId, number: i
 }
 
 /// Loads the titles and sections of these versions, for comparison with a revision.
-pub async fn load_outlines(db: impl PgExecutor<'_>, design: DesignId, numbers: &[i32]) -> sqlx::Result<Vec<approval::AcceptedSnapshot>> {
+pub async fn load_outlines(db: impl PgExecutor<'_>, design: DesignId, numbers: &[i32]) -> sqlx::Result<Vec<Stored<AcceptedSnapshot>>> {
     let rows = sqlx::query!(
-        r#"select number, title, sections as "sections: Json<Vec<Section>>" from versions where design = $1 and number = any($2)"#,
+        r#"
+        select number, title, sections as "sections: Json<Vec<Section>>", sections -> 0 -> 'rules' is null as "is_outdated!"
+        from versions
+        where design = $1 and number = any($2)
+        "#,
         design.0,
         numbers,
     )
     .fetch_all(db)
     .await?;
-    Ok(rows.into_iter().map(|row| approval::AcceptedSnapshot { version: row.number, title: row.title, sections: row.sections.0 }).collect())
+    let stored = rows.into_iter().map(|row| Stored {
+        snapshot: AcceptedSnapshot { version: row.number, title: row.title, sections: row.sections.0 },
+        is_outdated: row.is_outdated,
+    });
+    Ok(stored.collect())
 }
 
 /// Returns a version's Yjs state, from which proposals are forked.

@@ -12,6 +12,15 @@ use time::OffsetDateTime;
 use crate::Writer;
 use crate::decode::person;
 
+/// A revision or a version with the sections that were stored for it.
+///
+/// The first stored section has `"rules": 2`, unless a release stored it that knew neither HTML headings nor what encloses a section.
+pub struct Stored<T> {
+    pub snapshot: T,
+    /// Whether the sections follow those earlier rules.
+    pub is_outdated: bool,
+}
+
 pub struct NewRevision<'a> {
     pub proposal: ProposalId,
     /// The latest number plus one, read under the proposal's lock.
@@ -45,7 +54,7 @@ pub async fn insert(db: &mut Writer, new: NewRevision<'_>) -> sqlx::Result<()> {
             proposal, number, title, text, content_hash, sections, state, seq, base, editorial, architecture_errors, created_by, created_at,
             pictures, pictures_hash
         )
-        values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15)
+        values ($1, $2, $3, $4, $5, jsonb_set($6, '{0,rules}', '2'), $7, $8, $9, $10, $11, $12, $13, $14, $15)
         ",
         new.proposal.0,
         new.number,
@@ -104,10 +113,15 @@ pub async fn find_latest(db: impl PgExecutor<'_>, proposal: ProposalId) -> sqlx:
 
 /// Lists the revisions whose approvals could count for the latest revision, oldest first: those with the same title and text, plus, if
 /// `approved` is set, those that have an approval.
-pub async fn list_for_approvals(db: impl PgExecutor<'_>, proposal: ProposalId, approved: bool) -> sqlx::Result<Vec<RevisionSnapshot>> {
+pub async fn list_for_approvals(
+    db: impl PgExecutor<'_>,
+    proposal: ProposalId,
+    approved: bool,
+) -> sqlx::Result<Vec<Stored<RevisionSnapshot>>> {
     let rows = sqlx::query!(
         r#"
-        select number, base, title, encode(content_hash, 'hex') as "content_hash!", sections as "sections: Json<Vec<Section>>"
+        select number, base, title, encode(content_hash, 'hex') as "content_hash!", sections as "sections: Json<Vec<Section>>",
+            sections -> 0 -> 'rules' is null as "is_outdated!"
         from revisions
         where proposal = $1
             and (
@@ -123,12 +137,15 @@ pub async fn list_for_approvals(db: impl PgExecutor<'_>, proposal: ProposalId, a
     .await?;
     Ok(rows
         .into_iter()
-        .map(|row| RevisionSnapshot {
-            number: row.number,
-            base: row.base,
-            title: row.title,
-            content_hash: row.content_hash,
-            sections: row.sections.0,
+        .map(|row| Stored {
+            snapshot: RevisionSnapshot {
+                number: row.number,
+                base: row.base,
+                title: row.title,
+                content_hash: row.content_hash,
+                sections: row.sections.0,
+            },
+            is_outdated: row.is_outdated,
         })
         .collect())
 }

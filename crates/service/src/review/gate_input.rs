@@ -2,7 +2,7 @@
 
 use db::context::ProposalContext;
 use db::revisions::RevisionRow;
-use model::approval::{AcceptedSnapshot, IneligibleReason, RevisionSnapshot, SubmittedVerdict, VerdictOutcome};
+use model::approval::{IneligibleReason, SubmittedVerdict, VerdictOutcome};
 use model::gate::{CommentTimeFacts, Gate, GateFacts};
 use model::ids::{AccountId, ProposalId};
 use model::policy::ApprovalScope;
@@ -14,6 +14,7 @@ use time::{OffsetDateTime, UtcOffset};
 
 use super::practices::question_statuses;
 use super::revisions::has_content;
+use super::snapshots;
 use crate::{Error, Result, Service};
 
 /// A proposal's revisions, reviews and rules.
@@ -39,7 +40,7 @@ pub(crate) async fn load_gate_input(
     text_as_revised: bool,
     practices: Option<Vec<QuestionStatus>>,
     now: OffsetDateTime,
-) -> sqlx::Result<GateInput> {
+) -> Result<GateInput> {
     let proposal = context.proposal;
     let mut reviews = db::reviews::list(&mut *db, proposal).await?;
     let (authors, overrides) = match newest {
@@ -53,14 +54,14 @@ pub(crate) async fn load_gate_input(
     if policy.needs_browser() && context.state != ProposalState::Merged {
         reviews.iter_mut().for_each(discount_token_approval);
     }
-    let revisions = db::revisions::list_for_approvals(&mut *db, proposal, policy.cover == ApprovalScope::BySection).await?;
     let editorial = db::revisions::list_editorial(&mut *db, proposal).await?;
     let owners = db::owners::list_by_design(&mut *db, context.design).await?;
-    let by_section = policy.cover == ApprovalScope::BySection || !owners.is_empty();
+    let by_section = policy.cover == ApprovalScope::BySection;
+    let (revisions, accepted) = snapshots::load(&mut *db, context, by_section, by_section || !owners.is_empty()).await?;
     let senders = db::returned_edits::list_senders(&mut *db, proposal).await?;
     let mut facts = GateFacts {
         policy,
-        accepted: if by_section { load_bases(&mut *db, context, &revisions).await? } else { Vec::new() },
+        accepted,
         editorial,
         owners,
         state: context.state,
@@ -123,17 +124,7 @@ pub(crate) async fn gate_input_as_revised(
     now: OffsetDateTime,
 ) -> Result<GateInput> {
     let practices = question_statuses(db, context, &newest.text).await?;
-    Ok(load_gate_input(db, context, Some(newest), true, practices, now).await?)
-}
-
-/// Loads the accepted versions that the revisions are based on.
-async fn load_bases(
-    db: &mut PgConnection,
-    context: &ProposalContext,
-    revisions: &[RevisionSnapshot],
-) -> sqlx::Result<Vec<AcceptedSnapshot>> {
-    let versions: Vec<i32> = revisions.iter().map(|revision| revision.base).chain([context.base]).collect();
-    db::versions::load_outlines(db, context.design, &versions).await
+    load_gate_input(db, context, Some(newest), true, practices, now).await
 }
 
 impl Service {
@@ -148,7 +139,7 @@ impl Service {
             None => false,
         };
         let practices = question_statuses(&mut db, &context, &live).await?;
-        Ok(load_gate_input(&mut db, &context, newest.as_ref(), same, practices, self.clock.now()).await?)
+        load_gate_input(&mut db, &context, newest.as_ref(), same, practices, self.clock.now()).await
     }
 
     /// Reads the committed live text. Call it before taking a connection, because the room may need one itself.

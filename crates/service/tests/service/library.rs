@@ -8,6 +8,7 @@ mod import;
 mod lifecycle;
 mod map;
 mod moves;
+mod owned_sections;
 mod owners;
 mod references;
 mod removed_pictures;

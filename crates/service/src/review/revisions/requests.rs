@@ -11,6 +11,7 @@ use model::{approval, owner};
 
 use crate::Result;
 use crate::change::Change;
+use crate::review::snapshots;
 
 /// Stores the requests. `components` pairs each changed component of the architecture with its owner.
 pub(super) async fn request(
@@ -18,7 +19,7 @@ pub(super) async fn request(
     context: &ProposalContext,
     chosen: &[Party],
     components: &[(String, String)],
-) -> sqlx::Result<()> {
+) -> Result<()> {
     ask(change, context.proposal, chosen).await?;
     db::owners::replace_component_requests(&mut change.tx, (context.team, context.proposal), components, change.at).await?;
     ask_owners(change, context).await
@@ -31,17 +32,16 @@ pub(super) async fn ask(change: &mut Change, proposal: ProposalId, chosen: &[Par
 }
 
 /// Requests a review from the owners of the sections that the newest revision changes and of the design's labels, and from no other owner.
-pub(crate) async fn ask_owners<By>(change: &mut Change<By>, context: &ProposalContext) -> sqlx::Result<()> {
+pub(crate) async fn ask_owners<By>(change: &mut Change<By>, context: &ProposalContext) -> Result<()> {
     let owners = db::owners::list_by_design(&mut *change.tx, context.design).await?;
     let mut affected: Vec<OwnerId> = Vec::new();
     if !owners.is_empty() {
-        let revisions = db::revisions::list_for_approvals(&mut *change.tx, context.proposal, false).await?;
-        let accepted = db::versions::load_outlines(&mut *change.tx, context.design, &[context.base]).await?;
+        let (revisions, accepted) = snapshots::load(&mut change.tx, context, false, true).await?;
         let held =
             CoverageInput { scope: ApprovalScope::BySection, revisions: &revisions, accepted: &accepted, base: context.base, authors: &[] };
         affected.extend(owner::affected_owners(&owners, held).into_iter().map(|owner| owner.id));
     }
-    db::owners::replace_requests(&mut change.tx, context.proposal, &affected, change.at).await
+    Ok(db::owners::replace_requests(&mut change.tx, context.proposal, &affected, change.at).await?)
 }
 
 /// Notifies everyone that a new revision waits for. For a revision that is sent again, notifies only those who were just asked.
