@@ -4,6 +4,7 @@ use std::fs;
 use std::io::{ErrorKind, Read, Write};
 use std::path::Path;
 
+use model::invisible::spell_out;
 use model::source::{self, ImportedFile};
 use tempfile::Builder;
 
@@ -72,7 +73,7 @@ pub fn warn(text: &str) {
     let _ = writeln!(std::io::stderr(), "quorum: {}", printable(text));
 }
 
-/// Replaces the characters with which other people's words could control a terminal.
+/// Replaces the characters with which other people's words could control a terminal, and spells out the invisible ones.
 pub(crate) fn printable(text: &str) -> String {
-    text.replace(|character: char| character.is_control() && !matches!(character, '\n' | '\t'), "\u{fffd}")
+    spell_out(&text.replace(|character: char| character.is_control() && !matches!(character, '\n' | '\t'), "\u{fffd}"))
 }

@@ -5,6 +5,7 @@
 pub mod api;
 pub mod cli;
 mod error;
+mod invisible;
 pub mod io;
 pub mod mcp;
 pub mod name;

@@ -13,7 +13,7 @@ use serde_json::Value;
 use crate::api::answers::ProposalRef;
 use crate::api::{Api, DesignRef};
 use crate::name::Name;
-use crate::{Error, Result};
+use crate::{Error, Result, invisible};
 
 mod list;
 mod read;
@@ -80,13 +80,22 @@ impl ServerHandler for Tools {
     ) -> std::result::Result<CallToolResponse, ErrorData> {
         let call = Box::pin(self.call(&request.name, Value::Object(request.arguments.unwrap_or_default())));
         match context.ct.run_until_cancelled(call).await {
-            Some(Some(Ok(text))) => Ok(CallToolResult::success(vec![ContentBlock::text(text)]).into()),
+            Some(Some(Ok(text))) => Ok(CallToolResult::success(with_notice(text).await?).into()),
             // A result and not an error of the protocol, so that the model reads it and can correct itself.
             Some(Some(Err(error))) => Ok(CallToolResult::error(vec![ContentBlock::text(error.detail)]).into()),
             Some(None) => Err(ErrorData::invalid_params(format!("There is no tool “{}”.", request.name), None)),
             None => Err(ErrorData::internal_error("The call was cancelled.", None)),
         }
     }
+}
+
+/// Returns an answer as it is, because edits quote it, and then a block that names its invisible characters.
+async fn with_notice(text: String) -> std::result::Result<Vec<ContentBlock>, ErrorData> {
+    let blocks = move || {
+        let notice = invisible::notice(&text);
+        [text].into_iter().chain(notice).map(ContentBlock::text).collect::<Vec<_>>()
+    };
+    tokio::task::spawn_blocking(blocks).await.map_err(|error| ErrorData::internal_error(error.to_string(), None))
 }
 
 async fn run<A: DeserializeOwned, F: Future<Output = Result<String>>>(arguments: Value, tool: impl FnOnce(A) -> F) -> Result<String> {

@@ -11,6 +11,7 @@ import { Binding } from "./document/binding.ts";
 import { remoteCarets } from "./presence/carets.ts";
 import { cleanInput } from "./document/clean-text.ts";
 import { typeOverLines } from "./document/type-over.ts";
+import { hiddenCharacters } from "./invisible/labels.ts";
 import { markdownKeys } from "./markdown/commands.ts";
 import type { EditorHandle, EditorOptions, Emit, LiveThread, Mode, PageEvent, Person } from "./bridge/contract.ts";
 import { caretOnFocus } from "./document/caret-on-focus.ts";
@@ -198,6 +199,7 @@ class Editor implements EditorHandle {
       search({ top: true, scrollToMatch: (range) => EditorView.scrollIntoView(range, { yMargin: MARGINS.top }) }),
       dropCursor(),
       theme,
+      hiddenCharacters,
       this.#preview.extension,
       this.#binding.extension,
       localCaret(text, awareness),

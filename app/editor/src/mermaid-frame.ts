@@ -5,6 +5,9 @@ import type { DrawRequest } from "./render/mermaid.ts";
 
 const FONT = "system-ui, sans-serif";
 
+/** A fill without a colour for its label. Such fills are pale, and the dark theme's labels would vanish on them. */
+const BARE_FILL = /^(?!.*\bcolor\s*:).*\bfill\s*:\s*(?!none|transparent)\S/im;
+
 const LIGHT = {
   background: "#ffffff",
   primaryColor: "#eef1fb",
@@ -50,22 +53,24 @@ function configuration(dark: boolean): MermaidConfig {
 
 async function draw({ id, source, dark }: DrawRequest): Promise<object> {
   try {
-    mermaid.initialize(configuration(dark));
+    const isOnPaper = dark && BARE_FILL.test(source);
+    mermaid.initialize(configuration(dark && !isOnPaper));
     const { svg } = await mermaid.render(`diagram-${id}`, source);
-    return { id, ...withSize(svg) };
+    return { id, ...withSize(svg, isOnPaper) };
   } catch (error) {
     return { id, error: firstLine(error) };
   }
 }
 
 /** An SVG in <img> needs an explicit size, and Mermaid only sets 100%. */
-function withSize(svg: string): object {
+function withSize(svg: string, isOnPaper: boolean): object {
   const root = new DOMParser().parseFromString(svg, "text/html").querySelector("svg");
   const box = root?.getAttribute("viewBox")?.split(/[\s,]+/).map(Number) ?? [];
   const [, , width = 600, height = 400] = box;
   if (!root) return { error: "This diagram could not be drawn." };
   root.setAttribute("width", String(Math.ceil(width)));
   root.setAttribute("height", String(Math.ceil(height)));
+  if (isOnPaper) root.setAttribute("style", `background: ${LIGHT.background}`);
   root.setAttribute("xmlns", "http://www.w3.org/2000/svg");
   const title = root.querySelector("title")?.textContent ?? "";
   const description = root.querySelector("desc")?.textContent ?? "";

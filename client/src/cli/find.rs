@@ -8,7 +8,7 @@ use super::output::Output;
 use super::subject::Subject;
 use crate::io::warn;
 use crate::name::{Part, slug};
-use crate::{Result, report};
+use crate::{Result, invisible, report};
 
 #[derive(Args, Debug)]
 pub struct Filters {
@@ -73,6 +73,9 @@ pub async fn show(connection: &Connection, Show { subject, revision }: Show) -> 
         Some(revision) => subject.api.proposal_text(subject.proposal().await?, Some(&revision.to_string())).await?,
         None => subject.api.find_text(&subject.place, subject.part).await?.0,
     };
+    if let Some(notice) = invisible::notice(&text) {
+        warn(&notice);
+    }
     Ok(Output { is_document: true, ..Output::new(&text, json!({ "markdown": text })) })
 }
 

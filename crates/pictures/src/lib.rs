@@ -15,8 +15,10 @@ mod jpeg;
 mod still;
 mod store;
 mod svg;
+mod variation;
 
 pub use store::{Listing, PictureStore};
+pub use variation::{Variation, variation};
 
 /// Enough for a 12-megapixel phone photograph or a screenshot of any screen.
 pub const MAX_UPLOAD_BYTES: usize = 5 << 20;

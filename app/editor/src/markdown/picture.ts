@@ -5,6 +5,10 @@ import { definedAddress, plainAddress, type Definitions } from "./definitions.ts
 import { decodeEntities, tagsIn, type Tag } from "./html-tags.ts";
 import { isElsewhere, pictureKey, sizeOf } from "./picture-address.ts";
 
+/** A smaller size is ignored, as in `crates/render/src/tree/picture_size.rs`. In pixels. */
+const MIN_SIDE = 12;
+const MIN_PERCENT = 3;
+
 /** What a picture's source does not say itself. */
 export interface PictureSources {
   /** Uploads by key. Null until the server has answered. */
@@ -55,9 +59,10 @@ export function pictureOfTag(tag: Tag, sources: PictureSources, address = addres
   const picture = pictureAt(address, decodeEntities(tag.attributes.get("alt") ?? ""), sources);
   if (!picture?.url) return picture;
   const [width = "", height = ""] = [tag.attributes.get("width"), tag.attributes.get("height")];
-  if (/^[1-9]\d{0,2}%$/.test(width)) return { ...picture, share: width };
+  if (/^[1-9]\d{0,2}%$/.test(width) && parseInt(width, 10) >= MIN_PERCENT) return { ...picture, share: width };
   const pixels = (text: string): number => Number(/^(\d{1,5})(px)?$/.exec(text)?.[1] ?? 0);
   const scale = pixels(width) / picture.width || pixels(height) / picture.height || 1;
+  if (scale < 1 && Math.min(picture.width, picture.height) * scale < MIN_SIDE) return picture;
   return { ...picture, width: Math.round(picture.width * scale), height: Math.round(picture.height * scale) };
 }
 

@@ -2,6 +2,7 @@
 import type { EditorState } from "@codemirror/state";
 import type { SyntaxNode } from "@lezer/common";
 
+import { findHidden } from "../invisible/find.ts";
 import { hasElement, parseHtml } from "../markdown/html-tree.ts";
 import { parsePicture } from "../markdown/picture.ts";
 import { HtmlBlock } from "./html-block.ts";
@@ -18,6 +19,12 @@ const MAX_HTML_LENGTH = 50_000;
 
 /** Returns null for a block that is shown line by line. */
 export function widgetFor(state: EditorState, node: SyntaxNode): RenderedBlock | null {
+  const widget = previewOf(state, node);
+  // Only the source has labels for hidden characters.
+  return widget && findHidden(sourceOf(state, node)).length === 0 ? widget : null;
+}
+
+function previewOf(state: EditorState, node: SyntaxNode): RenderedBlock | null {
   switch (node.name) {
     case "Table":
       return new TableWidget(sourceOf(state, node), lookupsOf(state));

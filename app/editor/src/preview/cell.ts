@@ -2,6 +2,7 @@
 import type { SyntaxNode } from "@lezer/common";
 
 import { createEl } from "../ui/dom.ts";
+import { spellOut } from "../invisible/find.ts";
 import { isMention } from "../references/names.ts";
 import { decodeEntities, INLINE_TAGS, tagsIn } from "../markdown/html-tags.ts";
 import { texIn } from "../markdown/maths-syntax.ts";
@@ -46,7 +47,7 @@ function renderNode(block: BlockSource, node: SyntaxNode, parent: HTMLElement): 
   else if (name === "Autolink") renderInline(block, node, parent);
   else if (name === "URL") add("span", "cm-link").append(sourceTextNode(text, from, to));
   else if (name === "DesignName") add("span", NAME_IN_CELL).append(sourceTextNode(text, from, to));
-  else if (name === "Entity") parent.append(sourceTextNode(decodeEntities(text), from, to));
+  else if (name === "Entity") parent.append(sourceTextNode(spellOut(decodeEntities(text)), from, to));
   else if (name === "Escape") parent.append(sourceTextNode(text.slice(1), from + 1, to));
   else if (name.endsWith("Maths")) {
     const tex = add("span", "cm-maths");

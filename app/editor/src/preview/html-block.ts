@@ -1,6 +1,7 @@
 /** The widget that draws a block of harmless HTML, such as a table or a centred picture. */
 import type { EditorView } from "@codemirror/view";
 
+import { spellOut } from "../invisible/find.ts";
 import { decodeEntities, ENTITY, type Tag } from "../markdown/html-tags.ts";
 import { hasElement, type HtmlElement, type HtmlNode, type HtmlText } from "../markdown/html-tree.ts";
 import { addressOf } from "../markdown/picture.ts";
@@ -83,7 +84,7 @@ function renderText(block: BlockSource, { from, to, isRaw }: HtmlText, isCode: b
   let at = from;
   for (const { 0: entity, index } of block.source.slice(from, to).matchAll(ENTITY)) {
     const start = from + index;
-    nodes.push(...words(at, start), sourceTextNode(decodeEntities(entity), start, start + entity.length));
+    nodes.push(...words(at, start), sourceTextNode(spellOut(decodeEntities(entity)), start, start + entity.length));
     at = start + entity.length;
   }
   return [...nodes, ...words(at, to)];

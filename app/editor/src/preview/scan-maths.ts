@@ -2,6 +2,7 @@
 import type { EditorState } from "@codemirror/state";
 import type { SyntaxNode, SyntaxNodeRef } from "@lezer/common";
 
+import { findHidden } from "../invisible/find.ts";
 import { texIn } from "../markdown/maths-syntax.ts";
 import { addLineClass, canReplace, fillsParagraph, type ScanContext } from "./piece.ts";
 
@@ -37,7 +38,7 @@ function texOf(state: EditorState, maths: SyntaxNode): string {
 
 function scanMaths(scan: ScanContext, node: SyntaxNode, display: boolean): false {
   const { from, to } = node;
-  if (canReplace(scan, from, to)) scan.pieces.push({ kind: "maths", from, to, source: texOf(scan.state, node), display });
+  if (canReplace(scan, from, to) && findHidden(texOf(scan.state, node)).length === 0) scan.pieces.push({ kind: "maths", from, to, source: texOf(scan.state, node), display });
   else scan.pieces.push({ kind: "mark", from, to, class: "cm-maths-source" });
   return false;
 }

@@ -4,6 +4,8 @@ import { TEX } from "./runs.ts";
 
 /** Renders a server-generated `.maths` element and then calls `drawn`, possibly synchronously. */
 export function drawFormula(element: HTMLElement, drawn: () => void): void {
+  // A drawn formula would lose the labels of its hidden characters.
+  if (element.querySelector(".invisible")) return;
   // Renders into the existing text run, which preserves its source mapping and any change marks.
   let run = element;
   while (run.dataset[TEX] === undefined && run.firstElementChild instanceof HTMLElement) run = run.firstElementChild;

@@ -1,6 +1,8 @@
 /** The widget for text that a suggestion adds or removes, and the styles for suggestions. */
 import { EditorView, WidgetType } from "@codemirror/view";
 
+import { spellOut } from "../invisible/find.ts";
+
 /** In UTF-16 units. The card in the margin shows the full text. */
 const MAX_LENGTH = 300;
 
@@ -29,7 +31,7 @@ export class SuggestedTextWidget extends WidgetType {
     const element = document.createElement(this.tag);
     element.className = `cm-suggest-${this.tag}${this.active ? " cm-suggest-active" : ""}`;
     element.dataset["thread"] = this.thread;
-    element.textContent = clipToLine(this.text);
+    element.textContent = spellOut(clipToLine(this.text));
     return element;
   }
 

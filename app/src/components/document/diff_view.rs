@@ -4,6 +4,7 @@ use leptos::ev;
 use leptos::html::Div;
 use leptos::prelude::*;
 use model::diff::{Comparison, DiffMode};
+use model::invisible::spell_out;
 
 use crate::components::ui::keys::shortcut_key;
 
@@ -36,7 +37,7 @@ pub fn DiffBody(
         DiffMode::Rendered => "diff prose",
     };
     view! {
-        {titles.map(|(from, to)| view! { <p class="diff-title">"Title: " <del>{from}</del> " " <ins>{to}</ins></p> })}
+        {titles.map(|(from, to)| view! { <p class="diff-title">"Title: " <del>{spell_out(&from)}</del> " " <ins>{spell_out(&to)}</ins></p> })}
         {(places == 0).then(|| view! { <p class="diff-same muted">{same}</p> })}
         <div class=class tabindex="0" role="group" aria-label="What changed" node_ref=body inner_html=html.inner()></div>
     }

@@ -12,6 +12,7 @@ use leptos::prelude::*;
 use leptos_meta::Title;
 use model::account::Person;
 use model::decision;
+use model::invisible::spell_out;
 
 use self::dissent::DissentSection;
 use self::guests::GuestsSection;
@@ -62,7 +63,7 @@ fn DecisionRecord(team: String, decision: decision::Decision) -> impl IntoView {
                 <span>"Decision"</span>
             </nav>
             <div class="head-row">
-                <h1><span class="muted">"Decision: "</span>{decision.title.clone()}</h1>
+                <h1><span class="muted">"Decision: "</span>{spell_out(&decision.title)}</h1>
                 // Fails only if printing is disabled.
                 <div class="acts"><button type="button" class="button" on:click=move |_| drop(window().print())>"Print"</button></div>
             </div>

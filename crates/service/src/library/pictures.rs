@@ -11,6 +11,7 @@ mod removal;
 mod storage;
 mod teams;
 mod upload;
+mod warnings;
 
 pub use storage::{DEFAULT_QUOTA_MB, PictureStorage};
 

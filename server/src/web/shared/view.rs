@@ -1,5 +1,6 @@
 //! The HTML of a guest's page.
 
+use model::invisible::spell_out;
 use model::sentence::say_date;
 use model::share::ShareKind;
 use service::{GuestText, GuestThread};
@@ -37,7 +38,8 @@ pub fn refusal(Refused { error, body }: &Refused) -> String {
 
 pub fn open(text: &GuestText, link: &str, notice: &str) -> String {
     let GuestText { revision, kind, is_current, .. } = text;
-    let (title, by, until) = (Text(&text.title), Text(&text.by), say_date(text.expires.date()));
+    let spelled = spell_out(&text.title);
+    let (title, by, until) = (Text(&spelled), Text(&text.by), say_date(text.expires.date()));
     // A `<` in the text itself is escaped, so this matches only our own elements.
     let html = text.html.replace(r#"<img src="/pictures/"#, &format!(r#"<img src="/shared/{}/pictures/"#, Text(link)));
     let outdated =

@@ -1,6 +1,7 @@
 //! A thread's passage on its card: what became of it, or else its quote.
 
 use leptos::prelude::*;
+use model::invisible::spell_out;
 use model::revision::ComparisonSide;
 use model::thread::{Anchor, PointState, Thread};
 
@@ -48,7 +49,7 @@ fn ThreadQuote(thread: Memo<Thread>) -> impl IntoView {
                     disabled=!matches!(anchor, Anchor::At { .. })
                     on:click=move |_| margin.scroll_target.set(Some(id))
                 >
-                    <span class="quote">{quote.clone()}</span>
+                    <span class="quote">{spell_out(&quote)}</span>
                 </button>
                 {note().map(|note| view! { <p class="thread-note">{note}{revision.map(|number| format!(" revision {number}"))}</p> })}
             }

@@ -4,6 +4,7 @@ use leptos::prelude::*;
 use leptos_meta::Title;
 use model::decision::DecisionSummary;
 use model::design::{DesignPage, DesignState};
+use model::invisible::spell_out;
 use model::proposal::{ProposalState, ProposalSummary};
 use model::status::Status;
 
@@ -28,7 +29,7 @@ pub(super) fn DesignBar(
     proposing: Proposing,
     changed: Callback<()>,
 ) -> impl IntoView {
-    let (number, version, title) = (design.number, design.version, design.title.clone());
+    let (number, version, title) = (design.number, design.version, spell_out(&design.title));
     let (window_title, tooltip) = (format!("D-{number} {title}"), title.clone());
     let state = match status.filter(|_| design.state == DesignState::Proposed) {
         Some(status) => view! { <StatusBadge status/> }.into_any(),

@@ -8,6 +8,7 @@ mod text_menu;
 
 use leptos::prelude::*;
 use leptos_meta::Title;
+use model::invisible::spell_out;
 use model::proposal::ProposalPage;
 
 pub(crate) use self::actions::ActionItems;
@@ -28,7 +29,7 @@ pub(super) fn ReviewBar() -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
     let page = ctx.page;
     let (design, number) = page.with_untracked(|page| (page.design_number, page.number));
-    let title = move || page.with(|page| page.title.clone());
+    let title = move || page.with(|page| spell_out(&page.title));
     // An `ArcRwSignal`, because the server writes the title after rendering, when the thread's arena may belong to another request.
     let window_title = ArcRwSignal::new(untrack(title));
     let renamed = window_title.clone();

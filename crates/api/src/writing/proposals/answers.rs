@@ -9,6 +9,7 @@ use utoipa::ToSchema;
 use uuid::Uuid;
 
 use crate::rest::{PersonRef, enums};
+use crate::texts::InvisibleCharacters;
 
 /// A revision's number.
 #[derive(Serialize, ToSchema)]
@@ -68,10 +69,12 @@ pub struct ProposalDetails {
     pub revisions: Vec<RevisionItem>,
     /// Its page.
     pub url: String,
+    /// The first 100 runs of invisible characters in the title and the live text. Null if the text cannot be read now.
+    pub invisible: Option<Vec<InvisibleCharacters>>,
 }
 
 impl ProposalDetails {
-    pub fn new(page: ProposalPage, team: String, url: String) -> Self {
+    pub fn new(page: ProposalPage, team: String, url: String, invisible: Option<Vec<InvisibleCharacters>>) -> Self {
         let revision = |RevisionSummary { number, title, by, at, .. }| RevisionItem { number, title, by: PersonRef::from(by), at };
         Self {
             status: page.status(),
@@ -90,6 +93,7 @@ impl ProposalDetails {
             conflicts: page.conflicts,
             revisions: page.revisions.into_iter().map(revision).collect(),
             url,
+            invisible,
         }
     }
 }

@@ -9,6 +9,7 @@ use pictures::PictureStore;
 use sha2::{Digest, Sha256};
 use tokio::sync::Semaphore;
 
+use super::warnings::Variations;
 use crate::{Error, Result, Service};
 
 /// The default quota per team: ten thousand screenshots, and a database that can still be copied in an hour.
@@ -23,12 +24,18 @@ pub struct PictureStorage {
     quota: u64,
     /// One decode at a time, because a decoded picture can take 300 MB for a second.
     pub(super) decode_permit: Arc<Semaphore>,
+    pub(super) variations: Arc<Variations>,
 }
 
 impl PictureStorage {
     /// Without an object store, pictures are stored in the database.
     pub fn new(store: Option<PictureStore>, megabytes_per_team: u32) -> Self {
-        Self { store, quota: u64::from(megabytes_per_team) * 1_000_000, decode_permit: Arc::new(Semaphore::new(1)) }
+        Self {
+            store,
+            quota: u64::from(megabytes_per_team) * 1_000_000,
+            decode_permit: Arc::new(Semaphore::new(1)),
+            variations: Arc::default(),
+        }
     }
 
     pub(crate) fn quota(&self) -> u64 {

@@ -63,7 +63,8 @@ impl Handle<DescribeProposal> for Service {
         let (team, design, number) = db::proposals::find_address(&self.db, proposal).await?.ok_or_else(|| Error::not_found("proposal"))?;
         let page = self.handle(caller, GetProposal { team: team.clone(), design, number }).await?;
         let url = self.config.links.design(&team, design, Some(number));
-        Ok(ProposalDetails::new(page, team, url))
+        let invisible = self.list_invisible(proposal, page.title.clone()).await?;
+        Ok(ProposalDetails::new(page, team, url, invisible))
     }
 }
 

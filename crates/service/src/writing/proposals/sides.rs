@@ -40,12 +40,14 @@ pub(crate) struct SideText {
 impl Handle<ReadProposal> for Service {
     async fn handle(&self, caller: &Caller, ReadProposal { proposal, side }: ReadProposal) -> Result<RenderedText> {
         let grant = self.authorize_proposal(caller, proposal, Permission::Read).await?;
-        let audience =
-            if matches!(side, ComparisonSide::Accepted | ComparisonSide::Version(_)) { Audience::Readers } else { Audience::Reviewers };
+        let is_accepted = matches!(side, ComparisonSide::Accepted | ComparisonSide::Version(_));
         let side = self.load_shown_side(proposal, side).await?;
         let mut targets = self.find_design_targets(grant, references_in([side.markdown.as_str()])).await?;
         targets.pictures = side.pictures;
-        self.texts.render(side.markdown, side.seq, audience, targets).await
+        if is_accepted {
+            return self.texts.render(side.markdown, side.seq, Audience::Readers, targets).await;
+        }
+        self.render_for_review(grant.team, side.markdown, side.seq, targets).await
     }
 }
 
@@ -61,7 +63,11 @@ impl Handle<CompareSides> for Service {
         let mut targets = self.find_design_targets(grant, references_in([from.markdown.as_str(), to.markdown.as_str()])).await?;
         (targets.old_pictures, targets.pictures) = (from.pictures, to.pictures);
         let (from, to) = (from.markdown, to.markdown);
-        let mut comparison = self.texts.compare(from.clone(), to.clone(), view, targets).await?;
+        let mut comparison = self.texts.compare(from.clone(), to.clone(), view, targets.clone()).await?;
+        targets.picture_warnings = self.picture_warnings(grant.team, &comparison.html).await?;
+        if !targets.picture_warnings.is_empty() {
+            comparison = self.texts.compare(from.clone(), to.clone(), view, targets).await?;
+        }
         if ModelDifference::is_in(&comparison.html) {
             let effects = self.effects_on_other_systems(proposal, from, to).await?;
             comparison.html = ModelDifference::add_effects_on_others(&comparison.html, &effects).into();
@@ -83,8 +89,12 @@ impl Handle<DiffTexts> for Service {
         let (from, to) = (self.load_shown_side(proposal, from).await?, self.load_shown_side(proposal, to).await?);
         let replaced = pictures::changed(&from.pictures, &to.pictures).into_keys();
         let lines: Vec<String> = replaced.map(|path| format!("Binary files {path} and {path} differ\n")).collect();
-        let (from, to) = (from.markdown, to.markdown);
-        run_cpu(from.len() + to.len(), move || TextDiff { diff: render::unified_diff(&from, &to) + &lines.concat() }).await
+        let (title, from, to) = (to.title.unwrap_or_default(), from.markdown, to.markdown);
+        run_cpu(from.len() + to.len(), move || TextDiff {
+            diff: render::unified_diff(&from, &to) + &lines.concat(),
+            invisible: super::invisible::list(&title, &to),
+        })
+        .await
     }
 }
 
