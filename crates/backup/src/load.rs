@@ -58,7 +58,6 @@ pub async fn load<'c>(db: &'c mut PgConnection, reader: &mut Reader, options: &O
         load::mark_lost_pictures(db).await?;
     }
     load::skip_design_numbers(db, SKIPPED_DESIGN_NUMBERS).await?;
-    load::repeat_statuses(db).await?;
     if options.end_sessions {
         load::end_sessions(db).await?;
     }

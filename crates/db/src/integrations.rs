@@ -6,3 +6,4 @@ pub mod deliveries;
 pub mod direct_messages;
 pub mod leases;
 pub mod pull_requests;
+pub mod readings;

@@ -16,7 +16,7 @@ mod writer;
 mod writing;
 
 pub use discussion::{comment_versions, comments, debates, drafts, mentions, reactions, suggestions, threads};
-pub use integrations::{channel_news, connections, deliveries, direct_messages, leases, pull_requests};
+pub use integrations::{channel_news, connections, deliveries, direct_messages, leases, pull_requests, readings};
 pub use library::{
     access_requests, backlinks, designs, history, kept_files, labels, maps, owners, pictures, policies, readers, search, sources, versions,
 };

@@ -29,7 +29,7 @@ mod network;
 mod proxy;
 
 pub use allowed::Allowed;
-pub use guarded::Guarded;
+pub use guarded::{AnswerLimit, Guarded};
 pub use proxy::Proxy;
 
 /// Somebody waits for the answer in a browser.

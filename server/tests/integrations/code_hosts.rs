@@ -1,7 +1,10 @@
 //! Tests of code hosts against mocks. `make prove ONLY=gitea` tries a real one.
 
 mod events;
-mod host;
+pub(super) mod forge;
+pub mod host;
 mod jobs;
+mod outages;
 mod refusals;
+mod renames;
 mod statuses;

@@ -61,7 +61,7 @@ fn steps(kind: ConnectionKind) -> &'static str {
         }
         ConnectionKind::Github => {
             "In GitHub, open Settings → Developer settings → Personal access tokens. Create a fine-grained token for your repositories \
-             with the permission “Commit statuses: Read and write”."
+             with the permissions “Commit statuses: Read and write” and “Pull requests: Read-only”."
         }
         ConnectionKind::Gitea => {
             "As someone who may write to the repositories, open Settings → Applications. Generate a token with the permission \

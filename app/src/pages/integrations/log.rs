@@ -94,6 +94,7 @@ fn describe(Delivery { r#type: kind, design, state, attempts, outcome, at, next_
     let kind = match kind.as_str() {
         "direct_message" => "Direct message".into(),
         "status" => "Status".into(),
+        "reading" => "Reading of pull requests".into(),
         _ => kind,
     };
     view! {

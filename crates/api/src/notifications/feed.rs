@@ -42,6 +42,9 @@ pub struct EventPage {
     pub items: Vec<Event>,
     /// Pass it as `after`. It moves on even if the page is empty.
     pub next: String,
+    /// Present if a restore from a backup took back events that the reader has seen. The page goes on without a gap; read the state again.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub restored: bool,
 }
 
 /// Something that happened to a design. It holds no texts or comments.

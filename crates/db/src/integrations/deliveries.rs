@@ -84,7 +84,7 @@ pub async fn requeue(db: &mut Writer, connection: ConnectionId, only: Option<Del
     let query = sqlx::query!(
         "
         with resumed as (update connections set paused_until = null where id = $1)
-        update deliveries set state = 'waiting', attempts = 0, due_at = 'epoch',
+        update deliveries set state = 'waiting', attempts = 0, due_at = least(due_at, 'epoch'),
             -- A status is sent as it is now, which its old time would misdate.
             created_at = case when type = 'status' then now() else created_at end
         where connection = $1 and case when $2::uuid is null then state = 'waiting' else id = $2 end
@@ -130,6 +130,12 @@ pub async fn give_up_before(db: &mut Writer, connection: ConnectionId, before: O
         before,
         outcome,
     );
+    query.execute(&mut **db).await.map(drop)
+}
+
+/// Dates what waits to `now`, so that it does not count as late.
+pub async fn redate_waiting(db: &mut Writer, connection: ConnectionId, now: OffsetDateTime) -> sqlx::Result<()> {
+    let query = sqlx::query!("update deliveries set created_at = $2 where connection = $1 and state = 'waiting'", connection.0, now);
     query.execute(&mut **db).await.map(drop)
 }
 

@@ -11,6 +11,7 @@ pub struct Lease {
 }
 
 /// What there is to do for the connections that could start an attempt now.
+#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub struct Work {
     /// Whether any connection sends, now or later.
     pub has_connections: bool,
@@ -18,22 +19,36 @@ pub struct Work {
     /// The teams whose events wait for their positions.
     pub behind: Vec<TeamId>,
     pub is_due: bool,
+    /// Whether a code host's pull requests were last read before `read_before`.
+    pub has_unread: bool,
+    /// Whether the database may have gone back in time.
+    pub is_restored: bool,
 }
 
 /// Looks for work in one statement, because an idle server does so all the time.
-pub async fn find_work(db: impl PgExecutor<'_>, now: OffsetDateTime) -> sqlx::Result<Work> {
+pub async fn find_work(db: impl PgExecutor<'_>, now: OffsetDateTime, read_before: OffsetDateTime) -> sqlx::Result<Work> {
     let query = sqlx::query!(
         r#"
         with ready as (select id, team from active_connections where ready_at <= $1)
         select exists (select from active_connections) as "has_connections!", exists (select from team_bots) as "has_bots!",
             array(select distinct team from ready where exists (select from events where team = ready.team and position is null)) as "behind!",
-            exists (select from ready join deliveries on connection = ready.id where state = 'waiting' and due_at <= $1) as "is_due!"
+            exists (select from ready join deliveries on connection = ready.id where state = 'waiting' and due_at <= $1) as "is_due!",
+            exists (select from ready join connections using (id) where kind in ('github', 'gitea', 'gitlab') and read_at < $2) as "has_unread!",
+            exists (select from instance where fingerprint is distinct from database_fingerprint()) as "is_restored!"
         "#,
         now,
+        read_before,
     );
     let row = query.fetch_one(db).await?;
     let behind = row.behind.into_iter().map(TeamId).collect();
-    Ok(Work { has_connections: row.has_connections, has_bots: row.has_bots, behind, is_due: row.is_due })
+    Ok(Work {
+        has_connections: row.has_connections,
+        has_bots: row.has_bots,
+        behind,
+        is_due: row.is_due,
+        has_unread: row.has_unread,
+        is_restored: row.is_restored,
+    })
 }
 
 /// Leases a connection that has something due: healthy ones first, and of those the one that has waited longest.

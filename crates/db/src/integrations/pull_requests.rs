@@ -9,15 +9,18 @@ use uuid::Uuid;
 use crate::Writer;
 use crate::decode::parse_enum;
 
+mod repositories;
 mod statuses;
 
-pub use statuses::{DueStatus, find_due_status, keep_status_name, load_named, queue_statuses, update_pipeline, update_posted};
+pub use repositories::{LOST_REPOSITORY, follow_repository, keep_repository_id};
+pub use statuses::{DueStatus, find_due_status, keep_status_name, load_named, mark_unset, queue_statuses, update_pipeline, update_posted};
 
-/// A pull request as an event describes it.
+/// A pull request as an event or a reading describes it.
 #[derive(Clone, Debug)]
 pub struct Reported {
     pub host_id: i64,
     pub name: String,
+    pub repository_name: String,
     pub title: String,
     pub url: Option<String>,
     pub state: PullRequestState,
@@ -25,19 +28,23 @@ pub struct Reported {
     pub changed_at: OffsetDateTime,
     /// Whether it was just opened, so that any other event is newer.
     pub is_first: bool,
+    /// For a reading, when it was queued. An event that came later may be newer, though the host gives both the same second.
+    pub asked_at: Option<OffsetDateTime>,
 }
 
 /// What a status belongs to.
 #[derive(Clone, Debug)]
 pub struct Commit {
     pub repository: String,
+    /// That of the pull request's own repository. In GitLab, `repository` can be a fork of it.
+    pub repository_id: Option<i64>,
     pub sha: String,
 }
 
 pub async fn find_commit(db: impl PgExecutor<'_>, connection: ConnectionId, host_id: i64) -> sqlx::Result<Option<Commit>> {
     let query = sqlx::query_as!(
         Commit,
-        "select repository, head as sha from pull_requests where connection = $1 and host_id = $2",
+        "select repository, repository_id, head as sha from pull_requests where connection = $1 and host_id = $2",
         connection.0,
         host_id,
     );
@@ -48,12 +55,19 @@ pub async fn find_commit(db: impl PgExecutor<'_>, connection: ConnectionId, host
 pub async fn upsert(db: &mut Writer, connection: ConnectionId, new: &Reported, names_other_team: bool) -> sqlx::Result<Option<Uuid>> {
     let query = sqlx::query_scalar!(
         "
-        insert into pull_requests as known (connection, host_id, name, title, url, state, repository, head, names_other_team, changed_at)
-        values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)
+        insert into pull_requests as known
+            (connection, host_id, name, title, url, state, repository, head, names_other_team, changed_at, repository_id, seen_at)
+        values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $12, now())
         on conflict (connection, host_id) do update
-        set name = $3, title = $4, url = $5, state = $6, repository = $7, head = $8, names_other_team = $9, changed_at = $10,
-            posted = case when known.head = $8 and known.state = $6 then known.posted end
-        where not $11 and known.changed_at <= $10 and (known.state <> 'merged' or $6 = 'merged')
+        set name = $3, title = $4, url = $5, state = $6, repository = $7, head = $8, names_other_team = $9,
+            changed_at = greatest(known.changed_at, $10), repository_id = coalesce($12, known.repository_id), seen_at = now(),
+            posted = case when known.head = $8 and known.state = $6 then known.posted end,
+            unset_since = case when known.state = $6 then known.unset_since end
+        where not $11 and (known.state <> 'merged' or $6 = 'merged') and case
+            when $13::timestamptz is null then known.changed_at <= $10
+            when known.seen_at >= $13 then known.changed_at < $10
+            else date_trunc('second', known.changed_at) <= $10
+        end
         returning id
         ",
         connection.0,
@@ -67,6 +81,22 @@ pub async fn upsert(db: &mut Writer, connection: ConnectionId, new: &Reported, n
         names_other_team,
         new.changed_at,
         new.is_first,
+        new.commit.repository_id,
+        new.asked_at,
+    );
+    query.fetch_optional(&mut **db).await
+}
+
+/// Closes an open pull request, and returns its commit.
+pub async fn close(db: &mut Writer, connection: ConnectionId, host_id: i64) -> sqlx::Result<Option<Commit>> {
+    let query = sqlx::query_as!(
+        Commit,
+        "
+        update pull_requests set state = 'closed' where connection = $1 and host_id = $2 and state = 'open'
+        returning repository, repository_id, head as sha
+        ",
+        connection.0,
+        host_id,
     );
     query.fetch_optional(&mut **db).await
 }
@@ -88,13 +118,14 @@ pub async fn replace_names(db: &mut Writer, pull_request: Uuid, team: TeamId, na
     Ok(())
 }
 
-/// Forgets those that named nothing and ended before a time.
+/// Forgets those that named nothing and ended before a time. The newest of each repository stays, so that readings find it.
 pub async fn delete_unnamed(db: impl PgExecutor<'_>, connection: ConnectionId, before: OffsetDateTime) -> sqlx::Result<()> {
     let query = sqlx::query!(
         "
         delete from pull_requests
         where connection = $1 and state <> 'open' and changed_at < $2
             and not exists (select from named_designs where pull_request = pull_requests.id)
+            and id not in (select pull_request from known_repositories where connection = $1)
         ",
         connection.0,
         before,

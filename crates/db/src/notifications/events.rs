@@ -8,7 +8,7 @@ use uuid::Uuid;
 
 use crate::Writer;
 
-/// The positions that a feed still has: above `expired`, up to `head`.
+/// The positions that a feed still has: above `expired`, up to `head`. A restore leaves a gap between them.
 #[derive(Clone, Copy, Debug)]
 pub struct FeedRange {
     pub head: i64,
@@ -44,12 +44,28 @@ pub async fn list_heads(db: impl PgExecutor<'_>, teams: &[TeamId]) -> sqlx::Resu
     Ok(rows.into_iter().map(|row| (TeamId(row.team), row.head)).collect())
 }
 
+/// Returns whether an event has a position.
+pub async fn exists(db: impl PgExecutor<'_>, team: TeamId, position: i64) -> sqlx::Result<bool> {
+    let query =
+        sqlx::query_scalar!(r#"select exists (select from events where team = $1 and position = $2) as "exists!""#, team.0, position);
+    query.fetch_one(db).await
+}
+
+/// If the database may have gone back in time, lets feeds skip the positions that were lost, and has code hosts read again.
+pub async fn notice_restore(db: impl PgExecutor<'_>) -> sqlx::Result<()> {
+    sqlx::query!("select notice_restore()").execute(db).await.map(drop)
+}
+
 /// Gives a team's committed events the next positions, and queues a look at their designs' gates.
 pub async fn number(db: &PgPool, team: TeamId, now: OffsetDateTime) -> sqlx::Result<()> {
     let mut tx = crate::begin(db).await?;
+    notice_restore(&mut *tx).await?;
     // The lock is a statement of its own, because only a new one sees what was committed while it waited.
     let lock = sqlx::query_scalar!(
-        "insert into feeds (team) values ($1) on conflict (team) do update set head = feeds.head returning head",
+        r#"
+        insert into feeds (team) values ($1) on conflict (team) do update set head = feeds.head
+        returning greatest(head, (select feed_floor from instance)) as "head!"
+        "#,
         team.0,
     );
     let head = lock.fetch_one(&mut *tx).await?;
@@ -65,7 +81,7 @@ pub async fn number(db: &PgPool, team: TeamId, now: OffsetDateTime) -> sqlx::Res
             insert into jobs (kind, payload, run_at)
             select distinct 'gates', jsonb_build_object('design', design), $3::timestamptz from numbered where type not like '%.gate'
         )
-        update feeds set head = $2::bigint + (select count(*) from numbered) where team = $1
+        update feeds set head = $2::bigint + (select count(*) from numbered) where team = $1 and exists (select from numbered)
         ",
         team.0,
         head,

@@ -27,7 +27,7 @@ use super::{AGENT, Allowed, Outgoing, Proxy, client, tunnel};
 const TIMEOUT: Duration = Duration::from_secs(15);
 /// Where only a proxy leads out, a look-up of a public name may never be answered.
 const LOOKUP_BEHIND_PROXY: Duration = Duration::from_secs(3);
-/// More than any answer that Quorum reads. The rest is not received.
+/// More than any answer that Quorum reads without an [`AnswerLimit`]. The rest is not received.
 const MAX_BYTES: usize = 64 << 10;
 
 const NOT_A_URL: &str = "Enter an address that begins with https://.";
@@ -39,6 +39,10 @@ pub struct Guarded {
     proxy: Option<Proxy>,
     certificates: Outgoing,
 }
+
+/// An extension of a request whose answer can be long: the bytes to receive.
+#[derive(Clone, Copy, Debug)]
+pub struct AnswerLimit(pub usize);
 
 enum Route<'a> {
     Direct(Vec<SocketAddr>),
@@ -127,15 +131,16 @@ async fn exchange(
     request: Request<Vec<u8>>,
     deadline: Instant,
 ) -> Result<Response<Vec<u8>>, Failure> {
+    let max_bytes = request.extensions().get::<AnswerLimit>().map_or(MAX_BYTES, |limit| limit.0);
     let answer = timeout_at(deadline, client(connector).request(request.map(Full::from))).await.map_err(|_| Failure::Silent)?;
     let (head, mut body) = answer.map_err(|error| Failure::of(&error))?.into_parts();
     let mut bytes = Vec::new();
-    while bytes.len() < MAX_BYTES
+    while bytes.len() < max_bytes
         && let Ok(Some(Ok(frame))) = timeout_at(deadline, body.frame()).await
     {
         bytes.extend_from_slice(&frame.into_data().unwrap_or_default());
     }
-    bytes.truncate(MAX_BYTES);
+    bytes.truncate(max_bytes);
     Ok(Response::from_parts(head, bytes))
 }
 

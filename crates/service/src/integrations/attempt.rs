@@ -24,6 +24,8 @@ pub(crate) enum Outcome {
         why: String,
         pause: Option<Duration>,
     },
+    /// It is tried again too, but cannot succeed until somebody changes something, such as a token's permissions.
+    Denied(String),
     /// Trying this delivery again cannot help, but others may work.
     Refused(String),
     /// The connection is switched off.
@@ -33,6 +35,10 @@ pub(crate) enum Outcome {
 impl Outcome {
     pub fn failed(why: impl Into<String>) -> Self {
         Self::Failed { why: why.into(), pause: None }
+    }
+
+    pub fn pause(&self) -> Option<Duration> {
+        if let Self::Failed { pause, .. } = self { *pause } else { None }
     }
 }
 

@@ -1,14 +1,19 @@
 //! GitHub, Gitea, Forgejo and GitLab: their events say which pull requests name which designs, and Quorum answers with a commit status.
 
 pub(crate) use self::address::address;
+pub(crate) use self::reading::READING_INTERVAL;
 
 mod address;
 mod event;
 mod gate;
+mod keeping;
+mod reading;
 mod receive;
+mod repository;
 mod requests;
 mod signature;
 mod status;
+mod warning;
 
 /// Returns no types, because a code host's deliveries are about pull requests. Triggers queue them (`queue_statuses`).
 pub(crate) fn event_types() -> Vec<String> {

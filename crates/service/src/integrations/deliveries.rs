@@ -42,15 +42,27 @@ impl Service {
             Outcome::Refused(why) => (DeliveryState::Failed, why.as_str(), now, None),
             // It waits until somebody switches the connection on again.
             Outcome::Gone(why) => (DeliveryState::Waiting, why.as_str(), OffsetDateTime::UNIX_EPOCH, None),
-            Outcome::Failed { why, pause } => {
+            Outcome::Failed { why, .. } | Outcome::Denied(why) => {
+                let pause = outcome.pause();
                 // A person's new items wait for the same direct message, so its pauses stay as short as an e-mail's.
                 let longest = if row.kind.purpose() == Purpose::DirectMessages { MAX_RETRY_DELAY } else { Duration::MAX };
                 let next = retry_delay(due.attempts).map(|delay| now + delay.min(longest).max(pause.unwrap_or_default()));
                 let next = next.filter(|next| row.kind.purpose() != Purpose::Channel || *next - due.created_at <= CHANNEL_GIVE_UP);
-                (next.map_or(DeliveryState::Failed, |_| DeliveryState::Waiting), why.as_str(), next.unwrap_or(now), *pause)
+                (next.map_or(DeliveryState::Failed, |_| DeliveryState::Waiting), why.as_str(), next.unwrap_or(now), pause)
             }
         };
         db::deliveries::finish(&self.db, due.id, (state, words), next).await?;
+        // A reading says nothing of a connection's health: a token can read without writing, and the other way round.
+        if due.kind == db::readings::TYPE && !matches!(outcome, Outcome::Gone(_)) {
+            // Its pause holds only the other readings, because a status that is not even tried would warn nobody.
+            if let Some(pause) = pause {
+                db::readings::postpone(&self.db, row.id, now + pause).await?;
+            }
+            return Ok(None);
+        }
+        if row.kind.purpose() == Purpose::CodeHost {
+            self.note_status_outcome(&row, &due, &outcome).await?;
+        }
         self.note_outcome(&row, &outcome, due.attempts).await.map(|()| pause)
     }
 
@@ -60,6 +72,7 @@ impl Service {
             _ if due.kind == TEST => Ok(Outcome::Refused("To repeat a test, use “Send a test”.".into())),
             Purpose::Channel => self.post_to_channel(connection, due).await,
             Purpose::DirectMessages => self.send_direct_message(connection, due).await,
+            Purpose::CodeHost if due.kind == db::readings::TYPE => Box::pin(self.read_pull_requests(connection, due)).await,
             Purpose::CodeHost => self.post_status(connection, due).await,
         }
     }

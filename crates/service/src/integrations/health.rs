@@ -23,8 +23,10 @@ impl Service {
             Outcome::Skipped | Outcome::Refused(_) => Ok(()),
             Outcome::Delivered(_) => self.note_success(row).await,
             Outcome::Gone(why) => self.switch_off(row, why).await,
-            Outcome::Failed { why, .. } if is_dead => self.switch_off(row, &format!("{TOO_LONG} {why}")).await,
-            Outcome::Failed { why, .. } => Ok(db::connections::update_health(&self.db, row.id, Some(why), now).await?),
+            Outcome::Failed { why, .. } | Outcome::Denied(why) if is_dead => self.switch_off(row, &format!("{TOO_LONG} {why}")).await,
+            Outcome::Failed { why, .. } | Outcome::Denied(why) => {
+                Ok(db::connections::update_health(&self.db, row.id, Some(why), now).await?)
+            }
         }
     }
 
@@ -58,10 +60,15 @@ impl Service {
         let name = format!("{} to {}", row.kind.title(), row.label);
         change.log(Action::ConnectionChanged, None, &format!("{name} in {} is switched off", row.slug));
         change.commit().await?;
-        let page = self.config.links.page(&format!("/teams/{}/integrations", row.slug));
-        let text = format!("Quorum has switched off a connection of the team {}: {name}. {why}\n\nSwitch it on again at {page}", row.slug);
+        let text = format!("Quorum has switched off a connection of the team {}: {name}. {why}\n\nSwitch it on again at", row.slug);
+        self.tell_admins(row, "Quorum has switched off one of your team’s connections", &text).await
+    }
+
+    /// Sends the team's admins a text that leads up to the address of its connections' page.
+    pub(super) async fn tell_admins(&self, row: &ConnectionRow, subject: &str, text: &str) -> Result<()> {
+        let text = format!("{text} {}", self.config.links.page(&format!("/teams/{}/integrations", row.slug)));
         for address in db::connections::list_admin_addresses(&self.db, row.team).await? {
-            self.queue_notice(&address, "Quorum has switched off one of your team’s connections", &text).await;
+            self.queue_notice(&address, subject, &text).await;
         }
         Ok(())
     }

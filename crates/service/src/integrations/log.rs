@@ -33,7 +33,9 @@ impl Handle<TestConnection> for Service {
         let (state, words) = match outcome {
             Outcome::Delivered(words) => (DeliveryState::Delivered, Some(words)),
             Outcome::Skipped => (DeliveryState::Skipped, None),
-            Outcome::Failed { why, .. } | Outcome::Refused(why) | Outcome::Gone(why) => (DeliveryState::Failed, Some(why)),
+            Outcome::Failed { why, .. } | Outcome::Denied(why) | Outcome::Refused(why) | Outcome::Gone(why) => {
+                (DeliveryState::Failed, Some(why))
+            }
         };
         if state == DeliveryState::Delivered {
             self.note_success(&opened.row).await?;

@@ -8,6 +8,7 @@ use tokio::sync::Notify;
 use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
 
+use super::code_hosts::READING_INTERVAL;
 use crate::notifications::outgoing_mail::{Slot, Slots};
 use crate::{Result, Service};
 
@@ -38,8 +39,11 @@ impl Service {
     pub async fn deliver_to_connections(&self, stop: CancellationToken) {
         let wake = Arc::new(Notify::new());
         let looking = async {
+            // A code host's events are lost while the process or its database is away.
+            let mut was_away = true;
             loop {
                 let pause = self.look_for_deliveries(&wake).await.inspect_err(|error| tracing::warn!(%error, "deliveries are delayed"));
+                was_away = pause.is_err() || (was_away && db::readings::queue_urgent(&self.db, None, self.clock.now()).await.is_err());
                 tokio::time::sleep(pause.unwrap_or(IDLE_POLL)).await;
             }
         };
@@ -65,9 +69,16 @@ impl Service {
         Ok(())
     }
 
-    /// Numbers new events, which queues their deliveries, and queues direct messages. Returns the pause until the next look.
+    /// Numbers new events, which queues their deliveries, and queues direct messages and readings. Returns the pause until the next look.
     async fn look_for_deliveries(&self, wake: &Notify) -> Result<Duration> {
-        let work = db::leases::find_work(&self.db, self.clock.now()).await?;
+        let now = self.clock.now();
+        let work = db::leases::find_work(&self.db, now, now - READING_INTERVAL).await?;
+        if work.is_restored {
+            db::events::notice_restore(&self.db).await?;
+        }
+        if work.has_unread {
+            db::readings::queue_regular(&self.db, now - READING_INTERVAL, now).await?;
+        }
         if work.is_due {
             wake.notify_one();
         }

@@ -64,19 +64,20 @@ impl Service {
             return Err(Error::invalid("wait", "Wait at most 60 seconds, then ask again."));
         }
         let permit = self.admit_wait(caller.account)?;
-        let (id, mut items, mut next) = self.read_feed(caller, &team, cursor, proposal).await?;
-        if !items.is_empty() || wait == 0 {
-            return Ok(Feed::Ready(EventPage { items, next: next.to_string() }));
+        let (id, mut page, mut next) = self.read_feed(caller, &team, cursor, proposal).await?;
+        let is_empty = |page: &EventPage| page.items.is_empty() && !page.restored;
+        if !is_empty(&page) || wait == 0 {
+            return Ok(Feed::Ready(page));
         }
         let (service, caller) = (self.clone(), caller.clone());
         Ok(Feed::Pending(Box::pin(async move {
-            while items.is_empty() && timeout_at(deadline, service.wait_for_events(id, next)).await == Ok(true) {
+            while is_empty(&page) && timeout_at(deadline, service.wait_for_events(id, next)).await == Ok(true) {
                 // Boxed, so that a waiting request does not keep the memory of its queries.
-                let Ok(page) = Box::pin(service.read_feed(&caller, &team, Cursor::After(next), proposal)).await else { break };
-                (_, items, next) = page;
+                let Ok(read) = Box::pin(service.read_feed(&caller, &team, Cursor::After(next), proposal)).await else { break };
+                (_, page, next) = read;
             }
             drop(permit);
-            EventPage { items, next: next.to_string() }
+            page
         })))
     }
 
@@ -87,7 +88,7 @@ impl Service {
         slug: &str,
         cursor: Cursor,
         proposal: Option<ProposalId>,
-    ) -> Result<(TeamId, Vec<Event>, i64)> {
+    ) -> Result<(TeamId, EventPage, i64)> {
         let _turn = self.admit_request(caller.account).await?;
         if let Some(token) = caller.token
             && !db::tokens::is_valid(&self.db, token.id, self.clock.now()).await?
@@ -111,7 +112,9 @@ impl Service {
         let filter = EventFilter { team, reader: caller.account, proposal };
         let rows = db::events::list(&self.db, filter, (after, range.head), i64::try_from(PAGE_SIZE).unwrap_or_default()).await?;
         let next = rows.get(PAGE_SIZE - 1).map_or(range.head, |last| last.position);
-        Ok((team, rows.into_iter().map(|row| self.describe_event(slug, row)).collect(), next))
+        let restored = after > range.expired && after < range.head && !db::events::exists(&self.db, team, after).await?;
+        let items = rows.into_iter().map(|row| self.describe_event(slug, row)).collect();
+        Ok((team, EventPage { items, next: next.to_string(), restored }, next))
     }
 
     pub(crate) fn describe_event(&self, team: &str, row: EventRow) -> Event {

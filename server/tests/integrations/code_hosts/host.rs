@@ -82,7 +82,7 @@ impl<'a> Host<'a> {
         self.fixture.deliver().await;
         self.fixture.deliver().await;
         let said = |status: Value| format!("{}: {}", status["state"].as_str().unwrap(), status["description"].as_str().unwrap());
-        self.api.take().iter().map(|request| said(request.json())).collect()
+        self.api.take().iter().filter(|request| request.method == "POST").map(|request| said(request.json())).collect()
     }
 }
 

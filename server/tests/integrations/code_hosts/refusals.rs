@@ -73,7 +73,8 @@ async fn a_status_whose_answer_was_lost_is_not_taken_for_the_old_one(db: PgPool)
     host.api.answer(|_| Answer::json(400, json!({ "message": "Cannot transition status via :drop from :failed" })));
     change_state(&f, 1, DesignState::Withdrawn, None).await;
     assert_eq!(host.statuses().await, red);
-    assert_eq!(f.log(host.id).await[0].state, DeliveryState::Delivered, "GitLab has that state already");
+    let last = f.log(host.id).await.into_iter().find(|line| line.r#type == "status").unwrap();
+    assert_eq!(last.state, DeliveryState::Delivered, "GitLab has that state already");
     f.server.advance_clock(Duration::HOUR);
     assert!(host.statuses().await.is_empty(), "the retry does not bring the green one back");
 }

@@ -37,12 +37,13 @@ pub async fn queue_statuses(db: &mut Writer, connection: ConnectionId, commit: &
     let query = sqlx::query!(
         "
         insert into deliveries (connection, type, subject, created_at, due_at)
-        select connection, 'status', id, $4, 'epoch' from pull_requests where connection = $1 and repository = $2 and head = $3 and state = 'open'
+        select connection, 'status', id, $4, 'epoch' from pull_requests where connection = $1 and is_open_on(pull_requests, $2, $5, $3)
         ",
         connection.0,
         commit.repository,
         commit.sha,
         at,
+        commit.repository_id,
     );
     query.execute(&mut **db).await.map(drop)
 }
@@ -62,7 +63,7 @@ pub async fn update_pipeline(db: &mut Writer, connection: ConnectionId, commit: 
 pub async fn find_due_status(db: impl PgExecutor<'_>, delivery: Uuid) -> sqlx::Result<Option<DueStatus>> {
     let query = sqlx::query!(
         r#"
-        select pull_requests.name, status_name as "status_name!", repository, head, pipeline,
+        select pull_requests.name, status_name as "status_name!", repository, repository_id, head, pipeline,
             -- Only a delivery that is sent again has an outcome at its first attempt.
             case when outcome is null or attempts > 1 then posted end as posted
         from deliveries
@@ -75,7 +76,7 @@ pub async fn find_due_status(db: impl PgExecutor<'_>, delivery: Uuid) -> sqlx::R
     Ok(query.fetch_optional(db).await?.map(|row| DueStatus {
         name: row.name,
         status_name: row.status_name,
-        commit: Commit { repository: row.repository, sha: row.head },
+        commit: Commit { repository: row.repository, repository_id: row.repository_id, sha: row.head },
         pipeline: row.pipeline,
         posted: row.posted,
     }))
@@ -87,11 +88,12 @@ pub async fn load_named(db: impl PgExecutor<'_>, connection: ConnectionId, commi
         r#"
         select names_other_team, number as "number?", version, proposal
         from pull_requests left join named_designs on named_designs.pull_request = pull_requests.id
-        where connection = $1 and repository = $2 and head = $3 and state = 'open'
+        where connection = $1 and is_open_on(pull_requests, $2, $3, $4)
         order by host_id, nth
         "#,
         connection.0,
         commit.repository,
+        commit.repository_id,
         commit.sha,
     );
     let rows = query.fetch_all(db).await?;
@@ -101,13 +103,41 @@ pub async fn load_named(db: impl PgExecutor<'_>, connection: ConnectionId, commi
     Ok((!rows.is_empty()).then_some(named))
 }
 
+/// Notes what a commit's status says, which ends a warning, or that this is not known.
 pub async fn update_posted(db: impl PgExecutor<'_>, connection: ConnectionId, commit: &Commit, posted: Option<&str>) -> sqlx::Result<()> {
     let query = sqlx::query!(
-        "update pull_requests set posted = $4 where connection = $1 and repository = $2 and head = $3 and state = 'open'",
+        "
+        update pull_requests
+        set posted = $5, unset_since = case when $5::text is null then unset_since end, unset_reason = case when $5 is null then unset_reason end
+        where connection = $1 and is_open_on(pull_requests, $2, $3, $4)
+        ",
         connection.0,
         commit.repository,
+        commit.repository_id,
         commit.sha,
         posted,
     );
     query.execute(db).await.map(drop)
+}
+
+/// Notes why a delivery's status cannot be set. Returns the pull request's name if that is news: it was not failing already, and no other
+/// began to fail for the same reason within a day. Call it under the connection's lease.
+pub async fn mark_unset(db: impl PgExecutor<'_>, delivery: Uuid, why: &str) -> sqlx::Result<Option<String>> {
+    let query = sqlx::query_scalar!(
+        r#"
+        with failed as (
+            select id, connection, name, unset_since from pull_requests where id = (select subject from deliveries where id = $1) and state = 'open'
+        ),
+        marked as (update pull_requests set unset_since = coalesce(unset_since, now()), unset_reason = $2 where id = (select id from failed))
+        select name as "name!" from failed
+        where unset_since is null and not exists (
+            select from pull_requests as other
+            where other.connection = failed.connection and other.state = 'open' and other.unset_since > now() - interval '1 day'
+                and replace(other.unset_reason, other.name, failed.name) = $2
+        )
+        "#,
+        delivery,
+        why,
+    );
+    query.fetch_optional(db).await
 }

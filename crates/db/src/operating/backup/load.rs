@@ -130,13 +130,6 @@ pub async fn end_sessions(db: &mut PgConnection) -> sqlx::Result<()> {
     sqlx::raw_sql("delete from sessions; delete from challenges").execute(db).await.map(drop)
 }
 
-/// Sets the status of every open pull request again, because its host may have a newer one than the backup knows.
-pub async fn repeat_statuses(db: &mut PgConnection) -> sqlx::Result<()> {
-    let statement = "with open as (update pull_requests set posted = null where state = 'open' returning id, connection)
-        insert into deliveries (connection, type, subject, created_at, due_at) select connection, 'status', id, now(), 'epoch' from open";
-    sqlx::query(statement).execute(db).await.map(drop)
-}
-
 /// Switches every connection off and gives up what waits for it, which the original sends.
 pub async fn switch_off_connections(db: &mut PgConnection, why: &str) -> sqlx::Result<()> {
     let statement = "with given_up as (update deliveries set state = 'skipped' where state = 'waiting')

@@ -1,4 +1,4 @@
-//! Reads a code host's event. What becomes a part of a request's path is checked here.
+//! Reads a code host's event, or a pull request from its API. What becomes a part of a request's path is checked here.
 
 use api::pull_requests::PullRequestTexts;
 use db::pull_requests::{Commit, Reported};
@@ -11,6 +11,7 @@ use time::format_description::well_known::Rfc3339;
 use time::macros::format_description;
 use url::Url;
 
+use super::repository::Repository;
 use crate::{Error, Result};
 
 const MAX_LINE_CHARS: usize = 300;
@@ -28,17 +29,44 @@ pub(super) fn read(kind: ConnectionKind, name: &str, payload: &[u8]) -> Result<E
     let event: Value = serde_json::from_slice(payload)
         .map_err(|_| Error::invalid("", "This event is not JSON. Set the webhook’s content type to application/json."))?;
     let read = match (kind, event["object_kind"].as_str()) {
-        (ConnectionKind::Gitlab, Some("merge_request")) => merge_request(&event),
-        (ConnectionKind::Gitlab, Some("pipeline")) => pipeline(&event),
-        (ConnectionKind::Github | ConnectionKind::Gitea, _) if name == "pull_request" => pull_request(kind, &event),
+        (ConnectionKind::Gitlab, Some("merge_request")) => merge_request_event(&event),
+        (ConnectionKind::Gitlab, Some("pipeline")) => pipeline_event(&event),
+        (ConnectionKind::Github | ConnectionKind::Gitea, _) if name == "pull_request" => pull_request_event(kind, &event),
         _ => Some(Event::Other),
     };
     read.ok_or_else(|| Error::invalid("", "This event lacks a valid repository, commit, id or time. Use the host’s own kind of webhook."))
 }
 
-fn pull_request(kind: ConnectionKind, event: &Value) -> Option<Event> {
-    let (pull, repository) = (&event["pull_request"], event["repository"]["full_name"].as_str()?);
-    repository.split_once('/').filter(|(owner, name)| is_segment(owner) && is_segment(name))?;
+/// Reads one from the API. Its repository is the one that was asked for, unless the answer says otherwise.
+pub(super) fn read_fetched(kind: ConnectionKind, value: &Value, asked: &Repository) -> Option<(Reported, PullRequestTexts)> {
+    let (mut reported, texts) = if kind == ConnectionKind::Gitlab {
+        let path = value["references"]["full"].as_str().and_then(|full| full.split_once('!')).map_or(asked.name.as_str(), |(path, _)| path);
+        merge_request(value, path, (&value["sha"], &value["web_url"]))?
+    } else {
+        pull_request(kind, value, Repository::read(&value["base"]["repo"]).unwrap_or_else(|| asked.clone()))?
+    };
+    // Events can have whole seconds, and one of the same second must not look older.
+    reported.changed_at = reported.changed_at.replace_nanosecond(0).ok()?;
+    Some((reported, texts))
+}
+
+/// Reads the newest pipeline of a merge request from GitLab's API.
+pub(super) fn read_head_pipeline(merge: &Value) -> Option<(Commit, i64)> {
+    read_pipeline(&merge["head_pipeline"], &merge["source_project_id"])
+}
+
+fn pull_request_event(kind: ConnectionKind, event: &Value) -> Option<Event> {
+    let (reported, texts) = pull_request(kind, &event["pull_request"], Repository::read(&event["repository"])?)?;
+    Some(Event::PullRequest(Box::new(Reported { is_first: event["action"] == "opened", ..reported }), texts))
+}
+
+fn merge_request_event(event: &Value) -> Option<Event> {
+    let (merge, path) = (&event["object_attributes"], event["project"]["path_with_namespace"].as_str()?);
+    let (reported, texts) = merge_request(merge, path, (&merge["last_commit"]["id"], &merge["url"]))?;
+    Some(Event::PullRequest(Box::new(Reported { is_first: merge["action"] == "open", ..reported }), texts))
+}
+
+fn pull_request(kind: ConnectionKind, pull: &Value, Repository { id, name }: Repository) -> Option<(Reported, PullRequestTexts)> {
     let state = match pull["state"].as_str()? {
         "open" => PullRequestState::Open,
         _ if pull["merged"] == true => PullRequestState::Merged,
@@ -46,21 +74,23 @@ fn pull_request(kind: ConnectionKind, event: &Value) -> Option<Event> {
     };
     let reported = Reported {
         host_id: pull["id"].as_i64()?,
-        name: line(&format!("{repository}#{}", pull["number"].as_i64()?)),
+        name: line(&format!("{name}#{}", pull["number"].as_i64()?)),
+        repository_name: name.clone(),
         title: line(pull["title"].as_str()?),
         url: link(&pull["html_url"]),
         state,
-        commit: Commit { repository: repository.into(), sha: head(&pull["head"]["sha"], state)? },
+        commit: Commit { repository: name, repository_id: id, sha: head(&pull["head"]["sha"], state)? },
         changed_at: moment(pull["updated_at"].as_str()?)?,
-        is_first: event["action"] == "opened",
+        is_first: false,
+        asked_at: None,
     };
     // Once the branch is deleted, Gitea has its name only in the label.
     let branch = &pull["head"][if kind == ConnectionKind::Gitea { "label" } else { "ref" }];
-    Some(Event::PullRequest(Box::new(reported), texts([&pull["title"], &pull["body"], branch])))
+    Some((reported, texts([&pull["title"], &pull["body"], branch])))
 }
 
-fn merge_request(event: &Value) -> Option<Event> {
-    let merge = &event["object_attributes"];
+/// An event and the API have the commit and the address in different fields.
+fn merge_request(merge: &Value, path: &str, (commit, url): (&Value, &Value)) -> Option<(Reported, PullRequestTexts)> {
     let state = match merge["state"].as_str()? {
         "merged" => PullRequestState::Merged,
         "closed" => PullRequestState::Closed,
@@ -70,30 +100,31 @@ fn merge_request(event: &Value) -> Option<Event> {
     let project = merge["source_project_id"].as_u64().or(merge["target_project_id"].as_u64())?;
     let reported = Reported {
         host_id: merge["id"].as_i64()?,
-        name: line(&format!("{}!{}", event["project"]["path_with_namespace"].as_str()?, merge["iid"].as_i64()?)),
+        name: line(&format!("{path}!{}", merge["iid"].as_i64()?)),
+        repository_name: line(path),
         title: line(merge["title"].as_str()?),
-        url: link(&merge["url"]),
+        url: link(url),
         state,
-        commit: Commit { repository: project.to_string(), sha: head(&merge["last_commit"]["id"], state)? },
+        commit: Commit { repository: project.to_string(), repository_id: merge["target_project_id"].as_i64(), sha: head(commit, state)? },
         changed_at: moment(merge["updated_at"].as_str()?)?,
-        is_first: merge["action"] == "open",
+        is_first: false,
+        asked_at: None,
     };
-    Some(Event::PullRequest(Box::new(reported), texts([&merge["title"], &merge["description"], &merge["source_branch"]])))
+    Some((reported, texts([&merge["title"], &merge["description"], &merge["source_branch"]])))
 }
 
-fn pipeline(event: &Value) -> Option<Event> {
-    let pipeline = &event["object_attributes"];
-    let commit = Commit { repository: event["project"]["id"].as_u64()?.to_string(), sha: sha(&pipeline["sha"])? };
-    Some(Event::Pipeline(commit, pipeline["id"].as_i64()?))
+fn pipeline_event(event: &Value) -> Option<Event> {
+    read_pipeline(&event["object_attributes"], &event["project"]["id"]).map(|(commit, id)| Event::Pipeline(commit, id))
+}
+
+fn read_pipeline(pipeline: &Value, project: &Value) -> Option<(Commit, i64)> {
+    let commit = Commit { repository: project.as_u64()?.to_string(), repository_id: None, sha: sha(&pipeline["sha"])? };
+    Some((commit, pipeline["id"].as_i64()?))
 }
 
 fn texts(values: [&Value; 3]) -> PullRequestTexts {
     let [title, body, branch] = values.map(|value| value.as_str().map(str::to_owned));
     PullRequestTexts { title, body, branch }
-}
-
-fn is_segment(name: &str) -> bool {
-    name.len() <= 100 && !matches!(name, "" | "." | "..") && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte))
 }
 
 /// One that has ended gets no status, so it needs no commit.

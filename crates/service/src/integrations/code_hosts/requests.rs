@@ -8,8 +8,10 @@ use http::{Method, Request, Response};
 use model::integration::ConnectionKind::{self, Gitea, Github, Gitlab};
 use model::pull_request::CodeGate;
 use model::sentence::truncate_quote;
+use platform::outgoing::AnswerLimit;
 use serde_json::{Value, json};
 use time::{Duration, OffsetDateTime};
+use url::Url;
 
 use super::header;
 use crate::integrations::attempt::{Outcome, retry_after};
@@ -19,31 +21,46 @@ use crate::{Result, Service};
 /// GitHub refuses more. GitLab takes 255.
 const MAX_DESCRIPTION_CHARS: usize = 140;
 
-type Answer = Response<Vec<u8>>;
+/// A page of pull requests has their whole descriptions.
+const ANSWER_LIMIT: AnswerLimit = AnswerLimit(4 << 20);
+
+/// Gitea redirects once for a renamed owner, and once more for a renamed repository.
+const MAX_REDIRECTS: usize = 3;
+
+pub(super) type Answer = Response<Vec<u8>>;
 
 impl Service {
     /// A held commit gets a failure and not “pending”, which GitLab refuses to repeat with another reason.
     pub(super) async fn send_status(&self, host: &Opened, status: &DueStatus, gate: &CodeGate) -> Outcome {
-        let (kind, DueStatus { name, commit: Commit { repository, sha }, .. }) = (host.row.kind, status);
+        let (kind, DueStatus { name, commit: Commit { repository, sha, .. }, .. }) = (host.row.kind, status);
         let (folder, field, failure) = if kind == Gitlab { ("projects", "name", "failed") } else { ("repos", "context", "failure") };
         let (state, description) = (if gate.passes { "success" } else { failure }, truncate_quote(&gate.why, MAX_DESCRIPTION_CHARS - 1));
         let body = json!({ "state": state, field: status.status_name, "description": description, "target_url": gate.url });
-        let answer = match self.send_out(request(host, &format!("/{folder}/{repository}/statuses/{sha}"), Some(body))).await {
+        let answer = match self.ask_host(host, &format!("/{folder}/{repository}/statuses/{sha}"), Some(&body)).await {
             Ok(answer) => answer,
             Err(failure) => return failure,
         };
         let set = Outcome::Delivered(format!("{name} {}.", if gate.passes { "passes" } else { "is held" }));
-        self.read_refusal(kind, &answer).unwrap_or_else(|| match answer.status().as_u16() {
+        match answer.status().as_u16() {
             200..300 => set,
             // “Cannot transition status via :drop from :failed”: it has that state already.
             400 if kind == Gitlab && message(&answer).contains(&format!("from :{state}")) => set,
-            300..400 => Outcome::failed(format!(
-                "It redirects the status of {name}. If the repository has moved, push to the pull request. Otherwise check the address."
-            )),
-            403 | 404 => Outcome::failed(format!("The token may not set the status of {name}, or that is gone. {}", needs(kind))),
+            300..400 => Outcome::Denied(format!("It redirects the status of {name} away from its API. Check the address.")),
+            403 | 404 => Outcome::Denied(format!("The token may not set the status of {name}, or that is gone. {}", needs(kind))),
             400 | 422 => Outcome::Refused(format!("It refused the status of {name}. The commit may be gone, or have too many statuses.")),
             _ => self.judge(&answer),
-        })
+        }
+    }
+
+    /// Sends a request, and follows the redirects of a former name. Those must stay within the API, so that the token does too.
+    pub(super) async fn ask_host(&self, host: &Opened, path: &str, body: Option<&Value>) -> Result<Answer, Outcome> {
+        let api = &host.secrets.url;
+        let mut answer = self.send_out(request(host, &format!("{api}{path}"), body)).await?;
+        for _ in 0..MAX_REDIRECTS {
+            let Some(target) = redirect_within(api, &answer) else { break };
+            answer = self.send_out(request(host, target.as_str(), body)).await?;
+        }
+        self.read_refusal(host.row.kind, &answer).map_or(Ok(answer), Err)
     }
 
     /// Reads something that needs no further permission. No host tells without writing whether a token may set a status.
@@ -54,7 +71,7 @@ impl Service {
             Gitlab => ("/personal_access_tokens/self", "scopes"),
             _ => ("/repos/search?limit=1", "data"),
         };
-        let answer = match self.send_out(request(host, path, None)).await {
+        let answer = match self.send_out(request(host, &format!("{}{path}", host.secrets.url), None)).await {
             Ok(answer) => answer,
             Err(failure) => return Ok(failure),
         };
@@ -77,22 +94,29 @@ impl Service {
             return Some(Outcome::Failed { why: "Its rate limit is reached. Quorum waits as long as it asks.".into(), pause: Some(pause) });
         }
         match answer.status().as_u16() {
-            401 => Some(Outcome::failed("It does not accept the token, which may have expired. Replace the token.")),
+            401 => Some(Outcome::Denied("It does not accept the token, which may have expired. Replace the token.".into())),
             200..300 if answer.body().trim_ascii_start().starts_with(b"<") => Some(Outcome::failed(not_the_api(kind))),
             _ => None,
         }
     }
 }
 
-fn request(host: &Opened, path: &str, body: Option<Value>) -> http::Result<Request<Vec<u8>>> {
+fn request(host: &Opened, url: &str, body: Option<&Value>) -> http::Result<Request<Vec<u8>>> {
     let scheme = if host.row.kind == Gitea { "token" } else { "Bearer" };
     Request::builder()
         .method(if body.is_some() { Method::POST } else { Method::GET })
-        .uri(format!("{}{path}", host.secrets.url))
+        .uri(url)
+        .extension(ANSWER_LIMIT)
         .header(AUTHORIZATION, format!("{scheme} {}", host.secrets.token))
         .header(ACCEPT, if host.row.kind == Github { "application/vnd.github+json" } else { "application/json" })
         .header(CONTENT_TYPE, "application/json")
         .body(body.map(|body| body.to_string().into_bytes()).unwrap_or_default())
+}
+
+fn redirect_within(api: &str, answer: &Answer) -> Option<Url> {
+    let (api, location) = (Url::parse(&format!("{api}/")).ok()?, header(answer.headers(), "location"));
+    let is_redirect = matches!(answer.status().as_u16(), 301 | 302 | 307 | 308) && !location.is_empty();
+    api.join(location).ok().filter(|target| is_redirect && target.as_str().starts_with(api.as_str()))
 }
 
 /// GitHub answers 403 or 429. It names the pause, or the end of the hour's limit, or else wants a minute.
@@ -104,7 +128,7 @@ fn rate_limit(answer: &Answer, now: OffsetDateTime) -> Option<Duration> {
     retry_after(answer, now).or(reset).or(unnamed).filter(|_| matches!(code, 403 | 429))
 }
 
-fn json_of(answer: &Answer) -> Value {
+pub(super) fn json_of(answer: &Answer) -> Value {
     serde_json::from_slice(answer.body()).unwrap_or_default()
 }
 

@@ -1,0 +1,62 @@
+//! Stores what an event or a reading says of a pull request, and queues the statuses that it may change.
+
+use db::connections::ConnectionRow;
+use db::pull_requests::{self, Commit, Reported};
+use model::pull_request::{Named, PullRequestState};
+use time::Duration;
+
+use crate::{Result, Service};
+
+/// An ended pull request that names nothing is kept this long, so that a late event cannot open it again.
+const KEEP_UNNAMED: Duration = Duration::days(30);
+
+impl Service {
+    pub(super) async fn keep_status_name(&self, host: &ConnectionRow) -> Result<String> {
+        Ok(pull_requests::keep_status_name(&self.db, host.id, &format!("quorum/{}", host.slug)).await?)
+    }
+
+    /// Returns false if Quorum knew it already.
+    pub(super) async fn keep_pull_request(&self, host: &ConnectionRow, reported: &Reported, named: &Named) -> Result<bool> {
+        let commit = &reported.commit;
+        self.keep_status_name(host).await?;
+        if let Some(id) = commit.repository_id {
+            pull_requests::follow_repository(&self.db, host.id, id, &reported.repository_name).await?;
+        }
+        if reported.state != PullRequestState::Open {
+            pull_requests::delete_unnamed(&self.db, host.id, self.clock.now() - KEEP_UNNAMED).await?;
+        }
+        let mut change = self.change_without_role().await?;
+        db::connections::hold(&mut change.tx, host.id).await?;
+        let left = pull_requests::find_commit(&mut *change.tx, host.id, reported.host_id).await?.filter(|old| old.sha != commit.sha);
+        let named_before = pull_requests::load_named(&mut *change.tx, host.id, commit).await?;
+        let Some(id) = pull_requests::upsert(&mut change.tx, host.id, reported, named.has_other_team).await? else { return Ok(false) };
+        pull_requests::replace_names(&mut change.tx, id, host.team, named).await?;
+        let is_event = reported.asked_at.is_none();
+        let is_news = is_event || left.is_some() || named_before != pull_requests::load_named(&mut *change.tx, host.id, commit).await?;
+        if is_news {
+            // Other pull requests can be on the commit that this one has left.
+            for commit in left.iter().chain([commit]) {
+                pull_requests::queue_statuses(&mut change.tx, host.id, commit, change.at).await?;
+            }
+        }
+        change.commit().await.map(|()| is_news)
+    }
+
+    pub(super) async fn keep_pipeline(&self, host: &ConnectionRow, commit: &Commit, pipeline: i64) -> Result<()> {
+        let mut change = self.change_without_role().await?;
+        db::connections::hold(&mut change.tx, host.id).await?;
+        if pull_requests::update_pipeline(&mut change.tx, host.id, commit, pipeline).await? {
+            pull_requests::queue_statuses(&mut change.tx, host.id, commit, change.at).await?;
+        }
+        change.commit().await
+    }
+
+    pub(super) async fn close_deleted(&self, host: &ConnectionRow, host_id: i64) -> Result<()> {
+        let mut change = self.change_without_role().await?;
+        db::connections::hold(&mut change.tx, host.id).await?;
+        if let Some(commit) = pull_requests::close(&mut change.tx, host.id, host_id).await? {
+            pull_requests::queue_statuses(&mut change.tx, host.id, &commit, change.at).await?;
+        }
+        change.commit().await
+    }
+}
