@@ -91,7 +91,7 @@ impl Fixture {
         let admin = server.create_member(team, "root", Role::Admin).await;
         server.make_operator(&admin).await;
         let ada = server.create_member(team, "ada", Role::Editor).await;
-        let import = DesignImport { title: "Ledger".into(), markdown: TEXT.into() };
+        let import = DesignImport { title: "Ledger".into(), markdown: TEXT.into(), restricted: false };
         let proposal = server.service.import_design(&ada.caller(), "payments", import).await.unwrap().proposal;
         Self { server, team, admin, ada, proposal }
     }
@@ -316,7 +316,7 @@ async fn a_held_merged_closed_archived_or_deleted_text_accepts_no_edits(db: PgPo
     service.call(&ada, MergeProposal::new(proposal, 1)).await.unwrap();
     refused(&mut editor, "closed").await;
 
-    let import = DesignImport { title: "A mistake".into(), markdown: TEXT.into() };
+    let import = DesignImport { title: "A mistake".into(), markdown: TEXT.into(), restricted: false };
     let mistake = service.import_design(&ada, "payments", import).await.unwrap();
     let mut lost = self::open_editor(&fixture.server, &fixture.ada.browser, mistake.proposal).await;
     service.call(&admin, DeleteDesign { team: "payments".into(), number: mistake.number, title: "A mistake".into() }).await.unwrap();

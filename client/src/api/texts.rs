@@ -1,6 +1,6 @@
 //! From a name to its design, its proposal and its text.
 
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::answers::{Design, DesignGate, List, ListedDesign, ListedProposal, Me, NewDesign, ProposalRef, WithJson, is_open};
 use super::{Api, query};
@@ -41,8 +41,23 @@ impl Api {
         self.get(&format!("/teams/{team}/designs?{}", query(filters))).await
     }
 
-    pub(crate) async fn create_design(&self, team: &str, title: Option<&str>, text: &str, key: Option<&str>) -> Result<NewDesign> {
-        self.create(&format!("/teams/{team}/designs"), json!({ "title": title.unwrap_or_default(), "markdown": text }), key).await
+    pub(crate) async fn create_design(
+        &self,
+        team: &str,
+        title: Option<&str>,
+        text: &str,
+        restricted: bool,
+        key: Option<&str>,
+    ) -> Result<NewDesign> {
+        let mut body = json!({ "title": title.unwrap_or_default(), "markdown": text });
+        if restricted {
+            // An older server ignores the field and shows the design to the whole team, so its description is read first.
+            if self.get::<Value>("/openapi.json").await?.pointer("/components/schemas/NewDesign/properties/restricted").is_none() {
+                return Err(Error::new("not-restricted", "This server is too old to create a restricted design. Nothing was sent."));
+            }
+            body["restricted"] = json!(true);
+        }
+        self.create(&format!("/teams/{team}/designs"), body, key).await
     }
 
     pub(crate) async fn design_gate(&self, place: &DesignRef, part: Option<Part>) -> Result<WithJson<DesignGate>> {

@@ -65,7 +65,10 @@ fn drafting() -> Vec<Tool> {
     let create = tool(
         "create",
         "Create a design from Markdown. With `design`, open a proposal to change its accepted text instead, then use `edit`.",
-        json!({ "markdown": text("A new design's text"), "title": text("By default the first heading"), "design": text("D-12"), "why": text("The reason for the change") }),
+        json!({
+            "markdown": text("A new design's text"), "title": text("By default the first heading"),
+            "restricted": flag("Hide a new design from the team"), "design": text("D-12"), "why": text("The reason for the change"),
+        }),
         &[],
     );
     let edit = tool(

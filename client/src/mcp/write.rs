@@ -17,13 +17,18 @@ pub struct Create {
     design: Option<String>,
     #[serde(default)]
     why: String,
+    #[serde(default)]
+    restricted: bool,
 }
 
-pub async fn create(api: &Api, Create { markdown, title, design, why }: Create) -> Result<String> {
+pub async fn create(api: &Api, Create { markdown, title, design, why, restricted }: Create) -> Result<String> {
     let (proposal, warnings) = match (design, markdown, title) {
         (None, Some(markdown), title) => {
-            let created = api.create_design(&api.me().await?.team, title.as_deref(), &markdown, None).await?;
+            let created = api.create_design(&api.me().await?.team, title.as_deref(), &markdown, restricted, None).await?;
             (created.proposal, created.warnings)
+        }
+        (Some(_), ..) if restricted => {
+            return Err(Error::usage("Only a new design can be `restricted`. A change has the readers of its design."));
         }
         (Some(design), None, Some(title)) => {
             let path = format!("{}/proposals", api.place(&parse_name(&design)?).await?.path());

@@ -104,6 +104,6 @@ async fn add_connection(server: &Server, team: TeamId) -> String {
 }
 
 pub async fn import(server: &Server, author: &Caller, markdown: &str) -> ProposalId {
-    let import = DesignImport { title: String::new(), markdown: markdown.into() };
+    let import = DesignImport { title: String::new(), markdown: markdown.into(), restricted: false };
     server.service.import_design(author, SLUG, import).await.expect("a design").proposal
 }

@@ -34,7 +34,7 @@ async fn the_standards_library_verifies_an_event_also_with_both_secrets_after_a_
     let (f, receiver) = (Fixture::new(db).await, Receiver::start().await);
     let added = f.connect(ConnectionKind::Webhook, &receiver.url, "").await;
     let (connection, old) = (added.connection.id, added.secret.unwrap());
-    let import = DesignImport { title: "Größe \"2\" 💡".into(), markdown: "Text\n".into() };
+    let import = DesignImport { title: "Größe \"2\" 💡".into(), markdown: "Text\n".into(), restricted: false };
     f.service.import_design(&f.ada, SLUG, import).await.unwrap();
     f.deliver().await;
     let event = receiver.take().remove(0);

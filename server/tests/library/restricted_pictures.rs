@@ -24,7 +24,7 @@ async fn upload(review: &Review, by: &Person, shade: u8) -> String {
 
 /// Creates a design and returns its number and proposal.
 async fn design(review: &Review, by: &Person, restricted: bool) -> (i32, ProposalId) {
-    let import = DesignImport { title: "Plan".into(), markdown: "# Plan\n".into() };
+    let import = DesignImport { title: "Plan".into(), markdown: "# Plan\n".into(), restricted: false };
     let created = review.server.service.import_design(&by.caller(), TEAM, import).await.unwrap();
     restrict(review, by, created.number, restricted).await;
     (created.number, created.proposal)

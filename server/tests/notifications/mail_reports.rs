@@ -20,7 +20,7 @@ const REFUSED: &str = "The mail server refused the e-mail.";
 
 async fn ask_for_review(office: &Office, reviewer: &Person) -> ProposalId {
     let (service, ada) = (&office.server.service, office.ada.caller());
-    let import = DesignImport { title: "Ledger".into(), markdown: "# Ledger\n".into() };
+    let import = DesignImport { title: "Ledger".into(), markdown: "# Ledger\n".into(), restricted: false };
     let proposal = service.import_design(&ada, "payments", import).await.unwrap().proposal;
     service
         .call(

@@ -36,7 +36,8 @@ impl Fixture {
         let server = Server::start_with(db, ServerOptions { mail: true, ..ServerOptions::default() }).await;
         let team = server.create_team(SLUG).await;
         let (ada, bo) = (server.create_member(team, "ada", Role::Editor).await, server.create_member(team, "bo", Role::Commenter).await);
-        let import = DesignImport { title: "Ledger".into(), markdown: "# Ledger\n\nEvery payment is written twice.\n".into() };
+        let import =
+            DesignImport { title: "Ledger".into(), markdown: "# Ledger\n\nEvery payment is written twice.\n".into(), restricted: false };
         let proposal = server.service.import_design(&ada.caller(), SLUG, import).await.unwrap().proposal;
         Self { server, team, ada, bo, proposal }
     }

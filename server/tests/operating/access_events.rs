@@ -32,7 +32,7 @@ async fn first_id(person: &Person, function: &str) -> String {
 async fn changes_to_who_reads_a_design_are_events_without_its_title(db: PgPool) {
     let Company { server, team, olive, .. } = Company::start(db).await;
     let (ada, design) = (server.create_member(team, "ada", Role::Editor).await, ("number", "1"));
-    let import = DesignImport { title: "Ledger".into(), markdown: "# Ledger\n".into() };
+    let import = DesignImport { title: "Ledger".into(), markdown: "# Ledger\n".into(), restricted: false };
     server.service.import_design(&ada.caller(), "payments", import).await.unwrap();
     assert_eq!(
         caused(&olive, "readers/restrict", &[design, ("restricted", "true")]).await,

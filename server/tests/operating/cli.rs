@@ -207,7 +207,7 @@ async fn server_with_accepted_design(db: &PgPool) -> (crate::common::Server, cra
     let team = server.create_team("payments").await;
     let (ada, bo) = (server.create_member(team, "ada", Role::Admin).await, server.create_member(team, "bo", Role::Commenter).await);
     let (author, service) = (ada.caller(), &server.service);
-    let import = DesignImport { title: "Ledger".into(), markdown: "# Ledger\n".into() };
+    let import = DesignImport { title: "Ledger".into(), markdown: "# Ledger\n".into(), restricted: false };
     let proposal = service.import_design(&author, "payments", import).await.expect("a design").proposal;
     service
         .call(

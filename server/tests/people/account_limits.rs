@@ -14,7 +14,7 @@ async fn costly_requests_are_refused_past_a_limit_and_only_for_that_account(db: 
     let server = Server::start(db).await;
     let team = server.create_team("payments").await;
     let (ada, bo) = (server.create_member(team, "ada", Role::Editor).await, server.create_member(team, "bo", Role::Editor).await);
-    let import = DesignImport { title: String::new(), markdown: "# Ledger\n".into() };
+    let import = DesignImport { title: String::new(), markdown: "# Ledger\n".into(), restricted: false };
     let proposal = server.service.import_design(&ada.caller(), "payments", import).await.unwrap().proposal.to_string();
     let form = [
         ("team", "payments"),

@@ -17,7 +17,11 @@ async fn server_with_a_design(db: PgPool) -> Server {
         server.create_member(team, name, role).await;
     }
     let ada = server.service.caller_by_email("ada@example.org").await.unwrap();
-    server.service.import_design(&ada, "payments", DesignImport { title: "Ledger".into(), markdown: "Text.".into() }).await.unwrap();
+    server
+        .service
+        .import_design(&ada, "payments", DesignImport { title: "Ledger".into(), markdown: "Text.".into(), restricted: false })
+        .await
+        .unwrap();
     server
 }
 

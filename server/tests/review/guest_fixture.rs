@@ -37,8 +37,11 @@ impl Review {
         let server = Server::start_with(db, ServerOptions { mail: true, ..ServerOptions::default() }).await;
         let team = server.create_team("payments").await;
         let (di, ada) = (server.create_member(team, "di", Role::Admin).await, server.create_member(team, "ada", Role::Editor).await);
-        let import =
-            DesignImport { title: "Ledger".into(), markdown: format!("# Ledger\n\n{SENTENCE}\n\n## Storage\n\nOne table.\n").into() };
+        let import = DesignImport {
+            title: "Ledger".into(),
+            markdown: format!("# Ledger\n\n{SENTENCE}\n\n## Storage\n\nOne table.\n").into(),
+            restricted: false,
+        };
         let proposal = server.service.import_design(&ada.caller(), "payments", import).await.unwrap().proposal;
         let review = Self { server, team, di, ada, proposal };
         review.send().await;

@@ -26,7 +26,7 @@ async fn create_writers(db: &PgPool, count: usize) -> Vec<(String, String)> {
     let (team, mut writers) = (server.create_team("payments").await, Vec::new());
     for index in 0..count {
         let person = server.create_member(team, &format!("writer{index}"), Role::Editor).await;
-        let import = DesignImport { title: String::new(), markdown: "# Ledger\n".into() };
+        let import = DesignImport { title: String::new(), markdown: "# Ledger\n".into(), restricted: false };
         let proposal = server.service.import_design(&person.caller(), "payments", import).await.unwrap().proposal;
         writers.push((server.create_token(&person, team, Scope::Agent).await, format!("/proposals/{proposal}/threads")));
     }

@@ -42,7 +42,7 @@ pub async fn decide(company: &Company, function: &str) -> TestResponse {
 
 async fn ask_for_review(company: &Company, reviewer: &Me) -> ProposalId {
     let (service, olive) = (&company.server.service, company.olive.caller());
-    let import = DesignImport { title: "Ledger".into(), markdown: "# Ledger\n".into() };
+    let import = DesignImport { title: "Ledger".into(), markdown: "# Ledger\n".into(), restricted: false };
     let proposal = service.import_design(&olive, "payments", import).await.unwrap().proposal;
     service
         .call(

@@ -45,7 +45,7 @@ async fn a_draft_token_proposes_and_comments_but_never_approves(db: PgPool) {
     let team = server.create_team("payments").await;
     let (ada, bo) = (server.create_member(team, "ada", Role::Admin).await, server.create_member(team, "bo", Role::Editor).await);
     let token: String = ada.rpc("tokens/create", &[("team", "payments"), ("name", "agent"), ("scope", "draft")]).await.json();
-    let import = DesignImport { title: String::new(), markdown: "# Ledger\n".into() };
+    let import = DesignImport { title: String::new(), markdown: "# Ledger\n".into(), restricted: false };
     let proposal = server.service.import_design(&bo.caller(), "payments", import).await.unwrap().proposal;
     server
         .service

@@ -46,7 +46,7 @@ async fn votes_after_an_operators_link_are_marked_until_the_person_resets_by_mai
     let (team, olive, service) = (server.create_team("payments").await, operator(&server, "olive").await, &server.service);
     let (ada, bo) = (server.create_member(team, "ada", Role::Editor).await, server.create_member(team, "bo", Role::Commenter).await);
     let approved_gate = async || {
-        let import = DesignImport { title: String::new(), markdown: "# Ledger\n".into() };
+        let import = DesignImport { title: String::new(), markdown: "# Ledger\n".into(), restricted: false };
         let proposal = service.import_design(&ada.caller(), "payments", import).await.unwrap().proposal;
         service
             .call(

@@ -13,7 +13,7 @@ async fn concurrently_rendered_pages_do_not_leak_into_each_other(db: PgPool) {
     let mut readers = Vec::new();
     for slug in ["apricots", "brambles"] {
         let person = server.create_member(server.create_team(slug).await, slug, Role::Editor).await;
-        let import = DesignImport { title: format!("All about {slug}"), markdown: "Words.\n".into() };
+        let import = DesignImport { title: format!("All about {slug}"), markdown: "Words.\n".into(), restricted: false };
         server.service.import_design(&person.caller(), slug, import).await.expect("a design");
         readers.push((slug, person.browser));
     }

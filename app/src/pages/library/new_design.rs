@@ -4,6 +4,7 @@ mod file;
 mod import;
 mod template;
 
+use leptos::html::Input;
 use leptos::prelude::*;
 use leptos_meta::Title;
 use leptos_router::NavigateOptions;
@@ -26,6 +27,7 @@ struct NewDesignInput {
     title: RwSignal<String>,
     pasted: FieldDraft,
     chosen: RwSignal<Option<TextFile>>,
+    restricted: RwSignal<bool>,
 }
 
 /// The URL selects the form.
@@ -42,8 +44,12 @@ pub fn NewDesignRoute() -> impl IntoView {
             </a>
         }
     };
-    let input =
-        NewDesignInput { title: RwSignal::default(), pasted: FieldDraft::new("import".into(), String::new()), chosen: RwSignal::default() };
+    let input = NewDesignInput {
+        title: RwSignal::default(),
+        pasted: FieldDraft::new("import".into(), String::new()),
+        chosen: RwSignal::default(),
+        restricted: RwSignal::default(),
+    };
     let form =
         move || if import.get() { view! { <ImportForm team input/> }.into_any() } else { view! { <TemplateForm team input/> }.into_any() };
     view! {
@@ -60,6 +66,21 @@ pub fn NewDesignRoute() -> impl IntoView {
             </nav>
             {form}
         </main>
+    }
+}
+
+/// The choice to keep the design from the team from its start.
+#[component]
+fn RestrictedChoice(restricted: RwSignal<bool>) -> impl IntoView {
+    let input = NodeRef::<Input>::new();
+    // The box may have been ticked before the page's code had loaded.
+    input.on_load(move |input| restricted.set(input.checked()));
+    let change = move |event| restricted.set(event_target_checked(&event));
+    view! {
+        <label class="choice">
+            <input type="checkbox" name="restricted" value="true" node_ref=input checked=restricted.get_untracked() on:change=change/>
+            <span>"Restricted" <span class="muted">": only you can see it, until you add readers."</span></span>
+        </label>
     }
 }
 

@@ -34,10 +34,20 @@ operations! {
         template: String,
         #[serde(default)]
         kind: Option<DesignKind>,
+        /// Whether its creator is its only reader.
+        #[serde(default)]
+        restricted: bool,
     } -> NewDesignIds, rpc: "/rpc/designs/create";
 
     /// Creates a design and its first proposal from a file of at most 5 MB. If `title` is empty, the text gives it. Role: editor.
-    ImportDesign { team: String, title: String, markdown: String } -> NewDesignIds, rpc: "/rpc/designs/import";
+    ImportDesign {
+        team: String,
+        title: String,
+        markdown: String,
+        /// Whether its creator is its only reader.
+        #[serde(default)]
+        restricted: bool,
+    } -> NewDesignIds, rpc: "/rpc/designs/import";
 
     /// Returns what a design's page shows.
     #[derive(ToSchema)]

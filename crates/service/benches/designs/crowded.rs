@@ -39,7 +39,7 @@ pub async fn create(db: &PgPool, service: &Service) -> (Caller, ProposalId) {
         Caller { account: author, name: "Author".into(), email: "author@example.org".into(), operator: false, token: None, address: None };
     let policy = Policy { approvals: 10, cover: ApprovalScope::BySection, ..Policy::default() };
     service.call(&author, SetPolicy { team: SLUG.into(), policy }).await.expect("a policy");
-    let import = DesignImport { title: "Crowded".into(), markdown: text(0).into_bytes() };
+    let import = DesignImport { title: "Crowded".into(), markdown: text(0).into_bytes(), restricted: false };
     let proposal = service.import_design(&author, SLUG, import).await.expect("a design").proposal;
     for revision in 0..REVISIONS {
         let edit = ServerEdit { account: Some(author.account), cause: None, change: TextChange::Text(text(revision)) };

@@ -122,6 +122,16 @@ impl Service {
     }
 }
 
+/// Restricts a design in the change that creates it. Readers who are not in the team are left out.
+pub(crate) async fn restrict_new(change: &mut Change, design: DesignId, readers: &[AccountId]) -> Result<()> {
+    db::readers::update_restricted(&mut change.tx, design, true).await?;
+    for &account in readers {
+        db::readers::insert(&mut change.tx, change.by.team, design, account.into()).await?;
+    }
+    change.record(design, &Event::Restricted);
+    Ok(())
+}
+
 /// Tells the history, the audit log and the readers that an admin has let themselves in.
 pub(crate) async fn announce_reader(change: &mut Change, design: DesignId, name: &str) -> Result<()> {
     let admin = change.by.account;

@@ -84,7 +84,7 @@ impl Service {
 
     /// Creates a design and advances it to its stage.
     async fn sample_design(&self, members: &SampleMembers<'_>, design: &SampleDesign) -> Result<()> {
-        let import = DesignImport { title: design.title.into(), markdown: design.markdown.into() };
+        let import = DesignImport { title: design.title.into(), markdown: design.markdown.into(), restricted: false };
         let created = self.import_design(&members.author, SLUG, import).await?;
         match design.stage {
             SampleStage::Draft => self.sample_threads(members, created.proposal, design.threads).await,

@@ -82,7 +82,7 @@ impl World {
 
     /// Creates a design as Ada and returns its number and first proposal.
     pub async fn create_design(&self) -> (i32, ProposalId) {
-        let import = DesignImport { title: "Ledger".into(), markdown: TEXT.into() };
+        let import = DesignImport { title: "Ledger".into(), markdown: TEXT.into(), restricted: false };
         let created = self.service.import_design(&self.ada, SLUG, import).await.unwrap();
         (created.number, created.proposal)
     }

@@ -68,8 +68,8 @@ macro_rules! refused {
 }
 
 refused! { &[Loss::Demoted, Loss::Removed], |scene|
-    create_design: CreateDesign { team: SLUG.into(), title: "Cache".into(), template: "blank".into(), kind: None };
-    import_design: ImportDesign { team: SLUG.into(), title: "Cache".into(), markdown: "# Cache".into() };
+    create_design: CreateDesign { team: SLUG.into(), title: "Cache".into(), template: "blank".into(), kind: None, restricted: false };
+    import_design: ImportDesign { team: SLUG.into(), title: "Cache".into(), markdown: "# Cache".into(), restricted: false };
     rename_design: RenameDesign { team: SLUG.into(), number: 1, title: "Books".into() };
     change_design_state: ChangeDesignState {
         team: SLUG.into(), number: 1, state: DesignState::Implemented, successor: None, reason: String::new()

@@ -38,6 +38,9 @@ struct NewDesign {
     title: String,
     /// At most 5 MB, without U+0000. Line endings are converted to LF and remembered for export.
     markdown: String,
+    /// Whether you are its only reader, until you add others.
+    #[serde(default)]
+    restricted: bool,
 }
 
 /// Query parameters for a file sent as the whole body.
@@ -47,6 +50,16 @@ struct FileQuery {
     /// The title, when the body is `text/markdown`. Works like `title` in the JSON body.
     #[serde(default)]
     title: String,
+    /// Works like `restricted` in the JSON body, with either kind of body.
+    #[serde(default)]
+    restricted: bool,
+}
+
+/// The query parameter that also counts beside JSON, because ignoring it would show the design to the whole team.
+#[derive(Deserialize)]
+struct JsonQuery {
+    #[serde(default)]
+    restricted: bool,
 }
 
 /// A text to import, sent as JSON or as the whole body.
@@ -56,15 +69,16 @@ impl<S: Send + Sync> FromRequest<S> for ImportBody {
     type Rejection = Problem;
 
     async fn from_request(request: Request, state: &S) -> Result<Self, Problem> {
-        let Some(kind) = media_type(request.headers()).filter(|kind| kind.essence_str() == "text/markdown") else {
-            let Json(NewDesign { title, markdown }) = Json::from_request(request, state).await?;
-            return Ok(Self(DesignImport { title, markdown: markdown.into_bytes() }));
-        };
         let (mut parts, body) = request.into_parts();
-        let Query(FileQuery { title }) = Query::from_request_parts(&mut parts, state).await?;
+        let Some(kind) = media_type(&parts.headers).filter(|kind| kind.essence_str() == "text/markdown") else {
+            let Query::<JsonQuery>(query) = Query::from_request_parts(&mut parts, state).await?;
+            let Json(NewDesign { title, markdown, restricted }) = Json::from_request(Request::from_parts(parts, body), state).await?;
+            return Ok(Self(DesignImport { title, markdown: markdown.into_bytes(), restricted: restricted || query.restricted }));
+        };
+        let Query(FileQuery { title, restricted }) = Query::from_request_parts(&mut parts, state).await?;
         let bytes = Bytes::from_request(Request::from_parts(parts, body), state).await?;
         let charset = kind.get_param("charset").map(|name| name.as_str());
-        Ok(Self(DesignImport { title, markdown: to_utf8(&bytes, charset)? }))
+        Ok(Self(DesignImport { title, markdown: to_utf8(&bytes, charset)?, restricted }))
     }
 }
 
@@ -77,6 +91,8 @@ struct CreatedDesign {
     proposal: ProposalRef,
     /// Possible problems in the text. It was imported anyway.
     warnings: Vec<String>,
+    /// Whether it was created restricted.
+    restricted: bool,
 }
 
 /// Create a design from Markdown. It starts as a proposal.
@@ -99,9 +115,10 @@ async fn import_design(
     ImportBody(import): ImportBody,
 ) -> Result<(StatusCode, Json<CreatedDesign>), Problem> {
     let warnings = source::decode_utf8(&import.markdown).ok().and_then(source::encoding_warning).into_iter().collect();
+    let restricted = import.restricted;
     let created = service.import_design(&caller, &slug, import).await?;
     let proposal = ProposalRef { id: created.proposal.0, number: created.proposal_number };
-    Ok((StatusCode::CREATED, Json(CreatedDesign { number: created.number, proposal, warnings })))
+    Ok((StatusCode::CREATED, Json(CreatedDesign { number: created.number, proposal, warnings, restricted })))
 }
 
 /// Get a design's accepted text, byte for byte.

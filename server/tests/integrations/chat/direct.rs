@@ -41,7 +41,8 @@ async fn a_bot_gets_nothing_of_another_team_and_only_the_number_of_a_restricted_
     let chat = Chat::connect(&fixture, MattermostBot).await;
     let join = "insert into members (team, account, role, joined_at) select id, $1, 'editor', now() from teams where slug = 'elsewhere'";
     sqlx::query(join).bind(fixture.bo.account.0).execute(&fixture.db).await.unwrap();
-    let (import, reviewers) = (DesignImport { title: "Foreign".into(), markdown: "Text.\n".into() }, vec![fixture.bo.account.into()]);
+    let (import, reviewers) =
+        (DesignImport { title: "Foreign".into(), markdown: "Text.\n".into(), restricted: false }, vec![fixture.bo.account.into()]);
     let proposal = fixture.service.import_design(&fixture.eve, "elsewhere", import).await.unwrap().proposal;
     let foreign =
         SendForReview { proposal, reviewers: reviewers.clone(), due: None, editorial: false, note: String::new(), sections: vec![] };

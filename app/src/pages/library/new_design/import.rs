@@ -9,13 +9,13 @@ use model::error::AppError;
 use model::source;
 
 use super::file::{TextFile, dropped_file, first_file, read_file};
-use super::{NewDesignInput, open_when_created};
+use super::{NewDesignInput, RestrictedChoice, open_when_created};
 use crate::components::{Call, Field, FieldDraft, FormError, Icon, Notice, SubmitButton, Tone, field_errors};
 
 #[component]
 pub(super) fn ImportForm(team: Memo<String>, input: NewDesignInput) -> impl IntoView {
     let action = Call::<ImportDesign>::new();
-    let NewDesignInput { title, pasted, chosen } = input;
+    let NewDesignInput { title, pasted, chosen, restricted } = input;
     Effect::new(move |_| {
         if matches!(action.value().get(), Some(Ok(_))) && chosen.with_untracked(Option::is_none) {
             pasted.discard();
@@ -40,7 +40,12 @@ pub(super) fn ImportForm(team: Memo<String>, input: NewDesignInput) -> impl Into
         event.prevent_default();
         let markdown = chosen.get_untracked().map_or_else(|| pasted.text.get_untracked(), |file| file.text);
         file_error.set(None);
-        action.send(&ImportDesign { team: team.get_untracked(), title: title.get_untracked(), markdown });
+        action.send(&ImportDesign {
+            team: team.get_untracked(),
+            title: title.get_untracked(),
+            markdown,
+            restricted: restricted.get_untracked(),
+        });
     };
     let drop = move |event: DragEvent| {
         event.prevent_default();
@@ -69,6 +74,7 @@ pub(super) fn ImportForm(team: Memo<String>, input: NewDesignInput) -> impl Into
                 hint="Defaults to the title in the front matter, or the first heading. The text is not changed."
                 problem=problem("title")
             />
+            <RestrictedChoice restricted/>
             <div class="line">
                 <SubmitButton class="primary large" pending=action.pending() needs_script=true>"Import"</SubmitButton>
             </div>

@@ -4,7 +4,7 @@ use api::designs::{CreateDesign, ListTemplates};
 use leptos::prelude::*;
 use model::design::Template;
 
-use super::{NewDesignInput, open_when_created};
+use super::{NewDesignInput, RestrictedChoice, open_when_created};
 use crate::backend;
 use crate::components::{Call, CallForm, Field, FormError, KindSelect, ResourceView, SubmitButton, field_errors, page_resource};
 
@@ -32,6 +32,7 @@ pub(super) fn TemplateForm(team: Memo<String>, input: NewDesignInput) -> impl In
                 </fieldset>
                 <KindSelect/>
                 <p class="small muted">"Editors answer your team’s questions for this kind before the merge."</p>
+                <RestrictedChoice restricted=input.restricted/>
                 <div class="line">
                     <SubmitButton class="primary large" pending=action.pending() needs_script=true>"Create design"</SubmitButton>
                 </div>

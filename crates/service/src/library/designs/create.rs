@@ -22,7 +22,7 @@ use crate::access::Grant;
 use crate::blocking::{run_cpu, turn_to_store};
 use crate::input::text_fields;
 use crate::library::history::Event;
-use crate::library::templates;
+use crate::library::{readers, templates};
 use crate::{Error, Handle, Result, Service};
 
 /// The number of a design's first proposal.
@@ -38,6 +38,7 @@ struct DesignDraft {
     /// The imported file's line endings and byte order mark.
     format: Option<FileFormat>,
     kind: Option<DesignKind>,
+    restricted: bool,
     event: Event,
 }
 
@@ -48,12 +49,14 @@ pub struct DesignImport {
     pub title: String,
     /// The file's exact bytes.
     pub markdown: Vec<u8>,
+    /// Whether its creator is its only reader.
+    pub restricted: bool,
 }
 
 #[async_trait]
 impl Handle<ImportDesign> for Service {
-    async fn handle(&self, caller: &Caller, ImportDesign { team, title, markdown }: ImportDesign) -> Result<NewDesignIds> {
-        self.import_design(caller, &team, DesignImport { title, markdown: markdown.into_bytes() }).await
+    async fn handle(&self, caller: &Caller, ImportDesign { team, title, markdown, restricted }: ImportDesign) -> Result<NewDesignIds> {
+        self.import_design(caller, &team, DesignImport { title, markdown: markdown.into_bytes(), restricted }).await
     }
 }
 
@@ -66,7 +69,11 @@ impl Handle<ListTemplates> for Service {
 
 #[async_trait]
 impl Handle<CreateDesign> for Service {
-    async fn handle(&self, caller: &Caller, CreateDesign { team, title, template, kind }: CreateDesign) -> Result<NewDesignIds> {
+    async fn handle(
+        &self,
+        caller: &Caller,
+        CreateDesign { team, title, template, kind, restricted }: CreateDesign,
+    ) -> Result<NewDesignIds> {
         let grant = self.authorize_team(caller, &team, Permission::Propose).await?;
         let title = text_fields::title(&title)?.to_owned();
         let template = templates::find(&template)?;
@@ -75,6 +82,7 @@ impl Handle<CreateDesign> for Service {
             title,
             format: None,
             kind,
+            restricted,
             event: Event::Created { template: template.name.into() },
         };
         self.insert_design(grant, draft).await
@@ -84,15 +92,16 @@ impl Handle<CreateDesign> for Service {
 impl Service {
     pub async fn import_design(&self, caller: &Caller, team: &str, import: DesignImport) -> Result<NewDesignIds> {
         let grant = self.authorize_team(caller, team, Permission::Propose).await?;
-        let DesignImport { title, markdown } = import;
+        let DesignImport { title, markdown, restricted } = import;
         let (title, imported) = run_cpu(markdown.len(), move || read_import(&title, &markdown)).await??;
         let format = (!imported.form.is_plain()).then_some(imported.form);
-        let draft = DesignDraft { event: Event::Imported { title: title.clone() }, title, text: imported.text, format, kind: None };
+        let draft =
+            DesignDraft { event: Event::Imported { title: title.clone() }, title, text: imported.text, format, kind: None, restricted };
         self.insert_design(grant, draft).await
     }
 
     async fn insert_design(&self, grant: Grant, draft: DesignDraft) -> Result<NewDesignIds> {
-        let DesignDraft { title, text, format, kind, event } = draft;
+        let DesignDraft { title, text, format, kind, restricted, event } = draft;
         let (state, text) = run_cpu(text.len(), move || (seed(&text), text)).await?;
         let (state, imported) = (state?, format.map(serde_json::to_value).transpose()?);
         let (design, proposal) = (DesignId(fresh_id()), ProposalId(fresh_id()));
@@ -104,6 +113,11 @@ impl Service {
         let number = db::designs::next_number(&mut change.tx, team).await?;
         let new = db::designs::NewDesign { id: design, team, number, title: &title, owner, imported: imported.as_ref(), kind, at };
         db::designs::insert(&mut change.tx, new).await?;
+        change.record(design, &event);
+        if restricted {
+            // Before the text is stored, because a picture that an unrestricted design has held is the team's for good.
+            readers::restrict_new(&mut change, design, &[owner]).await?;
+        }
         let first =
             db::proposals::NewProposal { id: proposal, design, number: FIRST_PROPOSAL, title: &title, why: "", base: 0, by: owner, at };
         db::proposals::insert(&mut change.tx, first).await?;
@@ -111,7 +125,6 @@ impl Service {
         log::create(&mut change.tx, proposal, team, InitialContent::Written(&state, owner), at).await?;
         let checkpoint = Checkpoint { document: proposal, seq: FIRST_SEQ, began: at, ended: at, authors: vec![owner], text: text.clone() };
         db::checkpoints::insert_permanent(&mut *change.tx, &checkpoint, CheckpointReason::First).await?;
-        change.record(design, &event);
         change.broadcast(Hint::Designs { team });
         change.commit().await?;
 

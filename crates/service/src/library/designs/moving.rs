@@ -6,7 +6,7 @@ use bus::Hint;
 use db::locks::TeamLock;
 use model::account::Caller;
 use model::design::DesignState;
-use model::ids::{AccountId, DesignId, ProposalId, TeamId};
+use model::ids::{DesignId, ProposalId, TeamId};
 use model::lifecycle::ForeignDesign;
 use model::origin::Origin;
 use model::role::Permission;
@@ -22,6 +22,7 @@ use crate::library::archives::authors::Authors;
 use crate::library::arrival::{Arrival, states};
 use crate::library::designs::seed;
 use crate::library::history::Event;
+use crate::library::readers::restrict_new;
 use crate::operating::security_events::Action;
 use crate::review::revisions::sections;
 use crate::{Error, Handle, Result, Service};
@@ -130,8 +131,10 @@ async fn insert_copy(change: &mut Change, arrival: &Arrival, (old_team, old): (T
     let new = db::designs::NewDesign { id: *design, team, number, title, owner: by, imported: row.imported.as_ref(), kind, at: *at };
     db::designs::insert(&mut change.tx, new).await?;
     if db::readers::list(&mut *change.tx, old).await?.is_some() {
+        // Groups belong to their team, so their members become readers one by one.
         let readers = db::readers::list_accounts(&mut *change.tx, old_team, old).await?;
-        restrict(change, *design, readers).await?;
+        restrict_new(change, *design, &readers).await?;
+        change.team_access_changed(team).await?;
     }
     if let Some(owner) = row.owner.id
         && db::access::role_in_team(&mut *change.tx, team, Some(*design), owner).await?.is_some_and(|(_, is_member)| is_member)
@@ -146,14 +149,4 @@ async fn insert_copy(change: &mut Change, arrival: &Arrival, (old_team, old): (T
         db::designs::update_state(&mut change.tx, *design, state, None, *at).await?;
     }
     Ok(number)
-}
-
-/// Groups belong to their team, so their members become readers one by one. Those who are not in the new team are left out.
-async fn restrict(change: &mut Change, design: DesignId, readers: Vec<AccountId>) -> Result<()> {
-    db::readers::update_restricted(&mut change.tx, design, true).await?;
-    for account in readers {
-        db::readers::insert(&mut change.tx, change.by.team, design, account.into()).await?;
-    }
-    change.record(design, &Event::Restricted);
-    change.team_access_changed(change.by.team).await
 }

@@ -14,7 +14,7 @@ const SHOP: &str = "# Shop\n\n```architecture\nservice web\ndatabase ledger\nweb
 #[sqlx::test(migrator = "db::MIGRATIONS")]
 async fn any_reader_can_simulate_a_failure(db: PgPool) {
     let world = World::new(db).await;
-    let import = DesignImport { title: "Shop".into(), markdown: SHOP.into() };
+    let import = DesignImport { title: "Shop".into(), markdown: SHOP.into(), restricted: false };
     let proposal = world.service.import_design(&world.ada, SLUG, import).await.unwrap().proposal;
 
     let query = || ArchitectureQuery { component: "web".into(), without: "ledger".into(), ..ArchitectureQuery::default() };

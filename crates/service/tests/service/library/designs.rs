@@ -53,7 +53,10 @@ async fn a_design_created_from_a_template_has_its_creator_as_author(db: PgPool) 
     assert!(templates.len() >= 2);
     let made = world
         .service
-        .call(&world.ada, CreateDesign { team: SLUG.into(), title: " Ledger ".into(), template: templates[0].key.clone(), kind: None })
+        .call(
+            &world.ada,
+            CreateDesign { team: SLUG.into(), title: " Ledger ".into(), template: templates[0].key.clone(), kind: None, restricted: false },
+        )
         .await
         .unwrap();
     assert_eq!((made.number, made.proposal_number), (1, 1));
@@ -65,7 +68,10 @@ async fn a_design_created_from_a_template_has_its_creator_as_author(db: PgPool) 
         invalid_field(
             world
                 .service
-                .call(&world.ada, CreateDesign { team: SLUG.into(), title: "Ledger".into(), template: "nonsense".into(), kind: None })
+                .call(
+                    &world.ada,
+                    CreateDesign { team: SLUG.into(), title: "Ledger".into(), template: "nonsense".into(), kind: None, restricted: false }
+                )
                 .await
         ),
         "template"
@@ -74,7 +80,10 @@ async fn a_design_created_from_a_template_has_its_creator_as_author(db: PgPool) 
         invalid_field(
             world
                 .service
-                .call(&world.ada, CreateDesign { team: SLUG.into(), title: " ".into(), template: "blank".into(), kind: None })
+                .call(
+                    &world.ada,
+                    CreateDesign { team: SLUG.into(), title: " ".into(), template: "blank".into(), kind: None, restricted: false }
+                )
                 .await
         ),
         "title"
@@ -83,7 +92,10 @@ async fn a_design_created_from_a_template_has_its_creator_as_author(db: PgPool) 
         invalid_field(
             world
                 .service
-                .call(&world.ada, CreateDesign { team: SLUG.into(), title: "x".repeat(201), template: "blank".into(), kind: None })
+                .call(
+                    &world.ada,
+                    CreateDesign { team: SLUG.into(), title: "x".repeat(201), template: "blank".into(), kind: None, restricted: false }
+                )
                 .await
         ),
         "title"
@@ -96,7 +108,10 @@ async fn numbers_have_no_gaps_under_concurrent_creation_and_are_never_reused(db:
     let make = || async {
         world
             .service
-            .call(&world.ada, CreateDesign { team: SLUG.into(), title: "One of many".into(), template: "blank".into(), kind: None })
+            .call(
+                &world.ada,
+                CreateDesign { team: SLUG.into(), title: "One of many".into(), template: "blank".into(), kind: None, restricted: false },
+            )
             .await
             .unwrap()
             .number
@@ -111,9 +126,10 @@ async fn numbers_have_no_gaps_under_concurrent_creation_and_are_never_reused(db:
 async fn a_failed_creation_leaves_no_design_and_no_gap_in_the_numbers(db: PgPool) {
     let world = World::new(db).await;
     let make = || {
-        world
-            .service
-            .call(&world.ada, CreateDesign { team: SLUG.into(), title: "One of many".into(), template: "blank".into(), kind: None })
+        world.service.call(
+            &world.ada,
+            CreateDesign { team: SLUG.into(), title: "One of many".into(), template: "blank".into(), kind: None, restricted: false },
+        )
     };
     assert_eq!(make().await.unwrap().number, 1);
     // History is the last thing that the transaction writes.
@@ -186,7 +202,7 @@ async fn the_list_filters_by_owner_label_and_proposal_state(db: PgPool) {
     world.sent_proposal().await;
     world
         .service
-        .call(&world.cy, CreateDesign { team: SLUG.into(), title: "Of Cy".into(), template: "blank".into(), kind: None })
+        .call(&world.cy, CreateDesign { team: SLUG.into(), title: "Of Cy".into(), template: "blank".into(), kind: None, restricted: false })
         .await
         .unwrap();
     assert_eq!(numbers(&world, DesignFilter { mine: true, ..Default::default() }).await, [1]);
@@ -329,7 +345,7 @@ async fn an_import_without_a_title_takes_it_from_the_text(db: PgPool) {
     for (text, title) in
         [("---\ntitle: Front\n---\n# Head\n", "Front"), ("Words.\n\n## Head *two*\n", "Head two"), ("Words.", "Untitled design")]
     {
-        let import = DesignImport { title: String::new(), markdown: text.into() };
+        let import = DesignImport { title: String::new(), markdown: text.into(), restricted: false };
         let made = world.service.import_design(&world.ada, SLUG, import).await.unwrap();
         assert_eq!(world.service.call(&world.ada, GetDesign { team: SLUG.into(), number: made.number }).await.unwrap().title, title);
         assert_eq!(world.text(made.proposal).await, text, "the text is not touched");

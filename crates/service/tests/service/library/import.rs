@@ -15,7 +15,7 @@ use crate::fixture::{SLUG, World};
 use crate::whole_designs;
 
 async fn import(world: &World, bytes: &[u8]) -> Result<ProposalId, AppError> {
-    let import = DesignImport { title: "A file".into(), markdown: bytes.to_vec() };
+    let import = DesignImport { title: "A file".into(), markdown: bytes.to_vec(), restricted: false };
     Ok(world.service.import_design(&world.ada, SLUG, import).await?.proposal)
 }
 

@@ -19,7 +19,7 @@ const SHOP: &str = "# Shop\n\n```architecture\nservice web\nservice orders see B
 const BOOKS: &str = "# Books\n\n```architecture\nsystem Books\nservice orders\ndatabase ledger backup daily\norders -> ledger sql\n```\n";
 
 async fn design(world: &World, text: &str) -> (i32, ProposalId) {
-    let import = DesignImport { title: String::new(), markdown: text.into() };
+    let import = DesignImport { title: String::new(), markdown: text.into(), restricted: false };
     let created = world.service.import_design(&world.ada, SLUG, import).await.unwrap();
     (created.number, created.proposal)
 }

@@ -23,7 +23,7 @@ use crate::fixture::{SLUG, World, invalid_field};
 const NO_BACKLINKS: [(i32, bool); 0] = [];
 
 async fn import(world: &World, title: &str, text: &str) -> ProposalId {
-    let import = DesignImport { title: title.into(), markdown: text.into() };
+    let import = DesignImport { title: title.into(), markdown: text.into(), restricted: false };
     world.service.import_design(&world.ada, SLUG, import).await.unwrap().proposal
 }
 
@@ -141,7 +141,7 @@ async fn another_teams_designs_are_not_revealed(db: PgPool) {
     let world = World::new(db).await;
     import(&world, "Ledger", "Words.\n").await;
     import(&world, "Cache", "D-1\n").await;
-    let import = DesignImport { title: "Theirs".into(), markdown: "D-1 and D-2, not of this team.\n".into() };
+    let import = DesignImport { title: "Theirs".into(), markdown: "D-1 and D-2, not of this team.\n".into(), restricted: false };
     world.service.import_design(&world.eve, "elsewhere", import).await.unwrap();
     assert_eq!(backlinks_of(&world, 1).await, [(2, false)]);
     let hidden = |error: AppError| assert!(matches!(error, AppError::NotFound(_)), "{error:?}");

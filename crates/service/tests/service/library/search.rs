@@ -24,7 +24,7 @@ pub async fn matching_numbers(world: &World, words: &str) -> Vec<i32> {
 }
 
 pub async fn import(world: &World, title: &str, text: &str) {
-    let import = DesignImport { title: title.into(), markdown: text.into() };
+    let import = DesignImport { title: title.into(), markdown: text.into(), restricted: false };
     world.service.import_design(&world.ada, SLUG, import).await.unwrap();
 }
 

@@ -48,7 +48,10 @@ async fn audited_actions_are_recorded_once_and_in_order(db: PgPool) {
     let world = world_with_history(db).await;
     world
         .service
-        .call(&world.ada, CreateDesign { team: SLUG.into(), title: "By mistake".into(), template: "blank".into(), kind: None })
+        .call(
+            &world.ada,
+            CreateDesign { team: SLUG.into(), title: "By mistake".into(), template: "blank".into(), kind: None, restricted: false },
+        )
         .await
         .unwrap();
     world.service.call(&world.di, DeleteDesign { team: SLUG.into(), number: 2, title: "By mistake".into() }).await.unwrap();

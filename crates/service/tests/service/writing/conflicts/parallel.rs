@@ -66,7 +66,8 @@ impl<'a> Play<'a> {
         let cover = if seed.is_multiple_of(2) { ApprovalScope::Whole } else { ApprovalScope::BySection };
         world.service.call(&world.di, SetPolicy { team: SLUG.into(), policy: Policy { cover, ..Policy::default() } }).await.unwrap();
         let first: Vec<String> = (0..FORMS.len()).map(|part| fill(part, 0, pictures)).collect();
-        let import = DesignImport { title: "Title 0".into(), markdown: markdown(first.iter().map(String::as_str)).into() };
+        let import =
+            DesignImport { title: "Title 0".into(), markdown: markdown(first.iter().map(String::as_str)).into(), restricted: false };
         let created = world.service.import_design(&world.ada, SLUG, import).await.unwrap();
         for path in ["img/flow1.svg", "img/map1.svg"] {
             replace(world, (created.number, created.proposal), path, &pictures[0]).await.unwrap();
