@@ -78,6 +78,7 @@ prove parallel random QUORUM_PARALLEL 300 service no_merge_removes_an_accepted
 prove histories random QUORUM_HISTORIES 10000 server random_history
 prove threads random QUORUM_TEXTS 2000 service whatever_is_done_to_a_text
 prove steps random QUORUM_REVIEWS 100 service somebody_always_has_a_next_step
+prove checkouts random QUORUM_CHECKOUTS 300 server no_words_vanish_from_a_checkout
 prove yjs random QUORUM_CASES 100000 server what_yjs_wrote
 prove properties env PROPTEST_CASES="$((5000 * times))" PROPTEST_RNG_SEED="$RANDOM" cargo test --release --workspace --exclude wasm-parts --lib --test render
 prove fuzz bash make/fuzz.sh "$((60 * times))"

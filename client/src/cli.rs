@@ -15,11 +15,13 @@ use crate::{Error, Result};
 
 mod archives;
 mod checkout;
+mod conflicts;
 mod connection;
 mod discuss;
 mod files;
 mod find;
 pub mod gate;
+mod history;
 mod login;
 mod model;
 mod output;
@@ -51,7 +53,8 @@ pub enum Command {
     Logout(login::Logout),
     /// Create a design from a file, or add the file's changes to its proposal
     ///
-    /// What others have written meanwhile stays. Exits with 1, and changes nothing, if they changed the same sentence.
+    /// What others have written meanwhile stays, also if git has put an older file back. Prints what it changed. Exits with 1, and changes
+    /// nothing, if they changed the same sentence.
     Push(Remote<push::Push>),
     /// Merge what others have written into a file
     ///

@@ -1,4 +1,4 @@
-//! The folder `.quorum` at a checkout's root, which remembers each file's design and the text last exchanged.
+//! The folder `.quorum` at a checkout's root, which remembers each file's design and the texts that were exchanged.
 
 use std::collections::BTreeMap;
 use std::fs::{self, File};
@@ -10,7 +10,8 @@ use serde_json::json;
 use uuid::Uuid;
 
 use super::connection::Connection;
-use super::files::{Files, LinkedFile, resolve};
+use super::files::{Files, JoinedText, LinkedFile, resolve};
+use super::history::History;
 use crate::api::answers::ProposalRef;
 use crate::api::{Api, DesignRef};
 use crate::name::{Name, Part, slug};
@@ -50,6 +51,14 @@ pub struct Link {
     /// The hash of each picture's file as it was last pushed, by its address.
     #[serde(default)]
     pub pictures: BTreeMap<String, String>,
+    /// The addresses and hashes of the pictures that were pushed before those, oldest first.
+    #[serde(default)]
+    pub replaced_pictures: Vec<(String, String)>,
+    #[serde(default)]
+    pub history: History,
+    /// Identifies each conflict that was last printed.
+    #[serde(default)]
+    pub shown: Vec<String>,
 }
 
 /// A thread that was printed.
@@ -65,6 +74,22 @@ pub struct Point {
 }
 
 impl Link {
+    pub fn new(api: &Api, files: Vec<LinkedFile>, place: DesignRef, proposal: Option<ProposalRef>, base: String) -> Self {
+        Self {
+            files,
+            server: api.server.to_string(),
+            team: place.team,
+            design: place.design,
+            proposal,
+            base,
+            unconfirmed: None,
+            pictures: BTreeMap::new(),
+            replaced_pictures: Vec::new(),
+            history: History::default(),
+            shown: Vec::new(),
+        }
+    }
+
     pub fn place(&self) -> DesignRef {
         DesignRef { team: self.team.clone(), design: self.design }
     }
@@ -83,7 +108,7 @@ impl Link {
         let live = api.proposal_text(proposal, None).await?;
         let again = render::merge_texts(&self.base, &pushed, &live);
         if again.conflicts.is_empty() && again.text == live {
-            self.base = pushed;
+            self.pushed(JoinedText::whole(&pushed));
         }
         Ok(())
     }

@@ -22,6 +22,48 @@ impl LinkedFile {
     }
 }
 
+/// The text of one or more files, and where each starts.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct JoinedText {
+    pub text: String,
+    /// Empty if the files are not known.
+    starts: Vec<(PathBuf, usize)>,
+}
+
+impl JoinedText {
+    pub fn whole(text: &str) -> Self {
+        Self { text: text.into(), starts: Vec::new() }
+    }
+
+    pub fn join<'a>(files: impl IntoIterator<Item = (&'a LinkedFile, &'a str)>) -> Self {
+        let (mut joined, mut files) = (Self::whole(""), files.into_iter().peekable());
+        while let Some((file, text)) = files.next() {
+            joined.starts.push((file.path.clone(), joined.text.len()));
+            joined.text.push_str(text);
+            if files.peek().is_some() {
+                joined.text.extend((!text.is_empty() && !text.ends_with('\n')).then_some('\n'));
+                joined.text.extend(file.has_gap.then_some('\n'));
+            }
+        }
+        joined
+    }
+
+    /// Takes the files of an equal text, if this one's are not known.
+    pub fn adopt_parts(&mut self, equal: Self) {
+        if self.starts.is_empty() {
+            self.starts = equal.starts;
+        }
+    }
+
+    /// Returns each file's path and text.
+    pub fn parts(&self) -> impl Iterator<Item = (&Path, &str)> {
+        let ends = self.starts.iter().skip(1).map(|(_, start)| self.text.len().min(*start)).chain([self.text.len()]);
+        let parts =
+            self.starts.iter().zip(ends).map(|((path, start), end)| (path.as_path(), self.text.get(*start..end).unwrap_or_default()));
+        parts.chain(self.starts.is_empty().then_some((Path::new(""), self.text.as_str())))
+    }
+}
+
 pub struct Files {
     /// The files joined in order.
     pub text: String,
@@ -39,22 +81,24 @@ struct Piece {
 impl Files {
     /// The text ends as `base` does, because editors add and remove a last line end unasked.
     pub fn read(root: &Path, linked: &[LinkedFile], base: &str) -> Result<Self> {
-        let (mut text, mut pieces) = (String::new(), Vec::new());
-        for (index, one) in linked.iter().enumerate() {
+        let mut pieces = Vec::new();
+        for one in linked {
             let location = resolve(&root.join(&one.path))?;
             let is_ours = |path: &Path| path.components().all(|part| part != Component::Normal(".git".as_ref()));
             if !location.strip_prefix(root).is_ok_and(is_ours) {
                 return Err(Error::usage(format!("{} is outside the checkout at {}.", one.path.display(), root.display())));
             }
-            let (file, start) = (io::read_text(&location)?, text.len());
-            text.push_str(&file.text);
-            if index + 1 < linked.len() {
-                text.extend((!file.text.is_empty() && !file.text.ends_with('\n')).then_some('\n'));
-                text.extend(one.has_gap.then_some('\n'));
-            }
-            pieces.push(Piece { linked: one.clone(), location, file, start });
+            pieces.push(Piece { linked: one.clone(), file: io::read_text(&location)?, location, start: 0 });
         }
-        Ok(Self { text: match_last_line_end(text, base), pieces })
+        let joined = JoinedText::join(pieces.iter().map(|piece| (&piece.linked, piece.file.text.as_str())));
+        for (piece, (_, start)) in pieces.iter_mut().zip(joined.starts) {
+            piece.start = start;
+        }
+        Ok(Self { text: match_last_line_end(joined.text, base), pieces })
+    }
+
+    pub fn joined(&self) -> JoinedText {
+        JoinedText { text: self.text.clone(), starts: self.pieces.iter().map(|piece| (piece.linked.path.clone(), piece.start)).collect() }
     }
 
     /// Parts `text` into the files, and returns how to join them again.

@@ -7,11 +7,15 @@ use model::file_path::{self, FileKind};
 use serde_json::json;
 
 use super::checkout::Link;
+use super::files::JoinedText;
 use crate::api::Api;
 use crate::api::answers::{ChangedProposal, ProposalRef};
 use crate::io::warn;
 use crate::name::Part;
 use crate::{Error, Result};
+
+/// The replaced pictures of a design that are remembered, so that the stored state stays small.
+const MAX_REPLACED: usize = 200;
 
 pub struct LocalPicture {
     address: String,
@@ -19,29 +23,52 @@ pub struct LocalPicture {
     hash: String,
 }
 
-/// Returns the pictures whose files have changed since the last push, and warns of those that are missing.
-pub fn changed(root: &Path, link: &Link) -> Vec<LocalPicture> {
-    let mut changed = Vec::new();
-    for address in render::picture_keys(&link.base).into_iter().filter(|address| !file_path::is_remote(address)) {
-        match find(root, link, &address).and_then(|location| Some((archive::hash(fs::read(&location).ok()?), location))) {
-            Some((hash, _)) if link.pictures.get(&address) == Some(&hash) => {}
-            Some((hash, location)) => changed.push(LocalPicture { address, location, hash }),
+/// Returns the pictures of a text, and warns of those that are missing. Fails if one address means two pictures.
+pub fn find(root: &Path, files: &JoinedText) -> Result<Vec<LocalPicture>> {
+    let (parts, mut pictures): (Vec<_>, _) = (files.parts().map(|(file, text)| (file, render::picture_keys(text))).collect(), Vec::new());
+    for address in render::picture_keys(&files.text).into_iter().filter(|address| !file_path::is_remote(address)) {
+        let showing = parts.iter().filter(|(_, keys)| keys.contains(&address));
+        let mut found: Vec<LocalPicture> = showing.filter_map(|(file, _)| read(root, file, &address)).collect();
+        if let Some(other) = found.iter().find(|other| other.hash != found[0].hash) {
+            let [one, other] = [&found[0], other].map(|picture| picture.location.strip_prefix(root).unwrap_or(&picture.location).display());
+            let detail = format!("{one} and {other} are different pictures, but both are named {address}. Nothing was sent. Rename one.");
+            return Err(Error::new("file", detail));
+        }
+        // The address can also be defined in another file than the one that shows the picture.
+        match found.pop().or_else(|| parts.iter().find_map(|(file, _)| read(root, file, &address))) {
+            Some(picture) => pictures.push(picture),
             None => warn(&format!("The picture {address} is not in this checkout, so it was not sent.")),
         }
     }
-    changed
+    Ok(pictures)
 }
 
 /// A text can come from anybody, so it names no file outside the checkout.
-fn find(root: &Path, link: &Link, address: &str) -> Option<PathBuf> {
-    let paths = link.files.iter().map(|file| file_path::join(&file.path.to_string_lossy().replace('\\', "/"), address));
-    let safe = paths.filter(|path| file_path::is_safe(path) && FileKind::of(path) == FileKind::Picture);
-    safe.filter_map(|path| root.join(path).canonicalize().ok()).find(|location| location.starts_with(root))
+fn read(root: &Path, file: &Path, address: &str) -> Option<LocalPicture> {
+    let path = file_path::join(&file.to_string_lossy().replace('\\', "/"), address);
+    if !file_path::is_safe(&path) || FileKind::of(&path) != FileKind::Picture {
+        return None;
+    }
+    let location = root.join(path).canonicalize().ok().filter(|location| location.starts_with(root))?;
+    Some(LocalPicture { address: address.into(), hash: archive::hash(fs::read(&location).ok()?), location })
 }
 
-/// Gives the pictures to the `open` proposal, or else to a new one. Returns whether that changed anything.
-pub async fn send(api: &Api, link: &mut Link, mut open: Option<ProposalRef>, pictures: Vec<LocalPicture>) -> Result<bool> {
-    let mut is_changed = false;
+/// Keeps the pictures that have changed since the last push. One that went back to an earlier file is sent only if `is_forced`.
+pub fn changed(link: &Link, mut pictures: Vec<LocalPicture>, is_forced: bool) -> Vec<LocalPicture> {
+    pictures.retain(|LocalPicture { address, hash, .. }| {
+        let is_changed = link.pictures.get(address) != Some(hash);
+        let is_older = is_changed && !is_forced && link.replaced_pictures.iter().any(|old| (&old.0, &old.1) == (address, hash));
+        if is_older {
+            warn(&format!("The picture {address} is one that you have replaced since, so it was not sent. To send it, add --force."));
+        }
+        is_changed && !is_older
+    });
+    pictures
+}
+
+/// Gives the pictures to the `open` proposal, or else to a new one. Returns the addresses of those that changed anything.
+pub async fn send(api: &Api, link: &mut Link, mut open: Option<ProposalRef>, pictures: Vec<LocalPicture>) -> Result<Vec<String>> {
+    let mut sent = Vec::new();
     for LocalPicture { address, location, hash } in pictures {
         let picture = match api.upload(&link.team, fs::read(&location).map_err(|error| Error::reading(&location, error))?).await {
             Err(error) if error.is_about_input() => {
@@ -53,13 +80,17 @@ pub async fn send(api: &Api, link: &mut Link, mut open: Option<ProposalRef>, pic
         let body = json!({ "proposal": open.map(|open| open.id), "address": address, "picture": picture });
         match api.post::<ChangedProposal>(&format!("{}/pictures", link.place().path()), body).await {
             Err(error) if error.code == "same-picture" => {}
-            Ok(changed) if open.is_none() => {
-                open = Some(api.find_proposal(&link.place(), Some(Part::Proposal(changed.proposal))).await?);
-                (link.proposal, is_changed) = (open, true);
+            Err(error) => return Err(error),
+            Ok(changed) => {
+                if open.is_none() {
+                    open = Some(api.find_proposal(&link.place(), Some(Part::Proposal(changed.proposal))).await?);
+                    link.proposal = open;
+                }
+                sent.push(address.clone());
             }
-            other => is_changed = other.map(|_| true)?,
         }
-        link.pictures.insert(address, hash);
+        link.replaced_pictures.extend(link.pictures.insert(address.clone(), hash).map(|old| (address, old)));
+        link.replaced_pictures.drain(..link.replaced_pictures.len().saturating_sub(MAX_REPLACED));
     }
-    Ok(is_changed)
+    Ok(sent)
 }

@@ -5,17 +5,17 @@ use std::path::{Path, PathBuf};
 
 use clap::{Args, ValueEnum};
 use model::text_edit::match_last_line_end;
-use render::MergedText;
 use serde_json::json;
 
 use super::checkout::{Checkout, Link};
+use super::conflicts;
 use super::connection::Connection;
 use super::files::{Files, LinkedFile};
-use super::output::{Exit, Output};
+use super::output::Output;
 use crate::api::Api;
 use crate::api::answers::{Proposal, ProposalRef};
 use crate::name::Name;
-use crate::{Error, Result, io, report};
+use crate::{Error, Result, io};
 
 #[derive(Args, Debug)]
 pub struct Pull {
@@ -23,9 +23,12 @@ pub struct Pull {
     /// Start a new file from a design or a proposal, such as `D-12` or `D-12/P-4`
     #[arg(long, value_name = "NAME")]
     from: Option<Name>,
-    /// Where both sides changed the same sentence, keep this side's
+    /// Keep this side's words in the conflicts that the last push or pull printed
     #[arg(long, value_enum, conflicts_with = "from")]
     keep: Option<Side>,
+    /// Take whatever the file lacks as deleted on purpose, even if it is empty, unrelated or like an older text
+    #[arg(long, conflicts_with = "from")]
+    force: bool,
 }
 
 #[derive(Clone, Copy, Debug, ValueEnum)]
@@ -34,7 +37,7 @@ pub enum Side {
     Theirs,
 }
 
-pub async fn run(connection: &Connection, Pull { file, from, keep }: Pull) -> Result<Output> {
+pub async fn run(connection: &Connection, Pull { file, from, keep, force }: Pull) -> Result<Output> {
     let mut checkout = Checkout::around(&file)?;
     if let Some(name) = from {
         return start(connection, &mut checkout, &file, &name).await;
@@ -43,22 +46,26 @@ pub async fn run(connection: &Connection, Pull { file, from, keep }: Pull) -> Re
     let api = link.connect(connection)?;
     link.confirm(&api).await?;
     let (theirs, proposal) = fetch(&api, &link).await?;
-    let local = checkout.read(&link)?;
-    let mut merged = render::merge_texts(&link.base, &local.text, &theirs);
-    match keep {
-        None if !merged.conflicts.is_empty() => return Ok(refuse_conflicts(&local, &merged)),
-        Some(Side::Theirs) => {
-            for conflict in merged.conflicts.iter().rev() {
-                merged.text.replace_range(conflict.range.clone(), &conflict.theirs);
-            }
-        }
-        _ => {}
+    let (local, mistake) = link.trace(&checkout.root, force)?;
+    if let Some(mistake) = mistake {
+        return if theirs == link.base { Ok(describe(&link, false, true, false)) } else { Err(mistake) };
     }
+    let mut merged = render::merge_texts(&link.base, &local.text, &theirs);
+    if !merged.conflicts.is_empty() && (keep.is_none() || !conflicts::were_shown(&link, &merged)) {
+        return conflicts::refuse(&mut checkout, &mut link, &local, &merged);
+    }
+    if matches!(keep, Some(Side::Theirs)) {
+        for conflict in merged.conflicts.iter().rev() {
+            merged.text.replace_range(conflict.range.clone(), &conflict.theirs);
+        }
+    }
+    let (is_changed, was_behind) = (merged.text != local.text, link.history.ahead().is_some());
     // The files come first: after a crash in between, the next pull finds the same changes on both sides.
     link.files = local.write(&merged.text)?;
-    (link.base, link.proposal) = (theirs, proposal);
+    (link.proposal, link.shown) = (proposal, Vec::new());
+    link.pulled(Files::read(&checkout.root, &link.files, &theirs)?.joined(), theirs);
     checkout.remember(&link)?;
-    Ok(describe(&link, merged.text != local.text, merged.text != link.base))
+    Ok(describe(&link, is_changed, merged.text != link.base, was_behind && is_changed))
 }
 
 /// Returns the text that the files follow, and its proposal unless that is merged.
@@ -87,44 +94,21 @@ async fn start(connection: &Connection, checkout: &mut Checkout, file: &Path, na
             format!("Pull into a new file, or propose this one with “quorum push {} --design D-{}”.", file.display(), place.design);
         return Err(Error::new("file", format!("{} has another text than {name}, and was not changed. {advice}", file.display())));
     }
-    let (files, server) = (vec![LinkedFile::new(path)], api.server.to_string());
-    let link = Link {
-        files,
-        server,
-        team: place.team,
-        design: place.design,
-        proposal,
-        base,
-        unconfirmed: None,
-        pictures: std::collections::BTreeMap::new(),
-    };
+    let mut link = Link::new(&api, vec![LinkedFile::new(path)], place, proposal, base);
+    link.trace(&checkout.root, true)?;
     checkout.remember(&link)?;
-    Ok(describe(&link, is_new, false))
+    Ok(describe(&link, is_new, false, false))
 }
 
-fn describe(link: &Link, is_changed: bool, has_own_changes: bool) -> Output {
-    let name = link.name();
+fn describe(link: &Link, is_changed: bool, has_own_changes: bool, was_behind: bool) -> Output {
+    let (name, file) = (link.name(), link.files[0].path.display());
     let source = if link.proposal.is_some() { name.to_string() } else { format!("the accepted text of {name}") };
-    let lead = if is_changed { format!("Pulled {source}.") } else { format!("Nothing new in {source}.") };
-    let text = if has_own_changes { format!("{lead} Your own changes are not pushed yet.") } else { lead };
-    Output::new(text, json!({ "name": name.to_string(), "changed": is_changed, "unpushed": has_own_changes }))
-}
-
-/// Shows both versions of each passage that both sides changed.
-pub fn refuse_conflicts(local: &Files, merged: &MergedText) -> Output {
-    let starts = merged.conflicts.iter().map(|conflict| conflict.range.end - merged.text[conflict.range.clone()].trim_start().len());
-    let places = local.locate(&merged.text, &starts.collect::<Vec<_>>());
-    let sides = merged.conflicts.iter().map(|conflict| (&merged.text[conflict.range.clone()], conflict.theirs.as_str()));
-    let (shown, data): (Vec<_>, Vec<_>) = sides
-        .zip(places)
-        .map(|((mine, theirs), place)| {
-            let shown = format!("## {place}\n\n{}", report::versions(("Mine", mine), ("Theirs", theirs)));
-            (shown, json!({ "place": place, "mine": mine, "theirs": theirs }))
-        })
-        .unzip();
-    let lead = "The same words have changed on the server. Nothing was written.".to_owned();
-    let advice =
-        format!("Write what should stand there, then run “quorum pull {} --keep mine”. Or use “--keep theirs”.", local.first().display());
-    Output::new(report::paragraphs([vec![lead], shown, vec![advice]].concat(), ""), json!({ "changed": false, "conflicts": data }))
-        .exit(Exit::No)
+    let mut text = vec![if is_changed { format!("Pulled {source}.") } else { format!("Nothing new in {source}.") }];
+    text.extend(has_own_changes.then(|| "Your own changes are not pushed yet.".into()));
+    if was_behind {
+        text.push(format!("{file} seemed to come from an older text, so the changes that it lacked are back."));
+        text.push(format!("To undo them, edit the file and run “quorum push {file} --force”."));
+    }
+    let data = json!({ "name": name.to_string(), "changed": is_changed, "unpushed": has_own_changes, "behind": was_behind });
+    Output::new(text.join(" "), data)
 }

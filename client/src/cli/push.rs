@@ -1,23 +1,27 @@
 //! `quorum push`: from the files to the server.
 
-use std::collections::BTreeMap;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::PathBuf;
 
 use clap::Args;
 use serde_json::json;
 
+use self::changes::Changes;
+use self::choice::{choose_files, find_link};
 use super::checkout::{Checkout, Link};
+use super::conflicts;
 use super::connection::Connection;
 use super::files::{Files, LinkedFile};
 use super::output::Output;
-use super::pictures;
-use super::pull::refuse_conflicts;
-use crate::api::Api;
-use crate::api::answers::{Design, Proposal, ProposalRef, WithJson};
+use super::pictures::{self, LocalPicture};
+use crate::api::answers::{Design, Proposal, ProposalRef};
+use crate::api::{Api, DesignRef};
 use crate::io::warn;
 use crate::name::{Name, slug};
-use crate::{Error, Result, report};
+use crate::{Error, Result};
+
+mod changes;
+mod choice;
 
 #[derive(Args, Debug)]
 pub struct Push {
@@ -36,6 +40,12 @@ pub struct Push {
     /// The reason for a new proposal
     #[arg(long, default_value = "", hide_default_value = true)]
     why: String,
+    /// Create the design so that only you can read it, until you add readers on its page
+    #[arg(long)]
+    restricted: bool,
+    /// Take whatever the file lacks as deleted on purpose, even if it is empty, unrelated or like an older text
+    #[arg(long)]
+    force: bool,
 }
 
 pub async fn run(connection: &Connection, push: Push) -> Result<Output> {
@@ -49,108 +59,95 @@ pub async fn run(connection: &Connection, push: Push) -> Result<Output> {
         (_, Some(link)) => (link.connect(connection)?, link),
         (_, None) => return create(connection, &mut checkout, &push, files).await,
     };
+    if push.restricted {
+        require_restricted(&api, &link, "Nothing was sent, because --restricted can only create a design.").await?;
+    }
     link.confirm(&api).await?;
     if push.design.is_some() {
         leave_closed_proposal(&api, &mut link).await?;
     }
-    let local = checkout.read(&link)?;
+    let (local, mistake) = link.trace(&checkout.root, push.force)?;
+    mistake.map_or(Ok(()), Err)?;
+    let pictures = pictures::changed(&link, pictures::find(&checkout.root, &local.joined())?, push.force);
     if local.text == link.base {
-        return finish(&api, &mut checkout, link, false).await;
+        return finish(&api, &mut checkout, link, Changes::default(), pictures).await;
     }
-    let proposal = if let Some(proposal) = open_proposal(&api, &link).await? {
-        proposal
-    } else {
-        let merged = render::merge_texts(&link.base, &local.text, &api.accepted_text(&link.place()).await?);
-        if !merged.conflicts.is_empty() {
-            return Ok(refuse_conflicts(&local, &merged));
-        }
-        let key = key(&(&checkout.root, link.design, last.map(|last| last.id), &local.text, &push.title, &push.why));
-        propose(&api, &link, &push, &key).await.map_err(advise)?
+    let open = open_proposal(&api, &link).await?;
+    let theirs = match open {
+        Some(proposal) => api.proposal_text(proposal, None).await?,
+        None => api.accepted_text(&link.place()).await?,
     };
+    let merged = render::merge_texts(&link.base, &local.text, &theirs);
+    if !merged.conflicts.is_empty() {
+        return conflicts::refuse(&mut checkout, &mut link, &local, &merged);
+    }
+    if merged.text != theirs {
+        let key = key(&(&checkout.root, link.design, last.map(|last| last.id), &local.text, &push.title, &push.why));
+        let proposal = if let Some(open) = open { open } else { propose(&api, &link, &push, &key).await.map_err(advise)? };
+        if let Some(refusal) = send(&api, &mut checkout, &mut link, proposal, &local).await? {
+            return Ok(refusal);
+        }
+    }
+    link.pushed(local.joined());
+    (link.unconfirmed, link.shown) = (None, Vec::new());
+    finish(&api, &mut checkout, link, Changes { diff: render::unified_diff(&theirs, &merged.text), ..Changes::default() }, pictures).await
+}
+
+/// Has the server merge the files into a proposal. Returns the conflicts, if somebody has just changed the same words.
+async fn send(api: &Api, checkout: &mut Checkout, link: &mut Link, proposal: ProposalRef, local: &Files) -> Result<Option<Output>> {
     (link.proposal, link.unconfirmed) = (Some(proposal), Some(local.text.clone()));
-    checkout.remember(&link)?;
+    checkout.remember(link)?;
     match api.post::<()>(&format!("/proposals/{}/text/merge", proposal.id), json!({ "base": link.base, "text": local.text })).await {
         Err(error) if error.code == "text-conflict" => {
             let merged = render::merge_texts(&link.base, &local.text, &api.proposal_text(proposal, None).await?);
-            return if merged.conflicts.is_empty() { Err(error) } else { Ok(refuse_conflicts(&local, &merged)) };
+            if merged.conflicts.is_empty() { Err(error) } else { conflicts::refuse(checkout, link, local, &merged).map(Some) }
         }
-        other => other?,
+        other => other.map(|()| None),
     }
-    (link.base, link.unconfirmed) = (local.text, None);
-    finish(&api, &mut checkout, link, true).await
 }
 
 /// Remembers the text as sent, and then sends its pictures.
-async fn finish(api: &Api, checkout: &mut Checkout, mut link: Link, is_changed: bool) -> Result<Output> {
+async fn finish(api: &Api, checkout: &mut Checkout, mut link: Link, mut changes: Changes, pictures: Vec<LocalPicture>) -> Result<Output> {
     checkout.remember(&link)?;
-    let (changed, mut is_changed) = (pictures::changed(&checkout.root, &link), is_changed);
-    if !changed.is_empty() {
+    if !pictures.is_empty() {
         let open = open_proposal(api, &link).await?;
-        let sent = pictures::send(api, &mut link, open, changed).await;
+        let sent = pictures::send(api, &mut link, open, pictures).await;
         checkout.remember(&link)?;
-        is_changed |= sent?;
+        changes.pictures = sent?;
     }
-    describe(api, &link, is_changed).await
-}
-
-/// Some of a design's files stand for all. A file leaves the design only once it is deleted.
-fn choose_files(checkout: &Checkout, files: &[PathBuf], known: Option<&Link>) -> Result<Vec<LinkedFile>> {
-    let mut named: Vec<LinkedFile> = Vec::new();
-    for file in files {
-        let path = checkout.relative(file)?;
-        if named.iter().any(|other| other.path == path) {
-            return Err(Error::usage(format!("{} is named twice.", file.display())));
-        }
-        named.push(LinkedFile::new(path));
-    }
-    let has = |files: &[LinkedFile], file: &LinkedFile| files.iter().any(|other| other.path == file.path);
-    let mut linked = known.map(|link| link.files.clone()).unwrap_or_default();
-    let missing = |file: &LinkedFile| !has(&named, file) && !checkout.root.join(&file.path).exists();
-    if linked.iter().any(missing) && linked.iter().all(|file| missing(file) || has(&named, file)) {
-        linked.retain(|file| !missing(file));
-    }
-    if named.iter().all(|file| has(&linked, file)) {
-        return Ok(linked);
-    }
-    match linked.iter().find(|file| !has(&named, file)) {
-        Some(file) => {
-            Err(Error::usage(format!("{} belongs to this design too. To add a file, name them all in order.", file.path.display())))
-        }
-        None => Ok(named),
-    }
-}
-
-fn find_link(checkout: &Checkout, files: &[PathBuf]) -> Result<Option<Link>> {
-    let links: Vec<Link> = files.iter().filter_map(|file| checkout.find(file).transpose()).collect::<Result<_>>()?;
-    match links.windows(2).find(|pair| pair[0].files[0].path != pair[1].files[0].path) {
-        Some(pair) => {
-            Err(Error::usage(format!("These files belong to {} and to {}. Push each by itself.", pair[0].name(), pair[1].name())))
-        }
-        None => Ok(links.into_iter().next()),
-    }
+    changes::describe(api, &link, changes).await
 }
 
 async fn create(connection: &Connection, checkout: &mut Checkout, push: &Push, files: Vec<LinkedFile>) -> Result<Output> {
-    let (api, text) = (connection.open(None, push.team.as_deref())?, Files::read(&checkout.root, &files, "")?.text);
-    let team = api.team(push.team.as_deref()).await?;
+    let (api, joined) = (connection.open(None, push.team.as_deref())?, Files::read(&checkout.root, &files, "")?.joined());
+    let (team, pictures, text) = (api.team(push.team.as_deref()).await?, pictures::find(&checkout.root, &joined)?, joined.text.clone());
     let stem = || files[0].path.file_stem().map(|stem| stem.to_string_lossy().into_owned());
     let title = push.title.clone().or_else(|| render::proposed_title(&text)).or_else(stem);
-    let key = key(&(checkout.root.join(&files[0].path), &team, &title, &text));
-    let created = api.create_design(&team, title.as_deref(), &text, Some(&key)).await.map_err(advise)?;
+    let key = key(&(checkout.root.join(&files[0].path), &team, &title, &text)) + if push.restricted { "-restricted" } else { "" };
+    let created = api.create_design(&team, title.as_deref(), &text, push.restricted, Some(&key)).await.map_err(advise)?;
     for warning in &created.warnings {
         warn(warning);
     }
-    let link = Link {
-        files,
-        server: api.server.to_string(),
-        team,
-        design: created.number,
-        proposal: Some(created.proposal),
-        base: text,
-        unconfirmed: None,
-        pictures: BTreeMap::new(),
-    };
-    finish(&api, checkout, link, true).await
+    let changes = Changes { diff: render::unified_diff("", &text), is_new: true, pictures: Vec::new() };
+    let mut link = Link::new(&api, files, DesignRef { team, design: created.number }, Some(created.proposal), text);
+    link.pushed(joined);
+    link.trace(&checkout.root, true)?;
+    if push.restricted {
+        // During an upgrade, an older process may have taken the request.
+        checkout.remember(&link)?;
+        require_restricted(&api, &link, "The server created it so that the whole team can read it.").await?;
+    }
+    finish(&api, checkout, link, changes, pictures).await
+}
+
+/// `outcome` tells what has become of the files.
+async fn require_restricted(api: &Api, link: &Link, outcome: &str) -> Result<()> {
+    let path = link.place().path();
+    if api.get::<Design>(&path).await?.restricted {
+        return Ok(());
+    }
+    let advice = format!("Restrict it on its page: {}{path}", api.server);
+    Err(Error::new("not-restricted", format!("D-{} is not restricted. {outcome} {advice}", link.design)))
 }
 
 /// Links files to an accepted design, as if they had been pulled from it and changed since.
@@ -160,11 +157,9 @@ async fn adopt(connection: &Connection, name: &Name, files: Vec<LinkedFile>) -> 
     }
     let api = connection.open(None, name.team.as_deref())?;
     let place = api.place(name).await?;
-    let (base, server) = (api.accepted_text(&place).await?, api.server.to_string());
-    Ok((
-        api,
-        Link { files, server, team: place.team, design: place.design, proposal: None, base, unconfirmed: None, pictures: BTreeMap::new() },
-    ))
+    let base = api.accepted_text(&place).await?;
+    let link = Link::new(&api, files, place, None, base);
+    Ok((api, link))
 }
 
 /// Takes a closed proposal's changes as the files' own, so that they go into a new one and undo nothing that was accepted since.
@@ -176,7 +171,7 @@ async fn leave_closed_proposal(api: &Api, link: &mut Link) -> Result<()> {
     if api.proposal_text(proposal, None).await? != link.base {
         return Err(Error::new("unpulled", format!("{} has changes that the file lacks. Pull first.", link.name())));
     }
-    (link.base, link.proposal) = (api.proposal_text(proposal, Some("accepted")).await?, None);
+    link.leave_proposal(api.proposal_text(proposal, Some("accepted")).await?);
     Ok(())
 }
 
@@ -216,11 +211,4 @@ fn key(push: &impl Hash) -> String {
     let mut hasher = DefaultHasher::new();
     push.hash(&mut hasher);
     format!("push-{:x}", hasher.finish())
-}
-
-async fn describe(api: &Api, link: &Link, is_changed: bool) -> Result<Output> {
-    let lead = if is_changed { "Pushed." } else { "Nothing to push." };
-    let Some(proposal) = link.proposal else { return Ok(Output::new(lead, json!({ "changed": is_changed, "proposal": null }))) };
-    let proposal: WithJson<Proposal> = api.get(&format!("/proposals/{}", proposal.id)).await?;
-    Ok(Output::new(format!("{lead} {}", report::proposal(&proposal)), json!({ "changed": is_changed, "proposal": proposal })))
 }

@@ -32,6 +32,7 @@ async fn the_same_sentence_changed_on_both_sides_loses_neither(db: PgPool) {
 
     laptop.write("a.md", laptop.read("a.md").replace("once", "never"));
     world.write(&id, &theirs).await;
+    laptop.run(1, &["pull", "a.md"]).await;
     laptop.run(0, &["pull", "a.md", "--keep", "theirs"]).await;
     assert_eq!(laptop.read("a.md"), theirs);
 }

@@ -1,0 +1,125 @@
+//! What git has done to a design's files since the last exchange. Without git, the texts alone decide.
+
+use std::path::Path;
+
+use model::source;
+use serde::{Deserialize, Serialize};
+
+use crate::cli::archives::git::Git;
+use crate::cli::files::{JoinedText, LinkedFile};
+
+/// An undo follows its edit closely, and each commit costs a run of git.
+const RECENT_COMMITS: &str = "--max-count=10";
+
+/// Git's state at one moment.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct Mark {
+    /// The files' entries in the index.
+    entries: Vec<String>,
+    /// Changes whenever git writes one of the files. `git restore` leaves no other trace.
+    stamp: String,
+    /// The length of the reflog.
+    moves: usize,
+}
+
+/// Files in a git checkout.
+pub struct Tracked<'a> {
+    git: Git,
+    files: &'a [LinkedFile],
+    /// Lines such as `COMMIT checkout: moving from a to b`, newest first.
+    reflog: Vec<String>,
+    pub mark: Mark,
+}
+
+/// Git has read or written the files.
+pub struct Traces<'a> {
+    tracked: &'a Tracked<'a>,
+    /// `None` if it seems only to have committed them.
+    pub replaced: Option<Replaced>,
+}
+
+pub struct Replaced {
+    /// The text that git wrote.
+    pub by: JoinedText,
+    /// The text of the commit that was left for another.
+    pub committed: Option<JoinedText>,
+}
+
+impl<'a> Tracked<'a> {
+    pub fn open(root: &Path, files: &'a [LinkedFile]) -> Option<Self> {
+        let git = Git { root: root.into() };
+        let index = lines(&git, &["ls-files", "--stage", "--debug"], files)?;
+        let reflog = lines(&git, &["reflog", "show", "--no-show-signature", "--format=%H %gs", "HEAD"], &[]).unwrap_or_default();
+        // `git stash pop` blanks the times, so a second one shows only in the list of stashes.
+        let stashes = lines(&git, &["rev-list", "--walk-reflogs", "refs/stash"], &[]).unwrap_or_default();
+        let times = index.iter().filter(|line| line.contains("time: "));
+        let stamp = archive::hash(times.chain(&stashes).map(String::as_str).collect::<String>());
+        let entries = index.into_iter().filter(|line| !line.starts_with(' ')).collect();
+        Some(Self { git, files, mark: Mark { entries, stamp, moves: reflog.len() }, reflog })
+    }
+
+    pub fn head(&self) -> Option<String> {
+        self.git.head()
+    }
+
+    pub fn staged(&self) -> Option<JoinedText> {
+        self.text("")
+    }
+
+    pub fn since(&self, mark: &Mark) -> Option<Traces<'_>> {
+        // The oldest entry leaves no commit.
+        let recent = &self.reflog[..self.reflog.len().saturating_sub(mark.moves.max(1))];
+        let jumps = recent.iter().position(|line| is_jump(line)).zip(recent.iter().rposition(|line| is_jump(line)));
+        let is_same = self.mark.entries == mark.entries;
+        if self.mark.entries.is_empty() || (is_same && self.mark.stamp == mark.stamp && jumps.is_none()) {
+            return None;
+        }
+        let text_at = |entry: usize| self.text(self.reflog.get(entry)?.split(' ').next()?);
+        let switched = jumps.and_then(|(newest, oldest)| Some(Replaced { by: text_at(newest)?, committed: text_at(oldest + 1) }));
+        let replaced = match switched.filter(|switched| switched.committed.as_ref().is_none_or(|left| left.text != switched.by.text)) {
+            // A commit changes an entry. An entry that is the same with new times was written back to its file.
+            None if is_same && self.mark.stamp != mark.stamp => self.staged().map(|by| Replaced { by, committed: None }),
+            None if is_same => return None,
+            other => other,
+        };
+        Some(Traces { tracked: self, replaced })
+    }
+
+    /// Returns the files as a commit has them, or the index if `commit` is empty.
+    fn text(&self, commit: &str) -> Option<JoinedText> {
+        let read = |file: &LinkedFile| Some(source::parse(&self.git.show(commit, &format!("./{}", git_path(file)))?).ok()?.text);
+        let texts: Vec<Option<String>> = self.files.iter().map(read).collect();
+        let parts = self.files.iter().zip(texts.iter().map(|text| text.as_deref().unwrap_or_default()));
+        texts.iter().any(Option::is_some).then(|| JoinedText::join(parts))
+    }
+}
+
+impl Traces<'_> {
+    /// Returns the files as they were where the checked-out history parts from that of `commit`.
+    pub fn fork(&self, commit: &str) -> Option<JoinedText> {
+        self.tracked.text(&self.tracked.git.text(&["merge-base", "--end-of-options", commit, "HEAD"]).ok()?)
+    }
+
+    /// Returns the files' latest texts in the checked-out history.
+    pub fn committed(&self) -> impl Iterator<Item = JoinedText> {
+        let commits = lines(&self.tracked.git, &["rev-list", RECENT_COMMITS, "HEAD"], self.tracked.files).unwrap_or_default();
+        commits.into_iter().filter_map(|commit| self.tracked.text(&commit))
+    }
+}
+
+/// Returns whether a line of the reflog can lead to a commit that lacks earlier changes. A rebase logs such as `pull (start): …`,
+/// and an orphan branch only its first commit.
+fn is_jump(line: &str) -> bool {
+    let action = line.split_once(' ').and_then(|(_, subject)| subject.split(':').next()).unwrap_or_default();
+    matches!(action, "checkout" | "reset" | "commit (initial)") || (action.ends_with(')') && !action.starts_with("commit"))
+}
+
+fn git_path(file: &LinkedFile) -> String {
+    file.path.to_string_lossy().replace('\\', "/")
+}
+
+fn lines(git: &Git, arguments: &[&str], files: &[LinkedFile]) -> Option<Vec<String>> {
+    let paths: Vec<String> = files.iter().map(git_path).collect();
+    let output = git.on_files(arguments, &paths.iter().map(String::as_str).collect::<Vec<_>>()).ok()?;
+    Some(String::from_utf8_lossy(&output).lines().map(str::to_owned).collect())
+}

@@ -1,0 +1,57 @@
+//! Tells what a push has changed.
+
+use serde_json::json;
+
+use crate::api::Api;
+use crate::api::answers::{Proposal, WithJson};
+use crate::cli::checkout::Link;
+use crate::cli::output::Output;
+use crate::{Result, report};
+
+/// A longer diff would push the rest of the message off the screen.
+const MAX_LINES: usize = 200;
+
+#[derive(Default)]
+pub struct Changes {
+    /// A unified diff of the server's text.
+    pub diff: String,
+    /// The design is new, so its diff would only repeat the file.
+    pub is_new: bool,
+    /// The addresses of the pictures that were replaced.
+    pub pictures: Vec<String>,
+}
+
+pub async fn describe(api: &Api, link: &Link, Changes { diff, is_new, pictures }: Changes) -> Result<Output> {
+    let proposal: Option<WithJson<Proposal>> = match link.proposal {
+        Some(proposal) => Some(api.get(&format!("/proposals/{}", proposal.id)).await?),
+        None => None,
+    };
+    let is_changed = is_new || !diff.is_empty() || !pictures.is_empty();
+    let lead = if is_changed { "Pushed." } else { "Nothing to push." };
+    let mut text = vec![proposal.as_ref().map_or_else(|| lead.to_owned(), |proposal| format!("{lead} {}", report::proposal(proposal)))];
+    let [added, removed] = ['+', '-'].map(|sign| diff.lines().filter(|line| line.starts_with(sign)).count());
+    if !diff.is_empty() {
+        let counts = format!("Lines added: {added}. Lines removed: {removed}.");
+        text.push(if is_new { counts } else { format!("{counts}\n{}", shorten(&diff)) });
+    }
+    text.extend((!pictures.is_empty()).then(|| format!("Pictures sent: {}.", pictures.join(", "))));
+    let (file, kept) = (link.files[0].path.display(), link.history.ahead().map(|ahead| render::unified_diff(&link.base, ahead)));
+    if let Some(kept) = &kept {
+        text.push(format!("{file} seems to come from an older text. It lacks these changes, which were not undone:\n{}", shorten(kept)));
+        text.push(format!("To get them back, run “quorum pull {file}”. To undo them, run “quorum push {file} --force”."));
+    }
+    let data = json!({
+        "changed": is_changed, "proposal": proposal, "added": added, "removed": removed, "diff": diff, "pictures": pictures,
+        "behind": kept.is_some(), "kept": kept,
+    });
+    Ok(Output::new(report::paragraphs(text, ""), data))
+}
+
+fn shorten(diff: &str) -> String {
+    let mut lines: Vec<&str> = diff.lines().collect();
+    if lines.len() > MAX_LINES {
+        lines.truncate(MAX_LINES);
+        lines.push("… and more.");
+    }
+    lines.join("\n")
+}

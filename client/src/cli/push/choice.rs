@@ -1,0 +1,44 @@
+//! From the files that a push names to all the files of its design.
+
+use std::path::PathBuf;
+
+use crate::cli::checkout::{Checkout, Link};
+use crate::cli::files::LinkedFile;
+use crate::{Error, Result};
+
+/// Some of a design's files stand for all. A file leaves the design only once it is deleted.
+pub fn choose_files(checkout: &Checkout, files: &[PathBuf], known: Option<&Link>) -> Result<Vec<LinkedFile>> {
+    let mut named: Vec<LinkedFile> = Vec::new();
+    for file in files {
+        let path = checkout.relative(file)?;
+        if named.iter().any(|other| other.path == path) {
+            return Err(Error::usage(format!("{} is named twice.", file.display())));
+        }
+        named.push(LinkedFile::new(path));
+    }
+    let has = |files: &[LinkedFile], file: &LinkedFile| files.iter().any(|other| other.path == file.path);
+    let mut linked = known.map(|link| link.files.clone()).unwrap_or_default();
+    let missing = |file: &LinkedFile| !has(&named, file) && !checkout.root.join(&file.path).exists();
+    if linked.iter().any(missing) && linked.iter().all(|file| missing(file) || has(&named, file)) {
+        linked.retain(|file| !missing(file));
+    }
+    if named.iter().all(|file| has(&linked, file)) {
+        return Ok(linked);
+    }
+    match linked.iter().find(|file| !has(&named, file)) {
+        Some(file) => {
+            Err(Error::usage(format!("{} belongs to this design too. To add a file, name them all in order.", file.path.display())))
+        }
+        None => Ok(named),
+    }
+}
+
+pub fn find_link(checkout: &Checkout, files: &[PathBuf]) -> Result<Option<Link>> {
+    let links: Vec<Link> = files.iter().filter_map(|file| checkout.find(file).transpose()).collect::<Result<_>>()?;
+    match links.windows(2).find(|pair| pair[0].files[0].path != pair[1].files[0].path) {
+        Some(pair) => {
+            Err(Error::usage(format!("These files belong to {} and to {}. Push each by itself.", pair[0].name(), pair[1].name())))
+        }
+        None => Ok(links.into_iter().next()),
+    }
+}

@@ -1,0 +1,109 @@
+//! `push` and `pull` in a real git checkout, where a file can go back to an older text.
+
+use std::fs;
+use std::process::Command;
+
+use serde_json::{Value, json};
+use sqlx::PgPool;
+
+use crate::rest::fixture::World;
+use crate::rest::laptop::Laptop;
+
+mod histories;
+mod older;
+mod refusals;
+
+const FILE: &str = "plan.md";
+const TEXT: &str = "# Ledger\n\nEvery payment is written twice.\n\nOne table holds the entries.\n\nReports are made at night.\n";
+const SECTION: &str = "\n## Risks\n\nA full disk stops all payments until somebody notices.\n";
+
+/// A checkout whose files are committed on the branches `main` and `old`, and pushed as one design.
+struct Checkout<'a> {
+    world: &'a World,
+    laptop: Laptop,
+    proposal: String,
+}
+
+impl<'a> Checkout<'a> {
+    async fn new(world: &'a World, files: &[(&str, &str)]) -> Self {
+        let mut checkout = Self { world, laptop: Laptop::new(world).await, proposal: String::new() };
+        checkout.laptop.write(".gitconfig", "[user]\nname = Ada\nemail = ada@example.org\n");
+        checkout.laptop.write(".gitignore", "/.*\n");
+        for (file, text) in files {
+            checkout.laptop.write(file, text);
+        }
+        for command in ["init --initial-branch=main", "add --all", "commit -m First", "branch old"] {
+            assert!(checkout.git(command), "{command}");
+        }
+        checkout.proposal = checkout.laptop.push(&files.iter().map(|file| file.0).collect::<Vec<_>>()).await;
+        checkout
+    }
+
+    /// Returns whether git succeeded.
+    fn git(&self, command: &str) -> bool {
+        let home = self.laptop.0.path();
+        let mut git = Command::new("git");
+        git.args(command.split(' ')).current_dir(home).env_clear().env("HOME", home).env("PATH", std::env::var_os("PATH").unwrap());
+        git.output().unwrap().status.success()
+    }
+
+    /// Runs a command on the file, and returns its JSON whatever the exit code.
+    async fn quorum(&self, command: &str) -> Value {
+        let arguments: Vec<&str> = command.split(' ').chain([FILE, "--json"]).collect();
+        let output = self.laptop.command(&arguments).output().await.unwrap();
+        serde_json::from_slice(&output.stdout).unwrap_or_else(|_| json!({ "error": String::from_utf8_lossy(&output.stderr) }))
+    }
+
+    fn edit(&self, old: &str, new: &str) {
+        let text = self.laptop.read(FILE);
+        assert!(text.contains(old), "{old:?} is not in {text:?}");
+        self.laptop.write(FILE, text.replacen(old, new, 1));
+    }
+
+    async fn live(&self) -> String {
+        self.world.text(&self.proposal).await
+    }
+
+    /// Changes the text as a colleague does in a browser.
+    async fn write_live(&self, change: impl FnOnce(String) -> String) {
+        self.world.write(&self.proposal, &change(self.live().await)).await;
+    }
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn a_push_prints_what_it_changed(db: PgPool) {
+    let world = World::new(db).await;
+    let checkout = Checkout::new(&world, &[(FILE, TEXT)]).await;
+    checkout.write_live(|text| text + SECTION).await;
+    checkout.edit("twice", "once");
+    let printed = checkout.laptop.run(0, &["push", FILE]).await;
+    assert!(printed.contains("\n-Every payment is written twice.\n+Every payment is written once.\n"), "{printed}");
+    checkout.edit("\nOne table holds the entries.\n", "");
+    let pushed = checkout.quorum("push").await;
+    assert_eq!((&pushed["added"], &pushed["removed"], &pushed["behind"]), (&json!(0), &json!(2), &json!(false)));
+    assert!(pushed["diff"].as_str().unwrap().contains("\n-One table"));
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn the_state_of_the_first_release_still_works_and_stays_small(db: PgPool) {
+    let world = World::new(db).await;
+    let checkout = Checkout::new(&world, &[(FILE, TEXT)]).await;
+    let (proposal, files) = (json!({ "id": checkout.proposal, "number": 1 }), json!([{ "path": FILE, "has_gap": true }]));
+    let link = json!({
+        "files": files, "server": world.server.url, "team": "payments", "design": 1, "proposal": proposal, "base": TEXT,
+        "unconfirmed": null, "pictures": {},
+    });
+    checkout.laptop.write(".quorum/state.json", json!({ "links": [link], "points": [], "seen": [] }).to_string());
+    let size = || fs::metadata(checkout.laptop.0.path().join(".quorum/state.json")).unwrap().len();
+    let mut sizes = Vec::new();
+    for number in 10..46 {
+        checkout.write_live(|_| format!("{TEXT}{SECTION}\nThis is draft {number}.\n")).await;
+        checkout.laptop.run(0, &["pull", FILE]).await;
+        sizes.push(size());
+    }
+    assert!(sizes[35] < sizes[33] + 50, "{sizes:?}");
+    checkout.git("restore .");
+    checkout.edit("twice", "once");
+    checkout.laptop.push(&[FILE]).await;
+    assert_eq!(checkout.live().await, format!("{}{SECTION}\nThis is draft 45.\n", TEXT.replace("twice", "once")));
+}

@@ -1,0 +1,167 @@
+//! Random edits on both sides, among git's commands. Every word is written once, so its fate can be followed.
+
+use std::collections::BTreeSet;
+
+use rand::rngs::StdRng;
+use rand::seq::IndexedRandom;
+use rand::{Rng, SeedableRng};
+use serde_json::Value;
+use sqlx::PgPool;
+
+use super::{Checkout, FILE};
+use crate::common::random::cases;
+use crate::rest::fixture::World;
+
+const STEPS: usize = 50;
+
+#[derive(Clone, Copy, Debug)]
+enum Step {
+    Edit,
+    ColleagueEdits,
+    Push,
+    Pull,
+    /// An editor saves the text that it had before a pull, which was the last to change the file.
+    SaveStaleBuffer,
+    Git(&'static str),
+}
+
+/// Each step and its weight.
+const CHOICES: [(Step, u32); 12] = [
+    (Step::Edit, 6),
+    (Step::ColleagueEdits, 4),
+    (Step::Push, 5),
+    (Step::Pull, 5),
+    (Step::SaveStaleBuffer, 1),
+    (Step::Git("commit -am Next"), 3),
+    (Step::Git("stash"), 1),
+    (Step::Git("stash pop"), 2),
+    (Step::Git("switch main"), 1),
+    (Step::Git("switch old"), 1),
+    (Step::Git("restore ."), 1),
+    (Step::Git("reset --hard HEAD~"), 1),
+];
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn no_words_vanish_from_a_checkout_unless_somebody_deleted_them(db: PgPool) {
+    let (count, first) = cases("QUORUM_CHECKOUTS", 4);
+    let world = World::new(db).await;
+    for seed in first..first + count {
+        let mut writer = Writer { random: StdRng::seed_from_u64(seed), written: Vec::new(), deleted: BTreeSet::new() };
+        let text = format!("# Plan\n\n{}\n", [(); 6].map(|()| writer.paragraph()).join("\n\n"));
+        let checkout = Checkout::new(&world, &[(FILE, &text)]).await;
+        let mut history = History { checkout, writer, buffer: None, log: format!("seed {seed}") };
+        for _ in 0..STEPS {
+            let step = CHOICES.choose_weighted(&mut history.writer.random, |choice| choice.1).unwrap().0;
+            history.take(step).await;
+        }
+        history.finish().await;
+    }
+}
+
+/// Writes for both sides, and knows what was deleted on purpose.
+struct Writer {
+    random: StdRng,
+    /// Words such as `p3x17`: the 17th word written, in paragraph 3.
+    written: Vec<String>,
+    deleted: BTreeSet<String>,
+}
+
+impl Writer {
+    fn word(&mut self, paragraph: &str) -> String {
+        let word = format!("{paragraph}x{}", self.written.len());
+        self.written.push(word.clone());
+        word
+    }
+
+    fn paragraph(&mut self) -> String {
+        let name = format!("p{}", self.written.len());
+        format!("Part {name} keeps {} in {name} for good.", self.word(&name))
+    }
+
+    /// Adds a paragraph, deletes one, or replaces its word.
+    fn edit(&mut self, text: &str) -> String {
+        let mut paragraphs: Vec<String> = text.trim_end().split("\n\n").map(str::to_owned).collect();
+        let (at, kind) = (self.random.random_range(1..=paragraphs.len()), self.random.random_range(0..5));
+        match paragraphs.get(at).and_then(|paragraph| words(paragraph).pop_first()).filter(|_| kind > 1 && paragraphs.len() > 4) {
+            None => paragraphs.insert(at, self.paragraph()),
+            Some(word) => {
+                // No text can tell whether the writer replaced this word or another that has stood in its place.
+                let name = word.split_once('x').unwrap().0;
+                self.deleted.extend(self.written.iter().filter(|other| other.starts_with(&format!("{name}x"))).cloned());
+                // Nor can it tell a deletion that was pulled from the same deletion made again.
+                if kind == 2 && self.deleted.insert(name.into()) {
+                    paragraphs.remove(at);
+                } else {
+                    paragraphs[at] = paragraphs[at].replace(&word, &self.word(name));
+                }
+            }
+        }
+        paragraphs.join("\n\n") + "\n"
+    }
+}
+
+fn words(text: &str) -> BTreeSet<String> {
+    text.split_whitespace().filter(|word| word.contains('x')).map(str::to_owned).collect()
+}
+
+struct History<'a> {
+    checkout: Checkout<'a>,
+    writer: Writer,
+    buffer: Option<String>,
+    log: String,
+}
+
+impl History<'_> {
+    async fn take(&mut self, step: Step) {
+        let file = self.checkout.laptop.read(FILE);
+        match step {
+            Step::Edit => self.checkout.laptop.write(FILE, self.writer.edit(&file)),
+            Step::ColleagueEdits => self.checkout.write_live(|text| self.writer.edit(&text)).await,
+            Step::Push => drop(self.exchange("push").await),
+            Step::Pull => self.pull().await,
+            Step::SaveStaleBuffer => self.checkout.laptop.write(FILE, self.buffer.as_ref().unwrap_or(&file)),
+            Step::Git(command) => {
+                // Git may refuse, as it does for people. A stash that does not apply is given up.
+                if !self.checkout.git(command) && self.checkout.laptop.read(FILE).contains("<<<<<<<") {
+                    assert!(self.checkout.git("reset --hard") && self.checkout.git("stash drop"));
+                }
+            }
+        }
+        let now = self.checkout.laptop.read(FILE);
+        self.log = format!("{}\n{step:?}: {:?}", self.log, words(&now));
+        if now != file {
+            self.buffer = matches!(step, Step::Pull).then_some(file);
+        }
+    }
+
+    /// Runs a command, and checks that neither side lost a word and that the other side got each new one.
+    async fn exchange(&mut self, command: &str) -> Value {
+        let before = [words(&self.checkout.laptop.read(FILE)), words(&self.checkout.live().await)];
+        let answer = self.checkout.quorum(command).await;
+        let after = [words(&self.checkout.laptop.read(FILE)), words(&self.checkout.live().await)];
+        self.log = format!("{}\n  {command}: conflicts {}, live {:?}", self.log, answer["conflicts"], after[1]);
+        assert!(answer["error"].is_null(), "{answer}\n{}", self.log);
+        let (from, to) = if command.starts_with("push") { (0, 1) } else { (1, 0) };
+        assert_eq!(before[from], after[from], "{}", self.log);
+        let expected = if answer["conflicts"].is_null() { &before[from] | &before[to] } else { before[to].clone() };
+        let lost = &(&expected - &after[to]) - &self.writer.deleted;
+        assert!(lost.is_empty(), "{command} lost {lost:?}\n{}", self.log);
+        answer
+    }
+
+    /// Settles any conflicts for one side, which deletes the words that were shown for the other.
+    async fn pull(&mut self) {
+        let answer = self.exchange("pull").await;
+        let Some(conflicts) = answer["conflicts"].as_array() else { return };
+        let [kept, dropped] = if self.writer.random.random() { ["mine", "theirs"] } else { ["theirs", "mine"] };
+        self.writer.deleted.extend(conflicts.iter().flat_map(|conflict| words(conflict[dropped].as_str().unwrap())));
+        assert!(self.exchange(&format!("pull --keep {kept}")).await["conflicts"].is_null(), "{}", self.log);
+    }
+
+    /// Whatever has happened, a pull and a push make both sides the same.
+    async fn finish(&mut self) {
+        self.pull().await;
+        assert_eq!(self.exchange("push").await["behind"], false, "{}", self.log);
+        assert_eq!(self.checkout.laptop.read(FILE), self.checkout.live().await, "{}", self.log);
+    }
+}

@@ -1,0 +1,114 @@
+//! Which text a file descends from.
+
+use sqlx::PgPool;
+
+use super::{Checkout, FILE, SECTION, TEXT};
+use crate::common::picture;
+use crate::rest::fixture::World;
+
+/// Plays steps that are parted by `; `. `they` and `I` replace `old>new` or add the section, and `save` writes the first text again.
+async fn play(checkout: &Checkout<'_>, steps: &str) {
+    let change = |text: String, change: &str| match change.split_once('>') {
+        Some((old, new)) => text.replacen(old, new, 1),
+        None if change == "add" => text + SECTION,
+        None => text.replace(SECTION, ""),
+    };
+    for step in steps.split("; ") {
+        match step.split_once(' ').unwrap_or((step, "")) {
+            ("git", command) => assert!(checkout.git(command), "{step} in {steps}"),
+            ("commit", _) => assert!(checkout.git("commit -am Next"), "{steps}"),
+            ("they", words) => checkout.write_live(|text| change(text, words)).await,
+            ("I", words) => checkout.laptop.write(FILE, change(checkout.laptop.read(FILE), words)),
+            ("save", _) => checkout.laptop.write(FILE, TEXT),
+            ("format", _) => checkout.laptop.write(FILE, format!("\u{feff}{}", checkout.laptop.read(FILE).replace('\n', "\r\n"))),
+            _ => assert!(checkout.quorum(step).await["changed"].is_boolean(), "{step} in {steps}"),
+        }
+    }
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn a_file_that_went_back_removes_nothing(db: PgPool) {
+    let (world, mut failed) = (World::new(db).await, Vec::new());
+    for (steps, kept) in [
+        ("they add; pull; git restore .", SECTION),
+        ("they add; pull; git stash", SECTION),
+        ("they add; pull; commit; git switch old", SECTION),
+        ("they add; pull; commit; git reset --hard HEAD~", SECTION),
+        ("they add; pull; commit; git restore --source old .", SECTION),
+        ("they add; pull; save; format", SECTION),
+        ("they add; pull; git restore .; push; pull; git restore .", SECTION),
+        ("they add; they night>noon; pull; git restore .; I night>noon", SECTION),
+        ("they add; pull; commit; I Ledger>Journal; push; git stash; git switch old; git stash pop; commit", SECTION),
+        ("they add; pull; commit; I Ledger>Journal; commit; push; git rebase --onto old HEAD~", SECTION),
+        ("they night.>night?; pull; save", "night?"),
+        ("I add; push; git stash", SECTION),
+        ("I night>noon; commit; I add; push; git restore .; I Ledger>Journal; commit", SECTION),
+    ] {
+        let checkout = Checkout::new(&world, &[(FILE, TEXT)]).await;
+        play(&checkout, steps).await;
+        checkout.edit("twice", "once");
+        let (pushed, live) = (checkout.quorum("push").await, checkout.live().await);
+        checkout.quorum("pull").await;
+        let is_pulled = checkout.laptop.read(FILE).replace(['\r', '\u{feff}'], "") == live;
+        if !(live.contains(kept) && live.contains("once") && pushed["behind"] == true && is_pulled) {
+            failed.push(format!("{steps}: {live:?}"));
+        }
+    }
+    assert!(failed.is_empty(), "{failed:#?}");
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn a_deliberate_change_arrives(db: PgPool) {
+    let (world, mut failed) = (World::new(db).await, Vec::new());
+    for steps in [
+        "I twice>once; push; I once>twice; push",
+        "I add; push; I delete; push",
+        "I add; commit; push; git revert --no-edit HEAD; push",
+        "I add; I twice>once; push; git stash; git stash pop; I once>never; push",
+        "I twice>once; commit; push; I once>never; git commit -a --amend -m Again; git switch old; git switch main; push",
+        "they twice>once; pull; I once>never; push",
+        "they add; pull; I A full disk stops all payments until>Nothing works before; push",
+        "they add; they twice>once; pull; I delete; push",
+        "they add; pull; I twice>once; push; I delete; commit; push",
+        "they add; pull; I delete; push --force",
+        "they add; pull; I delete; I twice>once; push; push --force; pull; push",
+    ] {
+        let checkout = Checkout::new(&world, &[(FILE, TEXT)]).await;
+        play(&checkout, steps).await;
+        let live = checkout.live().await;
+        if live != checkout.laptop.read(FILE) || steps.contains("delete") && live.contains(SECTION) {
+            failed.push(format!("{steps}: {live:?}"));
+        }
+    }
+    assert!(failed.is_empty(), "{failed:#?}");
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn a_branch_from_before_the_first_pull_removes_nothing(db: PgPool) {
+    let world = World::new(db).await;
+    let checkout = Checkout::new(&world, &[(FILE, TEXT)]).await;
+    play(&checkout, "they add; pull; commit; git clean -fdx .quorum; pull --from D-1; git switch old; I twice>once").await;
+    assert_eq!(checkout.quorum("status").await["unpulled"], true);
+    let printed = checkout.laptop.run(0, &["push", FILE]).await;
+    assert_eq!(checkout.live().await, TEXT.replace("twice", "once") + SECTION);
+    assert!(printed.contains("quorum pull plan.md") && printed.contains("quorum push plan.md --force"), "{printed}");
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn one_of_several_files_or_a_picture_can_go_back_alone(db: PgPool) {
+    let world = World::new(db).await;
+    let checkout = Checkout::new(&world, &[("spec.md", "# Spec\n\nMoney moves at once.\n"), (FILE, TEXT)]).await;
+    checkout.laptop.write("spec.md", checkout.laptop.read("spec.md") + "\n![Flow](flow.png)\n");
+    checkout.laptop.write("flow.png", picture(1));
+    play(&checkout, "git add flow.png; commit; push; they add; they at once>in batches; pull; save; I twice>once; push").await;
+    assert!(checkout.live().await.ends_with(&(TEXT.replace("twice", "once") + SECTION)));
+
+    let shown = async || world.reader.get(&format!("/proposals/{}/pictures", checkout.proposal)).await.text;
+    let first = shown().await;
+    checkout.laptop.write("flow.png", picture(2));
+    assert_eq!(checkout.quorum("push").await["pictures"][0], "flow.png");
+    play(&checkout, "git restore flow.png; push").await;
+    assert_ne!(shown().await, first);
+    play(&checkout, "pull; push --force").await;
+    assert_eq!(shown().await, first);
+}

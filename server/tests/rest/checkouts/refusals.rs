@@ -1,0 +1,91 @@
+//! What `push` and `pull` refuse.
+
+use sqlx::PgPool;
+
+use super::{Checkout, FILE, SECTION, TEXT};
+use crate::common::picture;
+use crate::rest::fixture::World;
+use crate::rest::laptop::Laptop;
+
+const OTHER: &str = "# Search\n\nAn index finds each word.\n\nIt is rebuilt on Sundays.\n";
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn an_emptied_or_unrelated_file_needs_force(db: PgPool) {
+    let world = World::new(db).await;
+    for files in [&[(FILE, TEXT)][..], &[("spec.md", SECTION), (FILE, TEXT)]] {
+        let checkout = Checkout::new(&world, files).await;
+        let live = checkout.live().await;
+        for text in ["", "\u{feff} \r\n\t\n", OTHER] {
+            checkout.laptop.write(FILE, text);
+            checkout.laptop.run(0, &["pull", FILE]).await;
+            assert!(checkout.laptop.run(2, &["push", FILE]).await.contains("--force"));
+            assert_eq!(checkout.live().await, live);
+        }
+        checkout.write_live(|text| text + "\nMore.\n").await;
+        checkout.laptop.run(2, &["pull", FILE]).await;
+        checkout.write_live(|_| live).await;
+        checkout.laptop.push(&[FILE, "--force"]).await;
+        // Another title alone, or another text alone, is an ordinary change.
+        for text in [OTHER.replace("Search", "Ledger"), TEXT.into()] {
+            checkout.laptop.write(FILE, &text);
+            checkout.laptop.push(&[FILE]).await;
+            assert!(checkout.live().await.ends_with(&text));
+        }
+    }
+    let checkout = Checkout::new(&world, &[(FILE, TEXT)]).await;
+    checkout.git("switch --orphan other");
+    checkout.laptop.write(FILE, OTHER.replace("Search", "Ledger"));
+    assert!(["add plan.md", "commit -m Other", "switch main", "switch other"].iter().all(|command| checkout.git(command)));
+    assert_eq!(checkout.quorum("push").await["error"]["code"], "unrelated", "git brought it, so the same title proves nothing");
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn keep_settles_only_conflicts_that_were_shown(db: PgPool) {
+    let world = World::new(db).await;
+    for (side, kept) in [("mine", ["never", "noon"]), ("theirs", ["often", "dawn"])] {
+        let (checkout, keep) = (Checkout::new(&world, &[(FILE, TEXT)]).await, ["pull", FILE, "--keep", side]);
+        checkout.laptop.write(FILE, TEXT.replace("twice", "once").replace("night", "noon"));
+        for (old, new) in [("twice", "thrice"), ("night", "dawn"), ("thrice", "often")] {
+            checkout.write_live(|text| text.replace(old, new)).await;
+            assert!(checkout.laptop.run(1, &keep).await.contains(new));
+        }
+        checkout.edit("once", "never");
+        checkout.laptop.run(0, &keep).await;
+        checkout.laptop.push(&[FILE]).await;
+        assert_eq!(checkout.live().await, TEXT.replace("twice", kept[0]).replace("night", kept[1]));
+    }
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn joined_files_do_not_mix_up_their_pictures(db: PgPool) {
+    let world = World::new(db).await;
+    let laptop = Laptop::new(&world).await;
+    for (folder, shade) in [("a", 1), ("b", 2)] {
+        laptop.write(&format!("{folder}/text.md"), format!("# {folder}\n\n![Flow](flow.png)\n"));
+        laptop.write(&format!("{folder}/flow.png"), picture(shade));
+    }
+    let printed = laptop.run(2, &["push", "a/text.md", "b/text.md"]).await;
+    assert!(printed.contains("a/flow.png") && printed.contains("b/flow.png"), "{printed}");
+    assert_eq!(laptop.run(0, &["list"]).await, "No design matches.\n");
+
+    laptop.write("a/text.md", "# a\n");
+    let joined = laptop.push(&["a/text.md", "b/text.md"]).await;
+    laptop.write("b/alone.md", "![Flow](flow.png)\n");
+    let alone = laptop.push(&["b/alone.md"]).await;
+    let shown = async |id: &str| world.reader.get(&format!("/proposals/{id}/pictures")).await.text;
+    assert_eq!(shown(&joined).await, shown(&alone).await, "the picture beside the file that shows it");
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn push_restricts_only_a_new_design(db: PgPool) {
+    let world = World::new(db).await;
+    let checkout = Checkout::new(&world, &[(FILE, TEXT)]).await;
+    checkout.edit("twice", "once");
+    assert_eq!(checkout.quorum("push --restricted").await["error"]["code"], "not-restricted");
+    assert_eq!(checkout.live().await, TEXT);
+    for text in [OTHER.into(), OTHER.replace("Sundays", "Mondays")] {
+        checkout.laptop.write("secret.md", text);
+        checkout.laptop.push(&["secret.md", "--restricted"]).await;
+    }
+    assert_eq!(world.ada.get("/teams/payments/designs/2").await.json::<serde_json::Value>()["restricted"], true);
+}
