@@ -4,9 +4,12 @@ use crate::name::slug;
 
 pub mod export;
 mod fetch;
-mod git;
+pub mod git;
 mod history;
 pub mod import;
+mod log;
+mod past;
+mod phrases;
 mod preview;
 mod progress;
 mod send;

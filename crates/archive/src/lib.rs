@@ -18,7 +18,7 @@ mod status;
 mod titles;
 
 pub use facts::describe;
-pub use plan::{find_pictures, plan};
+pub use plan::{find_pictures, is_template, plan};
 
 /// An archive with more files is refused.
 pub const MAX_ENTRIES: usize = 50_000;

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 use model::file_path::{self, FileKind};
 
 use self::roles::Role;
+pub use self::roles::is_template;
 use crate::{Action, Entry, Facts, ImportState, Inventory, PictureFile, Plan, Row, decode, fingerprint, hash, names, status, titles};
 
 mod known;

@@ -7,28 +7,41 @@ use model::token::Scope;
 use serde_json::{Value, json};
 use sqlx::PgPool;
 
-use crate::common::picture;
+use crate::common::{Person, picture};
 use crate::rest::fixture::World;
 use crate::rest::laptop::Laptop;
 
+mod authors;
+mod hooks;
 mod killed;
+mod restricted;
 
 const TEXT: &str = "# Ledger\n\nEvery payment is written twice.\n\nOne table holds the entries.\n\n![Flow](flow.png)\n";
 const FILE: &str = "docs/0001-ledger.md";
 const QUIET: &str = "Nothing has changed since the last run.\n";
+
+/// For scripts: `by NAME` commits everything, and `text WORD` prints a design that shares no five words with another.
+const FUNCTIONS: &str = r#"
+by() { who=$1; shift; git add --all; git -c user.name=$who -c user.email=$who@example.org commit --quiet --message Change "$@"; }
+text() { printf '# Plan %s\n\n' $1; for line in $(seq 12); do echo "Step $line needs $1-$line before it starts $1."; done; }
+mkdir -p drafts
+"#;
 
 /// A checkout whose one design, D-1, was imported as accepted. Ada's agent runs `sync`.
 struct Repository {
     world: World,
     laptop: Laptop,
     admin: String,
+    /// The admin, who owns what was imported.
+    owner: Person,
 }
 
 impl Repository {
     async fn new(db: PgPool) -> Self {
         let world = World::new(db).await;
         sqlx::query("update accounts set email_confirmed_at = now()").execute(&world.server.db).await.unwrap();
-        let repository = Self { laptop: Laptop::new(&world).await, admin: world.admin().await.token, world };
+        let admin = world.admin().await;
+        let repository = Self { laptop: Laptop::new(&world).await, admin: admin.token, owner: admin.person, world };
         repository.laptop.write(".gitconfig", "[user]\nname = Pipeline\nemail = pipeline@example.org\n");
         repository.laptop.write(".gitignore", "/.*\n/shim\n");
         repository.git(&["init", "--quiet", "--initial-branch=main"]);
@@ -47,6 +60,12 @@ impl Repository {
         let output = Command::new("git").args(arguments).current_dir(home).env("HOME", home).output().unwrap();
         assert!(output.status.success(), "{arguments:?}: {output:?}");
         String::from_utf8(output.stdout).unwrap()
+    }
+
+    fn shell(&self, script: &str) {
+        let (home, mut shell) = (self.laptop.0.path(), Command::new("sh"));
+        let output = shell.args(["-ec", &format!("{FUNCTIONS}{script}")]).current_dir(home).env("HOME", home).output().unwrap();
+        assert!(output.status.success(), "{script}: {output:?}");
     }
 
     fn commit(&self, author: &str, path: &str, content: impl AsRef<[u8]>) {
@@ -70,9 +89,9 @@ impl Repository {
         self.world.design(&format!("{design}/proposals")).await["items"].as_array().unwrap().len()
     }
 
-    /// Has Bo approve D-1's newest proposal, and Ada merge it. Returns the first refusal.
-    async fn bo_approves(&self) -> Result<(), String> {
-        let id = self.world.newest(1).await;
+    /// Has Bo approve a design's newest proposal, and Ada merge it. Returns the first refusal.
+    async fn bo_approves(&self, design: i64) -> Result<(), String> {
+        let id = self.world.newest(design).await;
         self.world.ada.post(&format!("/proposals/{id}/revisions"), json!({})).await.assert_ok();
         for answer in [self.world.review(&id, 1, "approve").await, self.world.merge(&id, 1).await] {
             if answer.status >= 300 {
@@ -174,7 +193,7 @@ async fn commits_become_one_proposal_which_needs_its_review(db: PgPool) {
 
     // What the review changes comes back to git.
     world.write(&id, &second.replace("A log", "A journal")).await;
-    repository.bo_approves().await.unwrap();
+    repository.bo_approves(1).await.unwrap();
     repository.sync(0).await;
     assert_eq!(
         (repository.laptop.read(FILE), repository.laptop.bytes("docs/flow.png")),
@@ -201,7 +220,7 @@ async fn nobody_approves_what_they_wrote_in_git(db: PgPool) {
         repository.git(&["commit", "--amend", "--message", &format!("A change\n\n{trailer}")]);
         repository.commit("cy", FILE, format!("{TEXT}\nEdit {index}!\n"));
         repository.sync(0).await;
-        let refusal = repository.bo_approves().await.unwrap_err();
+        let refusal = repository.bo_approves(1).await.unwrap_err();
         assert!(
             refusal.contains(if author == "stranger" { "stranger" } else { "an author's approval does not count" }),
             "{author} {trailer}: {refusal}"
@@ -217,7 +236,7 @@ async fn nobody_approves_what_they_wrote_in_git(db: PgPool) {
     repository.sync(0).await;
     repository.git(&["-c", "user.email=cy@example.org", "merge", "side", "--message", "Merge"]);
     repository.sync(0).await;
-    assert!(repository.bo_approves().await.unwrap_err().contains("an author's approval does not count"));
+    assert!(repository.bo_approves(1).await.unwrap_err().contains("an author's approval does not count"));
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
@@ -245,7 +264,7 @@ async fn a_new_file_is_proposed_a_moved_one_followed_and_a_deleted_one_only_name
     repository.commit("cy", "docs/0001-journal.md", &changed);
     assert!(repository.sync(0).await.contains("It is now the file of D-1."));
     assert_eq!(world.text(&world.newest(1).await).await, changed);
-    repository.bo_approves().await.unwrap();
+    repository.bo_approves(1).await.unwrap();
     repository.decide(1, TEXT).await;
     repository.sync(0).await;
     assert_eq!(repository.laptop.read("docs/0001-journal.md"), TEXT);

@@ -1,8 +1,9 @@
 //! Runs the user's own git in a checkout. Paths start at its root.
 
 use std::collections::HashSet;
+use std::io::{BufRead, BufReader, Write};
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
+use std::process::{Child, Command, Stdio};
 
 use archive::decode;
 use url::Url;
@@ -14,28 +15,58 @@ pub struct Git {
 }
 
 impl Git {
+    /// Goes before a command.
+    pub const NO_HOOKS: [&str; 2] = ["-c", "core.hooksPath=/dev/null"];
+
     /// Returns the checkout that a folder is in, if there is one and git is installed.
     pub fn around(folder: &Path) -> Result<Self> {
         let root = Self { root: folder.into() }.text(&["rev-parse", "--show-toplevel"])?;
         Ok(Self { root: Path::new(&root).canonicalize().map_err(|error| Error::reading(folder, error))? })
     }
 
-    pub fn run(&self, arguments: &[&str]) -> Result<Vec<u8>> {
+    fn start(&self, arguments: &[&str], errors: Stdio) -> Result<Child> {
         let mut git = Command::new("git");
         // A run that is killed while it only reads must leave no lock behind.
-        git.args(["--literal-pathspecs", "--no-optional-locks"]).args(arguments).current_dir(&self.root).stdin(Stdio::null());
-        let output = git.output().map_err(|error| Error::new("git", format!("git cannot be started: {error}.")))?;
+        git.arg("--no-optional-locks").args(arguments).current_dir(&self.root).env_remove("GIT_LITERAL_PATHSPECS");
+        git.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(errors).spawn().map_err(not_started)
+    }
+
+    pub fn run(&self, arguments: &[&str]) -> Result<Vec<u8>> {
+        self.feed(arguments, "")
+    }
+
+    /// Runs a command that reads all of its input before it answers.
+    pub fn feed(&self, arguments: &[&str], input: &str) -> Result<Vec<u8>> {
+        let mut git = self.start(arguments, Stdio::piped())?;
+        // If git stops reading, its own message says why.
+        let _ = git.stdin.take().map(|mut stdin| stdin.write_all(input.as_bytes()));
+        let output = git.wait_with_output().map_err(not_started)?;
         if !output.status.success() {
-            return Err(Error::new("git", format!("git {} failed: {}", arguments[0], String::from_utf8_lossy(&output.stderr).trim())));
+            return Err(failed(arguments, String::from_utf8_lossy(&output.stderr).trim()));
         }
         Ok(output.stdout)
     }
 
-    fn text(&self, arguments: &[&str]) -> Result<String> {
+    /// Runs a command whose answer may not fit into memory.
+    pub fn each_line(&self, arguments: &[&str], mut take: impl FnMut(&str)) -> Result<()> {
+        let mut git = self.start(arguments, Stdio::inherit())?;
+        for line in git.stdout.take().into_iter().flat_map(|stdout| BufReader::new(stdout).split(b'\n')) {
+            take(&String::from_utf8_lossy(&line.map_err(not_started)?));
+        }
+        let status = git.wait().map_err(not_started)?;
+        if status.success() { Ok(()) } else { Err(failed(arguments, &status.to_string())) }
+    }
+
+    pub fn on_files(&self, arguments: &[&str], names: &[&str]) -> Result<Vec<u8>> {
+        let names: Vec<String> = names.iter().copied().map(literal).collect();
+        self.run(&arguments.iter().copied().chain(["--"]).chain(names.iter().map(String::as_str)).collect::<Vec<_>>())
+    }
+
+    pub fn text(&self, arguments: &[&str]) -> Result<String> {
         Ok(String::from_utf8_lossy(&self.run(arguments)?).trim_end_matches(['\r', '\n']).to_owned())
     }
 
-    fn list(&self, arguments: &[&str]) -> Result<Vec<String>> {
+    pub fn list(&self, arguments: &[&str]) -> Result<Vec<String>> {
         Ok(self.text(arguments)?.split_terminator('\0').map(str::to_owned).collect())
     }
 
@@ -75,15 +106,25 @@ impl Git {
         self.run(&["cat-file", "--filters", &format!("{commit}:{path}")]).ok()
     }
 
-    /// Commits these files alone, if any of them has changed. Returns whether one had.
-    pub fn commit(&self, paths: &[&str], message: &str) -> Result<bool> {
-        let with_paths = |start: &[&str]| self.run(&[start, &["--"], paths].concat());
-        with_paths(&["add", "--force"])?;
-        let is_changed = !with_paths(&["diff", "--cached", "--name-only"])?.is_empty();
-        if is_changed {
-            with_paths(&["commit", "--quiet", "--cleanup=whitespace", "--message", message, "--only"])?;
+    /// Returns the files that differ between a commit and the last one. `None` is the time before the first.
+    pub fn changed_since(&self, commit: Option<&str>) -> Result<Vec<String>> {
+        match commit {
+            Some(commit) => self.list(&["diff-tree", "-r", "-z", "--name-only", "--no-renames", commit, "HEAD"]),
+            None => self.list(&["ls-tree", "-r", "-z", "--name-only", "HEAD"]),
         }
-        Ok(is_changed)
+    }
+
+    pub fn messages_since(&self, commit: Option<&str>) -> Result<String> {
+        let range = commit.map_or("HEAD".into(), |commit| format!("{commit}..HEAD"));
+        self.text(&["log", "--format=%B", "--no-show-signature", "--encoding=UTF-8", &range, "--"])
+    }
+
+    /// Puts the branch back, and changes no file.
+    pub fn move_head(&self, commit: Option<&str>) -> Result<()> {
+        if self.head().as_deref() != commit {
+            self.run(&commit.map_or(["update-ref", "-d", "HEAD"], |commit| ["update-ref", "HEAD", commit]))?;
+        }
+        Ok(())
     }
 
     /// Returns what comes before a path in the address of a file, if the checkout is of a host whose addresses we know.
@@ -95,4 +136,18 @@ impl Git {
         let part = [("github", "blob"), ("gitlab", "-/blob")].into_iter().find(|(name, _)| host.contains(name))?.1;
         Some(format!("https://{host}{project}/{part}/{commit}/"))
     }
+}
+
+/// Returns the pathspec for a name, in which `*` and the like stand for themselves.
+pub fn literal(name: &str) -> String {
+    format!(":(literal){name}")
+}
+
+fn not_started(error: std::io::Error) -> Error {
+    Error::new("git", format!("git cannot be started: {error}."))
+}
+
+fn failed(arguments: &[&str], reason: &str) -> Error {
+    let command = arguments[if arguments[0] == "-c" { 2 } else { 0 }];
+    Error::new("git", format!("git {command} failed: {reason}"))
 }

@@ -1,99 +1,119 @@
-//! Who changed which file in git, read in one pass and followed through moves.
+//! Which commits changed each file of a folder, followed through moves across the whole repository.
 
-use std::collections::HashMap;
+use std::collections::{BTreeSet, HashMap, HashSet};
 
-use archive::{Author, Row, decode};
+use archive::{Entry, Row, decode};
 
-use super::git::Git;
+use super::git::{Git, literal};
+use super::log::{self, Change, Commit};
+use super::source::Source;
 use crate::Result;
-
-/// Starts a commit, and parts its fields. No name has these characters.
-const FORMAT: &str = "--format=%x1e%H%x1f%as%x1f%aN <%aE>%x1f%(trailers:key=Co-authored-by,valueonly,unfold,separator=%x1f)";
 
 #[derive(Default)]
 pub struct History {
-    /// Newest first.
+    /// Oldest first.
     commits: Vec<Commit>,
-    /// By a file's newest path: the index of each commit that changed it, and its name there.
-    changes: HashMap<String, Vec<(usize, String)>>,
-    /// The newest path of each file that had another.
-    moved: HashMap<String, String>,
+    files: Vec<File>,
+    /// The index of the file that last had each path. A file keeps its old paths, because another branch may still change it there.
+    by_path: HashMap<String, usize>,
 }
 
-pub struct Commit {
-    pub id: String,
-    /// Such as `2024-06-30`.
-    pub date: String,
-    /// With its co-authors.
-    pub authors: Vec<Author>,
+#[derive(Default)]
+struct File {
+    /// Its newest.
+    path: String,
+    /// The index of each commit that changed it, and its name there.
+    changes: BTreeSet<(usize, String)>,
 }
 
 impl History {
-    /// Reads the history of these files and folders.
-    pub fn read(git: &Git, paths: &[&str]) -> Result<Self> {
-        // With `-c`, a merge lists the files that it changed itself. The other options undo settings that would hide or add lines.
-        let options = ["log", "-z", "-c", "-M", "--name-status", "--topo-order", "--full-history", "--root", "--no-follow"];
-        let more = ["--no-show-signature", "--encoding=UTF-8", FORMAT, "--"];
-        Ok(Self::parse(&String::from_utf8_lossy(&git.run(&[&options, &more[..], paths].concat())?)))
+    /// Reads the history of the source's folder and pictures, and of the files that were moved from or to there.
+    ///
+    /// Only commits that add or delete one of them are read whole, because a large repository would take minutes.
+    pub fn read(git: &Git, source: &Source, entries: &[Entry]) -> Result<Self> {
+        let is_outside = |name: &str| !decode::path(name).starts_with(&source.scope) && !name.contains('\n');
+        let pictures = entries.iter().filter(|entry| entry.hash.is_some()).map(|entry| source.name(&entry.path));
+        let mut outside: BTreeSet<String> = pictures.filter(|name| is_outside(name)).map(str::to_owned).collect();
+        let (mut examined, mut moves) = (HashSet::new(), Vec::<Vec<String>>::new());
+        loop {
+            let paths = outside.iter().chain([&source.scope]).filter(|path| !path.is_empty());
+            let input = paths.fold("HEAD\n--\n".to_owned(), |input, path| input + &literal(path) + "\n");
+            let commits = log::read(git, &["--topo-order", "--reverse", "--full-history"], &input)?;
+            let has_loose_end = |commit: &&Commit| commit.changes.iter().any(|change| change.status.contains(['A', 'D']));
+            let ids = commits.iter().filter(has_loose_end).map(|commit| commit.id.as_str());
+            let whole = log::read_each(git, ids.filter(|id| !source.scope.is_empty() && examined.insert((*id).to_owned())))?;
+            let changes = whole.into_iter().flat_map(|commit| commit.changes).filter(|change| !change.from.is_empty());
+            moves.extend(changes.map(|change| change.from.into_iter().chain([change.name]).collect()));
+            let is_unread = |name: &&String| is_outside(name) && !outside.contains(*name);
+            let connected = moves.iter().filter(|names| names.iter().any(|name| !is_unread(&name)));
+            let unread: Vec<String> = connected.flatten().filter(is_unread).cloned().collect();
+            if unread.is_empty() {
+                return Ok(Self::new(commits));
+            }
+            outside.extend(unread);
+        }
     }
 
-    fn parse(log: &str) -> Self {
-        let (mut history, mut words) = (Self::default(), log.split('\0'));
-        while let Some(word) = words.next().map(|word| word.trim_start_matches('\n')) {
-            if let Some(header) = word.strip_prefix('\x1e') {
-                let mut fields = header.split('\x1f').map(str::to_owned);
-                let (id, date) = (fields.next().unwrap_or_default(), fields.next().unwrap_or_default());
-                history.commits.push(Commit { id, date, authors: fields.filter_map(|person| author(&person)).collect() });
-            } else if !word.is_empty() {
-                // Only a move has a score, and two paths.
-                let from = word.ends_with(|letter: char| letter.is_ascii_digit()).then(|| words.next()).flatten();
-                let name = words.next().unwrap_or_default();
-                let path = decode::path(name);
-                let path = history.moved.get(&path).cloned().unwrap_or(path);
-                history.moved.extend(from.map(|from| (decode::path(from), path.clone())));
-                history.changes.entry(path).or_default().push((history.commits.len().saturating_sub(1), name.into()));
+    fn new(commits: Vec<Commit>) -> Self {
+        let mut history = Self::default();
+        for (index, commit) in commits.iter().enumerate() {
+            for change in &commit.changes {
+                history.record(index, change);
             }
         }
-        history
+        Self { commits, ..history }
+    }
+
+    fn record(&mut self, commit: usize, change: &Change) {
+        let (path, arrives) = (decode::path(&change.name), change.status.chars().all(|letter| matches!(letter, 'A' | 'R')));
+        // What arrives at a path that a file has left is another file.
+        let here = self.by_path.get(&path).copied().filter(|file| !arrives || self.files[*file].path == path);
+        let mut earlier: Vec<usize> = change.from.iter().filter_map(|name| self.by_path.get(&decode::path(name)).copied()).collect();
+        if let Some(here) = here {
+            earlier.insert(if arrives { earlier.len() } else { 0 }, here);
+        }
+        let file = earlier.first().copied().unwrap_or(self.files.len());
+        if earlier.is_empty() {
+            self.files.push(File::default());
+        }
+        let others = earlier.iter().filter(|other| **other != file);
+        let inherited: Vec<(usize, String)> = others.flat_map(|other| self.files[*other].changes.clone()).collect();
+        self.files[file].changes.extend(inherited.into_iter().chain([(commit, change.name.clone())]));
+        if arrives || earlier.is_empty() || !change.from.is_empty() {
+            self.files[file].path.clone_from(&path);
+        }
+        self.by_path.insert(path, file);
+    }
+
+    fn changes(&self, path: &str) -> impl Iterator<Item = &(usize, String)> + use<'_> {
+        self.by_path.get(path).into_iter().flat_map(|file| &self.files[*file].changes)
     }
 
     /// Returns whether a commit has ever had this file.
     pub fn knows(&self, path: &str) -> bool {
-        self.changes.contains_key(path) || self.moved.contains_key(path)
+        self.by_path.contains_key(path)
     }
 
     pub fn moved_to(&self, path: &str) -> Option<&String> {
-        self.moved.get(path)
+        self.by_path.get(path).map(|file| &self.files[*file].path).filter(|newest| *newest != path)
+    }
+
+    /// Returns every path that a file has had.
+    pub fn paths(&self, path: &str) -> BTreeSet<String> {
+        self.changes(path).map(|(_, name)| decode::path(name)).chain([path.to_owned()]).collect()
+    }
+
+    /// Returns the commits that changed one file, oldest first.
+    pub fn of_file(&self, path: &str) -> Vec<&Commit> {
+        self.changes(path).map(|(index, _)| &self.commits[*index]).collect()
     }
 
     /// Returns the commits that changed a text or its pictures, oldest first, each with the text's name at that time.
     pub fn of(&self, row: &Row) -> Vec<(&Commit, &str)> {
-        let Some(own) = self.changes.get(&row.path) else { return Vec::new() };
-        let pictures = row.pictures.values().filter_map(|picture| self.changes.get(&picture.path)).flatten();
-        let mut indexes: Vec<usize> = own.iter().chain(pictures).map(|(index, _)| *index).collect();
-        indexes.sort_unstable();
-        indexes.dedup();
-        let with_name = |index: usize| Some((self.commits.get(index)?, own.iter().find(|(at, _)| *at >= index)?.1.as_str()));
-        indexes.into_iter().rev().filter_map(with_name).collect()
+        let own: Vec<&(usize, String)> = self.changes(&row.path).collect();
+        let pictures = row.pictures.values().flat_map(|picture| self.changes(&picture.path));
+        let indexes: BTreeSet<usize> = own.iter().copied().chain(pictures).map(|(index, _)| *index).collect();
+        let name_at = |index: usize| own.iter().copied().rfind(|(at, _)| *at <= index).map(|(_, name)| name.as_str());
+        indexes.into_iter().filter_map(|index| Some((&self.commits[index], name_at(index)?))).collect()
     }
-
-    /// Returns everybody who changed a text or its pictures, in the commits that `base` does not include.
-    pub fn authors(&self, git: &Git, row: &Row, base: Option<&str>) -> Result<Vec<Author>> {
-        let after = base.filter(|base| git.has(base)).map(|base| git.after(base)).transpose()?;
-        let commits = self.of(row).into_iter().filter(|(commit, _)| after.as_ref().is_none_or(|after| after.contains(&commit.id)));
-        let mut authors: Vec<Author> = Vec::new();
-        for author in commits.flat_map(|(commit, _)| &commit.authors) {
-            if !authors.contains(author) {
-                authors.push(author.clone());
-            }
-        }
-        Ok(authors)
-    }
-}
-
-/// Reads such as `Ada <ada@example.org>`.
-fn author(person: &str) -> Option<Author> {
-    let (name, email) = person.rsplit_once('<').map_or((person, ""), |(name, rest)| (name, rest.trim_end().trim_end_matches('>')));
-    let name = [name.trim(), email].into_iter().find(|name| !name.is_empty())?;
-    Some(Author { name: name.into(), email: (!email.is_empty()).then(|| email.into()) })
 }

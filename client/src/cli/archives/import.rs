@@ -1,16 +1,15 @@
 //! `quorum import`: from a folder, a checkout or a zip to the server.
 
-use std::collections::HashSet;
 use std::io::{IsTerminal, stdin};
 use std::path::PathBuf;
 
-use archive::{Action, ImportState, Inventory, Row};
+use archive::{Action, Inventory, Row};
 use clap::Args;
 use futures::{StreamExt, stream};
 use serde_json::json;
 
-use super::git::Git;
-use super::history::History;
+use self::checkout::Checkout;
+use super::past::{Authorship, Base, LEFT_OUT, Past, Restricted};
 use super::preview;
 use super::progress::Progress;
 use super::send::Sender;
@@ -20,6 +19,8 @@ use crate::cli::connection::Connection;
 use crate::cli::output::{Exit, Output};
 use crate::io::{printable, warn};
 use crate::{Error, Result};
+
+mod checkout;
 
 /// The server reads one text while it stores another. More would only wait.
 const AT_ONCE: usize = 3;
@@ -42,39 +43,46 @@ pub struct Import {
     /// Download the pictures that are on other hosts. Otherwise they show as links
     #[arg(long)]
     fetch_pictures: bool,
-}
-
-/// What git knows of the files.
-struct Checkout {
-    git: Git,
-    head: String,
-    history: History,
-    uncommitted: HashSet<String>,
+    /// Create the new designs restricted, so that only you can read them until you add readers
+    #[arg(long)]
+    restricted: bool,
 }
 
 struct Run<'a> {
     sender: Sender<'a>,
     inventory: Inventory,
-    checkout: Option<Checkout>,
+    checkout: Option<(&'a Checkout, Past<'a>)>,
 }
 
 pub async fn run(connection: &Connection, import: Import) -> Result<Output> {
     let (api, (source, git)) = (connection.open(None, Some(&import.team))?, Source::open(&import.path)?);
     let mut sender = Sender::new(&api, &import.team, &source);
     let inventory = sender.inventory().await?;
-    let mut rows = archive::plan(&source.describe(), &inventory).rows;
+    // An older server would ignore the field, and show the designs to everybody.
+    if import.restricted && inventory.restricted.is_none() {
+        return Err(Error::usage("This server cannot import designs as restricted. Update it first."));
+    }
+    let entries = source.describe();
+    let mut rows = archive::plan(&entries, &inventory).rows;
     if rows.is_empty() {
         return Err(Error::usage(format!("{} has no Markdown files.", import.path.display())));
     }
-    let checkout = git.map(|git| Checkout::read(git, &source.scope)).transpose()?.flatten();
+    let checkout = git.map(|git| Checkout::read(git, &source, &entries)).transpose()?.flatten();
     if let Some(checkout) = &checkout {
         sender.repository = checkout.git.web_address(&checkout.head);
-        rows.iter_mut().try_for_each(|row| checkout.complete(row))?;
+        for row in &mut rows {
+            checkout.complete(row);
+        }
     }
     if let Some(file) = &import.corrections {
         preview::correct(&mut rows, file)?;
     }
-    if !inventory.may_accept && rows.iter().any(|row| row.action == Action::Create) {
+    let restricted = Restricted::new(&inventory, &rows);
+    let checkout = checkout.as_ref().map(|checkout| (checkout, checkout.past(&source, &rows, &restricted)));
+    sender.restricts = import.restricted;
+    let mut run = Run { sender, inventory, checkout };
+    run.hold_back(&mut rows, &restricted)?;
+    if !run.inventory.may_accept && rows.iter().any(|row| row.action == Action::Create) {
         warn("Every design arrives as a proposal. To keep their states, use an admin's token with the scope “admin”.");
     }
     let (table, summary) = (preview::table(&rows), preview::summary(&rows));
@@ -82,8 +90,8 @@ pub async fn run(connection: &Connection, import: Import) -> Result<Output> {
         let shown = if stdin().is_terminal() { String::new() } else { format!("{table}\n{summary}\n") };
         return Ok(Output::new(format!("{shown}Nothing was imported. Add --yes to import."), json!({ "imported": false, "rows": rows })));
     }
-    sender.network = import.fetch_pictures.then(Network::new).transpose()?;
-    let failed = Run { sender, inventory, checkout }.send_all(&mut rows).await?;
+    run.sender.network = import.fetch_pictures.then(Network::new).transpose()?;
+    let failed = run.send_all(&mut rows).await?;
     let table = if import.yes { preview::table(&rows) + "\n" } else { String::new() };
     let text = format!("{table}{}\nThe import is finished: {}/teams/{}", preview::summary(&rows), api.server, import.team);
     Ok(Output::new(text, json!({ "imported": true, "failed": failed, "rows": rows })).exit(if failed > 0 { Exit::No } else { Exit::Done }))
@@ -98,33 +106,45 @@ fn agrees(plan: &str) -> bool {
     matches!(answer.trim().to_lowercase().as_str(), "y" | "yes")
 }
 
-impl Checkout {
-    fn read(git: Git, scope: &str) -> Result<Option<Self>> {
-        let Some(head) = git.head() else { return Ok(None) };
-        let history = if git.is_shallow()? {
-            warn("This clone is shallow, so authors and dates are not taken from git. “git fetch --unshallow” gets its history.");
-            History::default()
-        } else {
-            History::read(&git, &[&format!("./{scope}")])?
-        };
-        Ok(Some(Self { uncommitted: git.uncommitted()?, git, head, history }))
-    }
-
-    /// Gives a new design the authors and the date that its text lacks.
-    fn complete(&self, row: &mut Row) -> Result<()> {
-        if row.action == Action::Create && row.authors.is_empty() {
-            row.authors = self.history.authors(&self.git, row, None)?;
-            // Everybody who changed a draft must be known. Of a decided design, the first author is the one to name.
-            if row.state != ImportState::Proposed {
-                row.authors = self.history.of(row).first().map(|(commit, _)| commit.authors.clone()).unwrap_or_default();
+impl Run<'_> {
+    /// Leaves out the files that would show a restricted text to the whole team.
+    fn hold_back(&self, rows: &mut [Row], restricted: &Restricted) -> Result<()> {
+        // The appendices of these designs share their fate.
+        let (mut withheld, mut arriving_restricted) = (Vec::new(), Vec::new());
+        for keeps in [false, true] {
+            for row in rows.iter_mut().filter(|row| !matches!(row.action, Action::Same | Action::Skip)) {
+                let is_under = |designs: &[String]| row.parent.as_ref().is_some_and(|parent| designs.contains(parent));
+                if keeps != (row.action == Action::Keep) || is_under(&arriving_restricted) {
+                    continue;
+                }
+                let why = match (row.action, &self.checkout) {
+                    (Action::Create, _) if self.sender.restricts => {
+                        arriving_restricted.push(row.path.clone());
+                        continue;
+                    }
+                    (Action::Keep, _) if self.sender.restricts && !row.parent.as_ref().is_some_and(|parent| restricted.has(parent)) => {
+                        "It belongs to no restricted design, so the whole team could read it."
+                    }
+                    _ if is_under(&withheld) => "Its design was left out.",
+                    (_, Some((_, past))) if past.would_leak(row, &self.base(row), restricted)? => LEFT_OUT,
+                    _ => continue,
+                };
+                withheld.push(row.path.clone());
+                (row.action, row.number, row.moved, row.why) = (Action::Skip, None, false, why.into());
             }
         }
-        row.date = row.date.take().or_else(|| Some(self.history.of(row).first()?.0.date.clone()));
         Ok(())
     }
-}
 
-impl Run<'_> {
+    fn base(&self, row: &Row) -> Base<'_> {
+        let design = self.inventory.designs.iter().find(|design| row.action == Action::Change && Some(design.number) == row.number);
+        Base {
+            commit: design.and_then(|design| design.source.as_ref()?.commit.as_deref()),
+            accepted: design.and_then(|design| design.accepted.as_ref()),
+            texts: Vec::new(),
+        }
+    }
+
     /// Returns how many files the server refused. Their rows then say why.
     async fn send_all(&self, rows: &mut [Row]) -> Result<usize> {
         let is_due = |row: &Row| row.action != Action::Skip && (row.action != Action::Same || row.moved);
@@ -159,20 +179,24 @@ impl Run<'_> {
     }
 
     async fn send(&self, row: &mut Row) -> Result<()> {
-        let clean = self.checkout.as_ref().filter(|checkout| !checkout.uncommitted.contains(&row.path));
-        let commit = clean.map(|checkout| checkout.head.as_str());
+        let clean = self.checkout.as_ref().filter(|(checkout, _)| !checkout.uncommitted.contains(&row.path));
+        let commit = clean.map(|(checkout, _)| checkout.head.as_str());
+        let mut by = match &self.checkout {
+            Some((checkout, past)) if checkout.traces(row) => past.authorship(row, &self.base(row))?,
+            _ => Authorship::default(),
+        };
+        // Whatever the text or a correction says, the members among git's authors count by their addresses.
+        if row.action == Action::Create || clean.is_none() || by.authors.is_empty() {
+            by.authors.clone_from(&row.authors);
+        }
         if let Some(design) = row.number.filter(|_| row.moved) {
             self.sender.place(design, &row.path).await?;
         }
         match (row.action, row.number) {
-            (Action::Create, _) => row.number = Some(self.sender.create(row, commit).await?),
+            (Action::Create, _) => row.number = Some(self.sender.create(row, commit, &by).await?),
             (Action::Keep, _) => self.sender.keep(row).await?,
             (Action::Change, Some(number)) => {
-                let design = self.inventory.designs.iter().find(|design| design.number == number);
-                let base = design.and_then(|design| design.source.as_ref()?.commit.as_deref());
-                let from_git = clean.map(|checkout| checkout.history.authors(&checkout.git, row, base)).transpose()?;
-                let authors = from_git.filter(|authors| !authors.is_empty()).unwrap_or_else(|| row.authors.clone());
-                self.sender.change(number, row, commit, &authors, None).await?;
+                self.sender.change(number, row, commit, &by, None).await?;
             }
             _ => {}
         }

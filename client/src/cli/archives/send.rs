@@ -3,12 +3,13 @@
 use std::collections::HashMap;
 use std::sync::{Mutex, PoisonError};
 
-use archive::{Author, Imported, Inventory, Row, Updated, decode};
+use archive::{Imported, Inventory, Row, Updated, decode};
 use model::file_path;
 use model::picture::{MappedPicture, PictureMap};
 use serde_json::{Value, json};
 
 use super::fetch;
+use super::past::Authorship;
 use super::source::Source;
 use crate::Result;
 use crate::api::Api;
@@ -23,13 +24,15 @@ pub struct Sender<'a> {
     pub repository: Option<String>,
     /// For pictures on other hosts, if they are to be fetched.
     pub network: Option<Network>,
+    /// Whether new designs are restricted.
+    pub restricts: bool,
     /// The URL of each picture that was uploaded, by its file's hash.
     uploaded: Mutex<HashMap<String, String>>,
 }
 
 impl<'a> Sender<'a> {
     pub fn new(api: &'a Api, team: &'a str, source: &'a Source) -> Self {
-        Self { api, team, source, repository: None, network: None, uploaded: Mutex::default() }
+        Self { api, team, source, repository: None, network: None, restricts: false, uploaded: Mutex::default() }
     }
 
     pub async fn inventory(&self) -> Result<Inventory> {
@@ -37,11 +40,12 @@ impl<'a> Sender<'a> {
     }
 
     /// Returns the new design's number.
-    pub async fn create(&self, row: &Row, commit: Option<&str>) -> Result<i32> {
-        let Row { path, number, name, title, state, status, date, authors, successor, .. } = row;
+    pub async fn create(&self, row: &Row, commit: Option<&str>, by: &Authorship) -> Result<i32> {
+        let Row { path, number, name, title, state, status, date, successor, .. } = row;
         let fields = json!({
             "path": path, "number": number, "name": name, "title": title, "state": state, "status": status, "date": date,
-            "authors": authors, "successor": successor, "commit": commit, "repository": self.repository,
+            "authors": by.authors, "other_addresses": by.addresses, "successor": successor, "commit": commit,
+            "repository": self.repository, "restricted": self.restricts,
         });
         let imported: Imported =
             self.api.post(&format!("/teams/{}/archive/designs", self.team), self.with_file(row, fields).await?).await?;
@@ -52,8 +56,9 @@ impl<'a> Sender<'a> {
     }
 
     /// Proposes a file's changes since the version `base`, or else since it was last sent.
-    pub async fn change(&self, design: i32, row: &Row, commit: Option<&str>, authors: &[Author], base: Option<i32>) -> Result<Updated> {
-        let body = self.with_file(row, json!({ "commit": commit, "authors": authors, "base": base })).await?;
+    pub async fn change(&self, design: i32, row: &Row, commit: Option<&str>, by: &Authorship, base: Option<i32>) -> Result<Updated> {
+        let fields = json!({ "commit": commit, "authors": by.authors, "other_addresses": by.addresses, "base": base });
+        let body = self.with_file(row, fields).await?;
         self.api.post(&format!("/teams/{}/designs/{design}/file", self.team), body).await
     }
 

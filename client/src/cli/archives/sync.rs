@@ -3,7 +3,7 @@
 //! It keeps no state of its own. Each run works out from git's history and the accepted versions which side has changed, so a run that
 //! was killed needs no repair.
 
-use std::collections::{BTreeSet, HashMap, HashSet};
+use std::collections::{HashMap, HashSet};
 use std::path::{Path, PathBuf};
 
 use archive::export::default_path;
@@ -12,8 +12,10 @@ use clap::Args;
 use serde::Serialize;
 use serde_json::json;
 
+use self::commit::Committer;
 use super::git::Git;
 use super::history::History;
+use super::past::{Base, LEFT_OUT, Past, Restricted};
 use super::progress::Progress;
 use super::send::Sender;
 use super::source::Source;
@@ -23,7 +25,9 @@ use crate::cli::output::{Exit, Output};
 use crate::io::warn;
 use crate::{Error, Result};
 
+mod commit;
 mod design;
+mod moves;
 mod versions;
 mod write;
 
@@ -38,6 +42,9 @@ pub struct Syncing {
     /// Make a commit for each decision
     #[arg(long)]
     commit: bool,
+    /// Run none of git's hooks for those commits, such as a formatter that would alter an approved text
+    #[arg(long, requires = "commit")]
+    no_hooks: bool,
 }
 
 /// What a run did with one file.
@@ -63,11 +70,13 @@ struct Run<'a> {
     sender: Sender<'a>,
     git: &'a Git,
     head: Option<String>,
-    history: History,
+    past: Past<'a>,
+    restricted: Restricted,
     uncommitted: HashSet<String>,
     /// The hash of each text in the working tree, by its path.
     hashes: HashMap<String, String>,
-    makes_commits: bool,
+    /// `None` if the run makes no commits.
+    committer: Option<Committer<'a>>,
     steps: Vec<Step>,
 }
 
@@ -80,23 +89,27 @@ pub async fn run(connection: &Connection, sync: Syncing) -> Result<Output> {
     let _one_at_a_time = Checkout::around(&git.root)?;
     let (team, source) = (api.team(sync.team.as_deref()).await?, Source::checkout(&git, &sync.path)?);
     let (entries, head) = (source.describe(), git.head());
-    let outside = entries.iter().filter(|entry| entry.hash.is_some() && !entry.path.starts_with(&source.scope));
-    let folders: BTreeSet<String> =
-        outside.map(|entry| model::file_path::folder(&entry.path)).chain([&*source.scope]).map(|folder| format!("./{folder}")).collect();
-    let history = head.as_ref().map(|_| History::read(&git, &folders.iter().map(String::as_str).collect::<Vec<_>>())).transpose()?;
+    let history = head.as_ref().map(|_| History::read(&git, &source, &entries)).transpose()?.unwrap_or_default();
+    let sender = Sender::new(&api, &team, &source);
+    let mut inventory = sender.inventory().await?;
+    let steps = moves::follow_all(&sender, &history, &mut inventory).await?;
+    let rows = archive::plan(&entries, &inventory).rows;
     let mut run = Run {
-        sender: Sender::new(&api, &team, &source),
+        sender,
         git: &git,
         head,
-        history: history.unwrap_or_default(),
+        past: Past::new(&git, &source, &history, &rows),
+        restricted: Restricted::new(&inventory, &rows),
         uncommitted: git.uncommitted()?,
         hashes: entries.iter().filter_map(|entry| Some((entry.path.clone(), entry.facts.as_ref()?.text_hash.clone()))).collect(),
-        makes_commits: sync.commit,
-        steps: Vec::new(),
+        committer: sync.commit.then(|| Committer {
+            git: &git,
+            runs_hooks: !sync.no_hooks,
+            designs: design_files(&inventory, &rows, &source.scope),
+        }),
+        steps,
     };
-    let mut inventory = run.sender.inventory().await?;
-    run.follow_moves(&mut inventory).await?;
-    run.compare(&archive::plan(&entries, &inventory).rows, &inventory).await?;
+    run.compare(&rows, &inventory).await?;
     let lines: Vec<String> = run.steps.iter().map(|step| format!("{}: {}", step.path, step.detail)).collect();
     let text = if lines.is_empty() { "Nothing has changed since the last run.".into() } else { lines.join("\n") };
     let exit = if run.steps.iter().any(|step| step.outcome == Outcome::Conflict) { Exit::No } else { Exit::Done };
@@ -114,27 +127,6 @@ impl Run<'_> {
             Err(error) if error.is_about_input() => self.note(path, Outcome::Conflict, error.detail),
             other => other?,
         }
-        Ok(())
-    }
-
-    /// Follows the moves that git has recognised, also those with changes.
-    async fn follow_moves(&mut self, inventory: &mut Inventory) -> Result<()> {
-        for design in &mut inventory.designs {
-            let Some(source) = design.source.as_mut().filter(|source| !self.sender.source.has(&source.path)) else { continue };
-            if let Some(path) = self.history.moved_to(&source.path).filter(|path| self.sender.source.has(path)).cloned() {
-                let moved = self.follow(design.number, &path).await;
-                if moved.is_ok() {
-                    source.path.clone_from(&path);
-                }
-                self.settle(&path, moved)?;
-            }
-        }
-        Ok(())
-    }
-
-    async fn follow(&mut self, design: i32, path: &str) -> Result<()> {
-        self.sender.place(design, path).await?;
-        self.note(path, Outcome::Moved, format!("It is now the file of D-{design}."));
         Ok(())
     }
 
@@ -169,9 +161,20 @@ impl Run<'_> {
             self.note(&row.path, Outcome::Warning, "It becomes a design once it is committed.".into());
             return Ok(());
         }
-        let authors = self.history.authors(self.git, row, None)?;
-        let draft = Row { state: ImportState::Proposed, successor: None, authors, ..row.clone() };
-        let number = self.sender.create(&draft, self.last_commit(row)).await?;
+        if self.past.would_leak(row, &Base::default(), &self.restricted)? {
+            self.note(&row.path, Outcome::Warning, LEFT_OUT.into());
+            return Ok(());
+        }
+        let mut by = self.past.authorship(row, &Base::default())?;
+        by.add_addresses(&row.authors);
+        let draft = Row { state: ImportState::Proposed, successor: None, ..row.clone() };
+        let number = match self.sender.create(&draft, self.last_commit(row), &by).await {
+            Err(error) if error.code == "restricted-copy" => {
+                self.note(&row.path, Outcome::Warning, LEFT_OUT.into());
+                return Ok(());
+            }
+            created => created?,
+        };
         self.note(&row.path, Outcome::Proposed, format!("It is new, and became {}", self.to_review(number, 1)));
         Ok(())
     }
@@ -182,12 +185,19 @@ impl Run<'_> {
     }
 
     fn last_commit(&self, row: &Row) -> Option<&str> {
-        self.history.of(row).last().map(|(commit, _)| commit.id.as_str())
+        self.past.history.of(row).last().map(|(commit, _)| commit.id.as_str())
     }
 
     fn is_committed(&self, row: &Row) -> bool {
         !row.pictures.values().map(|picture| &picture.path).chain([&row.path]).any(|path| self.uncommitted.contains(path))
     }
+}
+
+/// Returns the paths of all designs' texts and pictures.
+fn design_files(inventory: &Inventory, rows: &[Row], scope: &str) -> HashSet<String> {
+    let known = rows.iter().filter(|row| row.number.is_some() && row.action != Action::Create);
+    let files = known.flat_map(|row| row.pictures.values().map(|picture| &picture.path).chain([&row.path])).cloned();
+    files.chain(inventory.designs.iter().map(|design| path_of(design, scope))).collect()
 }
 
 /// A design that came from no file gets one in the folder that is kept in step.

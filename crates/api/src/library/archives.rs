@@ -31,7 +31,7 @@ operations! {
         answer: Answer::json::<Self, Inventory>(200, "The inventory"),
     };
 
-    /// Creates a design from a file. Role: editor for a proposed one, admin for any other. Conflicts: `path-taken`.
+    /// Creates a design from a file. Role: editor for a proposed one, admin for any other. Conflicts: `path-taken`, `restricted-copy`.
     #[derive(ToSchema)]
     #[schema(as = FileImport, description = "A file, and what is known of its design.")]
     ImportFile {
@@ -52,6 +52,9 @@ operations! {
         /// Who wrote it. In a proposal they count as authors, and an admin must name any who match no member's confirmed address.
         #[serde(default)]
         authors: Vec<Author>,
+        /// The addresses of others who may have had a part, such as committers. Members among them count as authors of a proposal.
+        #[serde(default)]
+        other_addresses: Vec<String>,
         /// The number that it should have. If that is taken or absent, it gets the next.
         #[serde(default)]
         number: Option<i32>,
@@ -72,11 +75,14 @@ operations! {
         /// What comes before a path in the address of a file in the repository, for links to files that were not imported.
         #[serde(default)]
         repository: Option<String>,
+        /// Whether only the caller can read it, until they add readers.
+        #[serde(default)]
+        restricted: bool,
     } -> Imported, rpc: "/rpc/archives/import", rest: {
         route: Post("/teams/{slug}/archive/designs"), id: "import_file", tag: "archives",
         summary: "Create a design from a file. Any state but `proposed` needs the `admin` scope, and is recorded as imported.",
         answer: Answer::json::<Self, Imported>(201, "The design"),
-        conflicts: Some("`path-taken`: a design has this file already"),
+        conflicts: Some("`path-taken`: a design has this file already; `restricted-copy`: a restricted design has this text"),
     };
 
     /// Opens or updates the one proposal that has the changes of a design's file. Role: editor. Conflicts: `text-conflict`, `held`.
@@ -101,6 +107,9 @@ operations! {
         /// Who wrote it. In a proposal they count as authors, and an admin must name any who match no member's confirmed address.
         #[serde(default)]
         authors: Vec<Author>,
+        /// The addresses of others who may have had a part, such as committers. Members among them count as authors of a proposal.
+        #[serde(default)]
+        other_addresses: Vec<String>,
         /// The version that the file was changed from. By default it was changed from the file as it was last sent.
         #[serde(default)]
         base: Option<i32>,
@@ -127,7 +136,7 @@ operations! {
         conflicts: Some("`path-taken`: another design has this file"),
     };
 
-    /// Stores a file that is no design, or replaces it. Role: admin. Conflicts: `path-taken`.
+    /// Stores a file that is no design, or replaces it. Role: admin. Conflicts: `path-taken`, `restricted-copy`.
     #[derive(ToSchema)]
     #[schema(as = KeptFile, description = "A file that is no design.")]
     KeepFile {
@@ -148,7 +157,7 @@ operations! {
     } -> (), rpc: "/rpc/archives/keep", rest: {
         route: Post("/teams/{slug}/archive/files"), id: "keep_file", tag: "archives",
         summary: "Store a template, an index or an appendix, so that links to it work and exports have it. Needs the `admin` scope.",
-        conflicts: Some("`path-taken`: a design has this file"),
+        conflicts: Some("`path-taken`: a design has this file; `restricted-copy`: a restricted design has this text"),
     };
 
     /// Lists the files of an export.

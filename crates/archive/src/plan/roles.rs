@@ -77,7 +77,7 @@ fn role<'a>(files: &Files<'a>, entry: &'a Entry) -> Option<Role<'a>> {
     }
 }
 
-fn is_template(path: &str) -> bool {
+pub fn is_template(path: &str) -> bool {
     let is_one = |part: &str| {
         let lower = stem(part).to_lowercase();
         let words: Vec<&str> = lower.split(['-', '_', '.', ' ']).filter(|word| !word.is_empty()).collect();

@@ -10,9 +10,11 @@ use crate::Writer;
 
 mod inventory;
 mod lookups;
+mod restricted;
 
 pub use inventory::{InventoryRow, list_designs, list_hidden_paths, list_taken_numbers};
 pub use lookups::{find_by_path, find_named, find_place, find_repository, find_similar};
+pub use restricted::{is_restricted_text, list_restricted_paths};
 
 /// A file as it was last sent.
 pub struct SentFile<'a> {

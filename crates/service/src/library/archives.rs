@@ -59,6 +59,7 @@ impl Service {
             designs: designs.into_iter().map(stored_design).collect(),
             files: db::kept_files::list_fingerprints(&self.db, team, account).await?.into_iter().collect(),
             hidden: db::sources::list_hidden_paths(&self.db, team, account).await?.iter().map(archive::hash).collect(),
+            restricted: Some(db::sources::list_restricted_paths(&self.db, team).await?.iter().map(archive::hash).collect()),
         })
     }
 }

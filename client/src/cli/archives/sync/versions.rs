@@ -91,7 +91,7 @@ impl Run<'_> {
     /// Goes through a file's commits. The version that it holds only rises, so going back to an older text counts as a change.
     pub(super) fn trace(&self, row: &Row, source: Option<&Source>, versions: &[Version]) -> Lineage {
         let mut lineage = Lineage::default();
-        let commits = self.history.of(row).into_iter().map(|(commit, name)| (commit.id.as_str(), name));
+        let commits = self.past.history.of(row).into_iter().map(|(commit, name)| (commit.id.as_str(), name));
         // A merge that keeps one side's file lists no change, so the last commit that lists one may not be what is checked out.
         for (commit, name) in commits.chain(self.head.as_deref().map(|head| (head, self.sender.source.name(&row.path)))) {
             let Some(snapshot) = self.snapshot(row, commit, name) else { continue };

@@ -30,7 +30,7 @@ impl Run<'_> {
     ) -> Result<()> {
         for version in versions.iter().filter(|version| version.accepted.version >= first) {
             // The text is last, because it is what says which pictures belong to it.
-            let mut files = Vec::new();
+            let mut files: Vec<(&str, Vec<u8>)> = Vec::new();
             let mut removed = Vec::new();
             for (picture, url) in &version.pictures {
                 if self.needs_picture(picture, version, versions, committed)? {
@@ -41,14 +41,7 @@ impl Run<'_> {
                 }
             }
             files.extend(self.changed_text(path, version, versions, committed)?.map(|text| (path, text.into_bytes())));
-            let mut names = self.delete_replaced(&removed)?;
-            for (path, bytes) in &files {
-                io::replace_shared(&self.locate(path)?, bytes)?;
-            }
-            let paths = version.pictures.keys().map(String::as_str).chain([path]);
-            names.extend(paths.map(|path| self.sender.source.name(path).to_owned()).filter(|name| self.git.root.join(name).exists()));
-            let names: Vec<&str> = names.iter().map(String::as_str).collect();
-            let is_committed = self.makes_commits && self.git.commit(&names, &self.message(place, version).await?)?;
+            let is_committed = self.store(place, path, version, &files, &removed).await?;
             if is_committed || !files.is_empty() {
                 let (verb, number) = (if is_committed { "Committed" } else { "Wrote" }, version.accepted.version);
                 self.note(path, Outcome::Written, format!("{verb} D-{}@v{number}.", place.design));
@@ -60,16 +53,38 @@ impl Run<'_> {
         Ok(())
     }
 
-    /// Deletes the older pictures at the paths of removed ones, which would count as changes. Returns the names that git has.
-    fn delete_replaced(&self, removed: &[&str]) -> Result<Vec<String>> {
+    /// Writes a version's files and commits them, if the run makes commits. Without that commit, the files are put back.
+    async fn store(&self, place: &DesignRef, path: &str, version: &Version, files: &[(&str, Vec<u8>)], removed: &[&str]) -> Result<bool> {
+        let message = if self.committer.is_some() { self.message(place, version).await? } else { String::new() };
+        let paths = version.pictures.keys().map(String::as_str).chain([path]);
+        let before = paths.map(|path| Ok((path, self.read(path)?))).collect::<Result<Vec<_>>>()?;
+        // An older picture at the path of a removed one would count as a change.
         for path in removed {
-            let location = self.locate(path)?;
-            if location.exists() {
-                fs::remove_file(&location).map_err(|error| Error::writing(&location, error))?;
+            self.put(path, None)?;
+        }
+        for (path, bytes) in files {
+            self.put(path, Some(bytes))?;
+        }
+        let Some(committer) = &self.committer else { return Ok(false) };
+        let mut names: Vec<&str> = before.iter().map(|(path, _)| self.sender.source.name(path)).collect();
+        names.retain(|name| self.git.root.join(name).exists() || self.git.show("HEAD", name).is_some());
+        let committed = committer.commit(&names, &message);
+        if committed.is_err() {
+            for (path, bytes) in before.iter().rev() {
+                self.put(path, bytes.as_deref())?;
             }
         }
-        let names = removed.iter().map(|path| self.sender.source.name(path).to_owned());
-        Ok(names.filter(|name| self.git.show("HEAD", name).is_some()).collect())
+        committed
+    }
+
+    /// Writes a file, or deletes it.
+    fn put(&self, path: &str, bytes: Option<&[u8]>) -> Result<()> {
+        let location = self.locate(path)?;
+        match bytes {
+            Some(bytes) => io::replace_shared(&location, bytes),
+            None if location.exists() => fs::remove_file(&location).map_err(|error| Error::writing(&location, error)),
+            None => Ok(()),
+        }
     }
 
     fn needs_picture(&self, path: &str, version: &Version, versions: &[Version], committed: Option<&Snapshot>) -> Result<bool> {

@@ -21,6 +21,9 @@ pub struct Inventory {
     pub files: BTreeMap<String, String>,
     /// SHA-256, in hex, of each path that belongs to a design which the caller cannot read.
     pub hidden: Vec<String>,
+    /// The same for each text and each kept file of a restricted design, whoever can read it. Older servers leave it out.
+    #[serde(default)]
+    pub restricted: Option<Vec<String>>,
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]

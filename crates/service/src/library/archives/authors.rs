@@ -21,13 +21,22 @@ pub struct Authors {
 
 impl Service {
     /// Matches authors to members by confirmed address alone, because anybody can have any name.
-    pub(super) async fn match_authors(&self, team: TeamId, given: &[Author]) -> Result<Authors> {
+    ///
+    /// Members among the `others` count too, and the rest of them are ignored.
+    pub(super) async fn match_authors(&self, team: TeamId, given: &[Author], others: &[String]) -> Result<Authors> {
         if given.len() > MAX_AUTHORS {
             return Err(Error::invalid("authors", "Name at most 1,000 authors."));
         }
+        if others.len() > 10 * MAX_AUTHORS {
+            return Err(Error::invalid("other_addresses", "Give at most 10,000 addresses."));
+        }
         let address = |author: &Author| author.email.as_deref().unwrap_or_default().trim().to_lowercase();
         given.iter().try_for_each(|author| check_word("authors", &author.name, 200).and(check_word("authors", &address(author), 254)))?;
-        let emails: Vec<String> = given.iter().map(address).filter(|email| !email.is_empty()).collect();
+        let others = others.iter().filter(|email| !email.contains(char::is_control)).map(|email| email.trim().to_lowercase());
+        let emails: Vec<String> = given.iter().map(address).chain(others).filter(|email| !email.is_empty()).collect();
+        let (addresses, names): (Vec<_>, Vec<_>) = given.iter().map(|author| (address(author), author.name.trim().to_owned())).unzip();
+        // Quorum copies these names, so an erasure must know whose they are.
+        db::erasure::add_other_names(&self.db, team, &addresses, &names).await?;
         let found = if emails.is_empty() { Vec::new() } else { db::authors::match_addresses(&self.db, team, &emails).await? };
         let unmatched = given.iter().filter(|author| found.iter().all(|(email, _)| *email != address(author)));
         let outsiders = distinct_names(unmatched);

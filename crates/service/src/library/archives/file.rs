@@ -2,11 +2,12 @@
 
 use model::error::AppError;
 use model::file_path::{self, FileKind};
+use model::ids::TeamId;
 use model::picture::{PictureMap, PictureName};
 use model::source::{self, ImportError, ImportedFile};
 
 use crate::writing::pictures;
-use crate::{Error, Result};
+use crate::{Error, Result, Service};
 
 /// The map is read with every change of a proposal.
 const MAX_PICTURES: usize = 1_000;
@@ -25,6 +26,17 @@ pub(super) fn check_path(path: &str, may_be_yaml: bool) -> Result<()> {
 
 pub(super) fn path_taken() -> AppError {
     Error::conflict("path-taken", "A design has this file already.").0
+}
+
+impl Service {
+    /// A file that was moved or copied comes with a new path, and from a zip or an older client without its history.
+    pub(super) async fn refuse_restricted_text(&self, team: TeamId, sent: &str, file: &ImportedFile) -> Result<()> {
+        let forms = [sent.to_owned(), file.text.clone(), archive::export::as_stored(&file.text, |_| true)];
+        if !file.text.trim().is_empty() && db::sources::is_restricted_text(&self.db, team, &forms).await? {
+            return Err(Error::conflict("restricted-copy", "A restricted design has this text, and the whole team could read a copy."));
+        }
+        Ok(())
+    }
 }
 
 /// Accepts a short value on one line.

@@ -24,6 +24,7 @@ use crate::jobs::Job;
 use crate::library::arrival::{Arrival, states};
 use crate::library::designs::seed;
 use crate::library::history::Event;
+use crate::library::readers;
 use crate::review::revisions::sections;
 use crate::{Error, Handle, Result, Service};
 
@@ -47,6 +48,11 @@ impl Handle<ImportFile> for Service {
         // Taking a number updates the team's row.
         let mut change = self.change_team(grant, TeamLock::Members).await?;
         let number = insert_design(&mut change, &arrival, import.number).await?;
+        change.record(arrival.design, &Event::Imported { title: arrival.title.clone() });
+        if import.restricted {
+            // Before the text is stored, because a picture that an unrestricted design has held is the team's for good.
+            readers::restrict_new(&mut change, arrival.design, &[grant.account]).await?;
+        }
         let repository = import.repository.as_deref().filter(|_| change.by.role.may(Permission::Administer));
         db::sources::set_origin(&mut change.tx, arrival.design, &arrival.origin, repository).await?;
         states::enter(&mut change, &arrival, import.state, successor.flatten().map(|(design, _)| design)).await?;
@@ -65,7 +71,6 @@ impl Handle<ImportFile> for Service {
                 json!({ "design": arrival.design, "number": number, "state": import.state, "from": Origin { authors: Vec::new(), ..arrival.origin.clone() } }),
             );
         }
-        change.record(arrival.design, &Event::Imported { title: arrival.title });
         change.queue(Job::Index { design: arrival.design });
         change.broadcast(Hint::Designs { team: grant.team });
         change.commit().await?;
@@ -81,7 +86,11 @@ impl Service {
     async fn prepare_arrival(&self, team: model::ids::TeamId, import: &ImportFile) -> Result<Arrival> {
         let title = text_fields::title(&import.title)?.to_owned();
         let (file, pictures) = file::read(&import.text, &import.pictures, &import.fingerprint).await?;
-        let (authors, is_accepted) = (self.match_authors(team, &import.authors).await?, states::has_accepted_text(import.state));
+        if !import.restricted {
+            self.refuse_restricted_text(team, &import.text, &file).await?;
+        }
+        let is_accepted = states::has_accepted_text(import.state);
+        let authors = self.match_authors(team, &import.authors, if is_accepted { &[] } else { &import.other_addresses }).await?;
         let (state, sections, file, pictures) = run_cpu(file.text.len(), move || {
             (seed(&file.text), if is_accepted { sections(&file.text, &pictures) } else { Vec::new() }, file, pictures)
         })

@@ -28,10 +28,13 @@ impl Handle<KeepFile> for Service {
         let reader = (grant.team, grant.account);
         check_path(&path, true)?;
         parent.as_deref().map_or(Ok(()), |parent| file::check_word("parent", parent, 1_000))?;
-        let (_, pictures) = file::read(&text, &pictures, &fingerprint).await?;
+        let (parsed, pictures) = file::read(&text, &pictures, &fingerprint).await?;
         let design = db::sources::find_by_path(&self.db, reader, parent.as_slice()).await?.map(|(design, _)| design);
         if parent.is_some() && design.is_none() {
             return Err(Error::invalid("parent", "The design that it belongs to was not imported."));
+        }
+        if design.is_none() {
+            self.refuse_restricted_text(grant.team, &text, &parsed).await?;
         }
         let mut change = self.change_team(grant, TeamLock::Shared).await?;
         let is_design = db::sources::find_by_path(&mut *change.tx, reader, std::slice::from_ref(&path)).await?.is_some();

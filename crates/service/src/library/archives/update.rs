@@ -52,7 +52,7 @@ impl Handle<UpdateFromFile> for Service {
         require_scope(caller, Scope::Agent)?;
         check_commit(request.commit.as_deref())?;
         let (file, mut pictures) = file::read(&request.text, &request.pictures, &request.fingerprint).await?;
-        let authors = self.match_authors(grant.team, &request.authors).await?;
+        let authors = self.match_authors(grant.team, &request.authors, &request.other_addresses).await?;
         let source = db::sources::find(&self.db, design).await?;
         let source = source.ok_or_else(|| Error::conflict("no-file", "This design has no file yet. Give it a path first."))?;
         let base = self.load_base(design, &source, request.base).await?;

@@ -1,0 +1,105 @@
+//! Reads commits from `git log`: who took part in each, and which files it changed.
+
+use archive::Author;
+
+use super::git::Git;
+use crate::Result;
+
+/// The first character starts a commit. No field can have the one that parts them.
+const FORMAT: &str = "--format=%x1e%H%x00%as%x00%aN <%aE>%x00%(trailers:key=Co-authored-by,valueonly,unfold)%x00%B%x00%ae%x00%ce%x00%cE";
+/// With `-c`, a merge lists the files that it changed itself. The limit and the last options undo settings that would hide or add lines.
+const OPTIONS: [&str; 12] = [
+    "log",
+    "--stdin",
+    "-z",
+    "--name-status",
+    "-c",
+    "--combined-all-paths",
+    "-M",
+    "-l10000",
+    "--root",
+    "--no-follow",
+    "--no-show-signature",
+    "--encoding=UTF-8",
+];
+
+pub struct Commit {
+    pub id: String,
+    /// Such as `2024-06-30`.
+    pub date: String,
+    /// Its author as `.mailmap` has it, and its co-authors.
+    pub authors: Vec<Author>,
+    /// Its author's address without `.mailmap`, and its committer's, because amending a commit keeps the author.
+    pub other_addresses: Vec<String>,
+    /// What its trailer `Design:` says, such as `D-12@v3`.
+    pub design: Option<String>,
+    pub changes: Vec<Change>,
+}
+
+pub struct Change {
+    /// A letter for each parent, such as `A` for added, `D` for deleted and `R` for moved.
+    pub status: String,
+    pub name: String,
+    /// The other names that the commit's parents have for the file.
+    pub from: Vec<String>,
+}
+
+/// `input` has a revision on each line, and perhaps `--` and pathspecs.
+pub fn read(git: &Git, options: &[&str], input: &str) -> Result<Vec<Commit>> {
+    Ok(parse(&String::from_utf8_lossy(&git.feed(&[&OPTIONS, options, &[FORMAT]].concat(), input)?)))
+}
+
+/// Reads these commits alone.
+pub fn read_each<'a>(git: &Git, ids: impl IntoIterator<Item = &'a str>) -> Result<Vec<Commit>> {
+    let input: String = ids.into_iter().flat_map(|id| [id, "\n"]).collect();
+    if input.is_empty() { Ok(Vec::new()) } else { read(git, &["--no-walk"], &input) }
+}
+
+/// Returns each author and co-author once.
+pub fn authors<'a>(commits: impl IntoIterator<Item = &'a Commit>) -> Vec<Author> {
+    let mut authors: Vec<Author> = Vec::new();
+    for author in commits.into_iter().flat_map(|commit| &commit.authors) {
+        if !authors.contains(author) {
+            authors.push(author.clone());
+        }
+    }
+    authors
+}
+
+fn parse(log: &str) -> Vec<Commit> {
+    let (mut commits, mut words) = (Vec::<Commit>::new(), log.split('\0'));
+    while let Some(word) = words.next().map(|word| word.trim_start_matches('\n')) {
+        if let Some(id) = word.strip_prefix('\x1e') {
+            let [date, first, trailers, message] = [(); 4].map(|()| words.next().unwrap_or_default());
+            let authors = [first].into_iter().chain(trailers.lines()).chain(named_in(message)).filter_map(author).collect();
+            let other_addresses = words.by_ref().take(3).map(str::to_owned).collect();
+            let design = message.lines().find_map(|line| line.strip_prefix("Design: ")).map(str::to_owned);
+            commits.push(Commit { id: id.into(), date: date.into(), authors, other_addresses, design, changes: Vec::new() });
+        } else if let Some(commit) = commits.last_mut().filter(|_| !word.is_empty()) {
+            // A move has a score and its old name, and a merge has a name for each parent.
+            let status = word.trim_end_matches(|letter: char| letter.is_ascii_digit());
+            let mut from: Vec<String> = words.by_ref().take(if word.len() > 1 { status.len() } else { 0 }).map(str::to_owned).collect();
+            let name = words.next().unwrap_or_default().to_owned();
+            from.retain(|old| *old != name);
+            commit.changes.push(Change { status: status.into(), name, from });
+        }
+    }
+    commits
+}
+
+/// Returns the people whom a message names outside its trailers, as that of a squash does.
+fn named_in(message: &str) -> impl Iterator<Item = &str> {
+    let is_squash = message.contains("Squashed commit of the following:");
+    message.lines().filter_map(move |line| {
+        let (key, person) = line.trim().split_once(':')?;
+        let is_credit = key.eq_ignore_ascii_case("co-authored-by") || (is_squash && line.starts_with("Author:"));
+        (is_credit && person.ends_with('>')).then_some(person)
+    })
+}
+
+/// Reads such as `Ada <ada@example.org>`.
+fn author(person: &str) -> Option<Author> {
+    let (name, email) = person.rsplit_once('<').map_or((person, ""), |(name, rest)| (name, rest.trim_end().trim_end_matches('>')));
+    let name = [name.trim(), email].into_iter().find(|name| !name.is_empty())?;
+    Some(Author { name: name.into(), email: (!email.is_empty()).then(|| email.into()) })
+}

@@ -1,0 +1,88 @@
+//! What a checkout's history says of the files that are about to be sent.
+
+use std::collections::HashSet;
+use std::sync::OnceLock;
+
+use archive::{AcceptedFile, Action, Row, decode};
+
+use super::git::Git;
+use super::history::History;
+use super::phrases::{self, Phrase, Phrases};
+use super::source::Source;
+use crate::Result;
+
+mod authors;
+mod restricted;
+
+pub use authors::Authorship;
+pub use restricted::{LEFT_OUT, Restricted};
+
+/// About two sentences. Fewer shared phrases may be chance.
+const MIN_BORROWED: usize = 30;
+
+pub struct Past<'a> {
+    git: &'a Git,
+    source: &'a Source,
+    pub history: &'a History,
+    /// The paths of the texts that may be asked about.
+    due: Vec<String>,
+    /// Read when first needed, because that takes the whole history and most runs send nothing.
+    phrases: OnceLock<Result<Phrases>>,
+}
+
+/// What Quorum has of a file already. A new file has the default.
+#[derive(Default)]
+pub struct Base<'a> {
+    /// The commit from which it was changed.
+    pub commit: Option<&'a str>,
+    pub accepted: Option<&'a AcceptedFile>,
+    /// More texts than the one in that commit.
+    pub texts: Vec<&'a str>,
+}
+
+/// A file's text beside its base.
+struct Novelty {
+    text: String,
+    /// How many phrases it has.
+    total: usize,
+    /// Those that its base lacks.
+    new: HashSet<Phrase>,
+    /// Whether any text of its base was found.
+    has_base: bool,
+}
+
+impl<'a> Past<'a> {
+    pub fn new<'r>(git: &'a Git, source: &'a Source, history: &'a History, rows: impl IntoIterator<Item = &'r Row>) -> Self {
+        let due = rows.into_iter().filter(|row| !matches!(row.action, Action::Same | Action::Skip)).map(|row| row.path.clone());
+        Self { git, source, history, due: due.collect(), phrases: OnceLock::new() }
+    }
+
+    fn phrases(&self) -> Result<&Phrases> {
+        let read = || Phrases::read(self.git, self.due.iter().flat_map(|path| phrases::of(&self.text(path))));
+        self.phrases.get_or_init(read).as_ref().map_err(Clone::clone)
+    }
+
+    /// A file that cannot be read is named when it is sent.
+    fn text(&self, path: &str) -> String {
+        decode::text(&self.source.read(path).unwrap_or_default()).0
+    }
+
+    fn novelty(&self, row: &Row, base: &Base<'_>) -> Novelty {
+        let text = self.text(&row.path);
+        let show = |commit: &str| self.history.of(row).into_iter().rev().find_map(|(_, name)| self.git.show(commit, name));
+        let committed = base.commit.filter(|commit| self.git.has(commit)).and_then(show).map(|bytes| decode::text(&bytes).0);
+        let mut new = phrases::of(&text);
+        let total = new.len();
+        for phrase in base.texts.iter().copied().chain(committed.as_deref()).flat_map(phrases::of) {
+            new.remove(&phrase);
+        }
+        Novelty { text, total, new, has_base: committed.is_some() || !base.texts.is_empty() }
+    }
+}
+
+impl Novelty {
+    /// Returns whether this many of its phrases make it a copy. Real designs on related subjects share up to a fifth.
+    fn is_copy(&self, shared: usize) -> bool {
+        shared >= 3 && shared * 4 >= self.total
+    }
+}

@@ -1,0 +1,74 @@
+//! Who may have written the changes of a file, and so cannot approve them.
+
+use std::collections::{BTreeSet, HashMap, HashSet};
+
+use archive::{Author, PictureFile, Row};
+
+use super::super::log::{self, Commit};
+use super::super::phrases;
+use super::{Base, MIN_BORROWED, Past};
+use crate::Result;
+
+/// A phrase that this many other files have is the team's boilerplate.
+const COMMON: usize = 3;
+
+#[derive(Default)]
+pub struct Authorship {
+    /// Those who changed the file. Each must be known.
+    pub authors: Vec<Author>,
+    /// The addresses of everybody who may have had a part. Only those of members count.
+    pub addresses: BTreeSet<String>,
+}
+
+impl Authorship {
+    pub fn add_addresses(&mut self, authors: &[Author]) {
+        self.addresses.extend(authors.iter().filter_map(|author| author.email.clone()));
+    }
+}
+
+impl Past<'_> {
+    /// Returns who changed a text or its pictures since its base, and who wrote what those changes took from elsewhere.
+    pub fn authorship(&self, row: &Row, base: &Base<'_>) -> Result<Authorship> {
+        let after = base.commit.filter(|commit| self.git.has(commit)).map(|commit| self.git.after(commit)).transpose()?;
+        let mut own: Vec<&Commit> = self.history.of(row).into_iter().map(|(commit, _)| commit).collect();
+        own.retain(|commit| after.as_ref().is_none_or(|after| after.contains(&commit.id)));
+        let mut all = Authorship { authors: log::authors(own.iter().copied()), addresses: BTreeSet::new() };
+        // An export names an uploaded picture's file after its hash.
+        let is_accepted = |key: &str, file: &PictureFile| {
+            base.accepted.is_some_and(|old| key.contains(&file.hash) || old.pictures.values().any(|picture| picture.is_file(&file.hash)))
+        };
+        let pictures = row.pictures.iter().filter(|(key, file)| !is_accepted(key, file));
+        let drawn = pictures.filter_map(|(_, file)| self.history.of_file(&file.path).pop());
+        let borrowed = log::read_each(self.git, self.first_commits(row, base)?)?;
+        for commit in own.into_iter().chain(drawn).chain(&borrowed) {
+            all.add_addresses(&commit.authors);
+            all.addresses.extend(commit.other_addresses.iter().cloned());
+        }
+        Ok(all)
+    }
+
+    /// Returns the commits that first had the new phrases of a text: in its own file, or in one that it takes much from.
+    fn first_commits(&self, row: &Row, base: &Base<'_>) -> Result<HashSet<&str>> {
+        let (novelty, own, index) = (self.novelty(row, base), self.history.paths(&row.path), self.phrases()?);
+        // By path: how many of the text's phrases that file has had, how many of the new ones it had first, and in which commits.
+        let mut files: HashMap<&str, (usize, usize, HashSet<&str>)> = HashMap::new();
+        for phrase in phrases::of(&novelty.text) {
+            let places = index.places(phrase, |path| own.contains(path));
+            let paths: HashSet<&str> = places.iter().map(|place| place.path.as_str()).collect();
+            if paths.iter().filter(|path| !own.contains(**path) && self.source.has(path)).count() >= COMMON {
+                continue;
+            }
+            for path in paths {
+                files.entry(path).or_default().0 += 1;
+            }
+            if let Some(first) = places.first().copied().filter(|_| novelty.new.contains(&phrase)) {
+                let (_, taken, commits) = files.entry(&first.path).or_default();
+                *taken += 1;
+                commits.extend(places.into_iter().filter(|place| place.path == first.path).map(|place| place.commit.as_str()));
+            }
+        }
+        let is_much = |taken: usize| taken >= MIN_BORROWED && taken * 4 >= novelty.new.len();
+        files.retain(|path, (shared, taken, _)| own.contains(*path) || novelty.is_copy(*shared) || is_much(*taken));
+        Ok(files.into_values().flat_map(|(.., commits)| commits).collect())
+    }
+}
