@@ -22,6 +22,7 @@ try {
     format: "esm",
     target: "node20",
     packages: "external",
+    inject: [join(here, "test/support/dom-parser.ts")],
     loader: { ".md": "text" },
     sourcemap: "inline",
     outExtension: { ".js": ".mjs" },

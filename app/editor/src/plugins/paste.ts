@@ -12,6 +12,7 @@ import { selectedGrid } from "../table/grid.ts";
 import { parseTabSeparated, flattenBlocks, escapeCell, parseMarkdownTable, toMarkdownTable, type Rows } from "./cells.ts";
 import { extractPictures } from "./embedded-pictures.ts";
 import { fencedCode } from "./fence.ts";
+import { MEANINGFUL_STYLE, parseStyled } from "./html/styles.ts";
 import { fitToContext, pasteStart } from "./paste-context.ts";
 import { overwriteCells } from "./paste-cells.ts";
 import { pendingRanges } from "./pending-ranges.ts";
@@ -23,7 +24,7 @@ const PASTE_SPEC = { scrollIntoView: true, userEvent: "input.paste" };
 const URL_PATTERN = /^https?:\/\/\S+$/;
 /** Elements that mark text as formatted. The coloured spans that code editors copy do not count. */
 const FORMATTED =
-  "a[href], strong, b, em, i, h1, h2, h3, h4, h5, h6, ul, ol, table, pre, code, blockquote, del, s, sub, sup, hr, img, [data-style*=mso-list]";
+  "a[href], strong, b, em, i, h1, h2, h3, h4, h5, h6, ul, ol, table, pre, code, blockquote, del, s, strike, sub, sup, hr, img, [data-style*=mso-list], [hidden], font[face^=Symbol], font[face^=Wingdings], .msoDel, .TrackChangeTextDeletion";
 
 /** Pasted content, both as text and as table cells. */
 interface PastedContent {
@@ -124,15 +125,16 @@ function fenceEditorCode(plain: string, origin: string): string | null {
   return /^(markdown|plaintext)$/.test(language) || !plain.trim().includes("\n") ? null : fencedCode(plain, language);
 }
 
-/** Removes style sheets and renames `style` attributes, which violate the content security policy even in an inert document. */
+/** Renames style sheets and `style` attributes, which violate the content security policy even in an inert document. */
 export function neutraliseStyles(html: string): string {
-  return html.replace(/<style\b[^]*?<\/style>/gi, "").replace(/<[a-z][^>]*>/gi, (tag) => tag.replace(/\sstyle\s*=/gi, " data-style="));
+  return html.replace(/<(\/?)style(?=[\s>])/gi, "<$1noframes").replace(/<[a-z][^>]*>/gi, (tag) => tag.replace(/\sstyle\s*=/gi, " data-style="));
 }
 
 /** Part of a single line from a code block counts as plain text. */
-function isFormatted(html: string, plain: string): boolean {
+export function isFormatted(html: string, plain: string): boolean {
   if (html === "") return false;
-  const found = [...new DOMParser().parseFromString(html, "text/html").querySelectorAll(FORMATTED)];
+  const matters = (element: Element) => element.matches(FORMATTED) || MEANINGFUL_STYLE.test(element.getAttribute("data-style") ?? "");
+  const found = Array.from(parseStyled(html).querySelectorAll("*")).filter(matters);
   return plain.trim().includes("\n") ? found.length > 0 : found.some((element) => !element.closest("pre"));
 }
 

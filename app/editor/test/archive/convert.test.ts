@@ -1,19 +1,16 @@
 import assert from "node:assert/strict";
-import { createRequire } from "node:module";
 import { test } from "node:test";
+import mammoth from "mammoth";
 
 import { convertDocuments } from "../../src/archive/convert/convert.ts";
 import type { Entry } from "../../src/archive/read/archive.ts";
 import { Allowance } from "../../src/archive/read/limits.ts";
 import { entriesOf, quietWork, statingSize, zipOf } from "../support/archive-fixture.ts";
 
-// The DOM that Turndown itself uses in Node.
-const domino = createRequire(import.meta.url)("@mixmark-io/domino") as { createDocument(html: string): Document };
-Object.assign(globalThis, {
-  DOMParser: class {
-    parseFromString = (html: string): Document => domino.createDocument(html);
-  },
-});
+// In Node, mammoth has another name for its input.
+const { convertToHtml } = mammoth;
+mammoth.convertToHtml = (input, options): ReturnType<typeof convertToHtml> =>
+  convertToHtml({ buffer: Buffer.from((input as { arrayBuffer: ArrayBuffer }).arrayBuffer) }, options);
 
 async function convert(files: Record<string, BlobPart>): Promise<Map<string, Entry & { text: string }>> {
   const entries = entriesOf(files);
@@ -86,4 +83,37 @@ test("what is inside a Word file counts towards the archive's limit, also when i
   const docx = await zipOf([["word/document.xml", "x".repeat(1_000_000)]]);
   await assert.rejects(convert({ "a.docx": await statingSize(docx, 2 ** 31 + 1) }), /larger than 2 GB/);
   await assert.rejects(convert({ "a.docx": await statingSize(docx, 10) }), /does not unpack to the size/);
+});
+
+test("a web page and a Word file mean what they showed, and say what was left out", async () => {
+  const html = `<style>.c1{vertical-align:super}.c2{display:none}</style><body class="doc-content">
+    <p class="title">10<span class="c1">6</span> rows</p><p>10<span class="c1">6</span><span class="c2"> or not</span></p>`;
+  const xml = (root: string, content: string): string =>
+    `<w:${root} xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main">${content}</w:${root}>`;
+  const run = (text: string, format = ""): string => `<w:r><w:rPr>${format}</w:rPr><w:t xml:space="preserve">${text}</w:t></w:r>`;
+  const item = (text: string): string => `<w:p><w:pPr><w:numPr><w:ilvl w:val="0"/><w:numId w:val="1"/></w:numPr></w:pPr>${run(text)}</w:p>`;
+  const runs = [
+    run("10") + run("6", '<w:rStyle w:val="Up"/>') + run(" never", "<w:vanish/>") + run(" in ", '<w:vanish w:val="0"/>'),
+    run("m", '<w:rFonts w:ascii="Symbol"/>') + run("s ", "<w:rPrChange><w:rPr><w:vanish/></w:rPr></w:rPrChange>"),
+    run("old", "<w:dstrike/>"),
+  ];
+  const note = `<w:p><w:pPr><w:pStyle w:val="Note"/></w:pPr>${run("Guidance")}</w:p>`;
+  const styles = `<w:style w:type="character" w:styleId="Up"><w:rPr><w:vertAlign w:val="superscript"/></w:rPr></w:style>
+    <w:style w:type="paragraph" w:styleId="Hidden"><w:rPr><w:vanish/></w:rPr></w:style>
+    <w:style w:type="paragraph" w:styleId="Note"><w:basedOn w:val="Hidden"/></w:style>`;
+  const numbering = `<w:abstractNum w:abstractNumId="7"><w:lvl w:ilvl="0"><w:start w:val="4"/><w:numFmt w:val="decimal"/></w:lvl></w:abstractNum>
+    <w:num w:numId="1"><w:abstractNumId w:val="7"/></w:num>`;
+  const docx = await zipOf([
+    ["word/document.xml", xml("document", `<w:body>${item("a")}<w:p>${runs.join("")}</w:p>${note}${item("b")}</w:body>`)],
+    ["word/styles.xml", xml("styles", styles)],
+    ["word/numbering.xml", xml("numbering", numbering)],
+  ]);
+  const files = await convert({ "a.html": html, "b.docx": docx });
+  assert.deepEqual(
+    [...files.values()].map(({ text, warnings }) => [text, warnings]),
+    ["# 10⁶ rows\n\n10<sup>6</sup>\n", "4. a\n\n10<sup>6</sup> in μs ~~old~~\n\n5. b\n"].map((text) => [
+      text,
+      ["Its hidden text was left out."],
+    ]),
+  );
 });

@@ -1,4 +1,6 @@
 /** Replaces the Word files and web pages of an archive by Markdown files and their pictures. Loaded only if there are any. */
+import { keepMeaning } from "../../plugins/html/meaning.ts";
+import { applySheet } from "../../plugins/html/styles.ts";
 import { type Archive, blobEntry, type Entry } from "../read/archive.ts";
 import { readText } from "../read/content.ts";
 import { type Allowance, problemOf } from "../read/limits.ts";
@@ -7,7 +9,7 @@ import { cleanConfluence, isConfluence } from "./confluence.ts";
 import { cleanGoogleDoc, isGoogleDoc } from "./google-docs.ts";
 import { headingAnchors, localLinks, relink, type Target } from "./links.ts";
 import { toMarkdown } from "./markdown.ts";
-import { all, type Page, parsePage, setTitle } from "./page.ts";
+import { all, OMISSIONS, type Page, parsePage, setTitle } from "./page.ts";
 import { PictureFolder } from "./pictures.ts";
 
 const DOCX = /\.docx$/i;
@@ -84,6 +86,8 @@ async function readHtml(source: Entry): Promise<Page> {
   const { text, warnings } = await readText(source, MAX_HTML_MB);
   const page = parsePage(text.replace(/^\ufeff/, ""));
   for (const warning of warnings) page.warnings.add(warning);
+  applySheet(page.body, page.styles);
+  for (const omission of keepMeaning(page.body)) page.warnings.add(OMISSIONS[omission]);
   if (isConfluence(page)) cleanConfluence(page);
   else if (isGoogleDoc(page)) cleanGoogleDoc(page);
   else if (page.headTitle && !page.body.querySelector("h1")) setTitle(page, page.headTitle);

@@ -5,7 +5,8 @@ import type { Entry } from "../read/archive.ts";
 import { readUpTo } from "../read/content.ts";
 import { type Allowance, Unreadable } from "../read/limits.ts";
 import { listZip, storeInZip } from "../read/zip.ts";
-import { all, COMMENTS_LOST, MONOSPACE, markFootnote, type Page, parsePage, rename, setTitle, wordsOf } from "./page.ts";
+import { ITEM_NUMBER, rewriteTexts } from "./docx-xml.ts";
+import { all, COMMENTS_LOST, MONOSPACE, markFootnote, OMISSIONS, type Page, parsePage, rename, setTitle, wordsOf } from "./page.ts";
 import type { PictureFolder } from "./pictures.ts";
 
 /** mammoth holds all of a document in memory, and its XML many times over. */
@@ -30,7 +31,7 @@ const STYLES = [
 /** What mammoth passes over, by its element in the document's XML. */
 const LOSSES: [RegExp, string][] = [
   [/<w:commentReference\b/, COMMENTS_LOST],
-  [/<w:(ins|del|moveFrom|moveTo)\s/, "Its tracked changes were taken as accepted."],
+  [/<w:(ins|del|moveFrom|moveTo)\s/, OMISSIONS.deletion],
   [/<m:oMath\b/, "Its equations did not come along."],
   [/<(c:chart|dgm:relIds|wps:wsp|wpg:wgp)\b/, "Its charts, shapes or SmartArt did not come along. Save them as pictures."],
   [/<w:(object|altChunk)\b/, "Its embedded objects did not come along."],
@@ -53,14 +54,16 @@ export async function readDocx(entry: Entry, pictures: PictureFolder, allowance:
   const convertImage = mammoth.images.imgElement(async (image) => ({
     src: await pictures.add(image.contentType ?? "unknown", new Uint8Array(await image.readAsArrayBuffer())),
   }));
+  const warnings = new Set<string>();
   // Packed again, because mammoth's own unpacking has no limit and might find other entries than those that were counted.
-  const arrayBuffer = (await storeInZip(parts)).slice().buffer;
+  const arrayBuffer = (await storeInZip(await rewriteTexts(parts, warnings))).slice().buffer;
   const options = { styleMap: STYLES, includeEmbeddedStyleMap: false, convertImage, transformDocument: markCode };
-  const page = parsePage((await mammoth.convertToHtml({ arrayBuffer }, options)).value);
+  const page = { ...parsePage((await mammoth.convertToHtml({ arrayBuffer }, options)).value), warnings };
   // The converter would take a lone `code` for the whole block.
   for (const code of all(page.body, "pre code")) rename(code, "span");
   const xml = new TextDecoder().decode(await main.read());
   for (const [element, warning] of LOSSES) if (element.test(xml)) page.warnings.add(warning);
+  takeItemNumbers(page);
   takeHead(page);
   takeFootnotes(page);
   return page;
@@ -91,6 +94,13 @@ function markCode(element: DocumentElement): DocumentElement {
   if (element.type === "run" && MONOSPACE.test(element.font ?? "")) element.styleName = "HTML Code";
   for (const child of element.children ?? []) markCode(child);
   return element;
+}
+
+function takeItemNumbers({ body }: Page): void {
+  for (const mark of all(body, `a[id^="${ITEM_NUMBER}"]`)) {
+    mark.closest("li")?.setAttribute("value", mark.id.slice(ITEM_NUMBER.length));
+    mark.remove();
+  }
 }
 
 /** The styles Title, Author and Date. */

@@ -1,4 +1,5 @@
 /** Turns the web page that Google Docs saves into plain HTML. */
+import { styleOf } from "../../plugins/html/styles.ts";
 import { all, COMMENTS_LOST, MONOSPACE, markFootnote, type Page, rename, setTitle, wordsOf } from "./page.ts";
 
 /** Whether the page has the style sheet that Google Docs writes. */
@@ -6,9 +7,9 @@ export function isGoogleDoc({ body, styles }: Page): boolean {
   return body.matches(".doc-content") || styles.includes("lst-kix_") || (styles.includes(".subtitle{") && /\.c\d+\{/.test(styles));
 }
 
-/** Restores emphasis, nested lists, links, footnotes and the title. */
+/** Restores code, nested lists, links, footnotes and the title. */
 export function cleanGoogleDoc(page: Page): void {
-  applyClasses(page);
+  markCode(page);
   nestLists(page);
   for (const link of all(page.body, 'a[href^="https://www.google.com/url?"]')) {
     link.setAttribute("href", new URL(link.getAttribute("href")!).searchParams.get("q") ?? "");
@@ -22,16 +23,10 @@ export function cleanGoogleDoc(page: Page): void {
   if (title) setTitle(page, title);
 }
 
-/** Bold, italic and code are only in the style sheet, under classes such as `c4`. */
-function applyClasses({ body, styles }: Page): void {
-  const rules = new Map([...styles.matchAll(/\.(c\d+)\s*\{([^{}]*)\}/g)].map(([, name, rule]) => [name, rule]));
+/** Google Docs has no style for code, only fonts. */
+function markCode({ body }: Page): void {
   for (const span of all(body, "span[class]")) {
-    const style = span.className
-      .split(/\s+/)
-      .flatMap((name) => rules.get(name) ?? [])
-      .join(";");
-    if (MONOSPACE.test(/font-family:\s*"?([^;]*)/.exec(style)?.[1] ?? "") && wordsOf(span)) rename(span, "code");
-    else span.setAttribute("data-style", style);
+    if (MONOSPACE.test(styleOf(span).get("font-family")?.replaceAll('"', "") ?? "") && wordsOf(span)) rename(span, "code");
   }
 }
 

@@ -1,4 +1,6 @@
 /** A page on its way from HTML to Markdown, and the steps that all sources share. */
+import { textWithScripts } from "../../plugins/html/scripts.ts";
+import { takeSheets } from "../../plugins/html/styles.ts";
 
 /** The HTML lives in a document without a window, so nothing in it runs or loads. */
 export interface Page {
@@ -16,6 +18,13 @@ export interface Page {
 /** The warning about a document's comments. */
 export const COMMENTS_LOST = "Its comments did not come along.";
 
+/** The warnings about what a document has but does not show. */
+export const OMISSIONS = {
+  hidden: "Its hidden text was left out.",
+  deletion: "Its tracked changes were taken as accepted.",
+  comment: COMMENTS_LOST,
+};
+
 /** Matches the name of a font for code. */
 export const MONOSPACE = /^(Courier|Consolas|Menlo|Monaco)|\b(Mono|Code)\b/i;
 
@@ -31,9 +40,7 @@ export function parsePage(html: string): Page {
   const parsed = new DOMParser().parseFromString(harmless, "text/html");
   // A page can shadow the properties of its document with named elements, so these are looked up from the root.
   const root = parsed.documentElement;
-  const sheets = all(root, "noframes");
-  for (const sheet of sheets) sheet.remove();
-  const styles = sheets.map((sheet) => sheet.textContent).join("\n");
+  const styles = takeSheets(root);
   return {
     body: root.querySelector("body")!,
     headTitle: wordsOf(root.querySelector("head > title")),
@@ -70,7 +77,7 @@ export function replaceByText(element: Element, text: string): void {
 /** Makes the title the first heading. If the sections start at the same level, they all move down by one. */
 export function setTitle({ body }: Page, title: Element | string): void {
   const heading = body.ownerDocument.createElement("h1");
-  heading.textContent = typeof title === "string" ? title : wordsOf(title);
+  heading.textContent = typeof title === "string" ? title : textWithScripts(title).replace(/\s+/g, " ").trim();
   if (typeof title !== "string") {
     // Links to the title's own anchors lead to the new heading.
     for (const anchor of [title, ...all(title, "a[id]")])

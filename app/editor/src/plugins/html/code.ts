@@ -2,13 +2,14 @@
 import type TurndownService from "turndown";
 
 import { fencedCode, inlineCode } from "../fence.ts";
+import { textWithScripts } from "./scripts.ts";
 
 const LANGUAGE = /(?:\blanguage-|\blang-|\bhighlight-source-|\bbrush:\s*)([\w+#-]+)/;
 /** Slack ends lines with a paragraph-break element. */
 const BREAK = "br, [data-stringify-type=paragraph-break]";
 
 export const codeRules: TurndownService.Plugin = (service) => {
-  service.addRule("code", { filter: "code", replacement: (_, node) => inlineCode((node.textContent ?? "").replace(/\s+/g, " ")) });
+  service.addRule("code", { filter: "code", replacement: (_, node) => inlineCode(textWithScripts(node).replace(/\s+/g, " ")) });
   service.addRule("block of code", {
     filter: "pre",
     replacement: (_, node) => {
@@ -27,7 +28,7 @@ function languageOf(elements: readonly (Element | null | undefined)[]): string {
 }
 
 function textWithLineBreaks(node: Node): string {
-  if (node.nodeType === 3) return node.nodeValue ?? "";
+  if (node.nodeType === 3 || /^SU[PB]$/.test(node.nodeName)) return textWithScripts(node);
   if (node.nodeType === 1 && (node as Element).matches(BREAK)) return "\n";
   const text = Array.from(node.childNodes).map(textWithLineBreaks).join("");
   return /^(DIV|P|LI)$/.test(node.nodeName) && !text.endsWith("\n") ? `${text}\n` : text;

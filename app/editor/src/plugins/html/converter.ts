@@ -10,7 +10,7 @@ import { tableRules } from "./tables.ts";
 const CALLOUT = /\balert-(note|tip|important|warning|caution)\b/;
 
 /** Returns a converter. The caller gives the rules for links and pictures, because their addresses depend on where the HTML is from. */
-export function createConverter(linkRules: TurndownService.Plugin): (html: string | HTMLElement) => string {
+export function createConverter(linkRules: TurndownService.Plugin): (html: HTMLElement) => string {
   const service = new TurndownService({
     headingStyle: "atx",
     hr: "---",

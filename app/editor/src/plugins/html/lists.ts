@@ -39,12 +39,19 @@ export const listRules: TurndownService.Plugin = (service) => {
     filter: (node) => node.nodeName === "P" && /level\d/.test(inlineStyle(node, "mso-list")),
     replacement: (text, node) => {
       const level = Number(/level(\d)/.exec(inlineStyle(node, "mso-list"))![1]);
-      const number = /^\s*(\d+)[.)]/.exec(node.textContent ?? "")?.[1];
-      return `\n${indented(formatItem(number ? `${number}. ` : "- ", text.trim()).trim(), NESTED_INDENT * (level - 1))}\n`;
+      const marker = Array.from(node.querySelectorAll("span")).find(isWordMarker)?.textContent?.trim() ?? "";
+      const number = /^\(?(\d+)[.)]?$/.exec(marker)?.[1];
+      // Markdown cannot count in letters or levels, and the text may refer to them.
+      const label = !number && /\d|\p{L}[.)]/u.test(marker) ? `${service.escape(marker)} ` : "";
+      return `\n${indented(formatItem(number ? `${number}. ` : "- ", label + text.trim()).trim(), NESTED_INDENT * (level - 1))}\n`;
     },
   });
-  service.addRule("mark of Word", { filter: (node) => /^ignore/i.test(inlineStyle(node, "mso-list")), replacement: () => "" });
+  service.addRule("mark of Word", { filter: isWordMarker, replacement: () => "" });
 };
+
+function isWordMarker(node: Element): boolean {
+  return /^ignore/i.test(inlineStyle(node, "mso-list"));
+}
 
 function isList(name: string): boolean {
   return name === "UL" || name === "OL";
@@ -67,7 +74,8 @@ function numberOf(item: Element): number {
   if (known !== undefined) return known;
   let before = item.previousElementSibling;
   while (before && before.nodeName !== "LI") before = before.previousElementSibling;
-  const number = before ? numberOf(before) + 1 : Number(item.parentElement!.getAttribute("start") ?? 1);
+  const own = /^\d+$/.exec(item.getAttribute("value") ?? "")?.[0];
+  const number = own ? Number(own) : before ? numberOf(before) + 1 : Number(item.parentElement!.getAttribute("start") ?? 1);
   numbers.set(item, number);
   return number;
 }
