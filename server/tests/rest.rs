@@ -2,14 +2,17 @@
 
 mod agents;
 mod archives;
+mod checkouts;
 mod client;
 mod codes;
 mod conflicts;
 mod decisions;
+mod exports;
 mod feed;
 mod fixture;
 mod hooks;
 mod input;
+mod invisible;
 mod laptop;
 mod lists;
 mod pictures;

@@ -6,9 +6,13 @@ use std::ops::Range;
 use model::file_path::{self, FileKind};
 use model::picture::{PictureMap, PictureName};
 
+mod folder;
 mod record;
+mod relink;
 
+pub use folder::Folder;
 pub use record::{IndexLine, Record, decision, decision_path, index};
+pub use relink::separate_pictures;
 
 /// The first line of an index or a decision, by which an import knows that it is no design.
 pub const MARK: &str = "<!-- Written by quorum export -->";

@@ -1,10 +1,10 @@
 //! A team's export, or one design's, as a zip. It is sent while it is written, so a large one takes no more memory.
 
-use std::collections::HashSet;
 use std::io::{self, BufWriter, Write};
 use std::sync::Arc;
 
 use api::archives::{ExportFiles, ExportedFile, ExportedFiles};
+use archive::export::Folder;
 use axum::Extension;
 use axum::body::{Body, Bytes};
 use axum::extract::{Path, Query, State};
@@ -55,11 +55,11 @@ pub async fn download(
 }
 
 fn write(service: &Service, caller: &Caller, request: ExportFiles, mut page: ExportedFiles, out: Sending) -> io::Result<()> {
-    let (mut zip, mut written) = (ZipWriter::new_stream(BufWriter::with_capacity(CHUNK_BYTES, out)), HashSet::new());
+    let (mut zip, mut folder) = (ZipWriter::new_stream(BufWriter::with_capacity(CHUNK_BYTES, out)), Folder::default());
     let (runtime, options) =
         (Handle::current(), SimpleFileOptions::default().compression_method(CompressionMethod::Deflated).compression_level(Some(1)));
     loop {
-        for ExportedFile { path, text, picture } in page.items.into_iter().filter(|file| written.insert(file.path.clone())) {
+        for ExportedFile { path, text, picture } in folder.place(&page.items) {
             let bytes = match picture.as_deref().and_then(|url| url.strip_prefix("/pictures/")) {
                 Some(name) => match runtime.block_on(service.get_picture(caller, name)) {
                     // The page shows the caller no such picture either.

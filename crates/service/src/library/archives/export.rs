@@ -119,7 +119,8 @@ fn path_of(row: &InventoryRow) -> String {
 }
 
 fn add_text(files: &mut Vec<ExportedFile>, path: &str, text: &str, pictures: &PictureMap) {
-    let (text, pictures) = export::as_file(path, text, pictures);
+    let (text, pictures) = export::separate_pictures(path, text, pictures);
+    let (text, pictures) = export::as_file(path, &text, &pictures);
     files.push(ExportedFile { path: path.into(), text: Some(text), picture: None });
     files.extend(pictures.into_iter().map(|(path, url)| ExportedFile { path, text: None, picture: Some(url) }));
 }
