@@ -1,6 +1,6 @@
 //! Draft comments, replies and suggestions that wait for their author's review. Every query that reads or changes them filters by author.
 
-use model::anchor::{AnchorRange, Passage};
+use model::anchor::{AnchorRange, Passage, Surroundings};
 use model::ids::{AccountId, CommentId, ProposalId, ThreadId};
 use model::suggestion::SuggestionState;
 use model::thread::Kind;
@@ -22,9 +22,9 @@ pub async fn insert(db: &mut Writer, new: threads::NewThreadRow<'_>, body: &str)
     sqlx::query!(
         "
         insert into drafts (
-            id, proposal, account, kind, anchor_start, anchor_end, quote, quote_before, quote_after, revision, body, created_at
+            id, proposal, account, kind, anchor_start, anchor_end, quote, quote_before, quote_after, revision, body, created_at, surroundings
         )
-        values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12)
+        values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13)
         ",
         new.id.0,
         new.proposal.0,
@@ -38,6 +38,7 @@ pub async fn insert(db: &mut Writer, new: threads::NewThreadRow<'_>, body: &str)
         new.revision,
         body,
         new.at,
+        new.passage.surroundings.as_ref().map(Json) as _,
     )
     .execute(&mut **db)
     .await?;
@@ -49,12 +50,14 @@ pub async fn upsert_suggestion(db: &mut Writer, new: threads::NewThreadRow<'_>, 
     let done = sqlx::query!(
         "
         insert into drafts (
-            id, proposal, account, kind, anchor_start, anchor_end, quote, quote_before, quote_after, edition, edits, created_at, revision
+            id, proposal, account, kind, anchor_start, anchor_end, quote, quote_before, quote_after, edition, edits, created_at, revision,
+            surroundings
         )
-        values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13)
+        values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14)
         on conflict (id) do update
             set anchor_start = excluded.anchor_start, anchor_end = excluded.anchor_end, quote = excluded.quote,
-                quote_before = excluded.quote_before, quote_after = excluded.quote_after, edits = excluded.edits
+                quote_before = excluded.quote_before, quote_after = excluded.quote_after, edits = excluded.edits,
+                surroundings = excluded.surroundings
             where drafts.proposal = excluded.proposal and drafts.account = excluded.account and not drafts.withdrawn
         ",
         new.id.0,
@@ -70,6 +73,7 @@ pub async fn upsert_suggestion(db: &mut Writer, new: threads::NewThreadRow<'_>, 
         Json(edits) as _,
         new.at,
         new.revision,
+        new.passage.surroundings.as_ref().map(Json) as _,
     )
     .execute(&mut **db)
     .await?;
@@ -86,7 +90,7 @@ pub async fn list(
         r#"
         select drafts.id, coalesce(drafts.thread, drafts.id) as "thread!", drafts.kind, drafts.anchor_start, drafts.anchor_end,
             drafts.quote, drafts.quote_before, drafts.quote_after, drafts.revision, drafts.body, drafts.created_at, drafts.withdrawn,
-            drafts.outcome, accounts.name
+            drafts.outcome, accounts.name, drafts.surroundings as "surroundings: Json<Surroundings>"
         from drafts
         join accounts on accounts.id = drafts.account
         where drafts.proposal = $1 and drafts.account = $2
@@ -113,7 +117,12 @@ pub async fn list(
             origin: None,
             kind: parse_enum(&kind)?,
             range: row.anchor_start.zip(row.anchor_end).map(|(start, end)| AnchorRange { start, end }),
-            passage: Passage { quote: row.quote, before: row.quote_before, after: row.quote_after },
+            passage: Passage {
+                quote: row.quote,
+                before: row.quote_before,
+                after: row.quote_after,
+                surroundings: row.surroundings.map(|json| json.0),
+            },
             revision: row.revision,
             detached: false,
             resolved: row.withdrawn.then(|| (by.clone(), row.created_at)),

@@ -1,10 +1,11 @@
 //! Suggestions: the edits that a thread proposes, and their state.
 
 use model::account::Person;
-use model::anchor::{AnchorRange, Passage};
+use model::anchor::{AnchorRange, Passage, Surroundings};
 use model::ids::{AccountId, ProposalId, ThreadId};
 use model::suggestion::SuggestionState;
 use serde::{Deserialize, Serialize};
+use sqlx::types::Json;
 use sqlx::{PgConnection, PgExecutor};
 use uuid::Uuid;
 
@@ -61,13 +62,17 @@ pub async fn replace_edits(db: &mut Writer, thread: ThreadId, edits: &[EditRow])
 async fn insert_edits(db: &mut Writer, thread: ThreadId, edits: &[EditRow]) -> sqlx::Result<()> {
     let column = |value: fn(&EditRow) -> &str| -> Vec<String> { edits.iter().map(|edit| value(edit).to_owned()).collect() };
     let bytes = |value: fn(&EditRow) -> &[u8]| -> Vec<Vec<u8>> { edits.iter().map(|edit| value(edit).to_vec()).collect() };
+    let surroundings: Vec<_> = edits.iter().map(|edit| edit.passage.surroundings.as_ref().map(Json)).collect();
     sqlx::query!(
         "
-        insert into suggested_edits (thread, nth, anchor_start, anchor_end, original, original_before, original_after, replacement)
+        insert into suggested_edits (
+            thread, nth, anchor_start, anchor_end, original, original_before, original_after, replacement, surroundings
+        )
         select $1, rows.*
         from rows from (
             generate_series(1, cardinality($2::bytea[])),
-            unnest($2::bytea[]), unnest($3::bytea[]), unnest($4::text[]), unnest($5::text[]), unnest($6::text[]), unnest($7::text[])
+            unnest($2::bytea[]), unnest($3::bytea[]), unnest($4::text[]), unnest($5::text[]), unnest($6::text[]), unnest($7::text[]),
+            unnest($8::jsonb[])
         ) as rows
         ",
         thread.0,
@@ -77,8 +82,23 @@ async fn insert_edits(db: &mut Writer, thread: ThreadId, edits: &[EditRow]) -> s
         &column(|edit| &edit.passage.before),
         &column(|edit| &edit.passage.after),
         &column(|edit| &edit.replacement),
+        &surroundings as _,
     )
     .execute(&mut **db)
+    .await?;
+    Ok(())
+}
+
+/// Stores the surroundings of an edit, unless the suggestion no longer has it.
+pub async fn update_surroundings(db: impl PgExecutor<'_>, thread: ThreadId, edit: &EditRow) -> sqlx::Result<()> {
+    sqlx::query!(
+        "update suggested_edits set surroundings = $4 where thread = $1 and anchor_start = $2 and anchor_end = $3",
+        thread.0,
+        edit.range.start,
+        edit.range.end,
+        edit.passage.surroundings.as_ref().map(Json) as _,
+    )
+    .execute(db)
     .await?;
     Ok(())
 }
@@ -122,12 +142,13 @@ pub async fn list_by_threads(db: impl PgExecutor<'_>, threads: &[ThreadId]) -> s
 pub async fn list_edits(db: impl PgExecutor<'_>, threads: &[ThreadId]) -> sqlx::Result<Vec<(ThreadId, EditRow)>> {
     let ids: Vec<Uuid> = threads.iter().map(|thread| thread.0).collect();
     let rows = sqlx::query!(
-        "
-        select thread, anchor_start, anchor_end, original, original_before, original_after, replacement
+        r#"
+        select thread, anchor_start, anchor_end, original, original_before, original_after, replacement,
+            surroundings as "surroundings: Json<Surroundings>"
         from suggested_edits
         where thread = any($1)
         order by thread, nth
-        ",
+        "#,
         &ids,
     )
     .fetch_all(db)
@@ -135,7 +156,8 @@ pub async fn list_edits(db: impl PgExecutor<'_>, threads: &[ThreadId]) -> sqlx::
     Ok(rows
         .into_iter()
         .map(|row| {
-            let passage = Passage { quote: row.original, before: row.original_before, after: row.original_after };
+            let surroundings = row.surroundings.map(|json| json.0);
+            let passage = Passage { quote: row.original, before: row.original_before, after: row.original_after, surroundings };
             let range = AnchorRange { start: row.anchor_start, end: row.anchor_end };
             (ThreadId(row.thread), EditRow { range, passage, replacement: row.replacement })
         })

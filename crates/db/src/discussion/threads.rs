@@ -5,6 +5,7 @@ use model::anchor::{AnchorRange, Passage};
 use model::ids::{AccountId, DesignId, ProposalId, TeamId, ThreadId};
 use model::thread::{Kind, TurnState};
 use sqlx::PgExecutor;
+use sqlx::types::Json;
 use time::{Date, OffsetDateTime};
 
 use crate::Writer;
@@ -37,9 +38,9 @@ pub async fn insert(db: &mut Writer, new: NewThreadRow<'_>) -> sqlx::Result<()> 
         "
         insert into threads (
             id, team, design, proposal, origin, kind, anchor_start, anchor_end, quote, quote_before, quote_after, revision,
-            created_by, created_at
+            created_by, created_at, surroundings
         )
-        values ($1, $2, $3, $4, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13)
+        values ($1, $2, $3, $4, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14)
         ",
         new.id.0,
         new.team.0,
@@ -54,6 +55,7 @@ pub async fn insert(db: &mut Writer, new: NewThreadRow<'_>) -> sqlx::Result<()> 
         new.revision,
         new.by.0,
         new.at,
+        new.passage.surroundings.as_ref().map(Json) as _,
     )
     .execute(&mut **db)
     .await?;
@@ -116,7 +118,7 @@ pub async fn find(db: impl PgExecutor<'_>, thread: ThreadId) -> sqlx::Result<Opt
             threads.quote_before, threads.quote_after, threads.revision, threads.detached, threads.created_at, threads.resolved_at,
             makers.id as "by?", makers.name as "by_name?", resolvers.id as "resolver?", resolvers.name as "resolver_name?",
             threads.answered_at, answerers.id as "answerer?", answerers.name as "answerer_name?",
-            assignees.id as "assignee?", assignees.name as "assignee_name?", threads.due
+            assignees.id as "assignee?", assignees.name as "assignee_name?", threads.due, threads.surroundings as "surroundings: _"
         from threads
         left join accounts as makers on makers.id = threads.created_by
         left join accounts as resolvers on resolvers.id = threads.resolved_by
@@ -149,12 +151,25 @@ pub async fn reattach(db: impl PgExecutor<'_>, row: &ThreadRow, range: &AnchorRa
     Ok(())
 }
 
+/// Stores the surroundings of `row`, unless the thread's anchor changed after it was read.
+pub async fn update_surroundings(db: impl PgExecutor<'_>, row: &ThreadRow) -> sqlx::Result<()> {
+    sqlx::query!(
+        "update threads set surroundings = $3 where id = $1 and anchor_start = $2",
+        row.id.0,
+        row.range.as_ref().map(|range| range.start.as_slice()),
+        row.passage.surroundings.as_ref().map(Json) as _,
+    )
+    .execute(db)
+    .await?;
+    Ok(())
+}
+
 /// Attaches a thread to another passage.
 pub async fn attach(db: &mut Writer, thread: ThreadId, range: Option<&AnchorRange>, passage: &Passage) -> sqlx::Result<()> {
     sqlx::query!(
         "
         update threads
-        set anchor_start = $2, anchor_end = $3, quote = $4, quote_before = $5, quote_after = $6, detached = false
+        set anchor_start = $2, anchor_end = $3, quote = $4, quote_before = $5, quote_after = $6, surroundings = $7, detached = false
         where id = $1
         ",
         thread.0,
@@ -163,6 +178,7 @@ pub async fn attach(db: &mut Writer, thread: ThreadId, range: Option<&AnchorRang
         passage.quote,
         passage.before,
         passage.after,
+        passage.surroundings.as_ref().map(Json) as _,
     )
     .execute(&mut **db)
     .await?;

@@ -2,12 +2,20 @@
 //!
 //! All offsets are UTF-16 code units.
 
+mod compact;
+mod edit;
 mod index;
+mod outline;
 mod replacement;
+mod respace;
 mod search;
+mod surroundings;
+mod twins;
 
+pub use edit::FittedEdit;
 pub use index::IndexedText;
 use serde::{Deserialize, Serialize};
+pub use surroundings::Surroundings;
 
 /// Characters of context stored on each side of a quote.
 const CONTEXT_CHARS: usize = 32;
@@ -29,6 +37,9 @@ pub struct Passage {
     pub before: String,
     /// Up to 32 characters after the quote; fewer only at the end of the text.
     pub after: String,
+    /// `None` if an older release stored the passage.
+    #[serde(default)]
+    pub surroundings: Option<Surroundings>,
 }
 
 /// Where a passage is in the current text. `to` is exclusive.
@@ -68,27 +79,39 @@ impl IndexedText<'_> {
     /// A non-empty range is trusted even if its text changed, because people rewrite what they discuss. The whole text is searched only
     /// for an empty or unresolvable range, which cut and paste leaves, and delete and undo on every peer except the peer that undid. If
     /// the passage was typed in several steps, undo can leave a range that only overlaps it. It is then reattached if the quote and both
-    /// sides of its context match.
+    /// sides of its context match. No passage moves to one of its twins.
     pub fn locate(&self, resolved: Option<(u32, u32)>, passage: &Passage) -> Placement {
         let current = resolved.and_then(|(from, to)| Some((from, to, self.slice(from, to)?))).filter(|(.., current)| !current.is_empty());
         let found = match current {
-            Some((from, to, current)) if current == passage.quote => return Placement::Attached { from, to, changed: false },
+            Some((from, to, current)) if current == passage.quote => self.find_swapped((from, to), passage),
             Some((from, to, _)) => self.find_overlapping((from, to), passage),
             None => self.find_moved(passage),
         };
         match (found, current) {
             (Some((from, to)), _) => Placement::Reattached { from, to },
-            (None, Some((from, to, _))) => Placement::Attached { from, to, changed: true },
+            (None, Some((from, to, current))) => Placement::Attached { from, to, changed: current != passage.quote },
             (None, None) => Placement::Detached,
         }
     }
 
     /// Returns the passage between two offsets, with its context. Offsets inside a character or past the end round down to a boundary.
     pub fn passage_at(&self, from: u32, to: u32) -> Passage {
+        let passage = self.words_at(from, to);
+        let surroundings = self.compact().surroundings(&self.compact_range((from, to)), passage.is_distinctive());
+        Passage { surroundings: Some(surroundings), ..passage }
+    }
+
+    /// Returns whether a range has the passage's quote and context.
+    pub fn has_in_context(&self, (from, to): (u32, u32), passage: &Passage) -> bool {
+        let Passage { quote, before, after, .. } = self.words_at(from, to);
+        quote == passage.quote && before == passage.before && after == passage.after
+    }
+
+    fn words_at(&self, from: u32, to: u32) -> Passage {
         let (text, start) = (self.text, self.byte_offset(from));
         let end = self.byte_offset(to).max(start);
         let (before, after) = (context_before(&text[..start]), context_after(&text[end..]));
-        Passage { quote: text[start..end].into(), before: before.into(), after: after.into() }
+        Passage { quote: text[start..end].into(), before: before.into(), after: after.into(), surroundings: None }
     }
 }
 

@@ -53,7 +53,7 @@ pub struct Suggestion {
 }
 
 impl Suggestion {
-    /// Returns whether the text of every edit is unchanged since it was suggested.
+    /// Returns whether the text of every edit is unchanged since it was suggested, apart from white space.
     pub fn still_applies(&self) -> bool {
         self.edits.iter().all(|edit| matches!(edit.anchor, Anchor::At { changed: false, .. } | Anchor::Whole))
     }
@@ -64,7 +64,8 @@ impl Suggestion {
 pub struct AnchoredEdit {
     /// Its current position; `Whole` if the text was empty.
     pub anchor: Anchor,
-    /// The text to replace. Empty only in an empty text: a pure insertion includes the neighbouring character.
+    /// The text to replace; while the suggestion is open, with the white space that it has now.
+    /// Empty only in an empty text: a pure insertion includes the neighbouring character.
     pub original: String,
     pub replacement: String,
 }
@@ -137,12 +138,13 @@ pub enum SuggestionSaveResult {
 /// A byte range of a text and its replacement.
 pub type Replacement = (std::ops::Range<usize>, String);
 
-/// Applies suggestions to a text, each entirely or not at all. A suggestion that overlaps an earlier suggestion is skipped.
+/// Applies suggestions to a text, each entirely or not at all. One that overlaps an earlier one, or itself, is skipped.
 pub fn apply_suggestions(text: &str, suggestions: Vec<Vec<Replacement>>) -> String {
     let mut changes: Vec<Replacement> = Vec::new();
-    for edits in suggestions {
+    for mut edits in suggestions {
+        edits.sort_by_key(|(range, _)| (range.start, range.end));
         let apart = |(one, _): &Replacement| changes.iter().all(|(other, _)| one.end <= other.start || other.end <= one.start);
-        if edits.iter().all(apart) {
+        if edits.iter().all(apart) && edits.is_sorted_by(|(one, _), (next, _)| one.end <= next.start) {
             changes.extend(edits);
         }
     }

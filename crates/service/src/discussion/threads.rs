@@ -25,6 +25,7 @@ mod places;
 pub(crate) mod publish;
 mod quotes;
 mod react;
+mod recall;
 pub(crate) mod replies;
 pub(crate) mod resolve;
 pub(crate) mod start;

@@ -10,5 +10,7 @@ mod places;
 mod points;
 mod repeated_suggestions;
 mod replacements;
+mod respacing;
 mod suggestions;
 mod threads;
+mod twins;

@@ -47,10 +47,10 @@ pub async fn publish(
         ), begun as (
             insert into threads (
                 id, team, design, proposal, origin, kind, anchor_start, anchor_end, quote, quote_before, quote_after, revision,
-                created_by, created_at
+                created_by, created_at, surroundings
             )
             select published.id, designs.team, designs.id, $1, $1, published.kind, published.anchor_start, published.anchor_end,
-                published.quote, published.quote_before, published.quote_after, published.revision, $2, $3
+                published.quote, published.quote_before, published.quote_after, published.revision, $2, $3, published.surroundings
             from published
             join proposals on proposals.id = published.proposal
             join designs on designs.id = proposals.design

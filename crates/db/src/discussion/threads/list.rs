@@ -1,9 +1,10 @@
 //! Lists of threads for a proposal's page, an accepted text and the gate.
 
 use model::account::Person;
-use model::anchor::{AnchorRange, Passage};
+use model::anchor::{AnchorRange, Passage, Surroundings};
 use model::ids::{ProposalId, ThreadId};
 use sqlx::PgExecutor;
+use sqlx::types::Json;
 use time::{Date, OffsetDateTime};
 use uuid::Uuid;
 
@@ -21,6 +22,7 @@ pub(super) struct ThreadColumns {
     pub(super) quote: String,
     pub(super) quote_before: String,
     pub(super) quote_after: String,
+    pub(super) surroundings: Option<Json<Surroundings>>,
     pub(super) revision: Option<i32>,
     pub(super) detached: bool,
     pub(super) created_at: OffsetDateTime,
@@ -46,7 +48,12 @@ impl ThreadColumns {
             origin: self.origin.map(ProposalId),
             kind: parse_enum(&self.kind)?,
             range: self.anchor_start.zip(self.anchor_end).map(|(start, end)| AnchorRange { start, end }),
-            passage: Passage { quote: self.quote, before: self.quote_before, after: self.quote_after },
+            passage: Passage {
+                quote: self.quote,
+                before: self.quote_before,
+                after: self.quote_after,
+                surroundings: self.surroundings.map(|json| json.0),
+            },
             revision: self.revision,
             detached: self.detached,
             by: person(self.by, self.by_name),
@@ -68,7 +75,7 @@ pub async fn list_by_proposal(db: impl PgExecutor<'_>, proposal: ProposalId, lim
             threads.quote_before, threads.quote_after, threads.revision, threads.detached, threads.created_at, threads.resolved_at,
             makers.id as "by?", makers.name as "by_name?", resolvers.id as "resolver?", resolvers.name as "resolver_name?",
             threads.answered_at, answerers.id as "answerer?", answerers.name as "answerer_name?",
-            assignees.id as "assignee?", assignees.name as "assignee_name?", threads.due
+            assignees.id as "assignee?", assignees.name as "assignee_name?", threads.due, threads.surroundings as "surroundings: _"
         from threads
         left join accounts as makers on makers.id = threads.created_by
         left join accounts as resolvers on resolvers.id = threads.resolved_by
@@ -97,7 +104,7 @@ pub async fn list_by_ids(db: impl PgExecutor<'_>, threads: &[ThreadId]) -> sqlx:
             threads.quote_before, threads.quote_after, threads.revision, threads.detached, threads.created_at, threads.resolved_at,
             makers.id as "by?", makers.name as "by_name?", resolvers.id as "resolver?", resolvers.name as "resolver_name?",
             threads.answered_at, answerers.id as "answerer?", answerers.name as "answerer_name?",
-            assignees.id as "assignee?", assignees.name as "assignee_name?", threads.due
+            assignees.id as "assignee?", assignees.name as "assignee_name?", threads.due, threads.surroundings as "surroundings: _"
         from threads
         left join accounts as makers on makers.id = threads.created_by
         left join accounts as resolvers on resolvers.id = threads.resolved_by

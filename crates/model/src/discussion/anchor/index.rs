@@ -1,7 +1,9 @@
 //! Converts between UTF-16 offsets and bytes without reading a text from its start each time.
 
 use std::ops::Range;
+use std::sync::OnceLock;
 
+use super::compact::Compact;
 use super::utf16_len;
 
 /// Bytes between two marks, and so the most that one conversion reads.
@@ -12,6 +14,8 @@ pub struct IndexedText<'a> {
     pub(super) text: &'a str,
     /// Character boundaries in UTF-16 units and in bytes, ascending from 0.
     marks: Vec<(u32, usize)>,
+    /// Made when it is first needed, because most passages are where their anchors are.
+    compact: OnceLock<Compact>,
 }
 
 impl<'a> IndexedText<'a> {
@@ -23,7 +27,7 @@ impl<'a> IndexedText<'a> {
             marks.push((units, end));
             start = end;
         }
-        Self { text, marks }
+        Self { text, marks, compact: OnceLock::new() }
     }
 
     /// Returns the byte offset of the last character boundary at or before a UTF-16 offset.
@@ -49,6 +53,15 @@ impl<'a> IndexedText<'a> {
     pub fn slice(&self, from: u32, to: u32) -> Option<&'a str> {
         let (text, bytes) = (self.text, self.byte_offset(from)..self.byte_offset(to));
         (from <= to && self.range_of(bytes.clone()) == (from, to)).then(|| &text[bytes])
+    }
+
+    pub(super) fn compact(&self) -> &Compact {
+        self.compact.get_or_init(|| Compact::new(self.text))
+    }
+
+    /// Converts a range to one of the compact text.
+    pub(super) fn compact_range(&self, (from, to): (u32, u32)) -> Range<usize> {
+        self.compact().offset(self.byte_offset(from))..self.compact().offset(self.byte_offset(to.max(from)))
     }
 
     pub(super) fn range_of(&self, bytes: Range<usize>) -> (u32, u32) {

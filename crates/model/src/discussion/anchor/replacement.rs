@@ -9,13 +9,13 @@ const MAX_GROWTH: usize = 1_000;
 impl IndexedText<'_> {
     /// Returns what stands between the passage's context, or else in its `resolved` range, or else the line where that has collapsed.
     pub fn find_replacement(&self, resolved: Option<(u32, u32)>, passage: &Passage) -> Option<(u32, u32)> {
-        self.between_context(passage).or_else(|| match resolved? {
+        self.between_context(passage).filter(|range| !self.is_twin(*range, passage)).or_else(|| match resolved? {
             (from, to) if from < to => self.slice(from, to).map(|_| (from, to)),
             (spot, _) => self.line_at(self.byte_offset(spot), passage),
         })
     }
 
-    fn between_context(&self, Passage { quote, before, after }: &Passage) -> Option<(u32, u32)> {
+    fn between_context(&self, Passage { quote, before, after, .. }: &Passage) -> Option<(u32, u32)> {
         let length = self.text.len();
         let head = if before.is_empty() { 0 } else { only(self.occurrences(before, 0..length))? };
         let start = head + before.len();

@@ -4,13 +4,15 @@ use std::ops::Range;
 
 use memchr::memmem::Finder;
 
+use super::compact::CompactPassage;
+use super::twins::Lookup;
 use super::{IndexedText, Passage, context_after, context_before};
 
 /// A quote of about four words is no longer the same by chance, as a single term is.
 const DISTINCTIVE_BYTES: usize = 20;
 
 /// A sentence that stands more often than this is ambiguous, so the search ends there.
-const MAX_CANDIDATES: usize = 200;
+pub(super) const MAX_CANDIDATES: usize = 200;
 
 /// What ends the context that moves with a quote when its sentence, list item or row is moved.
 const SENTENCE_ENDS: [char; 4] = ['\n', '.', '!', '?'];
@@ -29,14 +31,53 @@ impl IndexedText<'_> {
     }
 
     /// Returns the only place of the quote with both sides of its context, or else with one side.
-    pub fn find_in_context(&self, passage: &Passage) -> Option<(u32, u32)> {
+    fn find_in_context(&self, passage: &Passage) -> Option<(u32, u32)> {
         let with = |before, after| self.with_context(passage, before, after).into_iter();
         let at = only(with(true, true)).or_else(|| only(with(true, false).chain(with(false, true))))?;
         Some(self.range_of(at..at + passage.quote.len()))
     }
 
-    /// Returns where a passage has moved. A short quote needs its context or its sentence, or any mention of the same term would match.
+    /// Returns whether a range holds the quote, but may be one of the passage's twins.
+    pub fn is_twin(&self, (from, to): (u32, u32), passage: &Passage) -> bool {
+        passage.has_twins()
+            && self.slice(from, to) == Some(&passage.quote)
+            && self
+                .lookup(passage, &CompactPassage::new(passage))
+                .is_some_and(|lookup| lookup.is_twin(self.compact_range((from, to)).start))
+    }
+
+    /// Returns whether the anchored quote at a compact offset has become one of the passage's twins.
+    pub(super) fn has_slipped(&self, at: usize, passage: &Passage) -> bool {
+        passage.has_twins() && self.lookup(passage, &CompactPassage::new(passage)).is_some_and(|lookup| lookup.has_slipped(at))
+    }
+
+    pub(super) fn lookup<'l>(&'l self, passage: &'l Passage, words: &'l CompactPassage) -> Option<Lookup<'l>> {
+        Some(Lookup::new(self.compact(), words, passage.surroundings.as_ref()?, passage.is_distinctive()))
+    }
+
+    /// Returns where a passage is, if `range` holds its quote but has changed places with a twin.
+    pub(super) fn find_swapped(&self, range: (u32, u32), passage: &Passage) -> Option<(u32, u32)> {
+        let has_slipped = passage.has_twins() && self.has_slipped(self.compact_range(range).start, passage);
+        if has_slipped { self.find_moved(passage).filter(|found| *found != range) } else { None }
+    }
+
+    /// Returns where a passage has moved.
     pub(super) fn find_moved(&self, passage: &Passage) -> Option<(u32, u32)> {
+        let found = self.find_by_words(passage);
+        if found.is_none() && !passage.has_twins() {
+            return None;
+        }
+        let words = CompactPassage::new(passage);
+        let Some(lookup) = self.lookup(passage, &words) else { return found };
+        found.filter(|range| lookup.admits(self.compact_range(*range).start)).or_else(|| {
+            let at = lookup.find().filter(|_| passage.has_twins())?;
+            let mut places = self.occurrences(&passage.quote, self.compact().gap(at).start..self.text.len());
+            places.next().filter(|start| self.compact().offset(*start) == at).map(|start| self.range_of(start..start + passage.quote.len()))
+        })
+    }
+
+    /// A short quote needs its context or its sentence, or any mention of the same term would match.
+    fn find_by_words(&self, passage: &Passage) -> Option<(u32, u32)> {
         let mut all = self.occurrences(&passage.quote, 0..self.text.len());
         let first = all.next()?;
         if passage.is_distinctive() && all.next().is_none() {
@@ -47,7 +88,7 @@ impl IndexedText<'_> {
 
     /// Returns the only place that overlaps `range` and has the quote with both sides of its context.
     pub(super) fn find_overlapping(&self, (from, to): (u32, u32), passage: &Passage) -> Option<(u32, u32)> {
-        let (text, Passage { quote, before, after }) = (self.text, passage);
+        let (text, Passage { quote, before, after, .. }) = (self.text, passage);
         let more = quote.len().checked_sub(1)?;
         let near = self.byte_offset(from).saturating_sub(more + before.len())..text.len().min(self.byte_offset(to) + more + after.len());
         let whole = [before.as_str(), quote, after].concat();
@@ -77,17 +118,21 @@ impl IndexedText<'_> {
         self.occurrences(&needle, start..end).take(wanted).map(|at| at + head.len()).collect()
     }
 
-    /// Returns the byte offsets of `needle`. Overlapping ones count, because they are ambiguous too.
     pub(super) fn occurrences(&self, needle: &str, within: Range<usize>) -> impl Iterator<Item = usize> {
-        let (finder, bytes) = (Finder::new(needle), self.text.as_bytes());
-        let (mut from, end) = (Some(within.start).filter(|_| !needle.is_empty()), within.end);
-        std::iter::from_fn(move || {
-            let start = from.take()?;
-            let at = start + finder.find(bytes.get(start..end)?)?;
-            from = Some(at + 1);
-            Some(at)
-        })
+        occurrences(self.text, needle, within)
     }
+}
+
+/// Returns the byte offsets of `needle`. Overlapping ones count, because they are ambiguous too.
+pub(super) fn occurrences(text: &str, needle: &str, within: Range<usize>) -> impl Iterator<Item = usize> {
+    let (finder, bytes) = (Finder::new(needle), text.as_bytes());
+    let (mut from, end) = (Some(within.start).filter(|_| !needle.is_empty()), within.end);
+    std::iter::from_fn(move || {
+        let start = from.take()?;
+        let at = start + finder.find(bytes.get(start..end)?)?;
+        from = Some(at + 1);
+        Some(at)
+    })
 }
 
 /// Cuts the context on both sides to the quote's own sentence.

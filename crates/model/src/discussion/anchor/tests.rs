@@ -77,7 +77,7 @@ fn a_short_quote_without_its_context_is_detached() {
 fn a_quote_that_matches_twice_is_detached() {
     let (_, _, passage) = passage(TEXT, "never changed");
     assert_eq!(locate(&format!("{TEXT} {TEXT}"), None, &passage), Placement::Detached);
-    let edge = Passage { quote: "aa".into(), before: "a".into(), after: "a".into() };
+    let edge = Passage { quote: "aa".into(), before: "a".into(), after: "a".into(), surroundings: None };
     assert_eq!(locate("aaaaa", None, &edge), Placement::Detached);
 }
 
@@ -197,7 +197,7 @@ proptest! {
     fn a_lost_passage_is_reattached_only_if_it_matches_once(
         text in "[ab🦀]{0,14}", quote in "[ab🦀]{0,2}", before in "[ab🦀]{0,2}", after in "[ab🦀]{0,2}", empty in prop::option::of(0u32..16),
     ) {
-        let passage = Passage { quote, before, after };
+        let passage = Passage { quote, before, after, surroundings: None };
         let best = |tier: usize| {
             let fitting: Vec<u32> = places(&text, &passage).into_iter().filter(|(_, fits)| fits[tier]).map(|(at, _)| at).collect();
             (fitting.len() == 1).then(|| fitting[0])
@@ -226,7 +226,7 @@ proptest! {
     fn an_attached_or_reattached_range_is_inside_the_text(
         text in "[ab🦀\n]{0,40}", from in 0u32..50, to in 0u32..50, quote in "[ab🦀]{0,3}", before in "[ab]{0,2}", after in "[ab]{0,2}",
     ) {
-        let passage = Passage { quote, before, after };
+        let passage = Passage { quote, before, after, surroundings: None };
         match locate(&text, Some((from, to)), &passage) {
             Placement::Attached { from, to, changed } => {
                 let held = slice(&text, from, to).expect("a range of whole characters");

@@ -1,4 +1,4 @@
-//! Accepts and rejects suggestions. Accepting is one edit by the person who accepts, and needs every passage to be unchanged.
+//! Accepts and rejects suggestions. Accepting is one edit by the person who accepts, and needs the words of every passage to be unchanged.
 
 use api::suggestions::{AcceptAllSuggestions, AcceptSuggestion, RejectSuggestion};
 use async_trait::async_trait;
@@ -6,6 +6,7 @@ use bus::Hint;
 use db::inbox::DoneFilter;
 use db::suggestions::SuggestionRow;
 use model::account::Caller;
+use model::anchor::FittedEdit;
 use model::error::AppError;
 use model::ids::{ProposalId, ThreadId};
 use model::inbox::ThreadHandover;
@@ -88,8 +89,8 @@ impl Service {
         }
         self.require_editable(proposal).await?;
         let edits = db::suggestions::list_edits(&self.db, &[thread]).await?;
-        let (live, places) = self.locate_edits(proposal, edits).await?;
-        let swaps: Option<Vec<RangeReplacement>> = places.into_iter().map(|located| replacement(located, &live.text)).collect();
+        let (_, places) = self.locate_edits(proposal, edits).await?;
+        let swaps: Option<Vec<RangeReplacement>> = places.into_iter().map(replacement).collect();
         let swap = rooms::TextChange::Replace(swaps.ok_or(RoomError::Outdated)?);
         self.rooms.edit(proposal, ServerEdit { account: Some(grant.account), cause: Some(row.cause(resolves)), change: swap }).await?;
         self.record_token_edit(grant, proposal).await?;
@@ -155,8 +156,7 @@ pub(super) fn already_decided(state: SuggestionState) -> Error {
 }
 
 /// Returns the replacement for the room to apply, or `None` if the passage has changed.
-fn replacement(located: LocatedEdit, text: &str) -> Option<RangeReplacement> {
-    let fits = located.still_applies(text);
-    let range = located.range.or(text.is_empty().then_some(located.edit.range))?;
-    fits.then_some(RangeReplacement { range, original: located.edit.passage.quote, replacement: located.edit.replacement })
+fn replacement(located: LocatedEdit) -> Option<RangeReplacement> {
+    let FittedEdit { original, replacement, .. } = located.fitted?;
+    Some(RangeReplacement { range: located.edit.range, original, replacement })
 }

@@ -2,13 +2,13 @@
 
 use std::collections::HashMap;
 
-use db::suggestions::SuggestionRow;
+use db::suggestions::{EditRow, SuggestionRow};
 use model::account::Caller;
-use model::anchor::{IndexedText, Passage, Placement};
+use model::anchor::{FittedEdit, IndexedText, Placement};
 use model::ids::{ProposalId, ThreadId};
-use model::suggestion::{AnchoredEdit, Replacement, Suggestion};
+use model::suggestion::{AnchoredEdit, Replacement, Suggestion, SuggestionState};
 use model::thread::Anchor;
-use rooms::{AnchorRange, CommittedText};
+use rooms::CommittedText;
 
 use crate::blocking::run_cpu;
 use crate::discussion::threads::list::display_anchor;
@@ -17,49 +17,44 @@ use crate::{Result, Service};
 /// One edit of a suggestion, with its current position.
 pub(super) struct LocatedEdit {
     pub thread: ThreadId,
-    pub edit: db::suggestions::EditRow,
-    pub placement: Placement,
-    /// Its anchors, renewed if they were lost; `None` if it is detached.
-    pub range: Option<AnchorRange>,
+    /// Its anchors are renewed if it applies elsewhere.
+    pub edit: EditRow,
+    /// What its stored anchors resolve to.
+    resolved: Option<(u32, u32)>,
+    /// `None` if it is outdated.
+    pub fitted: Option<FittedEdit>,
 }
 
 impl LocatedEdit {
-    /// Returns whether its passage is unchanged since it was suggested.
-    pub fn still_applies(&self, text: &str) -> bool {
-        match self.placement {
-            _ if self.edit.passage.quote.is_empty() => text.is_empty(),
-            Placement::Attached { changed, .. } => !changed,
-            Placement::Reattached { .. } => self.range.is_some(),
-            Placement::Detached => false,
+    /// Converts it for display. A decided suggestion is shown as it was written.
+    fn into_edit(self, is_open: bool) -> AnchoredEdit {
+        let anchor = match (&self.fitted, self.resolved) {
+            (Some(fitted), _) if fitted.original.is_empty() => Anchor::Whole,
+            (Some(FittedEdit { range: (from, to), .. }), _) => {
+                display_anchor(Placement::Attached { from: *from, to: *to, changed: false }, Some(&self.edit.range))
+            }
+            (None, Some((from, to))) if from < to => {
+                display_anchor(Placement::Attached { from, to, changed: true }, Some(&self.edit.range))
+            }
+            (None, _) => Anchor::Detached,
+        };
+        match self.fitted.filter(|_| is_open) {
+            Some(FittedEdit { original, replacement, .. }) => AnchoredEdit { anchor, original, replacement },
+            None => AnchoredEdit { anchor, original: self.edit.passage.quote, replacement: self.edit.replacement },
         }
     }
 
-    /// Converts it for display.
-    fn to_edit(&self, text: &str) -> AnchoredEdit {
-        let anchor = if self.edit.passage.quote.is_empty() && text.is_empty() {
-            Anchor::Whole
-        } else {
-            display_anchor(self.placement, self.range.as_ref())
-        };
-        AnchoredEdit { anchor, original: self.edit.passage.quote.clone(), replacement: self.edit.replacement.clone() }
-    }
-
-    /// Returns the byte range that it would replace, and the replacement.
-    fn replacement(&self, text: &IndexedText<'_>) -> Replacement {
-        // Only a suggestion for an empty text applies without a range.
-        let (from, to) = self.placement.range().unwrap_or_default();
-        (text.byte_offset(from)..text.byte_offset(to), self.edit.replacement.clone())
+    /// Returns the range where it applies, if its stored anchors are elsewhere.
+    fn moved(&self) -> Option<(u32, u32)> {
+        self.fitted.as_ref().map(|fitted| fitted.range).filter(|(from, to)| from < to && Some((*from, *to)) != self.resolved)
     }
 }
 
-/// As for a thread, but if the anchored text has changed and the original is found elsewhere in its context, the suggestion follows it.
-fn locate_passage(text: &IndexedText<'_>, at: Option<(u32, u32)>, passage: &Passage) -> Placement {
-    match text.locate(at, passage) {
-        there @ Placement::Attached { changed: true, .. } => {
-            text.find_in_context(passage).map_or(there, |(from, to)| Placement::Reattached { from, to })
-        }
-        placement => placement,
-    }
+/// Returns the changes of words that an edit makes, in bytes of its quote.
+fn word_changes(EditRow { passage, replacement, .. }: &EditRow) -> Vec<Replacement> {
+    let quote = IndexedText::new(&passage.quote);
+    let in_bytes = |edit: render::TextEdit| (quote.byte_offset(edit.at)..quote.byte_offset(edit.at + edit.delete), edit.insert);
+    render::edits(&passage.quote, replacement).into_iter().map(in_bytes).collect()
 }
 
 impl Service {
@@ -67,31 +62,27 @@ impl Service {
     pub(super) async fn locate_edits(
         &self,
         proposal: ProposalId,
-        edits: Vec<(ThreadId, db::suggestions::EditRow)>,
+        mut edits: Vec<(ThreadId, EditRow)>,
     ) -> Result<(CommittedText, Vec<LocatedEdit>)> {
         let ranges = edits.iter().map(|(_, edit)| edit.range.clone()).collect();
         let (live, resolved) = self.rooms.resolve(proposal, ranges).await?;
+        self.renew_lost_edits(proposal, &live, &mut edits, &resolved).await?;
         let (live, mut located_edits) = run_cpu(live.text.len(), move || {
             let text = IndexedText::new(&live.text);
-            let placement = edits.into_iter().zip(resolved).map(|((thread, edit), at)| {
-                let placement = locate_passage(&text, at, &edit.passage);
-                let range = matches!(placement, Placement::Attached { .. }).then(|| edit.range.clone());
-                LocatedEdit { thread, edit, placement, range }
-            });
-            let located_edits: Vec<LocatedEdit> = placement.collect();
+            let locate = |((thread, edit), resolved): ((ThreadId, EditRow), _)| {
+                let fitted = text.fit_edit(resolved, &edit.passage, &edit.replacement, || word_changes(&edit));
+                LocatedEdit { thread, edit, resolved, fitted }
+            };
+            let located_edits: Vec<LocatedEdit> = edits.into_iter().zip(resolved).map(locate).collect();
             (live, located_edits)
         })
         .await?;
-        let lost: Vec<&mut LocatedEdit> =
-            located_edits.iter_mut().filter(|located| matches!(located.placement, Placement::Reattached { .. })).collect();
-        let offsets: Vec<(u32, u32)> = lost
-            .iter()
-            .filter_map(|located| if let Placement::Reattached { from, to } = located.placement { Some((from, to)) } else { None })
-            .collect();
-        if !offsets.is_empty() {
-            let ranges = self.rooms.anchor(proposal, live.seq, offsets).await?;
-            for (located, range) in lost.into_iter().zip(ranges) {
-                located.range = range;
+        let offsets: Vec<(u32, u32)> = located_edits.iter().filter_map(LocatedEdit::moved).collect();
+        let ranges = if offsets.is_empty() { Vec::new() } else { self.rooms.anchor(proposal, live.seq, offsets).await? };
+        for (located, range) in located_edits.iter_mut().filter(|located| located.moved().is_some()).zip(ranges) {
+            match range {
+                Some(range) => located.edit.range = range,
+                None => located.fitted = None,
             }
         }
         Ok((live, located_edits))
@@ -117,10 +108,11 @@ impl Service {
         if rows.is_empty() {
             return Ok(HashMap::new());
         }
-        let (live, located_edits) = self.locate_edits(proposal, edits).await?;
+        let (_, located_edits) = self.locate_edits(proposal, edits).await?;
         let mut edits: HashMap<ThreadId, Vec<AnchoredEdit>> = HashMap::new();
-        for located in &located_edits {
-            edits.entry(located.thread).or_default().push(located.to_edit(&live.text));
+        for located in located_edits {
+            let is_open = rows.iter().any(|row| row.thread == located.thread && row.state == SuggestionState::Open);
+            edits.entry(located.thread).or_default().push(located.into_edit(is_open));
         }
         let suggestion = |SuggestionRow { thread, by, state, edition, .. }: SuggestionRow| {
             let (mine, edits) = (by.id == Some(caller.account), edits.remove(&thread).unwrap_or_default());
@@ -136,13 +128,12 @@ impl Service {
         let (live, located_edits) = self.locate_edits(proposal, edits).await?;
         let text = live.text;
         let index = IndexedText::new(&text);
-        let of = |thread: &ThreadId| {
-            let mut located_edits = located_edits.iter().filter(|located| located.thread == *thread);
-            located_edits
-                .clone()
-                .all(|located| located.still_applies(&text))
-                .then(|| located_edits.by_ref().map(|located| located.replacement(&index)).collect())
+        let replacement = |located: &LocatedEdit| {
+            let FittedEdit { range: (from, to), replacement, .. } = located.fitted.as_ref()?;
+            Some((index.byte_offset(*from)..index.byte_offset(*to), replacement.clone()))
         };
+        let of =
+            |thread: &ThreadId| located_edits.iter().filter(|located| located.thread == *thread).map(replacement).collect::<Option<_>>();
         let changes = open.iter().filter_map(of).collect();
         Ok((text, changes))
     }

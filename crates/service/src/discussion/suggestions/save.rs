@@ -8,7 +8,7 @@ use db::context::ProposalContext;
 use db::suggestions::EditRow;
 use db::threads::NewThreadRow;
 use model::account::Caller;
-use model::anchor::IndexedText;
+use model::anchor::{IndexedText, Passage};
 use model::error::AppError;
 use model::ids::{ProposalId, ThreadId};
 use model::inbox::InboxDetail;
@@ -21,6 +21,7 @@ use sqlx::PgConnection;
 use super::drafts;
 use super::validate::validate;
 use crate::access::Grant;
+use crate::blocking::run_cpu;
 use crate::change::Change;
 use crate::discussion::threads::MAX_OPEN_THREADS;
 use crate::discussion::threads::locate::{MAX_PASSAGE_UNITS, decode_position};
@@ -134,16 +135,21 @@ impl Service {
             ranges.push(AnchorRange { start: decode_position(&edit.start)?, end: decode_position(&edit.end)? });
         }
         let (live, found) = self.rooms.resolve(proposal, ranges).await?;
-        let text = IndexedText::new(&live.text);
-        let passages = all().zip(&found).map(|(edit, at)| {
-            // An empty text has only one position.
-            let at = if live.text.is_empty() { Some((0, 0)) } else { at.filter(|(from, to)| from < to && to - from <= MAX_PASSAGE_UNITS) };
-            at.map(|(from, to)| ((from, to), text.passage_at(from, to))).filter(|(_, passage)| passage.quote == edit.original)
-        });
-        let passages: Vec<_> = passages.collect();
+        let (seq, originals): (i64, Vec<String>) = (live.seq, all().map(|edit| edit.original.clone()).collect());
+        let passages: Vec<Option<((u32, u32), Passage)>> = run_cpu(live.text.len(), move || {
+            let text = IndexedText::new(&live.text);
+            let passages = originals.iter().zip(found).map(|(original, at)| {
+                // An empty text has only one position.
+                let at =
+                    if live.text.is_empty() { Some((0, 0)) } else { at.filter(|(from, to)| from < to && to - from <= MAX_PASSAGE_UNITS) };
+                at.map(|(from, to)| ((from, to), text.passage_at(from, to))).filter(|(_, passage)| passage.quote == *original)
+            });
+            passages.collect()
+        })
+        .await?;
         // Anchored again from the resolved offsets, so that only positions in this document are stored.
         let offsets = passages.iter().map(|passage| passage.as_ref().map_or((0, 0), |(at, _)| *at)).collect();
-        let anchored = self.rooms.anchor(proposal, live.seq, offsets).await?;
+        let anchored = self.rooms.anchor(proposal, seq, offsets).await?;
         let sent =
             |edit: &SuggestedEdit| Some(AnchorRange { start: decode_position(&edit.start).ok()?, end: decode_position(&edit.end).ok()? });
         let mut edits = all().zip(passages.into_iter().zip(anchored)).map(|(edit, (passage, range))| {

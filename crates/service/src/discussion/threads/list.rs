@@ -12,7 +12,7 @@ use model::account::Caller;
 use model::anchor::{IndexedText, Placement};
 use model::ids::{ProposalId, ThreadId};
 use model::role::Permission;
-use model::suggestion::Suggestion;
+use model::suggestion::{Suggestion, SuggestionState};
 use model::thread::{Anchor, Comment, Resolution, Thread, sort_threads};
 use rooms::document::Document;
 use rooms::{AnchorRange, CommittedText};
@@ -43,12 +43,7 @@ impl Service {
         }
         let context = db::context::find(&self.db, proposal).await?.ok_or_else(|| Error::not_found("proposal"))?;
         let authors = authors(&self.db, &context, i64::MAX).await?;
-        let (live, resolved) = self.resolve_all(&context, &rows).await?;
-        let (live, rows, placements) = run_cpu(live.text.len(), move || {
-            let placements = locate_all(&live.text, &rows, &resolved);
-            (live, rows, placements)
-        })
-        .await?;
+        let (live, rows, placements) = self.locate_in_live(&context, rows).await?;
         let anchors = self.anchors(proposal, &live, &rows, &placements).await?;
         let ids: Vec<ThreadId> = rows.iter().map(|row| row.id).collect();
         let mut comments = db::comments::list_by_threads(&self.db, &ids).await?;
@@ -72,6 +67,17 @@ impl Service {
     }
 }
 
+/// The live text, and the threads with their places in it.
+type LocatedRows = (CommittedText, Vec<ThreadRow>, Vec<Placement>);
+
+async fn locate_on_cpu(live: CommittedText, rows: Vec<ThreadRow>, resolved: Vec<Option<(u32, u32)>>) -> Result<LocatedRows> {
+    run_cpu(live.text.len(), move || {
+        let placements = locate_all(&live.text, &rows, &resolved);
+        (live, rows, placements)
+    })
+    .await
+}
+
 /// Locates each thread, given the range that its anchors resolve to.
 pub(super) fn locate_all(text: &str, rows: &[ThreadRow], resolved: &[Option<(u32, u32)>]) -> Vec<Placement> {
     let text = IndexedText::new(text);
@@ -79,6 +85,16 @@ pub(super) fn locate_all(text: &str, rows: &[ThreadRow], resolved: &[Option<(u32
 }
 
 impl Service {
+    /// Locates the threads in the live text. Before any moves, it learns of the twins that came after it was started.
+    async fn locate_in_live(&self, context: &ProposalContext, rows: Vec<ThreadRow>) -> Result<LocatedRows> {
+        let (live, resolved) = self.resolve_all(context, &rows).await?;
+        let (live, mut rows, placements) = locate_on_cpu(live, rows, resolved.clone()).await?;
+        if self.renew_moved_threads(context.proposal, &live, &mut rows, (&resolved, &placements)).await? {
+            return locate_on_cpu(live, rows, resolved).await;
+        }
+        Ok((live, rows, placements))
+    }
+
     /// Resolves the ranges of all threads to offsets in the live text.
     pub(super) async fn resolve_all(
         &self,
@@ -174,6 +190,9 @@ fn thread(
     yours: bool,
     comments: &mut HashMap<ThreadId, Vec<Comment>>,
 ) -> Thread {
+    // A suggestion is also found where only white space has changed, and its thread belongs beside it.
+    let applies_at = suggestion.as_ref().filter(|open| open.state == SuggestionState::Open && open.still_applies());
+    let anchor = applies_at.and_then(|open| open.edits.first()).map_or(anchor, |edit| edit.anchor.clone());
     Thread {
         id: row.id,
         draft: row.draft,

@@ -1,7 +1,7 @@
 //! Converts a selection into a range of the live text and its passage.
 //!
 //! The text may have changed since the selection. If the range no longer holds the selected text, the quote is searched for. Unless it
-//! occurs exactly once, the person must select again, because a comment on the wrong sentence is worse than a second try.
+//! stood once and stands once, the person must select again, because a comment on the wrong sentence is worse than a second try.
 //!
 //! A selection in a revision or an accepted version is anchored in that text, whatever has changed since. It is then placed or detached
 //! like any older thread.
@@ -9,7 +9,7 @@
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use db::revisions::RevisionState;
-use model::anchor::{Passage, passage_at};
+use model::anchor::{Passage, passage_at, slice};
 use model::ids::ProposalId;
 use model::revision::ComparisonSide;
 use model::thread::{ThreadTarget, find_unique_quote};
@@ -37,16 +37,19 @@ pub(crate) struct LocatedPassage {
     pub revision: Option<i32>,
 }
 
+/// The live text, where a selection is in it, and the selection's anchors.
+type MappedSelection = (CommittedText, Option<(u32, u32)>, Option<AnchorRange>);
+
 impl Service {
     pub(crate) async fn locate(&self, proposal: ProposalId, target: &ThreadTarget, quote: &str) -> Result<LocatedPassage> {
-        let (live, found) = match target {
+        let (live, found, selected) = match target {
             ThreadTarget::Whole => return self.locate_whole(proposal).await,
             ThreadTarget::Live { start, end } => {
                 let range = AnchorRange { start: decode_position(start)?, end: decode_position(end)? };
-                let (live, found) = self.rooms.resolve(proposal, vec![range]).await?;
+                let (live, found) = self.rooms.resolve(proposal, vec![range.clone()]).await?;
                 // The editor quotes the source, so the text in the range must equal the quote.
-                let found = found[0].filter(|(from, to)| passage_at(&live.text, *from, *to).quote == quote);
-                (live, found)
+                let found = found[0].filter(|(from, to)| slice(&live.text, *from, *to) == Some(quote));
+                (live, found, Some(range))
             }
             ThreadTarget::Offsets { seq, from, to } => match db::revisions::find_by_seq(&self.db, proposal, *seq).await? {
                 Some(revision) => return locate_in_frozen(revision.into(), (*from, *to)).await,
@@ -56,12 +59,16 @@ impl Service {
                 return locate_in_frozen(self.load_frozen(proposal, *side).await?, (*from, *to)).await;
             }
         };
-        let found = found.filter(|(from, to)| from < to).or_else(|| find_unique_quote(&live.text, quote)).ok_or_else(select_again)?;
+        let found = match (found.filter(|(from, to)| from < to), find_unique_quote(&live.text, quote)) {
+            (Some(found), _) => found,
+            (None, Some(found)) if !self.had_twin(proposal, live.seq, selected, quote).await? => found,
+            (None, _) => return Err(select_again()),
+        };
         check_length(found)?;
         // Anchored again from the resolved offsets, so that only positions in this document are stored.
         let anchored = self.rooms.anchor(proposal, live.seq, vec![found]).await?;
         let range = anchored.into_iter().next().flatten().ok_or_else(select_again)?;
-        Ok(LocatedPassage { range: Some(range), passage: passage_at(&live.text, found.0, found.1), text: live.text, revision: None })
+        located_in(live.text, range, found, None).await
     }
 
     async fn locate_whole(&self, proposal: ProposalId) -> Result<LocatedPassage> {
@@ -88,12 +95,12 @@ impl Service {
 
     /// Maps offsets in the text at `seq` to the current text, or to `None` if they cannot be traced. The quote is not compared, because the
     /// reader quotes rendered text without markup.
-    async fn map_offsets(&self, proposal: ProposalId, seq: i64, (from, to): (u32, u32)) -> Result<(CommittedText, Option<(u32, u32)>)> {
+    async fn map_offsets(&self, proposal: ProposalId, seq: i64, (from, to): (u32, u32)) -> Result<MappedSelection> {
         require_selection((from, to))?;
         let anchored = self.rooms.anchor(proposal, seq, vec![(from, to)]).await?;
         let range: Vec<AnchorRange> = anchored.into_iter().flatten().collect();
-        let (live, found) = self.rooms.resolve(proposal, range).await?;
-        Ok((live, found.into_iter().next().flatten()))
+        let (live, found) = self.rooms.resolve(proposal, range.clone()).await?;
+        Ok((live, found.into_iter().next().flatten(), range.into_iter().next()))
     }
 }
 
@@ -123,7 +130,11 @@ async fn locate_in_frozen(FrozenText { revision, text, state }: FrozenText, (fro
     check_length((from, to))?;
     let anchored = run_cpu(state.len(), move || Document::open([state.as_slice()])?.anchor(&[(from, to)])).await??;
     let range = anchored.into_iter().next().flatten().ok_or_else(select_again)?;
-    Ok(LocatedPassage { range: Some(range), passage: passage_at(&text, from, to), text, revision })
+    located_in(text, range, (from, to), revision).await
+}
+
+async fn located_in(text: String, range: AnchorRange, (from, to): (u32, u32), revision: Option<i32>) -> Result<LocatedPassage> {
+    run_cpu(text.len(), move || LocatedPassage { range: Some(range), passage: passage_at(&text, from, to), text, revision }).await
 }
 
 fn require_selection((from, to): (u32, u32)) -> Result<()> {

@@ -48,7 +48,9 @@ impl ThreadTexts<'_> {
             for (Group { origin, threads }, carrier) in groups.iter().zip(carriers) {
                 let origin = IndexedText::new(&origin.text.markdown);
                 for &(index, range) in threads {
-                    places[index] = Some(follow(&origin, &text, &rows[index].passage, carrier.carry(range)));
+                    let passage = &rows[index].passage;
+                    places[index] =
+                        Some(follow(&origin, &text, passage, carrier.carry(range))).filter(|place| !text.is_twin(*place, passage));
                 }
             }
             for (index, place) in places.iter_mut().enumerate().filter(|(_, place)| place.is_none()) {

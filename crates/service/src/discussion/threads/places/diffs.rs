@@ -58,7 +58,7 @@ fn diff_all(rows: &[ThreadRow], shown: &str, places: &Ranges, groups: Vec<Group>
     let mut excerpts: Vec<Option<Excerpt>> = vec![None; rows.len()];
     for Group { origin, mut threads } in groups {
         let old = IndexedText::new(&origin.text.markdown);
-        threads.retain(|&(index, (from, to))| old.passage_at(from, to) == rows[index].passage);
+        threads.retain(|&(index, range)| old.has_in_context(range, &rows[index].passage));
         let ranges: Vec<_> = threads.iter().map(|&(index, range)| (range, places[index].unwrap_or_default())).collect();
         let rendered = render::excerpts(&origin.text.markdown, shown, &ranges, &Targets::default());
         for ((index, _), excerpt) in threads.into_iter().zip(rendered) {

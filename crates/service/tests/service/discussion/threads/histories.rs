@@ -6,7 +6,7 @@
 use std::collections::HashSet;
 
 use api::threads::{ListThreads, StartThread};
-use model::anchor::{Passage, Placement, locate, passage_at, slice};
+use model::anchor::{IndexedText, Passage, Placement, locate, passage_at, slice};
 use model::ids::{ProposalId, ThreadId};
 use model::thread::{Anchor, Kind, NewThread, Thread, ThreadTarget};
 use proptest::collection::vec;
@@ -137,8 +137,8 @@ impl TrackedThread {
         let held = slice(text, from, to).expect("a range of whole characters");
         assert!(!held.is_empty());
         assert_eq!(changed, held != self.passage.quote);
-        let whole = |(from, to)| passage_at(text, from, to) == self.passage;
-        let found = !alive && only == Placement::Reattached { from, to };
+        let whole = |range| IndexedText::new(text).has_in_context(range, &self.passage);
+        let found = (!alive || self.passage.has_twins()) && only == Placement::Reattached { from, to };
         assert!(self.matches_range((from, to), characters) || whole((from, to)) || found, "{from} to {to}, “{held}”, is the wrong place");
         if let Placement::Reattached { from: there, to: end } = only {
             assert!(!changed || !whole((there, end)) || end <= from || to <= there, "it is on a part of what is there as a whole");
@@ -182,6 +182,8 @@ impl Simulation<'_> {
         assert_eq!(threads.len(), self.tracked.len());
         for tracked in &mut self.tracked {
             let thread = threads.iter().find(|thread| thread.id == tracked.id).expect("it is listed");
+            // Listing may have told it of later twins.
+            tracked.passage.surroundings = db::threads::find(&self.world.db, tracked.id).await.unwrap().unwrap().passage.surroundings;
             tracked.check(thread, &reading.text, &characters);
         }
     }
