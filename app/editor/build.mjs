@@ -25,13 +25,18 @@ const unused = {
   },
 };
 
-// mammoth is CommonJS. In the main build, esbuild's helpers for that would become one more chunk that every page loads.
-const mammothAsModule = {
-  name: "mammoth-as-module",
+// These packages are CommonJS, and are listed with what is imported from them. In the main build, esbuild's helpers for CommonJS would
+// become one more chunk that every page loads.
+const COMMON_JS = { mammoth: "default", "@xmldom/xmldom": "DOMParser, XMLSerializer", "dingbat-to-unicode": "codePoint" };
+
+const commonJsAsModules = {
+  name: "common-js-as-modules",
   setup(build) {
-    build.onLoad({ filter: /node_modules.mammoth.lib.index\.js$/ }, async ({ path }) => {
-      const { outputFiles } = await esbuild({ entryPoints: [path], bundle: true, format: "esm", write: false, logLevel: "warning" });
-      // Its dependencies ask whether `require` exists, which would call for a helper too.
+    build.onResolve({ filter: new RegExp(`^(${Object.keys(COMMON_JS).join("|")})$`) }, ({ path }) => ({ path, namespace: "common-js" }));
+    build.onLoad({ filter: /.*/, namespace: "common-js" }, async ({ path }) => {
+      const stdin = { contents: `export { ${COMMON_JS[path]} } from "${path}";`, resolveDir: here };
+      const { outputFiles } = await esbuild({ stdin, bundle: true, format: "esm", write: false, logLevel: "warning" });
+      // mammoth's dependencies ask whether `require` exists, which would call for a helper too.
       return { contents: `const require = undefined;\n${outputFiles[0].text}` };
     });
   },
@@ -74,7 +79,7 @@ async function buildModules() {
     entryNames: "[name]-[hash]",
     chunkNames: "[name]-[hash]",
     loader: { ".md": "text" },
-    plugins: [unused, mammothAsModule, styleAsText],
+    plugins: [unused, commonJsAsModules, styleAsText],
     // Defining it as itself tells esbuild that the reference has no side effects. Otherwise @codemirror/commands would create a segmenter for an
     // unused command, which adds 30 ms to the editor's startup.
     define: { ARCHITECTURE: JSON.stringify(await architectureWorker()), "Intl.Segmenter": "Intl.Segmenter" },
