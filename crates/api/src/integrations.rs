@@ -38,6 +38,9 @@ operations! {
         #[serde(default)]
         #[schema(value_type = ConnectionKinds)]
         kind: ConnectionKind,
+        /// What it is for, such as `Deploy bot`. At most 100 characters.
+        #[serde(default)]
+        name: String,
         /// The receiver's URL, a channel's webhook URL, or the address of the chat server or code host. `slack_bot`, `github` and `gitlab`
         /// need none for the public service.
         #[serde(default)]
@@ -71,7 +74,36 @@ operations! {
         summary: "Remove a hook with its deliveries.",
     };
 
-    /// Switches a connection on or off. What waits for it is sent once it is on again.
+    /// Gives a connection another name.
+    #[derive(ToSchema)]
+    RenameConnection {
+        /// The team's slug
+        team: String,
+        /// The hook's id
+        #[schema(value_type = Uuid)]
+        connection: ConnectionId,
+        /// At most 100 characters, or empty for none.
+        #[serde(default)]
+        name: String,
+    } -> (), rpc: "/rpc/integrations/rename", rest: {
+        route: Post("/teams/{slug}/hooks/{connection}/rename"), id: "rename_hook", tag: "hooks",
+        summary: "Give a hook another name.",
+    };
+
+    /// Makes the caller answer for a connection, so that it outlasts the admin who added it. If it was off for that reason, it is on again.
+    #[derive(ToSchema)]
+    TakeOverConnection {
+        /// The team's slug
+        team: String,
+        /// The hook's id
+        #[schema(value_type = Uuid)]
+        connection: ConnectionId,
+    } -> (), rpc: "/rpc/integrations/take_over", rest: {
+        route: Post("/teams/{slug}/hooks/{connection}/take-over"), id: "take_over_hook", tag: "hooks",
+        summary: "Answer for a hook from now on, and switch it on if it was off because its admin left.",
+    };
+
+    /// Switches a connection on or off. What waits for it is sent once it is on again. Switching on an orphaned one takes it over.
     #[derive(ToSchema)]
     SwitchConnection {
         /// The team's slug
@@ -100,7 +132,7 @@ operations! {
         conflicts: Some("`no-key`: the server's keys do not open its secrets; `no-secret`: chat has no signing secret"),
     };
 
-    /// Gives a bot or a code host another token. Conflicts: `no-key`.
+    /// Gives a bot or a code host another token, and so takes it over. Conflicts: `no-key`.
     #[derive(ToSchema)]
     ReplaceToken {
         /// The team's slug

@@ -12,6 +12,7 @@ mod deliveries;
 mod health;
 mod keys;
 mod log;
+mod orphans;
 pub(crate) mod secrets;
 mod webhooks;
 pub(crate) mod worker;

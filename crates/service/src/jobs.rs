@@ -1,7 +1,7 @@
 //! Jobs: work that a change queues and that runs after its commit. A job survives a restart and is retried until it succeeds.
 
 use futures::future::{join, join_all};
-use model::ids::{DesignId, ProposalId, TeamId, ThreadId};
+use model::ids::{AccountId, DesignId, ProposalId, TeamId, ThreadId};
 use model::inbox::Reminder;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
@@ -56,14 +56,16 @@ pub(crate) enum Job {
     Remind { proposal: ProposalId, due: String, reminder: Reminder },
     /// E-mails a member's reply to the guest who asked.
     MailGuest { thread: ThreadId, by: String, body: String },
+    /// Tells a team's admins of the connections that a leaver answered for. Database triggers queue it.
+    Orphans { team: TeamId, account: AccountId },
 }
 
 impl Job {
     /// One queue for each kind, so that a slow kind delays no other. Kinds that only a newer version knows are left to it.
-    const QUEUES: [&str; 8] = ["arrive", "conflicts", "ask", "remind", "index", "mail_guest", "comment_time", "gates"];
+    const QUEUES: [&str; 9] = ["arrive", "conflicts", "ask", "remind", "index", "mail_guest", "comment_time", "gates", "orphans"];
 
     pub(super) fn queue(&self) -> &'static str {
-        let [arrive, conflicts, ask, remind, index, mail_guest, comment_time, gates] = Self::QUEUES;
+        let [arrive, conflicts, ask, remind, index, mail_guest, comment_time, gates, orphans] = Self::QUEUES;
         match self {
             Self::Arrive { .. } => arrive,
             Self::Conflicts { .. } => conflicts,
@@ -73,6 +75,7 @@ impl Job {
             Self::MailGuest { .. } => mail_guest,
             Self::CommentTime { .. } => comment_time,
             Self::Gates { .. } => gates,
+            Self::Orphans { .. } => orphans,
         }
     }
 
@@ -138,6 +141,7 @@ impl Service {
             Job::Index { design } => self.index_design(design).await,
             Job::SyncReviewRequests { team } => self.sync_team_review_requests(team).await,
             Job::MailGuest { thread, by, body } => Box::pin(self.mail_reply_to_guest(thread, &by, &body)).await,
+            Job::Orphans { team, account } => Box::pin(self.announce_orphans(team, account)).await,
             Job::Remind { proposal, due, reminder } => self.remind_reviewers(proposal, due, reminder).await,
         }
     }

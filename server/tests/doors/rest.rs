@@ -164,6 +164,8 @@ fn hook_rows() -> Vec<Row> {
         post("/teams/{slug}/hooks", Vouch, "invalid url", |ids| (ids.slug.clone(), json!({ "url": "" }))),
         of_hook(Method::DELETE, "", "hidden", json!({})),
         of_hook(Method::POST, "/switch", "done", json!({ "on": false })),
+        of_hook(Method::POST, "/rename", "done", json!({ "name": "Wiki" })),
+        of_hook(Method::POST, "/take-over", "done", json!({})),
         of_hook(Method::POST, "/renew", "conflict no-key", json!({})),
         of_hook(Method::POST, "/token", "conflict no-key", json!({ "token": "t" })),
         of_hook(Method::POST, "/test", "conflict no-key", json!({})),

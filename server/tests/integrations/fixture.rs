@@ -87,5 +87,6 @@ impl Fixture {
 }
 
 pub fn new_connection(kind: ConnectionKind, url: &str) -> AddConnection {
-    AddConnection { team: SLUG.into(), kind, url: url.into(), token: String::new(), types: Vec::new(), requires_design: false }
+    let (name, token) = (String::new(), String::new());
+    AddConnection { team: SLUG.into(), kind, name, url: url.into(), token, types: Vec::new(), requires_design: false }
 }

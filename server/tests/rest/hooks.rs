@@ -55,3 +55,28 @@ async fn an_idempotency_key_adds_one_hook_and_stores_no_secret(db: PgPool) {
     assert!(!String::from_utf8_lossy(&stored).contains("whsec_"));
     assert_eq!(server.count_rows("connections").await, 1);
 }
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn a_hook_has_a_name_and_outlasts_its_adder_once_another_admin_has_taken_it_over(db: PgPool) {
+    let server = Server::start_with(db, ServerOptions { integrations: integrations(KEY), ..ServerOptions::default() }).await;
+    let (team, receiver) = (server.create_team("payments").await, Receiver::start().await);
+    let ada = ApiClient::new(&server, team, "ada", Role::Admin, Scope::Admin).await;
+    let bo = ApiClient::new(&server, team, "bo", Role::Admin, Scope::Admin).await;
+    let mut hooks = Vec::new();
+    for name in [" Deploys ", ""] {
+        let added: Value = ada.post(HOOKS, json!({ "url": receiver.url, "name": name })).await.json();
+        hooks.push(format!("{HOOKS}/{}", added["hook"]["id"].as_str().expect("an id")));
+    }
+    let shown = async || {
+        let fields = |hook: &Value| json!([hook["name"], hook["added_by"], hook["taken_over_by"], hook["orphaned"], hook["on"]]);
+        bo.get(HOOKS).await.json::<Value>()["items"].as_array().expect("hooks").iter().map(fields).collect::<Vec<_>>()
+    };
+    assert_eq!(shown().await, [json!(["Deploys", "ada", null, false, true]), json!([null, "ada", null, false, true])]);
+    bo.post(&format!("{}/take-over", hooks[0]), json!({})).await.assert_ok();
+    bo.post(&format!("{}/rename", hooks[1]), json!({ "name": "Wiki" })).await.assert_ok();
+    let leaver = server.service.account_by_email("ada@example.org").await.expect("an account");
+    server.service.hand_over_in_team("payments", leaver, None, true).await.expect("a removal");
+    assert_eq!(shown().await, [json!(["Deploys", "ada", "bo", false, true]), json!(["Wiki", "ada", null, true, false])]);
+    bo.post(&format!("{}/take-over", hooks[1]), json!({})).await.assert_ok();
+    assert_eq!(shown().await[1], json!(["Wiki", "ada", "bo", false, true]));
+}

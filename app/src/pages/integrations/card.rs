@@ -1,10 +1,10 @@
 //! One connection: its state, its test, and what an admin can do with it.
 
-use api::integrations::{RemoveConnection, SwitchConnection, TestConnection};
+use api::integrations::{RemoveConnection, SwitchConnection, TakeOverConnection, TestConnection};
 use leptos::prelude::*;
 use model::integration::{Connection, Delivery, DeliveryState, Purpose};
 
-use super::form::token_form;
+use super::form::{name_form, token_form};
 use super::log::log;
 use super::secret::{inbound_address, renewal_form};
 use super::{Context, hidden_fields};
@@ -13,24 +13,30 @@ use crate::pages::operating::operator::prompt::Question;
 use crate::pages::signing_in::auth::on_success;
 
 pub(super) fn card(page: Context, first: Connection) -> AnyView {
-    let (id, name) = (first.id, format!("{} at {}", first.kind.title(), first.label));
-    let (label, title, details) = (name.clone(), format!("Deliveries to {}", first.label), details(&first));
+    let (id, title, details) = (first.id, format!("Deliveries to {}", first.label), details(&first));
     let current = Memo::new({
         let first = first.clone();
         move |_| page.list.with(|list| list.items.iter().find(|item| item.id == id).unwrap_or(&first).clone())
     });
     let is_on = Memo::new(move |_| current.with(|current| current.off.is_none()));
-    let menu = menu(page, &first, &name);
+    let name = Memo::new(move |_| current.with(|current| current.name.clone().unwrap_or_else(|| place(current))));
+    let is_orphaned = Memo::new(move |_| current.with(|current| current.orphaned));
+    let menu = move || {
+        let name = name.get();
+        untrack(|| menu(page, current, &name))
+    };
     let (test, switch) = (Call::<TestConnection>::new(), Call::<SwitchConnection>::new());
     on_success(test.value().into(), move |_| page.list.refetch());
     on_success(switch.value().into(), move |()| page.list.refetch());
     let toggle = move |_| switch.send(&SwitchConnection { team: page.team.get_value(), connection: id, on: !is_on.get_untracked() });
+    let take_over = move |_| ask_to_take_over(page, &current.get_untracked());
     let show_log = move |_| page.prompt.show(title.clone(), move || log(page, id));
     let result = move || test.value().get()?.ok().map(test_result);
     let fields = hidden_fields(page.fields(id));
     view! {
-        <section class="card padded stack" aria-label=label>
-            <div class="line title"><h3>{name}</h3> {move || current.with(badge)} {menu}</div>
+        <section class="card padded stack" aria-label=move || name.get()>
+            <div class="line title"><h3>{move || name.get()}</h3> {move || current.with(badge)} {menu}</div>
+            {move || current.with(origin)}
             {details}
             {move || current.with(trouble)}
             <CallError of=switch.value()/>
@@ -39,11 +45,51 @@ pub(super) fn card(page: Context, first: Connection) -> AnyView {
             <div class="line">
                 <CallForm to=test>{fields} <SubmitButton pending=test.pending() class="" needs_script=true>"Send a test"</SubmitButton></CallForm>
                 <button type="button" class="button" on:click=show_log>"Deliveries"</button>
-                <button type="button" class="button" on:click=toggle>{move || if is_on.get() { "Switch off" } else { "Switch on" }}</button>
+                <Show when=move || is_on.get() || !is_orphaned.get()>
+                    <button type="button" class="button" on:click=toggle>{move || if is_on.get() { "Switch off" } else { "Switch on" }}</button>
+                </Show>
+                <Show when=move || is_orphaned.get()><button type="button" class="button" on:click=take_over>"Take over…"</button></Show>
             </div>
         </section>
     }
     .into_any()
+}
+
+fn place(connection: &Connection) -> String {
+    format!("{} at {}", connection.kind.title(), connection.label)
+}
+
+/// Says who answers for it, and where it leads if its name does not.
+fn origin(connection: &Connection) -> Option<AnyView> {
+    let sentences = [
+        connection.name.as_ref().map(|_| format!("{}.", place(connection))),
+        connection.added_by.as_ref().map(|person| format!("Added by {}.", person.name)),
+        connection.taken_over_by.as_ref().map(|person| format!("Taken over by {}.", person.name)),
+    ];
+    let text = sentences.into_iter().flatten().collect::<Vec<_>>().join(" ");
+    (!text.is_empty()).then(|| view! { <p class="muted">{text}</p> }.into_any())
+}
+
+fn ask_to_take_over(page: Context, connection: &Connection) {
+    let text = match connection.kind.purpose() {
+        Purpose::Webhook => {
+            "Take it over only if you know who reads at this address. It also gets the events that have waited. \
+            Renew its secret afterwards if a leaver knows it."
+        }
+        Purpose::Channel => "Take it over only if you know who reads this channel. It also gets the messages that have waited.",
+        Purpose::DirectMessages => "Take it over only if the bot is in your team’s own chat. Replace its token if a leaver knows it.",
+        Purpose::CodeHost => {
+            "Take it over only if this is your team’s code host. Replace its token and renew its secret if a leaver knows them."
+        }
+    };
+    page.prompt.confirm::<TakeOverConnection>(Question {
+        title: format!("Take over {}?", place(connection)),
+        text,
+        button: "Take over",
+        danger: false,
+        done: "You answer for this connection now.",
+        fields: page.fields(connection.id),
+    });
 }
 
 fn details(connection: &Connection) -> Option<AnyView> {
@@ -67,10 +113,16 @@ fn badge(connection: &Connection) -> AnyView {
     view! { <Badge tone dotted=true text/> }.into_any()
 }
 
-fn trouble(Connection { off, problem, .. }: &Connection) -> Option<AnyView> {
-    let off = off.as_ref().map(|why| format!("{why} Nothing is sent until you switch it on."));
-    let text = off.or_else(|| problem.as_ref().map(|why| format!("The last delivery failed. {why}")))?;
-    Some(view! { <Notice tone=Tone::Warning>{text}</Notice> }.into_any())
+fn trouble(Connection { off, problem, orphaned, .. }: &Connection) -> Option<AnyView> {
+    let left = "The admin who answered for it has left, is suspended or is no longer an admin.";
+    let state = match (orphaned, off) {
+        (true, Some(_)) => Some(format!("{left} Nothing is sent until you take it over.")),
+        (true, None) => Some(format!("{left} It still sets statuses with their token.")),
+        (false, off) => off.as_ref().map(|why| format!("{why} Nothing is sent until you switch it on.")),
+    };
+    let failure = problem.as_ref().filter(|_| off.is_none()).map(|why| format!("The last delivery failed. {why}"));
+    let text = state.into_iter().chain(failure).collect::<Vec<_>>().join(" ");
+    (!text.is_empty()).then(|| view! { <Notice tone=Tone::Warning>{text}</Notice> }.into_any())
 }
 
 fn test_result(Delivery { state, outcome, .. }: Delivery) -> AnyView {
@@ -83,8 +135,11 @@ fn test_result(Delivery { state, outcome, .. }: Delivery) -> AnyView {
     view! { <Notice tone>{text}</Notice> }.into_any()
 }
 
-fn menu(page: Context, connection: &Connection, name: &str) -> AnyView {
-    let (id, kind, prompt) = (connection.id, connection.kind, page.prompt);
+fn menu(page: Context, current: Memo<Connection>, name: &str) -> AnyView {
+    let (Connection { id, kind, .. }, prompt) = (current.get(), page.prompt);
+    let form = move || name_form(page, id, current.get_untracked().name.unwrap_or_default());
+    let rename = prompt.item("pencil", "Rename…", "Rename the connection".into(), form);
+    let take_over = move |_| ask_to_take_over(page, &current.get_untracked());
     let renew = matches!(kind.purpose(), Purpose::Webhook | Purpose::CodeHost)
         .then(|| prompt.item("key-round", "Renew secret…", "Renew the secret?".into(), move || renewal_form(page, id)));
     let replace = matches!(kind.purpose(), Purpose::DirectMessages | Purpose::CodeHost)
@@ -101,6 +156,8 @@ fn menu(page: Context, connection: &Connection, name: &str) -> AnyView {
     let label = format!("More about {name}");
     view! {
         <Menu id=format!("connection-{id}") label>
+            {rename}
+            <button type="button" on:click=take_over><Icon name="users"/> "Take over…"</button>
             {renew}
             {replace}
             <button type="button" class="danger" on:click=remove><Icon name="trash-2"/> "Remove…"</button>

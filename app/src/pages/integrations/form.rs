@@ -1,6 +1,6 @@
-//! The forms that add a connection and replace its token.
+//! The forms that add a connection, rename it and replace its token.
 
-use api::integrations::{AddConnection, ReplaceToken};
+use api::integrations::{AddConnection, RenameConnection, ReplaceToken};
 use leptos::prelude::*;
 use model::ids::ConnectionId;
 use model::integration::{ConnectionKind, EVENT_TYPES, Purpose};
@@ -16,7 +16,7 @@ pub(super) fn add_form(page: Context, kind: ConnectionKind) -> AnyView {
         Purpose::CodeHost => (call_for_secret(page), Some(choice("requires_design", "true", "Fail pull requests that name no design"))),
         Purpose::Channel | Purpose::DirectMessages => (page.prompt.call("Connection added. Send a test to try it."), None),
     };
-    let problem = field_errors(move || call.value().get(), &["url", "token"]);
+    let problem = field_errors(move || call.value().get(), &["name", "url", "token"]);
     let Guide { steps, address: (label, hint), is_address_optional, token } = guide(kind);
     let fields = hidden_fields(vec![("team", page.team.get_value()), ("kind", kind.as_str().into())]);
     let token = token.map(|label| token_field(label, problem("token")));
@@ -26,6 +26,7 @@ pub(super) fn add_form(page: Context, kind: ConnectionKind) -> AnyView {
             <p>{steps}</p>
             <Field name="url" label hint optional=is_address_optional maxlength=2000 problem=problem("url")/>
             {token}
+            {name_field(String::new(), problem("name"))}
             {choices}
             <FormError problem=problem("")/>
             {page.prompt.buttons("Add", false, call.pending())}
@@ -48,6 +49,25 @@ pub(super) fn token_form(page: Context, connection: ConnectionId, kind: Connecti
         </CallForm>
     }
     .into_any()
+}
+
+pub(super) fn name_form(page: Context, connection: ConnectionId, name: String) -> AnyView {
+    let call = page.prompt.call::<RenameConnection>("Connection renamed.");
+    let problem = field_errors(move || call.value().get(), &["name"]);
+    view! {
+        <CallForm to=call class="stack">
+            {hidden_fields(page.fields(connection))}
+            {name_field(name, problem("name"))}
+            <FormError problem=problem("")/>
+            {page.prompt.buttons("Rename", false, call.pending())}
+        </CallForm>
+    }
+    .into_any()
+}
+
+fn name_field(value: String, problem: Signal<Option<String>>) -> AnyView {
+    view! { <Field name="name" label="Name" hint="Tells other admins what it is for." value optional=true maxlength=100 problem/> }
+        .into_any()
 }
 
 fn token_field(label: &'static str, problem: Signal<Option<String>>) -> AnyView {

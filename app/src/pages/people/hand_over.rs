@@ -65,7 +65,7 @@ pub fn erase_form(account: AccountId, email: String, prompt: Prompt) -> AnyView 
         let places = if still_named_in.is_empty() {
             String::new()
         } else {
-            format!(" Of the designs that you can read, these have it: {}.", still_named_in.join(", "))
+            format!(" Of the places that you can read, these have it: {}.", still_named_in.join(", "))
         };
         view! {
             <CallForm to=call class="stack">

@@ -1,5 +1,6 @@
 //! The bodies of the REST answers. Clients rely on them, so fields may only be added.
 
+use model::account::Person;
 use model::integration::{Connection, ConnectionKind, Connections, Delivery, NewSecret};
 use model::page::Page;
 use serde::Serialize;
@@ -16,6 +17,16 @@ pub struct Hook {
     id: Uuid,
     #[schema(value_type = ConnectionKinds)]
     kind: ConnectionKind,
+    /// What an admin has called it.
+    name: Option<String>,
+    /// The name of the admin who added it. Null if that is not known.
+    added_by: Option<String>,
+    added_by_id: Option<Uuid>,
+    /// The name of the admin who answers for it in their place.
+    taken_over_by: Option<String>,
+    taken_over_by_id: Option<Uuid>,
+    /// Whether the admin who answers for it has left, is suspended or is no longer an admin. Only a code host stays on then.
+    orphaned: bool,
     /// The part of its address that is no secret.
     label: String,
     /// The types of event that a webhook has chosen. Null if it gets all, or is no webhook.
@@ -30,8 +41,24 @@ pub struct Hook {
 }
 
 impl From<Connection> for Hook {
-    fn from(Connection { id, kind, label, types, requires_design, inbound_url, off, problem }: Connection) -> Self {
-        Self { id: id.0, kind, label, types, requires_design, inbound_url, on: off.is_none(), problem: off.or(problem) }
+    fn from(connection: Connection) -> Self {
+        let id = |person: Option<&Person>| Some(person?.id?.0);
+        Self {
+            id: connection.id.0,
+            kind: connection.kind,
+            name: connection.name,
+            added_by_id: id(connection.added_by.as_ref()),
+            added_by: connection.added_by.map(|person| person.name),
+            taken_over_by_id: id(connection.taken_over_by.as_ref()),
+            taken_over_by: connection.taken_over_by.map(|person| person.name),
+            orphaned: connection.orphaned,
+            label: connection.label,
+            types: connection.types,
+            requires_design: connection.requires_design,
+            inbound_url: connection.inbound_url,
+            on: connection.off.is_none(),
+            problem: connection.off.or(connection.problem),
+        }
     }
 }
 

@@ -1,12 +1,13 @@
 //! A team's connections.
 
-use model::ids::{ConnectionId, TeamId};
+use model::account::Person;
+use model::ids::{AccountId, ConnectionId, TeamId};
 use model::integration::ConnectionKind;
 use sqlx::PgExecutor;
 use time::OffsetDateTime;
 
 use crate::Writer;
-use crate::decode::parse_enum;
+use crate::decode::{parse_enum, person};
 
 #[derive(Clone, Debug)]
 pub struct ConnectionRow {
@@ -22,14 +23,30 @@ pub struct ConnectionRow {
     pub requires_design: bool,
     pub off: Option<String>,
     pub failing_since: Option<OffsetDateTime>,
-    /// The outcome of its last failure, while it is failing.
+    /// The outcome of its last failure, while it is failing or a status cannot be set.
     pub problem: Option<String>,
+    /// Whether Quorum switched it off.
+    pub is_broken: bool,
+    pub name: Option<String>,
+    pub added_by: Option<Person>,
+    pub taken_over_by: Option<Person>,
+    /// Since when its keeper is no admin of the team.
+    pub orphaned_at: Option<OffsetDateTime>,
+}
+
+impl ConnectionRow {
+    /// Returns the admin who answers for it, if that is known.
+    pub fn keeper(&self) -> Option<AccountId> {
+        self.taken_over_by.as_ref().or(self.added_by.as_ref())?.id
+    }
 }
 
 pub struct NewConnection<'a> {
     pub id: ConnectionId,
     pub team: TeamId,
     pub kind: ConnectionKind,
+    pub name: Option<&'a str>,
+    pub added_by: AccountId,
     pub label: &'a str,
     pub secrets: &'a [u8],
     pub types: Option<&'a [String]>,
@@ -39,7 +56,10 @@ pub struct NewConnection<'a> {
 /// Inserts a connection, which gets the events from now on by the database's clock, as they are dated by it.
 pub async fn insert(db: &mut Writer, new: NewConnection<'_>) -> sqlx::Result<()> {
     let query = sqlx::query!(
-        "insert into connections (id, team, kind, label, secrets, types, requires_design, created_at) values ($1, $2, $3, $4, $5, $6, $7, now())",
+        "
+        insert into connections (id, team, kind, label, secrets, types, requires_design, name, added_by, created_at)
+        values ($1, $2, $3, $4, $5, $6, $7, $8, $9, now())
+        ",
         new.id.0,
         new.team.0,
         new.kind.as_str(),
@@ -47,6 +67,8 @@ pub async fn insert(db: &mut Writer, new: NewConnection<'_>) -> sqlx::Result<()>
         new.secrets,
         new.types,
         new.requires_design,
+        new.name,
+        new.added_by.0,
     );
     query.execute(&mut **db).await.map(drop)
 }
@@ -55,7 +77,10 @@ pub async fn insert(db: &mut Writer, new: NewConnection<'_>) -> sqlx::Result<()>
 pub async fn list(db: impl PgExecutor<'_>, team: Option<TeamId>, id: Option<ConnectionId>) -> sqlx::Result<Vec<ConnectionRow>> {
     let query = sqlx::query!(
         "
-        select connections.id, team, teams.slug, kind, label, secrets, types, requires_design, off, failing_since, problem
+        select connections.id, team, teams.slug, kind, label, secrets, types, requires_design, off, failing_since,
+            coalesce(problem, (select reason from unset_statuses where connection = connections.id order by since desc limit 1)) as problem,
+            is_broken, connections.name, orphaned_at, added_by, (select name from accounts where id = added_by) as adder,
+            taken_over_by, (select name from accounts where id = taken_over_by) as taker
         from connections join teams on teams.id = connections.team
         where ($1::uuid is null or team = $1) and ($2::uuid is null or connections.id = $2)
         order by connections.id
@@ -76,6 +101,11 @@ pub async fn list(db: impl PgExecutor<'_>, team: Option<TeamId>, id: Option<Conn
             off: row.off,
             failing_since: row.failing_since,
             problem: row.problem,
+            is_broken: row.is_broken,
+            name: row.name,
+            added_by: row.added_by.map(|id| person(Some(id), row.adder)),
+            taken_over_by: row.taken_over_by.map(|id| person(Some(id), row.taker)),
+            orphaned_at: row.orphaned_at,
         })
     });
     rows.collect()
@@ -87,6 +117,17 @@ pub async fn delete(db: &mut Writer, id: ConnectionId) -> sqlx::Result<()> {
 
 pub async fn update_secrets(db: &mut Writer, id: ConnectionId, secrets: &[u8]) -> sqlx::Result<()> {
     sqlx::query!("update connections set secrets = $2 where id = $1", id.0, secrets).execute(&mut **db).await.map(drop)
+}
+
+pub async fn update_name(db: &mut Writer, id: ConnectionId, name: Option<&str>) -> sqlx::Result<()> {
+    sqlx::query!("update connections set name = $2 where id = $1", id.0, name).execute(&mut **db).await.map(drop)
+}
+
+/// Makes an admin answer for a connection.
+pub async fn update_keeper(db: &mut Writer, id: ConnectionId, admin: AccountId) -> sqlx::Result<()> {
+    let query =
+        sqlx::query!("update connections set taken_over_by = nullif($2, added_by), orphaned_at = null where id = $1", id.0, admin.0);
+    query.execute(&mut **db).await.map(drop)
 }
 
 /// Switches a connection on with a clean slate, or off with a reason. Returns false if it was so already.
@@ -136,7 +177,7 @@ pub async fn list_given_up(db: impl PgExecutor<'_>, before: OffsetDateTime, atte
     Ok(query.fetch_all(db).await?.into_iter().map(ConnectionId).collect())
 }
 
-/// Lists the addresses of a team's admins, who hear of a connection that is switched off.
+/// Lists the addresses of a team's admins, who hear of a connection's trouble.
 pub async fn list_admin_addresses(db: impl PgExecutor<'_>, team: TeamId) -> sqlx::Result<Vec<String>> {
     let query = sqlx::query_scalar!(
         "

@@ -1,6 +1,6 @@
 //! Takes a person's names and addresses out of the database. `docs/people.md` lists what remains.
 
-use model::ids::AccountId;
+use model::ids::{AccountId, TeamId};
 use sqlx::PgExecutor;
 use time::OffsetDateTime;
 use uuid::Uuid;
@@ -9,8 +9,10 @@ use crate::Writer;
 
 /// All that a person has been called.
 pub struct Traces {
-    /// Also their earlier names, and those that guest links gave them.
+    /// Also their earlier names, and those that guest links and repositories gave them.
     pub names: Vec<String>,
+    /// What follows the `@` where they are mentioned: a name, also escaped as in Markdown or cut off with an ellipsis.
+    pub mentions: Vec<String>,
     /// In lower case.
     pub addresses: Vec<String>,
     /// For each address, until when it was theirs. Later it may be somebody else's.
@@ -23,18 +25,39 @@ pub async fn find_traces(db: impl PgExecutor<'_>, account: AccountId, now: Offse
     sqlx::query_file_as!(Traces, "src/people/erasure/traces.sql", account.0, now).fetch_one(db).await
 }
 
-/// Lists the designs whose current texts, comments or summaries have one of their names or addresses outside a mention that erasing removes.
-/// A `viewer` learns only of the designs that they can read.
+/// Notes the names that a repository gives to the holders of these addresses, if they are or were in the team.
+pub async fn add_other_names(db: impl PgExecutor<'_>, team: TeamId, addresses: &[String], names: &[String]) -> sqlx::Result<()> {
+    let query = sqlx::query!(
+        "
+        update accounts set other_names = new.names || other_names
+        from (
+            select accounts.id, array_agg(distinct author.name) as names
+            from unnest($2::text[], $3::text[]) as author (address, name) join accounts on lower(accounts.email) = author.address
+            where author.name <> all(array['', accounts.name] || accounts.other_names) and (
+                exists (select from members where team = $1 and account = accounts.id)
+                or exists (select from history where team = $1 and account = accounts.id)
+            )
+            group by accounts.id
+        ) as new
+        where accounts.id = new.id
+        ",
+        team.0,
+        addresses,
+        names,
+    );
+    query.execute(db).await.map(drop)
+}
+
+/// Lists the places, such as `payments/D-1` or `payments/integrations`, where a typed name or address stays.
+/// A `viewer` learns only of those that they can read.
 pub async fn list_still_named(
     db: impl PgExecutor<'_>,
     account: AccountId,
     traces: &Traces,
     viewer: Option<AccountId>,
 ) -> sqlx::Result<Vec<String>> {
-    let words = [traces.names.as_slice(), traces.addresses.as_slice()].concat();
-    sqlx::query_file_scalar!("src/people/erasure/still_named.sql", account.0, &words, &traces.teams, viewer.map(|viewer| viewer.0))
-        .fetch_all(db)
-        .await
+    let (Traces { names, mentions, addresses, teams, .. }, viewer) = (traces, viewer.map(|viewer| viewer.0));
+    sqlx::query_file_scalar!("src/people/erasure/still_named.sql", account.0, names, teams, viewer, addresses, mentions).fetch_all(db).await
 }
 
 /// Returns whether an account is erased, and keeps that so until the transaction ends.
@@ -45,9 +68,10 @@ pub async fn is_erased(db: impl PgExecutor<'_>, account: AccountId) -> sqlx::Res
 
 /// Erases an account that is suspended and in no team.
 pub async fn erase(db: &mut Writer, account: AccountId, traces: &Traces, now: OffsetDateTime) -> sqlx::Result<()> {
-    let Traces { names, addresses, until, teams } = traces;
+    let Traces { names, mentions, addresses, until, teams } = traces;
     sqlx::query_file!("src/people/erasure/addresses.sql", account.0, addresses, until, now).execute(&mut **db).await?;
-    sqlx::query_file!("src/people/erasure/names.sql", account.0, names, teams).execute(&mut **db).await?;
+    sqlx::query_file!("src/people/erasure/names.sql", account.0, names, teams, mentions).execute(&mut **db).await?;
+    sqlx::query_file!("src/people/erasure/answers.sql", names, mentions, addresses, teams).execute(&mut **db).await?;
     sqlx::query_file!("src/people/erasure/mentions.sql", account.0).execute(&mut **db).await?;
     sqlx::query_file!("src/people/erasure/account.sql", account.0, now).execute(&mut **db).await?;
     // Nobody has edited the comments whose mentions changed, so the feed must not say so.

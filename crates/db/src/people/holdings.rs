@@ -24,6 +24,8 @@ pub struct HeldDesign {
     pub has_proposals: bool,
     /// Whether an open thread or follow-up is assigned to them.
     pub has_points: bool,
+    /// Whether a proposal waits for their review.
+    pub has_reviews: bool,
     /// Whether they started a blocking thread that is open.
     pub blocks: bool,
     /// The guests of their links that work, with "anyone with the link" for the others.
@@ -47,7 +49,7 @@ pub async fn list_labels(db: impl PgExecutor<'_>, team: TeamId, account: Account
         .await
 }
 
-/// Lists the teams that an account is in or owns something in.
+/// Lists the teams that an account is in, owns something in, or answers for a connection of.
 pub async fn list_teams(db: impl PgExecutor<'_>, account: AccountId) -> sqlx::Result<Vec<TeamRow>> {
     let query = sqlx::query!(
         "
@@ -55,6 +57,7 @@ pub async fn list_teams(db: impl PgExecutor<'_>, account: AccountId) -> sqlx::Re
         where id in (
             select team from members where account = $1
             union select team from designs where owner = $1
+            union select team from connections where coalesce(taken_over_by, added_by) = $1
             union select coalesce(owners.team, designs.team) from owners left join designs on designs.id = design where account = $1
         )
         order by id
@@ -100,6 +103,21 @@ pub async fn list_proposals(db: impl PgExecutor<'_>, team: TeamId, account: Acco
         "select id from proposals where created_by = $2 and state in ('draft', 'in_review') and design in (select id from designs where team = $1)",
         team.0,
         account.0,
+    );
+    Ok(query.fetch_all(db).await?.into_iter().map(ProposalId).collect())
+}
+
+/// Lists the proposals that wait for one account's review, and that another can read and has not written in.
+pub async fn list_reviews(db: impl PgExecutor<'_>, team: TeamId, (from, to): (AccountId, AccountId)) -> sqlx::Result<Vec<ProposalId>> {
+    let query = sqlx::query_scalar!(
+        "
+        select proposals.id from proposals join designs on designs.id = proposals.design
+        where designs.team = $1 and proposals.id in (select reviews_waiting_for($2)) and readable(designs, $3)
+            and not exists (select from contributions where document = proposals.id and account = $3)
+        ",
+        team.0,
+        from.0,
+        to.0,
     );
     Ok(query.fetch_all(db).await?.into_iter().map(ProposalId).collect())
 }

@@ -11,6 +11,7 @@ with held as (
         ) as is_only_reader,
         designs.id in (select design from proposals where created_by = $2 and state in ('draft', 'in_review')) as has_proposals,
         designs.id in (select design from threads where team = $1 and assignee = $2 and resolved_at is null) as has_points,
+        designs.id in (select design from proposals where id in (select reviews_waiting_for($2))) as has_reviews,
         designs.id in (
             select threads.design from threads join proposals on proposals.id = threads.proposal and proposals.state in ('draft', 'in_review')
             where threads.team = $1 and threads.created_by = $2 and threads.kind = 'blocking' and threads.resolved_at is null
@@ -24,7 +25,8 @@ with held as (
     where designs.team = $1 and designs.moved_to is null
 )
 select id as "id!", number as "number!", title, restricted as "restricted!", owns as "owns!", owns_section as "owns_section!",
-    is_only_reader as "is_only_reader!", has_proposals as "has_proposals!", has_points as "has_points!", blocks as "blocks!", guests as "guests!"
+    is_only_reader as "is_only_reader!", has_proposals as "has_proposals!", has_points as "has_points!", has_reviews as "has_reviews!",
+    blocks as "blocks!", guests as "guests!"
 from held
-where owns or owns_section or is_only_reader or has_proposals or has_points or blocks or guests <> '{}'
+where owns or owns_section or is_only_reader or has_proposals or has_points or has_reviews or blocks or guests <> '{}'
 order by number

@@ -49,7 +49,7 @@ pub async fn insert_version(db: &mut Writer, new: NewVersion<'_>) -> sqlx::Resul
     sqlx::query!(
         "
         insert into versions (design, number, title, text, content_hash, sections, update, state, created_at, pictures, pictures_hash)
-        values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)
+        values ($1, $2, $3, $4, $5, jsonb_set($6, '{0,rules}', '2'), $7, $8, $9, $10, $11)
         ",
         new.design.0,
         new.number,
@@ -199,7 +199,8 @@ pub struct DecisionRow {
 pub async fn find(db: impl PgExecutor<'_>, design: DesignId, version: i32) -> sqlx::Result<Option<DecisionRow>> {
     let row = sqlx::query!(
         r#"
-        select versions.title, versions.text, versions.content_hash, decisions.why, decisions.revision, decisions.merged_at,
+        select versions.title, versions.text, versions.content_hash, decisions.revision, decisions.merged_at,
+            without_authors(decisions.why, decisions.erased_names) as "why!",
             case when accounts.erased_at is null then decisions.via end as via, decisions.erased_names,
             versions.pictures as "pictures: Json<PictureMap>", versions.pictures_hash, decisions.imported as "imported: Json<Origin>",
             decisions.authors as "authors: Json<Vec<Person>>", decisions.suggesters as "suggesters: Json<Vec<Person>>",

@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::account::Person;
 use crate::ids::ConnectionId;
 
 mod delivery;
@@ -106,6 +107,14 @@ impl std::str::FromStr for ConnectionKind {
 pub struct Connection {
     pub id: ConnectionId,
     pub kind: ConnectionKind,
+    /// What an admin has called it.
+    pub name: Option<String>,
+    pub added_by: Option<Person>,
+    /// Who answers for it in place of the admin who added it.
+    pub taken_over_by: Option<Person>,
+    /// Whether the admin who answers for it has left, is suspended or is no longer an admin.
+    #[serde(default)]
+    pub orphaned: bool,
     /// The part of its address that is no secret.
     pub label: String,
     /// For a webhook, the types of event that it gets; `None` means all.

@@ -29,7 +29,7 @@ pub struct Home {
     pub broken: Vec<BrokenConnection>,
 }
 
-/// A connection that Quorum has switched off.
+/// A connection that Quorum has switched off, that has lost its admin, or that cannot set a pull request's status.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BrokenConnection {
     pub id: ConnectionId,
@@ -38,6 +38,10 @@ pub struct BrokenConnection {
     pub team_name: String,
     pub kind: ConnectionKind,
     pub label: String,
+    #[serde(default)]
+    pub is_on: bool,
+    #[serde(default)]
+    pub is_orphaned: bool,
 }
 
 /// In display order. A proposal is in exactly one section.

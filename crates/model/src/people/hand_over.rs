@@ -25,6 +25,6 @@ pub struct Holdings {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ErasurePlan {
     pub teams: Vec<Holdings>,
-    /// The designs in which somebody has typed their name or address, such as `payments/D-1`.
+    /// Where somebody has typed their name or address, such as `payments/D-1` or `payments/integrations`.
     pub still_named_in: Vec<String>,
 }

@@ -13,6 +13,7 @@ use url::{Position, Url};
 use super::connections::{commit, find};
 use super::secrets::Secrets;
 use super::{chat, code_hosts};
+use crate::input::identifiers;
 use crate::operating::security_events::Action;
 use crate::{Error, Handle, Result, Service};
 
@@ -29,9 +30,10 @@ impl Handle<AddConnection> for Service {
     async fn handle(
         &self,
         caller: &Caller,
-        AddConnection { team, kind, url, token, types, requires_design }: AddConnection,
+        AddConnection { team, kind, name, url, token, types, requires_design }: AddConnection,
     ) -> Result<NewSecret> {
         let grant = self.authorize_integrations(caller, &team).await?;
+        let name = check_name(&name)?;
         // Chat and e-mail programs put these around an address.
         let url = url.trim().trim_matches(['<', '>', '"', '\'', '`']);
         let (url, types) = match kind.purpose() {
@@ -53,7 +55,8 @@ impl Handle<AddConnection> for Service {
         if db::connections::list(&mut *change.tx, Some(grant.team), None).await?.len() >= MAX_CONNECTIONS {
             return Err(Error::conflict("too-many-connections", "This team has reached the limit of 20 connections. Remove one first."));
         }
-        let new = NewConnection { id, team: grant.team, kind, label: &label, secrets: &sealed, types: types.as_deref(), requires_design };
+        let (team, added_by, types) = (grant.team, grant.account, types.as_deref());
+        let new = NewConnection { id, team, kind, name, added_by, label: &label, secrets: &sealed, types, requires_design };
         db::connections::insert(&mut change.tx, new).await?;
         let row = find(&mut change, id).await?;
         commit(change, &row, (Action::ConnectionAdded, "added")).await?;
@@ -91,6 +94,10 @@ fn check_types(types: &[String]) -> Result<Option<Vec<String>>> {
     }
     let chosen = EVENT_TYPES.into_iter().map(String::from).filter(|kind| types.contains(kind));
     Ok((!types.is_empty()).then(|| chosen.collect()))
+}
+
+pub(super) fn check_name(name: &str) -> Result<Option<&str>> {
+    (!name.trim().is_empty()).then(|| identifiers::name("name", name)).transpose()
 }
 
 pub(super) fn check_token(token: &str) -> Result<String> {

@@ -1,6 +1,6 @@
 //! What an admin does with a team's connections.
 
-use api::integrations::{ListConnections, RemoveConnection, RenewSecret, ReplaceToken, SwitchConnection};
+use api::integrations::{ListConnections, RemoveConnection, RenameConnection, RenewSecret, ReplaceToken, SwitchConnection};
 use async_trait::async_trait;
 use db::connections::ConnectionRow;
 use db::locks::TeamLock;
@@ -11,8 +11,9 @@ use model::role::Permission;
 use model::token::Scope;
 use serde_json::json;
 
-use super::adding::check_token;
+use super::adding::{check_name, check_token};
 use super::deliveries::CHANNEL_GIVE_UP;
+use super::orphans::take_over;
 use super::secrets::{Opened, WRONG_KEY};
 use crate::access::{Grant, has_scope};
 use crate::change::Change;
@@ -43,6 +44,15 @@ impl Handle<RemoveConnection> for Service {
 }
 
 #[async_trait]
+impl Handle<RenameConnection> for Service {
+    async fn handle(&self, caller: &Caller, RenameConnection { team, connection, name }: RenameConnection) -> Result<()> {
+        let (mut change, row) = self.change_connection(caller, &team, connection).await?;
+        db::connections::update_name(&mut change.tx, connection, check_name(&name)?).await?;
+        commit(change, &row, (Action::ConnectionChanged, "renamed")).await
+    }
+}
+
+#[async_trait]
 impl Handle<SwitchConnection> for Service {
     async fn handle(&self, caller: &Caller, SwitchConnection { team, connection, on }: SwitchConnection) -> Result<()> {
         let (mut change, row) = self.change_connection(caller, &team, connection).await?;
@@ -50,6 +60,9 @@ impl Handle<SwitchConnection> for Service {
             return Ok(());
         }
         if on {
+            if row.orphaned_at.is_some() {
+                take_over(&mut change, &row).await?;
+            }
             catch_up(&mut change, &row).await?;
         }
         commit(change, &row, (Action::ConnectionChanged, if on { "switched on" } else { "switched off" })).await
@@ -81,6 +94,8 @@ impl Handle<ReplaceToken> for Service {
         }
         secrets.token = check_token(&token)?;
         db::connections::update_secrets(&mut change.tx, connection, &self.seal(connection, &secrets)?).await?;
+        // A Slack token chooses the workspace that messages go to.
+        take_over(&mut change, &row).await?;
         db::deliveries::requeue(&mut change.tx, connection, None).await?;
         commit(change, &row, (Action::ConnectionChanged, "given a new token")).await
     }
@@ -111,11 +126,15 @@ impl Service {
     }
 
     pub(super) fn describe_connection(&self, row: ConnectionRow) -> Connection {
-        let ConnectionRow { id, kind, label, types, requires_design, off, problem, .. } = row;
+        let ConnectionRow { id, kind, name, added_by, taken_over_by, orphaned_at, label, types, requires_design, off, problem, .. } = row;
         let inbound_url = (kind.purpose() == Purpose::CodeHost).then(|| self.config.links.page(&format!("/hooks/{id}")));
         Connection {
             id,
             kind,
+            name,
+            added_by,
+            taken_over_by,
+            orphaned: orphaned_at.is_some(),
             label,
             types: types.filter(|_| kind.purpose() == Purpose::Webhook),
             requires_design,
@@ -126,13 +145,18 @@ impl Service {
     }
 }
 
-/// Queues what a connection has missed: for a webhook also what was given up, and for a channel only what is still news.
-async fn catch_up(change: &mut Change, row: &ConnectionRow) -> Result<()> {
+/// Queues what a connection has missed: for a webhook also what was given up, and for a channel only what is still news,
+/// or was when its admin left.
+pub(super) async fn catch_up(change: &mut Change, row: &ConnectionRow) -> Result<()> {
     match row.kind.purpose() {
         Purpose::Webhook => db::deliveries::revive_failed(&mut change.tx, row.id).await?,
         Purpose::Channel => {
             let why = "It was over an hour old when the connection was switched on.";
-            db::deliveries::give_up_before(&mut change.tx, row.id, change.at - CHANNEL_GIVE_UP, why).await?;
+            let waits_since = row.orphaned_at.filter(|_| row.is_broken);
+            db::deliveries::give_up_before(&mut change.tx, row.id, waits_since.unwrap_or(change.at) - CHANNEL_GIVE_UP, why).await?;
+            if waits_since.is_some() {
+                db::deliveries::redate_waiting(&mut change.tx, row.id, change.at).await?;
+            }
         }
         Purpose::DirectMessages | Purpose::CodeHost => {}
     }

@@ -123,6 +123,7 @@ async fn pass_on<By>(change: &mut Change<By>, team: TeamId, (from, to): (Account
     }
     db::holdings::pass_owners(&mut change.tx, team, &designs, (from, to)).await?;
     pass_turns(change, team, (from, to)).await?;
+    pass_reviews(change, team, (from, to)).await?;
     db::shares::revoke_by_maker(&mut change.tx, team, from, change.at).await?;
     change.audit_in(team, "work_handed_over", json!({ "account": { "id": from }, "successor": { "id": to } }));
     change.log(Action::HandedOver, from, &format!("in {slug}"));
@@ -156,6 +157,18 @@ async fn pass_turns<By>(change: &mut Change<By>, team: TeamId, (from, to): (Acco
         change
             .notify(&[to], Notification { reason: InboxReason::Nudged, team, proposal, thread: None, actor, detail: &handed, at })
             .await?;
+    }
+    Ok(())
+}
+
+/// Asks the successor in the leaver's place, as if the leaver had delegated. The job that follows tells the successor.
+async fn pass_reviews<By>(change: &mut Change<By>, team: TeamId, (from, to): (AccountId, AccountId)) -> Result<()> {
+    for proposal in db::holdings::list_reviews(&mut *change.tx, team, (from, to)).await? {
+        if db::review_requests::delegate(&mut change.tx, proposal, (from, to), change.at).await? {
+            db::review_requests::clear_declines(&mut change.tx, proposal, &[to.into()]).await?;
+            db::review_requests::excuse(&mut change.tx, proposal, from, change.at).await?;
+            change.broadcast(Hint::Proposal { team, id: proposal });
+        }
     }
     Ok(())
 }

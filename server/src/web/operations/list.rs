@@ -101,6 +101,8 @@ pub static OPERATIONS: &[Entry] = &[
     Entry::of::<api::integrations::ListConnections>(),
     Entry::of::<api::integrations::ListDeliveries>(),
     Entry::of::<api::integrations::RemoveConnection>(),
+    Entry::of::<api::integrations::RenameConnection>(),
+    Entry::of::<api::integrations::TakeOverConnection>(),
     Entry::of::<api::integrations::RenewSecret>(),
     Entry::of::<api::integrations::ReplaceToken>(),
     Entry::of::<api::integrations::SendAgain>(),

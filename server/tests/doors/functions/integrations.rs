@@ -11,6 +11,8 @@ pub fn rows() -> Vec<Row> {
         function("integrations/add", Administer, "invalid url", team_form),
         function("integrations/remove", Administer, "hidden", |ids| form(&[("team", &ids.slug), ("connection", &ids.unknown)])),
         function("integrations/switch", Administer, "done", connection_form),
+        function("integrations/rename", Administer, "done", connection_form),
+        function("integrations/take_over", Administer, "done", connection_form),
         function("integrations/renew", Administer, "conflict no-key", connection_form),
         function("integrations/replace_token", Administer, "conflict no-key", connection_form),
         function("integrations/test", Administer, "conflict no-key", connection_form),

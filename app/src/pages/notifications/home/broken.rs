@@ -1,4 +1,4 @@
-//! Tells an admin of the connections that Quorum has switched off.
+//! Tells an admin of the connections that Quorum has switched off, or that cannot set a status.
 
 use api::integrations::SwitchConnection;
 use leptos::prelude::*;
@@ -12,16 +12,22 @@ pub(super) fn notice(home: Refetchable<Home>) -> AnyView {
     let broken = Memo::new(move |_| home.with(|home| home.broken.clone()));
     let keep_off = Call::<SwitchConnection>::new();
     on_success(keep_off.value().into(), move |()| home.refetch());
-    let one = move |BrokenConnection { id, team, team_name, kind, label }| {
-        let text = format!("Quorum has switched off a connection of {team_name}: {} at {label}.", kind.title());
+    let one = move |BrokenConnection { id, team, team_name, kind, label, is_on, is_orphaned }| {
+        let trouble = match (is_on, is_orphaned) {
+            (true, true) => "needs an admin to take over a connection of",
+            (true, false) => "cannot set a pull request’s status for",
+            (false, _) => "has switched off a connection of",
+        };
+        let text = format!("Quorum {trouble} {team_name}: {} at {label}.", kind.title());
         let (href, request) = (links::integrations(&team), SwitchConnection { team, connection: id, on: false });
         let dismiss = move |_| keep_off.send(&request);
+        let leave_off = (!is_on).then(|| view! { <button type="button" class="button quiet" on:click=dismiss>"Leave it off"</button> });
         view! {
             <Notice tone=Tone::Warning>
                 <p>{text}</p>
                 <div class="line">
                     <a class="button" href=href>"See why"</a>
-                    <button type="button" class="button quiet" on:click=dismiss>"Leave it off"</button>
+                    {leave_off}
                 </div>
             </Notice>
         }

@@ -1,4 +1,4 @@
-//! The connections that Quorum has switched off, of which Home tells their teams' admins.
+//! The connections that Quorum has switched off, that have lost their admin or that cannot set a status, of which Home tells their teams' admins.
 
 use model::home::BrokenConnection;
 use model::ids::ConnectionId;
@@ -9,12 +9,14 @@ use crate::decode::parse_enum;
 
 pub async fn list_broken_connections(db: impl PgExecutor<'_>, teams: &[Uuid]) -> sqlx::Result<Vec<BrokenConnection>> {
     let query = sqlx::query!(
-        "
-        select connections.id, teams.slug, teams.name, connections.kind, connections.label
+        r#"
+        select connections.id, teams.slug, teams.name, connections.kind, connections.label, off is null as "is_on!",
+            orphaned_at is not null as "is_orphaned!"
         from connections join teams on teams.id = connections.team
-        where connections.team = any($1) and is_broken
+        where connections.team = any($1)
+            and (is_broken or off is null and (orphaned_at is not null or exists (select from unset_statuses where connection = connections.id)))
         order by connections.id
-        ",
+        "#,
         teams,
     );
     let rows = query.fetch_all(db).await?.into_iter();
@@ -25,6 +27,8 @@ pub async fn list_broken_connections(db: impl PgExecutor<'_>, teams: &[Uuid]) ->
             team_name: row.name,
             kind: parse_enum(&row.kind)?,
             label: row.label,
+            is_on: row.is_on,
+            is_orphaned: row.is_orphaned,
         })
     })
     .collect()

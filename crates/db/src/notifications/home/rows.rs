@@ -90,7 +90,8 @@ pub async fn load_rows(
                 end,
                 designs.changed_at
             ) as "moved_at!",
-            left(coalesce(decisions.summary, decisions.why, proposals.close_reason), 1000) as "summary?",
+            left(coalesce(decisions.summary, without_authors(decisions.why, decisions.erased_names), proposals.close_reason), 1000)
+                as "summary?",
             turns.id as "turn?", turns.at as "turn_at?", turns.count as "turns!", turns.others as "other_turns!",
             follow_up.what as "follow_up?: Json<FollowUp>", follow_up.due as "follow_up_due?"
         from proposals

@@ -1,13 +1,22 @@
--- Replaces the names $2 of account $1 where Quorum has copied them, in the teams $3; see erasure.rs.
+-- Replaces the names $2 and the mentions $4 of account $1 where Quorum has copied them, in the teams $3; see erasure.rs.
 with ours as (
     select id from designs where team = any($3)
+), mention as (
+    select '@' || whole_words($4) as pattern
 ), decided as (
     update decisions
     set erased_names = erased_names || array(
         select name from unnest($2::text[]) as name
-        where strpos(concat(gate, imported, settled, outcomes), substring(to_jsonb(name)::text from '^"(.*)"$')) > 0
+        where strpos(concat(gate, imported, to_jsonb(why)), substring(to_jsonb(name)::text from '^"(.*)"$')) > 0
+        union
+        select found[1]
+        from jsonb_array_elements_text(
+            jsonb_path_query_array(settled, '$[*].last.body') || jsonb_path_query_array(coalesce(outcomes, '[]'), '$[*].words')
+        ) as words, regexp_matches(words, (select pattern from mention), 'gi') as found
     )
     where design in (select id from ours)
+), proposed as (
+    update proposals set why = without_authors(why, $2) where design in (select id from ours) and why <> without_authors(why, $2)
 ), imported as (
     update sources
     set origin = jsonb_set(origin, '{authors}', (
@@ -21,12 +30,12 @@ with ours as (
     where outsiders && $2 and document in (select id from documents where team = any($3))
 ), followed as (
     -- a follow-up without words of its own has those of its first comment
-    update threads set follow_up = left(regexp_replace(follow_up, '@' || whole_words($2), '@former member', 'g'), 500)
-    where team = any($3) and follow_up ~ (select '@' || whole_words($2))
+    update threads set follow_up = left(regexp_replace(follow_up, (select pattern from mention), '@former member', 'gi'), 500)
+    where team = any($3) and follow_up ~* (select pattern from mention)
 ), quoted as (
     update inbox
-    set detail = jsonb_set(detail, '{quote}', to_jsonb(regexp_replace(detail ->> 'quote', '@' || whole_words($2), '@former member', 'g')))
-    where team = any($3) and detail ->> 'quote' ~ (select '@' || whole_words($2))
+    set detail = jsonb_set(detail, '{quote}', to_jsonb(regexp_replace(detail ->> 'quote', (select pattern from mention), '@former member', 'gi')))
+    where team = any($3) and detail ->> 'quote' ~* (select pattern from mention)
 ), shared as (
     update security_events set detail = regexp_replace(detail, 'shared by ' || whole_words($2), 'shared by former member')
     where detail ~ (select 'shared by ' || whole_words($2))
@@ -34,14 +43,14 @@ with ours as (
     update outgoing_mail
     set letter = letter || jsonb_build_object(
         'by', case when letter ->> 'by' = any($2) then 'former member' else letter ->> 'by' end,
-        'body', coalesce(regexp_replace(letter ->> 'body', '@' || whole_words($2), '@former member', 'g'), letter ->> 'body')
+        'body', coalesce(regexp_replace(letter ->> 'body', (select pattern from mention), '@former member', 'gi'), letter ->> 'body')
     )
     where letter ->> 'kind' = 'guest_reply' and (letter -> 'link' ->> 'team')::uuid = any($3)
 ), waiting as (
     update jobs
     set payload = payload || jsonb_build_object(
         'by', case when payload ->> 'by' = any($2) then 'former member' else payload ->> 'by' end,
-        'body', coalesce(regexp_replace(payload ->> 'body', '@' || whole_words($2), '@former member', 'g'), payload ->> 'body')
+        'body', coalesce(regexp_replace(payload ->> 'body', (select pattern from mention), '@former member', 'gi'), payload ->> 'body')
     )
     where kind = 'mail_guest' and payload ->> 'thread' in (select id::text from threads where team = any($3))
 )

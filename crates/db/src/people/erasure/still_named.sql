@@ -1,20 +1,87 @@
--- The designs of the teams $3 that $4 can read, in which somebody has typed one of the words $2 outside a comment's mention of $1.
-with typed (design, words) as (
-    select design, heading || ' ' || body from search_sections where team = any($3)
+-- The places in the teams $3 that $4 can read, in which somebody has typed one of the names $2 or addresses $5 of account $1.
+-- It leaves out what erasing removes, such as the mentions $6. A place is a design, or else a part of a team.
+with ours as (
+    select id from designs where team = any($3)
+), mention as (
+    select '\[@(\\.|[^]\\])*\]\([^()]*#person-' || $1::uuid || '\)' as link, '@' || whole_words($6) as plain
+), in_proposals (proposal, words) as (
+    select id, concat_ws(E'\t', title, without_authors(why, $2), close_reason) from proposals
     union all
-    select design, regexp_replace(body, '\[@(\\.|[^]\\])*\]\([^()]*#person-' || $1::uuid || '\)', '', 'g')
-    from comments join threads on threads.id = comments.thread
-    where threads.team = any($3)
+    select proposal, regexp_replace(note, link, '', 'g') from revisions, mention
     union all
-    select design, concat_ws(' ', title, why, close_reason, (select string_agg(summary, ' ') from reviews where proposal = proposals.id))
+    select proposal, concat_ws(E'\t', summary, dismiss_reason) from reviews
+    union all
+    select proposal, reason from declined
+    union all
+    select proposal, reason from overrides
+    union all
+    select proposal, concat_ws(E'\t', reason, evidence) from answers
+    union all
+    select proposal, answer from shares
+    union all
+    -- the search index has only one text of each design
+    select id, concat_ws(
+        E'\t',
+        (select text from revisions where proposal = proposals.id order by number desc limit 1),
+        (select text from checkpoints where document = proposals.id order by seq desc limit 1)
+    )
     from proposals
-    where design in (select id from designs where team = any($3))
+    where state <> 'merged' and design in (select id from ours)
+), in_threads (thread, words) as (
+    select id, concat_ws(E'\t', quote, regexp_replace(follow_up, plain, '', 'gi')) from threads, mention
     union all
-    select design, summary from decisions where design in (select id from designs where team = any($3))
+    select thread, regexp_replace(body, link, '', 'g') from comments, mention
+    union all
+    select thread, regexp_replace(earlier.body, link, '', 'g') from earlier_wordings as earlier join comments on comments.id = comment, mention
+    union all
+    select thread, replacement from suggested_edits
+), in_designs (design, words) as (
+    select design, words from in_proposals join proposals on proposals.id = proposal
+    union all
+    select design, words from in_threads join threads on threads.id = thread
+    union all
+    select id, title from designs
+    union all
+    select design, concat_ws(E'\t', heading, body) from search_sections
+    union all
+    select design, summary from decisions
+    union all
+    select design, regexp_replace(outcome ->> 'words', plain, '', 'gi') from decisions, jsonb_array_elements(outcomes) as outcome, mention
+    union all
+    select design, concat_ws(E'\t', detail ->> 'reason', detail ->> 'title', detail ->> 'from', detail ->> 'to') from history
+    union all
+    select design, path from sources
+), typed (team, design, part, words) as materialized (
+    select team, design, null, words from in_designs join designs on designs.id = design where team = any($3)
+    union all
+    select team, design, 'files', concat_ws(E'\t', path, text) from kept_files where team = any($3)
+    union all
+    select connections.team, designs.id, 'integrations', concat_ws(E'\t', pull_requests.name, pull_requests.title, url)
+    from pull_requests
+    join connections on connections.id = connection and connections.team = any($3)
+    left join named_designs on named_designs.pull_request = pull_requests.id
+    left join designs on designs.team = named_designs.team and designs.number = named_designs.number
+    union all
+    select team, null, 'integrations', concat_ws(E'\t', name, label) from connections where team = any($3)
+    union all
+    select id, null, 'settings', name from teams where id = any($3)
+    union all
+    select id, null, 'settings', jsonb_path_query(checklists, 'strict $.** ? (@.type() == "string")') #>> '{}' from teams where id = any($3)
+), patterns as (
+    -- A name of one word, such as May, counts only as it is written. A line can break within a longer one.
+    select whole_words($2) as exact, replace(
+        concat_ws('|', '@' || whole_words($2), whole_words($5::text[] || array(select name from unnest($2) as name where name like '% %'))),
+        ' ', '[ \n]+'
+    ) as loose
+), found as (
+    select distinct team, design, case when design is null then part end as part
+    from typed
+    where words ~ (select exact from patterns) or words ~* (select loose from patterns) or strpos(words, '#person-' || $1) > 0
 )
-select teams.slug || '/D-' || designs.number as "name!"
-from designs
-join teams on teams.id = designs.team
-where designs.id in (select design from typed where words ~ (select whole_words($2)))
-    and ($4::uuid is null or readable(designs, $4) and exists (select from roles where team = designs.team and account = $4))
-order by teams.slug, designs.number
+select teams.slug || '/' || coalesce('D-' || designs.number, part) as "name!"
+from found
+join teams on teams.id = found.team
+left join designs on designs.id = found.design
+where $4::uuid is null or (design is null or readable(designs, $4))
+    and exists (select from roles where team = found.team and account = $4 and (role = 'admin' or part is distinct from 'integrations'))
+order by teams.slug, designs.number, part

@@ -8,10 +8,21 @@ with entries as (
     from decisions
     where design in (select id from designs where team in (select team from entries union select team from members where account = $1))
 ), names as (
-    select name from accounts where id = $1
+    select unnest(name || other_names) as name from accounts where id = $1
     union select name from shares where account = $1
-    union select jsonb_path_query(record, 'lax $.** ? (@.id == $id).name', jsonb_build_object('id', $1)) #>> '{}' from records
+    -- In lax mode a list that has the account would match too, and give everybody's names.
+    union select jsonb_path_query(record, 'strict $.** ? (@.id == $id)', jsonb_build_object('id', $1)) ->> 'name' from records
     union select detail ->> 'name' from history where detail ->> 'account' = $1::text
+), called as (
+    select name from names
+    union
+    select regexp_replace(found[1], '\\(.)', '\1', 'g')
+    from comments, regexp_matches(body, '\[@((?:\\.|[^]\\])+)\]\([^()]*#person-' || $1 || '\)', 'g') as found
+    where strpos(body, '#person-' || $1) > 0
+), mentions as (
+    select name from called
+    union select regexp_replace(name, '([][\\`*_<>&~$])', '\\\1', 'g') from called
+    union select rtrim(left(name, kept)) || '…' from called, generate_series(2, least(length(name), 100) - 1) as kept
 ), addresses as (
     select lower(address) as address, max(until) as until
     from (
@@ -29,6 +40,7 @@ with entries as (
     group by 1
 )
 select array(select name from names where name <> 'former member') as "names!",
+    array(select name from mentions where name <> 'former member') as "mentions!",
     array(select address from addresses order by address) as "addresses!",
     array(select until from addresses order by address) as "until!",
     array(

@@ -19,6 +19,8 @@ pub struct NewestDecision {
     /// The threads that were still open.
     pub open: Vec<OpenRisk>,
     pub outcomes: Vec<ThreadOutcome>,
+    /// The names in it that must not be shown.
+    pub erased_names: Vec<String>,
     pub imported: bool,
     pub at: OffsetDateTime,
 }
@@ -26,7 +28,8 @@ pub struct NewestDecision {
 pub async fn find_newest(db: impl PgExecutor<'_>, design: DesignId) -> sqlx::Result<Option<NewestDecision>> {
     let row = sqlx::query!(
         r#"
-        select decisions.version, proposals.number, coalesce(decisions.summary, decisions.why) as "summary!", decisions.merged_at,
+        select decisions.version, proposals.number, decisions.merged_at, decisions.erased_names,
+            coalesce(decisions.summary, without_authors(decisions.why, decisions.erased_names)) as "summary!",
             decisions.votes as "votes: Json<Vec<Vote>>", decisions.risks as "risks: Json<Vec<OpenRisk>>",
             coalesce(decisions.outcomes, '[]') as "outcomes!: Json<Vec<ThreadOutcome>>", decisions.imported is not null as "imported!"
         from decisions
@@ -46,6 +49,7 @@ pub async fn find_newest(db: impl PgExecutor<'_>, design: DesignId) -> sqlx::Res
         votes: row.votes.0,
         open: row.risks.0,
         outcomes: row.outcomes.0,
+        erased_names: row.erased_names,
         imported: row.imported,
         at: row.merged_at,
     }))

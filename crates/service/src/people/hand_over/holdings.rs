@@ -2,11 +2,14 @@
 
 use api::hand_over::{GetHoldings, ListHoldings, ListLeavers};
 use async_trait::async_trait;
+use db::connections::ConnectionRow;
 use db::holdings::HeldDesign;
 use db::teams::TeamRow;
 use model::account::{Caller, Person};
 use model::hand_over::Holdings;
-use model::ids::AccountId;
+use model::ids::{AccountId, TeamId};
+use model::integration::Purpose;
+use model::role::Role;
 use model::sentence::join_with_others;
 
 use crate::access::require_operator;
@@ -67,14 +70,41 @@ impl Service {
             ("Is the only reader of {}.", named(|design| design.is_only_reader)),
             ("Has open proposals in {}.", named(|design| design.has_proposals)),
             ("Has open points or follow-ups in {}.", named(|design| design.has_points)),
+            ("Is asked to review {}.", named(|design| design.has_reviews)),
         ]);
-        let notes = sentences([
+        let mut notes = sentences([
             ("A successor becomes a reader of the restricted {}.", named(|design| design.restricted && is_theirs(design))),
             ("Their guest links stop working: {}.", designs.iter().filter(|design| !design.guests.is_empty()).map(with_guests).collect()),
             ("Their blocking points in {} stay open until somebody resolves them.", named(|design| design.blocks)),
         ]);
+        notes.extend(self.describe_connections(team.id, account, viewer).await?);
         let successors = if passes_on.is_empty() { Vec::new() } else { db::holdings::list_successors(&self.db, team.id, account).await? };
         Ok(Holdings { team: team.slug, team_name: team.name, passes_on, notes, successors })
+    }
+
+    /// No successor gets a connection, because only an admin who knows where it leads should take it over.
+    async fn describe_connections(&self, team: TeamId, account: AccountId, viewer: Option<AccountId>) -> Result<Vec<String>> {
+        let sees_names = match viewer {
+            Some(viewer) => db::teams::find_role(&self.db, team, viewer).await? == Some(Role::Admin),
+            None => true,
+        };
+        let name = |row: &ConnectionRow| {
+            let place = format!("{} at {}", row.kind.title(), row.label);
+            row.name.as_ref().filter(|_| sees_names).map_or_else(|| place.clone(), |name| format!("“{name}” ({place})"))
+        };
+        let rows = db::connections::list(&self.db, Some(team), None).await?;
+        let (hosts, others): (Vec<_>, Vec<_>) =
+            rows.iter().filter(|row| row.keeper() == Some(account)).partition(|row| row.kind.purpose() == Purpose::CodeHost);
+        Ok(sentences([
+            (
+                "Once they have left, these connections are off until an admin takes them over under Integrations: {}.",
+                others.into_iter().map(name).collect(),
+            ),
+            (
+                "These code hosts go on setting statuses with their token, so an admin should replace it under Integrations: {}.",
+                hosts.into_iter().map(name).collect(),
+            ),
+        ]))
     }
 }
 

@@ -6,6 +6,7 @@ use db::decisions::NewestDecision;
 use db::decode::former_member;
 use model::account::{Caller, Person};
 use model::decision::{Acceptance, AcceptedRisk, Fate, FollowUp, LeadingDecision, OpenRisk};
+use model::erasure::mask;
 use model::ids::{AccountId, DesignId, ThreadId};
 use model::role::Permission;
 
@@ -52,9 +53,10 @@ impl Service {
         let words = FirstWords::load(&self.db, &threads, decision.at).await?;
         let resolved = db::decisions::filter_resolved(&self.db, &threads).await?;
         let orphaned = db::threads::filter_orphaned(&self.db, &threads).await?;
+        let own_words = |risk: &OpenRisk| outcome(risk).map(|outcome| mask(&outcome.words, "@", &decision.erased_names));
         let accepted = |risk: &OpenRisk| AcceptedRisk {
             thread: risk.thread,
-            words: words.unless(outcome(risk).map_or("", |outcome| outcome.words.as_str()), risk.thread),
+            words: words.unless(&own_words(risk).unwrap_or_default(), risk.thread),
             by: if orphaned.contains(&risk.thread) { former_member().name } else { risk.by.clone() },
             resolved: resolved.contains(&risk.thread),
         };

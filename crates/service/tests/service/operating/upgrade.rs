@@ -1,8 +1,10 @@
 //! Data stored by an earlier release works in this release.
 
 use api::designs::ListDesigns;
+use api::integrations::ListConnections;
 use model::design::DesignFilter;
 use model::error::AppError;
+use serde_json::{Value, json};
 use sqlx::PgPool;
 
 use crate::fixture::{SLUG, World};
@@ -76,4 +78,58 @@ async fn format_0043_gives_the_pictures_of_restricted_designs_to_their_readers(d
         let sees = async |who| matches!(world.service.get_picture(who, &name).await, Err(service::Error(AppError::Unavailable(_))));
         assert_eq!((sees(&world.ada).await, sees(&world.cy).await), (true, is_the_teams), "{digit}");
     }
+}
+
+/// In format 0061, Di added the first connection, Cy the next two while an admin, and Cy gave Di's bot a token. Nothing tells of the fifth.
+/// Bo was erased after `sync` had named him in a reason, which masked his co-author Ada by mistake.
+const LEAVERS: &str = "
+    insert into connections (id, team, kind, label, secrets, created_at)
+    select gen_random_uuid(), team_of('payments'), kind, label::text, '', now()
+    from unnest('{webhook,webhook,gitea,slack_bot,webhook}'::text[]) with ordinality as kinds (kind, label);
+    insert into audit (team, nth, entry, at, previous, hash)
+    select team, nth, json_build_object(
+        'did', 'connection_changed', 'by', json_build_object('id', accounts.id), 'what', json_build_object('id', connections.id, 'was', was)
+    ), now(), '', ''
+    from (
+        values (1, 'Di', '1', 'added'), (2, 'Cy', '1', 'switched on'), (3, 'Cy', '2', 'added'), (4, 'Cy', '3', 'added'),
+            (5, 'Di', '4', 'added'), (6, 'Cy', '4', 'given a new token')
+    ) as entries (nth, name, label, was)
+    join accounts using (name) join connections using (label);
+
+    insert into designs (id, team, number, title, created_at, changed_at) values (gen_random_uuid(), team_of('payments'), 1, 'Plan', now(), now());
+    insert into proposals (id, design, number, title, why, base, created_at)
+    select id, id, 1, title, 'Changed in the file Bo.md, by Ada, Bo Lee and Bo.', 0, now() from designs;
+    insert into revisions (proposal, number, title, text, content_hash, sections, state, seq, base, created_at)
+    select id, 1, title, '', '', '[]', '', 0, 0, now() from proposals;
+    insert into versions (design, number, title, text, content_hash, sections, update, state, created_at)
+    select id, 1, title, '', '', '[]', '', '', now() from designs;
+    insert into decisions (design, version, proposal, revision, why, votes, gate, risks, merged_at, authors, suggesters, erased_names)
+    select design, 1, id, 1, why, '[]', '[]', '[]', now(),
+        (select jsonb_agg(jsonb_build_object('id', id, 'name', name)) from accounts where name in ('Ada', 'Bo')), '[]', '{Ada}'
+    from proposals;
+    update accounts set name = 'former member', suspended_at = now(), erased_at = now() where name = 'Bo';
+";
+
+#[sqlx::test(migrations = false)]
+async fn format_0061_stops_the_connections_of_leavers_and_masks_erased_authors(db: PgPool) {
+    sqlx::raw_sql("drop schema public cascade; create schema public").execute(&db).await.unwrap();
+    db::MIGRATIONS.run_to(61, &db).await.unwrap();
+    let world = World::new(db).await;
+    sqlx::raw_sql(LEAVERS).execute(&world.db).await.unwrap();
+
+    db::MIGRATIONS.run(&world.db).await.unwrap();
+    let mut connections = world.service.call(&world.di, ListConnections { team: SLUG.into() }).await.unwrap().items;
+    connections.sort_by_key(|connection| connection.label.clone());
+    let shown = |one: Value| json!([one["added_by"]["name"], one["taken_over_by"]["name"], one["orphaned"], one["off"].is_null()]);
+    let expected = json!([
+        ["Di", null, false, true],
+        ["Cy", null, true, false],
+        ["Cy", null, true, true],
+        ["Di", "Cy", true, false],
+        [null, null, false, true]
+    ]);
+    assert_eq!(connections.iter().map(|connection| shown(json!(connection))).collect::<Value>(), expected);
+    let reasons = "select why from proposals union select why from decision_log union select body from search_passages";
+    let reasons: Vec<String> = sqlx::query_scalar(reasons).fetch_all(&world.db).await.unwrap();
+    assert_eq!(reasons, ["Changed in the file Bo.md, by Ada, Bo Lee and former member."]);
 }

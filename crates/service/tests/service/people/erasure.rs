@@ -1,20 +1,27 @@
 //! Erasing a person: where their name and address go, and what stays.
 
 use api::accounts::RenameAccount;
+use api::archives::{ExportFiles, ImportFile, UpdateFromFile};
 use api::designs::{AddOwner, GetDecision, GetHistory, GetLeadingDecision};
 use api::hand_over::{ErasePerson, PlanErasure};
+use api::home::GetHome;
 use api::operator::ReleaseAddress;
-use api::proposals::MergeProposal;
+use api::proposals::{MergeProposal, SendForReview};
 use api::teams::{Invite, ListInvitations, SetSuspended};
 use api::threads::{Reply, ResolveThread};
 use model::account::Caller;
+use model::decision::{Fate, ThreadOutcome};
 use model::error::Result;
+use model::ids::ProposalId;
 use model::review::Verdict;
 use model::role::Role;
 use model::thread::Kind;
+use serde_json::json;
 use sqlx::PgPool;
 
-use crate::fixture::{SLUG, TEXT, World, conflict_code, create_member, invalid_field};
+use crate::fixture::{SLUG, TEXT, World, conflict_code, create_member, invalid_field, read};
+
+mod columns;
 
 /// With characters that mean something in Markdown, JSON and regular expressions.
 const NAME: &str = r#"Zoë "Z" (Quax) [*]"#;
@@ -49,6 +56,32 @@ async fn world_with_quax(db: PgPool) -> (World, Caller, Caller) {
     world.service.run_due_jobs().await.unwrap();
     let operator = world.make_operator(&world.eve).await;
     (world, quax, operator)
+}
+
+/// Imports D-2 and merges a change of its file, both by Quax under the name in their git settings. Its decision has mentions of Quax.
+async fn sync_by_quax(world: &World) {
+    sqlx::query("update accounts set email_confirmed_at = now()").execute(&world.db).await.unwrap();
+    let authors = json!([{ "name": "Cy", "email": "cy@example.org" }, { "name": "zquax", "email": EMAIL }]);
+    let mut file = json!({
+        "team": SLUG, "path": "cache.md", "title": "Cache", "text": TEXT, "state": "accepted", "fingerprint": "1", "authors": authors
+    });
+    world.service.call(&world.di, read::<ImportFile>(file.clone()).unwrap()).await.unwrap();
+    (file["number"], file["fingerprint"], file["text"]) = (json!(2), json!("2"), json!(format!("{TEXT}\nIt is cached.\n")));
+    world.service.call(&world.ada, read::<UpdateFromFile>(file).unwrap()).await.unwrap();
+    let proposal = ProposalId(sqlx::query_scalar("select id from proposals where number = 2").fetch_one(&world.db).await.unwrap());
+    world.send(proposal).await.unwrap();
+    let settled = world.start_thread(&world.bo, proposal, "twice", Kind::Question).await;
+    let rename = |name| sqlx::query("update accounts set name = $1 where email = $2").bind(name).bind(EMAIL).execute(&world.db);
+    rename("Zed_Quax*").await.unwrap();
+    world.service.call(&world.ada, Reply { thread: settled, body: "Ask @Zed_Quax*.".into() }).await.unwrap();
+    rename(LATER_NAME).await.unwrap();
+    world.service.call(&world.bo, ResolveThread { thread: settled, resolved: true }).await.unwrap();
+    let thread = world.start_thread(&world.bo, proposal, "cached", Kind::Question).await;
+    world.review(&world.bo, proposal, 1, Verdict::Approve).await.unwrap();
+    let words = format!("@{LATER_NAME} doubts it, says @zed quaxley. Ask @Zed Quaxl…");
+    let outcomes = vec![ThreadOutcome { thread, fate: Fate::Risk, words, person: None, due: None }];
+    world.service.call(&world.ada, MergeProposal { outcomes, ..MergeProposal::new(proposal, 1) }).await.unwrap();
+    world.service.run_due_jobs().await.unwrap();
 }
 
 async fn erase(world: &World, operator: &Caller, who: &Caller, confirm: &str) -> Result<()> {
@@ -115,4 +148,45 @@ async fn the_plan_says_where_the_name_was_typed_and_refuses_the_last_admin(db: P
     assert_eq!(plan.still_named_in, [""; 0], "the operator's page searches no team that they cannot read");
     assert_eq!(conflict_code(erase(&world, &operator, &world.di, &world.di.email).await), "last-admin");
     assert_eq!(conflict_code(erase(&world, &operator, &operator, &operator.email).await), "oneself");
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn nothing_shows_the_name_in_a_reason_from_sync_or_in_a_decision_s_mentions(db: PgPool) {
+    let (world, quax, operator) = world_with_quax(db).await;
+    sync_by_quax(&world).await;
+    let (service, reader, team, number) = (&world.service, &world.ada, || SLUG.to_owned(), 2);
+    let views = async || {
+        [
+            ("decision", json!(service.call(reader, GetDecision { team: team(), number, version: 2 }).await.unwrap())),
+            ("import", json!(service.call(reader, GetDecision { team: team(), number, version: 1 }).await.unwrap())),
+            ("leading", json!(service.call(reader, GetLeadingDecision { team: team(), number }).await.unwrap())),
+            ("export", json!(service.call(reader, ExportFiles { team: team(), design: Some(number), after: None }).await.unwrap())),
+            ("home", json!(service.call(&world.cy, GetHome { all_teams: false, rows: 0 }).await.unwrap())),
+            ("log", json!(db::decision_log::list(&world.db, reader.account, None, None, 9).await.unwrap())),
+        ]
+    };
+    let naming = async || {
+        let all = views().await;
+        all.into_iter().filter(|(_, view)| view.to_string().to_lowercase().contains("quax")).map(|(name, _)| name).collect::<Vec<_>>()
+    };
+    assert_eq!(naming().await, ["decision", "import", "leading", "export", "home", "log"]);
+    erase(&world, &operator, &quax, EMAIL).await.unwrap();
+    assert_eq!(naming().await, [""; 0]);
+    assert_eq!(views().await[0].1["why"], "Changed in the file cache.md, by Cy and former member.");
+    assert_eq!(service.audit_verify(Some(SLUG), None).await.unwrap()[0].error, None);
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn a_typed_note_is_listed_in_any_spelling_of_a_mention_or_an_address_and_stays(db: PgPool) {
+    let (world, quax, operator) = world_with_quax(db).await;
+    let notes = [LATER_NAME, "@zed quaxley", "Quax@Example.org", "zed quaxleys"].map(|words| format!("Ask {words} first."));
+    for note in notes.clone() {
+        let send = json!({ "proposal": world.draft_proposal().await, "reviewers": [], "note": note });
+        world.service.call(&world.ada, read::<SendForReview>(send).unwrap()).await.unwrap();
+    }
+    let plan = world.service.plan_erasure(quax.account, None).await.unwrap();
+    assert_eq!(plan.still_named_in, ["payments/D-2", "payments/D-3", "payments/D-4"]);
+    erase(&world, &operator, &quax, EMAIL).await.unwrap();
+    let stored = sqlx::query_scalar::<_, String>("select note from revisions where note is not null order by created_at");
+    assert_eq!(stored.fetch_all(&world.db).await.unwrap(), notes);
 }

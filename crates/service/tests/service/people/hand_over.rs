@@ -121,3 +121,21 @@ async fn its_owner_or_an_admin_gives_a_design_another_owner(db: PgPool) {
     world.service.call(&world.di, set(1, &world.bo.email)).await.unwrap();
     assert_eq!(design(&world, &world.vi, 1).await.owner.name, "Bo");
 }
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn the_successor_is_asked_for_the_reviews_that_wait_unless_they_wrote_the_text(db: PgPool) {
+    let world = World::new(db).await;
+    let (waiting, by_cy) = (world.sent_proposal().await, world.draft_proposal().await);
+    world.write(&world.cy, by_cy, "# Ledger\n\nBy Cy.\n").await;
+    world.send(by_cy).await.unwrap();
+    world.approved_proposal().await;
+    let holdings = world.service.call(&world.di, GetHoldings { team: SLUG.into(), account: world.bo.account }).await.unwrap();
+    assert_eq!(holdings.passes_on, ["Is asked to review D-1 “Ledger” and D-2 “Ledger”."]);
+    let operator = world.make_operator(&world.eve).await;
+    let successors = [(SLUG.into(), world.cy.account.to_string())].into();
+    world.service.call(&operator, SuspendAndHandOver { account: world.bo.account, successors }).await.unwrap();
+    world.service.run_due_jobs().await.unwrap();
+    assert_eq!(db::review_requests::list_awaited(&world.db, waiting).await.unwrap(), [world.cy.account]);
+    assert_eq!(db::review_requests::list_awaited(&world.db, by_cy).await.unwrap(), []);
+    assert!(world.turn_rows(&world.cy).await.iter().any(|row| row.proposal == waiting));
+}
