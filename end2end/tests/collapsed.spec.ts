@@ -5,8 +5,9 @@ import { hydrated } from '../fixtures/proposal.ts'
 import { openInRead } from '../fixtures/reading.ts'
 
 const fold = (summary: string, content: string): string => `<details>\n<summary>${summary}</summary>\n\n${content}\n\n</details>\n\n`
+const WIDE = `\n## Wide\n\n\`\`\`\nrun ${'--verbose '.repeat(30)}--retries 3 --quiet\n\`\`\`\n\n${'| Column '.repeat(21)}|\n${'|-'.repeat(21)}|\n${'| none '.repeat(20)}| low |\n`
 const TEXT = '# Ledger\n\nSee [the limits](#limits).\n\n' + 'Filler.\n\n'.repeat(40) + '## Appendix\n\nThe details follow.\n\n' +
-  fold('Outer', fold('Inner', '## Limits\n\nThe watchdog waits 20 seconds. Back to [the top](#ledger).')) + fold('Other', 'Nothing of note.')
+  fold('Outer', fold('Inner', '## Limits\n\nThe watchdog waits 20 seconds. Back to [the top](#ledger).')) + fold('Other', 'Nothing of note.') + WIDE
 
 const hidden = (page: Page) => page.locator('.prose p').filter({ hasText: 'The watchdog waits' })
 const other = (page: Page) => page.getByText('Nothing of note.')
@@ -52,7 +53,7 @@ test('a search result and an open thread open the collapsed sections of an accep
 })
 
 test('a change is in sight at once, "Next" opens what was closed around it, and a link into the folded unchanged text opens that', async ({ team }) => {
-  const page = await withChange(team, '20 seconds', '90 seconds')
+  const page = await withChange(team, ['20 seconds', '90 seconds'], ['--retries 3', '--retries 7'], ['| low |', '| high |'])
   await expect(page.locator('.diff ins').filter({ hasText: '90' })).toBeVisible()
   await expect(other(page)).toBeHidden()
   for (const summary of ['Inner', 'Outer']) await page.getByText(summary, { exact: true }).click()
@@ -63,6 +64,13 @@ test('a change is in sight at once, "Next" opens what was closed around it, and 
   await expect(title).toBeHidden()
   await page.locator('.diff').getByRole('link', { name: 'the top' }).click()
   await expect(title).toBeInViewport()
+
+  // A block that scrolls sideways has a bar, and "Next" shows both the old and the new word.
+  for (const [block, word] of [['pre', '7'], ['.table', 'high']] as const) {
+    await expect(page.locator(`.diff > ${block}`)).toHaveCSS('border-left-width', '3px')
+    await page.getByRole('button', { name: 'Next' }).click()
+    await expect(page.locator(`.diff > ${block} ins`).filter({ hasText: word })).toBeInViewport({ ratio: 1 })
+  }
 })
 
 /** Collapses the sections, which start open in Read. */
@@ -88,13 +96,13 @@ async function withAcceptedText (team: TestTeam): Promise<Page> {
 }
 
 /** Shows the comparison of the text with a revision that replaces some words. */
-async function withChange (team: TestTeam, old: string, words: string): Promise<Page> {
+async function withChange (team: TestTeam, ...edits: Array<[string, string]>): Promise<Page> {
   const { page, email } = await team.signInAs('Ann')
   const api = team.restClient(email)
   const { proposal } = await api.createDesign('Ledger', TEXT)
   await api.send(proposal)
   const at = `/teams/${team.slug}/designs/1/proposals/1`
-  await api.edit(proposal, old, words)
+  for (const [old, words] of edits) await api.edit(proposal, old, words)
   await api.send(proposal)
   await page.goto(`${at}/review?from=1&to=2`)
   await hydrated(page)
