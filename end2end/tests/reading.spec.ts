@@ -3,12 +3,14 @@ import type { Page } from '@playwright/test'
 import { cutRequests } from '../fixtures/disruptions.ts'
 import { openAccountMenu } from '../fixtures/account-menu.ts'
 import { audit, expect, delayRequests, test } from '../fixtures/quorum.ts'
-import { hydrated } from '../fixtures/proposal.ts'
+import { boxOf, chooseMode, editor, hydrated } from '../fixtures/proposal.ts'
 import { cardsLoaded, CODE_AND_DIAGRAM, openInRead } from '../fixtures/reading.ts'
 
 const TEXT = `# Ledger
 
 It is $a^2 + b$ to the letter[^why].
+
+Pay \u202e001 now, <sub><sub><sub><sub>or never</sub></sub></sub></sub>.
 
 ${CODE_AND_DIAGRAM}
 [^why]: Because of *accountants*, and $n$.
@@ -95,6 +97,15 @@ test('formulas and footnotes are rendered', async ({ team }) => {
     await expect(note).toBeVisible()
     await page.keyboard.press('Tab')
     await expect(note).toBeHidden()
+  })
+
+  await test.step('an override is drawn instead of obeyed, and nested small text stays readable', async () => {
+    const paragraph = page.locator('.prose p', { hasText: 'Pay' })
+    await expect(paragraph.locator('.invisible')).toHaveAttribute('data-label', 'U+202E')
+    expect((await boxOf(page, '00')).x).toBeLessThan((await boxOf(page, '1 now')).x)
+    await expect(paragraph.locator('sub').last()).toHaveCSS('font-size', '11px')
+    await chooseMode(page, 'Edit')
+    await expect(editor(page).locator('.invisible')).toHaveAttribute('data-label', 'U+202E')
   })
 })
 
