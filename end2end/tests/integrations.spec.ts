@@ -75,7 +75,10 @@ test('an admin adds a webhook, learns why it fails, and sends a delivery again',
     server.command('team', 'add', '--team', 'payments', '--account', 'bo@example.org', '--role', 'admin')
     await page.goto('about:blank')
     await page.context().clearCookies()
-    await page.request.post('/rpc/accounts/sign_in', { form: { email: 'bo@example.org', password: PASSWORD }, headers: { origin: server.url } })
+    await page.request.post('/rpc/accounts/sign_in', {
+      form: { email: 'bo@example.org', password: PASSWORD },
+      headers: { origin: server.url },
+    })
     await page.goto('/teams/payments/people')
     await hydrated(page)
     await press('More about Ada')
