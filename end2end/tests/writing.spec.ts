@@ -209,6 +209,13 @@ test('pasted text becomes Markdown', async ({ team }) => {
     )
   })
 
+  await test.step('what styles raise, hide or draw in another font keeps its meaning', async () => {
+    await clear(page)
+    const html = '<style>.x{display:none}</style>10<span style="vertical-align:super">6</span><span class=x>0</span> <span style="font-family:Symbol">m</span>s'
+    await paste(page, { 'text/plain': '1060 ms', 'text/html': html })
+    await expect.poll(() => savedText(page)).toBe('10<sup>6</sup> μs')
+  })
+
   await test.step('code and highlighted text from a code editor are pasted unchanged', async () => {
     await clear(page)
     await paste(page, { 'text/plain': 'let a = 1;', 'text/html': '<meta><div style="color:#d4d4d4"><span style="color:#569cd6">let</span> a = 1;</div>' })
