@@ -7,6 +7,9 @@ use super::wording::is_related;
 use crate::Error;
 use crate::cli::files::JoinedText;
 
+/// Templates without a title start with one of these headings, so unrelated documents share them.
+const FIRST_SECTIONS: [&str; 8] = ["abstract", "background", "context", "introduction", "motivation", "overview", "status", "summary"];
+
 /// Compares files with the version that they seem to descend from.
 pub fn find(old: &JoinedText, new: &JoinedText, traces: Option<&Traces<'_>>) -> Option<Error> {
     let from_git = traces.and_then(|traces| traces.replaced.as_ref()).map(|replaced| replaced.by.text.as_str());
@@ -18,7 +21,7 @@ pub fn find(old: &JoinedText, new: &JoinedText, traces: Option<&Traces<'_>>) -> 
         let is_from_git = from_git.is_some_and(|text| !is_related(before, text) && is_related(text, &new.text));
         let (code, finding) = match now.trim() {
             "" => ("emptied", "is empty"),
-            _ if is_from_git || render::proposed_title(before) != render::proposed_title(now) => {
+            _ if is_from_git || !have_same_title(before, now) => {
                 ("unrelated", "looks like another document: nearly all of the design's text is missing")
             }
             _ => return None,
@@ -28,4 +31,9 @@ pub fn find(old: &JoinedText, new: &JoinedText, traces: Option<&Traces<'_>>) -> 
     };
     let each = new.parts().find_map(|(path, now)| check(path, old.parts().find(|(other, _)| *other == path)?.1, now));
     each.or_else(|| check(new.parts().next()?.0, &old.text, &new.text))
+}
+
+fn have_same_title(one: &str, other: &str) -> bool {
+    let title = render::proposed_title(one);
+    title == render::proposed_title(other) && title.is_none_or(|title| !FIRST_SECTIONS.contains(&title.to_lowercase().as_str()))
 }

@@ -32,6 +32,10 @@ async fn an_emptied_or_unrelated_file_needs_force(db: PgPool) {
             assert!(checkout.live().await.ends_with(&text));
         }
     }
+    let checkout = Checkout::new(&world, &[(FILE, &TEXT.replace("Ledger", "Summary"))]).await;
+    checkout.laptop.write(FILE, OTHER.replace("Search", "Summary"));
+    assert_eq!(checkout.quorum("push").await["error"]["code"], "unrelated", "a template's first heading is no title");
+
     let checkout = Checkout::new(&world, &[(FILE, TEXT)]).await;
     checkout.git("switch --orphan other");
     checkout.laptop.write(FILE, OTHER.replace("Search", "Ledger"));
