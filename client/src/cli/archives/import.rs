@@ -46,6 +46,9 @@ pub struct Import {
     /// Create the new designs restricted, so that only you can read them until you add readers
     #[arg(long)]
     restricted: bool,
+    /// Send this file, named from the repository's root, although it shares text with a restricted design
+    #[arg(long, value_name = "PATH")]
+    allow_copy: Vec<String>,
 }
 
 struct Run<'a> {
@@ -77,7 +80,7 @@ pub async fn run(connection: &Connection, import: Import) -> Result<Output> {
     if let Some(file) = &import.corrections {
         preview::correct(&mut rows, file)?;
     }
-    let restricted = Restricted::new(&inventory, &rows);
+    let restricted = Restricted::new(&inventory, &rows, &import.allow_copy);
     let checkout = checkout.as_ref().map(|checkout| (checkout, checkout.past(&source, &rows, &restricted)));
     sender.restricts = import.restricted;
     let mut run = Run { sender, inventory, checkout };

@@ -45,6 +45,9 @@ pub struct Syncing {
     /// Run none of git's hooks for those commits, such as a formatter that would alter an approved text
     #[arg(long, requires = "commit")]
     no_hooks: bool,
+    /// Send this file, named from the repository's root, although it shares text with a restricted design
+    #[arg(long, value_name = "PATH")]
+    allow_copy: Vec<String>,
 }
 
 /// What a run did with one file.
@@ -98,8 +101,8 @@ pub async fn run(connection: &Connection, sync: Syncing) -> Result<Output> {
         sender,
         git: &git,
         head,
-        past: Past::new(&git, &source, &history, &rows),
-        restricted: Restricted::new(&inventory, &rows),
+        past: Past::new(&git, &source, &history, &rows, |_| true),
+        restricted: Restricted::new(&inventory, &rows, &sync.allow_copy),
         uncommitted: git.uncommitted()?,
         hashes: entries.iter().filter_map(|entry| Some((entry.path.clone(), entry.facts.as_ref()?.text_hash.clone()))).collect(),
         committer: sync.commit.then(|| Committer {
@@ -170,7 +173,7 @@ impl Run<'_> {
         let draft = Row { state: ImportState::Proposed, successor: None, ..row.clone() };
         let number = match self.sender.create(&draft, self.last_commit(row), &by).await {
             Err(error) if error.code == "restricted-copy" => {
-                self.note(&row.path, Outcome::Warning, LEFT_OUT.into());
+                self.note(&row.path, Outcome::Warning, format!("It was not sent. {error}"));
                 return Ok(());
             }
             created => created?,

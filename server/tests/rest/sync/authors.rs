@@ -13,7 +13,7 @@ const SETTINGS: &str = "git config diff.renames false; git config diff.renameLim
     git config diff.noprefix true; git config color.ui always; git config mailmap.file .people";
 
 /// A script that leaves the design `$n` at `$f`, and what becomes of Bo's approval. `$d` is a place for a draft.
-const NEW_FILES: [(&str, &str); 22] = [
+const NEW_FILES: [(&str, &str); 23] = [
     ("text $n >$d; by bo; git mv $d $f; by cy", OWN),
     ("text $n >$d; by stranger; git mv $d $f; by cy", UNKNOWN),
     ("text $n >$d; by bo; git mv $d $f; echo More. >>$f; by cy", OWN),
@@ -43,10 +43,11 @@ const NEW_FILES: [(&str, &str); 22] = [
     ("text $n >$f; by home; echo '<bo@example.org> <home@example.org>' >>.mailmap", OWN),
     ("cp docs/flow.png docs/$n.png; by bo; text $n >$f; echo \"![A]($n.png)\" >>$f; by cy", OWN),
     ("printf -- '---\\nauthor: Bo <bo@example.org>\\n---\\n' >$f; text $n >>$f; by cy", OWN),
-    // Ordinary use: an old address, a git host as the committer, a template, and a path that was used before.
+    // Ordinary use: an old address, a git host as the committer, a template, a picture in use, and a path that was used before.
     ("text $n >$f; by old; echo '<cy@example.org> <old@example.org>' >>.mailmap", COUNTS),
     ("text $n >$f; by noreply --author 'cy <cy@example.org>'", COUNTS),
     ("text $n >drafts/template.md; by bo; cp drafts/template.md $f; echo Mine. >>$f; by cy", COUNTS),
+    ("cp docs/flow.png docs/logo.png; echo '![A](logo.png)' >docs/template.md; by bo; text $n | cat - docs/template.md >$f; by cy", COUNTS),
     ("text other$n >$d; by bo; git mv $d drafts/kept.md; by bo; text $n >$d; by cy; git mv $d $f; by cy", COUNTS),
 ];
 

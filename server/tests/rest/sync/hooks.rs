@@ -13,7 +13,7 @@ const REMOVE: &str = "rm -rf .hooks .git/info/attributes; git config core.autocr
 /// What is installed, the exit code, and what `sync` says.
 const CASES: [(&str, i32, &str); 12] = [
     ("hook pre-commit 'sed -i s/payment/fee/ docs/0001*; git add docs'", 1, ".hooks/pre-commit"),
-    ("hook pre-commit 'sed -i s/e/E/ docs/*.md; exit 1'", 1, ".hooks/pre-commit"),
+    ("hook pre-commit 'sed -i s/e/E/ docs/*.md; exit 1'", 2, ".hooks/pre-commit"),
     ("hook pre-commit 'echo More. >>docs/0002-cache.md; git add docs'", 1, "docs/0002-cache.md"),
     ("hook pre-commit 'git reset -q HEAD docs; date +%N >other; git add other; rm other'", 1, ".hooks/pre-commit"),
     ("hook post-commit 'sed -i s/payment/fee/ docs/0001*; git -c core.hooksPath=none commit -qa --amend -C HEAD'", 1, ".hooks/post-commit"),
@@ -38,12 +38,12 @@ async fn an_altered_commit_is_taken_back_and_the_next_run_works(db: PgPool) {
         repository.shell(&format!("n={index}; {HOOK}{script}"));
         let printed = repository.sync(code).await;
         assert!(printed.contains(said), "{script}: {printed}");
-        assert_eq!((state().0 == before.0, state().1), (code == 1, String::new()), "{script}");
+        assert_eq!((state().0 == before.0, state().1), (code != 0, String::new()), "{script}");
         if script.contains("exit 1") {
             repository.laptop.run(0, &["sync", "docs", "--commit", "--no-hooks"]).await;
         }
         repository.shell(REMOVE);
-        if code == 1 {
+        if code != 0 {
             repository.sync(0).await;
         }
         assert_eq!(repository.git(&["show", &format!("HEAD:{FILE}")]).replace('\r', ""), text, "{script}");
@@ -51,4 +51,23 @@ async fn an_altered_commit_is_taken_back_and_the_next_run_works(db: PgPool) {
     assert_eq!((repository.sync(0).await.as_str(), repository.proposals(1).await), (QUIET, CASES.len() + 1));
     repository.shell("echo Altered. >>docs/0001-ledger.md; git commit --all --amend --no-edit");
     assert!(repository.sync(1).await.contains("names D-1@v13, but has another text"));
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn staged_and_unstaged_work_stays(db: PgPool) {
+    let repository = Repository::new(db).await;
+    repository.commit("cy", "code.txt", "Old.");
+    repository.commit("cy", "saved.txt", "Old.");
+    repository.decide(1, &TEXT.replace("twice", "thrice")).await;
+    repository.shell("printf Staged. >code.txt; git add code.txt; printf Unstaged. >code.txt");
+    for (script, code) in [
+        ("hook pre-commit 'printf Saved. >saved.txt; exit 1'", 2),
+        ("hook post-commit 'sed -i s/payment/fee/ docs/0001*; git -c core.hooksPath=none commit -qa --amend -C HEAD'", 1),
+        ("hook pre-commit 'git add --update'", 0),
+    ] {
+        repository.shell(&format!("{REMOVE}; {HOOK}{script}"));
+        repository.sync(code).await;
+        let work = [repository.git(&["show", ":code.txt"]), repository.laptop.read("code.txt"), repository.laptop.read("saved.txt")];
+        assert_eq!(work, ["Staged.", "Unstaged.", "Saved."], "{script}");
+    }
 }

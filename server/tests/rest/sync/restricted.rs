@@ -72,6 +72,20 @@ async fn nor_by_a_request_that_has_no_history(db: PgPool) {
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn its_template_is_no_secret(db: PgPool) {
+    let repository = Repository::new(db).await;
+    repository.shell("text house >docs/template.md; by cy; cp docs/template.md docs/2-plan.md; text foreign >docs/3-plan.md; by cy");
+    repository.laptop.run(0, &["import", "payments", "docs", "--yes", "--restricted", "--token", &repository.admin]).await;
+    repository.import("docs").await;
+    assert_eq!(open_paths(&repository).await, [super::FILE, "docs/template.md"]);
+
+    repository.shell("(text 4; text house) >docs/4-plan.md; (text 5; text foreign) >docs/5-plan.md; by cy");
+    assert!(repository.sync(0).await.contains("docs/5-plan.md: It has text of a restricted design"));
+    repository.laptop.run(0, &["sync", "docs", "--allow-copy", "docs/5-plan.md"]).await;
+    assert_eq!(open_paths(&repository).await, [super::FILE, "docs/4-plan.md", "docs/5-plan.md", "docs/template.md"]);
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
 async fn an_import_can_restrict_what_it_creates(db: PgPool) {
     let repository = Repository::new(db).await;
     repository.shell("text 2 >docs/2-plan.md; mkdir docs/2-plan; text costs >docs/2-plan/costs.md; text index >docs/README.md; by cy");

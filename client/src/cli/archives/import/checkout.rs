@@ -52,6 +52,6 @@ impl Checkout {
     }
 
     pub fn past<'a>(&'a self, source: &'a Source, rows: &[Row], restricted: &Restricted) -> Past<'a> {
-        Past::new(&self.git, source, &self.history, rows.iter().filter(|row| self.traces(row) || !restricted.is_empty()))
+        Past::new(&self.git, source, &self.history, rows, |row| self.traces(row) || !restricted.is_empty())
     }
 }

@@ -37,7 +37,7 @@ impl Past<'_> {
         let is_accepted = |key: &str, file: &PictureFile| {
             base.accepted.is_some_and(|old| key.contains(&file.hash) || old.pictures.values().any(|picture| picture.is_file(&file.hash)))
         };
-        let pictures = row.pictures.iter().filter(|(key, file)| !is_accepted(key, file));
+        let pictures = row.pictures.iter().filter(|(key, file)| !is_accepted(key, file) && !self.shared_pictures.contains(&file.path));
         let drawn = pictures.filter_map(|(_, file)| self.history.of_file(&file.path).pop());
         let borrowed = log::read_each(self.git, self.first_commits(row, base)?)?;
         for commit in own.into_iter().chain(drawn).chain(&borrowed) {

@@ -2,33 +2,35 @@
 
 use std::collections::HashSet;
 
-use archive::{Action, Inventory, Row};
+use archive::{Action, Inventory, Row, decode};
 
 use super::super::phrases::{self, Phrase, Place};
 use super::{Base, MIN_BORROWED, Past};
 use crate::Result;
 
-pub const LEFT_OUT: &str = "It has the text of a restricted design, so it was not sent. To send it as a restricted design of its own, use \
-                            “quorum import --restricted”.";
+pub const LEFT_OUT: &str = "It has text of a restricted design, so it was not sent. If the whole team may read it, add --allow-copy with \
+                            its path. “quorum import --restricted” sends a new file as a restricted design.";
 
 /// Which files belong to restricted designs.
-#[derive(Default)]
 pub struct Restricted {
     /// The hashes of their paths.
     hashes: HashSet<String>,
     /// The paths of the files that the whole team can read in Quorum as they are.
     open: Vec<String>,
+    /// The paths of the files that the user wants sent whatever text they share.
+    allowed: Vec<String>,
 }
 
 impl Restricted {
-    pub fn new(inventory: &Inventory, rows: &[Row]) -> Self {
+    pub fn new(inventory: &Inventory, rows: &[Row], allowed: &[String]) -> Self {
         let designs = || inventory.designs.iter().filter(|design| design.restricted);
         let numbers: HashSet<i32> = designs().map(|design| design.number).collect();
         let known = rows.iter().filter(|row| matches!(row.action, Action::Same | Action::Change));
         let here = known.filter(|row| row.number.is_some_and(|number| numbers.contains(&number))).map(|row| &row.path);
         let readable = designs().filter_map(|design| Some(&design.source.as_ref()?.path)).chain(here).map(archive::hash);
         let listed = inventory.hidden.iter().chain(inventory.restricted.iter().flatten()).cloned();
-        let mut restricted = Self { hashes: listed.chain(readable).collect(), open: Vec::new() };
+        let allowed = allowed.iter().map(|name| decode::path(name)).collect();
+        let mut restricted = Self { hashes: listed.chain(readable).collect(), open: Vec::new(), allowed };
         let open = rows.iter().filter(|row| row.action == Action::Same && !restricted.has(&row.path));
         restricted.open = open.map(|row| row.path.clone()).collect();
         restricted
@@ -48,7 +50,7 @@ impl Past<'_> {
     pub fn would_leak(&self, row: &Row, base: &Base<'_>, restricted: &Restricted) -> Result<bool> {
         let is_change = row.action == Action::Change;
         let stays_restricted = if is_change { Some(&row.path) } else { row.parent.as_ref() }.is_some_and(|path| restricted.has(path));
-        if restricted.is_empty() || stays_restricted {
+        if restricted.is_empty() || stays_restricted || restricted.allowed.contains(&row.path) {
             return Ok(false);
         }
         let own = self.history.paths(&row.path);
@@ -60,7 +62,13 @@ impl Past<'_> {
             return Ok(false);
         }
         let secret_places = |phrase: Phrase| -> Vec<&Place> {
-            index.places(phrase, |path| own.contains(path)).into_iter().filter(|place| restricted.has(&place.path)).collect()
+            let places = index.places(phrase, |path| own.contains(path));
+            // Restricted designs take words from a template too.
+            let is_source = |place: &&Place| own.contains(&place.path) && place.commit == places[0].commit;
+            if archive::is_template(&row.path) && places.iter().any(is_source) {
+                return Vec::new();
+            }
+            places.into_iter().filter(|place| restricted.has(&place.path)).collect()
         };
         let mut secret: HashSet<Phrase> = novelty.new.iter().copied().filter(|phrase| !secret_places(*phrase).is_empty()).collect();
         // The title of a file that is gone shows a move, however much was rewritten.

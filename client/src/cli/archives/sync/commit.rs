@@ -1,6 +1,6 @@
 //! Commits an accepted version, and takes the commit back if a hook or a filter of git has altered it.
 
-use std::collections::HashSet;
+use std::collections::{BTreeSet, HashSet};
 use std::fs;
 use std::path::Path;
 
@@ -26,19 +26,25 @@ pub struct Committer<'a> {
 type File<'a> = (&'a str, Option<Vec<u8>>);
 
 impl Committer<'_> {
-    /// Commits these files alone, if any of them has changed. Returns whether one had. After a failure, none of them is staged.
+    /// Commits these files alone, if any of them has changed. Returns whether one had. After a failure, they are staged as before.
     pub fn commit(&self, names: &[&str], message: &str) -> Result<bool> {
-        let files: Vec<File<'_>> = names.iter().map(|name| (*name, fs::read(self.git.root.join(name)).ok())).collect();
+        let files: Vec<File<'_>> = names.iter().map(|name| (*name, self.read(name))).collect();
+        // An index with conflicts makes no tree.
+        let index = self.git.text(&["write-tree"]).unwrap_or_else(|_| "HEAD".into());
         let committed = self.stage(names, &files).and_then(|is_changed| {
             if is_changed {
-                self.commit_staged(names, &files, message)?;
+                self.commit_staged(names, &files, message, &index)?;
             }
             Ok(is_changed)
         });
         if committed.is_err() {
-            self.git.on_files(&["reset", "--quiet"], names)?;
+            self.git.on_files(&["reset", "--quiet", &index], names)?;
         }
         committed
+    }
+
+    fn read(&self, name: &str) -> Option<Vec<u8>> {
+        fs::read(self.git.root.join(name)).ok()
     }
 
     /// Returns whether any file differs from the last commit.
@@ -54,27 +60,35 @@ impl Committer<'_> {
         Ok(!self.git.on_files(&["diff", "--cached", "--name-only"], names)?.is_empty())
     }
 
-    fn commit_staged(&self, names: &[&str], files: &[File<'_>], message: &str) -> Result<()> {
+    /// `index` is the tree of what the user had staged.
+    fn commit_staged(&self, names: &[&str], files: &[File<'_>], message: &str, index: &str) -> Result<()> {
         let (git, before, dirty) = (self.git, self.git.head(), self.git.uncommitted()?);
+        let staged = git.list(&["diff", "--cached", "-z", "--name-only", "--no-renames"])?;
         let start: &[&str] = if self.runs_hooks { &[] } else { &Git::NO_HOOKS };
         let made = git.on_files(&[start, &["commit", "--quiet", "--cleanup=whitespace", "--message", message, "--only"]].concat(), names);
-        let mut others = if git.head() == before { Vec::new() } else { git.changed_since(before.as_deref())? };
-        others.retain(|name| !names.contains(&name.as_str()));
-        let others: Vec<&str> = others.iter().map(String::as_str).collect();
-        let checked = match made {
-            Ok(_) => self.check(before.as_deref(), files, &others, message),
-            Err(error) if !self.runs_hooks || self.hooks(&REFUSING_HOOKS).is_empty() => Err(error),
-            Err(error) => Err(self.blame(&REFUSING_HOOKS, &format!("seems to have refused the commit ({error})"))),
-        };
+        let added = if git.head() == before { Vec::new() } else { git.changed_since(before.as_deref())? };
+        let mut others: Vec<&str> = added.iter().map(String::as_str).filter(|name| !names.contains(name)).collect();
+        let checked = made.map_err(|error| self.refusal(error)).and_then(|_| self.check(before.as_deref(), files, &others, message));
         if checked.is_err() {
             git.move_head(before.as_deref())?;
         } else if !others.is_empty() {
-            // A hook stages files for the commit alone, so the index still has their old content.
-            git.on_files(&["reset", "--quiet"], &others)?;
             warn(&format!("{} added {} to the commit.", self.culprit(&FILE_HOOKS), others.join(", ")));
+            // A hook stages files for the commit alone, so the index still has their old content. What the user staged stays.
+            others.retain(|name| !staged.iter().any(|staged| staged == name));
         }
-        self.tidy(names, &dirty, checked.is_ok())?;
+        if !others.is_empty() {
+            git.on_files(&["reset", "--quiet", if checked.is_ok() { "HEAD" } else { index }], &others)?;
+        }
+        self.tidy(files, &dirty)?;
         checked
+    }
+
+    /// Adds the hooks that may be the cause to git's own error, which ends the run.
+    fn refusal(&self, error: Error) -> Error {
+        if !self.runs_hooks || self.hooks(&REFUSING_HOOKS).is_empty() {
+            return error;
+        }
+        Error { detail: format!("{error}\n{}", self.blame(&REFUSING_HOOKS, "may have refused the commit")), ..error }
     }
 
     /// Checks the commits after `before`, because a hook can also amend one or add another.
@@ -103,27 +117,23 @@ impl Committer<'_> {
         files.iter().find(|file| !is_kept(file)).map(|(name, _)| *name)
     }
 
-    /// Undoes what hooks left in files that had no changes, or the next run would take it for somebody's work.
-    fn tidy(&self, names: &[&str], dirty: &HashSet<String>, is_committed: bool) -> Result<()> {
+    /// Undoes what hooks left in the files of designs that had no changes, or the next run would take it for somebody's work.
+    fn tidy(&self, files: &[File<'_>], dirty: &HashSet<String>) -> Result<()> {
         let now = self.git.uncommitted()?;
-        let own: Vec<&str> = names.iter().copied().filter(|name| is_committed && now.contains(&decode::path(name))).collect();
-        let is_due = |path: &&str| !names.iter().any(|name| decode::path(name) == *path) && (!is_committed || self.designs.contains(*path));
-        let mut others: Vec<&str> =
-            now.difference(dirty).map(String::as_str).filter(is_due).filter(|path| self.git.show("HEAD", path).is_some()).collect();
-        others.sort_unstable();
-        if !others.is_empty() {
-            let changed = format!("{} changed {}.", self.culprit(&FILE_HOOKS), others.join(", "));
-            // Somebody may have saved a file while the hook ran.
-            if let Ok(saved) = self.git.text(&["stash", "create"]) {
-                warn(&format!("{changed} That was undone, and is kept in the commit {saved}."));
-            } else {
-                warn(&changed);
-                others.clear();
-            }
+        let own = files.iter().filter(|(name, wanted)| self.read(name) != *wanted && now.contains(&decode::path(name)));
+        let others = now.difference(dirty).filter(|path| self.designs.contains(*path)).map(String::as_str);
+        let changed: BTreeSet<&str> = own.map(|(name, _)| *name).chain(others).collect();
+        let changed: Vec<&str> = changed.into_iter().filter(|name| self.git.show("HEAD", name).is_some()).collect();
+        if changed.is_empty() {
+            return Ok(());
         }
-        let due = [own, others].concat();
-        if !due.is_empty() {
-            self.git.on_files(&[&Git::NO_HOOKS[..], &["checkout", "--quiet", "HEAD"]].concat(), &due)?;
+        let deed = format!("{} changed {}.", self.culprit(&FILE_HOOKS), changed.join(", "));
+        // Somebody may have saved a file while the hook ran.
+        if let Ok(saved) = self.git.text(&["stash", "create"]) {
+            self.git.on_files(&[&Git::NO_HOOKS[..], &["checkout", "--quiet", "HEAD"]].concat(), &changed)?;
+            warn(&format!("{deed} What was not committed was undone, and is kept in the commit {saved}."));
+        } else {
+            warn(&deed);
         }
         Ok(())
     }

@@ -33,7 +33,8 @@ impl Handle<KeepFile> for Service {
         if parent.is_some() && design.is_none() {
             return Err(Error::invalid("parent", "The design that it belongs to was not imported."));
         }
-        if design.is_none() {
+        // A restricted design may have started as a copy of a template.
+        if design.is_none() && !archive::is_template(&path) {
             self.refuse_restricted_text(grant.team, &text, &parsed).await?;
         }
         let mut change = self.change_team(grant, TeamLock::Shared).await?;
