@@ -50,6 +50,22 @@ test("pasted text means what its source showed", () => {
   );
 });
 
+test("no rule takes away text that was shown", () => {
+  const sheets = [
+    '<style media="print">p{display:none}</style>',
+    '<style media="screen and (max-width: 30em)">p{display:none}</style>',
+    "<noscript><style>p{display:none}</style></noscript>",
+    "<style>:is(.a, p, .b) .hint{display:none}</style>",
+    "<style>#text{display:none} .open{display:block !important}</style>",
+    `<style>p{display:none}${"i{display:inline}".repeat(2_000)}.open{display:block}</style>`,
+  ];
+  const dropping = sheets.filter((sheet) => htmlToMarkdown(neutraliseStyles(`<body>${sheet}<p id=text class=open>a</p>`)) !== "a");
+  assert.deepEqual(
+    dropping.map((sheet) => sheet.slice(0, 60)),
+    [],
+  );
+});
+
 test("styles that mean nothing leave a paste plain", () => {
   const code = `<style>.unused{display:none}</style><div>${span("color:red;vertical-align:baseline", "display:none")}</div>`;
   assert.equal(isFormatted(neutraliseStyles(code), "display:none"), false);

@@ -2,10 +2,13 @@
 
 /** What hides text, and whatever else a style sheet can say about the meaning of any element. */
 const PROPERTIES = /^(display|visibility|mso-hide|vertical-align|font-family|text-decoration)$/;
+const SHOWING = /^(display|visibility)$/;
 /** Sheets restyle elements such as `strong` and `h2` for their looks, so emphasis is only taken for elements without a meaning. */
 const EMPHASIS = /^font-(weight|style)$/;
 /** Each rule searches the whole document. Word writes a few hundred. */
 const MAX_RULES = 2_000;
+/** Matches a rule that decides whether an element is shown, whatever its selector. */
+const IMPORTANT = /(display|visibility)\s*:[^;]*!\s*important/i;
 
 /** Matches the styles without which a text reads differently. */
 export const MEANINGFUL_STYLE =
@@ -38,16 +41,24 @@ export function parseStyled(html: string): HTMLElement {
   return body;
 }
 
-/** Removes the style sheets, which have been renamed to `noframes`, and returns their text. */
+/** Removes the style sheets, which have been renamed to `noframes`, and returns the text of those that a browser with scripts reads. */
 export function takeSheets(root: Element): string {
   const sheets = Array.from(root.querySelectorAll("noframes"));
+  const text = sheets.map((sheet) => (sheet.closest("noscript") ? "" : withMedia(sheet))).join("\n");
   for (const sheet of sheets) sheet.remove();
-  return sheets.map((sheet) => sheet.textContent).join("\n");
+  return text;
+}
+
+function withMedia(sheet: Element): string {
+  const [media, text] = [sheet.getAttribute("media")?.trim() ?? "", sheet.textContent ?? ""];
+  return /^$|(^|,)\s*(all|screen)\s*(,|$)/i.test(media) ? text : `@media ${media}{${text}}`;
 }
 
 /** Adds what a sheet says to the own style of each element, which keeps its precedence. */
 export function applySheet(body: Element, sheet: string): void {
-  const rules = parseSheet(sheet).slice(0, MAX_RULES);
+  const all = parseSheet(sheet);
+  // A rule that is cut off may show what an earlier one hides.
+  const rules = all.length > MAX_RULES ? all.filter(({ style }) => ![...style].some(hides)).slice(0, MAX_RULES) : all;
   const styles = new Map<Element, Style>();
   for (const { selector, style } of rules.sort((a, b) => a.specificity - b.specificity)) {
     for (const element of select(body, selector)) {
@@ -89,13 +100,28 @@ function parseSheet(sheet: string): Rule[] {
     if (!selectors || selectors.startsWith("@") || open.some((outer) => !outer.startsWith("@") || /^@media\s+print\b/.test(outer)))
       continue;
     const counts = ([property, value]: [string, string]): boolean =>
-      open.length === 0
-        ? PROPERTIES.test(property) || EMPHASIS.test(property)
-        : /^(display|visibility)$/.test(property) && !/none|hidden/.test(value);
+      open.length === 0 ? PROPERTIES.test(property) || EMPHASIS.test(property) : SHOWING.test(property) && !hides([property, value]);
     const style = new Map([...parseStyle(text)].filter(counts));
-    if (style.size > 0) rules.push(...selectors.split(",").map((selector) => ({ selector, style, specificity: specificityOf(selector) })));
+    if (style.size === 0) continue;
+    const weight = IMPORTANT.test(text) ? 1_000_000 : 0;
+    for (const selector of splitSelectors(selectors)) rules.push({ selector, style, specificity: weight + specificityOf(selector) });
   }
   return rules;
+}
+
+function hides([property, value]: [string, string]): boolean {
+  return SHOWING.test(property) && /none|hidden|collapse/.test(value);
+}
+
+/** A comma between brackets, as in `:is(a, b)`, belongs to its selector. */
+function splitSelectors(list: string): string[] {
+  const selectors: string[] = [];
+  let depth = 0;
+  for (const part of list.split(",")) {
+    selectors.push(depth > 0 ? `${selectors.pop()},${part}` : part);
+    depth += part.split(/[([]/).length - part.split(/[)\]]/).length;
+  }
+  return selectors;
 }
 
 function specificityOf(selector: string): number {
