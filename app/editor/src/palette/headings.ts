@@ -1,4 +1,4 @@
-/** Finds Markdown headings line by line, because the editor's parser has only seen the visible text. */
+/** Finds Markdown and HTML headings line by line, because the editor's parser has only seen the visible text. */
 import { HEADING_ID } from "../markdown/heading-id.ts";
 
 export interface Heading {
@@ -18,6 +18,11 @@ const UNDERLINE = /^ {0,3}(=+|-+)[ \t]*$/;
 const NO_PARAGRAPH = /^(?: {4}|\t| {0,3}(?:>|[-*+][ \t]|\d{1,9}[.)][ \t]|\||<))/;
 /** HTML blocks that continue past blank lines until their closing tag. */
 const RAW_HTML = /^ {0,3}<(?:(!--)|(pre|script|style|textarea)\b)/i;
+/** Matches the start tag of a heading, after any tags of blocks. */
+const HTML_HEADING = /^ {0,3}(?:<(?:details|summary|div|center|section|blockquote|table|tr|td|th)\b[^<>]*>[ \t]*)*<h([1-6])(?:\s[^<>]*)?>/i;
+const HTML_HEADING_END = /<\/h[1-6]>|\n[ \t]*\n/i;
+/** Leaves room for a logo's tag before the words. */
+const MAX_HTML_LENGTH = 1000;
 const FRONT_MATTER = /^---[ \t]*\n(?:(?:---|\.\.\.)[ \t]*(?:\n|$)|(?:[\w.-]+[ \t]*:|#)[^]*?\n(?:---|\.\.\.)[ \t]*(?:\n|$))/;
 
 const MAX_HEADING_LENGTH = 300;
@@ -29,11 +34,13 @@ export function findHeadings(text: string): Heading[] {
 /** Tracks open fences and HTML blocks, which hide anything that looks like a heading. */
 class HeadingScanner {
   readonly headings: Heading[] = [];
+  readonly #text: string;
   #paragraph: { at: number; text: string } | null = null;
   #fence: { end: RegExp; indent: number; quoted: boolean } | null = null;
   #html: RegExp | null = null;
 
   constructor(text: string) {
+    this.#text = text;
     let at = FRONT_MATTER.exec(text)?.[0].length ?? 0;
     for (const line of text.slice(at).split("\n")) {
       this.#scanLine(line, at);
@@ -46,11 +53,19 @@ class HeadingScanner {
     const paragraph = this.#paragraph;
     this.#paragraph = null;
     const atx = ATX.exec(line);
+    const html = HTML_HEADING.exec(line.slice(0, MAX_HTML_LENGTH));
     if (atx) this.#add(atx[1]!.length, stripClosingHashes(atx[2] ?? ""), at);
+    else if (html) this.#add(Number(html[1]), this.#htmlWords(at + html[0].length), at);
     else if (this.#opens(line) || line.trim() === "") return;
     else if (paragraph && UNDERLINE.test(line)) this.#add(line.includes("=") ? 1 : 2, paragraph.text, paragraph.at);
     else if (paragraph) this.#paragraph = { at: paragraph.at, text: `${paragraph.text} ${line.trim()}`.slice(0, MAX_HEADING_LENGTH) };
     else if (!NO_PARAGRAPH.test(line) && !UNDERLINE.test(line)) this.#paragraph = { at, text: line.trim() };
+  }
+
+  /** Returns the words of the HTML heading whose start tag ends at `from`. */
+  #htmlWords(from: number): string {
+    const [inner = ""] = this.#text.slice(from, from + MAX_HTML_LENGTH).split(HTML_HEADING_END, 1);
+    return inner.replace(/<[^<>]*>/g, "").replace(/\s+/g, " ");
   }
 
   /** Whether a line belongs to an open fence or HTML block. Closes the block if the line ends it. */

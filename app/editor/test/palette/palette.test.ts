@@ -70,6 +70,14 @@ test("a heading has its plain text and the offset of its line", () => {
   assert.deepEqual(findHeadings(text), [{ level: 2, text: "The big ledger_db and its log", at: 5 }]);
 });
 
+test("HTML headings count, unless they are quoted or stand in a sentence", () => {
+  const text = [
+    '<h1 align="center">', "  <b>One</b>", "</h1>", "", "<details><summary><H2>Two</H2></summary>", "", "Write <h2>no</h2>.", "", "```", "<h2>no</h2>", "```",
+    "<!-- <h2>no</h2> -->", "<h3>Three", "", "## Four",
+  ].join("\n");
+  assert.deepEqual(findHeadings(text).map(({ level, text }) => [level, text]), [[1, "One"], [2, "Two"], [3, "Three"], [2, "Four"]]);
+});
+
 test("a fence ends with its list, and 1 MB lines scan quickly", () => {
   assert.deepEqual(findHeadings("- ```\n  code\n\n# After\n").map(({ text }) => text), ["After"]);
   // A quadratic scan of these lines would exceed the timeout in test.mjs.
