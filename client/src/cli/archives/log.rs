@@ -6,7 +6,7 @@ use super::git::Git;
 use crate::Result;
 
 /// The first character starts a commit. No field can have the one that parts them.
-const FORMAT: &str = "--format=%x1e%H%x00%as%x00%aN <%aE>%x00%(trailers:key=Co-authored-by,valueonly,unfold)%x00%B%x00%ae%x00%ce%x00%cE";
+const FORMAT: &str = "--format=%x1e%H%x00%as%x00%aN <%aE>%x00%(trailers:key=Co-authored-by,valueonly,unfold)%x00%B%x00%ae";
 /// With `-c`, a merge lists the files that it changed itself. The limit and the last options undo settings that would hide or add lines.
 const OPTIONS: [&str; 12] = [
     "log",
@@ -29,8 +29,8 @@ pub struct Commit {
     pub date: String,
     /// Its author as `.mailmap` has it, and its co-authors.
     pub authors: Vec<Author>,
-    /// Its author's address without `.mailmap`, and its committer's, because amending a commit keeps the author.
-    pub other_addresses: Vec<String>,
+    /// Its author's address without `.mailmap`. The committer does not count, because a reviewer who rebases becomes one.
+    pub raw_address: String,
     /// What its trailer `Design:` says, such as `D-12@v3`.
     pub design: Option<String>,
     pub changes: Vec<Change>,
@@ -70,11 +70,17 @@ fn parse(log: &str) -> Vec<Commit> {
     let (mut commits, mut words) = (Vec::<Commit>::new(), log.split('\0'));
     while let Some(word) = words.next().map(|word| word.trim_start_matches('\n')) {
         if let Some(id) = word.strip_prefix('\x1e') {
-            let [date, first, trailers, message] = [(); 4].map(|()| words.next().unwrap_or_default());
+            let [date, first, trailers, message, raw_address] = [(); 5].map(|()| words.next().unwrap_or_default());
             let authors = [first].into_iter().chain(trailers.lines()).chain(named_in(message)).filter_map(author).collect();
-            let other_addresses = words.by_ref().take(3).map(str::to_owned).collect();
             let design = message.lines().find_map(|line| line.strip_prefix("Design: ")).map(str::to_owned);
-            commits.push(Commit { id: id.into(), date: date.into(), authors, other_addresses, design, changes: Vec::new() });
+            commits.push(Commit {
+                id: id.into(),
+                date: date.into(),
+                authors,
+                raw_address: raw_address.into(),
+                design,
+                changes: Vec::new(),
+            });
         } else if let Some(commit) = commits.last_mut().filter(|_| !word.is_empty()) {
             // A move has a score and its old name, and a merge has a name for each parent.
             let status = word.trim_end_matches(|letter: char| letter.is_ascii_digit());

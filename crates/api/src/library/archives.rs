@@ -52,7 +52,7 @@ operations! {
         /// Who wrote it. In a proposal they count as authors, and an admin must name any who match no member's confirmed address.
         #[serde(default)]
         authors: Vec<Author>,
-        /// The addresses of others who may have had a part, such as committers. Members among them count as authors of a proposal.
+        /// Further addresses, such as those that `.mailmap` replaces. Members among them count as authors of a proposal.
         #[serde(default)]
         other_addresses: Vec<String>,
         /// The number that it should have. If that is taken or absent, it gets the next.
@@ -107,7 +107,7 @@ operations! {
         /// Who wrote it. In a proposal they count as authors, and an admin must name any who match no member's confirmed address.
         #[serde(default)]
         authors: Vec<Author>,
-        /// The addresses of others who may have had a part, such as committers. Members among them count as authors of a proposal.
+        /// Further addresses, such as those that `.mailmap` replaces. Members among them count as authors of a proposal.
         #[serde(default)]
         other_addresses: Vec<String>,
         /// The version that the file was changed from. By default it was changed from the file as it was last sent.

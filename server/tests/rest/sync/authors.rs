@@ -37,14 +37,14 @@ const NEW_FILES: [(&str, &str); 23] = [
     ),
     ("git switch -c b$n; text $n >$f; by bo; git switch main; git checkout b$n -- $f; by cy", OWN),
     ("text $n >$f; by cy --message 'co-authored-by: B <Bo@Example.org>' --message 'And a last word.'", OWN),
-    ("text $n >$f; by cy; echo Mine. >>$f; by bo --amend", OWN),
     ("text $n >$f; by cy --author 'Alias <BO@example.org>'; echo 'Cy <cy@example.org> Alias <bo@example.org>' >>.mailmap", OWN),
     ("text $n >$f; by cy --author 'Other <bo@example.org>'; echo 'Cy <cy@example.org> Other <bo@example.org>' >>.people", OWN),
     ("text $n >$f; by home; echo '<bo@example.org> <home@example.org>' >>.mailmap", OWN),
     ("cp docs/flow.png docs/$n.png; by bo; text $n >$f; echo \"![A]($n.png)\" >>$f; by cy", OWN),
     ("printf -- '---\\nauthor: Bo <bo@example.org>\\n---\\n' >$f; text $n >>$f; by cy", OWN),
-    // Ordinary use: an old address, a git host as the committer, a template, a picture in use, and a path that was used before.
+    // Ordinary use: an old address, a reviewer or a git host as the committer, a template, a picture in use, and a path that was used before.
     ("text $n >$f; by old; echo '<cy@example.org> <old@example.org>' >>.mailmap", COUNTS),
+    ("text $n >$f; by cy; by bo --amend", COUNTS),
     ("text $n >$f; by noreply --author 'cy <cy@example.org>'", COUNTS),
     ("text $n >drafts/template.md; by bo; cp drafts/template.md $f; echo Mine. >>$f; by cy", COUNTS),
     ("cp docs/flow.png docs/logo.png; echo '![A](logo.png)' >docs/template.md; by bo; text $n | cat - docs/template.md >$f; by cy", COUNTS),

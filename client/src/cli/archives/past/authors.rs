@@ -42,7 +42,7 @@ impl Past<'_> {
         let borrowed = log::read_each(self.git, self.first_commits(row, base)?)?;
         for commit in own.into_iter().chain(drawn).chain(&borrowed) {
             all.add_addresses(&commit.authors);
-            all.addresses.extend(commit.other_addresses.iter().cloned());
+            all.addresses.insert(commit.raw_address.clone());
         }
         Ok(all)
     }
