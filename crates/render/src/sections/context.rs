@@ -3,6 +3,8 @@
 //! That is what encloses the heading, such as a `<details>` with its summary. It is also what continues the section after a heading that
 //! does not seem to end it: one without words, or one set apart in a quotation, a list, a table or a `<details>`.
 
+use std::ops::Range;
+
 use model::section::is_legible;
 use sha2::{Digest, Sha256};
 
@@ -26,6 +28,8 @@ pub struct Context<'a> {
     pub headings: Vec<ScannedHeading>,
     /// The start of a section, and the hash of something else that belongs to the section.
     pub parts: Vec<(usize, Hash)>,
+    /// The start of a section, and a block that continues the section.
+    pub continuations: Vec<(usize, Range<usize>)>,
 }
 
 /// A section that a reader is in.
@@ -38,7 +42,7 @@ struct OpenSection {
 
 impl<'a> Context<'a> {
     pub fn of(text: &'a str, blocks: &[Block<'_>]) -> Self {
-        let mut context = Self { text, headings: Vec::new(), parts: Vec::new() };
+        let mut context = Self { text, headings: Vec::new(), parts: Vec::new(), continuations: Vec::new() };
         context.read(blocks, None, &mut Vec::new());
         context
     }
@@ -50,6 +54,8 @@ impl<'a> Context<'a> {
             }
             if !block.blocks.iter().any(has_heading) {
                 self.continue_with(&self.text[block.span.clone()], open);
+                let continued = open.iter().filter(|section| section.continued.is_some());
+                self.continuations.extend(continued.map(|section| (section.start, block.span.clone())));
                 continue;
             }
             let (opening, first) = (self.opening(block), self.headings.len());

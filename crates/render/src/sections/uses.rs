@@ -123,10 +123,15 @@ impl Scanner {
     /// A picture that the map lacks adds nothing, so a text without such pictures has the hashes that it always had.
     pub fn finish(mut self, text: &str, blocks: &[Block<'_>], pictures: &PictureMap) -> Scan {
         self.uses.sort_by_key(|&(at, _)| at);
-        let (mut uses, context) = (Definitions::new(text, &self, pictures).resolve(&self.uses), Context::of(text, blocks));
-        uses.extend(context.parts);
-        uses.sort_by_key(|&(at, _)| at);
-        Scan { uses, architecture: digest(text, &self.architecture), headings: context.headings }
+        let uses = Definitions::new(text, &self, pictures).resolve(&self.uses);
+        let Context { headings, mut parts, continuations, .. } = Context::of(text, blocks);
+        let mut scan = Scan { uses, architecture: digest(text, &self.architecture), headings };
+        for (start, span) in continuations {
+            parts.extend(scan.used_in(&span).into_iter().map(|hash| (start, hash)));
+        }
+        scan.uses.extend(parts);
+        scan.uses.sort_by_key(|&(at, _)| at);
+        scan
     }
 }
 

@@ -1,6 +1,6 @@
 //! The headings of a tree, whether they are written in Markdown or in HTML.
 
-use model::section::Heading;
+use model::section::{Heading, is_legible};
 
 use super::{Block, BlockAnchor, BlockKind, Inline, InlineMark, Run};
 use crate::markdown::heading_name;
@@ -43,13 +43,15 @@ fn collect(blocks: &mut [Block<'_>], slugs: &mut Slugs, outline: &mut Vec<Headin
     }
 }
 
-/// Returns the first text in a block, because a heading without an end tag holds everything after it.
+/// Returns the first words in a block, because a heading without an end tag holds everything after it.
 fn first_words(block: &Block<'_>) -> Option<String> {
     if block.kind == (BlockKind::Raw { comment: true }) {
         return None;
     }
     let own = heading_name(&block.runs.iter().filter(|run| is_wording(run)).map(Run::plain_text).collect::<String>());
-    if own.is_empty() { block.blocks.iter().find_map(first_words) } else { Some(own) }
+    // Of equals the first wins, so symbols are the name only if no words follow.
+    let texts = std::iter::once(own).chain(block.blocks.iter().filter_map(first_words));
+    texts.filter(|text| !text.is_empty()).min_by_key(|text| !text.contains(is_legible))
 }
 
 /// Comments, anchors and the address that stands for a missing picture are no part of a name.

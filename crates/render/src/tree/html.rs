@@ -66,7 +66,12 @@ impl<'a> Builder<'a> {
             self.open_tags.tag(&tag, &html.text[part.clone()], is_inline);
         }
         if is_element && (self.inline_tag(&mut tag, &span) || self.block_tag(&mut tag, &span, is_inline)) {
-            self.note_attributes(&tag, span);
+            let is_alone = !is_inline && html.text.trim().len() == part.len();
+            if is_alone && matches!(tag.name.as_str(), "del" | "s" | "strike") {
+                self.note_strike(&html.text[part], tag.is_end, span);
+            } else {
+                self.note_attributes(&tag, span);
+            }
         } else if !is_inline && matches!(self.leaf(|| BlockKind::Raw { comment: false }, span.start).kind, BlockKind::Raw { .. }) {
             self.literal(html, part);
         } else {
@@ -78,6 +83,16 @@ impl<'a> Builder<'a> {
         let [b'<', letter @ b'A'..=b'Z', b'>' | b' ', ..] = *tag.as_bytes() else { return false };
         let near = self.source.as_bytes()[end..].windows(4).take(MAX_CAPITAL_BYTES);
         !near.into_iter().any(|next| next.eq_ignore_ascii_case(&[b'<', b'/', letter, b'>']))
+    }
+
+    /// Notes a tag that strikes out nothing here, but whole paragraphs on a code host. The line beside the tag shows when the tag moves.
+    fn note_strike(&mut self, tag: &str, is_end: bool, span: Range<usize>) {
+        let text = if is_end {
+            format!("{} {tag}", self.source[..span.start].trim_end().lines().next_back().unwrap_or_default())
+        } else {
+            format!("{tag} {}", self.source[span.end..].trim_start().lines().next().unwrap_or_default())
+        };
+        self.unused.push((span, text));
     }
 
     /// Notes the attributes that had no effect, which a reviewer is shown.

@@ -30,6 +30,7 @@ fn an_html_heading_starts_a_section_and_has_an_anchor() {
         ("<H2 align=center\n  id=keys>Se<b>cu</b>rit&#121;</H2>", "<H2", "s-keys"),
         ("<h2><!-- c --><a name=x></a>\n\nSecurity\n\n</h2>", "<h2>", "s-security"),
         ("<h2>Security</h3>\nNot closed.", "<h2>", "s-security"),
+        ("<h2><div>&#8203;</div>Security</h2>", "<h2>", "s-security"),
         ("> <h2>Security</h2>", "> <h2>", "s-security"),
         ("<div>Before.<h2>Security</h2></div>", "<h2>", "s-security"),
         ("<table><tr><td><h2>Security</h2></table>", "<h2>", "s-security"),
@@ -70,6 +71,7 @@ fn text_that_reads_as_part_of_a_section_changes_it() {
         let text = |words: &str| design("", &format!("{cut}\n\n{words}\n\n"));
         assert_security(true, &design("", ""), &text("Always."));
         assert_security(true, &text("Always."), &text("Never."));
+        assert_security(true, &(text("See [a].") + "\n[a]: /one"), &(text("See [a].") + "\n[a]: /two"));
     }
 }
 

@@ -28,6 +28,7 @@ const BODY: &[&[&str]] = &[
     &["First we read.\n\nThen we write.", "Then we write.\n\nFirst we read."],
     &["See [s].\n\n[s]: /a\n[s]: /b", "See [s].\n\n[s]: /b\n[s]: /a", "See [s].\n\n[s]: /a 't'\n[s]: /b", "See [s].\n\n[t]: /a"],
     &["Pay 100.", "Pay \u{202e}100.", "Pay 1\u{200b}00.", "Pay 100.\u{e0041}", "Pay\u{a0}100.", "Pay 100\u{ad}."],
+    &["Keep it.\n\nUse it.", "<del>\n\nKeep it.\n\n</del>\n\nUse it.", "<del>\n\nKeep it.\n\nUse it.\n\n</del>"],
     &["So x<sup>2</sup>.", "So x<sup><sup>2</sup></sup>.", "So x2."],
     &[
         "<table><tr><th>A<th>B<tr><td>1<td>2</table>",
