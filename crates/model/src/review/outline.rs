@@ -38,3 +38,14 @@ pub struct OutlineEntry {
     /// How it differs from the text that it was compared with.
     pub change: Option<SectionChange>,
 }
+
+/// Finds a section by its path. The headings above it may have changed, so otherwise it is the one namesake that has kept most of them.
+pub fn find_section<'a>(outline: &'a [OutlineEntry], path: &[String]) -> Option<&'a OutlineEntry> {
+    outline.iter().find(|entry| entry.path == path).or_else(|| {
+        let kept = |entry: &OutlineEntry| path.iter().filter(|heading| entry.path.contains(heading)).count();
+        let namesakes = outline.iter().filter(|entry| entry.path.last() == path.last());
+        let most = namesakes.clone().map(kept).max()?;
+        let mut best = namesakes.filter(|entry| kept(entry) == most);
+        best.next().filter(|_| best.next().is_none())
+    })
+}

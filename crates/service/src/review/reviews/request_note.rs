@@ -2,7 +2,7 @@
 
 use db::context::ProposalContext;
 use db::request_notes::NoteRow;
-use model::outline::{OutlineEntry, reading_minutes};
+use model::outline::{OutlineEntry, find_section, reading_minutes};
 use model::review::RequestNote;
 use model::revision::ComparisonSide;
 
@@ -39,12 +39,4 @@ impl Service {
         let sections = in_order.filter_map(|entry| Some((entry.heading.clone(), entry.anchor.clone()?))).collect();
         Ok(Some(RequestNote { revision, by, html, sections, minutes }))
     }
-}
-
-/// Finds a section by its path, or by its own heading if that is unique, because the headings above it may have been renamed.
-fn find_section<'a>(outline: &'a [OutlineEntry], path: &[String]) -> Option<&'a OutlineEntry> {
-    outline.iter().find(|entry| entry.path == path).or_else(|| {
-        let mut namesakes = outline.iter().filter(|entry| entry.path.last() == path.last());
-        namesakes.next().filter(|_| namesakes.next().is_none())
-    })
 }

@@ -73,6 +73,10 @@ async fn sections_reach_the_members_of_a_group_without_asking_them_by_name(db: P
     assert!(board(&world, &world.ada, proposal).await.reviewers.iter().all(|one| !one.awaited && one.sections.len() == 1));
     let broken = SendForReview { sections: vec![list(group, &["\0"])], ..request(proposal, vec![]) };
     assert_eq!(invalid_field(world.service.call(&world.ada, broken).await), "sections");
+
+    world.write(&world.ada, proposal, "<h1>Books</h1>\n\n## Cache\n\n### Storage\n\n## Ledger\n\n### Storage {#ours}\n").await;
+    world.service.call(&world.ada, request(proposal, vec![])).await.unwrap();
+    assert_eq!(asked(&world.cy).await.0, [("Storage".to_owned(), "s-ours".to_owned())], "under a new heading, and beside a namesake");
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]

@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 use model::account::Person;
-use model::outline::OutlineEntry;
+use model::outline::{OutlineEntry, find_section};
 use model::request::{Candidate, Party, ReadingList};
 use model::review::{ReviewBoard, Reviewer};
 
@@ -82,7 +82,8 @@ fn ReadingListRow(
     let Row { who, name, before, is_new, reads_changes } = row;
     let sections = Memo::new(move |_| {
         let changed = lists.with(|lists| lists.iter().find(|list| list.who == who).map(|list| list.sections.clone()));
-        changed.unwrap_or_else(|| before.clone())
+        let current = |path: &Path| outline.with(|outline| find_section(outline, path).map_or(path, |entry| &entry.path).clone());
+        changed.unwrap_or_else(|| before.iter().map(current).collect::<Vec<Path>>())
     });
     let toggle = move |path: Path, on: bool| {
         let mut sections = sections.get_untracked();
