@@ -102,6 +102,18 @@ async fn a_turn_is_emailed_after_two_minutes_with_a_link(db: PgPool) {
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn a_direction_override_is_spelled_out_in_an_email(db: PgPool) {
+    let fixture = Fixture::new(db).await;
+    let import = DesignImport { title: "Pay \u{202e}001".into(), markdown: "Now.\n".into(), restricted: false };
+    let proposal = fixture.server.service.import_design(&fixture.ada.caller(), SLUG, import).await.unwrap().proposal;
+    let fixture = Fixture { proposal, ..fixture };
+    fixture.send(&[&fixture.bo]).await;
+    fixture.send_due_after(2).await;
+    let mail = fixture.next_email().await.text;
+    assert_eq!(mail.matches("Pay [U+202E]001").count(), 3, "in the subject, the text and the HTML: {mail}");
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
 async fn a_burst_is_one_email_sent_after_at_most_ten_minutes(db: PgPool) {
     let fixture = Fixture::new(db).await;
     for _ in 0..10 {

@@ -1,9 +1,12 @@
 //! What a reviewer could overlook is named for programs and flagged for people, and the text stays as it is.
 
+use api::proposals::ReadProposal;
+use model::revision::ComparisonSide;
+use reqwest::Method;
 use serde_json::{Value, json};
 use sqlx::PgPool;
 
-use crate::common::mcp;
+use crate::common::{TestResponse, mcp};
 use crate::rest::fixture::World;
 use crate::rest::laptop::Laptop;
 
@@ -43,6 +46,38 @@ async fn rest_mcp_and_the_command_line_name_invisible_characters(db: PgPool) {
     assert!(shown.starts_with(TEXT) && shown.contains("Line 3: U+202E right-to-left override"), "{shown}");
     assert_eq!(laptop.run(0, &["show", "D-2"]).await, ORDINARY);
     assert!(laptop.run(0, &["list"]).await.contains("Led[U+200B]ger"));
+
+    world.approve_and_merge(id).await;
+    assert_eq!(invisible("/teams/payments/designs/1".into()).await, json!(expected));
+    assert_eq!(invisible("/teams/payments/designs/2".into()).await, json!([]));
+    assert_eq!(read("D-1").await[1]["text"], notice);
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn lists_and_outlines_spell_out_an_override(db: PgPool) {
+    let world = World::new(db).await;
+    let (_, id) = world.create_design("# Pay \u{202e}001\n\n## Keep \u{202e}03\n\nDays.\n\n## Risks\n\nNone.\n\n## Plan\n\nSoon.\n").await;
+    let page = async |path: &str| world.ada.person.browser.get(path).await.text;
+    assert!(page("/").await.contains("<strong>Pay [U+202E]001"));
+    world.approve_and_merge(&id).await;
+    for (path, word) in [("/teams/payments", "Pay"), ("/decisions", "Pay"), ("/teams/payments/designs/1", "Keep")] {
+        assert!(page(path).await.contains(&format!(">{word} [U+202E]0")), "{path}");
+    }
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn a_warning_tells_nothing_of_another_designs_restricted_picture(db: PgPool) {
+    let world = World::new(db).await;
+    let svg = "<svg xmlns='http://www.w3.org/2000/svg'><set/></svg>";
+    let added: Value = TestResponse::send(world.ada.request(Method::POST, "/teams/payments/pictures").body(svg)).await.json();
+    let markdown = format!("# Ledger\n\n![]({})\n", added["address"].as_str().unwrap());
+    for (restricted, reason) in [(true, "changes with time"), (false, "could not be checked")] {
+        let design = json!({ "markdown": markdown, "restricted": restricted });
+        let made: Value = world.ada.post("/teams/payments/designs", design).await.json();
+        let read = ReadProposal { proposal: made["proposal"]["id"].as_str().unwrap().parse().unwrap(), side: ComparisonSide::Live };
+        let html = world.server.service.call(&world.ada.person.caller(), read).await.unwrap().html;
+        assert!(html.contains(&format!("A picture above {reason}")), "{reason}");
+    }
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]

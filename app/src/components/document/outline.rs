@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use leptos::ev::MouseEvent;
 use leptos::prelude::*;
+use model::invisible::spell_out;
 use model::section::Heading;
 
 use crate::components::Icon;
@@ -116,7 +117,7 @@ fn OutlineRow(
     children: Children,
 ) -> impl IntoView {
     let OutlineEntry { heading: Heading { text, anchor, .. }, depth, ancestors: above, has_children: parent } = entry;
-    let link = format!("#{anchor}");
+    let (text, link) = (spell_out(&text), format!("#{anchor}"));
     let (closed, is_current) = (state.is_folded, move || state.is_current.get().then_some("location"));
     let hidden = move || folded.with(|folded| above.iter().any(|anchor| folded.contains(anchor)));
     let toggle = move |_| {

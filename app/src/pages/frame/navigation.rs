@@ -5,6 +5,7 @@ use leptos::prelude::*;
 use leptos_router::hooks::use_location;
 use model::account::{Me, Membership, Person, RecentDesign};
 use model::ids::AccountId;
+use model::invisible::spell_out;
 use model::team_life::TeamState;
 use serde::Serialize;
 
@@ -134,7 +135,7 @@ fn team_link(Membership { slug, name, .. }: Membership) -> AnyView {
 }
 
 fn recent_link(RecentDesign { title, link }: RecentDesign) -> AnyView {
-    view! { <a class="place" href=link>{title}</a> }.into_any()
+    view! { <a class="place" href=link>{spell_out(&title)}</a> }.into_any()
 }
 
 #[component]

@@ -1,6 +1,7 @@
 //! A design's lifecycle details, shared by the design and decision pages.
 
 use leptos::prelude::*;
+use model::invisible::spell_out;
 use model::lifecycle::{Lifecycle, RelatedDesign};
 use model::sentence::say_date;
 
@@ -10,7 +11,7 @@ use crate::pages::links;
 /// Renders links to related designs.
 pub fn related_links(team: &str, designs: &[RelatedDesign]) -> AnyView {
     let link = |design: &RelatedDesign| {
-        let name = format!("D-{} {}", design.number, design.title);
+        let name = format!("D-{} {}", design.number, spell_out(&design.title));
         view! { <a href=links::design(team, design.number)>{name}</a> " " }
     };
     designs.iter().map(link).collect_view().into_any()

@@ -16,6 +16,7 @@ use self::record::{DecisionList, DecisionRecord, DesignDetails, FollowUpList, Hi
 use crate::input;
 use crate::rest::Route::{Get, Post};
 use crate::rest::{Answer, enums};
+use crate::texts::InvisibleCharacters;
 
 pub mod answers;
 pub mod record;
@@ -50,13 +51,16 @@ operations! {
     } -> NewDesignIds, rpc: "/rpc/designs/import";
 
     /// Returns what a design's page shows.
+    GetDesign { team: String, number: i32 } -> DesignPage, rpc: "/rpc/designs/get";
+
+    /// [`GetDesign`], and the invisible characters of the accepted text.
     #[derive(ToSchema)]
-    GetDesign {
+    DescribeDesign {
         /// The team's slug
         team: String,
         /// 12 for design D-12
         number: i32,
-    } -> DesignPage, rpc: "/rpc/designs/get", rest: {
+    } -> (DesignPage, Vec<InvisibleCharacters>), rest: {
         route: Get("/teams/{slug}/designs/{number}"), id: "get_design", tag: "designs",
         summary: "Get a design's state, labels, merge rules and owners.",
         answer: Answer::json::<Self, DesignDetails>(200, "The design"),

@@ -75,6 +75,26 @@ pub async fn find_in_team(db: impl PgExecutor<'_>, team: TeamId, name: &PictureN
     Ok(row.map(|row| PictureRow { team, bytes: row.bytes, is_removed: row.removed, is_lost: row.lost_at.is_some() }))
 }
 
+/// Returns those of the hashes that name a picture that everyone who reads the proposal may see.
+pub async fn list_visible_in(db: impl PgExecutor<'_>, proposal: ProposalId, hashes: &[Vec<u8>]) -> sqlx::Result<Vec<Vec<u8>>> {
+    sqlx::query_scalar!(
+        "
+        select pictures.hash
+        from proposals
+        join designs on designs.id = proposals.design
+        join pictures on pictures.team = designs.team and pictures.hash = any($2)
+        where proposals.id = $1 and (
+            not is_restricted_picture(pictures.team, pictures.hash)
+            or exists (select from picture_holders where team = pictures.team and hash = pictures.hash and design = designs.id)
+        )
+        ",
+        proposal.0,
+        hashes,
+    )
+    .fetch_all(db)
+    .await
+}
+
 /// Records that an account has the file of a picture, if that picture is restricted.
 pub async fn insert_upload(db: &mut Writer, team: TeamId, name: &PictureName, account: AccountId) -> sqlx::Result<()> {
     sqlx::query!(

@@ -1,6 +1,7 @@
 //! Designs: the page, and the fields that are set on it. Longer use cases have a file of their own.
 
-use api::designs::{GetDesign, ListProposals, SetDesignKind, SetDesignPolicy};
+use api::designs::{DescribeDesign, GetDesign, ListProposals, SetDesignKind, SetDesignPolicy};
+use api::texts::InvisibleCharacters;
 use async_trait::async_trait;
 use model::account::Caller;
 use model::design::DesignPage;
@@ -9,8 +10,10 @@ use model::proposal::ProposalSummary;
 use model::role::Permission;
 
 use super::history::Event;
+use crate::blocking::run_cpu;
 use crate::input::keyset;
 use crate::people::teams::validate_policy;
+use crate::writing::proposals::invisible;
 use crate::writing::texts;
 use crate::{Error, Handle, Result, Service};
 
@@ -67,6 +70,20 @@ impl Handle<GetDesign> for Service {
             proposals: self.with_statuses(db::proposals::list(&self.db, id, None, PROPOSALS_PER_PAGE).await?).await?,
             pull_requests: if row.is_named { db::pull_requests::list(&self.db, id, MAX_PULL_REQUESTS).await? } else { Vec::new() },
         })
+    }
+}
+
+#[async_trait]
+impl Handle<DescribeDesign> for Service {
+    async fn handle(
+        &self,
+        caller: &Caller,
+        DescribeDesign { team, number }: DescribeDesign,
+    ) -> Result<(DesignPage, Vec<InvisibleCharacters>)> {
+        let page = self.handle(caller, GetDesign { team, number }).await?;
+        let text = db::versions::find_by_number(&self.db, page.id, page.version).await?.map(|version| version.text).unwrap_or_default();
+        let title = page.title.clone();
+        Ok((page, run_cpu(text.len(), move || invisible::list(&title, &text)).await?))
     }
 }
 

@@ -9,7 +9,7 @@ use crate::{Error, Result, Service};
 mod candidates;
 mod close;
 mod hold;
-mod invisible;
+pub(crate) mod invisible;
 mod outline;
 mod page;
 mod sides;

@@ -43,6 +43,7 @@ pub static OPERATIONS: &[Entry] = &[
     Entry::of::<api::designs::CreateDesign>(),
     Entry::of::<api::designs::CreateProposal>(),
     Entry::of::<api::designs::DeleteDesign>(),
+    Entry::of::<api::designs::DescribeDesign>(),
     Entry::of::<api::designs::FindDesigns>(),
     Entry::of::<api::designs::GetClearance>(),
     Entry::of::<api::designs::GetDecision>(),

@@ -47,6 +47,16 @@ async fn titles_names_and_notes_ping_nobody_in_messages_that_the_products_own_li
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn a_direction_override_is_spelled_out_in_chat(db: PgPool) {
+    let fixture = Fixture::new(db).await;
+    let chat = Chat::connect(&fixture, SlackChannel).await;
+    send(&fixture, "Pay \u{202e}001", "Keep \u{202e}03", vec![fixture.bo.account.into()], None).await;
+    fixture.deliver_after(Duration::minutes(2)).await;
+    let shown = texts(&chat.messages()[0]["blocks"]).concat();
+    assert!(shown.contains("Pay [U+202E]001") && shown.contains("Keep [U+202E]03"), "{shown}");
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
 async fn the_longest_messages_fit_the_limits_of_each_chat(db: PgPool) {
     let fixture = Fixture::new(db).await;
     confirm_addresses(&fixture).await;

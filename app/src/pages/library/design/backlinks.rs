@@ -3,6 +3,7 @@
 use api::designs::ListBacklinks;
 use leptos::prelude::*;
 use model::design::{Backlink, DesignState};
+use model::invisible::spell_out;
 use model::page::Page;
 
 use super::sidebar::sidebar_list;
@@ -25,7 +26,7 @@ fn entry(team: &str, Backlink { number, title, state, accepted }: Backlink) -> A
     view! {
         <li>
             <div class="line">{(state != DesignState::Proposed).then(|| view! { <DesignBadge state/> })} <span class="muted small">{format!("D-{number}")}</span></div>
-            <a href=links::design(team, number)>{title}</a>
+            <a href=links::design(team, number)>{spell_out(&title)}</a>
             {(!accepted).then(|| view! { <p class="muted small">"in an open proposal"</p> })}
         </li>
     }

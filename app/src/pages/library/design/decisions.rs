@@ -3,6 +3,7 @@
 use api::designs::ListDecisions;
 use leptos::prelude::*;
 use model::decision::DecisionSummary;
+use model::invisible::spell_out;
 use model::page::Page;
 
 use super::sidebar::sidebar_list;
@@ -22,7 +23,7 @@ fn entry(team: &str, number: i32, DecisionSummary { version, title, by, at }: De
     view! {
         <li>
             <a href=links::decision(team, number, version)>{format!("Version {version}")}</a>
-            <p class="small">{title}</p>
+            <p class="small">{spell_out(&title)}</p>
             <p class="muted small">"merged by " {by.signature()} " · " <Timestamp at/></p>
         </li>
     }

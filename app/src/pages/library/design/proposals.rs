@@ -2,6 +2,7 @@
 
 use api::designs::ListProposals;
 use leptos::prelude::*;
+use model::invisible::spell_out;
 use model::page::Page;
 use model::proposal::ProposalSummary;
 
@@ -22,7 +23,7 @@ fn entry(team: &str, design: i32, line: ProposalSummary) -> AnyView {
     view! {
         <li>
             <div class="line"><StatusBadge status/> <span class="muted small">{format!("P-{number}")}</span></div>
-            <a href=links::proposal(team, design, number, "")>{title}</a>
+            <a href=links::proposal(team, design, number, "")>{spell_out(&title)}</a>
             {(!why.is_empty()).then(|| view! { <p class="small clamp">{why}</p> })}
             <p class="muted small">{by.name} " · " <Timestamp at=created/></p>
             {state.is_open().then(|| view! { <WatchButton proposal=id/> })}

@@ -2,6 +2,7 @@
 
 use leptos::prelude::*;
 use model::design::{CurrentProposal, DesignState, DesignSummary};
+use model::invisible::spell_out;
 use model::search::{HitKind, SearchHit};
 
 use crate::components::{Avatar, Badge, DesignBadge, Icon, ReviewerAvatars, StatusBadge, Timestamp};
@@ -45,7 +46,7 @@ pub fn DesignListItem(team: String, line: DesignSummary) -> impl IntoView {
         <li>
             <span class="number"><DesignName team=team.clone() number/></span>
             <div class="what">
-                <a class="open" href=open>{title}</a>
+                <a class="open" href=open>{spell_out(&title)}</a>
                 {hits.into_iter().map(hit_line).collect_view()}
             </div>
             <span class="states">
@@ -96,7 +97,7 @@ fn states(team: &str, design: i32, state: DesignState, current: Option<CurrentPr
         <DesignBadge state/>
         <a class="above change" href=links::proposal(team, design, number, "")>
             // A first proposal has its design's title.
-            <span class="small muted">{(number > 1).then_some(title)}</span>
+            <span class="small muted">{(number > 1).then(|| spell_out(&title))}</span>
             " "
             <StatusBadge status/>
         </a>

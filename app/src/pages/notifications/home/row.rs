@@ -6,6 +6,7 @@ use leptos::ev::MouseEvent;
 use leptos::prelude::*;
 use model::home::{HomeRow, RowAction, Section, Urgency};
 use model::ids::ProposalId;
+use model::invisible::spell_out;
 
 use super::done::{DoneButton, LastDone};
 use crate::components::{Avatar, Call, CallForm, StatusBadge, Timestamp, Toasts};
@@ -21,14 +22,14 @@ pub(super) fn ProposalRow(row: Memo<HomeRow>, last_done: LastDone) -> impl IntoV
             <Avatar person=by/>
             <a class="open" href=move || row.with(|row| row.link.clone())>
                 <span>
-                    <strong>{move || row.with(|row| row.title.clone())}</strong>
+                    <strong>{move || row.with(|row| spell_out(&row.title))}</strong>
                     " "
-                    <span class="small muted">{move || row.with(|row| row.place.clone())}</span>
+                    <span class="small muted">{move || row.with(|row| spell_out(&row.place))}</span>
                 </span>
                 <span class="small muted" class:asks=section == Section::NeedsYou>
                     // The counter includes these rows too.
                     {move || (section == Section::Ready && turn.get()).then(|| view! { <b>"Your turn · "</b> })}
-                    {move || row.with(|row| row.sentence.clone())}
+                    {move || row.with(|row| spell_out(&row.sentence))}
                 </span>
             </a>
             <span class="state">{move || view! { <StatusBadge status=row.with(|row| row.status)/> }}</span>

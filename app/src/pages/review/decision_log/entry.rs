@@ -2,6 +2,7 @@
 
 use leptos::prelude::*;
 use model::decision_log::{LogEntry, Outcome};
+use model::invisible::spell_out;
 use model::status::Status;
 
 use crate::components::{StatusBadge, Timestamp};
@@ -17,13 +18,13 @@ pub(super) fn LogRow(entry: LogEntry) -> impl IntoView {
     };
     let href = version.map_or_else(|| links::proposal(&slug, design, proposal, ""), |version| links::decision(&slug, design, version));
     let (heading, place) = match change {
-        Some(change) => (change, format!("D-{design} {title}, version {}", version.unwrap_or_default())),
+        Some(change) => (change, format!("D-{design} {}, version {}", spell_out(&title), version.unwrap_or_default())),
         None => (title, format!("D-{design}")),
     };
     view! {
         <li>
             <div class="grow">
-                <a class="open" href=href>{heading}</a>
+                <a class="open" href=href>{spell_out(&heading)}</a>
                 {(!summary.is_empty()).then(|| view! { <p>{summary}</p> })}
                 <p class="small muted">{format!("{place} · {team} · {} · ", by.name)} <Timestamp at/></p>
             </div>

@@ -13,6 +13,7 @@ use crate::pull_requests::PullRequestItem;
 use crate::rest::{PersonRef, all, enums};
 use crate::reviews::answers::GateState;
 use crate::teams::answers::{MergeRules, OwnerItem};
+use crate::texts::InvisibleCharacters;
 
 /// A design, without its text.
 #[derive(Serialize, ToSchema)]
@@ -34,14 +35,16 @@ pub struct DesignDetails {
     owners: Vec<OwnerItem>,
     /// Up to 50 pull requests that name it: the open ones, and then the newest.
     pull_requests: Vec<PullRequestItem>,
+    /// The first 100 runs of invisible characters in the title and the accepted text.
+    invisible: Vec<InvisibleCharacters>,
 }
 
-impl From<DesignPage> for DesignDetails {
-    fn from(page: DesignPage) -> Self {
+impl From<(DesignPage, Vec<InvisibleCharacters>)> for DesignDetails {
+    fn from((page, invisible): (DesignPage, Vec<InvisibleCharacters>)) -> Self {
         let DesignPage { number, title, state, version, owner, labels, archived, readers, policy, owners, pull_requests, .. } = page;
         let (owners, pull_requests) = (all(owners), all(pull_requests));
         let (state, restricted, rules) = (state.as_str(), readers.is_some(), policy.policy.into());
-        Self { number, title, state, version, owner: owner.into(), labels, archived, restricted, rules, owners, pull_requests }
+        Self { number, title, state, version, owner: owner.into(), labels, archived, restricted, rules, owners, pull_requests, invisible }
     }
 }
 

@@ -1,5 +1,6 @@
 //! What a message says, before it is put into one product's format.
 
+use model::invisible::spell_out;
 use model::sentence::truncate_quote;
 
 /// With these limits, a paragraph fits Slack's 3,000 characters, and after escaping also Mattermost's 16,383 and Teams' 28 KB.
@@ -19,8 +20,9 @@ pub(super) struct Paragraph {
 
 impl Paragraph {
     pub fn new(heading: &str, link: String, text: &str, quote: Option<&str>) -> Self {
-        let quote = quote.map(|quote| truncate_quote(quote, MAX_QUOTE_CHARS)).filter(|quote| !quote.is_empty());
-        Self { heading: truncate_quote(heading, MAX_HEADING_CHARS), link, text: truncate_quote(text, MAX_TEXT_CHARS), quote }
+        let line = |words: &str, limit: usize| truncate_quote(&spell_out(words), limit);
+        let quote = quote.map(|quote| line(quote, MAX_QUOTE_CHARS)).filter(|quote| !quote.is_empty());
+        Self { heading: line(heading, MAX_HEADING_CHARS), link, text: line(text, MAX_TEXT_CHARS), quote }
     }
 
     pub fn chars(&self) -> usize {

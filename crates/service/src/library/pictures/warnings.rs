@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use model::ids::TeamId;
+use model::ids::{ProposalId, TeamId};
 use model::picture::{PictureFormat, PictureName};
 use model::proposal::RenderedText;
 use pictures::Variation;
@@ -30,9 +30,16 @@ impl Default for Variations {
 
 impl Service {
     /// Renders a text for its reviewers. Only the HTML says which pictures it shows, so a text with a warning is rendered twice.
-    pub(crate) async fn render_for_review(&self, team: TeamId, text: String, seq: Option<i64>, targets: Targets) -> Result<RenderedText> {
+    pub(crate) async fn render_for_review(
+        &self,
+        team: TeamId,
+        proposal: ProposalId,
+        text: String,
+        seq: Option<i64>,
+        targets: Targets,
+    ) -> Result<RenderedText> {
         let rendered = self.texts.render(text.clone(), seq, Audience::Reviewers, targets.clone()).await?;
-        let picture_warnings = self.picture_warnings(team, &rendered.html).await?;
+        let picture_warnings = self.picture_warnings(team, proposal, &rendered.html).await?;
         if picture_warnings.is_empty() {
             return Ok(rendered);
         }
@@ -40,14 +47,21 @@ impl Service {
     }
 
     /// Returns the [`Targets::picture_warnings`] for the pictures in rendered HTML.
-    pub(crate) async fn picture_warnings(&self, team: TeamId, html: &str) -> Result<BTreeMap<String, &'static str>> {
+    pub(crate) async fn picture_warnings(&self, team: TeamId, proposal: ProposalId, html: &str) -> Result<BTreeMap<String, &'static str>> {
         let addresses: BTreeSet<&str> = html.split("<img src=\"").skip(1).filter_map(|rest| Some(rest.split_once('"')?.0)).collect();
         // Uploads in the other formats are never animated.
         let can_vary = |name: &PictureName| matches!(name.format, PictureFormat::Svg | PictureFormat::Gif);
         let names: Vec<PictureName> = addresses.into_iter().filter_map(PictureName::from_url).filter(can_vary).collect();
         let (mut warnings, mut reads) = (BTreeMap::new(), 0);
+        if names.is_empty() {
+            return Ok(warnings);
+        }
+        let hashes: Vec<Vec<u8>> = names.iter().map(|name| name.hash.to_vec()).collect();
+        let visible = BTreeSet::from_iter(db::pictures::list_visible_in(&self.db, proposal, &hashes).await?);
         for name in names {
             let variation = match self.pictures.variations.0.get(&(team, name.hash)) {
+                // Another design's restricted picture must look like one that does not exist.
+                _ if !visible.contains(&name.hash[..]) => Some(Variation::Unknown),
                 Some(known) => known,
                 None if reads == MAX_READS => Some(Variation::Unknown),
                 None => {

@@ -7,6 +7,7 @@ use db::inbox::InboxRow;
 use mail::{Email, RecurringParts};
 use model::ids::ProposalId;
 use model::inbox::{InboxItem, InboxReason};
+use model::invisible::spell_out;
 use model::next_step::{NextStep, StepFacts};
 use model::sentence::truncate_quote;
 use render::escape;
@@ -66,9 +67,9 @@ pub(super) fn compose(items: &[Item], links: &Links, key: Uuid) -> Option<Email>
     }
     let (settings, unsubscribe) = (links.page("/settings"), links.unsubscribe(key));
     Some(Email::recurring(
-        subject,
-        plain(&paragraphs, &settings, &unsubscribe),
-        RecurringParts { html: html(&paragraphs, &settings, &unsubscribe), unsubscribe_url: unsubscribe },
+        spell_out(&subject),
+        spell_out(&plain(&paragraphs, &settings, &unsubscribe)),
+        RecurringParts { html: spell_out(&html(&paragraphs, &settings, &unsubscribe)), unsubscribe_url: unsubscribe },
     ))
 }
 

@@ -62,7 +62,7 @@ impl Service {
         let _permit = self.admit_request(share.guest.as_ref().map_or(share.by, |guest| guest.account)).await?;
         let (revision, _) = db::versions::find_revision(&self.db, share.proposal, share.revision).await?.ok_or_else(ended)?;
         let targets = Targets { pictures: revision.pictures.0, ..Targets::default() };
-        let rendered = self.render_for_review(share.team, revision.text.clone(), None, targets).await?;
+        let rendered = self.render_for_review(share.team, share.proposal, revision.text.clone(), None, targets).await?;
         let text = if share.guest.is_some() { revision.text } else { String::new() };
         let sections =
             run_cpu(text.len(), move || super::questions::headings(&text).into_iter().map(|(heading, _)| heading).collect()).await?;

@@ -8,6 +8,7 @@ use db::threads::NewThreadRow;
 use mail::Email;
 use model::ids::{AccountId, CommentId, ThreadId};
 use model::inbox::{InboxDetail, InboxReason};
+use model::invisible::spell_out;
 use model::revision::ComparisonSide;
 use model::thread::{Kind, ThreadTarget};
 use platform::clock::fresh_id;
@@ -117,7 +118,7 @@ impl Service {
         let Some((share, guest)) = self.find_askers_link(thread).await? else { return Ok(None) };
         let words = if share.restricted { String::new() } else { format!("{}\n\n", render::strip_mentions(body)) };
         let text = format!("{by} has answered your question.\n\n{words}{}", self.config.links.shared(&guest.token));
-        Ok(Some(Email::plain(format!("{by} has answered your question on Quorum"), &text)))
+        Ok(Some(Email::plain(format!("{by} has answered your question on Quorum"), &spell_out(&text))))
     }
 
     /// Returns the guest who began a thread, with the newest of their links that works.

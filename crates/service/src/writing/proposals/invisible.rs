@@ -15,7 +15,7 @@ const MAX_LISTED: usize = 100;
 const ROOM_DEADLINE: Duration = Duration::from_secs(3);
 
 /// Returns the runs of the title, and then those of the text.
-pub(super) fn list(title: &str, markdown: &str) -> Vec<InvisibleCharacters> {
+pub(crate) fn list(title: &str, markdown: &str) -> Vec<InvisibleCharacters> {
     let item = |line: Option<usize>, run: &str| InvisibleCharacters {
         line,
         characters: invisible::describe(run),

@@ -47,7 +47,7 @@ impl Handle<ReadProposal> for Service {
         if is_accepted {
             return self.texts.render(side.markdown, side.seq, Audience::Readers, targets).await;
         }
-        self.render_for_review(grant.team, side.markdown, side.seq, targets).await
+        self.render_for_review(grant.team, proposal, side.markdown, side.seq, targets).await
     }
 }
 
@@ -64,7 +64,7 @@ impl Handle<CompareSides> for Service {
         (targets.old_pictures, targets.pictures) = (from.pictures, to.pictures);
         let (from, to) = (from.markdown, to.markdown);
         let mut comparison = self.texts.compare(from.clone(), to.clone(), view, targets.clone()).await?;
-        targets.picture_warnings = self.picture_warnings(grant.team, &comparison.html).await?;
+        targets.picture_warnings = self.picture_warnings(grant.team, proposal, &comparison.html).await?;
         if !targets.picture_warnings.is_empty() {
             comparison = self.texts.compare(from.clone(), to.clone(), view, targets).await?;
         }
