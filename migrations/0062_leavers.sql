@@ -8,21 +8,31 @@ alter table connections
     -- since when that person is no admin of the team; null again once an admin has taken it over
     add column orphaned_at timestamptz;
 
-with changes as (
-    select entry::jsonb -> 'what' ->> 'id' as connection, entry::jsonb -> 'what' ->> 'was' as was, nth, accounts.id as account
-    from audit join accounts on accounts.id::text = entry::jsonb -> 'by' ->> 'id'
-    where strpos(entry, '"connection_changed"') > 0 and team in (select team from connections)
-), people as (
-    select connection, (array_agg(account) filter (where was = 'added'))[1] as adder,
-        (array_agg(account order by nth desc) filter (where was in ('added', 'given a new token')))[1] as keeper
-    from changes
-    group by connection
-)
-update connections set added_by = adder, taken_over_by = nullif(keeper, adder) from people where people.connection = connections.id::text;
+-- Reads from the audit log who answers for the connections that the previous release added. It may still be running.
+create function find_keepers(of_team uuid) returns void language sql as $$
+    with changes as (
+        select entry::jsonb -> 'what' ->> 'id' as connection, entry::jsonb -> 'what' ->> 'was' as was, nth, accounts.id as account
+        from audit join accounts on accounts.id::text = entry::jsonb -> 'by' ->> 'id'
+        where team = of_team and strpos(entry, '"connection_changed"') > 0
+            and exists (select from connections where team = of_team and added_by is null)
+    ), people as (
+        select connection, (array_agg(account) filter (where was = 'added'))[1] as adder,
+            (array_agg(account order by nth desc) filter (where was in ('added', 'given a new token')))[1] as keeper
+        from changes
+        group by connection
+    )
+    update connections set added_by = adder, taken_over_by = nullif(coalesce(taken_over_by, keeper), adder)
+    from people
+    where people.connection = connections.id::text and added_by is null
+$$;
+
+select find_keepers(id) from teams;
 
 -- Marks the connections that a person answers for in a team, and queues the notice to its admins.
 -- A code host stays on: its statuses hold no text, and one that is no longer updated could stay green.
 create function orphan_connections(of_team uuid, person uuid) returns void language sql as $$
+    select find_keepers(of_team);
+
     -- One that Quorum has switched off gets this reason too, or the return of its key would switch it on.
     update connections set off = 'The admin who answered for it has left, is suspended or is no longer an admin.', is_broken = true
     where team = of_team and coalesce(taken_over_by, added_by) = person and orphaned_at is null
@@ -78,7 +88,7 @@ create function reviews_waiting_for(person uuid) returns setof uuid language sql
     )
 $$;
 
--- Earlier names, and those under which a repository has the person as an author, newest first. Only erasing reads them.
+-- Earlier names, newest first, and then those under which a repository has the person as an author. Only erasing reads them.
 alter table accounts add column other_names text[] not null default '{}';
 
 create function keep_other_names() returns trigger language plpgsql as $$

@@ -9,7 +9,7 @@ use crate::Writer;
 
 /// All that a person has been called.
 pub struct Traces {
-    /// Also their earlier names, and those that guest links and repositories gave them.
+    /// Also their earlier names, and those that guest links and repositories gave them. A repository cannot give them a colleague's name.
     pub names: Vec<String>,
     /// What follows the `@` where they are mentioned: a name, also escaped as in Markdown or cut off with an ellipsis.
     pub mentions: Vec<String>,
@@ -26,10 +26,11 @@ pub async fn find_traces(db: impl PgExecutor<'_>, account: AccountId, now: Offse
 }
 
 /// Notes the names that a repository gives to the holders of these addresses, if they are or were in the team.
+/// The list is cut off at its end, so new names go last and push out no known name.
 pub async fn add_other_names(db: impl PgExecutor<'_>, team: TeamId, addresses: &[String], names: &[String]) -> sqlx::Result<()> {
     let query = sqlx::query!(
         "
-        update accounts set other_names = new.names || other_names
+        update accounts set other_names = other_names || new.names
         from (
             select accounts.id, array_agg(distinct author.name) as names
             from unnest($2::text[], $3::text[]) as author (address, name) join accounts on lower(accounts.email) = author.address

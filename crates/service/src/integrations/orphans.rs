@@ -35,7 +35,7 @@ impl Service {
     pub(crate) async fn announce_orphans(&self, team: TeamId, leaver: AccountId) -> Result<()> {
         let mut rows = db::connections::list(&self.db, Some(team), None).await?;
         rows.retain(|row| row.orphaned_at.is_some() && row.keeper() == Some(leaver));
-        let Some(slug) = rows.first().map(|row| &row.slug) else { return Ok(()) };
+        let Some(first @ ConnectionRow { slug, .. }) = rows.first() else { return Ok(()) };
         let (mut change, mut lines) = (self.change_without_role().await?, Vec::new());
         for row in &rows {
             let name = format!("{} to {}", row.kind.title(), row.label);
@@ -45,14 +45,10 @@ impl Service {
         change.commit().await?;
         let text = format!(
             "The admin who answered for these connections of the team {slug} has left, is suspended or is no longer an admin.\n\n{}\n\n\
-             Check where each leads, and take it over or remove it at {}",
+             Check where each leads, and take it over or remove it at",
             lines.join("\n\n"),
-            self.config.links.page(&format!("/teams/{slug}/integrations")),
         );
-        for address in db::connections::list_admin_addresses(&self.db, team).await? {
-            self.queue_notice(&address, "A connection of your team needs another admin", &text).await;
-        }
-        Ok(())
+        self.tell_admins(first, "A connection of your team needs another admin", &text).await
     }
 }
 

@@ -11,4 +11,4 @@ set answer = convert_to(
     'utf8'
 )
 from escaped
-where answer is not null and token in (select id from tokens where team = any($4))
+where answer is not null and mention is not null and token in (select id from tokens where team = any($4))

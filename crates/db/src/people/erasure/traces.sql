@@ -7,8 +7,17 @@ with entries as (
     select jsonb_build_array(authors, suggesters, votes, gate, practices, settled)
     from decisions
     where design in (select id from designs where team in (select team from entries union select team from members where account = $1))
+), joined as (
+    select team from entries
+    union select team from members where account = $1
+    union select team from history where account = $1
+    union select team from shares join documents on documents.id = shares.proposal where account = $1
+), colleagues as (
+    -- Anybody can put any name beside their address in a commit, or into a link to them.
+    select name from accounts join members on members.account = accounts.id where team in (select team from joined) and accounts.id <> $1
 ), names as (
-    select unnest(name || other_names) as name from accounts where id = $1
+    select name from accounts where id = $1
+    union select other from accounts, unnest(other_names) as other where id = $1 and other not in (select name from colleagues)
     union select name from shares where account = $1
     -- In lax mode a list that has the account would match too, and give everybody's names.
     union select jsonb_path_query(record, 'strict $.** ? (@.id == $id)', jsonb_build_object('id', $1)) ->> 'name' from records
@@ -16,9 +25,11 @@ with entries as (
 ), called as (
     select name from names
     union
-    select regexp_replace(found[1], '\\(.)', '\1', 'g')
-    from comments, regexp_matches(body, '\[@((?:\\.|[^]\\])+)\]\([^()]*#person-' || $1 || '\)', 'g') as found
-    where strpos(body, '#person-' || $1) > 0
+    select linked
+    from comments, regexp_matches(body, '\[@((?:\\.|[^]\\])+)\]\([^()]*#person-' || $1 || '\)', 'g') as found,
+        regexp_replace(found[1], '\\(.)', '\1', 'g') as linked
+    where strpos(body, '#person-' || $1) > 0 and thread in (select id from threads where team in (select team from joined))
+        and linked not in (select name from colleagues)
 ), mentions as (
     select name from called
     union select regexp_replace(name, '([][\\`*_<>&~$])', '\\\1', 'g') from called
@@ -43,9 +54,4 @@ select array(select name from names where name <> 'former member') as "names!",
     array(select name from mentions where name <> 'former member') as "mentions!",
     array(select address from addresses order by address) as "addresses!",
     array(select until from addresses order by address) as "until!",
-    array(
-        select team from entries
-        union select team from members where account = $1
-        union select team from history where account = $1
-        union select team from shares join documents on documents.id = shares.proposal where account = $1
-    ) as "teams!"
+    array(select team from joined) as "teams!"

@@ -18,6 +18,7 @@ use model::role::Role;
 use model::thread::Kind;
 use serde_json::json;
 use sqlx::PgPool;
+use time::OffsetDateTime;
 
 use crate::fixture::{SLUG, TEXT, World, conflict_code, create_member, invalid_field, read};
 
@@ -174,6 +175,22 @@ async fn nothing_shows_the_name_in_a_reason_from_sync_or_in_a_decision_s_mention
     assert_eq!(naming().await, [""; 0]);
     assert_eq!(views().await[0].1["why"], "Changed in the file cache.md, by Cy and former member.");
     assert_eq!(service.audit_verify(Some(SLUG), None).await.unwrap()[0].error, None);
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn commits_and_links_cannot_give_a_person_a_colleague_s_name_or_push_out_their_own(db: PgPool) {
+    let (world, quax, operator) = world_with_quax(db).await;
+    sync_by_quax(&world).await;
+    for names in [vec!["Cy".to_owned()], (0..100).map(|nth| format!("Alias {nth}")).collect()] {
+        db::erasure::add_other_names(&world.db, world.team, &vec![EMAIL.to_owned(); names.len()], &names).await.unwrap();
+    }
+    let thread = world.start_thread(&world.bo, world.sent_proposal().await, "twice", Kind::Question).await;
+    world.service.call(&world.ada, Reply { thread, body: format!("Ask [@Bo](/teams/{SLUG}#person-{}).", quax.account) }).await.unwrap();
+    let traces = db::erasure::find_traces(&world.db, quax.account, OffsetDateTime::now_utc()).await.unwrap();
+    assert_eq!(["zquax", "Cy", "Bo"].map(|name| traces.mentions.contains(&name.to_owned())), [true, false, false]);
+    erase(&world, &operator, &quax, EMAIL).await.unwrap();
+    let decision = world.service.call(&world.ada, GetDecision { team: SLUG.into(), number: 2, version: 2 }).await.unwrap();
+    assert_eq!(json!(decision)["why"], "Changed in the file cache.md, by Cy and former member.");
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
