@@ -14,8 +14,8 @@ use super::pictures::{Batch, PictureTarget};
 use super::reader::Reader;
 use super::{BackupError, Result};
 
-/// Numbers that were given out after the backup live on in links, and must not come to mean other designs.
-pub const SKIPPED_DESIGN_NUMBERS: i32 = 100;
+/// Numbers that were given out after the backup live on in links and pull requests, and must not come to mean other designs or proposals.
+pub const SKIPPED_NUMBERS: i32 = 100;
 /// PostgreSQL still lists the connections of a process for a moment after it has ended.
 const EXIT_DELAY: Duration = Duration::from_secs(5);
 /// A copy has the original's secrets, so receivers would take a trial for the real thing: a merge there would turn a pull request green.
@@ -57,7 +57,7 @@ pub async fn load<'c>(db: &'c mut PgConnection, reader: &mut Reader, options: &O
     if matches!(options.pictures, PictureTarget::Database) {
         load::mark_lost_pictures(db).await?;
     }
-    load::skip_design_numbers(db, SKIPPED_DESIGN_NUMBERS).await?;
+    load::skip_numbers(db, SKIPPED_NUMBERS).await?;
     if options.end_sessions {
         load::end_sessions(db).await?;
     }

@@ -21,7 +21,7 @@ pub use library::{
     access_requests, backlinks, designs, history, kept_files, labels, maps, owners, pictures, policies, readers, search, sources, versions,
 };
 pub use notifications::{events, home, inbox, mailing, outgoing_mail};
-pub use operating::{audit, backup, changes, check, connection, idempotency_keys, instance, jobs, schema, security_events};
+pub use operating::{audit, backup, changes, check, connection, idempotency_keys, instance, jobs, restores, schema, security_events};
 pub use people::{access, accounts, erasure, groups, holdings, invitations, rules, team_life, teams, time_zones, tokens};
 pub use review::{
     comment_times, decision_log, decisions, next_steps, overrides, practices, reading_lists, request_notes, review_requests, reviews,

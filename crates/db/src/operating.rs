@@ -8,5 +8,6 @@ pub mod connection;
 pub mod idempotency_keys;
 pub mod instance;
 pub mod jobs;
+pub mod restores;
 pub mod schema;
 pub mod security_events;

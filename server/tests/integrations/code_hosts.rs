@@ -5,6 +5,7 @@ pub(super) mod forge;
 pub mod host;
 mod jobs;
 mod outages;
+mod rate_limits;
 mod refusals;
 mod renames;
 mod statuses;

@@ -6,8 +6,8 @@ use model::integration::ConnectionKind;
 use sqlx::PgExecutor;
 use time::OffsetDateTime;
 
-use crate::Writer;
 use crate::decode::{parse_enum, person};
+use crate::{Writer, readings};
 
 #[derive(Clone, Debug)]
 pub struct ConnectionRow {
@@ -115,8 +115,10 @@ pub async fn delete(db: &mut Writer, id: ConnectionId) -> sqlx::Result<()> {
     sqlx::query!("delete from connections where id = $1", id.0).execute(&mut **db).await.map(drop)
 }
 
+/// A code host is then read again, because the old token or secret may have lost events.
 pub async fn update_secrets(db: &mut Writer, id: ConnectionId, secrets: &[u8]) -> sqlx::Result<()> {
-    sqlx::query!("update connections set secrets = $2 where id = $1", id.0, secrets).execute(&mut **db).await.map(drop)
+    sqlx::query!("update connections set secrets = $2 where id = $1", id.0, secrets).execute(&mut **db).await?;
+    readings::queue_urgent(db, Some(id)).await.map(drop)
 }
 
 pub async fn update_name(db: &mut Writer, id: ConnectionId, name: Option<&str>) -> sqlx::Result<()> {
@@ -141,7 +143,11 @@ pub async fn update_off(db: &mut Writer, id: ConnectionId, off: Option<&str>, is
         off,
         is_broken,
     );
-    Ok(query.execute(&mut **db).await?.rows_affected() == 1)
+    let is_changed = query.execute(&mut **db).await?.rows_affected() == 1;
+    if is_changed && off.is_none() {
+        readings::queue_urgent(db, Some(id)).await?;
+    }
+    Ok(is_changed)
 }
 
 /// Keeps a connection from being removed. It comes before any lock on its rows, because a removal takes them in that order.

@@ -81,9 +81,10 @@ pub async fn insert_finished(db: impl PgExecutor<'_>, connection: ConnectionId, 
 
 /// Makes a delivery due at once, or all of a connection's that wait, and ends the connection's pause. Returns false if there is none.
 pub async fn requeue(db: &mut Writer, connection: ConnectionId, only: Option<DeliveryId>) -> sqlx::Result<bool> {
+    // A statement of its own locks the connection before its deliveries, as the start of a reading does.
+    sqlx::query!("update connections set paused_until = null where id = $1", connection.0).execute(&mut **db).await?;
     let query = sqlx::query!(
         "
-        with resumed as (update connections set paused_until = null where id = $1)
         update deliveries set state = 'waiting', attempts = 0, due_at = least(due_at, 'epoch'),
             -- A status is sent as it is now, which its old time would misdate.
             created_at = case when type = 'status' then now() else created_at end

@@ -5,6 +5,11 @@ use sqlx::PgExecutor;
 use time::OffsetDateTime;
 use uuid::Uuid;
 
+mod starting;
+
+pub(crate) use starting::queue_urgent;
+pub use starting::{mark_away, queue_all, queue_if_back, queue_regular};
+
 /// The type of their deliveries.
 pub const TYPE: &str = "reading";
 
@@ -41,42 +46,13 @@ pub async fn find_due(db: impl PgExecutor<'_>, delivery: Uuid) -> sqlx::Result<O
     query.fetch_optional(db).await
 }
 
-/// Queues the regular readings of the connections that were last read before a time.
-pub async fn queue_regular(db: impl PgExecutor<'_>, before: OffsetDateTime, now: OffsetDateTime) -> sqlx::Result<()> {
-    let query = sqlx::query!(
-        "select queue_readings(id, $2, false) from connections where read_at < $1 and id in (select id from active_connections) order by id",
-        before,
-        now,
-    );
-    query.execute(db).await.map(drop)
-}
-
-/// Queues readings that go before any status, for one connection or for all.
-pub async fn queue_urgent(db: impl PgExecutor<'_>, only: Option<ConnectionId>, now: OffsetDateTime) -> sqlx::Result<()> {
-    let query = sqlx::query!(
-        "select queue_readings(id, $2, true) from connections where $1::uuid is null or id = $1 order by id",
-        only.map(|id| id.0),
-        now,
-    );
-    query.execute(db).await.map(drop)
-}
-
+/// Makes a connection's readings wait until a time.
 pub async fn postpone(db: impl PgExecutor<'_>, connection: ConnectionId, until: OffsetDateTime) -> sqlx::Result<()> {
     let query = sqlx::query!(
         "update deliveries set due_at = greatest(due_at, $2) where connection = $1 and state = 'waiting' and type = 'reading'",
         connection.0,
         until,
     );
-    query.execute(db).await.map(drop)
-}
-
-/// Notes that a host did not answer.
-pub async fn mark_away(db: impl PgExecutor<'_>, connection: ConnectionId) -> sqlx::Result<()> {
-    sqlx::query!("update connections set was_away = true where id = $1", connection.0).execute(db).await.map(drop)
-}
-
-pub async fn queue_if_back(db: impl PgExecutor<'_>, connection: ConnectionId, now: OffsetDateTime) -> sqlx::Result<()> {
-    let query = sqlx::query!("select queue_readings(id, $2, true) from connections where id = $1 and was_away", connection.0, now);
     query.execute(db).await.map(drop)
 }
 
@@ -91,19 +67,23 @@ pub async fn queue_next_page(db: impl PgExecutor<'_>, reading: Uuid) -> sqlx::Re
     query.execute(db).await.map(drop)
 }
 
-/// Follows a last page with a reading of each open pull request that no page had, or of `all`.
-pub async fn queue_single(db: impl PgExecutor<'_>, reading: Uuid, all: bool) -> sqlx::Result<()> {
+/// Follows a last page with a reading of each open pull request that no page had, and with `needs_pipelines` of each that can be held.
+pub async fn queue_single(db: impl PgExecutor<'_>, reading: Uuid, needs_pipelines: bool) -> sqlx::Result<()> {
     let query = sqlx::query!(
         "
         insert into deliveries (connection, type, subject, created_at, due_at)
-        select deliveries.connection, type, pull.id, created_at, due_at
+        select deliveries.connection, type, pull.id, deliveries.created_at, due_at
         from deliveries
+        join connections on connections.id = deliveries.connection
         join pull_requests as newest on newest.id = deliveries.subject
         join pull_requests as pull on pull.connection = newest.connection and pull.repository_id = newest.repository_id
-        where deliveries.id = $1 and pull.state = 'open' and ($2 or (pull.seen_at >= created_at) is not true)
+        where deliveries.id = $1 and pull.state = 'open' and (
+            (pull.seen_at >= deliveries.created_at) is not true
+            or $2 and (requires_design or exists (select from named_designs where pull_request = pull.id))
+        )
         ",
         reading,
-        all,
+        needs_pipelines,
     );
     query.execute(db).await.map(drop)
 }

@@ -51,15 +51,10 @@ pub async fn exists(db: impl PgExecutor<'_>, team: TeamId, position: i64) -> sql
     query.fetch_one(db).await
 }
 
-/// If the database may have gone back in time, lets feeds skip the positions that were lost, and has code hosts read again.
-pub async fn notice_restore(db: impl PgExecutor<'_>) -> sqlx::Result<()> {
-    sqlx::query!("select notice_restore()").execute(db).await.map(drop)
-}
-
 /// Gives a team's committed events the next positions, and queues a look at their designs' gates.
 pub async fn number(db: &PgPool, team: TeamId, now: OffsetDateTime) -> sqlx::Result<()> {
+    crate::restores::notice(db).await?;
     let mut tx = crate::begin(db).await?;
-    notice_restore(&mut *tx).await?;
     // The lock is a statement of its own, because only a new one sees what was committed while it waited.
     let lock = sqlx::query_scalar!(
         r#"

@@ -43,7 +43,11 @@ impl Service {
             let mut was_away = true;
             loop {
                 let pause = self.look_for_deliveries(&wake).await.inspect_err(|error| tracing::warn!(%error, "deliveries are delayed"));
-                was_away = pause.is_err() || (was_away && db::readings::queue_urgent(&self.db, None, self.clock.now()).await.is_err());
+                if pause.is_err() {
+                    was_away = true;
+                } else if was_away {
+                    was_away = db::readings::queue_all(&self.db).await.is_err();
+                }
                 tokio::time::sleep(pause.unwrap_or(IDLE_POLL)).await;
             }
         };
@@ -74,7 +78,7 @@ impl Service {
         let now = self.clock.now();
         let work = db::leases::find_work(&self.db, now, now - READING_INTERVAL).await?;
         if work.is_restored {
-            db::events::notice_restore(&self.db).await?;
+            db::restores::notice(&self.db).await?;
         }
         if work.has_unread {
             db::readings::queue_regular(&self.db, now - READING_INTERVAL, now).await?;

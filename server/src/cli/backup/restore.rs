@@ -5,7 +5,7 @@ use std::io::{IsTerminal, Read, stdin};
 use std::path::{Path, PathBuf};
 
 use backup::format::Summary;
-use backup::load::{Loaded, Options, SKIPPED_DESIGN_NUMBERS};
+use backup::load::{Loaded, Options, SKIPPED_NUMBERS};
 use backup::reader::Reader;
 use backup::{BackupError, PictureTarget, load};
 use clap::Args;
@@ -61,7 +61,8 @@ pub async fn run(settings: &DatabaseConfig, arguments: RestoreArgs) -> Result<bo
 
     let moment = report::moment(reader.manifest.created_at);
     io::print(&format!("Restored the backup of {moment}: {}.", report::contents(&summary, began)))?;
-    io::print(&format!("Each team skips {SKIPPED_DESIGN_NUMBERS} design numbers, so that links to newer designs do not lead to others."))?;
+    io::print(&format!("Each team skips {SKIPPED_NUMBERS} design numbers, so that links to newer designs do not lead to others."))?;
+    io::print(&format!("Each design skips {SKIPPED_NUMBERS} proposal numbers for the same reason."))?;
     io::print(if end_sessions {
         "Everybody is signed out. API tokens still work."
     } else {

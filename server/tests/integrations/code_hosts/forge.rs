@@ -26,6 +26,8 @@ pub struct State {
     pub error: Option<u16>,
     /// As with GitHub's scope `repo:status`, which cannot read a private repository.
     pub is_write_only: bool,
+    /// Whether most of GitHub's rate limit is used, until an hour later.
+    pub is_limit_low: bool,
 }
 
 pub struct Forge<'a> {
@@ -124,7 +126,10 @@ impl State {
         let page: usize = query["page"].parse().unwrap();
         let open = self.pulls.iter().rev().filter(|(_, pull)| id == LEDGER && pull["state"] == "open");
         let rest: Vec<Value> = open.skip((page - 1) * 10).map(|(number, _)| self.describe(kind, *number)).collect();
-        let answer = Answer::json(200, json!(rest[..rest.len().min(10)]));
+        let answer = Answer::json(200, json!(rest[..rest.len().min(10)]))
+            .header("x-ratelimit-limit", "5000")
+            .header("x-ratelimit-remaining", if self.is_limit_low { "2000" } else { "4000" })
+            .header("x-ratelimit-reset", "99999999999");
         if rest.len() > 10 { answer.header("link", &format!(r#"<?page={}>; rel="next""#, page + 1)) } else { answer }
     }
 

@@ -8,7 +8,7 @@ use sqlx::PgPool;
 use time::Duration;
 
 use super::forge::{Forge, commit};
-use super::host::{accept_design, change_state, design};
+use super::host::{COMMIT, Host, accept_design, change_state, design};
 use crate::common::ServerOptions;
 use crate::integrations::fixture::{Fixture, SLUG};
 use crate::integrations::process::serve;
@@ -121,4 +121,34 @@ async fn admins_hear_once_that_statuses_cannot_be_set_and_not_of_a_hiccup(db: Pg
         assert_eq!([forge.passes(7), forge.passes(8)], [Some(state == Accepted); 2], "{error}");
         assert!(!admin.get("/").await.text.contains(notice) && f.connection(forge.host.id).await.problem.is_none(), "{error}");
     }
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn a_warning_returns_after_its_week_and_ends_also_if_an_older_process_sets_the_status(db: PgPool) {
+    let f = Fixture::new(db).await;
+    accept_design(&f).await;
+    let forge = Forge::connect(&f, Github).await;
+    forge.open(7, "D-1").await;
+    let green: String = sqlx::query_scalar("select posted from pull_requests").fetch_one(&f.db).await.unwrap();
+    let admin = f.server.signed_in_browser(f.di.account).await;
+    forge.state().error = Some(422);
+    for state in [Withdrawn, Accepted] {
+        sqlx::query("update pull_requests set unset_since = unset_since - interval '8 days'").execute(&f.db).await.unwrap();
+        change_state(&f, 1, state, None).await;
+        f.deliver().await;
+        assert!(admin.get("/").await.text.contains("cannot set"), "{state:?}");
+    }
+    forge.state().error = None;
+    sqlx::query("update pull_requests set posted = $1").bind(green).execute(&f.db).await.unwrap();
+    f.deliver_after(Duration::hours(2)).await;
+    assert!(!admin.get("/").await.text.contains("cannot set"));
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn a_restore_holds_again_what_lacks_a_required_design_though_the_token_cannot_read(db: PgPool) {
+    let f = Fixture::new(db).await;
+    let host = Host::connect(&f, Github, true).await;
+    let held = host.report(7, "Tidy up", COMMIT).await;
+    sqlx::query("update instance set restored_at = now()").execute(&f.db).await.unwrap();
+    assert!(held.len() == 1 && host.statuses().await == held);
 }

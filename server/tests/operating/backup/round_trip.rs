@@ -87,6 +87,7 @@ async fn a_plain_owner_gets_every_row_back_and_work_goes_on(db: PgPool) {
     assert_eq!(browser.signed_in_name().await.as_deref(), Some("ada"));
     let (number, proposal) = world.create_design(&server).await;
     assert_eq!(number, 102);
+    assert_eq!(ask(&target, "select next_proposal > 100 from designs where number = 1").await, "true");
     world.approve_and_merge(&server, &proposal).await;
     execute(&target, "insert into jobs (kind, payload, run_at, done_at) values ('new', '{}', now(), now())").await;
     assert_eq!(ask(&target, "select max(id) filter (where kind = 'new') > max(id) filter (where kind = 'old') from jobs").await, "true");

@@ -15,7 +15,7 @@ pub struct DueStatus {
     pub status_name: String,
     pub commit: Commit,
     pub pipeline: i64,
-    /// What was posted last. `None` if that is not known, or if an admin sends the delivery again.
+    /// What was posted last. `None` if that is not known, if admins are warned of it, or if an admin sends the delivery again.
     pub posted: Option<String>,
 }
 
@@ -65,7 +65,7 @@ pub async fn find_due_status(db: impl PgExecutor<'_>, delivery: Uuid) -> sqlx::R
         r#"
         select pull_requests.name, status_name as "status_name!", repository, repository_id, head, pipeline,
             -- Only a delivery that is sent again has an outcome at its first attempt.
-            case when outcome is null or attempts > 1 then posted end as posted
+            case when unset_since is null and (outcome is null or attempts > 1) then posted end as posted
         from deliveries
         join pull_requests on pull_requests.id = deliveries.subject and pull_requests.state = 'open'
         join connections on connections.id = pull_requests.connection
@@ -126,9 +126,15 @@ pub async fn mark_unset(db: impl PgExecutor<'_>, delivery: Uuid, why: &str) -> s
     let query = sqlx::query_scalar!(
         r#"
         with failed as (
-            select id, connection, name, unset_since from pull_requests where id = (select subject from deliveries where id = $1) and state = 'open'
+            -- A status that is queued after the warning's week begins a new warning.
+            select pull.id, pull.connection, name, case when unset_since > created_at - interval '7 days' then unset_since end as unset_since
+            from deliveries join pull_requests as pull on pull.id = deliveries.subject
+            where deliveries.id = $1 and pull.state = 'open'
         ),
-        marked as (update pull_requests set unset_since = coalesce(unset_since, now()), unset_reason = $2 where id = (select id from failed))
+        marked as (
+            update pull_requests set unset_since = coalesce(failed.unset_since, now()), unset_reason = $2
+            from failed where pull_requests.id = failed.id
+        )
         select name as "name!" from failed
         where unset_since is null and not exists (
             select from pull_requests as other

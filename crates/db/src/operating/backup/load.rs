@@ -121,8 +121,10 @@ pub async fn update_pictures(db: &mut PgConnection, teams: &[Uuid], hashes: &[&[
     .map(drop)
 }
 
-pub async fn skip_design_numbers(db: &mut PgConnection, count: i32) -> sqlx::Result<()> {
-    sqlx::query("update teams set next_design = next_design + $1").bind(count).execute(db).await.map(drop)
+/// Skips numbers of designs in each team, and of proposals in each design.
+pub async fn skip_numbers(db: &mut PgConnection, count: i32) -> sqlx::Result<()> {
+    sqlx::query("update teams set next_design = next_design + $1").bind(count).execute(&mut *db).await?;
+    sqlx::query("update designs set next_proposal = next_proposal + $1").bind(count).execute(db).await.map(drop)
 }
 
 /// Signs everybody out, including those who were halfway through signing in.

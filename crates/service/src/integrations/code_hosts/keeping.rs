@@ -15,13 +15,16 @@ impl Service {
         Ok(pull_requests::keep_status_name(&self.db, host.id, &format!("quorum/{}", host.slug)).await?)
     }
 
+    /// Passes the name and id of a pull request's repository on to the other pull requests there.
+    pub(super) async fn keep_repository_name(&self, host: &ConnectionRow, reported: &Reported) -> Result<()> {
+        let Some(id) = reported.commit.repository_id else { return Ok(()) };
+        Ok(pull_requests::follow_repository(&self.db, host.id, id, &reported.repository_name).await?)
+    }
+
     /// Returns false if Quorum knew it already.
     pub(super) async fn keep_pull_request(&self, host: &ConnectionRow, reported: &Reported, named: &Named) -> Result<bool> {
         let commit = &reported.commit;
         self.keep_status_name(host).await?;
-        if let Some(id) = commit.repository_id {
-            pull_requests::follow_repository(&self.db, host.id, id, &reported.repository_name).await?;
-        }
         if reported.state != PullRequestState::Open {
             pull_requests::delete_unnamed(&self.db, host.id, self.clock.now() - KEEP_UNNAMED).await?;
         }

@@ -11,14 +11,14 @@ use time::Duration;
 use url::form_urlencoded;
 
 use super::repository::Repository;
-use super::requests::{Answer, json_of};
+use super::requests::{Answer, json_of, pause_for_readings};
 use super::{event, header};
 use crate::blocking::run_cpu;
 use crate::integrations::attempt::Outcome;
 use crate::integrations::secrets::Opened;
 use crate::{Result, Service};
 
-/// Quorum cannot tell that it is unreachable, so it also reads this often. A hundred repositories then use 4 % of GitHub's rate limit.
+/// Quorum cannot tell that it is unreachable, so it also reads this often. A hundred pages then use 4 % of GitHub's rate limit.
 pub(crate) const READING_INTERVAL: Duration = Duration::HOUR;
 
 /// So many fit into an answer even with GitHub's longest descriptions.
@@ -27,6 +27,8 @@ const PAGE_SIZE: usize = 25;
 const MAX_PAGES: i32 = 200;
 /// How far a host's clock may lag.
 const CLOCK_SKEW: Duration = Duration::HOUR;
+
+const CUT_OFF: &str = "Its answer was cut off.";
 
 struct Reading<'a> {
     host: &'a Opened,
@@ -52,10 +54,18 @@ impl Service {
             pull_requests::follow_repository(&self.db, host.row.id, id, &repository.name).await?;
         }
         let reading = Reading { host, due, subject, repository };
-        match (self.fetch_pull_requests(&reading).await, reading.subject.page) {
-            (Ok(answer), Some(page)) => self.keep_page(&reading, page, answer).await,
-            (Ok(answer), None) => self.keep_single(&reading, &answer).await,
-            (Err(failure), _) => Ok(failure),
+        let answer = match self.fetch_pull_requests(&reading).await {
+            Ok(answer) => answer,
+            Err(failure) => return Ok(failure),
+        };
+        let now = self.clock.now();
+        if let Some(pause) = pause_for_readings(&answer, now) {
+            // The next page inherits this time.
+            readings::postpone(&self.db, host.row.id, now + pause).await?;
+        }
+        match reading.subject.page {
+            Some(page) => self.keep_page(&reading, page, answer).await,
+            None => self.keep_single(&reading, &answer).await,
         }
     }
 
@@ -88,7 +98,11 @@ impl Service {
     async fn keep_page(&self, reading: &Reading<'_>, page: i32, answer: Answer) -> Result<Outcome> {
         let (kind, name) = (reading.host.row.kind, &reading.repository.name);
         let is_linked = header(answer.headers(), "link").contains(r#"rel="next""#);
+        let is_allowed = answer.status().is_success();
         let Value::Array(listed) = run_cpu(answer.body().len(), move || json_of(&answer)).await? else {
+            if is_allowed {
+                return Ok(Outcome::failed(CUT_OFF));
+            }
             let needs = if kind == Github { " It needs “Pull requests: Read-only”." } else { "" };
             return Ok(Outcome::Refused(format!("The token may not read the pull requests of {name}, or that repository is gone.{needs}")));
         };
@@ -114,6 +128,7 @@ impl Service {
             return Ok(reading.outcome(has_news));
         }
         match (answer.status().as_u16(), subject.repository_id, repository.id) {
+            (200, ..) if value.is_null() => return Ok(Outcome::failed(CUT_OFF)),
             // Gitea and GitLab let people delete one.
             (404, Some(_), _) if !subject.is_current => self.close_deleted(&host.row, subject.host_id).await?,
             (200 | 404, None, Some(_)) => pull_requests::keep_repository_id(&self.db, subject.pull_request, LOST_REPOSITORY).await?,
@@ -133,6 +148,9 @@ impl Service {
         let is_backlog = named.designs.is_empty() && reported.changed_at < subject.connected_at - CLOCK_SKEW;
         if is_backlog && pull_requests::find_commit(&self.db, host.row.id, reported.host_id).await?.is_none() {
             return Ok(false);
+        }
+        if subject.repository_id.is_none() || reported.repository_name != repository.name {
+            self.keep_repository_name(&host.row, &reported).await?;
         }
         self.keep_pull_request(&host.row, &reported, &named).await
     }

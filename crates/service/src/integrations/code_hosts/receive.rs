@@ -31,6 +31,7 @@ impl Service {
         let (kind, name, payload) = (row.kind, header(headers, "x-github-event").to_owned(), payload.into_owned());
         match run_cpu(payload.len(), move || event::read(kind, &name, &payload)).await?? {
             Event::PullRequest(reported, texts) => {
+                self.keep_repository_name(&row, &reported).await?;
                 let is_news = self.keep_pull_request(&row, &reported, &self.read_names(row.team, texts).await?).await?;
                 Ok(if is_news { "Quorum has noted the pull request." } else { "Quorum has this event or a newer one already." })
             }
@@ -44,9 +45,12 @@ impl Service {
     /// Shows a wrong secret on the connection's card until a right one comes. It hides no other problem, because anybody can cause it.
     async fn note_signature(&self, host: &ConnectionRow, is_right: bool) -> Result<()> {
         let problem = match host.problem.as_deref() {
-            None if !is_right => Some(REFUSED_EVENT),
+            None if !is_right => {
+                db::readings::mark_away(&self.db, host.id).await?;
+                Some(REFUSED_EVENT)
+            }
             Some(REFUSED_EVENT) if is_right => {
-                db::readings::queue_urgent(&self.db, Some(host.id), self.clock.now()).await?;
+                db::readings::queue_if_back(&self.db, host.id).await?;
                 None
             }
             _ => return Ok(()),

@@ -122,10 +122,20 @@ fn redirect_within(api: &str, answer: &Answer) -> Option<Url> {
 /// GitHub answers 403 or 429. It names the pause, or the end of the hour's limit, or else wants a minute.
 fn rate_limit(answer: &Answer, now: OffsetDateTime) -> Option<Duration> {
     let (code, headers) = (answer.status().as_u16(), answer.headers());
-    let reset = header(headers, "x-ratelimit-reset").parse::<i64>().ok().filter(|_| header(headers, "x-ratelimit-remaining") == "0");
-    let reset = reset.map(|reset| Duration::seconds(reset.saturating_sub(now.unix_timestamp()).clamp(1, 3_600)));
+    let reset = time_to_reset(answer, now).filter(|_| header(headers, "x-ratelimit-remaining") == "0");
     let unnamed = (code == 429 || message(answer).contains("rate limit")).then_some(Duration::MINUTE);
     retry_after(answer, now).or(reset).or(unnamed).filter(|_| matches!(code, 403 | 429))
+}
+
+/// Readings leave the second half of GitHub's rate limit to statuses.
+pub(super) fn pause_for_readings(answer: &Answer, now: OffsetDateTime) -> Option<Duration> {
+    let [limit, remaining] = ["x-ratelimit-limit", "x-ratelimit-remaining"].map(|name| header(answer.headers(), name).parse::<u64>().ok());
+    if remaining? < limit? / 2 { time_to_reset(answer, now) } else { None }
+}
+
+fn time_to_reset(answer: &Answer, now: OffsetDateTime) -> Option<Duration> {
+    let reset: i64 = header(answer.headers(), "x-ratelimit-reset").parse().ok()?;
+    Some(Duration::seconds(reset.saturating_sub(now.unix_timestamp()).clamp(1, 3_600)))
 }
 
 pub(super) fn json_of(answer: &Answer) -> Value {

@@ -15,7 +15,7 @@ impl Service {
     /// Also has the host's pull requests read again when it is back from an outage.
     pub(crate) async fn note_status_outcome(&self, host: &ConnectionRow, due: &DueDelivery, outcome: &Outcome) -> Result<()> {
         match outcome {
-            Outcome::Delivered(_) => Ok(readings::queue_if_back(&self.db, host.id, self.clock.now()).await?),
+            Outcome::Delivered(_) => Ok(readings::queue_if_back(&self.db, host.id).await?),
             Outcome::Failed { why, pause } => {
                 readings::mark_away(&self.db, host.id).await?;
                 if due.attempts > 1 || *pause > Some(LONGEST_HICCUP) { self.warn_of_status(host, due, why).await } else { Ok(()) }
