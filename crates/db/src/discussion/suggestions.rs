@@ -89,11 +89,17 @@ async fn insert_edits(db: &mut Writer, thread: ThreadId, edits: &[EditRow]) -> s
     Ok(())
 }
 
-/// Stores the surroundings of an edit, unless the suggestion no longer has it.
-pub async fn update_surroundings(db: impl PgExecutor<'_>, thread: ThreadId, edit: &EditRow) -> sqlx::Result<()> {
+/// Stores the range and the surroundings of the edit that had the range `old`, unless the suggestion no longer has that edit.
+pub async fn update_place(db: impl PgExecutor<'_>, thread: ThreadId, old: &AnchorRange, edit: &EditRow) -> sqlx::Result<()> {
     sqlx::query!(
-        "update suggested_edits set surroundings = $4 where thread = $1 and anchor_start = $2 and anchor_end = $3",
+        "
+        update suggested_edits
+        set anchor_start = $4, anchor_end = $5, surroundings = $6
+        where thread = $1 and anchor_start = $2 and anchor_end = $3
+        ",
         thread.0,
+        old.start,
+        old.end,
         edit.range.start,
         edit.range.end,
         edit.passage.surroundings.as_ref().map(Json) as _,

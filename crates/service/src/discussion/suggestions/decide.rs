@@ -89,7 +89,7 @@ impl Service {
         }
         self.require_editable(proposal).await?;
         let edits = db::suggestions::list_edits(&self.db, &[thread]).await?;
-        let (_, places) = self.locate_edits(proposal, edits).await?;
+        let (_, places) = self.locate_edits(proposal, edits, &[thread]).await?;
         let swaps: Option<Vec<RangeReplacement>> = places.into_iter().map(replacement).collect();
         let swap = rooms::TextChange::Replace(swaps.ok_or(RoomError::Outdated)?);
         self.rooms.edit(proposal, ServerEdit { account: Some(grant.account), cause: Some(row.cause(resolves)), change: swap }).await?;

@@ -48,6 +48,11 @@ impl LocatedEdit {
     fn moved(&self) -> Option<(u32, u32)> {
         self.fitted.as_ref().map(|fitted| fitted.range).filter(|(from, to)| from < to && Some((*from, *to)) != self.resolved)
     }
+
+    /// Returns the range that it has moved to, if that holds exactly its quote.
+    fn moved_unchanged(&self) -> Option<(u32, u32)> {
+        self.moved().filter(|_| self.fitted.as_ref().is_some_and(|fitted| fitted.original == self.edit.passage.quote))
+    }
 }
 
 /// Returns the changes of words that an edit makes, in bytes of its quote.
@@ -58,20 +63,26 @@ fn word_changes(EditRow { passage, replacement, .. }: &EditRow) -> Vec<Replaceme
 }
 
 impl Service {
-    /// Locates the edits in the live text.
+    /// Locates the edits in the live text. Those of the `open` suggestions, which are published, are stored where they have moved.
     pub(super) async fn locate_edits(
         &self,
         proposal: ProposalId,
         mut edits: Vec<(ThreadId, EditRow)>,
+        open: &[ThreadId],
     ) -> Result<(CommittedText, Vec<LocatedEdit>)> {
         let ranges = edits.iter().map(|(_, edit)| edit.range.clone()).collect();
         let (live, resolved) = self.rooms.resolve(proposal, ranges).await?;
-        self.renew_lost_edits(proposal, &live, &mut edits, &resolved).await?;
+        let of_open = edits.iter_mut().zip(resolved.iter().copied()).filter(|((thread, _), _)| open.contains(thread)).collect();
+        self.renew_lost_edits(proposal, &live, of_open).await?;
         let (live, mut located_edits) = run_cpu(live.text.len(), move || {
             let text = IndexedText::new(&live.text);
             let locate = |((thread, edit), resolved): ((ThreadId, EditRow), _)| {
                 let fitted = text.fit_edit(resolved, &edit.passage, &edit.replacement, || word_changes(&edit));
-                LocatedEdit { thread, edit, resolved, fitted }
+                let mut located = LocatedEdit { thread, edit, resolved, fitted };
+                if let Some((from, to)) = located.moved_unchanged() {
+                    located.edit.passage.surroundings = text.passage_at(from, to).surroundings;
+                }
+                located
             };
             let located_edits: Vec<LocatedEdit> = edits.into_iter().zip(resolved).map(locate).collect();
             (live, located_edits)
@@ -79,10 +90,15 @@ impl Service {
         .await?;
         let offsets: Vec<(u32, u32)> = located_edits.iter().filter_map(LocatedEdit::moved).collect();
         let ranges = if offsets.is_empty() { Vec::new() } else { self.rooms.anchor(proposal, live.seq, offsets).await? };
-        for (located, range) in located_edits.iter_mut().filter(|located| located.moved().is_some()).zip(ranges) {
-            match range {
-                Some(range) => located.edit.range = range,
-                None => located.fitted = None,
+        let moved: Vec<&mut LocatedEdit> = located_edits.iter_mut().filter(|located| located.moved().is_some()).collect();
+        for (located, range) in moved.into_iter().zip(ranges) {
+            let Some(range) = range else {
+                located.fitted = None;
+                continue;
+            };
+            let old = std::mem::replace(&mut located.edit.range, range);
+            if located.moved_unchanged().is_some() && open.contains(&located.thread) {
+                db::suggestions::update_place(&self.db, located.thread, &old, &located.edit).await?;
             }
         }
         Ok((live, located_edits))
@@ -97,6 +113,7 @@ impl Service {
     ) -> Result<HashMap<ThreadId, Suggestion>> {
         let mut rows = db::suggestions::list_by_threads(&self.db, threads).await?;
         let mut edits = db::suggestions::list_edits(&self.db, threads).await?;
+        let open: Vec<ThreadId> = rows.iter().filter(|row| row.state == SuggestionState::Open).map(|row| row.thread).collect();
         for (row, drafted) in db::drafts::list_suggestions(&self.db, proposal, caller.account).await? {
             // It may have been published between the two queries.
             if rows.iter().any(|known| known.thread == row.thread) {
@@ -108,7 +125,7 @@ impl Service {
         if rows.is_empty() {
             return Ok(HashMap::new());
         }
-        let (_, located_edits) = self.locate_edits(proposal, edits).await?;
+        let (_, located_edits) = self.locate_edits(proposal, edits, &open).await?;
         let mut edits: HashMap<ThreadId, Vec<AnchoredEdit>> = HashMap::new();
         for located in located_edits {
             let is_open = rows.iter().any(|row| row.thread == located.thread && row.state == SuggestionState::Open);
@@ -125,7 +142,7 @@ impl Service {
     pub(crate) async fn open_replacements(&self, proposal: ProposalId) -> Result<(String, Vec<Vec<Replacement>>)> {
         let open = db::suggestions::list_open(&self.db, proposal).await?;
         let edits = db::suggestions::list_edits(&self.db, &open).await?;
-        let (live, located_edits) = self.locate_edits(proposal, edits).await?;
+        let (live, located_edits) = self.locate_edits(proposal, edits, &open).await?;
         let text = live.text;
         let index = IndexedText::new(&text);
         let replacement = |located: &LocatedEdit| {

@@ -95,13 +95,15 @@ async fn a_suggestion_follows_its_passage_but_never_an_equal_one(db: PgPool) {
     let nested = "# Staging\n\n## Data\n\nBackups are kept for 7 days.\n\n";
     let steps = "Tell the people who are on call:\n\nRestart the workers.\n\nRemove the table.\n";
     let moved_and_changed = moved.replace('7', "9");
+    let (live, live_back) = (PRODUCTION.replace("Production", "Live"), later.replace("Production", "Live"));
     let cases: &[Case<'_>] = &[
         ("section deleted", &two, LONGER, &[(STAGING, "")], None),
         ("one word, section deleted", &two, ("7", "9"), &[(STAGING, "")], None),
         ("deletion, section deleted", &two, (SENTENCE, ""), &[(STAGING, "")], None),
         ("sentence deleted", &two, LONGER, &[(SENTENCE, "")], None),
         ("sentence changed", &two, LONGER, &[("7", "8")], None),
-        ("twin renamed as well", &two, LONGER, &[(&both, &PRODUCTION.replace("Production", "Live"))], None),
+        ("twin renamed as well", &two, LONGER, &[(&both, &live)], None),
+        ("twin renamed, cut and pasted", &two, LONGER, &[(&both, &live), (&live, ""), ("## End", &live_back)], None),
         ("twin added later", &one, LONGER, &[("## End", &later), (STAGING, "")], None),
         ("section copied, then deleted", &one, LONGER, &[("## End", &end_first), (STAGING, "")], own),
         ("twin added later, sentence changed", &one, LONGER, &[("## End", &later), ("7", "8")], None),
@@ -186,6 +188,29 @@ async fn a_suggestion_that_an_older_release_stored_is_told_from_its_twin_by_the_
     edit(&world, proposal, Door::Typed, ("## End\n", STAGING)).await;
     world.service.call(&world.ada, AcceptSuggestion { thread, edition: 1 }).await.unwrap();
     assert_eq!(world.text(proposal).await, format!("# Plan\n\n{PRODUCTION}{}", STAGING.replace('7', "9")));
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn a_suggestion_that_has_followed_its_passage_outlasts_a_new_heading(db: PgPool) {
+    let world = World::new(db).await;
+    let proposal = draft(&world, &format!("# Plan\n\n{STAGING}")).await;
+    let thread = world.suggest(proposal, LONGER.0, LONGER.1).await;
+    edit(&world, proposal, Door::PastedOverAll, ("Plan", "Hosting")).await;
+    world.service.call(&world.vi, ListThreads { proposal }).await.unwrap();
+    edit(&world, proposal, Door::Typed, ("Staging", "Tests")).await;
+    world.service.call(&world.ada, AcceptSuggestion { thread, edition: 1 }).await.unwrap();
+    assert!(world.text(proposal).await.contains(LONGER.1));
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn a_later_twin_is_recalled_however_many_edits_follow(db: PgPool) {
+    let world = World::new(db).await;
+    let proposal = draft(&world, &format!("# Plan\n\n{STAGING}## End\n")).await;
+    let thread = world.suggest(proposal, LONGER.0, LONGER.1).await;
+    for one in [("## End\n", PRODUCTION), (SENTENCE, "")].into_iter().chain([("Plan", "Plan B"); 8]) {
+        edit(&world, proposal, Door::Typed, one).await;
+    }
+    assert_eq!(conflict_code(world.service.call(&world.ada, AcceptSuggestion { thread, edition: 1 }).await), "outdated");
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
