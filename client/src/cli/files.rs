@@ -1,6 +1,7 @@
 //! The files of a design as one text. Their byte order marks and line ends are no part of it, and are kept when they are written.
 
 use std::path::{Component, Path, PathBuf};
+use std::time::{Duration, UNIX_EPOCH};
 
 use model::source::ImportedFile;
 use model::text_edit::{line_at, match_last_line_end};
@@ -124,6 +125,12 @@ impl Files {
             linked.push(LinkedFile { path: piece.linked.path.clone(), has_gap });
         }
         Ok(linked)
+    }
+
+    /// Returns when each file was created, if the file system tells. Windows gives a replaced file the time of its predecessor.
+    pub fn creation_times(&self) -> Option<Vec<Duration>> {
+        let created = |piece: &Piece| piece.location.metadata().ok()?.created().ok()?.duration_since(UNIX_EPOCH).ok();
+        self.pieces.iter().map(|piece| created(piece).filter(|time| cfg!(unix) && !time.is_zero())).collect()
     }
 
     /// Returns the path that stands for all of them.

@@ -5,6 +5,7 @@
 //! [`ancestor`] finds.
 
 use std::path::Path;
+use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
@@ -34,6 +35,8 @@ pub struct History {
     ahead: Option<String>,
     /// Git's state at the last exchange.
     mark: Option<Mark>,
+    /// Git writes a file by creating a new one, so the same times prove that git has not written the files since the last exchange.
+    creation_times: Option<Vec<Duration>>,
     /// The commit that was checked out at the first exchange. A branch that forked earlier has an older text than any version.
     first_commit: Option<String>,
 }
@@ -67,7 +70,8 @@ impl Link {
     /// Reads the files, and sets the base to the text that they descend from. With `is_forced` that is the newest.
     /// Also returns the refusal of files that look like a mistake, after which the link must not be stored.
     pub fn trace(&mut self, root: &Path, is_forced: bool) -> Result<(Files, Option<Error>)> {
-        let (files, proposal) = (Files::read(root, &self.files, &self.base)?.joined(), self.proposal.map(|proposal| proposal.id));
+        let local = Files::read(root, &self.files, &self.base)?;
+        let (files, creation_times, proposal) = (local.joined(), local.creation_times(), self.proposal.map(|proposal| proposal.id));
         let (history, tracked) = (&mut self.history, Tracked::open(root, &self.files));
         if history.versions.is_empty() {
             history.versions.push(Version::new(JoinedText::whole(&self.base), &self.base, 1, proposal));
@@ -76,8 +80,9 @@ impl Link {
         if let Some(fork) = traces.as_ref().zip(history.first_commit.as_ref()).and_then(|(traces, first)| traces.fork(first)) {
             history.add_earlier(fork);
         }
-        let found = ancestor::find(&history.versions, &files, traces.as_ref()).clone();
-        let mistake = mistakes::find(&found.files, &files, traces.as_ref()).filter(|_| !is_forced);
+        let writes = traces.as_ref().filter(|_| creation_times.is_none() || creation_times != history.creation_times);
+        let found = ancestor::find(&history.versions, &files, writes).clone();
+        let mistake = mistakes::find(&found.files, &files, writes).filter(|_| !is_forced);
         if let Some(tracked) = &tracked {
             history.add_staged(tracked, &files, traces.as_ref());
         }
@@ -87,7 +92,7 @@ impl Link {
         self.base = base.to_owned();
         history.ahead = Some(newest).filter(|newest| *newest != self.base);
         history.first_commit = history.first_commit.take().or_else(|| tracked.as_ref()?.head());
-        history.mark = tracked.map(|tracked| tracked.mark);
+        (history.mark, history.creation_times) = (tracked.map(|tracked| tracked.mark), creation_times);
         // Read again, because the last line end follows the base.
         Ok((Files::read(root, &self.files, &self.base)?, mistake))
     }
@@ -102,10 +107,11 @@ impl Link {
         history.add(Version::new(files, &self.base, pulls, self.proposal.map(|proposal| proposal.id)));
     }
 
-    /// Records that `theirs` was merged into the files, which now hold `files`.
-    pub fn pulled(&mut self, files: JoinedText, theirs: String) {
+    /// Records that `theirs` was merged into `files`.
+    pub fn pulled(&mut self, files: &Files, theirs: String) {
         let pulls = self.history.pulls() + u32::from(theirs != self.base);
-        self.history.add(Version::new(files, &theirs, pulls, self.proposal.map(|proposal| proposal.id)));
+        self.history.add(Version::new(files.joined(), &theirs, pulls, self.proposal.map(|proposal| proposal.id)));
+        self.history.creation_times = files.creation_times();
         (self.base, self.history.ahead) = (theirs, None);
     }
 

@@ -26,7 +26,7 @@ pub struct Pull {
     /// Keep this side's words in the conflicts that the last push or pull printed
     #[arg(long, value_enum, conflicts_with = "from")]
     keep: Option<Side>,
-    /// Take whatever the file lacks as deleted on purpose, even if it is empty, unrelated or like an older text
+    /// Treat whatever the file lacks as deleted on purpose, even if the file is empty, unrelated or an older copy
     #[arg(long, conflicts_with = "from")]
     force: bool,
 }
@@ -63,7 +63,7 @@ pub async fn run(connection: &Connection, Pull { file, from, keep, force }: Pull
     // The files come first: after a crash in between, the next pull finds the same changes on both sides.
     link.files = local.write(&merged.text)?;
     (link.proposal, link.shown) = (proposal, Vec::new());
-    link.pulled(Files::read(&checkout.root, &link.files, &theirs)?.joined(), theirs);
+    link.pulled(&Files::read(&checkout.root, &link.files, &theirs)?, theirs);
     checkout.remember(&link)?;
     Ok(describe(&link, is_changed, merged.text != link.base, was_behind && is_changed))
 }
@@ -106,8 +106,8 @@ fn describe(link: &Link, is_changed: bool, has_own_changes: bool, was_behind: bo
     let mut text = vec![if is_changed { format!("Pulled {source}.") } else { format!("Nothing new in {source}.") }];
     text.extend(has_own_changes.then(|| "Your own changes are not pushed yet.".into()));
     if was_behind {
-        text.push(format!("{file} seemed to come from an older text, so the changes that it lacked are back."));
-        text.push(format!("To undo them, edit the file and run “quorum push {file} --force”."));
+        text.push(format!("{file} looked like an older copy, so the changes that it lacked are back."));
+        text.push(format!("If you undid them on purpose, do so again and run “quorum push {file} --force”."));
     }
     let data = json!({ "name": name.to_string(), "changed": is_changed, "unpushed": has_own_changes, "behind": was_behind });
     Output::new(text.join(" "), data)

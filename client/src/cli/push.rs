@@ -43,7 +43,7 @@ pub struct Push {
     /// Create the design so that only you can read it, until you add readers on its page
     #[arg(long)]
     restricted: bool,
-    /// Take whatever the file lacks as deleted on purpose, even if it is empty, unrelated or like an older text
+    /// Treat whatever the file lacks as deleted on purpose, even if the file is empty, unrelated or an older copy
     #[arg(long)]
     force: bool,
 }

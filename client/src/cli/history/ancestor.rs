@@ -13,7 +13,7 @@ const MIN_ADDED_WORDS: usize = 4;
 /// Two passages that meet make two new phrases. A longer run has a word of its own.
 const SEAM: usize = 2;
 
-/// Takes at least one version. `traces` is `None` if git has not touched the files since the last.
+/// Takes at least one version. `traces` is `None` if git has not written the files since the last.
 pub fn find<'a>(versions: &'a [Version], files: &JoinedText, traces: Option<&Traces<'_>>) -> &'a Version {
     let last = versions.len() - 1;
     if versions[last].files.text == files.text {
@@ -21,11 +21,14 @@ pub fn find<'a>(versions: &'a [Version], files: &JoinedText, traces: Option<&Tra
     }
     let search = Search { versions, wordings: versions.iter().map(|version| Wording::of(&version.files)).collect() };
     let file = Candidate::of(files);
-    let newest = (1..=last).rev().find(|new| !(0..*new).rev().any(|old| search.lacks_change(&file, old, *new))).unwrap_or(0);
+    // An author who rewrites or empties a pulled section keeps nothing of it but the heading.
+    let has_heading = |old: usize, new: usize| traces.is_none() && has_new_heading(&files.text, &versions[old], &versions[new]);
+    let is_ancestor = |new: &usize| (0..*new).rev().all(|old| !search.lacks_change(&file, old, *new) || has_heading(old, *new));
+    let newest = (1..=last).rev().find(is_ancestor).unwrap_or(0);
     let was_here = |traces: &Traces<'_>| {
         traces.replaced.is_none() && traces.committed().any(|text| search.lacks_change(&Candidate::of(&text), last, newest))
     };
-    // Only git or a pull writes under an author's hands. Without either, the author has undone their own edits.
+    // If neither git nor a pull has written the files, their author has undone the edits by hand.
     let is_undo = newest < last && versions[newest].pulls == versions[last].pulls && traces.is_none_or(was_here);
     match traces {
         _ if is_undo => &versions[last],
@@ -102,6 +105,13 @@ impl Search<'_> {
 
 fn size(passages: &[&[Phrase]]) -> usize {
     passages.iter().map(|passage| passage.len()).sum()
+}
+
+/// Returns whether `file` has the headings that were added from `old` to `new`, and there is at least one.
+fn has_new_heading(file: &str, old: &Version, new: &Version) -> bool {
+    let [file, old, new] = [file, old.files.text.as_str(), new.files.text.as_str()]
+        .map(|text| text.lines().filter(|line| line.starts_with("##")).collect::<HashSet<_>>());
+    !new.is_subset(&old) && new.difference(&old).all(|heading| file.contains(heading))
 }
 
 /// Decides between two texts that differ only in punctuation and white space.

@@ -26,8 +26,10 @@ pub fn find(old: &JoinedText, new: &JoinedText, traces: Option<&Traces<'_>>) -> 
             }
             _ => return None,
         };
-        let advice = "Nothing was changed. If it should replace the design's text, add --force.";
-        Some(Error::new(code, format!("{} {finding}. {advice}", path.display())))
+        let file = path.display();
+        let advice =
+            format!("If that is a mistake, put the right file back. To replace the design's text, run “quorum push {file} --force”.");
+        Some(Error::new(code, format!("{file} {finding}. Nothing was changed. {advice}")))
     };
     let each = new.parts().find_map(|(path, now)| check(path, old.parts().find(|(other, _)| *other == path)?.1, now));
     each.or_else(|| check(new.parts().next()?.0, &old.text, &new.text))

@@ -37,8 +37,8 @@ pub async fn describe(api: &Api, link: &Link, Changes { diff, is_new, pictures }
     text.extend((!pictures.is_empty()).then(|| format!("Pictures sent: {}.", pictures.join(", "))));
     let (file, kept) = (link.files[0].path.display(), link.history.ahead().map(|ahead| render::unified_diff(&link.base, ahead)));
     if let Some(kept) = &kept {
-        text.push(format!("{file} seems to come from an older text. It lacks these changes, which were not undone:\n{}", shorten(kept)));
-        text.push(format!("To get them back, run “quorum pull {file}”. To undo them, run “quorum push {file} --force”."));
+        text.push(format!("{file} looks like an older copy. It lacks these changes, which stay on the server:\n{}", shorten(kept)));
+        text.push(format!("To get them, run “quorum pull {file}”. If you undid them on purpose, run “quorum push {file} --force”."));
     }
     let data = json!({
         "changed": is_changed, "proposal": proposal, "added": added, "removed": removed, "diff": diff, "pictures": pictures,

@@ -40,6 +40,8 @@ async fn a_file_that_went_back_removes_nothing(db: PgPool) {
         ("they add; they night>noon; pull; git restore .; I night>noon", SECTION),
         ("they add; pull; commit; I Ledger>Journal; push; git stash; git switch old; git stash pop; commit", SECTION),
         ("they add; pull; commit; I Ledger>Journal; commit; push; git rebase --onto old HEAD~", SECTION),
+        ("they add; they ## Risks>## Costs\n\n## Risks; pull; save; I # Ledger\n># Ledger\n\n## Costs\n", SECTION),
+        ("they add; pull; git restore .; I # Ledger\n># Ledger\n\n## Risks\n; commit", SECTION),
         ("they night.>night?; pull; save", "night?"),
         ("I add; push; git stash", SECTION),
         ("I night>noon; commit; I add; push; git restore .; I Ledger>Journal; commit", SECTION),
@@ -60,7 +62,7 @@ async fn a_file_that_went_back_removes_nothing(db: PgPool) {
 #[sqlx::test(migrator = "db::MIGRATIONS")]
 async fn a_deliberate_change_arrives(db: PgPool) {
     let (world, mut failed) = (World::new(db).await, Vec::new());
-    for steps in [
+    let histories = [
         "I twice>once; push; I once>twice; push",
         "I add; push; I delete; push",
         "I add; commit; push; git revert --no-edit HEAD; push",
@@ -72,7 +74,16 @@ async fn a_deliberate_change_arrives(db: PgPool) {
         "they add; pull; I twice>once; push; I delete; commit; push",
         "they add; pull; I delete; push --force",
         "they add; pull; I delete; I twice>once; push; push --force; pull; push",
-    ] {
+        "they add; pull; I A full disk stops all payments until somebody notices>None; push",
+    ];
+    // Only the time of a file's creation tells these from a `git restore` before the commit.
+    let with_commits = [
+        "I add; push; I delete; I twice>once; commit; push",
+        "I twice>once; git add .; push; I once>twice; git add .; push",
+        "they add; pull; commit; I A full disk stops all payments until somebody notices>None; push",
+    ];
+    let has_times = cfg!(unix) && tempfile::tempfile().unwrap().metadata().unwrap().created().is_ok();
+    for steps in histories.into_iter().chain(with_commits.into_iter().filter(|_| has_times)) {
         let checkout = Checkout::new(&world, &[(FILE, TEXT)]).await;
         play(&checkout, steps).await;
         let live = checkout.live().await;
