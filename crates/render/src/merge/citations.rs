@@ -130,7 +130,7 @@ impl Finder<'_> {
         Some(Dispute { definitions, has_rivals, is_new_note: values[BASE].is_none() && label.starts_with('^'), citations })
     }
 
-    /// Returns whether a side gave a label to something else: the old definition has another label, no old citation is left, or the
+    /// Returns whether a side gave a label to something else: the old definition has another label, all its citations are new, or the
     /// footnote was rewritten.
     fn is_reused(&self, label: &str, side: usize) -> bool {
         let Some(old) = self.labels[BASE].value(label).filter(|old| self.labels[side].value(label) != Some(old)) else { return false };
@@ -139,7 +139,7 @@ impl Finder<'_> {
             Words::of(self.labels[text].definitions.get(label).into_iter().flat_map(|own| &self.texts[text][own.units.clone()]))
         };
         self.new_values[side].contains(old)
-            || citing(BASE).is_disjoint(&citing(side))
+            || (self.labels[side].citations.contains_key(label) && citing(BASE).is_disjoint(&citing(side)))
             || (label.starts_with('^') && words(BASE).similarity(&words(side)) < rewrites::SIMILAR)
     }
 

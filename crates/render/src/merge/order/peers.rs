@@ -29,8 +29,11 @@ pub fn has_both_orders(base: &[Unit<'_>], orders: &[Vec<usize>; 4]) -> bool {
     peers.values_mut().all(|peers| {
         let [my_swaps, their_swaps, swaps, from_mine, from_theirs, between_sides] =
             [(0, 1), (0, 2), (0, 3), (1, 3), (2, 3), (1, 2)].map(|(one, other)| count_swaps(peers, one, other));
-        // The first two hold if no swap of a side is undone, and the third if no swap is added.
-        my_swaps + from_mine == swaps && their_swaps + from_theirs == swaps && from_mine + from_theirs == between_sides
+        let keeps_all = my_swaps + from_mine == swaps && their_swaps + from_theirs == swaps;
+        let adds_none = from_mine + from_theirs == between_sides;
+        // If one side's swaps are only part of the other's, both moved the same unit, and one moved it further.
+        let is_overtaken = my_swaps > 0 && their_swaps > 0 && (from_mine == 0) != (from_theirs == 0);
+        keeps_all && adds_none && !is_overtaken
     })
 }
 

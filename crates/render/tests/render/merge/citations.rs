@@ -70,6 +70,7 @@ fn a_footnote_comes_and_goes_with_its_only_sentence() {
 fn a_corrected_address_or_a_label_in_code_conflicts_with_nothing() {
     let base = "One [a].\n\nTwo.\n\n[a]: /a\n";
     merges(base, &base.replace("/a", "/b"), &base.replace("Two", "Two [a]"), &base.replace("/a", "/b").replace("Two", "Two [a]"));
+    merges("One.\n\n[a]: /a\n", "One.\n\n[a]: /b\n", "One [a].\n\n[a]: /a\n", "One [a].\n\n[a]: /b\n");
     merges(base, "One.\n\nTwo.\n", &base.replace("Two", "Two `x[a]`"), "One.\n\nTwo `x[a]`.\n");
     merges(base, "One [a].\n\nTwo.\n", &base.replace("One", "First"), "First [a].\n\nTwo.\n");
 }

@@ -16,6 +16,9 @@ fn orders() -> Vec<[usize; 4]> {
 fn two_swaps_that_share_a_step_conflict() {
     let list = |[first, second, third]: [usize; 3]| format!("1. {}\n2. {}\n3. {}\n", STEPS[first], STEPS[second], STEPS[third]);
     conflicts(&list([0, 1, 2]), &list([1, 0, 2]), &list([0, 2, 1]), Order, &[list([1, 0, 2]).trim()]);
+    // One moves the first step down by one, and the other to the end.
+    let four = |order: [usize; 4]| order.map(|step| format!("- {}\n", STEPS[step])).concat();
+    conflicts(&four([0, 1, 2, 3]), &four([1, 0, 2, 3]), &four([1, 2, 3, 0]), Order, &[four([1, 0, 2, 3]).trim()]);
     for (start, piece) in
         [("Plan:\n", "\n- Step #: @"), ("# T", "\n\n## Step #: @\n\nCheck: @."), ("| N | Step |\n|---|---|", "\n| # | @ |")]
     {
