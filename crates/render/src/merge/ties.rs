@@ -36,6 +36,9 @@ pub fn find(texts: Texts<'_>, rows: &[Row], reshaped: &Leaves, rewritten: &Leave
             rows.iter().filter(|row| row.units[BASE].is_some()).filter_map(|row| row.parts[side - MINE]).collect();
         let is_in_place = |row: &Row| row.units[BASE].is_some() || row.parts[side - MINE].is_some();
         tie(&is_in_place, &|one, next| is_one_change(texts, side, &deletions, [one, next]));
+        // A new key can stand between an edited key and the lines that were deleted under it.
+        let is_old_key = |row: &Row| row.unit(texts, BASE).is_some_and(|unit| unit.is_front_matter);
+        tie(&is_old_key, &|one, next| is_one_change(texts, side, &deletions, [one, next]));
         // What a rewritten paragraph lost can have become a new paragraph beside it.
         let sentence = |row: &Row, text: usize| row.unit(texts, text).filter(|unit| unit.kind == Kind::Sentence);
         let is_lost =

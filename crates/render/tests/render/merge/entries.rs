@@ -73,6 +73,13 @@ fn equal_keys_appear_once_and_others_are_both_kept() {
 }
 
 #[test]
+fn a_key_keeps_one_value_if_a_rival_key_replaces_its_list() {
+    let [base, mine, theirs] = ["team:\n  - a\n  - b", "team: a\nstatus: open", "team:\n  - a\n  - b\nstatus: done"].map(front_matter);
+    let merged = merge_texts(&base, &mine, &theirs);
+    assert_eq!((take_theirs(&merged), merged.text), (theirs, mine));
+}
+
+#[test]
 fn two_rows_with_one_first_cell_conflict_unless_they_are_equal() {
     let (first, last) = (|row: &str| TABLE.replace("| report", &format!("{row}\n| report")), |row: &str| format!("{TABLE}{row}\n"));
     let my = "| sync | 1 |";
