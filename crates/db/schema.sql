@@ -1,4 +1,4 @@
--- The schema after migrations/0061_pull_requests.sql. `make queries` writes this file; only a new migration changes the schema.
+-- The schema after migrations/0064_surroundings.sql. `make queries` writes this file; only a new migration changes the schema.
 -- In the spelling of PostgreSQL 15.
 
 CREATE FUNCTION accepted_pictures(of_design uuid, up_to integer) RETURNS jsonb
@@ -14,6 +14,19 @@ CREATE FUNCTION account_changed() RETURNS trigger
     AS $$
 begin
     insert into changes (account) values (coalesce(new.account, old.account));
+    return null;
+end
+$$;
+
+CREATE FUNCTION admin_left() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+begin
+    if tg_table_name = 'accounts' then
+        perform orphan_connections(team, account) from members where account = old.id order by team;
+    else
+        perform orphan_connections(old.team, old.account);
+    end if;
     return null;
 end
 $$;
@@ -124,6 +137,7 @@ CREATE TABLE accounts (
     erased_at timestamp with time zone,
     email_by_operator boolean DEFAULT false NOT NULL,
     chat text,
+    other_names text[] DEFAULT '{}'::text[] NOT NULL,
     CONSTRAINT accounts_chat_check CHECK ((chat = ANY (ARRAY['off'::text, 'instead'::text, 'both'::text]))),
     CONSTRAINT accounts_email_check CHECK (((length(email) >= 3) AND (length(email) <= 254))),
     CONSTRAINT accounts_erased_check CHECK (((erased_at IS NULL) OR (suspended_at IS NOT NULL))),
@@ -181,6 +195,17 @@ CREATE FUNCTION current_via() RETURNS text
     select nullif(current_setting('quorum.via', true), '')
 $$;
 
+CREATE FUNCTION database_fingerprint() RETURNS bytea
+    LANGUAGE sql STABLE
+    AS $$
+    select sha256(
+        timestamptz_send(pg_postmaster_start_time()) || oidsend(pg_database.oid) || oidsend('instance'::regclass)
+            || timestamptz_send(coalesce(restored_at, 'epoch'))
+    )
+    from pg_database, instance
+    where datname = current_database()
+$$;
+
 CREATE FUNCTION deletion_statuses() RETURNS trigger
     LANGUAGE plpgsql
     AS $$
@@ -230,6 +255,25 @@ begin
     where id = new.design and exists (select from named_designs where team = designs.team and number = designs.number);
     return null;
 end
+$$;
+
+CREATE FUNCTION find_keepers(of_team uuid) RETURNS void
+    LANGUAGE sql
+    AS $$
+    with changes as (
+        select entry::jsonb -> 'what' ->> 'id' as connection, entry::jsonb -> 'what' ->> 'was' as was, nth, accounts.id as account
+        from audit join accounts on accounts.id::text = entry::jsonb -> 'by' ->> 'id'
+        where team = of_team and strpos(entry, '"connection_changed"') > 0
+            and exists (select from connections where team = of_team and added_by is null)
+    ), people as (
+        select connection, (array_agg(account) filter (where was = 'added'))[1] as adder,
+            (array_agg(account order by nth desc) filter (where was in ('added', 'given a new token')))[1] as keeper
+        from changes
+        group by connection
+    )
+    update connections set added_by = adder, taken_over_by = nullif(coalesce(taken_over_by, keeper), adder)
+    from people
+    where people.connection = connections.id::text and added_by is null
 $$;
 
 CREATE FUNCTION has_bot(person uuid) RETURNS boolean
@@ -325,7 +369,7 @@ CREATE FUNCTION index_decision() RETURNS trigger
     AS $$
 begin
     insert into search_passages (design, team, proposal, body)
-    select id, team, new.proposal, concat_ws(E'\n', new.summary, new.why) from designs where id = new.design
+    select id, team, new.proposal, concat_ws(E'\n', new.summary, without_authors(new.why, new.erased_names)) from designs where id = new.design
     on conflict (proposal) where proposal is not null do update set body = excluded.body;
     return null;
 end
@@ -372,6 +416,34 @@ CREATE FUNCTION is_addressed_to(invitation invitations, account accounts) RETURN
         )
     ) and not exists (select from accounts where lower(accounts.email) = lower(invitation.email) and accounts.kind <> 'guest')
 $$;
+
+CREATE TABLE pull_requests (
+    id uuid DEFAULT gen_random_uuid() NOT NULL,
+    connection uuid NOT NULL,
+    host_id bigint NOT NULL,
+    name text NOT NULL,
+    title text NOT NULL,
+    url text,
+    state text NOT NULL,
+    repository text NOT NULL,
+    head text NOT NULL,
+    pipeline bigint DEFAULT 0 NOT NULL,
+    names_other_team boolean NOT NULL,
+    posted text,
+    changed_at timestamp with time zone NOT NULL,
+    repository_id bigint,
+    seen_at timestamp with time zone,
+    unset_since timestamp with time zone,
+    unset_reason text,
+    CONSTRAINT pull_requests_state_check CHECK ((state = ANY (ARRAY['open'::text, 'merged'::text, 'closed'::text])))
+);
+
+CREATE FUNCTION is_open_on(pull pull_requests, repository text, repository_id bigint, sha text) RETURNS boolean
+    LANGUAGE sql IMMUTABLE
+    AS $_$
+    select pull.state = 'open' and pull.head = $4
+        and coalesce(case when $2 like '%/%' then pull.repository_id = $3 end, pull.repository = $2)
+$_$;
 
 CREATE FUNCTION is_reader(design uuid, account uuid) RETURNS boolean
     LANGUAGE sql STABLE
@@ -428,6 +500,21 @@ begin
 end
 $$;
 
+CREATE FUNCTION keep_other_names() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+begin
+    if new.erased_at is not null then
+        new.other_names := '{}';
+    elsif new.name <> old.name then
+        new.other_names := old.name || array_remove(new.other_names, old.name);
+    end if;
+    -- Nobody has this many names, and a script must not grow the row without end.
+    new.other_names := new.other_names[:100];
+    return new;
+end
+$$;
+
 CREATE FUNCTION kind_event() RETURNS trigger
     LANGUAGE plpgsql
     AS $$
@@ -444,6 +531,25 @@ begin
     perform hold_pictures(design, new.note_by, new.note) from proposals where id = new.proposal;
     return null;
 end
+$$;
+
+CREATE FUNCTION orphan_connections(of_team uuid, person uuid) RETURNS void
+    LANGUAGE sql
+    AS $$
+    select find_keepers(of_team);
+
+    -- One that Quorum has switched off gets this reason too, or the return of its key would switch it on.
+    update connections set off = 'The admin who answered for it has left, is suspended or is no longer an admin.', is_broken = true
+    where team = of_team and coalesce(taken_over_by, added_by) = person and orphaned_at is null
+        and kind not in ('github', 'gitea', 'gitlab') and (off is null or is_broken);
+
+    with orphaned as (
+        update connections set orphaned_at = now()
+        where team = of_team and coalesce(taken_over_by, added_by) = person and orphaned_at is null
+        returning id
+    )
+    insert into jobs (kind, payload, run_at)
+    select 'orphans', jsonb_build_object('team', of_team, 'account', person), 'epoch' where exists (select from orphaned)
 $$;
 
 CREATE FUNCTION pictures_in(words text) RETURNS SETOF bytea
@@ -512,8 +618,9 @@ CREATE FUNCTION queue_deliveries() RETURNS trigger
     LANGUAGE plpgsql
     AS $$
 begin
-    insert into deliveries (connection, position, type, created_at, due_at)
-    select id, new.position, new.type, new.at, 'epoch'
+    insert into deliveries (id, connection, position, type, created_at, due_at)
+    select encode(substr(sha256(uuid_send(id) || int8send(new.id) || timestamptz_send(new.at)), 1, 16), 'hex')::uuid,
+        id, new.position, new.type, new.at, 'epoch'
     from connections
     where team = new.team and created_at <= new.at and (types is null or new.type = any(types))
     -- This passes over a connection that is being removed, where the foreign key would fail.
@@ -582,6 +689,12 @@ begin
 end
 $$;
 
+CREATE FUNCTION repository_of(name text) RETURNS text
+    LANGUAGE sql IMMUTABLE
+    AS $$
+    select split_part(split_part(name, '#', 1), '!', 1)
+$$;
+
 CREATE FUNCTION review_event() RETURNS trigger
     LANGUAGE plpgsql
     AS $$
@@ -609,6 +722,23 @@ begin
     end case;
     return null;
 end
+$$;
+
+CREATE FUNCTION reviews_waiting_for(person uuid) RETURNS SETOF uuid
+    LANGUAGE sql STABLE
+    AS $$
+    select id from proposals
+    where state = 'in_review' and id in (select proposal from asked where account = person) and (
+        exists (select from awaited where proposal = proposals.id and account = person)
+        or exists (select from review_requests where proposal = proposals.id and account = person)
+            and not exists (select from declined where proposal = proposals.id and account = person)
+            and not exists (
+                select from reviews
+                where proposal = proposals.id and account = person and verdict <> 'comment'
+                    and revision = (select max(number) from revisions where proposal = proposals.id)
+                    and num_nonnulls(withdrawn_at, dismissed_at, lapsed_at) = 0
+            )
+    )
 $$;
 
 CREATE FUNCTION search_query(words text, pairs text) RETURNS tsquery
@@ -770,6 +900,17 @@ CREATE FUNCTION whole_words(words text[]) RETURNS text
     from unnest(words) as word
 $$;
 
+CREATE FUNCTION without_authors(reason text, names text[]) RETURNS text
+    LANGUAGE sql IMMUTABLE
+    AS $_$
+    select case
+        when names = '{}' or reason not like 'Changed in the file %, by %' then reason
+        else left(reason, strpos(reason, ', by ') - 1) || regexp_replace(
+            substr(reason, strpos(reason, ', by ')), '(?<=, by |, | and )' || whole_words(names) || '(?=, | and |\.$)', 'former member', 'g'
+        )
+    end
+$_$;
+
 CREATE TABLE access_requests (
     team uuid NOT NULL,
     design uuid NOT NULL,
@@ -793,7 +934,15 @@ CREATE TABLE connections (
     paused_until timestamp with time zone,
     created_at timestamp with time zone NOT NULL,
     status_name text,
-    CONSTRAINT connections_kind_check CHECK ((kind = ANY (ARRAY['webhook'::text, 'slack_channel'::text, 'mattermost_channel'::text, 'teams_channel'::text, 'slack_bot'::text, 'mattermost_bot'::text, 'github'::text, 'gitea'::text, 'gitlab'::text])))
+    name text,
+    added_by uuid,
+    taken_over_by uuid,
+    orphaned_at timestamp with time zone,
+    read_at timestamp with time zone DEFAULT now() NOT NULL,
+    was_away boolean DEFAULT false NOT NULL,
+    caught_up_at timestamp with time zone,
+    CONSTRAINT connections_kind_check CHECK ((kind = ANY (ARRAY['webhook'::text, 'slack_channel'::text, 'mattermost_channel'::text, 'teams_channel'::text, 'slack_bot'::text, 'mattermost_bot'::text, 'github'::text, 'gitea'::text, 'gitlab'::text]))),
+    CONSTRAINT connections_name_check CHECK (((length(name) >= 1) AND (length(name) <= 100)))
 );
 
 CREATE TABLE instance (
@@ -805,6 +954,8 @@ CREATE TABLE instance (
     restored_at timestamp with time zone,
     mail_paused boolean DEFAULT false NOT NULL,
     restored_from timestamp with time zone,
+    fingerprint bytea,
+    feed_floor bigint DEFAULT 0 NOT NULL,
     CONSTRAINT instance_one_check CHECK (one),
     CONSTRAINT instance_passwords_check CHECK ((passwords = ANY (ARRAY['everybody'::text, 'operators'::text])))
 );
@@ -1156,7 +1307,7 @@ CREATE VIEW decision_log AS
     decisions.merged_at AS at,
     decisions.merged_by AS account,
     decisions.summary,
-    decisions.why
+    without_authors(decisions.why, decisions.erased_names) AS why
    FROM decisions
 UNION ALL
  SELECT proposals.design,
@@ -1182,6 +1333,7 @@ CREATE TABLE deliveries (
     outcome text,
     created_at timestamp with time zone NOT NULL,
     due_at timestamp with time zone NOT NULL,
+    page integer,
     CONSTRAINT deliveries_state_check CHECK ((state = ANY (ARRAY['waiting'::text, 'delivered'::text, 'skipped'::text, 'failed'::text])))
 );
 
@@ -1221,6 +1373,7 @@ CREATE TABLE drafts (
     edition integer DEFAULT 1 NOT NULL,
     withdrawn boolean DEFAULT false NOT NULL,
     outcome text,
+    surroundings jsonb,
     CONSTRAINT drafts_body_check CHECK (((length(body) >= 1) AND (length(body) <= 20000))),
     CONSTRAINT drafts_kind_check CHECK ((kind = ANY (ARRAY['blocking'::text, 'question'::text, 'suggestion'::text, 'nit'::text, 'praise'::text]))),
     CONSTRAINT drafts_outcome_check CHECK ((outcome = ANY (ARRAY['done'::text, 'wont_do'::text, 'not_yet'::text]))),
@@ -1339,6 +1492,13 @@ CREATE TABLE kept_files (
     fingerprint text NOT NULL
 );
 
+CREATE VIEW known_repositories AS
+ SELECT DISTINCT ON (pull_requests.connection, COALESCE((pull_requests.repository_id)::text, repository_of(pull_requests.name))) pull_requests.connection,
+    pull_requests.id AS pull_request
+   FROM pull_requests
+  WHERE (pull_requests.repository_id IS DISTINCT FROM 0)
+  ORDER BY pull_requests.connection, COALESCE((pull_requests.repository_id)::text, repository_of(pull_requests.name)), pull_requests.changed_at DESC;
+
 CREATE TABLE labels (
     team uuid NOT NULL,
     name text NOT NULL,
@@ -1426,6 +1586,7 @@ CREATE TABLE threads (
     due date,
     follow_up text,
     via text DEFAULT current_via(),
+    surroundings jsonb,
     CONSTRAINT threads_follow_up_check CHECK (((length(follow_up) >= 1) AND (length(follow_up) <= 500))),
     CONSTRAINT threads_kind_check CHECK ((kind = ANY (ARRAY['blocking'::text, 'question'::text, 'suggestion'::text, 'nit'::text, 'praise'::text])))
 );
@@ -1539,23 +1700,6 @@ CREATE TABLE providers (
     succeeded_at timestamp with time zone,
     problem text,
     problem_at timestamp with time zone
-);
-
-CREATE TABLE pull_requests (
-    id uuid DEFAULT gen_random_uuid() NOT NULL,
-    connection uuid NOT NULL,
-    host_id bigint NOT NULL,
-    name text NOT NULL,
-    title text NOT NULL,
-    url text,
-    state text NOT NULL,
-    repository text NOT NULL,
-    head text NOT NULL,
-    pipeline bigint DEFAULT 0 NOT NULL,
-    names_other_team boolean NOT NULL,
-    posted text,
-    changed_at timestamp with time zone NOT NULL,
-    CONSTRAINT pull_requests_state_check CHECK ((state = ANY (ARRAY['open'::text, 'merged'::text, 'closed'::text])))
 );
 
 CREATE TABLE rate_limits (
@@ -1740,6 +1884,7 @@ CREATE TABLE suggested_edits (
     original_before text NOT NULL,
     original_after text NOT NULL,
     replacement text NOT NULL,
+    surroundings jsonb,
     CONSTRAINT suggested_edits_check CHECK ((replacement <> original))
 );
 
@@ -1789,6 +1934,14 @@ CREATE VIEW turns AS
      JOIN proposals ON ((proposals.id = inbox.proposal)))
      JOIN designs ON (((designs.id = proposals.design) AND (designs.archived_at IS NULL) AND readable(designs.*, inbox.account))))
   WHERE ((inbox.done_at IS NULL) AND (inbox.reason <> 'watched'::text) AND ((proposals.state <> 'closed'::text) OR ((inbox.detail ->> 'within'::text) = ANY (ARRAY['closing'::text, 'state'::text]))));
+
+CREATE VIEW unset_statuses AS
+ SELECT pull_requests.connection,
+    pull_requests.id AS pull_request,
+    pull_requests.unset_since AS since,
+    pull_requests.unset_reason AS reason
+   FROM pull_requests
+  WHERE ((pull_requests.state = 'open'::text) AND (pull_requests.unset_since > (now() - '7 days'::interval)));
 
 CREATE TABLE versions (
     design uuid NOT NULL,
@@ -2290,6 +2443,10 @@ CREATE INDEX viewed_sections_account ON viewed_sections USING btree (account);
 
 CREATE TRIGGER accounts_changed AFTER UPDATE OF suspended_at ON accounts FOR EACH ROW EXECUTE FUNCTION suspension_changed();
 
+CREATE TRIGGER accounts_connections AFTER UPDATE OF suspended_at ON accounts FOR EACH ROW WHEN ((new.suspended_at IS NOT NULL)) EXECUTE FUNCTION admin_left();
+
+CREATE TRIGGER accounts_other_names BEFORE UPDATE OF name, other_names, erased_at ON accounts FOR EACH ROW EXECUTE FUNCTION keep_other_names();
+
 CREATE TRIGGER accounts_review AFTER UPDATE OF suspended_at ON accounts FOR EACH ROW EXECUTE FUNCTION reviewers_changed();
 
 CREATE TRIGGER answers_events AFTER INSERT ON answers FOR EACH ROW WHEN ((NOT new.taken_over)) EXECUTE FUNCTION checklist_event();
@@ -2303,6 +2460,8 @@ CREATE TRIGGER comments_pictures AFTER INSERT OR UPDATE OF body ON comments FOR 
 CREATE TRIGGER comments_search AFTER INSERT OR UPDATE OF body ON comments FOR EACH ROW EXECUTE FUNCTION index_comment();
 
 CREATE TRIGGER connections_statuses AFTER UPDATE OF off, secrets ON connections FOR EACH ROW WHEN ((new.off IS NULL)) EXECUTE FUNCTION connection_statuses();
+
+CREATE TRIGGER decisions_erased_search AFTER UPDATE OF erased_names ON decisions FOR EACH ROW WHEN ((old.erased_names <> new.erased_names)) EXECUTE FUNCTION index_decision();
 
 CREATE TRIGGER decisions_search AFTER INSERT OR UPDATE OF summary, why ON decisions FOR EACH ROW EXECUTE FUNCTION index_decision();
 
@@ -2351,6 +2510,10 @@ CREATE TRIGGER landed_events AFTER INSERT ON landed FOR EACH ROW WHEN ((new.caus
 CREATE TRIGGER members_admin_tokens AFTER UPDATE OF role ON members FOR EACH ROW WHEN (((old.role = 'admin'::text) AND (new.role <> 'admin'::text))) EXECUTE FUNCTION end_admin_tokens();
 
 CREATE TRIGGER members_changed AFTER INSERT OR DELETE OR UPDATE OF role ON members FOR EACH ROW EXECUTE FUNCTION account_changed();
+
+CREATE TRIGGER members_demoted_connections AFTER UPDATE OF role ON members FOR EACH ROW WHEN (((old.role = 'admin'::text) AND (new.role <> 'admin'::text))) EXECUTE FUNCTION admin_left();
+
+CREATE TRIGGER members_left_connections AFTER DELETE ON members FOR EACH ROW WHEN ((old.role = 'admin'::text)) EXECUTE FUNCTION admin_left();
 
 CREATE TRIGGER members_review AFTER INSERT OR DELETE OR UPDATE OF role ON members FOR EACH ROW EXECUTE FUNCTION reviewers_changed();
 
@@ -2447,6 +2610,12 @@ ALTER TABLE ONLY comments
 
 ALTER TABLE ONLY conflicts
     ADD CONSTRAINT conflicts_proposal_fkey FOREIGN KEY (proposal) REFERENCES proposals(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY connections
+    ADD CONSTRAINT connections_added_by_fkey FOREIGN KEY (added_by) REFERENCES accounts(id) ON DELETE SET NULL;
+
+ALTER TABLE ONLY connections
+    ADD CONSTRAINT connections_taken_over_by_fkey FOREIGN KEY (taken_over_by) REFERENCES accounts(id) ON DELETE SET NULL;
 
 ALTER TABLE ONLY connections
     ADD CONSTRAINT connections_team_fkey FOREIGN KEY (team) REFERENCES teams(id) ON DELETE CASCADE;
