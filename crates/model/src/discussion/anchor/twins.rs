@@ -92,13 +92,22 @@ impl<'a> Lookup<'a> {
         let (may_have_left, is_loose) = (self.may_have_left_its_section(), self.passage.range.len() >= MIN_LOOSE_BYTES);
         let rank = |at: usize| {
             let (is_home, sides) = (self.is_in_own_section(at), self.passage.matching_sides(self.text, at));
-            let is_likely = (is_home || may_have_left) && (self.is_copy(at) || sides == 2 || is_home && is_loose);
+            let may_be_here = is_home || may_have_left && !self.repeats_context(at);
+            let is_likely = may_be_here && (self.is_copy(at) || sides == 2 || is_home && is_loose);
             (is_likely && self.admits(at)).then_some((Reverse((is_home, sides)), at))
         };
         let mut ranked: Vec<_> = places.into_iter().filter_map(rank).collect();
         ranked.sort_unstable();
         let (best, at) = *ranked.first()?;
         ranked.get(1).is_none_or(|(second, _)| *second != best).then_some(at)
+    }
+
+    /// Returns whether the quote at an offset has a side of the context that the passage's section has kept, which a move would not leave behind.
+    fn repeats_context(&self, at: usize) -> bool {
+        let (text, before, after) = (self.text, self.passage.before(), self.passage.after());
+        let is_kept = |side: &str, offset: usize| !side.is_empty() && text.find(side).any(|start| self.is_in_own_section(start + offset));
+        text.text[..at].ends_with(before) && is_kept(before, before.len().saturating_sub(1))
+            || text.text[at + self.passage.range.len()..].starts_with(after) && is_kept(after, 0)
     }
 
     /// A quote in another section is a later copy, and no move, if the passage went with its heading or was changed where it stood.

@@ -107,6 +107,7 @@ async fn a_suggestion_follows_its_passage_but_never_an_equal_one(db: PgPool) {
         ("twin added later", &one, LONGER, &[("## End", &later), (STAGING, "")], None),
         ("section copied, then deleted", &one, LONGER, &[("## End", &end_first), (STAGING, "")], own),
         ("twin added later, sentence changed", &one, LONGER, &[("## End", &later), ("7", "8")], None),
+        ("twin added later, sentence deleted", &one, LONGER, &[("## End", &later), (SENTENCE, "")], None),
         ("equal subheadings", &format!("{nested}{}", nested.replace("Staging", "Production")), LONGER, &[(nested, "")], None),
         ("row deleted", rows, ("3", "5"), &[("| 3 | staging |\n", "")], None),
         ("insertion, paragraph deleted", steps, ("R", "Never R"), &[("Restart the workers.\n\n", "")], None),
