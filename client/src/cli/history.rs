@@ -89,7 +89,7 @@ impl Link {
         let newest = history.ahead.take().unwrap_or_else(|| self.base.clone());
         let (base, pulls) = if is_forced { (newest.as_str(), history.pulls()) } else { (found.base(), found.pulls) };
         history.add(Version::new(files, base, pulls, proposal));
-        self.base = base.to_owned();
+        base.clone_into(&mut self.base);
         history.ahead = Some(newest).filter(|newest| *newest != self.base);
         history.first_commit = history.first_commit.take().or_else(|| tracked.as_ref()?.head());
         (history.mark, history.creation_times) = (tracked.map(|tracked| tracked.mark), creation_times);

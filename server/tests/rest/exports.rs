@@ -12,7 +12,9 @@ use crate::rest::fixture::World;
 use crate::rest::laptop::Laptop;
 
 /// A design's path, its text, and the key of each picture in the order of the text with the shade of its pixels.
-const DESIGNS: [(&str, &str, &[(&str, u8)]); 9] = [
+type Design = (&'static str, &'static str, &'static [(&'static str, u8)]);
+
+const DESIGNS: [Design; 9] = [
     ("1.md", "# A\n\n![](img/caf%C3%A9.png)\n", &[("img/café.png", 1)]),
     ("2.md", "# B\n\n`img/café.png` ![][x] <img src=\"./img/café.png?raw=1\">\n\n[x]: <img/café.png> 'X'\n", &[("img/café.png", 2)]),
     ("3.md", "# C\n\n![](IMG/Café.png)\n", &[("IMG/Café.png", 3)]),

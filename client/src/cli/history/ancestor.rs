@@ -96,8 +96,8 @@ impl Search<'_> {
             had.extend(put.parts.concat());
         }
         let loss = |version: &usize| -> usize {
-            let lost = passages(&self.wordings[*version].parts, |phrase| file.has(phrase) || had.contains(&phrase));
-            lost.iter().map(|passage| passage.len().saturating_sub(SEAM)).sum()
+            let missing = passages(&self.wordings[*version].parts, |phrase| file.has(phrase) || had.contains(&phrase));
+            missing.iter().map(|passage| passage.len().saturating_sub(SEAM)).sum()
         };
         (0..=newest).rev().min_by_key(loss).unwrap_or(newest)
     }

@@ -54,8 +54,8 @@ fn is_prose_or_code(leaf: &[Unit<'_>]) -> bool {
 
 /// Returns how many units a side changed at all, and how many of those it rewrote or deleted.
 fn count_changes(base: &[&Unit<'_>], side: &[Option<&Unit<'_>>]) -> (usize, usize) {
-    let changed = base.iter().zip(side).filter(|(base, unit)| unit.is_none_or(|unit| unit.key != base.key));
-    let is_lost = |(base, unit): &(&&Unit<'_>, &Option<&Unit<'_>>)| {
+    let changed = base.iter().zip(side.iter().copied()).filter(|(base, unit)| unit.is_none_or(|unit| unit.key != base.key));
+    let is_lost = |(base, unit): &(&&Unit<'_>, Option<&Unit<'_>>)| {
         unit.is_none_or(|unit| Words::of([**base]).similarity(&Words::of([unit])) < SIMILAR)
     };
     (changed.clone().count(), changed.filter(is_lost).count())

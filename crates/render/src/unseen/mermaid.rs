@@ -81,8 +81,8 @@ impl Colours {
                 "font-size" if is_readable_size(value) => {}
                 "opacity" | "fill-opacity" if value.parse().is_ok_and(|opacity: f64| opacity >= MIN_OPACITY) => {}
                 "stroke-width" if pixels(value).is_some_and(|width| width <= MAX_STROKE_WIDTH) => {}
-                "stroke" | "stroke-dasharray" | "stroke-dashoffset" | "stroke-opacity" | "rx" | "ry" | "text-align" => {}
-                "font-weight" | "font-style" | "font-family" | "text-decoration" => {}
+                "stroke" | "stroke-dasharray" | "stroke-dashoffset" | "stroke-opacity" | "rx" | "ry" | "text-align" | "font-weight"
+                | "font-style" | "font-family" | "text-decoration" => {}
                 // The only animation that Mermaid defines moves the dashes of a line.
                 "animation" if value == "dash" => {}
                 _ => return None,

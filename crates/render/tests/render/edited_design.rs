@@ -196,7 +196,9 @@ impl Author {
         let defined = definitions.iter().position(|(other, _)| *other == label);
         if let Some(at) = defined.filter(|_| self.below(2) == 0) {
             definitions.remove(at);
-            passages.into_iter().for_each(|words| words.retain(|word| !word.ends_with(&format!("[{label}]"))));
+            for words in passages {
+                words.retain(|word| !word.ends_with(&format!("[{label}]")));
+            }
         } else if !passages.is_empty() {
             let (at, word) = (self.below(passages.len()), self.word());
             passages[at].push(if label.starts_with('^') { format!("{word}[{label}]") } else { format!("[{word}][{label}]") });

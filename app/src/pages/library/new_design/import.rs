@@ -24,18 +24,7 @@ pub(super) fn ImportForm(team: Memo<String>, input: NewDesignInput) -> impl Into
     open_when_created(team, action.value().into());
     let file_error = RwSignal::new(None::<AppError>);
     let over = RwSignal::new(false);
-    let take = move |file: Option<Blob>| {
-        let Some(file) = file else { return };
-        spawn_local(async move {
-            match read_file(file).await {
-                Ok(file) => {
-                    chosen.set(Some(file));
-                    file_error.set(None);
-                }
-                Err(error) => file_error.set(Some(error)),
-            }
-        });
-    };
+    let take = move |file| take_file(file, chosen, file_error);
     let send = move |event: SubmitEvent| {
         event.prevent_default();
         let markdown = chosen.get_untracked().map_or_else(|| pasted.text.get_untracked(), |file| file.text);
@@ -80,6 +69,20 @@ pub(super) fn ImportForm(team: Memo<String>, input: NewDesignInput) -> impl Into
             </div>
         </form>
     }
+}
+
+/// Reads a file that was chosen or dropped.
+fn take_file(file: Option<Blob>, chosen: RwSignal<Option<TextFile>>, file_error: RwSignal<Option<AppError>>) {
+    let Some(file) = file else { return };
+    spawn_local(async move {
+        match read_file(file).await {
+            Ok(file) => {
+                chosen.set(Some(file));
+                file_error.set(None);
+            }
+            Err(error) => file_error.set(Some(error)),
+        }
+    });
 }
 
 /// The file picker, and a text area that is hidden once a file is selected.

@@ -56,8 +56,7 @@ impl Run<'_> {
             // Its changes are in no version yet.
             Some((None, proposal)) => {
                 if latest > held {
-                    let name = format!("D-{number}/P-{}", proposal.unwrap_or(1));
-                    let advice = format!("Merge {name}, or undo the change in git.");
+                    let advice = format!("Merge D-{number}/P-{}, or undo the change in git.", proposal.unwrap_or(1));
                     self.note(path, Outcome::Conflict, format!("Both it and D-{number} have changed, so it was left alone. {advice}"));
                 } else if latest > 0 && !lineage.is_changed && source.is_some_and(|source| !source.is_open) {
                     self.note(path, Outcome::Warning, format!("It differs from D-{number}, and the proposal with its changes was closed."));

@@ -15,7 +15,7 @@ pub(super) async fn follow_all(sender: &Sender<'_>, history: &History, inventory
         let Some(path) = history.moved_to(&source.path).filter(|path| path.starts_with(&files.scope) && files.has(path)) else { continue };
         match follow(sender, design.number, path).await {
             Err(error) if error.is_about_input() => {
-                steps.push(Step { path: path.clone(), outcome: Outcome::Conflict, detail: error.detail })
+                steps.push(Step { path: path.clone(), outcome: Outcome::Conflict, detail: error.detail });
             }
             moved => {
                 steps.push(moved?);

@@ -68,13 +68,13 @@ impl Run<'_> {
         let Some(committer) = &self.committer else { return Ok(false) };
         let mut names: Vec<&str> = before.iter().map(|(path, _)| self.sender.source.name(path)).collect();
         names.retain(|name| self.git.root.join(name).exists() || self.git.show("HEAD", name).is_some());
-        let committed = committer.commit(&names, &message);
-        if committed.is_err() {
+        let outcome = committer.commit(&names, &message);
+        if outcome.is_err() {
             for (path, bytes) in before.iter().rev() {
                 self.put(path, bytes.as_deref())?;
             }
         }
-        committed
+        outcome
     }
 
     /// Writes a file, or deletes it.

@@ -60,7 +60,9 @@ pub fn find(text: &str, front_matter_end: usize) -> Option<BTreeMap<usize, Stret
             return None;
         }
     }
-    html_tables::find(source, PADDING.len()).into_iter().for_each(|table| add_table(&mut stretches, table));
+    for table in html_tables::find(source, PADDING.len()) {
+        add_table(&mut stretches, table);
+    }
     Some(stretches)
 }
 

@@ -45,7 +45,7 @@ impl Recalled {
     }
 
     /// Takes note of the state at `seq`, or of a revision, in which the anchors are at `range`.
-    fn look_at(&mut self, text: &IndexedText<'_>, range: Option<(u32, u32)>, seq: Option<i64>) {
+    fn look_at(&mut self, text: &IndexedText<'_>, range: Resolved, seq: Option<i64>) {
         // A diff can leave the anchors on a twin, whose surroundings must not become the passage's.
         let holds = |&(from, to): &(u32, u32)| {
             text.slice(from, to).is_some_and(|held| held.contains(&self.known.quote)) && !text.is_twin((from, to), &self.known)
@@ -62,8 +62,11 @@ impl Recalled {
     }
 }
 
+/// The offsets that a passage's anchors resolve to, if they do.
+type Resolved = Option<(u32, u32)>;
+
 /// A suggested edit with its thread, and what its anchors resolve to.
-type ResolvedEdit<'a> = (&'a mut (ThreadId, EditRow), Option<(u32, u32)>);
+type ResolvedEdit<'a> = (&'a mut (ThreadId, EditRow), Resolved);
 
 impl Service {
     /// Returns whether the quote also stood elsewhere while a selection held it.
@@ -80,7 +83,7 @@ impl Service {
         proposal: ProposalId,
         live: &CommittedText,
         rows: &mut [ThreadRow],
-        places: (&[Option<(u32, u32)>], &[Placement]),
+        places: (&[Resolved], &[Placement]),
     ) -> Result<bool> {
         let (mut moved, mut wanted) = (Vec::new(), Vec::new());
         for ((row, at), placement) in rows.iter_mut().zip(places.0).zip(places.1) {

@@ -20,9 +20,9 @@ pub(super) struct Paragraph {
 
 impl Paragraph {
     pub fn new(heading: &str, link: String, text: &str, quote: Option<&str>) -> Self {
-        let line = |words: &str, limit: usize| truncate_quote(&spell_out(words), limit);
-        let quote = quote.map(|quote| line(quote, MAX_QUOTE_CHARS)).filter(|quote| !quote.is_empty());
-        Self { heading: line(heading, MAX_HEADING_CHARS), link, text: line(text, MAX_TEXT_CHARS), quote }
+        let shorten = |words: &str, limit: usize| truncate_quote(&spell_out(words), limit);
+        let quote = quote.map(|quote| shorten(quote, MAX_QUOTE_CHARS)).filter(|quote| !quote.is_empty());
+        Self { heading: shorten(heading, MAX_HEADING_CHARS), link, text: shorten(text, MAX_TEXT_CHARS), quote }
     }
 
     pub fn chars(&self) -> usize {

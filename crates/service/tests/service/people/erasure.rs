@@ -16,9 +16,9 @@ use model::ids::ProposalId;
 use model::review::Verdict;
 use model::role::Role;
 use model::thread::Kind;
+use platform::clock::Clock;
 use serde_json::json;
 use sqlx::PgPool;
-use time::OffsetDateTime;
 
 use crate::fixture::{SLUG, TEXT, World, conflict_code, create_member, invalid_field, read};
 
@@ -186,7 +186,7 @@ async fn commits_and_links_cannot_give_a_person_a_colleague_s_name_or_push_out_t
     }
     let thread = world.start_thread(&world.bo, world.sent_proposal().await, "twice", Kind::Question).await;
     world.service.call(&world.ada, Reply { thread, body: format!("Ask [@Bo](/teams/{SLUG}#person-{}).", quax.account) }).await.unwrap();
-    let traces = db::erasure::find_traces(&world.db, quax.account, OffsetDateTime::now_utc()).await.unwrap();
+    let traces = db::erasure::find_traces(&world.db, quax.account, Clock::system().now()).await.unwrap();
     assert_eq!(["zquax", "Cy", "Bo"].map(|name| traces.mentions.contains(&name.to_owned())), [true, false, false]);
     erase(&world, &operator, &quax, EMAIL).await.unwrap();
     let decision = world.service.call(&world.ada, GetDecision { team: SLUG.into(), number: 2, version: 2 }).await.unwrap();
