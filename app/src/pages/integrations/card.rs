@@ -19,7 +19,7 @@ pub(super) fn card(page: Context, first: Connection) -> AnyView {
         move |_| page.list.with(|list| list.items.iter().find(|item| item.id == id).unwrap_or(&first).clone())
     });
     let is_on = Memo::new(move |_| current.with(|current| current.off.is_none()));
-    let name = Memo::new(move |_| current.with(|current| current.name.clone().unwrap_or_else(|| place(current))));
+    let name = Memo::new(move |_| current.with(name_or_place));
     let is_orphaned = Memo::new(move |_| current.with(|current| current.orphaned));
     let menu = move || {
         let name = name.get();
@@ -55,6 +55,10 @@ pub(super) fn card(page: Context, first: Connection) -> AnyView {
     .into_any()
 }
 
+fn name_or_place(connection: &Connection) -> String {
+    connection.name.clone().unwrap_or_else(|| place(connection))
+}
+
 fn place(connection: &Connection) -> String {
     format!("{} at {}", connection.kind.title(), connection.label)
 }
@@ -83,7 +87,7 @@ fn ask_to_take_over(page: Context, connection: &Connection) {
         }
     };
     page.prompt.confirm::<TakeOverConnection>(Question {
-        title: format!("Take over {}?", place(connection)),
+        title: format!("Take over {}?", name_or_place(connection)),
         text,
         button: "Take over",
         danger: false,

@@ -40,7 +40,7 @@ impl ConflictKind {
             Self::Edit => "Both changed this passage.",
             Self::Deletion => "One deleted this passage, and the other changed it.",
             Self::Definition => {
-                "Both gave a footnote or link the same label, or one removed what the other cites. To keep two, give yours another label first."
+                "Both gave a footnote or link the same label, or one removed what the other cites. To keep both, take theirs and add yours again with a new label."
             }
             Self::Columns => "One changed this table's columns, and the other's changes do not fit them.",
             Self::Order => "Both moved parts of this passage, to different places.",

@@ -47,12 +47,15 @@ pub(super) fn ReviewerPicker(
         }
         let text = if like.with_untracked(|like| !like.trim().is_empty()) {
             "No other reviewer has that name. Viewers cannot review.".into_any()
-        } else if chosen.with(Vec::is_empty) && listed.is_none_or(|listed| listed.with(Vec::is_empty)) {
+        } else if !chosen.with(Vec::is_empty) || listed.is_some_and(|listed| !listed.with(Vec::is_empty)) {
+            return None;
+        } else if let Some(design) = ctx.page.with_untracked(|page| page.restricted.then_some(page.design_number)) {
+            let details = ctx.team.with_value(|team| links::design_details(team, design));
+            view! { "Only readers can review a restricted design. Add them in its " <a href=details>"Details"</a> "." }.into_any()
+        } else {
             let people = ctx.team.with_value(|team| links::people(team));
             view! { "No one else in this team can review yet. An admin can invite others under " <a href=people>"People"</a> "." }
                 .into_any()
-        } else {
-            return None;
         };
         Some(view! { <p class="small muted" role="status">{text}</p> })
     };
