@@ -1,7 +1,7 @@
 // Suggestions are shown to editors, and do not change the text until one of them accepts.
 import { audit, expect, test } from '../fixtures/quorum.ts'
 import { filterThreads, openCard } from '../fixtures/points.ts'
-import { bar, chooseMode, chooseText, editor, exportedText, hydrated, openForTwo, replaceWords, saved, status, typeAtEnd } from '../fixtures/proposal.ts'
+import { bar, chooseMode, chooseText, editor, exportedText, hydrated, openForTwo, replaceWords, saved, selectWords, status, typeAtEnd } from '../fixtures/proposal.ts'
 import { open } from '../fixtures/review.ts'
 
 const TEXT = '# Ledger\n\nEvery payment is written twice.\n\nOne table holds the entries.\n'
@@ -44,6 +44,16 @@ test('a commenter suggests, undoes and suggests again, an editor accepts, and bo
   await expect(ann.page.getByRole('article', { name: 'Suggestion by Bo' }).locator('ins')).toHaveText(', always')
   await saved(bo.page)
   expect(await exportedText(ann.page)).toBe(TEXT.replace('twice', 'three times'))
+
+  await test.step('a suggestion whose passage is deleted keeps its words, and cannot be accepted', async () => {
+    await selectWords(ann.page, 'Every payment is written three times.\n\n')
+    await ann.page.keyboard.press('Backspace')
+    await expect(editor(bo.page)).not.toContainText('always')
+    await expect(card).toContainText('The text there has changed since.')
+    await expect(card.getByRole('button', { name: 'Accept' })).toBeDisabled()
+    await expect(card.locator('ins')).toHaveText(', always')
+    await saved(bo.page)
+  })
 })
 
 test('an editor accepts several suggestions at once and rejects another', async ({ team }) => {

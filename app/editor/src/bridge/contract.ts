@@ -82,6 +82,8 @@ export interface LiveSuggestion {
   /** Whether the current user made it. */
   mine: boolean;
   state: "open" | "accepted" | "rejected" | "withdrawn";
+  /** Whether it no longer applied when the page last asked. */
+  outdated?: boolean;
   /** Its edits, which are accepted or rejected together. */
   edits: SuggestedEdit[];
 }

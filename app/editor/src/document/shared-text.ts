@@ -86,7 +86,7 @@ export class SharedText {
     });
     this.suggestions = new SuggestionSender({
       post: (suggested) => postSuggestions(proposal, suggested),
-      reanchor: async (suggested) => (await whenLoaded(() => import("../suggestions/mode/index.ts"))).reanchor(this.text, suggested),
+      reanchor: async (suggested, accepted) => (await whenLoaded(() => import("../suggestions/mode/index.ts"))).reanchor(this.text, suggested, accepted),
       store: new SuggestionStore(account, proposal, () => this.#emitStatus(), label !== null),
       isTextSynced: () => this.#ledger.size === 0,
       onChange: () => this.#emitStatus(),

@@ -4,7 +4,7 @@
  */
 import type { LiveThread, SuggestedEdit } from "../bridge/contract.ts";
 import type { StoredSuggestion } from "./store.ts";
-import type { SuggestResult, Decision, Suggestion, SuggestionProblem } from "./request.ts";
+import type { SuggestResult, Decision, EditText, Suggestion, SuggestionProblem } from "./request.ts";
 import { editsNotIn, followUpId } from "./follow-up.ts";
 
 /** The server's limit per request. */
@@ -59,6 +59,11 @@ export class SuggestionLedger {
   /** Accepted, rejected or withdrawn elsewhere. Nothing more is sent under these ids. */
   get decisions(): ReadonlyMap<string, Decision> {
     return this.#decided;
+  }
+
+  /** The edits of each accepted suggestion, by the id that its follow-up has. */
+  get acceptedByFollowUp(): ReadonlyMap<string, readonly EditText[]> {
+    return new Map([...this.#decided].filter(([, { accepted }]) => accepted).map(([id, { edits }]) => [followUpId(id), edits]));
   }
 
   /** Local state that is newer than the page's list. Empty edits mean withdrawn or decided. */

@@ -1,4 +1,4 @@
-/** Marks the suggestions that are not being edited here: removed text is struck through and new text follows it. An outdated suggestion is only underlined. */
+/** Marks the suggestions that are not being edited here: removed text is struck through and new text follows it. Of an outdated suggestion, what is left is underlined. */
 import { RangeSet, StateEffect, StateField, type EditorState, type Extension, type Range } from "@codemirror/state";
 import { Decoration, EditorView, ViewPlugin, type DecorationSet, type ViewUpdate } from "@codemirror/view";
 import type * as Y from "yjs";
@@ -7,6 +7,7 @@ import type { LiveThread, SuggestedEdit } from "../bridge/contract.ts";
 import { wordDifference } from "../document/difference.ts";
 import type { SuggestionSender } from "./sender.ts";
 import { viewOverlay, baseText, toView } from "../document/base-text.ts";
+import { decodePosition } from "../document/relative-position.ts";
 import { activeThread, threadAnchors, type ThreadAnchor } from "../threads/anchors.ts";
 import { resolveEdits, isOriginalIntact, type ResolvedEdit } from "./resolved-edits.ts";
 import { suggestionTheme, SuggestedTextWidget } from "./widget.ts";
@@ -19,6 +20,8 @@ export interface OpenSuggestion {
   /** Whether the current user made it. */
   mine: boolean;
   edits: SuggestedEdit[];
+  /** Whether the server has said of these edits that they no longer apply. */
+  outdated: boolean;
 }
 
 const setMarks = StateEffect.define<Range<Decoration>[]>();
@@ -32,6 +35,21 @@ const marksField = StateField.define<DecorationSet>({
   provide: (field) =>
     EditorView.decorations.compute([field, activeThread], (state) => withActive(state.field(field), state.field(activeThread))),
 });
+
+const setSpots = StateEffect.define<ThreadAnchor[]>();
+
+/** Where the suggestions without a mark were. A card without an anchor would stay at its old height, beside whatever text moves there. */
+const spotsField = StateField.define<ThreadAnchor[]>({
+  create: () => [],
+  update(value, tr) {
+    const spots = value.map(({ thread, from }) => spotAt(thread, tr.changes.mapPos(from, 1)));
+    return tr.effects.reduce((all, effect) => (effect.is(setSpots) ? effect.value : all), spots);
+  },
+});
+
+function spotAt(thread: string, at: number): ThreadAnchor {
+  return { thread, from: at, to: at };
+}
 
 /** Adds the highlight of the active suggestion. */
 function withActive(set: DecorationSet, active: string): DecorationSet {
@@ -52,9 +70,11 @@ function insertionWidget(at: number, text: string, thread: string, active: boole
 }
 
 /** Returns a suggestion's decorations. It is outdated if any edit is, because it can only be accepted whole. */
-function decorationsFor(state: EditorState, id: string, edits: ResolvedEdit[]): Range<Decoration>[] {
+function decorationsFor(state: EditorState, { id, outdated }: OpenSuggestion, edits: ResolvedEdit[]): Range<Decoration>[] {
   const base = baseText(state);
   const fits = edits.every((edit) => isOriginalIntact(base, edit));
+  // The same words in a place where they do not apply are a twin.
+  if (fits && outdated) return [];
   return edits.flatMap(({ from, to, original, replacement }) => {
     const differs = wordDifference(original, replacement);
     const [first, last] = fits ? [from + differs.from, from + differs.to] : [Math.min(from, base.length), Math.min(to, base.length)];
@@ -76,6 +96,7 @@ function* anchorsIn(state: EditorState): Iterable<ThreadAnchor> {
   for (const cursor = state.field(marksField).iter(); cursor.value; cursor.next()) {
     yield { thread: cursor.value.spec["thread"] as string, from: cursor.from, to: cursor.to };
   }
+  yield* state.field(spotsField);
 }
 
 export class SuggestionMarks {
@@ -93,6 +114,7 @@ export class SuggestionMarks {
     this.#sender = sender;
     this.extension = [
       marksField,
+      spotsField,
       threadAnchors.of(anchorsIn),
       ViewPlugin.define(() => ({
         update: (update) => this.#onUpdate(update),
@@ -117,11 +139,21 @@ export class SuggestionMarks {
     const own = open.filter(({ mine }) => mine);
     this.adoptOwn?.(own, this.#threads);
     const typed = new Set(view.state.facet(viewOverlay)?.drafts.map(({ id }) => id));
-    const ranges = open.flatMap(({ id, edits }) => {
-      const resolved = typed.has(id) ? null : resolveEdits(this.#text, edits);
-      return resolved ? decorationsFor(view.state, id, resolved) : [];
-    });
-    if (ranges.length > 0 || view.state.field(marksField).size > 0) view.dispatch({ effects: setMarks.of(ranges) });
+    const { state } = view;
+    const [ranges, spots]: [Range<Decoration>[], ThreadAnchor[]] = [[], []];
+    for (const suggestion of open.filter(({ id }) => !typed.has(id))) {
+      const marks = decorationsFor(state, suggestion, resolveEdits(this.#text, suggestion.edits) ?? []);
+      ranges.push(...marks);
+      if (marks.length === 0) spots.push(...this.#spotOf(state, suggestion));
+    }
+    const count = ranges.length + spots.length + state.field(marksField).size + state.field(spotsField).length;
+    if (count > 0) view.dispatch({ effects: [setMarks.of(ranges), setSpots.of(spots)] });
+  }
+
+  /** Prefers the thread's place, because the server gives a deleted passage no positions. */
+  #spotOf(state: EditorState, { id, edits }: OpenSuggestion): ThreadAnchor[] {
+    const at = decodePosition(this.#text, this.#threads.find((thread) => thread.id === id)?.start || (edits[0]?.start ?? ""));
+    return at === null || at > baseText(state).length ? [] : [spotAt(id, toView(state, at, 1))];
   }
 
   #onUpdate(update: ViewUpdate): void {
@@ -141,10 +173,12 @@ export class SuggestionMarks {
 
 /** Returns the open suggestions from the page's list, overridden by newer local state. */
 export function openSuggestions(threads: readonly LiveThread[], latest: ReadonlyMap<string, SuggestedEdit[]>): OpenSuggestion[] {
-  const listed = threads.flatMap(({ id, suggestion }) =>
-    suggestion?.state === "open" ? [{ id, mine: suggestion.mine, edits: (suggestion.mine && latest.get(id)) || suggestion.edits }] : [],
-  );
+  const listed = threads.flatMap(({ id, suggestion }) => {
+    if (suggestion?.state !== "open") return [];
+    const newer = suggestion.mine ? latest.get(id) : undefined;
+    return [{ id, mine: suggestion.mine, edits: newer ?? suggestion.edits, outdated: !newer && suggestion.outdated === true }];
+  });
   const ids = new Set(threads.map(({ id }) => id));
-  const unlisted = [...latest].filter(([id]) => !ids.has(id)).map(([id, edits]) => ({ id, mine: true, edits }));
+  const unlisted = [...latest].filter(([id]) => !ids.has(id)).map(([id, edits]) => ({ id, mine: true, edits, outdated: false }));
   return [...listed, ...unlisted].filter(({ edits }) => edits.length > 0);
 }

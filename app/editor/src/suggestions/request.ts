@@ -10,6 +10,8 @@ export interface Suggestion {
   /** The id of both the suggestion and its thread. */
   thread: string;
   edits: SuggestedEdit[];
+  /** Its passage has changed since it was typed, and the server should keep it all the same. */
+  outdated?: true;
 }
 
 /** An edit's text without its position. */

@@ -5,7 +5,7 @@
 import { backoff } from "../net/backoff.ts";
 import type { LiveThread, Refusal, SuggestedEdit } from "../bridge/contract.ts";
 import type { SuggestionStore } from "./store.ts";
-import { RefusedError, type SuggestResult, type Decision, type Suggestion } from "./request.ts";
+import { RefusedError, type SuggestResult, type Decision, type EditText, type Suggestion } from "./request.ts";
 import { SuggestionLedger } from "./ledger.ts";
 
 /** Shorter than closing a tab takes, but longer than the gap between two keys. */
@@ -28,8 +28,8 @@ export interface DraftSource {
 export interface SenderOptions {
   /** Sends suggestions and returns one result each. Throws `RefusedError` if retrying is pointless. */
   post: (suggested: Suggestion[]) => Promise<SuggestResult[]>;
-  /** Re-anchors stored suggestions to the current text. */
-  reanchor: (suggested: Suggestion[]) => Promise<Suggestion[]>;
+  /** Checks stored suggestions against the current text. `accepted` has the edits that each follow-up builds on. */
+  reanchor: (suggested: Suggestion[], accepted: ReadonlyMap<string, readonly EditText[]>) => Promise<Suggestion[]>;
   store: SuggestionStore;
   /** Whether the server has all local text edits, which a suggestion may refer to. */
   isTextSynced: () => boolean;
@@ -103,6 +103,12 @@ export class SuggestionSender {
   onAdopted(suggestion: Suggestion, same: boolean): void {
     this.#sourceIds.add(suggestion.thread);
     this.#ledger.markOnServer(suggestion, same);
+  }
+
+  /** Records that these leave the source because their passages have changed. They stay as last collected. */
+  onOutdated(ids: readonly string[]): void {
+    for (const id of ids) this.#sourceIds.delete(id);
+    this.#ledger.splitFollowUps(this.#sourceIds);
   }
 
   /** Returns the edits that the server last confirmed. */
@@ -269,7 +275,7 @@ export class SuggestionSender {
   async #reanchor(batch: Suggestion[]): Promise<Suggestion[]> {
     const before = batch.filter(({ thread, edits }) => edits.length > 0 && !this.#sourceIds.has(thread));
     if (before.length === 0) return batch;
-    const now = new Map((await this.#options.reanchor(before)).map((suggestion) => [suggestion.thread, suggestion]));
+    const now = new Map((await this.#options.reanchor(before, this.#ledger.acceptedByFollowUp)).map((suggestion) => [suggestion.thread, suggestion]));
     return batch.map((suggestion) => now.get(suggestion.thread) ?? suggestion);
   }
 

@@ -189,9 +189,9 @@ test("a rejected suggestion is removed, and text typed since gets a new id", () 
 });
 
 test("remote edits around a rejected suggestion do not create a follow-up", () => {
-  const text = layer("the quick brown fox").type(replace(4, 9, "slow"), replace(16, 19, "dog")).send().arrive().main(replace(10, 15, "red"));
-  assert.deepEqual(text.drafts, [["a", "quick red fox→slow red dog"]]);
-  assert.deepEqual([text.reject("quick brown fox→slow brown dog").view, text.drafts], ["the quick red fox", []]);
+  const text = layer("the quick brown fox").type(replace(4, 9, "slow"), replace(16, 19, "dog")).send().arrive().main(insert(4, "very "), insert(19, "!"));
+  assert.deepEqual(text.drafts, [["a", "quick brown fox→slow brown dog"]]);
+  assert.deepEqual([text.reject("quick brown fox→slow brown dog").view, text.drafts], ["the very quick brown fox!", []]);
 });
 
 test("remote changes in the same update as an acceptance are shown", () => {
@@ -202,15 +202,19 @@ test("remote changes in the same update as an acceptance are shown", () => {
 test("concurrent insertions at one position have the same order in the text and the view, with or without an acceptance elsewhere", () => {
   for (const elsewhere of [[], [replace(7, 10, "dog")]]) {
     const text = layer("x a y\n\ncat").type(replace(7, 10, "dog")).send().type(replace(2, 3, "new")).type(insert(2, "more"));
-    text.main(replace(2, 3, ""), insert(3, "theirs"), ...elsewhere);
+    text.main(insert(2, "theirs"), ...elsewhere);
     for (const content of ["x ", "more", "new", "theirs", " y\n\ndog"]) assert.equal(text.view.split(content).length, 2, `${content} once in ${text.view}`);
   }
 });
 
-test("remote text inside a suggested range survives, and so does the suggestion", () => {
-  const text = layer("the cat sat").type(replace(4, 7, "dog")).main(insert(5, "X"));
-  assert.equal(text.view.replace("X", ""), "the dog sat");
-  assert.ok(text.view.includes("X"));
+test("remote text inside a suggested range outdates the suggestion, also beside an acceptance", () => {
+  const text = layer("the cat sat\nhere").type(replace(4, 7, "dog")).type(replace(12, 16, "there")).send().main(insert(5, "X"), replace(12, 16, "there"));
+  assert.deepEqual([text.view, text.drafts], ["the cXat sat\nthere", []]);
+});
+
+test("text added to the end of a line stays there when a colleague goes on writing", () => {
+  const text = layer("One.").type(insert(4, " Two.")).main(insert(4, "\n\nOthers")).main(replace(11, 12, ""));
+  assert.deepEqual([text.view, text.drafts], ["One. Two.\n\nOther", [["a", ".→. Two."]]]);
 });
 
 test("a difference omits common text but never splits a character", () => {

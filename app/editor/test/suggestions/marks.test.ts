@@ -1,5 +1,5 @@
 import { redo, undo } from "@codemirror/commands";
-import { EditorState, Transaction, type TransactionSpec } from "@codemirror/state";
+import { EditorState, Transaction, type ChangeSpec, type TransactionSpec } from "@codemirror/state";
 import { EditorView, type DecorationSet } from "@codemirror/view";
 import assert from "node:assert/strict";
 import { mock, test, type TestContext } from "node:test";
@@ -13,10 +13,8 @@ import { encodeEdits } from "../../src/suggestions/resolved-edits.ts";
 import { openSuggestions, SuggestionMarks } from "../../src/suggestions/marks.ts";
 import { followUpId } from "../../src/suggestions/follow-up.ts";
 import type { SuggestedTextWidget } from "../../src/suggestions/widget.ts";
-import { newId, overlayField, stepSpec } from "../../src/suggestions/mode/field.ts";
-import { changesOfDelta } from "../../src/suggestions/mode/remote-changes.ts";
-import { SuggestingMode } from "../../src/suggestions/mode/index.ts";
-import { rebase } from "../../src/suggestions/mode/rebase.ts";
+import { overlayField } from "../../src/suggestions/mode/field.ts";
+import { reanchor, SuggestingMode } from "../../src/suggestions/mode/index.ts";
 import { ThreadMarks } from "../../src/threads/marks.ts";
 import { setUp } from "../support/sender-fixture.ts";
 
@@ -33,6 +31,7 @@ function editor(content: string, suggests = false, real?: SuggestionSender) {
     flush: () => undefined,
     attach: () => undefined,
     detach: () => undefined,
+    onOutdated: () => undefined,
     onTyped: () => typed.push("typed"),
     scheduleStore: () => typed.push("look"),
     confirmedEdits: (id: string) => had.get(id),
@@ -54,10 +53,6 @@ function editor(content: string, suggests = false, real?: SuggestionSender) {
   if (suggests) {
     suggesting.enter(view);
     suggested.adoptOwn = (own, list) => suggesting.adoptOwn(own, list);
-    text.observe(({ delta }) => {
-      const overlay = state.field(overlayField);
-      view.dispatch(stepSpec(rebase(overlay, state.doc, changesOfDelta(delta, overlay.base.length), newId)));
-    });
   }
   const show = (...list: LiveThread[]) => {
     const over = list.flatMap(({ id, suggestion }) =>
@@ -284,4 +279,79 @@ test("a suggestion that was just deleted does not return with the page's list", 
   show();
   assert.equal(view.state.doc.toString(), "Plain two");
   assert.deepEqual(view.state.field(overlayField).drafts, []);
+});
+
+const SECTIONS = "## Staging\nKeep three copies.\n## Production\nKeep three copies.\n";
+const STAGING = SECTIONS.slice(0, SECTIONS.indexOf("## Production"));
+
+/** Replaces the first occurrence, as a colleague does. */
+function rewrite(text: Y.Text, old: string, insert: string): void {
+  const at = text.toString().indexOf(old);
+  text.doc!.transact(() => (text.delete(at, old.length), text.insert(at, insert)));
+}
+
+test("suggesting: a suggestion whose passage a colleague changes leaves the text and keeps its words, sent or not", async (t) => {
+  const two = { from: 16, to: 21, insert: "two" };
+  const cases: [string, ChangeSpec, string, [string, string]][] = [
+    ["deleted section", two, "three→two", [STAGING, ""]],
+    ["insertion", { from: 16, insert: "only " }, "t→only t", [STAGING, ""]],
+    ["deletion", { from: 16, to: 22 }, "three →", [STAGING, ""]],
+    ["marks around words", [{ from: 16, insert: "*" }, { from: 21, insert: "*" }], "three→*three*", ["three", ""]],
+    ["partly deleted", two, "three→two", ["ree copies", ""]],
+    ["rewritten", two, "three→two", ["three", "four"]],
+    ["typed into", two, "three→two", ["hr", "hXr"]],
+    ["everything replaced", two, "three→two", [SECTIONS, "Other words."]],
+    ["its twin moves up", { from: 11, to: 29, insert: "None." }, "Keep three copies.→None.", ["Keep three copies.\n## Production\n", ""]],
+  ];
+  for (const [name, changes, words, [old, insert]] of cases) {
+    for (const stage of ["typed", "in flight", "confirmed"]) {
+      const fixture = setUp(t);
+      const { sender, requests, pass, answer } = fixture;
+      const { view, text, show } = editor(SECTIONS, true, sender);
+      fixture.renewed = (suggested) => reanchor(text, suggested, new Map());
+      view.dispatch({ changes, userEvent: "input.type" });
+      sender.onTyped();
+      if (stage !== "typed") await pass(500);
+      if (stage === "confirmed") await answer("kept");
+      rewrite(text, old, insert);
+      sender.onTextChanged();
+      sender.scheduleStore();
+      if (stage === "in flight") await answer("outdated");
+      await pass(500);
+      show();
+      undo(view);
+      assert.equal(view.state.doc.toString(), text.toString(), `${name}, ${stage}`);
+      const sent = requests.flat().map(({ edits, outdated }) => `${edits.map((edit) => `${edit.original}→${edit.replacement}`)}${outdated ? "!" : ""}`);
+      assert.deepEqual(sent, { typed: [`${words}!`], "in flight": [words, `${words}!`], confirmed: [words] }[stage], `${name}, ${stage}`);
+    }
+  }
+});
+
+test("suggesting: other suggestions stay, and an outdated one returns with its passage", () => {
+  const { view, text, show, edit } = editor(SECTIONS, true);
+  const other = thread("other", [edit(49, 54, "three", "five")], { mine: true });
+  show(thread("s", [edit(16, 21, "three", "two")], { mine: true }), other);
+  rewrite(text, STAGING, "");
+  assert.equal(view.state.doc.toString(), "## Production\nKeep five copies.\n");
+  text.insert(0, STAGING);
+  show(thread("s", [edit(16, 21, "three", "two")], { mine: true }), other);
+  assert.equal(view.state.doc.toString(), SECTIONS.replace("three", "two").replace("three", "five"));
+});
+
+test("a suggestion whose passage is gone stands where that was, without a mark", () => {
+  const { view, show, edit } = editor(SECTIONS);
+  const gone = { ...edit(16, 21, "three", "two"), start: "", end: "" };
+  const { start, end } = edit(30, 43, "", "");
+  show({ ...thread("s", [gone], { outdated: true }), start, end });
+  assert.deepEqual([shown(view), placed(view)], [SECTIONS, [["s", 30]]]);
+});
+
+test("a suggestion that the server calls outdated is not shown on equal words, to its author either", () => {
+  for (const mine of [false, true]) {
+    const { view, show, edit } = editor(SECTIONS, mine);
+    const edits = [edit(16, 21, "three", "two")];
+    show(thread("s", edits, { mine }));
+    show(thread("s", edits, { mine, outdated: true }));
+    assert.equal(shown(view), SECTIONS);
+  }
 });

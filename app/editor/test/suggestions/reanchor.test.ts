@@ -4,7 +4,7 @@ import { test } from "node:test";
 import * as Y from "yjs";
 
 import type { SuggestedEdit } from "../../src/bridge/contract.ts";
-import { resolveEdits, encodeEdits } from "../../src/suggestions/resolved-edits.ts";
+import { resolveEdits, encodeEdits, type ResolvedEdit } from "../../src/suggestions/resolved-edits.ts";
 import { withSuggestions } from "../../src/suggestions/apply.ts";
 import { reanchor } from "../../src/suggestions/mode/reanchor.ts";
 
@@ -22,38 +22,56 @@ const replace = (from: number, to: number, content: string) => (text: Y.Text) =>
 /** Inserts the new text before deleting the old. */
 const before = (from: number, to: number, content: string) => (text: Y.Text) => (text.insert(to, content), text.delete(from, to - from));
 
-const table: [string, Parameters<typeof kept>, string[]][] = [
-  ["nobody has touched it", ["the cat sat", "cat", "dog", () => undefined], ["cat→dog", "the dog sat"]],
-  ["somebody has put other words there", ["the cat sat", "cat", "dog", replace(5, 7, "ow")], ["cow→dog", "the dog sat"]],
-  ["somebody has put another word in their place", ["the cat sat", "cat", "dog", replace(4, 7, "cow")], ["c→dog c", "the dog cow sat"]],
-  ["somebody has taken the words out", ["the cat sat", "cat", "dog", replace(4, 7, "")], [" →dog ", "the dog sat"]],
-  ["what was only added", ["the cat sat", "t ", "t and cow ", replace(4, 7, "dog")], ["s→and cow s", "the dog and cow sat"]],
-  ["what was to go is gone", ["the cat sat", "cat ", "", replace(4, 8, "")], ["the sat"]],
-  ["somebody has written the same", ["the cat sat", "cat", "dog", replace(4, 7, "dog")], ["the dog sat"]],
-  ["its words were written anew", ["the cat sat", "cat", "cats", replace(4, 7, "cat")], ["cat→cats", "the cats sat"]],
-  ["in another order", ["the cat sat", "cat", "cats", before(4, 7, "cat")], ["cat→cats", "the cats sat"]],
-  ["it was for an empty text", ["", "", "words", (text) => text.insert(0, "full")], ["l→l\n\nwords", "full\n\nwords"]],
+/** A follow-up is made for the text that accepting these edits gives. */
+const ACCEPTED = [{ original: "cow", replacement: "cat" }];
+
+/** Returns "cat→cats" at the positions of "cow", as the ledger makes a follow-up. */
+function followUp(others: (text: Y.Text) => void): ReturnType<typeof kept> {
+  const { text, edits } = kept("the cow sat", "cow", "cats", others);
+  return { text, edits: edits.map((edit) => ({ ...edit, original: "cat" })) };
+}
+
+const table: [string, Parameters<typeof kept>][] = [
+  ["somebody has put other words there", ["the cat sat", "cat", "dog", replace(5, 7, "ow")]],
+  ["somebody has put another word in their place", ["the cat sat", "cat", "dog", replace(4, 7, "cow")]],
+  ["somebody has taken the words out", ["the cat sat", "cat", "dog", replace(4, 7, "")]],
+  ["what was only added", ["the cat sat", "t ", "t and cow ", replace(4, 7, "dog")]],
+  ["what was to go is gone", ["the cat sat", "cat ", "", replace(4, 8, "")]],
+  ["a twin has moved up", ["a cat\nb cat", "cat", "dog", replace(2, 8, "")]],
 ];
 
-for (const [name, made, expected] of table) {
-  test(`kept suggestions: ${name}`, () => {
+for (const [name, made] of table) {
+  test(`kept suggestions are outdated and keep their words: ${name}`, () => {
     const { text, edits } = kept(...made);
-    const [now] = reanchor(text, [{ thread: "a", edits }]);
-    const places = resolveEdits(text, now!.edits) ?? [];
-    let after = text.toString();
-    for (const { from, to, original, replacement } of places) {
-      assert.equal(after.slice(from, to), original);
-      after = after.slice(0, from) + replacement + after.slice(to);
-    }
-    assert.deepEqual([...places.map(({ original, replacement }) => `${original}→${replacement}`), after], expected);
+    assert.deepEqual(reanchor(text, [{ thread: "a", edits }], new Map()), [{ thread: "a", edits, outdated: true }]);
   });
 }
+
+test("kept suggestions apply if untouched, made for an empty text, or made for what has been accepted", () => {
+  const cases: [ReturnType<typeof kept>, boolean, string][] = [
+    [kept("the cat sat", "cat", "dog", () => undefined), false, "the dog sat"],
+    [kept("", "", "words", (text) => text.insert(0, "full")), false, "full\n\nwords"],
+    [followUp(replace(4, 7, "cat")), true, "the cats sat"],
+    [followUp(before(4, 7, "cat")), true, "the cats sat"],
+  ];
+  for (const [{ text, edits }, isFollowUp, expected] of cases) {
+    const [now] = reanchor(text, [{ thread: "a", edits }], new Map(isFollowUp ? [["a", ACCEPTED]] : []));
+    const [{ from, to, original, replacement }] = resolveEdits(text, now!.edits) as [ResolvedEdit];
+    const old = text.toString();
+    assert.deepEqual([old.slice(from, to), old.slice(0, from) + replacement + old.slice(to), now!.outdated], [original, expected, undefined]);
+  }
+});
+
+test("a follow-up waits for the accepted text", () => {
+  const { text, edits } = followUp(() => undefined);
+  assert.deepEqual(reanchor(text, [{ thread: "a", edits }], new Map([["a", ACCEPTED]])), [{ thread: "a", edits }]);
+});
 
 test("a suggestion whose text has not arrived is left unchanged", () => {
   const { edits } = kept("the cat sat", "cat", "dog", () => undefined);
   const other = new Y.Doc().getText("content");
   other.insert(0, "the cat sat");
-  assert.deepEqual(reanchor(other, [{ thread: "a", edits }]), [{ thread: "a", edits }]);
+  assert.deepEqual(reanchor(other, [{ thread: "a", edits }], new Map()), [{ thread: "a", edits }]);
 });
 
 test("suggestions are applied to a copy, and those that no longer fit are appended", () => {

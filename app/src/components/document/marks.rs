@@ -40,6 +40,7 @@ struct ThreadMark<'a> {
 struct MarkSuggestion<'a> {
     mine: bool,
     state: SuggestionState,
+    outdated: bool,
     edits: Vec<MarkEdit<'a>>,
 }
 
@@ -52,8 +53,9 @@ struct MarkEdit<'a> {
     replacement: &'a str,
 }
 
-fn to_mark_suggestion(Suggestion { mine, state, edits, .. }: &Suggestion) -> MarkSuggestion<'_> {
-    MarkSuggestion { mine: *mine, state: *state, edits: edits.iter().map(to_mark_edit).collect() }
+fn to_mark_suggestion(suggestion: &Suggestion) -> MarkSuggestion<'_> {
+    let Suggestion { mine, state, edits, .. } = suggestion;
+    MarkSuggestion { mine: *mine, state: *state, outdated: !suggestion.still_applies(), edits: edits.iter().map(to_mark_edit).collect() }
 }
 
 fn to_mark_edit(AnchoredEdit { anchor, original, replacement }: &AnchoredEdit) -> MarkEdit<'_> {

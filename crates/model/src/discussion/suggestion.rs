@@ -109,6 +109,9 @@ pub struct SuggestionInput {
     pub thread: ThreadId,
     /// An empty list withdraws the suggestion.
     pub edits: Vec<SuggestedEdit>,
+    /// Whether to keep it although its passage has changed since it was typed, so that its words are not lost.
+    #[serde(default)]
+    pub outdated: bool,
 }
 
 /// A single replacement as the editor sends it.

@@ -103,7 +103,7 @@ impl Service {
 fn to_suggestion(ChangedPassage { original, replacement, .. }: ChangedPassage, range: Option<AnchorRange>) -> SuggestionInput {
     let AnchorRange { start, end } = range.unwrap_or(AnchorRange { start: vec![0], end: vec![0] });
     let (start, end) = (BASE64_STANDARD.encode(start), BASE64_STANDARD.encode(end));
-    SuggestionInput { thread: ThreadId(fresh_id()), edits: vec![SuggestedEdit { start, end, original, replacement }] }
+    SuggestionInput { thread: ThreadId(fresh_id()), edits: vec![SuggestedEdit { start, end, original, replacement }], outdated: false }
 }
 
 fn preview_error(error: PreviewError) -> Error {

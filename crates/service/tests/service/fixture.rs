@@ -182,7 +182,7 @@ impl World {
         let (thread, edit) = (ThreadId(fresh_id()), self.suggested_edit(proposal, original, replacement).await);
         let taken = self
             .service
-            .call(&self.bo, Suggest { proposal, suggested: vec![SuggestionInput { thread, edits: vec![edit] }] })
+            .call(&self.bo, Suggest { proposal, suggested: vec![SuggestionInput { thread, edits: vec![edit], outdated: false }] })
             .await
             .unwrap();
         assert_eq!(taken, [SuggestionSaveResult::Kept]);

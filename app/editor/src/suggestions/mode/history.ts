@@ -1,6 +1,6 @@
 /** Undo for suggestions, which is kept while the user is in another mode or view. */
 import { history, historyField, redoDepth, undoDepth } from "@codemirror/commands";
-import { Compartment, type EditorState, type Extension, type Text } from "@codemirror/state";
+import { Compartment, EditorState, type Extension, type Text } from "@codemirror/state";
 import type { EditorView } from "@codemirror/view";
 import type * as Y from "yjs";
 
@@ -22,4 +22,9 @@ export function restoreHistory(text: Y.Text, view: EditorView): void {
   if (!shown?.eq(view.state.doc) || hasSteps(view.state)) return;
   kept.delete(text);
   view.dispatch({ effects: restored.reconfigure(historyField.init(() => steps)) });
+}
+
+export function clearHistory(view: EditorView): void {
+  const none = EditorState.create({ extensions: history() }).field(historyField);
+  view.dispatch({ effects: restored.reconfigure(historyField.init(() => none)) });
 }

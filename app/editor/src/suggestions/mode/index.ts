@@ -11,8 +11,8 @@ import type { OpenSuggestion } from "../marks.ts";
 import type { Decision, Suggestion, EditText } from "../request.ts";
 import { sameJoinedText, sameText, type Draft } from "./drafts.ts";
 import { cleanTyping, newId, overlayField, overlaySpec, stepSpec } from "./field.ts";
-import { followRemoteChanges } from "./remote-changes.ts";
-import { adoptDrafts, markConfirmed, applyDecisions, emptyOverlay, markSent, type Step } from "./overlay.ts";
+import { dispatchOutdating, followRemoteChanges } from "./remote-changes.ts";
+import { adoptDrafts, markConfirmed, applyDecisions, emptyOverlay, markSent, removeDrafts, type Step } from "./overlay.ts";
 import { keepHistory, restoreHistory, suggestionHistory } from "./history.ts";
 import { ownMarks } from "./own-marks.ts";
 
@@ -28,6 +28,7 @@ export class SuggestingMode implements DraftSource {
   readonly #sender: SuggestionSender;
   readonly #graceTimers = new Map<string, ReturnType<typeof setTimeout>>();
   #view: EditorView | null = null;
+  #unfollow: (() => void) | null = null;
 
   constructor(text: Y.Text, sender: SuggestionSender) {
     this.#text = text;
@@ -37,7 +38,6 @@ export class SuggestingMode implements DraftSource {
       cleanTyping,
       suggestionHistory,
       keymap.of(historyKeymap),
-      followRemoteChanges(text),
       EditorView.updateListener.of((update) => this.#onUpdate(update)),
       ownMarks,
     ];
@@ -47,6 +47,7 @@ export class SuggestingMode implements DraftSource {
   enter(view: EditorView): void {
     this.#view = view;
     this.#sender.attach(this);
+    this.#unfollow = followRemoteChanges(this.#text, view, this.#sender);
     restoreHistory(this.#text, view);
   }
 
@@ -55,6 +56,7 @@ export class SuggestingMode implements DraftSource {
     const view = this.#view;
     if (!view) return;
     keepHistory(this.#text, view.state);
+    this.#unfollow?.();
     this.#sender.detach();
     this.#view = null;
     for (const timer of this.#graceTimers.values()) clearTimeout(timer);
@@ -67,7 +69,10 @@ export class SuggestingMode implements DraftSource {
     const view = this.#view;
     if (!view) return;
     const here = new Set(view.state.field(overlayField).drafts.map(({ id }) => id));
-    this.#adopt(own.filter(({ id }) => !here.has(id)));
+    // Only the server can tell that a diff has left a suggestion on a twin of its passage.
+    const slipped = own.filter(({ id, outdated }) => outdated && here.has(id)).map(({ id }) => id);
+    if (slipped.length > 0) dispatchOutdating(view, this.#sender, removeDrafts(view.state.field(overlayField), new Set(slipped)), slipped);
+    this.#adopt(own.filter(({ id, outdated }) => !outdated && !here.has(id)));
     this.#recordServerVersions(threads);
     restoreHistory(this.#text, view);
   }

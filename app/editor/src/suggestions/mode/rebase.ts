@@ -6,7 +6,7 @@ import { followUpId } from "../follow-up.ts";
 import { groupIntoDrafts, type Draft } from "./drafts.ts";
 import { editsOf, withoutNoOps, type Edit } from "./edits.ts";
 import { changesOf, contains, hunksOf, mapRange, toText, touches, type Hunk } from "./hunks.ts";
-import type { Overlay, Step } from "./overlay.ts";
+import { removeDrafts, type Overlay, type Step } from "./overlay.ts";
 
 /** A range where the shared text now matches a suggestion. */
 interface AcceptedRange {
@@ -17,11 +17,31 @@ interface AcceptedRange {
 
 /**
  * Rebases the overlay onto the change `main`. Where that change is the user's accepted suggestion, the view stays the same and anything typed since
- * becomes a new suggestion. Elsewhere remote text goes first.
+ * becomes a new suggestion. A suggestion whose passage it changes otherwise is `outdated` and leaves the overlay, because it would land on other text.
  */
-export function rebase(overlay: Overlay, view: Text, main: ChangeSet, newId: () => string): Step {
+export function rebase(overlay: Overlay, view: Text, main: ChangeSet, newId: () => string): Step & { outdated: string[] } {
   const base = main.apply(overlay.base);
   const accepted = findAccepted(overlay, main, base);
+  const foreign = hunksOf(main).filter((hunk) => !accepted.some((passage) => contains(passage, hunk)));
+  const isChanged = (edit: Edit): boolean => foreign.some(({ from, to }) => from < edit.to && edit.from < to);
+  const outdated = overlay.drafts.filter(({ edits }) => edits.some(isChanged)).map(({ id }) => id);
+  if (outdated.length === 0) return { ...rebaseIntact(tieToAnchors(overlay, foreign), view, main, base, accepted, newId), outdated };
+  const removal = removeDrafts(overlay, new Set(outdated));
+  const rest = rebase(removal.overlay, removal.view.apply(view), main, newId);
+  return { overlay: rest.overlay, view: removal.view.compose(rest.view), outdated: [...outdated, ...rest.outdated] };
+}
+
+/** Remote text at the same position goes first, and would part an insertion from the character before it. A replacement of that character stays. */
+function tieToAnchors(overlay: Overlay, foreign: readonly Hunk[]): Overlay {
+  const ends = new Set(foreign.filter(({ insert }) => insert.length > 0).map(({ from }) => from));
+  const tied = overlay.drafts.flatMap(({ edits }) => edits).filter(({ to }) => ends.has(to));
+  if (tied.length === 0) return overlay;
+  const others = hunksOf(overlay.changes).filter((hunk) => !tied.some((edit) => contains(edit, hunk)));
+  const whole = tied.map(({ from, to, replacement }) => ({ from, to, insert: toText(replacement) }));
+  return { ...overlay, changes: changesOf([...others, ...whole], overlay.base.length) };
+}
+
+function rebaseIntact(overlay: Overlay, view: Text, main: ChangeSet, base: Text, accepted: AcceptedRange[], newId: () => string): Step {
   const { change, changes: all } = accepted.length > 0 ? rebaseAccepted(overlay, view, main, base, accepted) : rebasePlain(overlay, main);
   const seen = change.apply(view);
   const changes = withoutNoOps(base, all, seen);

@@ -1,10 +1,13 @@
 /** Applies changes of the shared text underneath the overlay, as the Yjs binding does in writing mode. */
-import type { ChangeSet, Extension } from "@codemirror/state";
-import { ViewPlugin } from "@codemirror/view";
+import type { ChangeSet } from "@codemirror/state";
+import type { EditorView } from "@codemirror/view";
 import type * as Y from "yjs";
 
+import type { SuggestionSender } from "../sender.ts";
 import { newId, overlayField, stepSpec } from "./field.ts";
+import { clearHistory } from "./history.ts";
 import { changesOf, toText, type Hunk } from "./hunks.ts";
+import type { Step } from "./overlay.ts";
 import { rebase } from "./rebase.ts";
 
 /** Converts a Yjs delta on a text of the given length to a change set. */
@@ -19,13 +22,26 @@ export function changesOfDelta(delta: Y.YTextEvent["delta"], length: number): Ch
   return changesOf(hunks, length);
 }
 
-export function followRemoteChanges(text: Y.Text): Extension {
-  return ViewPlugin.define((view) => {
-    const follow = (event: Y.YTextEvent) => {
-      const overlay = view.state.field(overlayField);
-      view.dispatch(stepSpec(rebase(overlay, view.state.doc, changesOfDelta(event.delta, overlay.base.length), newId)));
-    };
-    text.observe(follow);
-    return { destroy: () => text.unobserve(follow) };
-  });
+/** Returns a function that stops following. */
+export function followRemoteChanges(text: Y.Text, view: EditorView, sender: SuggestionSender): () => void {
+  // The latest typing gets its positions while the text that it refers to is still there.
+  const flush = (): void => sender.flush();
+  const follow = (event: Y.YTextEvent): void => {
+    const overlay = view.state.field(overlayField);
+    const step = rebase(overlay, view.state.doc, changesOfDelta(event.delta, overlay.base.length), newId);
+    dispatchOutdating(view, sender, step, step.outdated);
+  };
+  text.doc?.on("beforeAllTransactions", flush);
+  text.observe(follow);
+  return () => {
+    text.doc?.off("beforeAllTransactions", flush);
+    text.unobserve(follow);
+  };
+}
+
+/** Applies a step that removes the `outdated` suggestions without withdrawing them. Undoing one would put its old words into other text. */
+export function dispatchOutdating(view: EditorView, sender: SuggestionSender, step: Step, outdated: readonly string[]): void {
+  if (outdated.length > 0) sender.onOutdated(outdated);
+  view.dispatch(stepSpec(step));
+  if (outdated.length > 0) clearHistory(view);
 }

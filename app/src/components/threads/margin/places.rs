@@ -5,6 +5,7 @@ use leptos::prelude::*;
 use leptos::task::spawn_local;
 use model::ids::ThreadId;
 use model::revision::ComparisonSide;
+use model::suggestion::SuggestionState;
 use model::thread::{Anchor, PointState, Round, Thread, ThreadPlace};
 
 use super::state::{MarginState, ThreadedText};
@@ -14,6 +15,13 @@ use crate::backend;
 pub fn track_places() {
     let margin = expect_context::<MarginState>();
     let newest = StoredValue::new(0_u32);
+    // Typing sends no hint, and only the list of threads says whether a suggestion still applies.
+    let on_pause = move || {
+        if margin.threads.with_untracked(|all| all.iter().any(has_open_suggestion)) {
+            margin.threads.refetch();
+        }
+    };
+    Effect::watch(move || margin.paused.track(), move |(), _, _| on_pause(), false);
     Effect::new(move || {
         margin.paused.track();
         let (proposal, shown, round) = (margin.proposal, margin.shown.get(), margin.round.get());
@@ -44,6 +52,10 @@ pub fn track_places() {
 
 fn has_passage(thread: &Thread) -> bool {
     thread.anchor != Anchor::Whole
+}
+
+fn has_open_suggestion(thread: &Thread) -> bool {
+    thread.suggestion.as_ref().is_some_and(|suggestion| suggestion.state == SuggestionState::Open)
 }
 
 /// A suggestion's card shows its change already.

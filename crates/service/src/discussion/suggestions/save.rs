@@ -8,7 +8,7 @@ use db::context::ProposalContext;
 use db::suggestions::EditRow;
 use db::threads::NewThreadRow;
 use model::account::Caller;
-use model::anchor::{IndexedText, Passage};
+use model::anchor::{IndexedText, Passage, utf16_len};
 use model::error::AppError;
 use model::ids::{ProposalId, ThreadId};
 use model::inbox::InboxDetail;
@@ -114,7 +114,7 @@ impl Service {
         let threads: Vec<ThreadId> = suggested.iter().map(|one| one.thread).collect();
         let rows = db::suggestions::list_by_threads(&self.db, &threads).await?;
         let stored = db::suggestions::list_edits(&self.db, &threads).await?;
-        let outcome = |SuggestionInput { thread, edits }: &SuggestionInput| {
+        let outcome = |SuggestionInput { thread, edits, .. }: &SuggestionInput| {
             let row = rows.iter().find(|row| row.thread == *thread && row.by.id == Some(caller.account))?;
             let stored = stored.iter().filter(|(of, _)| of == thread).map(|(_, edit)| (&edit.passage.quote, &edit.replacement));
             let is_same = stored.eq(edits.iter().map(|edit| (&edit.original, &edit.replacement)));
@@ -127,7 +127,8 @@ impl Service {
         Ok(suggested.iter().map(outcome).collect())
     }
 
-    /// Anchors each suggestion's edits in the current text. Gives `None` for one whose passage differs from what its author saw.
+    /// Anchors each suggestion's edits in the current text. Gives `None` for one whose passage differs from what its author saw,
+    /// unless the author knows that.
     async fn anchor_edits(&self, proposal: ProposalId, suggested: &[SuggestionInput]) -> Result<Vec<Option<Vec<EditRow>>>> {
         let all = || suggested.iter().flat_map(|suggested| &suggested.edits);
         let mut ranges = Vec::new();
@@ -135,6 +136,8 @@ impl Service {
             ranges.push(AnchorRange { start: decode_position(&edit.start)?, end: decode_position(&edit.end)? });
         }
         let (live, found) = self.rooms.resolve(proposal, ranges).await?;
+        let flags: Vec<bool> = suggested.iter().flat_map(|one| std::iter::repeat_n(one.outdated, one.edits.len())).collect();
+        let may_be_lost: Vec<bool> = found.iter().zip(flags).map(|(at, outdated)| outdated && at.is_some()).collect();
         let (seq, originals): (i64, Vec<String>) = (live.seq, all().map(|edit| edit.original.clone()).collect());
         let passages: Vec<Option<((u32, u32), Passage)>> = run_cpu(live.text.len(), move || {
             let text = IndexedText::new(&live.text);
@@ -150,16 +153,28 @@ impl Service {
         // Anchored again from the resolved offsets, so that only positions in this document are stored.
         let offsets = passages.iter().map(|passage| passage.as_ref().map_or((0, 0), |(at, _)| *at)).collect();
         let anchored = self.rooms.anchor(proposal, seq, offsets).await?;
-        let sent =
-            |edit: &SuggestedEdit| Some(AnchorRange { start: decode_position(&edit.start).ok()?, end: decode_position(&edit.end).ok()? });
-        let mut edits = all().zip(passages.into_iter().zip(anchored)).map(|(edit, (passage, range))| {
-            let passage = passage?.1;
+        let rows = all().zip(may_be_lost).zip(passages.into_iter().zip(anchored)).map(|((edit, may_be_lost), (passage, range))| {
+            let Some((_, passage)) = passage else { return lost_edit(edit).filter(|_| may_be_lost) };
             // There are no positions in an empty text, and none are needed.
-            let range = range.or_else(|| sent(edit).filter(|_| passage.quote.is_empty()))?;
+            let range = range.or_else(|| sent_range(edit).filter(|_| passage.quote.is_empty()))?;
             Some(EditRow { range, passage, replacement: edit.replacement.clone() })
         });
-        Ok(suggested.iter().map(|suggested| edits.by_ref().take(suggested.edits.len()).collect()).collect())
+        let mut rows: Vec<Option<EditRow>> = rows.collect();
+        // Draining also takes the edits after an outdated one, which must not go to the next suggestion.
+        Ok(suggested.iter().map(|one| rows.drain(..one.edits.len()).collect()).collect())
     }
+}
+
+fn sent_range(edit: &SuggestedEdit) -> Option<AnchorRange> {
+    Some(AnchorRange { start: decode_position(&edit.start).ok()?, end: decode_position(&edit.end).ok()? })
+}
+
+/// Returns an edit whose passage has changed, at its old positions. Its twins are recalled from the log when it is located.
+fn lost_edit(edit: &SuggestedEdit) -> Option<EditRow> {
+    let is_quote = (1..=MAX_PASSAGE_UNITS).contains(&utf16_len(&edit.original)) && !edit.original.contains('\0');
+    let range = sent_range(edit).filter(|_| is_quote)?;
+    let passage = Passage { quote: edit.original.clone(), ..Passage::default() };
+    Some(EditRow { range, passage, replacement: edit.replacement.clone() })
 }
 
 /// Locks one of the caller's suggestions and returns its state, or `None` if it is not published.

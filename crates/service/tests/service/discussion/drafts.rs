@@ -154,7 +154,8 @@ async fn a_draft_can_be_published_alone_and_a_discarded_draft_is_never_published
         (Some(SuggestionState::Open), Some(SuggestionState::Withdrawn)),
         "an editor in which it is typed hears of it"
     );
-    let again = SuggestionInput { thread: never, edits: vec![world.suggested_edit(proposal, "One table", "No table").await] };
+    let again =
+        SuggestionInput { thread: never, edits: vec![world.suggested_edit(proposal, "One table", "No table").await], outdated: false };
     assert_eq!(world.service.call(&world.bo, Suggest { proposal, suggested: vec![again] }).await, Ok(vec![SuggestionSaveResult::Decided]));
     world.review(&world.bo, proposal, 1, Verdict::Comment).await.unwrap();
     let seen: Vec<ThreadId> = threads(&world, &world.ada, proposal).await.iter().map(|thread| thread.id).collect();

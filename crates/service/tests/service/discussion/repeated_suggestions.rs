@@ -23,7 +23,9 @@ async fn after_the_merge_only_what_is_new_is_refused(db: PgPool) {
     world.review(&world.cy, proposal, 1, Verdict::Approve).await.unwrap();
     world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await.unwrap();
 
-    let send = |who, thread, edits| world.service.call(who, Suggest { proposal, suggested: vec![SuggestionInput { thread, edits }] });
+    let send = |who, thread, edits| {
+        world.service.call(who, Suggest { proposal, suggested: vec![SuggestionInput { thread, edits, outdated: false }] })
+    };
     // The editor withdraws a suggestion whose words have become the text.
     assert_eq!(send(&world.bo, accepted, vec![]).await, Ok(vec![Decided]));
     assert_eq!(send(&world.bo, open, vec![same.clone()]).await, Ok(vec![Kept]));

@@ -31,7 +31,7 @@ async fn suggest(
     thread: ThreadId,
     edits: Vec<SuggestedEdit>,
 ) -> Result<SuggestionSaveResult> {
-    let taken = world.service.call(who, Suggest { proposal, suggested: vec![SuggestionInput { thread, edits }] }).await?;
+    let taken = world.service.call(who, Suggest { proposal, suggested: vec![SuggestionInput { thread, edits, outdated: false }] }).await?;
     Ok(taken[0])
 }
 
@@ -315,7 +315,7 @@ async fn bad_input_is_refused_with_a_reason(db: PgPool) {
     }
     let long = with(|edit| edit.replacement = "a".repeat(100_001));
     assert!(matches!(suggest(&world, &world.bo, proposal, new_thread_id(), long).await, Err(AppError::TooLarge(_))));
-    let many = (0..101).map(|_| SuggestionInput { thread: new_thread_id(), edits: vec![] }).collect();
+    let many = (0..101).map(|_| SuggestionInput { thread: new_thread_id(), edits: vec![], outdated: false }).collect();
     assert_eq!(invalid_field(world.service.call(&world.bo, Suggest { proposal, suggested: many }).await), "suggested");
     let elsewhere = with(|edit| edit.original = "thrice".into());
     assert_eq!(suggest(&world, &world.bo, proposal, new_thread_id(), elsewhere).await, Ok(SuggestionSaveResult::Outdated));

@@ -1,12 +1,14 @@
 //! Suggestions and threads keep to their own passage among equal ones, and suggestions outlast changes of white space.
 
 use api::proposals::ReadProposal;
-use api::suggestions::{AcceptAllSuggestions, AcceptSuggestion, SuggestReplacement};
+use api::suggestions::{AcceptAllSuggestions, AcceptSuggestion, Suggest, SuggestReplacement};
 use api::threads::{ListThreads, PlaceThreads};
 use model::anchor::{slice, utf16_len};
-use model::ids::ProposalId;
+use model::ids::{ProposalId, ThreadId};
 use model::revision::ComparisonSide;
+use model::suggestion::{SuggestionInput, SuggestionSaveResult};
 use model::thread::{Anchor, Kind, NewThread, ThreadTarget};
+use platform::clock::fresh_id;
 use rooms::{ServerEdit, TextChange, lineage};
 use sqlx::PgPool;
 
@@ -225,4 +227,24 @@ async fn a_selection_that_is_deleted_before_it_is_sent_does_not_become_its_twin(
     let thread = NewThread { proposal, place, quote: SENTENCE.into(), kind: Kind::Suggestion, body: String::new(), draft: false };
     let suggestion = SuggestReplacement { thread, original: selected.original, replacement: selected.replacement };
     assert_eq!(conflict_code(world.service.call(&world.bo, suggestion).await), "passage-changed");
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn a_suggestion_whose_passage_is_deleted_before_it_is_sent_keeps_its_words_on_request(db: PgPool) {
+    let world = World::new(db).await;
+    let proposal = draft(&world, &format!("# Plan\n\n{STAGING}{PRODUCTION}## End\n")).await;
+    let (lost, intact) = (world.suggested_edit(proposal, LONGER.0, LONGER.1).await, world.suggested_edit(proposal, "End", "Rest").await);
+    edit(&world, proposal, Door::Typed, (STAGING, "")).await;
+    let thread = ThreadId(fresh_id());
+    let suggested = vec![
+        SuggestionInput { thread: ThreadId(fresh_id()), edits: vec![lost.clone(), intact], outdated: false },
+        SuggestionInput { thread, edits: vec![lost], outdated: true },
+    ];
+    let results = world.service.call(&world.bo, Suggest { proposal, suggested }).await.unwrap();
+    assert_eq!(results, [SuggestionSaveResult::Outdated, SuggestionSaveResult::Kept]);
+    let threads = world.service.call(&world.vi, ListThreads { proposal }).await.unwrap();
+    let kept = &threads[0].suggestion.as_ref().unwrap().edits[0];
+    assert_eq!((kept.original.as_str(), kept.replacement.as_str()), LONGER);
+    assert_eq!([&threads[0].anchor, &kept.anchor], [&Anchor::Detached; 2]);
+    assert_eq!(conflict_code(world.service.call(&world.ada, AcceptSuggestion { thread, edition: 1 }).await), "outdated");
 }

@@ -227,7 +227,11 @@ impl Scene {
     }
 
     pub async fn suggestion(&self) -> Vec<SuggestionInput> {
-        vec![SuggestionInput { thread: ThreadId(fresh_id()), edits: vec![self.world.suggested_edit(self.proposal, "twice", "once").await] }]
+        vec![SuggestionInput {
+            thread: ThreadId(fresh_id()),
+            edits: vec![self.world.suggested_edit(self.proposal, "twice", "once").await],
+            outdated: false,
+        }]
     }
 
     pub async fn own_suggestion(&self) {
