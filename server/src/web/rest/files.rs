@@ -91,7 +91,8 @@ struct CreatedDesign {
     proposal: ProposalRef,
     /// Possible problems in the text. It was imported anyway.
     warnings: Vec<String>,
-    /// Whether it was created restricted.
+    /// Present if it was created restricted.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
     restricted: bool,
 }
 
