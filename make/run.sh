@@ -3,7 +3,7 @@
 source "$(dirname "$0")/lib.sh"
 port=${PORT:-3000}
 
-[ -e target/debug/quorum ] || say "The first build can take 15 to 20 minutes on two processors."
+[ -e target/debug/quorum ] || say "The first build takes about 20 minutes on two processors."
 bash make/tools.sh
 # In parallel, because each has long single-threaded phases.
 node make/site/build.mjs --quick &
