@@ -57,6 +57,7 @@ test("no rule takes away text that was shown", () => {
     "<noscript><style>p{display:none}</style></noscript>",
     "<style>:is(.a, p, .b) .hint{display:none}</style>",
     "<style>#text{display:none} .open{display:block !important}</style>",
+    "<style>.open{display:none;visibility:visible !important} #text{display:block}</style>",
     `<style>p{display:none}${"i{display:inline}".repeat(2_000)}.open{display:block}</style>`,
   ];
   const dropping = sheets.filter((sheet) => htmlToMarkdown(neutraliseStyles(`<body>${sheet}<p id=text class=open>a</p>`)) !== "a");

@@ -101,10 +101,13 @@ function parseSheet(sheet: string): Rule[] {
       continue;
     const counts = ([property, value]: [string, string]): boolean =>
       open.length === 0 ? PROPERTIES.test(property) || EMPHASIS.test(property) : SHOWING.test(property) && !hides([property, value]);
-    const style = new Map([...parseStyle(text)].filter(counts));
-    if (style.size === 0) continue;
-    const weight = IMPORTANT.test(text) ? 1_000_000 : 0;
-    for (const selector of splitSelectors(selectors)) rules.push({ selector, style, specificity: weight + specificityOf(selector) });
+    for (const important of [false, true]) {
+      const declarations = text.split(";").filter((declaration) => IMPORTANT.test(declaration) === important);
+      const style = new Map([...parseStyle(declarations.join(";"))].filter(counts));
+      if (style.size === 0) continue;
+      const weight = important ? 1_000_000 : 0;
+      for (const selector of splitSelectors(selectors)) rules.push({ selector, style, specificity: weight + specificityOf(selector) });
+    }
   }
   return rules;
 }
