@@ -40,7 +40,7 @@ async fn raise_feed_floor(db: &mut PgConnection) -> sqlx::Result<()> {
     query.execute(db).await.map(drop)
 }
 
-/// Sets the statuses again that can hold a pull request, because the host may have newer ones. Other hosts follow when they are switched on.
+/// Sets the statuses again that can hold a pull request, because the host may have newer ones. A host that is off gets them later.
 async fn repeat_statuses(db: &mut PgConnection, hosts: &[Uuid]) -> sqlx::Result<()> {
     let query = sqlx::query!(
         "

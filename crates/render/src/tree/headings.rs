@@ -49,7 +49,7 @@ fn first_words(block: &Block<'_>) -> Option<String> {
         return None;
     }
     let own = heading_name(&block.runs.iter().filter(|run| is_wording(run)).map(Run::plain_text).collect::<String>());
-    // Of equals the first wins, so symbols are the name only if no words follow.
+    // Words are preferred, so that a blank block cannot hide the name.
     let texts = std::iter::once(own).chain(block.blocks.iter().filter_map(first_words));
     texts.filter(|text| !text.is_empty()).min_by_key(|text| !text.contains(is_legible))
 }

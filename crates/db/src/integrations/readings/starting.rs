@@ -25,7 +25,7 @@ pub async fn queue_regular(db: &PgPool, before: OffsetDateTime, now: OffsetDateT
         now,
     );
     let hosts = claim.fetch_all(&mut *tx).await?;
-    // What has not had its turn stays, or a long reading would never reach its last pages.
+    // Untried readings stay, or a long reading would never reach its last pages.
     let delete = sqlx::query!(
         "delete from deliveries where connection = any($1) and type = 'reading' and (state <> 'waiting' or attempts > 0)",
         &hosts

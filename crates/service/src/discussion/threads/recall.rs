@@ -106,7 +106,7 @@ impl Service {
         for ((thread, edit), at) in edits {
             let (passage, quote) = (&edit.passage, edit.passage.quote.as_str());
             let is_anchored = quote.is_empty() || at.and_then(|(from, to)| text.slice(from, to)) == Some(quote);
-            // An edit without surroundings cannot note a search in vain, so the log is read only if the edit has somewhere to go.
+            // An edit without surroundings cannot record a failed search, so the log is read only if the edit has somewhere to go.
             let may_move = || passage.surroundings.is_some() || text.locate(None, passage) != Placement::Detached;
             if !is_anchored && !passage.is_renewed() && live.text.contains(quote) && may_move() {
                 wanted.push(Recalled::new(&edit.range, passage, live.seq));
