@@ -40,7 +40,7 @@ pub use reviews::review_list::{ReviewList, carried_suffix};
 pub use reviews::reviewer_list::ReviewerList;
 pub use reviews::verdict_badge::{VerdictBadge, verdict_name};
 pub use reviews::watch_button::WatchButton;
-pub use threads::card::{KindTag, first_words, kind_name};
+pub use threads::card::{KindTag, first_words, kind_choice, kind_name};
 pub use threads::margin::{MarginState, Permissions, ReadingAt, Selection, ThreadFilter, ThreadRail, ThreadedText};
 pub use threads::suggested_edit::suggested_edit;
 pub use ui::avatar::{Avatar, Avatars, ReviewerAvatars, via_token};

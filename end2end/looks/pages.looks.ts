@@ -152,7 +152,7 @@ async function normalisePage (page: Page): Promise<void> {
 
 /** Waits for the list of points, which a tablet keeps in a drawer. */
 async function showPoints (page: Page): Promise<void> {
-  if (page.viewportSize()?.width === WIDTHS.tablet.width) await page.getByRole('button', { name: /^Threads/ }).click()
+  if (page.viewportSize()?.width === WIDTHS.tablet.width) await page.getByRole('button', { name: /^Comments/ }).click()
   await expect(page.locator('#threads.list .thread[data-active=true]')).toBeVisible()
 }
 

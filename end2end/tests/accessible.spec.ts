@@ -114,15 +114,15 @@ const DESIGNS: PageCase[] = [
 
 const PHONE: PageCase[] = [
   ['/', async (page) => { await page.getByRole('button', { name: 'Menu' }).click() }],
-  [`${D}/2/proposals/1`, shows('Outline and checks', '#outline'), async (page) => {
-    await shows('Outline and checks', '#outline')(page)
+  [`${D}/2/proposals/1`, shows('Outline and status', '#outline'), async (page) => {
+    await shows('Outline and status', '#outline')(page)
     await page.getByRole('button', { name: /things? left/ }).click()
-    await expect(page.getByRole('region', { name: 'Gate' })).toBeVisible()
+    await expect(page.getByRole('region', { name: 'Things left' })).toBeVisible()
   }],
-  [`${D}/2/proposals/1/read`, shows(/^Threads/, '#threads')],
+  [`${D}/2/proposals/1/read`, shows(/^Comments/, '#threads')],
   [`${D}/2/proposals/1/read`, async (page) => {
-    await page.getByRole('button', { name: /^Threads/ }).click()
-    await page.getByRole('button', { name: 'Comment on the whole proposal' }).click()
+    await page.getByRole('button', { name: /^Comments/ }).click()
+    await page.getByRole('button', { name: 'Comment on the whole text' }).click()
     await expect(page.getByLabel('Your comment')).toBeFocused()
   }],
   ...variants([`${D}/2/proposals/1`, showVerdict], [`${D}/2/proposals/1/read`, showThreads]),
@@ -210,13 +210,13 @@ for (const [name, role, action] of [['jonas', 'a reviewer', 'Satisfied'], ['mira
     collectErrors(page, sample.consoleErrors)
     const showPoints = async (): Promise<void> => {
       // The sheet opens by itself, and the drawer does not.
-      if (page.viewportSize()?.width === 900) await page.getByRole('button', { name: /^Threads/ }).click()
+      if (page.viewportSize()?.width === 900) await page.getByRole('button', { name: /^Comments/ }).click()
       await expect(button(page.locator('#threads.list .thread[data-active=true]'), action)).toBeVisible()
     }
     // A list, a drawer and a sheet. An author's differ from a reviewer's only in their cards.
     const widths = EVERY_VARIANT || name === 'jonas' ? [1280, 900, 390] : [390]
     for (const width of widths) await auditPages(page, [[`${D}/2/proposals/1`, showPoints]], [width])
-    await button(page, 'All listed threads').click()
+    await button(page, 'All listed comments').click()
     await expect(cards(page).nth(1)).toBeVisible()
     await audit(page)
   })
@@ -341,7 +341,7 @@ async function waitForEditor (page: Page): Promise<void> {
 
 /** Opens the first thread's reply box, in the drawer on narrow screens. */
 async function showThreads (page: Page): Promise<void> {
-  const drawer = page.getByRole('button', { name: /^Threads/ })
+  const drawer = page.getByRole('button', { name: /^Comments/ })
   if (await drawer.isVisible()) await drawer.click()
   await cards(page).first().click({ position: { x: 60, y: 4 } })
   await cards(page).first().getByText('Reply', { exact: true }).first().click()
@@ -358,7 +358,7 @@ async function showVerdict (page: Page): Promise<void> {
 /** Opens the checks with all that they can unfold. */
 async function showChecks (page: Page): Promise<void> {
   const checks = await openChecks(page)
-  await expect(checks.getByRole('region', { name: 'Gate' })).toBeVisible()
+  await expect(checks.getByRole('region', { name: 'Things left' })).toBeVisible()
   await checks.locator('details').evaluateAll((folds) => folds.forEach((fold) => fold.setAttribute('open', '')))
 }
 

@@ -6,7 +6,7 @@ import { chooseMode, chooseText, editor, exportedText, hydrated, replaceWords, s
 
 const TEXT = '# Calls\n\nThe timeout is 30 seconds.\n\n## Retries\n\nWait 5 minutes.\n\n## Jobs\n\n| Job | Days |\n|---|---|\n| purge | 2 |\n\nOne table holds them.\n'
 
-const cards = (page: Page): Locator => page.getByRole('article', { name: 'Conflict with version 2' })
+const cards = (page: Page): Locator => page.getByRole('article', { name: 'Conflict with amendment v2' })
 
 /** Has the text accepted, starts a proposal each for Ann and Bo, and opens hers in the editor. */
 async function twoProposals (team: TestTeam, text = TEXT): Promise<{ ann: Person, annsApi: RestClient, bosApi: RestClient, anns: Proposal, bos: Proposal, mergeBos: (...changes: Array<[string, string]>) => Promise<void> }> {

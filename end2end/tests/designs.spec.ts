@@ -174,7 +174,7 @@ test('a change to an accepted design is proposed, closed with a reason and reope
   await typeAtEnd(page, 'After all.\n')
   await saved(page)
   await page.goto(`/teams/${team.slug}/designs/1?details=open`)
-  await expect(page.getByRole('region', { name: 'Proposals' }).getByRole('listitem')).toHaveText([/Draft.*P-2.*Three replicas.*One is not enough/, /Accepted.*P-1/])
+  await expect(page.getByRole('region', { name: 'Proposals' }).getByRole('listitem')).toHaveText([/Draft.*Three replicas.*One is not enough/])
 })
 
 test('a decision records the text, votes and dissent, and the history links to it', async ({ team }) => {
@@ -192,8 +192,8 @@ test('a decision records the text, votes and dissent, and the history links to i
   await page.getByRole('link', { name: 'History' }).click()
   const lines = page.getByRole('main').getByRole('listitem')
   await expect(lines).toHaveText([
-    /Ann \(via command line\) merged revision 1 of P-1 as version 1/, /Rita \(via command line\) approved revision 1 of P-1/, /Dan \(via command line\) reviewed revision 1 of P-1/,
-    /Ann \(via command line\) sent revision 1 of P-1 for review/, /Ann \(via command line\) imported it/,
+    /Ann \(via command line\) merged revision 1/, /Rita \(via command line\) approved revision 1/, /Dan \(via command line\) reviewed revision 1/,
+    /Ann \(via command line\) sent revision 1 for review/, /Ann \(via command line\) imported it/,
   ])
   await lines.first().getByRole('link', { name: /^merged revision 1/ }).click()
   await page.waitForURL(/\/decisions\/1$/)
@@ -203,7 +203,7 @@ test('a decision records the text, votes and dissent, and the history links to i
   await expect(votes.filter({ hasText: 'Dan' })).toContainText('I would have used one entry.')
   await expect(votes.filter({ hasText: 'Dan' })).not.toContainText(/counted/)
   await expect(page.getByRole('region', { name: 'Accepted text' })).toContainText('Every payment is written twice.')
-  await expect(page.getByRole('region', { name: 'Accepted risks' })).toContainText('None.')
+  await expect(page.getByRole('region', { name: 'Risks' })).toContainText('None.')
   await expect(page.getByText('Nobody objected in the end.')).toBeVisible()
 })
 

@@ -31,7 +31,7 @@ test('a previously opened proposal opens offline, and its edits arrive once', as
   await tunnel.goto(`/teams/${team.slug}`)
   await expect(tunnel.getByRole('heading', { name: 'This page is not on this device' })).toBeVisible()
   await expect(copyRows(tunnel)).toHaveCount(1)
-  await expect(copyRows(tunnel)).toContainText(`D-${design.number} P-1 · Team ${team.slug}`)
+  await expect(copyRows(tunnel)).toContainText(`D-${design.number} · Team ${team.slug}`)
   await expect(copyRows(tunnel)).toContainText('14 changes not on the server')
   await audit(tunnel)
   await copyRows(tunnel).getByRole('link', { name: 'Ledger' }).click()
@@ -97,7 +97,7 @@ test('offline, a commenter suggests and a viewer only reads, as on their last vi
     await page.reload()
     await expect(editor(page)).toContainText('written twice')
   }
-  await expect(vera.page.getByText('You could not edit this proposal when it was last synced.')).toBeVisible()
+  await expect(vera.page.getByText('You could not edit this text when it was last synced.')).toBeVisible()
   await expect(editor(vera.page)).toHaveAttribute('contenteditable', 'false')
 
   await expect(bo.page.getByText('Your edits become suggestions.')).toBeVisible()
@@ -154,7 +154,7 @@ test('the settings list and remove copies, and ask before removing unsent change
   await context.setOffline(false)
   await page.goto('/settings')
   const device = page.getByRole('region', { name: 'This device' })
-  await expect(device).toContainText('2 proposals, less than 1 KB. 1 change is not on the server.')
+  await expect(device).toContainText('2 texts, less than 1 KB. 1 change is not on the server.')
   await expect(copyRows(page)).toContainText(['Widths', 'Ledger'])
 
   const [remove, dialog] = [device.getByRole('button', { name: 'Remove copies from this device' }), page.getByRole('dialog')]
@@ -190,7 +190,7 @@ test('turning off offline copies removes them and stores no more, without losing
   await admin.page.goto(`/teams/${team.slug}/settings/devices`)
   await hydrated(admin.page)
   const devices = admin.page.getByRole('region', { name: 'Offline copies' })
-  await expect(devices).toContainText('Browsers store a copy of each opened proposal')
+  await expect(devices).toContainText('Browsers store a copy of each opened draft')
   await audit(admin.page)
   await devices.getByRole('button', { name: 'Turn off offline copies' }).click()
   await expect(devices).toContainText('Browsers store no copies of this team’s texts.')

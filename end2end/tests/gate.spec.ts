@@ -13,10 +13,10 @@ test('an admin sets the merge rules for the team and for one design', async ({ t
   await merging.getByText('Edit merge rules').click()
   await merging.getByRole('spinbutton', { name: 'Approvals' }).fill('2')
   await merging.getByRole('radio', { name: /^Each section/ }).check()
-  await merging.getByRole('checkbox', { name: /blocking thread/ }).uncheck()
+  await merging.getByRole('checkbox', { name: /blocking point/ }).uncheck()
   await audit(page)
   await merging.getByRole('button', { name: 'Save' }).click()
-  await expect(merging).toContainText('2 approvals of each changed section; requests for changes prevent merging, but blocking threads do not')
+  await expect(merging).toContainText('2 approvals of each changed section; requests for changes prevent merging, but blocking points do not')
 
   await open(page, `/teams/${team.slug}/designs/1?details=open`)
   await expect(merging).toContainText('These are the team’s rules.')
@@ -39,7 +39,7 @@ test('an admin overrides an unmet requirement, and the decision records it', asy
   await open(reviewer.page, review)
   await submitReview(reviewer.page, 'Request changes', 'Three times.')
   await open(page, review)
-  const gate = (await openChecks(page)).getByRole('region', { name: 'Gate' })
+  const gate = (await openChecks(page)).getByRole('region', { name: 'Things left' })
   // Rita's approval would meet two requirements, and is one thing.
   await expect(page.locator('.things-left > button')).toHaveText('1 thing left')
   await expect(gate).toContainText('1 thing left before the merge')
@@ -52,18 +52,18 @@ test('an admin overrides an unmet requirement, and the decision records it', asy
     await line.getByRole('button', { name: 'Override for this revision' }).click()
     await expect(line).toContainText('Overridden by Ada Admin')
   }
-  await expect(gate).toContainText('2 checks overridden, the rest met')
+  await expect(gate).toContainText('2 things overridden, nothing else left')
   await demand.getByLabel(/^More about/).click()
   await demand.getByRole('button', { name: 'Remove override' }).click()
   await expect(gate.getByText('Not met:')).toHaveCount(1)
   await submitReview(reviewer.page, 'Approve', 'Twice will do.')
-  await expect(gate).toContainText('All checks are met')
+  await expect(gate).toContainText('Nothing left to do')
 
   await act(page, 'Merge')
   await confirmMerge(page)
   await openRecord(page)
-  await page.getByRole('region', { name: 'Gate' }).getByText('All checks are met').click()
-  await expect(page.getByRole('region', { name: 'Gate' })).toContainText('The audit is tomorrow.')
+  await page.getByRole('region', { name: 'Things left' }).getByText('Nothing left to do').click()
+  await expect(page.getByRole('region', { name: 'Things left' })).toContainText('The audit is tomorrow.')
 })
 
 async function open (page: Page, path: string): Promise<void> {

@@ -19,7 +19,7 @@ test('two people write, view the history, compare, restore and undo the restore'
   const lines = timeline.getByRole('listitem')
   await expect(lines).toHaveCount(3)
   await expect(lines.nth(0)).toContainText('Ann and Bo made the latest edits')
-  await expect(lines.nth(1)).toContainText('Ann sent revision 1 of P-1 for review')
+  await expect(lines.nth(1)).toContainText('Ann sent revision 1 for review')
   await expect(lines.nth(2)).toContainText('Ann (via command line) imported it as “Ledger”')
 
   // Compare with the revision, using the list's buttons by keyboard.
@@ -36,13 +36,13 @@ test('two people write, view the history, compare, restore and undo the restore'
 
   // View the revision and restore it.
   await lines.nth(1).getByRole('link', { name: /^View/ }).click()
-  await expect(ann.page.getByText('This is an old version.')).toBeVisible()
+  await expect(ann.page.getByText('This is an earlier text.')).toBeVisible()
   await expect(ann.page.locator('.prose')).toContainText('Every payment is written twice.')
   await expect(ann.page.locator('.prose')).not.toContainText('Ann was here.')
-  await ann.page.getByRole('button', { name: 'Restore this version' }).click()
+  await ann.page.getByRole('button', { name: 'Restore this text' }).click()
   await expect(ann.page.getByText(/^Restored\./)).toBeVisible()
   await expect(editor(bo.page)).not.toContainText('was here')
-  await expect(lines.nth(1)).toContainText('Ann restored the text of P-1 to revision 1')
+  await expect(lines.nth(1)).toContainText('Ann restored the text to revision 1')
   await expect(lines.nth(2)).toContainText('Ann and Bo wrote')
 
   // Undo the restore: nothing that was written is lost.
@@ -50,13 +50,13 @@ test('two people write, view the history, compare, restore and undo the restore'
   await expect(editor(bo.page)).toContainText('Ann was here.')
   await expect(editor(bo.page)).toContainText('Bo was here.')
   expect(await exportedText(bo.page)).toBe(`${TEXT}\nAnn was here.\n\nBo was here.\n`)
-  await expect(lines.nth(1)).toContainText('Ann restored the text of P-1 to how it was on')
+  await expect(lines.nth(1)).toContainText('Ann restored the text to how it was on')
 
   // The design's history links here too.
   await ann.page.goto(`/teams/${team.slug}/designs/1/history`)
   await hydrated(ann.page)
   await ann.page.getByRole('link', { name: 'Timeline' }).first().click()
-  await expect(lines.nth(0)).toContainText('Current text')
+  await expect(lines.nth(0)).toContainText('Latest')
 })
 
 test('history URLs work without JavaScript, and a viewer gets no editing actions', async ({ team, browser }) => {
@@ -68,7 +68,7 @@ test('history URLs work without JavaScript, and a viewer gets no editing actions
   const page = await context.newPage()
   const history = `/teams/${team.slug}/designs/1/proposals/1/history`
   await page.goto(history)
-  await expect(page.getByText('sent revision 1 of P-1 for review')).toBeVisible()
+  await expect(page.getByText('sent revision 1 for review')).toBeVisible()
   await page.getByRole('link', { name: /^View: Ann \(via command line\) sent revision 1/ }).click()
   await expect(page.getByText('Every payment is written twice.')).toBeVisible()
   await expect(page.getByRole('button', { name: /Restore/ })).toHaveCount(0)
@@ -80,7 +80,7 @@ test('history URLs work without JavaScript, and a viewer gets no editing actions
 
   await page.goto(`/teams/${team.slug}/designs/1/proposals/1/review`)
   await chooseText(page, 'Compare with…')
-  await page.getByRole('group', { name: 'Compare with' }).getByRole('link', { name: 'Live text' }).click()
+  await page.getByRole('group', { name: 'Compare with' }).getByRole('link', { name: 'Latest' }).click()
   await expect(page.getByText('The texts are the same.')).toBeVisible()
   await context.close()
 })

@@ -60,7 +60,7 @@ test('no script in a text, title, name, comment or diagram runs on any page', as
   await selectPassage(rita.page, 'harmless')
   await rita.page.getByRole('button', { name: 'Comment', exact: true }).click()
   await rita.page.getByLabel('Your comment').fill(ATTACKS)
-  await rita.page.getByRole('form', { name: 'New thread' }).getByRole('button', { name: 'Post now' }).click()
+  await rita.page.getByRole('form', { name: 'New comment' }).getByRole('button', { name: 'Post now' }).click()
   await expect(rita.page.locator('.thread .comment').getByText('<script>hacked("script")</script>')).toBeVisible()
   await expectNoActiveContent(rita.page)
   await reviewer.review(proposal, revision, 'approve', ATTACKS)

@@ -112,7 +112,7 @@ test('a folder is corrected and imported with its pictures and links, and a seco
   await choose(page, 'Choose a folder', folder)
   await expect(page.getByText('1 new design, 1 changed design, 1 design already here, 1 file kept for links.')).toBeVisible()
   await page.getByRole('button', { name: 'Import 2 designs' }).click()
-  await expect(finished(page)).toContainText('1 design imported, 1 change proposed.')
+  await expect(finished(page)).toContainText('1 design imported, 1 proposal opened.')
   await expect(page.getByRole('table').getByRole('link', { name: 'Retry' })).toHaveAttribute('href', /\/designs\/7\/proposals\/2$/)
 })
 

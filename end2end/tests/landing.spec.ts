@@ -14,12 +14,12 @@ test('an address that names a view opens it for the author and the reviewer', as
   await open(ann, team, 'write?typing=writing')
   await replaceWords(ann, 'twice', 'once')
   await saved(ann)
-  await expectState(ann, ['write?typing=writing', 'Live text', 'Edit', 'Send revision 2'])
+  await expectState(ann, ['write?typing=writing', 'Latest', 'Edit', 'Send revision 2'])
   for (const [page, state, words] of [
     [ann, ['read?text=1', 'Revision 1', 'Read', 'Send revision 2'], 'written twice'],
-    [ann, ['write?typing=suggesting', 'Live text', 'Suggest', 'Send revision 2'], 'written once'],
-    [rita, ['read', 'Live text', 'Read', 'Finish review'], 'written once'],
-    [rita, ['write?typing=writing', 'Live text', 'Suggest', 'Finish review'], 'written once'],
+    [ann, ['write?typing=suggesting', 'Latest', 'Suggest', 'Send revision 2'], 'written once'],
+    [rita, ['read', 'Latest', 'Read', 'Finish review'], 'written once'],
+    [rita, ['write?typing=writing', 'Latest', 'Suggest', 'Finish review'], 'written once'],
   ] as const) {
     await open(page, team, state[0])
     await expectState(page, state)
@@ -79,10 +79,10 @@ test('a link that is clicked while the page is still starting leads to a working
   const devtools = await rita.context().newCDPSession(rita)
   const listeners = { expression: 'getEventListeners(window).popstate?.length ?? 0', includeCommandLineAPI: true }
   await expect.poll(async () => (await devtools.send('Runtime.evaluate', listeners)).result.value).toBeGreaterThan(0)
-  await chooseText(rita, 'Live text')
+  await chooseText(rita, 'Latest')
   release()
   await hydrated(rita)
-  await expectState(rita, ['read?text=live', 'Live text', 'Read', 'Finish review'])
+  await expectState(rita, ['read?text=live', 'Latest', 'Read', 'Finish review'])
 })
 
 test('on a small laptop the text begins within 200 px of the top, plus the request’s note', async ({ team }) => {
@@ -91,11 +91,11 @@ test('on a small laptop the text begins within 200 px of the top, plus the reque
   await team.restClient(ann.email).createDesign('Ledger', LEDGER.replace('# Ledger', 'First words.'))
   const start = async (page: Page): Promise<number> => (await boxOf(page, 'First words.')).y
   await open(ann.page, team, '')
-  await expectState(ann.page, ['write', 'Live text', 'Edit', 'Send for review'])
+  await expectState(ann.page, ['write', 'Latest', 'Edit', 'Send for review'])
   await expect(editor(ann.page)).toContainText('First words.')
   expect(await start(ann.page)).toBeLessThanOrEqual(200)
   await open(rita.page, team, '')
-  await expectState(rita.page, ['read?text=live', 'Live text', 'Read', null])
+  await expectState(rita.page, ['read?text=live', 'Latest', 'Read', null])
   expect(await start(rita.page)).toBeLessThanOrEqual(200)
 
   const dialog = await openSendDialog(ann.page)

@@ -41,7 +41,7 @@ test('a review submitted while the page connects slowly is shown', async ({ team
     socket.connectToServer()
   })
   await page.goto(`${address}/review`)
-  await expect((await openChecks(page)).getByRole('region', { name: 'Gate' })).toContainText('All checks are met')
+  await expect((await openChecks(page)).getByRole('region', { name: 'Things left' })).toContainText('Nothing left to do')
 })
 
 test('a review submitted while the checks load is shown', async ({ team }) => {
@@ -49,7 +49,7 @@ test('a review submitted while the checks load is shown', async ({ team }) => {
   const told = await openAndListen(page, `/teams/${team.slug}`)
   await beforeResponse(page, '**/rpc/reviews/board', async () => await Promise.all([told('proposal'), approve()]))
   await page.locator(`main a[href="${address}"]`).first().click()
-  await expect((await openChecks(page)).getByRole('region', { name: 'Gate' })).toContainText('All checks are met')
+  await expect((await openChecks(page)).getByRole('region', { name: 'Things left' })).toContainText('Nothing left to do')
 })
 
 test('a revision sent while the history loads is shown', { tag: '@prove' }, async ({ team }) => {

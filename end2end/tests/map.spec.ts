@@ -44,7 +44,7 @@ test('a component is found across designs, with its current and proposed dependa
   await page.getByRole('searchbox', { name: 'Find a component' }).fill('ledger')
   await page.keyboard.press('Enter')
   await expect(page.getByText('Its failure takes down 2 components in 2 designs and stops “Buy”.')).toBeVisible()
-  await expect(page.getByRole('region', { name: 'Open proposals that affect it' })).toContainText('Ledger: 3 components in 3 designs')
+  await expect(page.getByRole('region', { name: 'Drafts and proposals that affect it' })).toContainText('Ledger: 3 components in 3 designs')
   await page.getByRole('link', { name: 'Switch off Ledger' }).click()
   await expect(page.getByRole('region', { name: 'Affected flows' })).toContainText('It stops. “Ledger” is off: Web shop -> Orders API -> Ledger.')
   await audit(page)

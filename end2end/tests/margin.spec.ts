@@ -19,7 +19,7 @@ test('a passage is highlighted from its selection, even before the script loads,
   const marked = () => page.evaluate(() => [...(CSS.highlights.get('thread-draft') ?? [])].map(String).join())
   await page.getByRole('button', { name: 'Comment', exact: true }).click()
   await expect.poll(marked).toBe('one replica')
-  await page.getByRole('form', { name: 'New thread' }).getByRole('button', { name: 'Cancel' }).click()
+  await page.getByRole('form', { name: 'New comment' }).getByRole('button', { name: 'Cancel' }).click()
   await expect.poll(marked).toBe('')
   // Cancelling returns the focus to where the comment began.
   await expect(page.getByRole('button', { name: 'Comment', exact: true })).toBeFocused()
@@ -69,12 +69,12 @@ test('a card’s actions fit on one line, the drawer takes the focus and returns
   const thread = card(page, 'What happens')
   const middle = async (words: string): Promise<number> => await thread.getByText(words, { exact: true }).boundingBox().then((box) => box!.y + box!.height / 2)
   // Wait until the card has finished moving.
-  await expect.poll(async () => Math.abs(await middle('Assign') - await middle('Reply'))).toBeLessThan(1)
+  await expect.poll(async () => Math.abs(await middle('Follow-up') - await middle('Reply'))).toBeLessThan(1)
 
   await page.setViewportSize({ width: 900, height: 800 })
   await page.reload()
   await hydrated(page)
-  const button = page.getByRole('button', { name: /^Threads/ })
+  const button = page.getByRole('button', { name: /^Comments/ })
   for (const close of [() => page.keyboard.press('Escape'), () => page.getByRole('button', { name: 'Close' }).click()]) {
     await button.press('Enter')
     await expect(page.getByRole('button', { name: 'Close' })).toBeFocused()
@@ -86,14 +86,14 @@ test('a card’s actions fit on one line, the drawer takes the focus and returns
   await page.setViewportSize({ width: 390, height: 800 })
   await page.reload()
   await hydrated(page)
-  await page.getByRole('button', { name: /^Threads/ }).click()
+  await page.getByRole('button', { name: /^Comments/ }).click()
   await thread.getByRole('button', { name: 'Show in the text: one replica' }).click()
-  const sheet = (await page.getByRole('region', { name: 'Threads' }).boundingBox())!
+  const sheet = (await page.getByRole('region', { name: 'Comments' }).boundingBox())!
   await expect.poll(async () => (await boxOf(page, 'one replica')).y).toBeGreaterThan(48)
   const passage = await boxOf(page, 'one replica')
   expect(passage.y + passage.height).toBeLessThan(sheet.y)
   await page.getByRole('button', { name: 'Close' }).click()
-  await expect(page.getByRole('button', { name: /^Threads/ })).toBeFocused()
+  await expect(page.getByRole('button', { name: /^Comments/ })).toBeFocused()
   expect((await boxOf(page, 'one replica')).y).toBe(passage.y)
 })
 
@@ -189,7 +189,7 @@ test('a link to a comment opens its card in the margin, the drawer and the sheet
 async function startThread (page: Page, quote: string, words: string): Promise<void> {
   await selectPassage(page, quote)
   await page.getByRole('button', { name: 'Comment', exact: true }).first().click()
-  const composer = page.getByRole('form', { name: 'New thread' })
+  const composer = page.getByRole('form', { name: 'New comment' })
   await composer.getByLabel('Your comment').fill(words)
   await composer.getByRole('button', { name: 'Comment', exact: true }).click()
   await expect(card(page, words)).toBeVisible()

@@ -45,8 +45,8 @@ test('markup shows in Read and Edit, a cell takes a comment, and links find hand
   await selectPassage(page, 'twice')
   await page.getByRole('button', { name: 'Comment', exact: true }).click()
   await page.getByLabel('Your comment').fill('Why twice?')
-  await page.getByRole('form', { name: 'New thread' }).getByRole('button', { name: 'Comment' }).click()
-  await expect(page.getByRole('region', { name: 'Threads' })).toContainText('Why twice?')
+  await page.getByRole('form', { name: 'New comment' }).getByRole('button', { name: 'Comment' }).click()
+  await expect(page.getByRole('region', { name: 'Comments' })).toContainText('Why twice?')
   await expect.poll(() => highlighted(page)).toEqual(['twice'])
 
   await chooseMode(page, 'Edit')

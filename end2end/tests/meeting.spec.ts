@@ -70,7 +70,7 @@ test('three people hold a meeting across two server processes', async ({ servers
   await button(mira, 'Follow-up…').click()
   await mira.getByLabel('Person', { exact: true }).selectOption({ label: 'Fay' })
   await mira.getByLabel('Due', { exact: true }).fill('2099-06-12')
-  await button(mira.getByRole('form', { name: 'Conclude this point' }), 'Assign').click()
+  await button(mira.getByRole('form', { name: 'Conclude this point' }), 'Add follow-up').click()
   await expectAt([mira, fay], 'old partitions', 'Who drops them?')
   await expect(card(jonas, 'Has anyone measured')).toHaveAttribute('data-active', 'true')
   await button(bar(jonas), 'Back to Mira').click()

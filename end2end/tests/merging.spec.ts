@@ -24,7 +24,7 @@ test('a merge leaves out later edits and arrives in another proposal that change
   await saved(ann.page)
   await act(ann.page, 'Merge')
   await confirmMerge(ann.page, 'Merge revision 1 without it')
-  await expect(ann.page.getByText('Later changes moved to P-4.')).toBeVisible()
+  await expect(ann.page.getByText('Later changes moved to a new proposal.')).toBeVisible()
   await expect(ann.page.getByRole('article', { name: 'Accepted text' })).not.toContainText('And read once.')
   await ann.page.goto(page(4, 'write'))
   await expect(editor(ann.page)).toContainText('Every payment is written four times.')
@@ -33,7 +33,7 @@ test('a merge leaves out later edits and arrives in another proposal that change
   // The merged change arrives a moment later.
   await expect(async () => {
     await rita.page.goto(page(other.number, 'review'))
-    await expect(rita.page.getByText(/Version 2 was accepted and is now part of this text/)).toBeVisible({ timeout: 1000 })
+    await expect(rita.page.getByText(/Amendment v2 was merged and is now part of this text/)).toBeVisible({ timeout: 1000 })
   }).toPass()
   await expect(rita.page.getByText('One passage conflicts with the accepted text.').filter({ visible: true })).toBeVisible()
   await expect(rita.page.getByText('The approval from Rita does not cover the current text.')).toBeVisible()

@@ -10,7 +10,7 @@ test('a comparison shows architecture changes, and an error blocks the merge unt
   const at = `/teams/${team.slug}/designs/1/proposals/1`
   await page.goto(`${at}/review`)
   await hydrated(page)
-  const gate = (await openChecks(page)).getByRole('region', { name: 'Gate' })
+  const gate = (await openChecks(page)).getByRole('region', { name: 'Things left' })
   await expect(gate.getByText('No backup (ledger).', { exact: true })).toBeVisible()
   await expect(gate).not.toContainText(/F\d{3}/)
   await expect(gate.getByRole('link', { name: 'See the architecture' })).toBeVisible()

@@ -25,7 +25,7 @@ test('after "Keep mine" the author sends, and the reviewer sees what that overtu
 
   await expect(filled(ann.page)).toHaveText('Resolve the conflict')
   await filled(ann.page).click()
-  const conflict = ann.page.getByRole('article', { name: 'Conflict with version 2' })
+  const conflict = ann.page.getByRole('article', { name: 'Conflict with amendment v2' })
   await expect(conflict).toHaveAttribute('data-active', 'true')
   await button(conflict, 'Keep mine').click()
   await expect(filled(ann.page)).toHaveText('Send revision 2')
@@ -38,7 +38,7 @@ test('after "Keep mine" the author sends, and the reviewer sees what that overtu
   await hydrated(ann.page)
 
   await open(rita.page, team, '', mine.number)
-  await expect(bar(rita.page).getByRole('switch')).toHaveText('Changes from version 1 (outdated)')
+  await expect(bar(rita.page).getByRole('switch')).toHaveText('Changes from v1 (outdated)')
   await expect(await openVerdict(rita.page)).toContainText('The accepted text has changed since this revision was sent.')
   await sendForReview(ann.page)
   await open(rita.page, team, '', mine.number)

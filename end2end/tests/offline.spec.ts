@@ -120,7 +120,7 @@ test('offline edits to a merged proposal become a new proposal', async ({ team }
   await context.setOffline(false)
 
   const panel = unsavedPanel(page)
-  await expect(panel).toContainText('This proposal was merged before your changes reached the server.')
+  await expect(panel).toContainText('This text was merged before your changes reached the server.')
   await expect(panel.locator('tr.ins')).toContainText('Mine.')
   await expect(panel.locator('tr.del')).toHaveCount(0)
   await audit(page)
@@ -155,7 +155,7 @@ test('offline edits to a closed proposal become a new proposal without its text,
   await api.close(second, 'Overtaken.')
   await context.setOffline(false)
   const panel = unsavedPanel(page)
-  await expect(panel).toContainText('This proposal was closed before your changes reached the server. They will be sent if it is reopened.')
+  await expect(panel).toContainText('This text was closed before your changes reached the server. They will be sent if it is reopened.')
   await page.getByRole('button', { name: 'Reopen' }).click()
   await saved(page)
   await expect(panel).toHaveCount(0)
@@ -191,7 +191,7 @@ test('offline suggestions for a merged proposal become a new proposal', async ({
   await context.setOffline(false)
 
   const panel = unsavedPanel(page)
-  await expect(panel).toContainText('This proposal was merged before your changes reached the server.')
+  await expect(panel).toContainText('This text was merged before your changes reached the server.')
   await expect(panel.locator('tr.ins')).toContainText('written once.')
   await panel.getByRole('button', { name: 'Move to a new proposal' }).click()
   await page.waitForURL(/\/proposals\/2\/write$/)
@@ -216,7 +216,7 @@ test('offline suggestions for a closed proposal are kept and sent when it reopen
   await context.setOffline(false)
 
   const panel = unsavedPanel(page)
-  await expect(panel).toContainText('This proposal was closed before your changes reached the server. They will be sent if it is reopened.')
+  await expect(panel).toContainText('This text was closed before your changes reached the server. They will be sent if it is reopened.')
   await expect(panel.locator('tr.ins')).toContainText('written once.')
   await page.reload()
   await expect(panel.locator('tr.ins')).toContainText('written once.')
@@ -268,7 +268,7 @@ test('rejected edits can be downloaded, and are discarded only after confirmatio
   await expect(panel).toContainText('You are now a viewer in this team')
   await expect(panel.getByRole('button', { name: /new proposal|suggestions/ })).toHaveCount(0)
   const [file] = await Promise.all([page.waitForEvent('download'), panel.getByRole('button', { name: 'Download the text' }).click()])
-  expect(file.suggestedFilename()).toBe('D-1-P-1.md')
+  expect(file.suggestedFilename()).toBe('D-1.md')
   expect(await readStream(file.createReadStream())).toBe(`${TEXT}Mine.\n`)
 
   const ask = panel.getByRole('button', { name: 'Discard my changes…' })

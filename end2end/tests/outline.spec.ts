@@ -21,7 +21,7 @@ test('the outline marks the current heading and collapses', async ({ team }) => 
   // On a narrow screen the outline is a drawer.
   await page.setViewportSize({ width: 390, height: 800 })
   await expect(outline.getByRole('link')).toHaveCount(0)
-  await page.getByRole('button', { name: 'Outline and checks' }).click()
+  await page.getByRole('button', { name: 'Outline and status' }).click()
   await expect(outline.getByRole('link')).toHaveText(['Ledger', 'Storage', 'Network'])
   await outline.getByRole('link', { name: 'Network' }).click()
   await expect(outline).toBeHidden()

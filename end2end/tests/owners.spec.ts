@@ -24,7 +24,7 @@ test('a group that owns a section is asked automatically, and one member approve
   const review = `/teams/${team.slug}/designs/1/proposals/1/review`
   await open(author.page, review)
   await sendForReview(author.page, '@security')
-  const gate = (await openChecks(author.page)).getByRole('region', { name: 'Gate' })
+  const gate = (await openChecks(author.page)).getByRole('region', { name: 'Things left' })
   await expect(gate).toContainText('Not approved yet: “Storage” (owned by @security).')
   const reviewers = author.page.getByRole('region', { name: 'Reviewers', exact: true })
   await expect(reviewers.getByRole('listitem').filter({ hasText: 'Rita' })).toContainText('In @security, which owns “Storage”')
@@ -32,7 +32,7 @@ test('a group that owns a section is asked automatically, and one member approve
   await open(sam.page, '/')
   await expect(sam.page.getByRole('link', { name: /asked you to review revision 1/ })).toBeVisible()
   await team.restClient(rita.email).review(proposal, 1, 'approve', 'One table will do.')
-  await expect(gate).toContainText('All checks are met')
+  await expect(gate).toContainText('Nothing left to do')
   await expect(sam.page.getByRole('link', { name: /asked you to review revision 1/ })).toHaveCount(0)
 })
 

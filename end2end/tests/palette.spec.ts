@@ -212,14 +212,14 @@ test('the palette finds every action of the bar', async ({ team }) => {
   }
 
   await page.keyboard.press('Control+k')
-  const texts = ['Live text', 'Accepted text', 'Source', 'Architecture', 'History']
+  const texts = ['Latest', 'Accepted text', 'Source', 'Architecture', 'History']
   for (const name of [...texts, 'Edit', 'Merge', 'Send again', 'Hold the text', 'Export as Markdown', 'Export as imported', 'Close…']) await find(name)
   await page.keyboard.press('Escape')
 
   await run('Changes from the accepted text')
   await expect(bar(page).getByRole('switch')).not.toBeChecked()
-  await run('Checks and reviewers')
-  await expect(page.getByRole('region', { name: 'Gate' })).toBeVisible()
+  await run('Status and reviewers')
+  await expect(page.getByRole('region', { name: 'Things left' })).toBeVisible()
   await run('Finish review')
   await expect(page.getByRole('radio', { name: /^Approve/ })).toBeFocused()
   await page.keyboard.press('Escape')
@@ -227,8 +227,8 @@ test('the palette finds every action of the bar', async ({ team }) => {
   await expect(editor(page)).toHaveAttribute('aria-label', /Your edits become suggestions/)
   await run('Read')
   await page.waitForURL(/\/read\?text=1$/)
-  await run('Live text')
-  await expect(bar(page).getByRole('button', { name: 'Text: Live text' })).toBeVisible()
+  await run('Latest')
+  await expect(bar(page).getByRole('button', { name: 'Text: Latest' })).toBeVisible()
 })
 
 test('shortcuts move between pages and through lists, are listed and can be turned off', async ({ team }) => {
@@ -251,7 +251,7 @@ test('shortcuts move between pages and through lists, are listed and can be turn
 
   await press(page, '?')
   const list = page.getByRole('dialog', { name: 'Keyboard shortcuts' })
-  await expect(list.getByRole('heading')).toHaveText(['Keyboard shortcuts', 'Everywhere', 'In lists', 'In a proposal', 'While writing', 'In a table', 'In an architecture'])
+  await expect(list.getByRole('heading')).toHaveText(['Keyboard shortcuts', 'Everywhere', 'In lists', 'In a design', 'While writing', 'In a table', 'In an architecture'])
   await expect(list.getByText('Go to Home').locator('..')).toHaveText(/G then I/)
   const single = list.getByRole('checkbox', { name: /^Single-key shortcuts/ })
   await expect(list).toBeFocused()
@@ -277,8 +277,8 @@ test('page shortcuts are turned off with the others', async ({ team }) => {
   const { page, palette, proposal } = await setUpDesign(team)
   await page.goto(`${proposal}/read`)
   await hydrated(page)
-  await page.getByRole('button', { name: 'Comment on the whole proposal' }).click()
-  const composer = page.getByRole('form', { name: 'New thread' })
+  await page.getByRole('button', { name: 'Comment on the whole text' }).click()
+  const composer = page.getByRole('form', { name: 'New comment' })
   await composer.getByLabel('Your comment').fill('Why?')
   await page.keyboard.press('Control+Enter')
   const thread = page.locator('.thread')

@@ -20,7 +20,7 @@ test('print shows the text and its URLs, without controls and notes', async ({ t
     await expect(page.locator('.prose')).toBeVisible()
     for (const hidden of ['.navigation', '#outline', '#threads', '.review-bar .segments']) await expect(page.locator(hidden)).toBeHidden()
     // The text's menu stays as a label that says which text this is.
-    await expect(page.getByRole('button').filter({ visible: true })).toHaveText(['Text: Live text'])
+    await expect(page.getByRole('button').filter({ visible: true })).toHaveText(['Text: Latest'])
   })
 
   await test.step('print shows URLs after links unless the link text is the URL, and hides notes for writers', async () => {
@@ -54,12 +54,12 @@ test('print identifies the text and hides the side panels', async ({ team }) => 
   await rita.review(proposal, 1, 'approve')
   await api.merge(proposal, 1)
   const design = `/teams/${team.slug}/designs/1`
-  for (const [path, which] of [[design, /^Decided /], [`${design}/decisions/1`, /^P-1, revision 1$/], [`${design}/proposals/1/read?text=1`, /^Text: Revision 1$/], [`${design}/proposals/1/history?at=1`, /^Revision 1$/]] as const) {
+  for (const [path, which] of [[design, /^Decided /], [`${design}/decisions/1`, /^Revision 1$/], [`${design}/proposals/1/read?text=1`, /^Text: Revision 1$/], [`${design}/proposals/1/history?at=1`, /^Revision 1$/]] as const) {
     await page.emulateMedia({ media: 'screen' })
     await page.goto(path)
     await hydrated(page)
     await page.emulateMedia({ media: 'print' })
     await expect(page.getByRole('main').getByText(which).filter({ visible: true })).toHaveCount(1)
-    await expect(page.locator(':is(button, .button, summary, form):not(.text-choice)').filter({ visible: true, hasNotText: 'All checks are met' })).toHaveCount(0)
+    await expect(page.locator(':is(button, .button, summary, form):not(.text-choice)').filter({ visible: true, hasNotText: 'Nothing left to do' })).toHaveCount(0)
   }
 })

@@ -19,7 +19,7 @@ test('"Not yet" reopens a point when the review is submitted', async ({ team }) 
   await button(point, 'Add to my review').click()
   await expect(point).toContainText('Only you see this. It is sent with your review.')
   await open(ann, team, 'read')
-  await expect(ann.locator('.rail-filter')).toHaveText('No open threads')
+  await expect(ann.locator('.rail-filter')).toHaveText('No open comments')
 
   await submitReview(rita, 'Request changes', '')
   await expect(rita.locator('.toast', { hasText: 'You requested changes on revision 1.' })).toBeVisible()
@@ -66,8 +66,8 @@ test('a blocking point leaves the next comment plain, and approving warns of it 
   await comment(rita, 'written twice', 'Why twice?', { blocking: true })
   await expect(card(rita, 'Why twice?')).toHaveAccessibleName('Blocking by Rita')
   const next = await compose(rita, 'One table')
-  const kinds = next.getByRole('group', { name: 'Kind of comment' })
-  await expect(kinds.getByRole('button', { pressed: false })).toHaveText(['Blocking', 'Nit', 'Praise'])
+  const kinds = next.getByRole('group', { name: 'Mark as' })
+  await expect(kinds.getByRole('button', { pressed: false })).toHaveText(['Blocking', 'Nit', 'No answer needed'])
   await expect(kinds.getByRole('button', { pressed: true })).toHaveCount(0)
   await button(next, 'Cancel').click()
 
@@ -84,7 +84,7 @@ test('a blocking point leaves the next comment plain, and approving warns of it 
   await button(form, 'Approve and resolve my point').click()
   await expect(rita.getByText('You approved revision 1.', { exact: true })).toBeVisible()
   await expect(cards(rita)).toHaveCount(0)
-  await expect(await openChecks(rita)).toContainText('All checks are met')
+  await expect(await openChecks(rita)).toContainText('Nothing left to do')
 })
 
 test('after deletions a thread keeps its spot, adding a reviewer sends nothing, and sending warns but still sends', async ({ team }) => {
@@ -135,7 +135,7 @@ test('a phone’s sheet shows one point at a time, and checks it', async ({ team
 
   await rita.setViewportSize({ width: 390, height: 844 })
   await open(rita, team, '')
-  const [sheet, shown] = [rita.getByRole('region', { name: 'Threads' }), cards(rita).filter({ visible: true })]
+  const [sheet, shown] = [rita.getByRole('region', { name: 'Comments' }), cards(rita).filter({ visible: true })]
   await expect(shown).toHaveText([/Why twice\?.*Done/s])
   await expect(shown.getByRole('group', { name: 'What changed here' }).locator('del, ins')).toHaveText(['twice', 'once'])
   await expect(sheet).toContainText('1 of 2')
@@ -143,6 +143,6 @@ test('a phone’s sheet shows one point at a time, and checks it', async ({ team
   expect(passage.y + passage.height).toBeLessThan((await sheet.boundingBox())!.y)
   await button(shown, 'Satisfied').click()
   await expect(shown).toHaveText([/Which one\?.*Text unchanged/s])
-  await button(sheet, 'All listed threads').click()
+  await button(sheet, 'All listed comments').click()
   await expect(shown).toHaveText([/Why twice\?\s+Satisfied/, /Which one/])
 })

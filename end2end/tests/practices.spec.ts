@@ -28,7 +28,7 @@ test('a new service answers its questions, and its architecture contradicts one'
   await hydrated(page)
   await (await openChecks(page)).getByText('After that').click()
   // Once it is met, the requirement changes its title and is folded away.
-  const needed = page.getByRole('region', { name: 'Gate' }).locator('li').filter({ hasText: /Needs answers to the checklist|Practices met/ })
+  const needed = page.getByRole('region', { name: 'Things left' }).locator('li').filter({ hasText: /Needs answers to the checklist|Practices met/ })
   await expect(needed).toContainText('“Does it keep working if any one component or zone fails?” (not met)')
   await needed.getByRole('link', { name: 'Go to the questions' }).click()
   const question = (asks: string): Locator => practices.getByRole('listitem').filter({ hasText: asks })

@@ -35,8 +35,8 @@ test('switching off the database shows which flow stops, and can be saved as an 
   await audit(page)
 
   await rehearsal.getByRole('button', { name: 'Add to a comment' }).click()
-  await page.getByRole('form', { name: 'New thread' }).getByRole('button', { name: 'Comment' }).click()
-  const exhibit = page.getByRole('region', { name: 'On the whole proposal' })
+  await page.getByRole('form', { name: 'New comment' }).getByRole('button', { name: 'Comment' }).click()
+  const exhibit = page.getByRole('region', { name: 'On the whole text' })
   await expect(exhibit).toContainText('“Pay” stops.')
   await exhibit.getByRole('link', { name: 'See it in the diagram' }).click()
   await expect(rehearsal.getByRole('listitem')).toContainText('“ledger” is off')

@@ -22,7 +22,7 @@ test('a writer who loses access far down a long text is shown the unsaved change
   await bo.context.setOffline(false)
   const warning = bo.page.getByRole('region', { name: 'Unsaved changes' })
   await expect(warning).toBeFocused()
-  await expect(warning.getByText('This proposal is no longer available to you.')).toBeInViewport()
+  await expect(warning.getByText('This text is no longer available to you.')).toBeInViewport()
 })
 
 test('restricting tells another member in their open editor, and adding them as a reader lets them back in', async ({ team }) => {

@@ -67,7 +67,7 @@ test('comments on source lines, even removed ones, on a comparison and on a revi
     await commentOn(page, passage, comment)
     await expect(page.locator('.margin-cards .thread').filter({ hasText: comment })).toBeVisible()
   }
-  await chooseText(page, 'Live text')
+  await chooseText(page, 'Latest')
   await expect(page.locator('.prose').first()).toContainText('kept once')
   for (const comment of ['Refunds too?', 'Which table?']) await expect(card(page, comment)).toBeVisible()
   // The thread on the removed words stands beside what replaced them.
@@ -83,7 +83,7 @@ async function commentOn (page: Page, passage: string, comment: string): Promise
   await selectPassage(page, passage)
   await expect(page.getByRole('button', { name: 'Comment', exact: true })).toBeVisible()
   await page.getByRole('button', { name: 'Comment', exact: true }).click()
-  const form = page.getByRole('form', { name: 'New thread' })
+  const form = page.getByRole('form', { name: 'New comment' })
   await expect(form.locator('blockquote')).toHaveText(passage)
   await form.getByLabel('Your comment').fill(comment)
   await button(form, 'Post now').click()

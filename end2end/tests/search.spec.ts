@@ -24,7 +24,7 @@ test('a word leads to its passage and to its thread, before and after the merge'
   await page.goto(`/teams/${team.slug}?q=redis`)
   await hydrated(page)
   await expect(page.locator('.snippet mark')).toHaveText(['Redis', 'Redis'])
-  await page.getByRole('link', { name: `Thread: ${OBJECTION}` }).click()
+  await page.getByRole('link', { name: `Comment: ${OBJECTION}` }).click()
   await expect(page).toHaveURL(/\/proposals\/1/)
   await expect(comment).toBeInViewport()
 
@@ -36,7 +36,7 @@ test('a word leads to its passage and to its thread, before and after the merge'
   await page.getByRole('combobox', { name: /^Search designs/ }).fill('failover')
   await page
     .getByRole('option')
-    .filter({ hasText: `Thread: ${OBJECTION}` })
+    .filter({ hasText: `Comment: ${OBJECTION}` })
     .click()
   await expect(page).toHaveURL(/\/designs\/1#thread-/)
   await expect(comment).toBeInViewport()

@@ -45,7 +45,7 @@ test('two people write a proposal, two others review it, it is merged and surviv
   await expect(await openChecks(reviewer.page)).toContainText('One replica is not enough.')
 
   // 6. The author sees all of it live beside the text, accepts, replies and sends revision 2.
-  await expect(author.page.getByRole('region', { name: 'Threads' })).toContainText('One replica is not enough.')
+  await expect(author.page.getByRole('region', { name: 'Comments' })).toContainText('One replica is not enough.')
   await author.page.getByRole('article', { name: 'Suggestion by Rita' }).getByRole('button', { name: 'Accept' }).click()
   await expect(editor(author.page)).toContainText('Every payment is written three times.')
   const asked = card(author.page, 'What happens when it is lost?')
@@ -65,7 +65,7 @@ test('two people write a proposal, two others review it, it is merged and surviv
   await button(thread, 'Satisfied').click()
   await expect(thread).toHaveAttribute('data-resolved', 'true')
   await submitReview(reviewer.page, 'Approve', 'Three replicas will do.')
-  await expect(await openChecks(reviewer.page)).toContainText('All checks are met')
+  await expect(await openChecks(reviewer.page)).toContainText('Nothing left to do')
 
   await guard.page.goto(link.replace(/\/write$/, ''))
   await hydrated(guard.page)

@@ -67,7 +67,7 @@ test('an editor accepts several suggestions at once and rejects another', async 
     await chooseText(ann.page, 'With suggestions')
     await expect(ann.page.locator('.prose').first()).toContainText('Every payment is written once.')
     await expect(ann.page.locator('.prose').first()).toContainText('Two tables hold')
-    await ann.page.getByRole('switch', { name: 'Changes from the live text' }).click()
+    await ann.page.getByRole('switch', { name: 'Changes from the latest text' }).click()
     await expect(ann.page.locator('.diff del').first()).toHaveText('twice')
     await chooseMode(ann.page, 'Edit')
     await ann.page.getByRole('button', { name: 'Accept all 2 suggestions' }).click()

@@ -11,7 +11,7 @@ test('finishing from the editor or the live text first shows the revision, and s
   const { rita, edit } = await sendToRita(team)
   await open(rita, team, '')
   await edit('twice', 'once')
-  for (const leave of [() => chooseMode(rita, 'Suggest'), () => chooseText(rita, 'Live text')]) {
+  for (const leave of [() => chooseMode(rita, 'Suggest'), () => chooseText(rita, 'Latest')]) {
     await leave()
     await expect(rita.locator('.text-column')).toContainText('written once')
     await expect(rita.locator('#judgement')).toBeHidden()
@@ -19,7 +19,7 @@ test('finishing from the editor or the live text first shows the revision, and s
     expect(await text(rita).textContent()).toContain('written twice')
     await expect(editor(rita)).toHaveCount(0)
     await expect(form.getByRole('heading', { name: 'Your review of revision 1' })).toBeVisible()
-    await expect(form).toContainText('The live text has changed since. Your review is about this revision only.')
+    await expect(form).toContainText('The text has changed since. Your review is about this revision only.')
   }
   // Going back involves no click that would close the form.
   await rita.goBack()
@@ -91,7 +91,7 @@ test('reading and a verdict work without scripts', async ({ team, servers }) => 
   await form.getByLabel('Summary').fill('Read without scripts.')
   await button(form, 'Submit review').click()
   await expect(button(bar(page), 'You approved revision 2')).toBeVisible()
-  await expect(await openChecks(page)).toContainText(/All checks are met.*Read without scripts\./s)
+  await expect(await openChecks(page)).toContainText(/Nothing left to do.*Read without scripts\./s)
 })
 
 interface SentReview {

@@ -15,7 +15,7 @@ test('a stranger gets from one word to the passage, the argument and the decisio
   await page.goto(`/teams/${team.slug}`)
   await hydrated(page)
   await page.getByRole('searchbox').fill('batches')
-  await page.getByRole('link', { name: /^Thread: .*batches/ }).click()
+  await page.getByRole('link', { name: /^Comment: .*batches/ }).click()
 
   const card = page.getByRole('region', { name: 'Why?' })
   await expect(page.locator('.desk-text p', { hasText: 'harmless for three days' })).toBeInViewport()
@@ -25,7 +25,7 @@ test('a stranger gets from one word to the passage, the argument and the decisio
   await expect(button(card, 'Ask')).toHaveCount(0)
   await audit(page)
 
-  await page.getByRole('navigation', { name: 'Outline' }).getByRole('link', { name: 'What was decided' }).click()
+  await page.getByRole('navigation', { name: 'Outline' }).getByRole('link', { name: 'Decision', exact: true }).click()
   await expect(page.getByRole('region', { name: 'Decision', exact: true }).getByText(SUMMARY)).toBeInViewport()
 
   await button(card, 'Close').click()
@@ -52,9 +52,9 @@ test('a reader asks in a debate and about a passage, and proposes a change there
   await expect(card.getByRole('listitem').last()).toContainText('And over Easter?')
 
   await chooseForPassage(page, 'One table', 'Ask')
-  await page.getByLabel('Your question').fill('Why only one?')
+  await page.getByLabel('Your comment').fill('Why only one?')
   await button(page, 'Send').click()
-  await expect(page.getByRole('region', { name: 'Question' })).toContainText('Why only one?')
+  await expect(page.getByRole('region', { name: 'Open point' })).toContainText('Why only one?')
   await expect(page.getByRole('toolbar', { name: 'Selection', exact: true })).toHaveCount(0)
 
   await chooseForPassage(page, 'holds the keys', 'Propose a change here')

@@ -23,3 +23,4 @@ mod texts;
 mod time_zones;
 mod tokens;
 mod tools;
+mod words;

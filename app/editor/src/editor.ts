@@ -282,7 +282,7 @@ class Editor implements EditorHandle {
   #accessExtension(): Extension {
     const { mode } = this.#shared;
     const writable = this.#ready && mode !== "reading" && this.#binding.isBoundFor(mode) && !this.#shared.refused;
-    const label = "Text of the proposal, in Markdown";
+    const label = "Text of the design, in Markdown";
     return [
       EditorState.readOnly.of(!writable),
       EditorView.editable.of(writable),

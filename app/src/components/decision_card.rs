@@ -33,7 +33,7 @@ fn acceptance(team: &str, number: i32, accepted: Acceptance, moved: bool) -> Any
     let follow_ups: Vec<AnyView> =
         follow_ups.into_iter().map(|one| follow_up_item(link(one.proposal, one.thread), one, can_tick)).collect();
     let lists = (!risks.is_empty() || !follow_ups.is_empty())
-        .then(|| view! { <div class="decision-lists">{list("Accepted risks", risks)} {list("Follow-ups", follow_ups)}</div> });
+        .then(|| view! { <div class="decision-lists">{list("Risks", risks)} {list("Follow-ups", follow_ups)}</div> });
     view! {
         <header>
             <span class="decision-mark accepted"><Icon name="circle-check"/></span>
@@ -61,7 +61,7 @@ fn refusal(team: &str, number: i32, Refusal { closed_as, proposal, reason, by, a
             <span class=format!("decision-mark {}", closed_as.as_str())><Icon name=icon/></span>
             <strong>{format!("{} ", closed_as.label())} {(!imported).then(|| view! { <Timestamp at/> })}</strong>
             <span class="muted">{if imported { "before it came here".to_owned() } else { format!("by {}", by.name) }}</span>
-            <a href=links::proposal(team, number, proposal, "")>"Discussion"</a>
+            <a href=links::proposal(team, number, proposal, "")>"Comments"</a>
         </header>
         <p class="decision-summary">{reason}</p>
     }

@@ -57,7 +57,8 @@ async fn export_live(
     let caller = context.require_caller()?;
     let page = service.call(caller, GetProposal { team: team.clone(), design: number, number: proposal }).await?;
     let text = service.export_proposal(caller, page.id, query.as_imported()).await?;
-    Ok(download(&format!("D-{number} P-{proposal}.md"), text))
+    let name = if proposal == 1 { format!("D-{number}.md") } else { format!("D-{number} P-{proposal}.md") };
+    Ok(download(&name, text))
 }
 
 /// Builds a download. The name is built from numbers only, so it needs no escaping.

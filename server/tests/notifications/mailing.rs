@@ -122,7 +122,7 @@ async fn a_burst_is_one_email_sent_after_at_most_ten_minutes(db: PgPool) {
     }
     assert_eq!(fixture.send_due_after(1).await, 1, "ten minutes after the first");
     let mail = fixture.next_email().await;
-    assert_eq!(header(&mail, "Subject"), "D-1 Ledger: bo started a discussion on the whole proposal (and 9 more)");
+    assert_eq!(header(&mail, "Subject"), "D-1 Ledger: bo commented on the whole text (and 9 more)");
     assert_eq!(fixture.send_due_after(5).await, 0);
 }
 

@@ -30,7 +30,10 @@ pub struct World {
 
 impl World {
     pub async fn new(db: PgPool) -> Self {
-        let server = Server::start(db).await;
+        Self::on(Server::start(db).await).await
+    }
+
+    pub async fn on(server: Server) -> Self {
         let team = server.create_team("payments").await;
         let ada = ApiClient::new(&server, team, "ada", Role::Editor, Scope::Write).await;
         let bo = ApiClient::new(&server, team, "bo", Role::Commenter, Scope::Write).await;

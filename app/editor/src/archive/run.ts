@@ -69,7 +69,7 @@ export class Importer {
       ...content,
       authors: [],
     });
-    if (conflicts > 0) outcome.warnings.push("The design changed here too. Resolve the conflicts in its proposal.");
+    if (conflicts > 0) outcome.warnings.push("The design changed here too. Open it and resolve the conflicts.");
     return { ...outcome, proposal };
   }
 

@@ -9,7 +9,7 @@ export function describeOrigin({ how }: AuthorShare): string {
     case "brought":
       return "imported it from a file or template";
     case "put_back":
-      return "restored it from an older version, which someone else may have written";
+      return "restored it from an earlier text, which someone else may have written";
     case "accepted":
       return "it was there before this proposal, or was merged since";
     default:

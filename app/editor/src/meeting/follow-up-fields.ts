@@ -27,7 +27,7 @@ export class FollowUpFields {
     this.#search.addEventListener("input", () => this.#find());
     this.due.type = "date";
     this.person.required = this.due.required = true;
-    const save = createEl("button", "button primary", "Assign");
+    const save = createEl("button", "button primary", "Add follow-up");
     this.element.append(this.#search, labelled("Person", this.person), labelled("Due", this.due), save);
     this.element.hidden = true;
   }

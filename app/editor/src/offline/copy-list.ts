@@ -14,7 +14,7 @@ export function copyList(copies: readonly CopySummary[], download?: (label: Labe
 }
 
 export function noCopiesCard(): HTMLElement {
-  const text = "Proposals that you open online are saved here so that you can open them offline.";
+  const text = "Drafts and proposals that you open online are saved here so that you can open them offline.";
   return emptyCard("cloud-off", "Nothing on this device yet", text);
 }
 
@@ -58,7 +58,7 @@ function downloadButton(label: LabelRow, download: (label: LabelRow) => void): H
 }
 
 function renderTitle({ label, complete }: CopySummary): HTMLElement {
-  if (!label) return createEl("p", "", "Changes to a proposal that is no longer stored here");
+  if (!label) return createEl("p", "", "Changes to a text that is no longer stored here");
   const text = label.title || "Untitled";
   if (!complete) return createEl("p", "", text);
   const link = createEl("a", "open", text);
@@ -70,7 +70,7 @@ function renderTitle({ label, complete }: CopySummary): HTMLElement {
 
 function renderDetails({ label, complete, bytes }: CopySummary): HTMLElement {
   const facts = createEl("p", "small muted");
-  if (label) facts.append(`D-${label.design} P-${label.number} · ${label.teamName} · `);
+  if (label) facts.append(`D-${label.design} · ${label.teamName} · `);
   if (complete && label?.synced) facts.append("synced ", timeElement(label.synced), " · ");
   else if (!complete) facts.append("open it online to see the full text · ");
   facts.append(formatSize(bytes));

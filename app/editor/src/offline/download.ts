@@ -86,7 +86,7 @@ export async function download(account: string, drafts: readonly FieldDraft[] = 
 export async function downloadCopy(account: string, { proposal, design, number }: LabelRow): Promise<void> {
   const store = await OfflineStore.open(account);
   try {
-    saveFile(`D-${design}-P-${number}.md`, mergeParts([await partOnDisk(store, proposal)]));
+    saveFile(number === 1 ? `D-${design}.md` : `D-${design}-P-${number}.md`, mergeParts([await partOnDisk(store, proposal)]));
   } finally {
     store.close();
   }

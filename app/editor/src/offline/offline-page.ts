@@ -37,14 +37,14 @@ function listPage(copies: readonly CopySummary[]): [string, HTMLElement[]] {
   const list = copies.length === 0 ? noCopiesCard() : copyList(copies);
   const known = location.pathname === OFFLINE_PATH || location.pathname === "/";
   const lead = known
-    ? "You can read and edit these proposals offline. Your changes are sent when you are back online."
-    : "This page needs a connection. You can read and edit the proposals below, and your changes are sent when you are back online.";
+    ? "You can read and edit these texts offline. Your changes are sent when you are back online."
+    : "This page needs a connection. You can read and edit the texts below, and your changes are sent when you are back online.";
   const heading = known ? "On this device" : "This page is not on this device";
   return [heading, [createEl("p", "muted", lead), ...(known ? [] : [createEl("h2", "", "On this device")]), list]];
 }
 
 function signedOutCard(): HTMLElement {
-  const text = "Sign in while you are online. Proposals that you open are then available offline too.";
+  const text = "Sign in while you are online. Drafts and proposals that you open are then available offline too.";
   return emptyCard("lock", "You are not signed in on this device", text);
 }
 

@@ -14,7 +14,7 @@ type StatusEvent = Extract<PageEvent, { type: "status" }>;
 const MODE_NOTES: Readonly<Record<Mode, string>> = {
   writing: "",
   suggesting: "Your edits become suggestions.",
-  reading: "Read only. You could not edit this proposal when it was last synced.",
+  reading: "Read only. You could not edit this text when it was last synced.",
 };
 
 export function openCopy(main: HTMLElement, { account, name }: StoredUser, label: LabelRow): void {
@@ -54,16 +54,16 @@ export function openCopy(main: HTMLElement, { account, name }: StoredUser, label
   });
 }
 
-function renderHeader({ title, team, teamName, design, number, synced }: LabelRow): HTMLElement {
+function renderHeader({ title, team, teamName, design, synced }: LabelRow): HTMLElement {
   const head = createEl("header", "proposal-head");
   const crumbs = createEl("nav", "crumbs");
   crumbs.setAttribute("aria-label", "Breadcrumb");
   const all = createEl("a", "", "On this device");
   all.href = "/offline";
-  crumbs.append(all, createEl("span", "", teamName || team), createEl("span", "", `D-${design} P-${number}`));
+  crumbs.append(all, createEl("span", "", teamName || team), createEl("span", "", `D-${design}`));
   const about = createEl("p", "small muted");
   if (synced) about.append("Last synced ", timeElement(synced), ", with your changes. ");
-  about.append("Discussion, reviews and history need the network.");
+  about.append("Comments, reviews and history need the network.");
   head.append(crumbs, createEl("h1", "", title || "Untitled"), about);
   return head;
 }
@@ -114,7 +114,7 @@ function reconnectHandler(place: HTMLElement, editor: () => EditorHandle): (even
 
 function refusalMessage(reason: StatusEvent["reason"]): string {
   if (reason === "signed-out") return "You are signed out. Your changes stay on this device and are sent when you sign in again.";
-  if (reason === "access" || reason === "gone") return "You no longer have access to this proposal. Your unsent changes stay on this device.";
+  if (reason === "access" || reason === "gone") return "You no longer have access to this text. Your unsent changes stay on this device.";
   return "The server refused your changes. They stay on this device until you decide what to do with them.";
 }
 

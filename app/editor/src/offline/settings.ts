@@ -33,12 +33,12 @@ export async function showDevice(place: HTMLElement, account: string, message = 
   place.replaceChildren(createEl("p", "", summary(copies)), list, actions, persistence);
 }
 
-/** "3 proposals, 120 KB. 2 changes are not on the server." */
+/** "3 texts, 120 KB. 2 changes are not on the server." */
 function summary(copies: readonly CopySummary[]): string {
   const bytes = copies.reduce((sum, copy) => sum + copy.bytes, 0);
   const unsent = totalUnsent(copies);
   const rest = unsent === 0 ? "Everything is on the server too." : `${pluralise(unsent, "change")} ${unsent === 1 ? "is" : "are"} not on the server.`;
-  return `${pluralise(copies.length, "proposal")}, ${formatSize(bytes)}. ${rest}`;
+  return `${pluralise(copies.length, "text")}, ${formatSize(bytes)}. ${rest}`;
 }
 
 function totalUnsent(copies: readonly CopySummary[]): number {
@@ -63,7 +63,7 @@ function confirmRemoval(account: string, unsent: number): Promise<string> {
   const [head, body, actions] = [createEl("header"), createEl("div", "body stack"), createEl("div", "actions")];
   head.append(createEl("h2", "", title));
   const many = unsent === 1 ? "One change is only on this device. If you remove all, it is lost." : `${unsent} changes are only on this device. If you remove all, they are lost.`;
-  body.append(createEl("p", "", `${many} To keep your changes, open each proposal online and wait for “Saved”.`), actions);
+  body.append(createEl("p", "", `${many} To keep your changes, open each text online and wait for “Saved”.`), actions);
   const files = button("button", "Download the texts");
   files.addEventListener("click", () => void download(account));
   actions.append(closeButton(dialog, "button", "Cancel", ""), files, closeButton(dialog, "button danger", "Remove all", "all"));

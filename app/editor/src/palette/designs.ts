@@ -20,7 +20,7 @@ interface DesignSummary {
   hits: { kind: "title" | "text" | "decision" | "thread"; snippet: string; link: string }[];
 }
 
-const HIT_LABELS = { title: "", text: "", decision: "Decision: ", thread: "Thread: " } as const;
+const HIT_LABELS = { title: "", text: "", decision: "Decision: ", thread: "Comment: " } as const;
 
 export class DesignSearch {
   /** The latest results, best first. */

@@ -74,7 +74,7 @@ function nextStep(card: HTMLElement, { block }: SequenceAnalysis, { diagram, pag
     const { suggestion } = await rpc<{ suggestion: string | null }>("architectures/add_sequence", { proposal, diagram });
     const link = createEl("a", "", suggestion ? "See the suggestion" : "See the architecture");
     link.href = suggestion ? `#thread-${suggestion}` : "architecture";
-    const said = suggestion ? "Suggested to the authors." : "Added to the live text, after the diagram.";
+    const said = suggestion ? "Suggested to the authors." : "Added to the latest text, after the diagram.";
     line.replaceChildren(`${said} `, link);
     focusInPlace(link);
     // The live text is drawn again, without this card.

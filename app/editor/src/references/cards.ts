@@ -78,7 +78,7 @@ export class DesignCardCache {
 
 export function stateLabel({ state, archived = false }: Pick<DesignCard, "state"> & Partial<Pick<DesignCard, "archived">>, status?: string): string {
   // A design that is only proposed has its proposal's status.
-  return archived ? "Archived" : toLabel(state === "proposed" ? (status ?? state) : state);
+  return archived ? "Archived" : toLabel(state === "proposed" ? (status ?? "draft") : state);
 }
 
 /** Returns the status label of the newest open proposal, or null if there is none. */

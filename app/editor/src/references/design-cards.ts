@@ -53,7 +53,7 @@ async function fill(reference: Element, place: HTMLElement): Promise<boolean> {
   return card !== null;
 }
 
-const TONES: Readonly<Record<string, string>> = { Proposed: "accent", "In review": "warning", "Changes requested": "danger", Ready: "accent", Accepted: "success", Implemented: "success" };
+const TONES: Readonly<Record<string, string>> = { "In review": "warning", "Changes requested": "danger", Ready: "accent", Accepted: "success", Implemented: "success" };
 
 function renderCard(card: DesignCard, place: HTMLElement): void {
   place.className = "design-card";
@@ -63,7 +63,7 @@ function renderCard(card: DesignCard, place: HTMLElement): void {
   place.append(createEl("p", "title", card.title));
   const proposal = proposalLabel(card);
   const facts = place.appendChild(createEl("p", "muted small", `Owner: ${card.owner.name}`));
-  if (proposal !== null && card.state !== "proposed") facts.append(` · P-${card.proposal![0]}: ${proposal.toLowerCase()}`);
+  if (proposal !== null && card.state !== "proposed") facts.append(` · Proposal: ${proposal.toLowerCase()}`);
 }
 
 function badge(text: string, tone: string): HTMLElement {

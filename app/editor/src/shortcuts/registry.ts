@@ -4,7 +4,7 @@
  */
 
 /** The help dialog's sections, in order. */
-export const SCOPES = ["Everywhere", "In lists", "In a proposal", "While writing", "In a table", "In an architecture"] as const;
+export const SCOPES = ["Everywhere", "In lists", "In a design", "While writing", "In a table", "In an architecture"] as const;
 
 export interface Shortcut {
   in: (typeof SCOPES)[number];
@@ -27,20 +27,20 @@ export const SHORTCUTS = {
   markDone: { in: "In lists", description: "Mark your turn as done, on Home", keys: ["e"] },
   restore: { in: "In lists", description: "Undo marking it as done", keys: ["u"] },
 
-  nextThread: { in: "In a proposal", description: "Go to the next thread", keys: ["]"] },
-  previousThread: { in: "In a proposal", description: "Go to the previous thread", keys: ["["] },
-  nextChange: { in: "In a proposal", description: "Go to the next change in a comparison", keys: ["n"] },
-  previousChange: { in: "In a proposal", description: "Go to the previous change", keys: ["p"] },
-  nextBlock: { in: "In a proposal", description: "Go to the next paragraph, item or row", keys: ["j"] },
-  previousBlock: { in: "In a proposal", description: "Go to the previous paragraph, item or row", keys: ["k"] },
-  comment: { in: "In a proposal", description: "Comment on the selection or paragraph, or on the whole proposal", keys: ["c", "Mod-Alt-m"] },
-  suggest: { in: "In a proposal", description: "Suggest a change to the selection or paragraph", keys: ["s"] },
-  settle: { in: "In a proposal", description: "Satisfied, Done, Accept or Resolve", keys: ["e"] },
-  reply: { in: "In a proposal", description: "Answer Not yet, or reply", keys: ["r"] },
-  viewed: { in: "In a proposal", description: "Tick the section as viewed", keys: ["v"] },
-  changes: { in: "In a proposal", description: "Show or hide the changes", keys: ["t"] },
-  finish: { in: "In a proposal", description: "Finish the review, send or merge", keys: ["f"] },
-  send: { in: "In a proposal", description: "Send your comment or review", keys: ["Mod-Enter"] },
+  nextThread: { in: "In a design", description: "Go to the next comment", keys: ["]"] },
+  previousThread: { in: "In a design", description: "Go to the previous comment", keys: ["["] },
+  nextChange: { in: "In a design", description: "Go to the next change in a comparison", keys: ["n"] },
+  previousChange: { in: "In a design", description: "Go to the previous change", keys: ["p"] },
+  nextBlock: { in: "In a design", description: "Go to the next paragraph, item or row", keys: ["j"] },
+  previousBlock: { in: "In a design", description: "Go to the previous paragraph, item or row", keys: ["k"] },
+  comment: { in: "In a design", description: "Comment on the selection or paragraph, or on the whole text", keys: ["c", "Mod-Alt-m"] },
+  suggest: { in: "In a design", description: "Suggest a change to the selection or paragraph", keys: ["s"] },
+  settle: { in: "In a design", description: "Satisfied, Done, Accept or Resolve", keys: ["e"] },
+  reply: { in: "In a design", description: "Answer Not yet, or reply", keys: ["r"] },
+  viewed: { in: "In a design", description: "Tick the section as viewed", keys: ["v"] },
+  changes: { in: "In a design", description: "Show or hide the changes", keys: ["t"] },
+  finish: { in: "In a design", description: "Finish the review, send or merge", keys: ["f"] },
+  send: { in: "In a design", description: "Send your comment or review", keys: ["Mod-Enter"] },
 
   insert: { in: "While writing", description: "Insert a heading, a table, a diagram…", keys: ["/"] },
   bold: { in: "While writing", description: "Bold", keys: ["Mod-b"] },

@@ -63,7 +63,7 @@ test("labels name every author, and shares never round to 0 or 100", () => {
   assert.equal(authorName(part("wrote", "Ann")), "Ann");
   assert.equal(authorName(part("accepted", null)), "The accepted text");
   assert.match(describeOrigin(part({ suggested: { id: "b", name: "Bo" } }, "Ann")), /suggestion by Bo/);
-  assert.match(describeOrigin(part("put_back", "Ann")), /older version/);
+  assert.match(describeOrigin(part("put_back", "Ann")), /earlier text/);
   assert.deepEqual(formatShares([part("wrote", "Ann", 5)]), ["all of it"]);
   assert.deepEqual(formatShares([part("wrote", "Ann", 995), part("wrote", "Bo", 5)]), ["more than 99 %", "less than 1 %"]);
   assert.deepEqual(formatShares([part("wrote", "Ann", 2), part("wrote", "Bo", 1)]), ["67 %", "33 %"]);

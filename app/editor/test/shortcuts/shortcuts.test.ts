@@ -31,7 +31,7 @@ test("no two shortcuts in a scope share a key or a prefix", () => {
 
 test("the shortcuts for everywhere clash with no page's single keys", () => {
   const singleIn = (scope: string) => ALL.filter(([, shortcut]) => shortcut.in === scope).flatMap(([, { keys }]) => keys.map((key) => key.split(" ")[0]!).filter((key) => key.length === 1));
-  for (const scope of ["In lists", "In a proposal"]) assert.deepEqual(singleIn(scope).filter((key) => singleIn("Everywhere").includes(key)), []);
+  for (const scope of ["In lists", "In a design"]) assert.deepEqual(singleIn(scope).filter((key) => singleIn("Everywhere").includes(key)), []);
 });
 
 test("the keys that click a proposal's buttons are all listed", () => {

@@ -29,8 +29,8 @@ pub fn GatePanel(
             .into_any()
     };
     view! {
-        <section class="gate" aria-label="Gate" data-met=(open == 0).to_string()>
-            <h2 class:aside=!past>{if past { "Gate at the merge" } else { "Gate" }}</h2>
+        <section class="gate" aria-label="Things left" data-met=(open == 0).to_string()>
+            <h2 class:aside=!past>{if past { "Things left at the merge" } else { "Things left" }}</h2>
             {body}
         </section>
     }
@@ -40,11 +40,11 @@ pub fn GatePanel(
 /// Sums a gate up.
 pub fn gate_headline(gate: &Gate) -> String {
     match gate.requirements.iter().filter(|requirement| requirement.state == RequirementStatus::Overridden).count() {
-        // No number, because "2 things left" counts steps: one approval can meet several checks.
+        // No number, because "2 things left" counts steps: one approval can meet several requirements.
         _ if !gate.is_met() => "Not ready to merge".to_owned(),
-        0 => "All checks are met".to_owned(),
-        1 => "1 check overridden, the rest met".to_owned(),
-        overridden => format!("{overridden} checks overridden, the rest met"),
+        0 => "Nothing left to do".to_owned(),
+        1 => "1 thing overridden, nothing else left".to_owned(),
+        overridden => format!("{overridden} things overridden, nothing else left"),
     }
 }
 

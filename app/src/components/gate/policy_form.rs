@@ -39,7 +39,7 @@ pub fn PolicyForm<F: Operation>(
                     label="Approvals"
                     kind="number"
                     value=policy.approvals.to_string()
-                    hint="From 1 to 10 people who have not written in the proposal."
+                    hint="From 1 to 10 people who have not written in the text."
                     problem=problem("approvals")
                 />
                 <fieldset class="field">
@@ -57,7 +57,7 @@ pub fn PolicyForm<F: Operation>(
                 <fieldset class="field">
                     <legend>"A merge is blocked by"</legend>
                     {checkbox("policy[changes_block]", policy.changes_block, "An open request for changes")}
-                    {checkbox("policy[threads_block]", policy.threads_block, "An open blocking thread")}
+                    {checkbox("policy[threads_block]", policy.threads_block, "An open blocking point")}
                     {checkbox("policy[architecture]", policy.architecture, "An architecture error that is not fixed or accepted")}
                 </fieldset>
                 <Field
@@ -66,7 +66,7 @@ pub fn PolicyForm<F: Operation>(
                     label="Days for comments"
                     kind="number"
                     value=policy.comment_days.unwrap_or_default().to_string()
-                    hint="How long a merge waits once the proposal is approved, up to 60 days. With 0 it does not wait."
+                    hint="How long a merge waits once the text is approved, up to 60 days. With 0 it does not wait."
                     problem=problem("comment_days")
                 />
                 <div class="line"><SubmitButton pending=to.pending()>"Save"</SubmitButton></div>

@@ -69,7 +69,7 @@ pub fn carried_suffix(from: Option<i32>) -> Option<String> {
 fn status_note(review: &Review) -> Option<String> {
     match &review.standing {
         ReviewStatus::Stands if review.author && review.verdict == Verdict::Approve => {
-            Some("Does not count: the reviewer has written in this proposal.".into())
+            Some("Does not count: the reviewer has written in this text.".into())
         }
         ReviewStatus::Stands => None,
         ReviewStatus::Replaced => Some("Replaced by a later review.".into()),

@@ -20,7 +20,7 @@ use model::thread::{Anchor, Kind, Outcome, PointDiff, PointState, Thread};
 
 use self::actions::CardActions;
 use self::comment::CommentView;
-pub use self::kind::kind_name;
+pub use self::kind::{kind_choice, kind_name};
 use self::line::PointLine;
 pub use self::line::{KindTag, first_words};
 use self::suggestion::SuggestionView;
@@ -125,7 +125,7 @@ fn ThreadStatus(thread: Memo<Thread>, state: Memo<PointState>) -> impl IntoView 
                 Thread { assignee: Some(to), due: Some(due), .. } => {
                     ("thread-status", format!("Follow-up for {}, due {}", to.name, say_stored_date(due)))
                 }
-                Thread { assignee: Some(to), answered: None, .. } => ("thread-status", format!("Assigned to {}", to.name)),
+                Thread { assignee: Some(to), answered: None, .. } => ("thread-status", format!("Follow-up for {}", to.name)),
                 _ => return None,
             };
             Some(view! { <p class=class>{text}</p> })

@@ -60,7 +60,7 @@ fn ConflictCard(first: Conflict, conflicts: Refetchable<Vec<Conflict>>) -> impl 
         <article
             class="thread conflict"
             id=format!("thread-{mark}")
-            aria-label=format!("Conflict with version {version}")
+            aria-label=format!("Conflict with amendment v{version}")
             tabindex="-1"
             data-active=move || (margin.active.get() == Some(mark)).to_string()
             on:focusin=move |_| margin.active.set(Some(mark))
@@ -68,7 +68,7 @@ fn ConflictCard(first: Conflict, conflicts: Refetchable<Vec<Conflict>>) -> impl 
         >
             <header class="thread-head">
                 <Badge tone=Tone::Danger text="Conflict"/>
-                <span class="muted">"with version " {version}</span>
+                <span class="muted">"with amendment v" {version}</span>
             </header>
             <p>{explanation}</p>
             {versions}

@@ -67,7 +67,7 @@ pub fn ThreadRail(
         <section
             class=move || if margin.is_beside() { "rail margin" } else { "rail list" }
             id="threads"
-            aria-label="Threads"
+            aria-label="Comments"
             tabindex="-1"
             data-open=move || margin.drawer_open.get().to_string()
             data-single=is_single
@@ -84,7 +84,7 @@ pub fn ThreadRail(
                 {children()}
                 <AcceptAll/>
                 <ThreadGroup name="Detached" group=Group::Detached/>
-                <ThreadGroup name="On the whole proposal" group=Group::Whole/>
+                <ThreadGroup name="On the whole text" group=Group::Whole/>
                 <div class="margin-cards" node_ref=cards>
                     <Composer/>
                     <Show when=move || margin.conflicts.get() != 0><ConflictCards/></Show>

@@ -103,7 +103,7 @@ pub fn SignOutWarning() -> impl IntoView {
                         1 => "One change is only on this device. If you sign out now, it is lost.".to_owned(),
                         count => format!("{count} changes are only on this device. If you sign out now, they are lost."),
                     }}
-                    " To keep them, open their proposal while online and wait for “Saved”, or choose what to do with any that cannot be saved. Unsent comments count as changes too."
+                    " To keep them, open their text while online and wait for “Saved”, or choose what to do with any that cannot be saved. Unsent comments count as changes too."
                 </p>
                 <div class="actions">
                     <button type="button" class="button" on:click=move |_| confirming.set(false)>"Stay signed in"</button>

@@ -79,7 +79,7 @@ fn DecisionRecord(team: String, decision: decision::Decision) -> impl IntoView {
         <PracticesSection asked=decision.practices/>
         <dl class="facts"><div class="wide"><dt>"Content hash (SHA-256)"</dt><dd class="mono hash">{decision.content_hash}</dd></div>{pictures}</dl>
         {decision.architecture.map(|html| view! { <ArchitectureChanges html/> })}
-        {decision.changes.map(|html| view! { <TextChanges html before=decision.version - 1/> })}
+        {decision.changes.map(|html| view! { <TextChanges html/> })}
         <DecisionText html=decision.text.html/>
     }
     .into_any()
@@ -90,7 +90,8 @@ fn merge_facts(team: &str, decision: &decision::Decision) -> AnyView {
     let number = decision.design_number;
     let proposal = links::proposal(team, number, decision.proposal, "review");
     let name = view! { <a href=links::design(team, number)><DesignName team=team.to_owned() number/></a> };
-    let accepted = view! { <div><dt>"Accepted as"</dt><dd>{name}{format!(", version {}", decision.version)}</dd></div> };
+    let version = format!(", {}v{}", if decision.version > 1 { "amendment " } else { "" }, decision.version);
+    let accepted = view! { <div><dt>"Accepted as"</dt><dd>{name}{version}</dd></div> };
     if let Some(origin) = &decision.imported {
         let fact = |term: &'static str, value: String| (!value.is_empty()).then(|| view! { <div><dt>{term}</dt><dd>{value}</dd></div> });
         return view! {
@@ -105,7 +106,7 @@ fn merge_facts(team: &str, decision: &decision::Decision) -> AnyView {
         {accepted}
         <div><dt>"Merged by"</dt><dd>{decision.by.signature()}</dd></div>
         <div><dt>"When"</dt><dd><Timestamp record=true at=decision.at/></dd></div>
-        <div><dt>"From"</dt><dd><a href=proposal>{format!("P-{}, revision {}", decision.proposal, decision.revision)}</a></dd></div>
+        <div><dt>"From"</dt><dd><a href=proposal>{format!("Revision {}", decision.revision)}</a></dd></div>
         {people_entry("Written by", &decision.authors)}
         {people_entry("With suggestions by", &decision.suggesters)}
     }
@@ -117,7 +118,7 @@ fn current_status(team: &str, decision: &decision::Decision) -> AnyView {
     let (number, newest) = (decision.design_number, decision.newest);
     let lifecycle = &decision.life;
     let newer = (newest > decision.version)
-        .then(|| view! { <div><dt>"Replaced by"</dt><dd><a href=links::decision(team, number, newest)>{format!("Version {newest}")}</a></dd></div> });
+        .then(|| view! { <div><dt>"Latest amendment"</dt><dd><a href=links::decision(team, number, newest)>{format!("v{newest}")}</a></dd></div> });
     let successor = lifecycle
         .successor
         .as_ref()

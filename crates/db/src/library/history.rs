@@ -83,6 +83,8 @@ pub struct HistoryRow {
     pub detail: Value,
     /// The proposal's number.
     pub proposal: Option<i32>,
+    /// The proposal's title, unless it is the design's first.
+    pub title: Option<String>,
     pub at: OffsetDateTime,
 }
 
@@ -97,7 +99,8 @@ pub async fn list(
     let rows = sqlx::query!(
         r#"
         select events.id as "id!", events.verb as "verb!", events.detail as "detail!", events.at as "at!", events.account as "account?",
-            accounts.name as "name?", events.via as "via?", proposals.number as "proposal?"
+            accounts.name as "name?", events.via as "via?", proposals.number as "proposal?",
+            case when proposals.number > 1 then proposals.title end as "title?"
         from (
             select id, verb, detail, at, account, proposal, via from history where design = $1
             union all
@@ -126,6 +129,7 @@ pub async fn list(
             verb: row.verb,
             detail: row.detail,
             proposal: row.proposal,
+            title: row.title,
             at: row.at,
         })
         .collect())

@@ -96,7 +96,6 @@ pub async fn find_edits_after(db: impl PgExecutor<'_>, document: ProposalId, aft
 
 /// A proposal's number, its creation time and the accepted version it was forked from.
 pub struct ProposalOrigin {
-    pub number: i32,
     pub made: OffsetDateTime,
     /// 0 for the empty text.
     pub base: i32,
@@ -106,7 +105,7 @@ pub async fn find_origin(db: impl PgExecutor<'_>, proposal: ProposalId) -> sqlx:
     sqlx::query_as!(
         ProposalOrigin,
         r#"
-        select number, created_at as made, coalesce(
+        select created_at as made, coalesce(
             -- what has arrived since then is remembered for good
             (select min(split_part(cause, ' ', 2)::integer) - 1 from landed where document = proposals.id and cause like 'version %'),
             base

@@ -34,7 +34,7 @@ impl DesignState {
     /// Returns the label shown to users.
     pub fn label(self) -> &'static str {
         match self {
-            Self::Proposed => "Proposed",
+            Self::Proposed => "Draft",
             Self::Accepted => "Accepted",
             Self::Implemented => "Implemented",
             Self::Superseded => "Superseded",

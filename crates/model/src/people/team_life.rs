@@ -33,11 +33,11 @@ impl TeamState {
             Self::Active => "Everybody gets their role back, and reviews go on where they stopped.",
             Self::Archived => {
                 "Everybody can still read and export the team’s designs, but nobody can change anything. Reviews and reminders pause, \
-                guest links stop working and invitations end. Accepted designs still pass the gate for code. An admin can undo this."
+                guest links stop working and invitations end. Accepted designs still let pull requests pass. An admin can undo this."
             }
             Self::Deleted => {
-                "The team disappears for everybody but its admins, and the gate for code no longer finds its designs. An admin can export \
-                it or undo this for 30 days. Then its designs, discussions, pictures and audit record are removed for good."
+                "The team disappears for everybody but its admins, and pull requests can no longer name its designs. An admin can export \
+                it or undo this for 30 days. Then its designs, comments, pictures and audit record are removed for good."
             }
         }
     }

@@ -29,6 +29,13 @@ pub struct DecisionSummary {
     pub at: OffsetDateTime,
 }
 
+impl DecisionSummary {
+    /// Returns an amendment's title. The first merge has the design's title, which would not tell it apart.
+    pub fn name(&self) -> &str {
+        if self.version == 1 { "First decision" } else { &self.title }
+    }
+}
+
 /// The full record of a merge. Names in it are as they were at the time of the merge.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Decision {

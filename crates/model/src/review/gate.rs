@@ -141,7 +141,7 @@ impl RequirementName {
             Self::Approved => "Approved",
             Self::OwnersApproved => "Approved by owners",
             Self::NoChangesRequested => "No changes requested",
-            Self::NoBlockingThread => "No blocking thread open",
+            Self::NoBlockingThread => "No blocking point open",
             Self::NoArchitectureError => "No error in the architecture",
             Self::TextAsRevised => "Text matches the latest revision",
             Self::BaseCurrent => "Up to date with the accepted text",

@@ -29,9 +29,9 @@ impl ProposalPage {
     pub fn read_only_reason(&self) -> Option<String> {
         Some(match self.state {
             _ if self.archived => "The design was archived before your changes reached the server.".into(),
-            ProposalState::Merged => "This proposal was merged before your changes reached the server.".into(),
+            ProposalState::Merged => "This text was merged before your changes reached the server.".into(),
             ProposalState::Closed => {
-                "This proposal was closed before your changes reached the server. They will be sent if it is reopened.".into()
+                "This text was closed before your changes reached the server. They will be sent if it is reopened.".into()
             }
             _ if !self.role.may(Permission::Write) => {
                 format!("You are now {} in this team, so you can no longer edit this text.", self.role.with_article())

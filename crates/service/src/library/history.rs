@@ -42,5 +42,5 @@ fn entry(design_path: &str, row: HistoryRow) -> HistoryEntry {
     // A command has no account.
     let can_be_quorum = matches!(event, Event::Arrived { .. } | Event::OwnerSet { .. } | Event::HandedOver { .. });
     let who = row.who.filter(|who| who.id.is_some() || !can_be_quorum);
-    HistoryEntry { who, what: event.sentence(row.proposal), link, timeline: tab("history"), at: row.at }
+    HistoryEntry { who, what: event.sentence(row.title.as_deref()), link, timeline: tab("history"), at: row.at }
 }

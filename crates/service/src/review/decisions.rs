@@ -46,7 +46,7 @@ impl Handle<GetDecision> for Service {
     async fn handle(&self, caller: &Caller, GetDecision { team, number, version }: GetDecision) -> Result<Decision> {
         let (grant, design) = self.authorize_design(caller, &team, number, Permission::Read).await?;
         let found = db::decisions::find(&self.db, design, version).await?;
-        let mut row = found.ok_or_else(|| Error::missing(format!("There is no version {version} of D-{number}.")))?;
+        let mut row = found.ok_or_else(|| Error::missing(format!("D-{number} has no decision v{version}.")))?;
         self.anonymise_deleted(&mut row).await?;
         self.add_suggestions(&mut row).await?;
         let exchanges = self.load_exchanges(&mut row).await?;

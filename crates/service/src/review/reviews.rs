@@ -121,16 +121,13 @@ async fn require_reviewable(
 ) -> Result<db::revisions::RevisionRow> {
     let newest = db::revisions::find_latest(&mut *tx, context.proposal).await?;
     let Some(newest) = newest.filter(|_| context.state == ProposalState::InReview) else {
-        return Err(Error::invalid("revision", "This proposal has not been sent for review yet."));
+        return Err(Error::invalid("revision", "This text has not been sent for review yet."));
     };
     if !db::revisions::exists(&mut *tx, context.proposal, revision).await? {
         return Err(Error::missing(format!("There is no revision {revision}; the newest is {}.", newest.number)));
     }
     if db::reviews::count_by_account(tx, context.proposal, caller.account).await? >= MAX_REVIEWS {
-        return Err(Error::conflict(
-            "too-many-reviews",
-            "You have reached the limit of 100 reviews on this proposal. Continue in a thread.",
-        ));
+        return Err(Error::conflict("too-many-reviews", "You have reached the limit of 100 reviews on this text. Continue in a comment."));
     }
     Ok(newest)
 }

@@ -87,7 +87,7 @@ impl Handle<SendForReview> for Service {
             self.precompute_comparison(caller, proposal, number);
             return Ok(number);
         }
-        Err(Error::conflict("base-moved", "A newly accepted version is being applied to this text. Check it, then send again."))
+        Err(Error::conflict("base-moved", "A new amendment is being applied to this text. Check it, then send again."))
     }
 }
 

@@ -53,7 +53,7 @@ impl Handle<CreateShare> for Service {
             return Err(Error::conflict("not-newest", "There is a newer revision. Look at it, and share that one."));
         }
         if db::shares::list(&mut *change.tx, of_proposal(proposal), change.at).await?.len() >= MAX_PER_PROPOSAL {
-            return Err(Error::conflict("too-many-shares", "This proposal has reached the limit of 200 guest links."));
+            return Err(Error::conflict("too-many-shares", "This text has reached the limit of 200 guest links."));
         }
         let (id, secret, at) = (ShareId(fresh_id()), secrets::link(), change.at);
         let guest = if kind == ShareKind::Read { None } else { Some(find_or_add_guest(&mut change, &share, &secret).await?) };

@@ -41,7 +41,7 @@ impl Handle<SaveFieldDraft> for Service {
             let (count, bytes) = db::field_drafts::usage_excluding(&mut *change.tx, owner, &field).await?;
             if count >= MAX_DRAFTS || bytes.saturating_add(i64::try_from(text.len()).unwrap_or(i64::MAX)) > MAX_TOTAL_BYTES {
                 return Err(Error::too_large(
-                    "You have reached the limit of 1,000 unsent drafts or 6 MB in this team. Send or delete some.",
+                    "You have reached the limit of 1,000 unsent texts or 6 MB in this team. Send or delete some.",
                 ));
             }
             db::field_drafts::upsert(&mut change.tx, owner, &field, &text.replace('\0', ""), change.at).await?;

@@ -26,8 +26,8 @@ pub(crate) fn require_not_over(state: DesignState) -> Result<()> {
 pub(crate) fn require_open(state: ProposalState) -> Result<()> {
     let message = match state {
         ProposalState::Draft | ProposalState::InReview => return Ok(()),
-        ProposalState::Merged => "This proposal is merged and read-only. Open a new proposal to change the design.",
-        ProposalState::Closed => "This proposal is closed and read-only. An editor can reopen it.",
+        ProposalState::Merged => "This text is merged and read-only. Propose a change to the design instead.",
+        ProposalState::Closed => "This text is closed and read-only. An editor can reopen it.",
     };
     Err(Error::conflict("not-open", message))
 }

@@ -117,10 +117,9 @@ fn preview_error(error: PreviewError) -> Error {
 
 /// Returns the new proposal's description.
 fn why(from: &ProposalPage) -> String {
-    let number = from.number;
     match from.state {
-        ProposalState::Merged => format!("Changes that arrived after P-{number} was merged."),
-        ProposalState::Closed => format!("Changes that arrived after P-{number} was closed."),
-        ProposalState::Draft | ProposalState::InReview => format!("Changes that could not be saved in P-{number}."),
+        ProposalState::Merged => "Changes that arrived after the text was merged.".into(),
+        ProposalState::Closed => "Changes that arrived after the text was closed.".into(),
+        ProposalState::Draft | ProposalState::InReview => "Changes that could not be saved where they were written.".into(),
     }
 }

@@ -46,8 +46,8 @@ pub fn open(text: &GuestText, link: &str, notice: &str) -> String {
         if *is_current { "" } else { r#"<div class="notice warning"><div>This revision is no longer the current one.</div></div>"# };
     let (jump, yours) = match kind {
         ShareKind::Read => ("", String::new()),
-        ShareKind::Comment => (r##" <a href="#yours">Ask a question</a>"##, questions(text)),
-        ShareKind::SignOff => (r##" <a href="#yours">Ask or answer</a>"##, questions(text) + &answer(text)),
+        ShareKind::Comment => (r##" <a href="#yours">Comment</a>"##, questions(text)),
+        ShareKind::SignOff => (r##" <a href="#yours">Comment or answer</a>"##, questions(text) + &answer(text)),
     };
     format!(
         r#"<main class="page narrow stack loose shared"><header class="stack tight">{BRAND}<h1>{title}</h1>
@@ -63,12 +63,12 @@ fn questions(text: &GuestText) -> String {
     let form = format!(
         r#"<form method="post" class="stack"><label class="field"><span class="label">About</span>
 <select class="input" name="section"><option value="">The whole text</option>{}</select></label>
-<label class="field"><span class="label">Your question</span><textarea class="input" name="body" rows="3" required></textarea></label>
-<div class="line"><button class="button" name="action" value="ask">Ask</button><span class="small muted">Answers come by e-mail.</span></div></form>"#,
+<label class="field"><span class="label">Your comment</span><textarea class="input" name="body" rows="3" required></textarea></label>
+<div class="line"><button class="button" name="action" value="ask">Comment</button><span class="small muted">Answers come by e-mail.</span></div></form>"#,
         options.concat()
     );
-    let form = if text.is_current { &form } else { r#"<p class="muted">This revision takes no more questions.</p>"# };
-    format!(r#"<section class="stack" id="yours" aria-label="Your questions"><h2>Your questions</h2>{}{form}</section>"#, threads.concat())
+    let form = if text.is_current { &form } else { r#"<p class="muted">This revision takes no more comments.</p>"# };
+    format!(r#"<section class="stack" id="yours" aria-label="Your comments"><h2>Your comments</h2>{}{form}</section>"#, threads.concat())
 }
 
 fn thread(GuestThread { id, section, comments }: &GuestThread, may_reply: bool) -> String {

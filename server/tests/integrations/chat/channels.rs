@@ -42,7 +42,7 @@ async fn a_channel_hears_of_a_revision_and_of_the_decision_and_of_nothing_betwee
     let merge = MergeProposal { proposal, revision: 1, summary: "One table.".into(), outcomes: vec![] };
     fixture.service.call(&fixture.ada, merge).await.unwrap();
     fixture.deliver().await;
-    let merged = "**[D-1 Ledger](/designs/1/decisions/1)**\nAda merged revision 1. It is accepted as version 1.\n> One table.";
+    let merged = "**[D-1 Ledger](/designs/1/decisions/1)**\nAda merged revision 1. The design is accepted.\n> One table.";
     assert_eq!(posts(&fixture, &chat), [merged]);
 
     for closed_as in [None, Some(ClosedAs::Rejected), Some(ClosedAs::Deferred)] {

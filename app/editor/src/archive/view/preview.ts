@@ -9,7 +9,7 @@ import { Progress } from "./progress.ts";
 import { describePlan, resultNotice, startLabel } from "./summary.ts";
 import { Tables } from "./tables.ts";
 
-const ONLY_PROPOSED = "Only an admin can import designs as accepted. Yours arrive as open proposals, whatever state their files name.";
+const ONLY_PROPOSED = "Only an admin can import designs as accepted. Yours arrive as drafts, whatever state their files name.";
 
 /** What the preview needs from the page. */
 export interface Surroundings {

@@ -80,7 +80,7 @@ function badgeOf({ action, planned, outcome, failure }: Row): [words: string, to
   if (action === "skip") return ["Left out", ""];
   if (action === "same") return planned.moved ? ["Moved", outcome ? "success" : "accent"] : ["Already here", ""];
   if (!outcome) return ["Changed: becomes a proposal", "accent"];
-  return [outcome.proposal === null ? "Nothing to propose" : "Proposed", "success"];
+  return [outcome.proposal === null ? "Nothing to propose" : "Proposal opened", "success"];
 }
 
 function cellContent(row: Row, name: keyof Fields, { team, plan, isLocked, onChange }: RowContext): Node | string {

@@ -52,7 +52,7 @@ function describeDone(rows: readonly Row[]): string {
   const done = rows.filter(({ outcome }) => outcome);
   return sentence([
     [done.filter(({ action }) => action === "create").length, "design", " imported"],
-    [done.filter(({ outcome }) => outcome!.proposal !== null).length, "change", " proposed"],
+    [done.filter(({ outcome }) => outcome!.proposal !== null).length, "proposal", " opened"],
     [done.filter(({ planned }) => planned.moved).length, "moved file", " followed"],
     [done.filter(({ action }) => action === "keep").length, "file", " kept for links"],
     [done.filter((row) => warningsOf(row).length > 0).length, "row", " with warnings"],

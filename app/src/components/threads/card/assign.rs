@@ -36,11 +36,11 @@ pub(super) fn AssignForm(thread: Memo<Thread>) -> impl IntoView {
                 margin.relayout.notify();
             }
         >
-            <summary>"Assign"</summary>
+            <summary>"Follow-up"</summary>
             <input
                 class="input"
                 type="search"
-                aria-label="Assign to"
+                aria-label="Who follows up"
                 placeholder="Name or e-mail address"
                 on:input=move |event| {
                     search.set(event_target_value(&event));
@@ -53,7 +53,7 @@ pub(super) fn AssignForm(thread: Memo<Thread>) -> impl IntoView {
                 </For>
             </ul>
             <Show when=assigned>
-                <button type="button" class="button quiet compact" on:click=move |_| assign_to(None)>"Assign to the authors"</button>
+                <button type="button" class="button quiet compact" on:click=move |_| assign_to(None)>"Leave it to the authors"</button>
             </Show>
             <CallError of=assign.value()/>
         </details>

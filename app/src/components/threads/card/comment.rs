@@ -44,7 +44,7 @@ pub(super) fn CommentView(comment: Comment, thread: Memo<Thread>) -> impl IntoVi
                 {via_token(by.via)}
                 {starts.then_some(move || view! { <KindTag kind=thread.with(|thread| thread.kind)/> })}
                 {outcome.map(|outcome| view! { <span class="badge tag outcome" data-outcome=outcome.as_str()>{outcome.label()}</span> })}
-                <Show when=move || !now.with(|now| now.draft) fallback=|| view! { <span class="comment-when draft">"Draft"</span> }>
+                <Show when=move || !now.with(|now| now.draft) fallback=|| view! { <span class="comment-when draft">"Not sent"</span> }>
                     <span class="comment-when">
                         <a class="comment-link" href=format!("#comment-{id}") data-noscroll="">
                             <span class="aside">"Link to this comment, "</span>
@@ -160,7 +160,7 @@ fn EditForm(id: CommentId, body: String, editing: RwSignal<bool>, pressed: bool)
                 on:keydown=submit_on_enter
             ></textarea>
             <CallError of=edit.value()/>
-            {(!draft).then(|| view! { <p class="muted small">"Earlier versions stay visible under “edited”."</p> })}
+            {(!draft).then(|| view! { <p class="muted small">"Earlier wordings stay visible under “edited”."</p> })}
             <div class="line">
                 <button class="button soft compact" disabled=move || edit.pending().get()>"Save"</button>
                 <button type="button" class="button quiet compact" on:click=move |_| close()>"Cancel"</button>

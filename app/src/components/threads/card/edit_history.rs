@@ -31,7 +31,7 @@ fn VersionList(versions: Vec<CommentVersion>) -> impl IntoView {
     let one = move |(index, CommentVersion { at, html }): (usize, CommentVersion)| {
         let what = match index {
             index if index == last => "Written ",
-            0 => "Current version, edited ",
+            0 => "Latest, edited ",
             _ => "Edited ",
         };
         view! {

@@ -13,20 +13,15 @@ const COMMENT_KINDS: [Kind; 4] = [Kind::Question, Kind::Blocking, Kind::Nit, Kin
 pub fn kind_name(kind: Kind) -> &'static str {
     match kind {
         Kind::Blocking => "Blocking",
-        Kind::Question => "Question",
+        Kind::Question | Kind::Praise => "Comment",
         Kind::Suggestion => "Suggestion",
         Kind::Nit => "Nit",
-        Kind::Praise => "Praise",
     }
 }
 
-/// Returns the badge's classes.
-pub(super) fn kind_class(kind: Kind) -> &'static str {
-    match kind {
-        Kind::Blocking => "badge danger",
-        Kind::Question | Kind::Suggestion | Kind::Nit => "badge",
-        Kind::Praise => "badge success",
-    }
+/// Names a kind among the choices, where praise must differ from a plain comment.
+pub fn kind_choice(kind: Kind) -> &'static str {
+    if kind == Kind::Praise { "No answer needed" } else { kind_name(kind) }
 }
 
 #[component]
@@ -41,14 +36,14 @@ pub(super) fn KindPicker(thread: Memo<Thread>) -> impl IntoView {
     let kind = move || thread.with(|thread| thread.kind);
     let kinds = Kind::ALL.into_iter().filter(|each| COMMENT_KINDS.contains(each) || *each == untrack(kind));
     let options =
-        kinds.map(|each| view! { <option value=each.as_str() selected=move || kind() == each>{kind_name(each)}</option> }).collect_view();
+        kinds.map(|each| view! { <option value=each.as_str() selected=move || kind() == each>{kind_choice(each)}</option> }).collect_view();
     view! {
         <CallForm to=change>
             <input type="hidden" name="thread" value=move || thread.with(|thread| thread.id.to_string())/>
             <select
                 class="input thread-kind"
                 name="kind"
-                aria-label="Kind of thread"
+                aria-label="Mark as"
                 prop:value=move || kind().as_str()
                 on:change=submit_on_change
             >

@@ -5,7 +5,7 @@ use model::sentence::{strip_tags, truncate_quote};
 use model::suggestion::{AnchoredEdit, SuggestionState};
 use model::thread::{Comment, Kind, PointState, Thread};
 
-use super::kind::{kind_class, kind_name};
+use super::kind::kind_name;
 use crate::components::threads::margin::MarginState;
 use crate::editor;
 
@@ -32,8 +32,8 @@ fn plain_words(comment: &Comment) -> String {
 /// Renders nothing for a plain comment or a suggestion.
 #[component]
 pub fn KindTag(kind: Kind) -> impl IntoView {
-    (!matches!(kind, Kind::Question | Kind::Suggestion))
-        .then(|| view! { <span class=format!("tag {}", kind_class(kind))>{kind_name(kind)}</span> })
+    let class = if kind == Kind::Blocking { "tag badge danger" } else { "tag badge" };
+    matches!(kind, Kind::Blocking | Kind::Nit).then(|| view! { <span class=class>{kind_name(kind)}</span> })
 }
 
 /// Stands in for the card of a point that the user has dealt with, and opens it.
@@ -43,7 +43,7 @@ pub(super) fn PointLine(thread: Memo<Thread>, state: Memo<PointState>) -> impl I
     let id = thread.with_untracked(|thread| thread.id);
     let outcome = move || {
         thread.with(|thread| match (state.get(), thread.suggestion.as_ref().map(|suggestion| suggestion.state)) {
-            (PointState::Drafted(outcome), _) => format!("{} · draft", outcome.label()),
+            (PointState::Drafted(outcome), _) => format!("{} · not sent", outcome.label()),
             (_, Some(SuggestionState::Accepted)) => "Accepted".into(),
             (_, Some(SuggestionState::Rejected)) => "Rejected".into(),
             (_, Some(SuggestionState::Withdrawn)) => "Withdrawn".into(),

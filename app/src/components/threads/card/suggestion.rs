@@ -31,7 +31,7 @@ pub fn SuggestionView(thread: Memo<Thread>) -> impl IntoView {
     view! {
         <div class="comment-head">
             {by} <span class="muted">{note}</span>
-            <Show when=move || thread.with(|thread| thread.draft)><span class="comment-when draft">"Draft"</span></Show>
+            <Show when=move || thread.with(|thread| thread.draft)><span class="comment-when draft">"Not sent"</span></Show>
         </div>
         <button type="button" class="thread-quote" title="Show in the text" disabled=move || !fits() on:click=show>
             {edits}

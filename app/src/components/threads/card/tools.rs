@@ -1,4 +1,4 @@
-//! The last row of the active card: Reply, Resolve, Assign and the thread's kind.
+//! The last row of the active card: Reply, Resolve, Follow-up and the thread's kind.
 
 use api::threads::ResolveThread;
 use leptos::prelude::*;

@@ -14,7 +14,7 @@ use super::stored_draft;
 use crate::components::forms::field_draft::on_stored_draft;
 use crate::components::ui::focus::{focus_field, focus_first};
 use crate::components::ui::keys::submit_on_enter;
-use crate::components::{Call, CallError, kind_name};
+use crate::components::{Call, CallError, kind_choice};
 use crate::editor;
 
 /// Shown while there is a draft, which survives a failed request.
@@ -86,7 +86,7 @@ fn ComposerForm(start: Call<StartThread>, suggest: Call<SuggestReplacement>) -> 
         <form
             class="thread composer thread-form"
             id="new-thread"
-            aria-label="New thread"
+            aria-label="New comment"
             data-active="true"
             data-whole=move || margin.draft.with(|draft| draft.as_ref().is_some_and(|draft| draft.on.is_none()))
             data-replaced=move || margin.has_typed_replacement()
@@ -153,10 +153,10 @@ fn KindToggles() -> impl IntoView {
         let press = move |_| margin.draft_kind.update(|now| *now = if *now == kind { Kind::Question } else { kind });
         view! {
             <button type="button" class="chip kind-choice" aria-pressed=move || (margin.draft_kind.get() == kind).to_string() on:click=press>
-                {kind_name(kind)}
+                {kind_choice(kind)}
             </button>
         }
     };
-    view! { <div class="chips" role="group" aria-label="Kind of comment">{[Kind::Blocking, Kind::Nit, Kind::Praise].map(toggle).collect_view()}</div> }
+    view! { <div class="chips" role="group" aria-label="Mark as">{[Kind::Blocking, Kind::Nit, Kind::Praise].map(toggle).collect_view()}</div> }
         .into_any()
 }

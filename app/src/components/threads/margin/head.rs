@@ -20,7 +20,7 @@ pub(super) fn RailHead() -> impl IntoView {
             <button
                 type="button"
                 class="sheet-handle"
-                aria-label="All listed threads"
+                aria-label="All listed comments"
                 aria-expanded=move || margin.sheet_expanded.get().to_string()
                 on:click=move |_| margin.sheet_expanded.update(|expanded| *expanded = !*expanded)
             ></button>
@@ -31,14 +31,14 @@ pub(super) fn RailHead() -> impl IntoView {
                 <button
                     type="button"
                     class="button quiet square compact whole"
-                    aria-label="Comment on the whole proposal"
-                    title="Comment on the whole proposal"
+                    aria-label="Comment on the whole text"
+                    title="Comment on the whole text"
                     on:click=move |_| margin.compose(None, false)
                 >
                     <Icon name="message-square-plus"/>
                 </button>
             </Show>
-            <div class="segments small" role="group" aria-label="Show threads as">{layout("Margin", false)} {layout("List", true)}</div>
+            <div class="segments small" role="group" aria-label="Show comments as">{layout("Margin", false)} {layout("List", true)}</div>
             <button type="button" class="button quiet square compact drawer-only" aria-label="Close" on:click=move |_| margin.close_drawer()>
                 <Icon name="x"/>
             </button>
@@ -75,7 +75,7 @@ fn FilterMenu() -> impl IntoView {
     };
     view! {
         <button type="button" class="button quiet compact rail-filter" popovertarget="thread-filter">{heading} <Icon name="chevron-down"/></button>
-        <div class="menu start" id="thread-filter" popover="auto" role="group" aria-label="Filter threads">
+        <div class="menu start" id="thread-filter" popover="auto" role="group" aria-label="Filter comments">
             {ThreadFilter::CHOICES.map(choice).collect_view()}
         </div>
     }
@@ -95,7 +95,7 @@ fn Stepper() -> impl IntoView {
     };
     let place = move || Some(format!("{} of {}", margin.number_of(margin.active.get()?)?, margin.listed.with(Vec::len)));
     view! {
-        <div class="rail-steps small">{step("Previous thread", "chevron-left", false)} {place} {step("Next thread", "chevron-right", true)}</div>
+        <div class="rail-steps small">{step("Previous comment", "chevron-left", false)} {place} {step("Next comment", "chevron-right", true)}</div>
     }
     .into_any()
 }

@@ -27,7 +27,7 @@ fn entry(team: &str, Backlink { number, title, state, accepted }: Backlink) -> A
         <li>
             <div class="line">{(state != DesignState::Proposed).then(|| view! { <DesignBadge state/> })} <span class="muted small">{format!("D-{number}")}</span></div>
             <a href=links::design(team, number)>{spell_out(&title)}</a>
-            {(!accepted).then(|| view! { <p class="muted small">"in an open proposal"</p> })}
+            {(!accepted).then(|| view! { <p class="muted small">"in a text that is not accepted yet"</p> })}
         </li>
     }
     .into_any()

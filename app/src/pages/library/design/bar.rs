@@ -10,7 +10,7 @@ use model::status::Status;
 
 use super::actions::DesignActions;
 use super::propose_dialog::Proposing;
-use crate::components::{Badge, DesignBadge, Icon, StatusBadge, Tone};
+use crate::components::{Badge, DesignBadge, Icon, StatusBadge, Timestamp, Tone};
 use crate::pages::frame::{DesignName, DrawerButtons, TeamCrumb};
 use crate::pages::links;
 
@@ -45,7 +45,7 @@ pub(super) fn DesignBar(
                 {state}
                 {design.readers.is_some().then(|| view! { <Badge tone=Tone::Warning text="Restricted"/> })}
             </div>
-            {version_menu(&team, number, version, decisions)}
+            {version_menu(&team, number, decisions)}
             <div class="bar-state">{(version > 0).then(|| open_changes(&team, number, &open))}</div>
             <DesignActions team design proposing changed/>
         </header>
@@ -53,18 +53,26 @@ pub(super) fn DesignBar(
     .into_any()
 }
 
-fn version_menu(team: &str, number: i32, version: i32, decisions: Vec<DecisionSummary>) -> AnyView {
+/// Lists the amendments and the first decision. Each keeps its number, because pull requests name that.
+fn version_menu(team: &str, number: i32, decisions: Vec<DecisionSummary>) -> AnyView {
     let item = |decision: DecisionSummary| {
-        let label = format!("Version {}", decision.version);
-        view! { <a href=links::decision(team, number, decision.version)><Icon name="git-merge"/>{label}</a> }
+        view! {
+            <a class="amendment" href=links::decision(team, number, decision.version)>
+                <span class="cut">{spell_out(decision.name())}</span>
+                " "
+                <span class="muted small"><Timestamp at=decision.at/>{format!(" · v{}", decision.version)}</span>
+            </a>
+        }
     };
     view! {
         <button type="button" class="button quiet text-choice" popovertarget="version-menu">
-            <span class="cut">{if version > 0 { format!("Version {version}") } else { "Proposal".to_owned() }}</span>
+            <span class="cut">"Latest"</span>
             <Icon name="chevron-down"/>
         </button>
-        <div class="menu start" id="version-menu" popover="auto" role="group" aria-label="Versions">
+        <div class="menu start" id="version-menu" popover="auto" role="group" aria-label="Amendments">
+            <a href=links::design(team, number) aria-current="true">"Latest"</a>
             {decisions.into_iter().take(MAX_VERSIONS).map(item).collect_view()}
+            <hr/>
             <a href=links::history(team, number)><Icon name="history"/>"History"</a>
         </div>
     }
@@ -73,11 +81,11 @@ fn version_menu(team: &str, number: i32, version: i32, decisions: Vec<DecisionSu
 
 /// Links to the open proposal, or to the list if there are several.
 pub(super) fn open_changes(team: &str, number: i32, open: &[ProposalSummary]) -> AnyView {
-    let state = if open.iter().all(|proposal| proposal.state == ProposalState::InReview) { "in review" } else { "proposed" };
+    let state = if open.iter().all(|proposal| proposal.state == ProposalState::InReview) { "in review" } else { "open" };
     let (link, label) = match open {
         [] => return ().into_any(),
-        [only] => (links::proposal(team, number, only.number, ""), format!("1 change {state}")),
-        _ => (links::design_details(team, number), format!("{} changes {state}", open.len())),
+        [only] => (links::proposal(team, number, only.number, ""), format!("1 proposal {state}")),
+        _ => (links::design_details(team, number), format!("{} proposals {state}", open.len())),
     };
     view! { <a class="button quiet compact" href=link>{label}</a> }.into_any()
 }

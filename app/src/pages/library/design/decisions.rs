@@ -19,12 +19,12 @@ pub(super) fn DecisionsPanel(team: String, number: i32, first: Page<DecisionSumm
     sidebar_list("Decisions", none, first, fetch, move |decision| team.with_value(|team| entry(team, number, decision)))
 }
 
-fn entry(team: &str, number: i32, DecisionSummary { version, title, by, at }: DecisionSummary) -> AnyView {
+fn entry(team: &str, number: i32, decision: DecisionSummary) -> AnyView {
+    let (name, DecisionSummary { version, by, at, .. }) = (spell_out(decision.name()), decision);
     view! {
         <li>
-            <a href=links::decision(team, number, version)>{format!("Version {version}")}</a>
-            <p class="small">{spell_out(&title)}</p>
-            <p class="muted small">"merged by " {by.signature()} " · " <Timestamp at/></p>
+            <a href=links::decision(team, number, version)>{name}</a>
+            <p class="muted small">"merged by " {by.signature()} " · " <Timestamp at/>{format!(" · v{version}")}</p>
         </li>
     }
     .into_any()

@@ -1,4 +1,4 @@
-//! The design's proposals.
+//! The proposals to change the design. The first proposal is the design itself, so it is left out.
 
 use api::designs::ListProposals;
 use leptos::prelude::*;
@@ -13,6 +13,9 @@ use crate::pages::links;
 
 #[component]
 pub(super) fn ProposalsPanel(team: String, number: i32, first: Page<ProposalSummary>) -> impl IntoView {
+    if first.items.iter().all(|proposal| proposal.number == 1) {
+        return ().into_any();
+    }
     let team = StoredValue::new(team);
     let fetch = move |after: String| Box::pin(backend::call(ListProposals { team: team.get_value(), number, after: Some(after) })) as _;
     sidebar_list("Proposals", None, first, fetch, move |proposal| team.with_value(|team| entry(team, number, proposal)))
@@ -20,9 +23,12 @@ pub(super) fn ProposalsPanel(team: String, number: i32, first: Page<ProposalSumm
 
 fn entry(team: &str, design: i32, line: ProposalSummary) -> AnyView {
     let ProposalSummary { id, number, title, why, state, status, by, created, .. } = line;
+    if number == 1 {
+        return ().into_any();
+    }
     view! {
         <li>
-            <div class="line"><StatusBadge status/> <span class="muted small">{format!("P-{number}")}</span></div>
+            <div class="line"><StatusBadge status/></div>
             <a href=links::proposal(team, design, number, "")>{spell_out(&title)}</a>
             {(!why.is_empty()).then(|| view! { <p class="small clamp">{why}</p> })}
             <p class="muted small">{by.name} " · " <Timestamp at=created/></p>

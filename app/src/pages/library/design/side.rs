@@ -34,8 +34,7 @@ pub(super) fn DesignSide(
     let close = move || drop(element.get_untracked().map(|element| element.hide_popover()));
     let on_choose = Callback::new(move |_: (usize, MouseEvent)| close());
     let level = headings.iter().map(|heading| heading.level).min().unwrap_or(1);
-    // Many texts have a heading "Decision" of their own.
-    let decision = decided.then(|| Heading { level, text: "What was decided".into(), anchor: DECISION_ID.into() });
+    let decision = decided.then(|| Heading { level, text: "Decision".into(), anchor: DECISION_ID.into() });
     let headings: Vec<Heading> = decision.into_iter().chain(headings).collect();
     let current =
         Signal::derive(move || reading.get().filter(|anchor| !anchor.is_empty()).or_else(|| decided.then(|| DECISION_ID.to_owned())));

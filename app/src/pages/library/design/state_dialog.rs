@@ -77,7 +77,7 @@ pub(super) fn StateDialog(
 
 fn state_description(state: DesignState) -> &'static str {
     match state {
-        DesignState::Proposed => "Proposed: to be decided again",
+        DesignState::Proposed => "Draft: to be decided again",
         DesignState::Accepted => "Accepted: agreed, but not built yet",
         DesignState::Implemented => "Implemented: built as accepted",
         DesignState::Superseded => "Superseded: replaced by another design",

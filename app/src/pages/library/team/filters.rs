@@ -74,7 +74,7 @@ fn SearchField(slug: Memo<String>, filter: Memo<DesignFilter>) -> impl IntoView 
                 id="search"
                 name="q"
                 type="search"
-                placeholder="Search designs and discussions"
+                placeholder="Search designs, decisions and comments"
                 autocomplete="off"
                 maxlength="200"
                 value=filter.get_untracked().search
@@ -126,7 +126,7 @@ fn FilterChips(filter: Memo<DesignFilter>) -> impl IntoView {
             {move || chip("Mine", |filter| flip(&mut filter.mine))}
             {move || chip("In review", |filter| toggle(&mut filter.proposal, ProposalState::InReview))}
             {move || chip("Draft", |filter| toggle(&mut filter.proposal, ProposalState::Draft))}
-            {move || chip("Proposed", |filter| toggle(&mut filter.state, DesignState::Proposed))}
+            {move || chip("Not merged", |filter| toggle(&mut filter.state, DesignState::Proposed))}
             {move || chip("Accepted", |filter| toggle(&mut filter.state, DesignState::Accepted))}
             {move || chip("Re-check overdue", |filter| flip(&mut filter.overdue))}
             {move || chip("Archived", |filter| flip(&mut filter.archived))}

@@ -29,7 +29,7 @@ pub fn DesignListItem(team: String, line: DesignSummary) -> impl IntoView {
         hits,
         ..
     } = line;
-    let threads = format!("{open_threads} open thread{}", if open_threads == 1 { "" } else { "s" });
+    let threads = format!("{open_threads} open comment{}", if open_threads == 1 { "" } else { "s" });
     let tooltip = threads.clone();
     // A design that is only proposed links to its proposal, where the text is.
     let open = match proposal {
@@ -80,7 +80,7 @@ fn hit_line(SearchHit { kind, snippet, link }: SearchHit) -> impl IntoView {
     let (label, link) = match kind {
         HitKind::Title | HitKind::Text => (None, None),
         HitKind::Decision => (Some("Decision"), Some(link)),
-        HitKind::Thread => (Some("Thread"), Some(link)),
+        HitKind::Thread => (Some("Comment"), Some(link)),
     };
     // The server escapes the snippet, except for its highlights.
     let html = label.map(|label| format!("<b>{label}:</b> ")).unwrap_or_default() + snippet.as_str();

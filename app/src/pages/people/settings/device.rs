@@ -24,7 +24,7 @@ pub fn OfflineCopiesSection(account: AccountId) -> impl IntoView {
         <section class="stack" aria-labelledby="device">
             <h2 id="device">"This device"</h2>
             <p>
-                "This browser stores the proposals you open. Without a network, open them by their link or from "
+                "This browser stores the drafts and proposals that you open. Without a network, open them by their link or from "
                 <a href="/offline" rel="external">"your offline copies"</a> ". Signing out removes them."
             </p>
             <Show when=move || waiting.get()><Skeleton/></Show>

@@ -31,7 +31,7 @@ fn EmailForm(chosen: EmailPreference) -> impl IntoView {
         let (caption, hint) = match mailing {
             EmailPreference::Never => ("Never", "Notifications still appear on Home."),
             EmailPreference::Turn => ("When it is my turn", "A few minutes later, in one e-mail with everything new."),
-            EmailPreference::Watched => ("Also about proposals I watch", "In the same e-mails."),
+            EmailPreference::Watched => ("Also about designs and proposals I watch", "In the same e-mails."),
         };
         view! {
             <label class="choice">

@@ -9,7 +9,7 @@ use crate::components::{Call, CallForm, FormError, SubmitButton, field_errors};
 pub fn OfflineCopySettings(team: String, allowed: bool, is_admin: bool, call: Call<SetDeviceCopies>) -> impl IntoView {
     let problem = field_errors(move || call.value().get(), &[]);
     let description = if allowed {
-        "Browsers store a copy of each opened proposal, so it works offline. Signing out removes the copies."
+        "Browsers store a copy of each opened draft or proposal, so it works offline. Signing out removes the copies."
     } else {
         "Browsers store no copies of this team’s texts. Nothing opens offline, and unsaved changes are lost if the page is closed."
     };

@@ -48,7 +48,7 @@ fn list(team: String, PictureUsage { used, quota, pictures }: PictureUsage, prom
     let rows =
         move |pictures: Vec<StoredPicture>| pictures.into_iter().map(|picture| row(team.get_value(), picture, prompt)).collect_view();
     view! {
-        <p>{usage + " The largest come first. A design uses a picture even if only an old version or a comment shows it."}</p>
+        <p>{usage + " The largest come first. A design uses a picture even if only an earlier text or a comment shows it."}</p>
         <ul class="rows card" aria-label="Pictures">{rows(pictures.items)} {move || rows(pages.more.get())}</ul>
         <ShowMore pages fetch/>
     }

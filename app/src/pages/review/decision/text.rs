@@ -39,10 +39,10 @@ pub(super) fn ArchitectureChanges(html: String) -> impl IntoView {
 
 /// The diff. Unchanged parts are collapsed, in print too.
 #[component]
-pub(super) fn TextChanges(html: String, before: i32) -> impl IntoView {
+pub(super) fn TextChanges(html: String) -> impl IntoView {
     view! {
         <section class="decision-text" aria-label="What changed">
-            <h2>{format!("What changed from version {before}")}</h2>
+            <h2>"What changed"</h2>
             <div class="diff prose" inner_html=html></div>
         </section>
     }

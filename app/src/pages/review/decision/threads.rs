@@ -25,14 +25,14 @@ pub(super) fn open_threads(threads: &[OpenRisk], outcomes: &[ThreadOutcome], ass
     };
     let risks = items(Some(Fate::Risk));
     view! {
-        <section class="risks" aria-label="Accepted risks">
-            <h2>"Accepted risks"</h2>
+        <section class="risks" aria-label="Risks">
+            <h2>"Risks"</h2>
             {risks.is_empty().then(|| view! { <p class="muted">"None."</p> })}
             <ul class="plain">{risks}</ul>
         </section>
         {section("Follow-ups", items(Some(Fate::FollowUp)))}
         {section("Dropped", items(Some(Fate::Dropped)))}
-        {section("Praise", items(None))}
+        {section("Other comments", items(None))}
     }
     .into_any()
 }
@@ -91,10 +91,10 @@ pub(super) fn resolved_threads(threads: &[ResolvedThread], exchanges: &[Exchange
     let items: Vec<AnyView> = threads.iter().map(item).collect();
     (!items.is_empty()).then(|| {
         view! {
-            <section class="risks" aria-label="Resolved threads">
-                <h2>"Resolved threads"</h2>
+            <section class="risks" aria-label="Resolved comments">
+                <h2>"Resolved comments"</h2>
                 <ul class="plain">{items}</ul>
-                <p class="small acts"><a href=discussion>"Read the whole discussion"</a></p>
+                <p class="small acts"><a href=discussion>"Read all comments"</a></p>
             </section>
         }
         .into_any()

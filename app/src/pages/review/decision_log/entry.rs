@@ -18,7 +18,7 @@ pub(super) fn LogRow(entry: LogEntry) -> impl IntoView {
     };
     let href = version.map_or_else(|| links::proposal(&slug, design, proposal, ""), |version| links::decision(&slug, design, version));
     let (heading, place) = match change {
-        Some(change) => (change, format!("D-{design} {}, version {}", spell_out(&title), version.unwrap_or_default())),
+        Some(change) => (change, format!("D-{design} {}, amendment v{}", spell_out(&title), version.unwrap_or_default())),
         None => (title, format!("D-{design}")),
     };
     view! {

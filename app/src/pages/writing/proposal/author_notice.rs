@@ -12,7 +12,7 @@ pub(crate) fn AuthorNotice() -> impl IntoView {
     view! {
         <Notice tone=Tone::Warning>
             <p><strong>"Writing makes you an author; your approval will not count."</strong></p>
-            <p>"You were asked to review this proposal. If you suggest changes instead, your approval still counts."</p>
+            <p>"You were asked to review this text. If you suggest changes instead, your approval still counts."</p>
             <div class="line">
                 <a class="button" href=ctx.url("write?typing=suggesting") data-noscroll="">"Suggest instead"</a>
                 <button type="button" class="button quiet" on:click=move |_| ctx.accepted_authorship.set(true)>"Write anyway"</button>

@@ -37,7 +37,7 @@ pub(super) fn ReviewBar() -> impl IntoView {
     view! {
         <Title text=move || format!("{} · D-{design} P-{number}", window_title.get())/>
         <header class="review-bar">
-            <DrawerButtons outline="Outline and checks"/>
+            <DrawerButtons outline="Outline and status"/>
             <Breadcrumbs/>
             <h1 title=title>{title}</h1>
             <Status/>
@@ -79,7 +79,7 @@ fn Status() -> impl IntoView {
     let page = expect_context::<ProposalPageContext>().page;
     let status = Memo::new(move |_| page.with(ProposalPage::status));
     view! {
-        <button type="button" class="bar-status" popovertarget="checks" title="Checks and reviewers" data-command="Checks and reviewers">
+        <button type="button" class="bar-status" popovertarget="checks" title="Status and reviewers" data-command="Status and reviewers">
             {move || view! { <StatusBadge status=status.get()/> }}
         </button>
         <Show when=move || page.with(|page| page.restricted)><Badge tone=Tone::Warning text="Restricted"/></Show>
@@ -105,11 +105,11 @@ fn ThreadsButton() -> impl IntoView {
             class="button quiet drawer-only to-threads"
             aria-controls="threads"
             aria-expanded=move || margin.drawer_open.get().to_string()
-            data-command="Threads"
+            data-command="Comments"
             on:click=toggle
         >
             <Icon name="message-square"/>
-            <span class="aside">"Threads "</span>
+            <span class="aside">"Comments "</span>
             {move || Some(open()).filter(|open| *open > 0)}
         </button>
     }

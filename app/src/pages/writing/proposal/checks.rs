@@ -27,7 +27,7 @@ pub(super) fn Checks() -> impl IntoView {
     let board = use_board();
     let waiting = move || board.error().map_or_else(|| view! { <Skeleton/> }.into_any(), |error| view! { <ErrorView error/> }.into_any());
     view! {
-        <section class="popover checks" id="checks" popover="auto" aria-label="Checks and reviewers">
+        <section class="popover checks" id="checks" popover="auto" aria-label="Status and reviewers">
             <Show when=move || board.with(Option::is_some) fallback=waiting><LoadedChecks/></Show>
         </section>
     }

@@ -164,7 +164,7 @@ impl ProposalPageContext {
         }
         // The user who created the proposal already knows.
         if let Some(toasts) = toasts.filter(|_| !untrack(|| self.is_author())) {
-            toasts.show("You are now an author of this proposal, so your approval will not count.");
+            toasts.show("You are now an author of this text, so your approval will not count.");
         }
         self.page.refetch();
     }

@@ -163,8 +163,8 @@ fn open_design(summary: FieldDraft) -> Callback<MergeResult> {
         summary.discard();
         open.set(false);
         ctx.refresh();
-        if let Some(rest) = rest {
-            toasts.show(format!("Later changes moved to P-{rest}."));
+        if rest.is_some() {
+            toasts.show("Later changes moved to a new proposal.");
         }
         let design = ctx.page.with_untracked(|page| page.design_number);
         navigate(&ctx.team.with_value(|team| links::design(team, design)), NavigateOptions::default());

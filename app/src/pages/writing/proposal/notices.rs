@@ -56,9 +56,10 @@ fn StateNotices() -> impl IntoView {
             let merged = page.merged_version.map(|version| {
                 let link = ctx.team.with_value(|team| links::decision(team, page.design_number, version));
                 let design = ctx.team.with_value(|team| links::design(team, page.design_number));
+                let merged = if version == 1 { "Merged. ".to_owned() } else { format!("Merged as amendment v{version}. ") };
                 view! {
                     <Notice tone=Tone::Success>
-                        "Merged as version " {version} ". " <a href=link>"Read the decision"</a> " · " <a href=design>"Read the accepted text"</a>
+                        {merged} <a href=link>"Read the decision"</a> " · " <a href=design>"Read the accepted text"</a>
                     </Notice>
                 }
             });
@@ -74,7 +75,7 @@ fn closed_notice(page: &ProposalPage) -> Option<AnyView> {
         let how = page.closed_as.map_or("Closed", ClosedAs::label);
         let reason = page.close_reason.as_deref().filter(|reason| !reason.is_empty());
         let closed = reason.map_or_else(|| format!("{how}."), |reason| format!("{how}: {reason}"));
-        let next = if page.archived { ARCHIVED } else { "This proposal can be reopened." };
+        let next = if page.archived { ARCHIVED } else { "It can be reopened." };
         view! { <Notice><p>{closed}</p><p class="small muted">{next}</p></Notice> }.into_any()
     })
 }
@@ -88,7 +89,7 @@ fn status_messages(page: &ProposalPage) -> Vec<String> {
         sentences.push(format!("{} put the text on hold. No one can edit until it is released or merged.", holder.name));
     }
     if page.state.is_open() && page.base < page.version {
-        sentences.push(format!("Version {} was accepted. Its changes are being added to this proposal.", page.version));
+        sentences.push(format!("Amendment v{} was merged. Its changes are being added to this proposal.", page.version));
     }
     sentences
 }

@@ -54,8 +54,10 @@ fn TextFrame(reading: Reading, changes: u32, is_commentable: bool, children: Chi
     });
     let note = match reading.to {
         _ if is_commentable => None,
-        ComparisonSide::Suggested => Some("This preview includes all open suggestions that still apply. To comment, go to the live text."),
-        _ => Some("This version is read-only. To comment, go to the live text."),
+        ComparisonSide::Suggested => {
+            Some("This preview includes all open suggestions that still apply. To comment, go to the latest text.")
+        }
+        _ => Some("This text is read-only. To comment, go to the latest text."),
     };
     view! {
         {note.map(|words| view! { <Notice>{words}</Notice> })}

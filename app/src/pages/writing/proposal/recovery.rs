@@ -38,7 +38,7 @@ impl RejectedChanges {
         match self.reason {
             _ if self.status == SaveStatus::TooLarge => "They make the text too large to save.".into(),
             Some(RejectionReason::SignedOut) => "You are signed out. Sign in and come back to save them.".into(),
-            Some(RejectionReason::Access | RejectionReason::Gone) => "This proposal is no longer available to you.".into(),
+            Some(RejectionReason::Access | RejectionReason::Gone) => "This text is no longer available to you.".into(),
             _ => page.read_only_reason().unwrap_or_else(|| "The server cannot accept them right now.".into()),
         }
     }

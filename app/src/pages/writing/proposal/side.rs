@@ -46,7 +46,7 @@ pub(crate) fn Side() -> impl IntoView {
         <Finish outline/>
         <Checks/>
         // In a narrow window the same element is a drawer.
-        <aside class="side" id="outline" popover="auto" aria-label="Outline and checks" node_ref=element>
+        <aside class="side" id="outline" popover="auto" aria-label="Outline and status" node_ref=element>
             <button type="button" class="button quiet phone-only" popovertarget="navigation"><Icon name="panel-left"/>"Menu"</button>
             <SideOutline outline close/>
             <ThingsLeft/>
@@ -72,7 +72,7 @@ fn ThingsLeft() -> impl IntoView {
     });
     let heading = move || match needs.with(|needs| needs.as_ref().map(Vec::len)) {
         Some(0) if state.get() == ProposalState::InReview => "Ready to merge".to_owned(),
-        None | Some(0) => "Checks and reviewers".to_owned(),
+        None | Some(0) => "Status and reviewers".to_owned(),
         Some(1) => "1 thing left".to_owned(),
         Some(count) => format!("{count} things left"),
     };

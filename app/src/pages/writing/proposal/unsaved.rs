@@ -33,7 +33,12 @@ pub(super) fn UnsavedChanges(
             event.prevent_default();
         }
     };
-    let name = move || ctx.page.with(|page| format!("D-{}-P-{}.md", page.design_number, page.number));
+    let name = move || {
+        ctx.page.with(|page| match page.number {
+            1 => format!("D-{}.md", page.design_number),
+            number => format!("D-{}-P-{number}.md", page.design_number),
+        })
+    };
     let download = move |_| {
         let mut text = String::new();
         untrack(|| mount_point.with_mounted(|editor| text = editor.text()));

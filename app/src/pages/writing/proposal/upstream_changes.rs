@@ -21,7 +21,7 @@ pub(super) fn UpstreamChangesNotice(arrived: IncomingChanges) -> impl IntoView {
     view! {
         <Notice tone=Tone::Accent>
             <p>
-                "Version " {to} " was accepted and is now part of this text. "
+                "Amendment v" {to} " was merged and is now part of this text. "
                 <a href=theirs>"What it changed"</a> " · " <a href=all>"All changes since revision " {newest}</a>
             </p>
             {outdated_approvals.map(|outdated_approvals| view! { <p>{outdated_approvals}</p> })}

@@ -137,10 +137,12 @@ pub(super) fn text_name(side: ComparisonSide, page: &ProposalPage) -> String {
     match side {
         Accepted => "Accepted text".into(),
         Revision(number) => format!("Revision {number}"),
-        Live if page.state.is_open() => "Live text".into(),
+        Live if page.state.is_open() => "Latest".into(),
         Live => "Final text".into(),
         Suggested => "With suggestions".into(),
-        Version(number) => format!("Version {number}"),
+        Version(0) => "Empty text".into(),
+        Version(1) => "First accepted text".into(),
+        Version(number) => format!("Amendment v{number}"),
         ComparisonSide::At(_) => "Earlier text".into(),
     }
 }

@@ -20,7 +20,7 @@ impl InboxDetail {
         let architecture = self.architecture.as_ref().map(|changes| format!(" (architecture: {changes})")).unwrap_or_default();
         match (reason, self.verdict) {
             (InboxReason::ReviewRequested, _) if self.nudged => format!("nudged you to review {revision}"),
-            (InboxReason::Nudged, _) if self.handed.is_some() => "handed this proposal over to you".into(),
+            (InboxReason::Nudged, _) if self.handed.is_some() => "handed this over to you".into(),
             (InboxReason::Nudged, _) => format!("is waiting for the next step on {revision}"),
             (InboxReason::DesignChanged, _) => self.describe_change(&revision),
             (InboxReason::FollowUp, _) => self.describe_follow_up(),
@@ -77,9 +77,9 @@ impl InboxDetail {
     fn describe_arrival(&self) -> String {
         let version = self.version.unwrap_or_default();
         match self.arrival {
-            None => format!("merged version {version}, which conflicts with this proposal"),
-            Some(Arrival::Clean) => format!("merged version {version}, which is now part of this proposal"),
-            Some(Arrival::Resolved) => format!("resolved the last conflict with version {version}"),
+            None => format!("merged amendment v{version}, which conflicts with this proposal"),
+            Some(Arrival::Clean) => format!("merged amendment v{version}, which is now part of this proposal"),
+            Some(Arrival::Resolved) => format!("resolved the last conflict with amendment v{version}"),
         }
     }
 
@@ -91,10 +91,10 @@ impl InboxDetail {
             return describe_answers(count, "your");
         }
         let action = match self.handed {
-            Some(ThreadHandover::Assigned) => "assigned the discussion",
-            Some(ThreadHandover::Answered) => "answered the discussion",
+            Some(ThreadHandover::Assigned) => "asked for a follow-up",
+            Some(ThreadHandover::Answered) => "answered the point",
             Some(ThreadHandover::Reopened) => "asked for another answer",
-            None if self.started => "started a discussion",
+            None if self.started => "commented",
             None => "replied",
         };
         format!("{action} {}", self.describe_subject())
@@ -131,7 +131,7 @@ impl InboxDetail {
     fn describe_subject(&self) -> String {
         match self.quote.as_deref().filter(|quote| !quote.trim().is_empty()) {
             Some(quote) => format!("on “{}”", truncate_quote(quote, MAX_QUOTE_CHARS)),
-            None => "on the whole proposal".into(),
+            None => "on the whole text".into(),
         }
     }
 }

@@ -30,17 +30,17 @@ fn every_reason_makes_a_sentence_after_a_name() {
         (InboxReason::Mentioned, InboxDetail { group: Some("security".into()), ..on(None) }, "mentioned @security in revision 2"),
         (InboxReason::Mentioned, quoting(false), "mentioned you on “the ledger is”"),
         (InboxReason::Reply, quoting(false), "replied on “the ledger is”"),
-        (InboxReason::Reply, quoting(true), "started a discussion on “the ledger is”"),
-        (InboxReason::Reply, InboxDetail::default(), "replied on the whole proposal"),
+        (InboxReason::Reply, quoting(true), "commented on “the ledger is”"),
+        (InboxReason::Reply, InboxDetail::default(), "replied on the whole text"),
         (
             InboxReason::Reply,
             InboxDetail { handed: Some(ThreadHandover::Assigned), ..quoting(false) },
-            "assigned the discussion on “the ledger is”",
+            "asked for a follow-up on “the ledger is”",
         ),
         (
             InboxReason::Reply,
             InboxDetail { handed: Some(ThreadHandover::Answered), ..quoting(false) },
-            "answered the discussion on “the ledger is”",
+            "answered the point on “the ledger is”",
         ),
         (
             InboxReason::Reply,

@@ -177,12 +177,12 @@ fn who_can_approve(facts: &GateFacts, unapproved: &[&Coverage<'_>]) -> String {
     let requested: Vec<&Person> =
         facts.awaited_reviewers.iter().filter(|person| !facts.is_author(person.id) && !done(person) && !forward.contains(person)).collect();
     let who = match requested.len() {
-        0 => "Anyone who may comment and has not written in this proposal can approve it.".into(),
+        0 => "Anyone who may comment and has not written in this text can approve it.".into(),
         1 => {
-            format!("{} was asked to review. Anyone else who has not written in this proposal can also approve it.", list_names(requested))
+            format!("{} was asked to review. Anyone else who has not written in this text can also approve it.", list_names(requested))
         }
         _ => {
-            format!("{} were asked to review. Anyone else who has not written in this proposal can also approve it.", list_names(requested))
+            format!("{} were asked to review. Anyone else who has not written in this text can also approve it.", list_names(requested))
         }
     };
     if forward.is_empty() {

@@ -31,6 +31,7 @@ impl Requirement {
     /// Returns it as pages say it. The ids of the architecture's rules are for programs and for the architecture's own page.
     #[must_use]
     pub fn for_page(mut self) -> Self {
+        super::requirements::reword_stored(&mut self);
         if self.name == RequirementName::NoArchitectureError {
             self.why = without_rule_ids(&self.why);
             if !self.who.is_empty() {

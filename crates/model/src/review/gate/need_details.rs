@@ -15,9 +15,9 @@ pub(super) fn detail(name: RequirementName, facts: &GateFacts, me: AccountId) ->
         RequirementName::InReview => "Nobody can approve a draft.".into(),
         RequirementName::AuthorsKnown => "Until then, any approval might be an author’s.".into(),
         RequirementName::BaseCurrent if facts.base < facts.version => {
-            format!("Quorum is adding version {} to this proposal.", facts.version)
+            format!("Quorum is adding amendment v{} to this proposal.", facts.version)
         }
-        RequirementName::BaseCurrent => format!("Version {} was accepted after revision {newest}.", facts.version),
+        RequirementName::BaseCurrent => format!("Amendment v{} was merged after revision {newest}.", facts.version),
         RequirementName::ConflictsResolved if facts.conflicts.open > 0 => "The accepted text has changed there too.".into(),
         RequirementName::ConflictsResolved => format!("A conflict was resolved after revision {newest}."),
         RequirementName::TextAsRevised => format!("The text or title has changed since revision {newest}."),

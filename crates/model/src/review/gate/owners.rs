@@ -52,10 +52,10 @@ fn who_can_approve(facts: &GateFacts, pending: &[&Owner]) -> String {
     let (vacant, authors): (Vec<&Owner>, Vec<&Owner>) = unable.iter().copied().partition(|owner| owner.accounts.is_empty());
     let (groups, people): (Vec<&Owner>, Vec<&Owner>) = authors.into_iter().partition(|owner| owner.name.starts_with('@'));
     if !groups.is_empty() {
-        sentences.push(format!("Everyone in {} has written in this proposal, so none of them can approve it.", owner_names(&groups)));
+        sentences.push(format!("Everyone in {} has written in this text, so none of them can approve it.", owner_names(&groups)));
     }
     if !people.is_empty() {
-        sentences.push(format!("{} wrote in this proposal and cannot approve it.", owner_names(&people)));
+        sentences.push(format!("{} wrote in this text and cannot approve it.", owner_names(&people)));
     }
     if !vacant.is_empty() {
         sentences.push(format!("No one can approve for {} right now.", owner_names(&vacant)));

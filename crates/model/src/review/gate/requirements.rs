@@ -7,6 +7,23 @@ use crate::proposal::ProposalState;
 use crate::review::Verdict;
 use crate::sentence::{join_with_others, list_names};
 
+const NOTHING_ACCEPTED: &str = "The design has no accepted text yet.";
+const UP_TO_DATE: &str = "It is based on the latest accepted text.";
+
+/// Rewords a requirement that an older decision has stored, because the record itself never changes.
+pub(super) fn reword_stored(requirement: &mut Requirement) {
+    let Requirement { name, why, who, .. } = requirement;
+    match name {
+        RequirementName::NoBlockingThread => {
+            *why = why.replace("blocking thread", "blocking point");
+            *who = who.replace("a thread", "a point");
+        }
+        RequirementName::BaseCurrent if why.starts_with("It is based on") => *why = UP_TO_DATE.into(),
+        RequirementName::BaseCurrent if why.starts_with("The design has no") => *why = NOTHING_ACCEPTED.into(),
+        _ => {}
+    }
+}
+
 pub(super) fn met(name: RequirementName, why: impl Into<String>) -> Requirement {
     Requirement { name, state: RequirementStatus::Met, why: why.into(), who: String::new(), overridden: None, until: None }
 }
@@ -28,7 +45,7 @@ pub(super) fn in_review(facts: &GateFacts) -> Requirement {
         (ProposalState::InReview | ProposalState::Draft, _) => {
             unmet(name, "It has not been sent for review.", "An editor can send it for review.")
         }
-        (ProposalState::Merged, _) => unmet(name, "It is already merged.", "A merged proposal cannot be changed."),
+        (ProposalState::Merged, _) => unmet(name, "It is already merged.", "A merged text cannot be changed."),
         (ProposalState::Closed, _) => unmet(name, "It is closed.", "An editor can reopen it."),
     }
 }
@@ -96,12 +113,12 @@ pub(super) fn no_blocking_thread(facts: &GateFacts) -> Requirement {
     let name = RequirementName::NoBlockingThread;
     let by = list_names(facts.blocking.iter().map(|(by, _)| by));
     let open = match facts.blocking.iter().map(|(_, count)| count).sum::<usize>() {
-        0 => return met(name, "No blocking thread is open."),
-        1 => format!("A blocking thread started by {by} is open."),
-        many => format!("{many} blocking threads are open, started by {by}."),
+        0 => return met(name, "No blocking point is open."),
+        1 => format!("A blocking point started by {by} is open."),
+        many => format!("{many} blocking points are open, started by {by}."),
     };
     if facts.policy.threads_block {
-        unmet(name, open, "Anyone who may comment can resolve a thread once it is answered.")
+        unmet(name, open, "Anyone who may comment can resolve a point once it is answered.")
     } else {
         not_applicable(name, format!("{open} Under the current rules, this does not block the merge."))
     }
@@ -131,19 +148,20 @@ pub(super) fn base_current(facts: &GateFacts) -> Requirement {
     // Edits and conflicts already ask for a new revision, in requirements that nobody can override either.
     let unchanged = facts.newest_revision().filter(|newest| facts.text_as_revised && !facts.conflicts.outdates(*newest));
     match (facts.merged_version, facts.base, facts.version) {
-        (Some(version), ..) => met(name, format!("It was merged as version {version}.")),
-        (None, 0, 0) => met(name, "The design has no accepted version yet."),
+        (Some(1), ..) => met(name, "It was merged."),
+        (Some(version), ..) => met(name, format!("It was merged as amendment v{version}.")),
+        (None, 0, 0) => met(name, NOTHING_ACCEPTED),
         (None, base, version) if base == version => match unchanged.filter(|_| facts.is_revision_behind()) {
             Some(newest) => unmet(
                 name,
-                format!("Version {version} was accepted after revision {newest} was sent."),
+                format!("Amendment v{version} was merged after revision {newest} was sent."),
                 "An editor can send a new revision, even with the same text.",
             ),
-            None => met(name, format!("It is based on the latest version, version {version}.")),
+            None => met(name, UP_TO_DATE),
         },
         (None, _, version) => unmet(
             name,
-            format!("Version {version} was accepted in the meantime and is not in this proposal yet."),
+            format!("Amendment v{version} was merged in the meantime and is not in this proposal yet."),
             "Quorum will add it automatically. An editor can then send a new revision.",
         ),
     }

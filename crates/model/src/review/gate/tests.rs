@@ -170,10 +170,10 @@ fn the_approval_requirement_names_the_requested_reviewers() {
     let who = |requested: Vec<Person>| {
         find_requirement(&GateFacts { verdicts: vec![], awaited_reviewers: requested, ..ready() }, RequirementName::Approved).who
     };
-    let others = "Anyone else who has not written in this proposal can also approve it.";
+    let others = "Anyone else who has not written in this text can also approve it.";
     assert_eq!(who(vec![person(1)]), format!("Bo was asked to review. {others}"));
     assert_eq!(who(vec![person(1), person(2)]), format!("Bo and Cy were asked to review. {others}"));
-    assert_eq!(who(vec![person(0)]), "Anyone who may comment and has not written in this proposal can approve it.");
+    assert_eq!(who(vec![person(0)]), "Anyone who may comment and has not written in this text can approve it.");
 }
 
 #[test]
@@ -181,9 +181,9 @@ fn the_approval_requirement_names_approvals_that_can_be_carried_forward() {
     let editorial = vec![EditorialRevision { number: 2, by: person(0) }];
     let given = vec![submitted(1, Verdict::Approve, 1), submitted(0, Verdict::Approve, 1)];
     let who = |editorial| find_requirement(&GateFacts { verdicts: given.clone(), editorial, ..ready() }, RequirementName::Approved).who;
-    let anybody = "Anyone who may comment and has not written in this proposal can approve it.";
+    let anybody = "Anyone who may comment and has not written in this text can approve it.";
     assert_eq!(who(editorial), format!("Only the wording has changed, so Bo can carry their approval forward. {anybody}"));
-    assert_eq!(who(vec![]), "Bo was asked to review. Anyone else who has not written in this proposal can also approve it.");
+    assert_eq!(who(vec![]), "Bo was asked to review. Anyone else who has not written in this text can also approve it.");
 }
 
 #[test]
@@ -219,7 +219,7 @@ fn a_policy_can_require_more_approvals() {
     assert_met(GateFacts { verdicts: vec![late.clone(), bo], ..two() }, Name, false, why);
     let why = "Cy approved revision 1, but it has changed since. Revision 2 is not approved yet. 2 approvals are needed.";
     assert_met(GateFacts { verdicts: vec![late], ..two() }, Name, false, why);
-    let anyone = "Anyone who may comment and has not written in this proposal can approve it.";
+    let anyone = "Anyone who may comment and has not written in this text can approve it.";
     assert_eq!(find_requirement(&two(), Name).who, anyone, "Bo has already approved");
 }
 
@@ -262,7 +262,7 @@ fn a_requirement_that_the_policy_turns_off_is_reported_but_does_not_block() {
     let facts = GateFacts { policy, verdicts: given, blocking: vec![(person(3), 1)], ..ready() };
     let changes = "Cy requested changes on revision 2. Under the current rules, this does not block the merge.";
     assert_state(&facts, RequirementName::NoChangesRequested, RequirementStatus::NotApplicable, changes);
-    let blocking = "A blocking thread started by Di is open. Under the current rules, this does not block the merge.";
+    let blocking = "A blocking point started by Di is open. Under the current rules, this does not block the merge.";
     assert_state(&facts, RequirementName::NoBlockingThread, RequirementStatus::NotApplicable, blocking);
     assert!(Gate::evaluate(&facts).is_met());
 }
@@ -306,10 +306,10 @@ fn only_matters_of_opinion_can_be_overridden() {
 #[test]
 fn blocking_threads_are_counted_and_their_starters_named() {
     use RequirementName::NoBlockingThread as Name;
-    assert_met(ready(), Name, true, "No blocking thread is open.");
-    assert_met(GateFacts { blocking: vec![(person(1), 1)], ..ready() }, Name, false, "A blocking thread started by Bo is open.");
+    assert_met(ready(), Name, true, "No blocking point is open.");
+    assert_met(GateFacts { blocking: vec![(person(1), 1)], ..ready() }, Name, false, "A blocking point started by Bo is open.");
     let three = vec![(person(1), 2), (person(2), 1)];
-    assert_met(GateFacts { blocking: three, ..ready() }, Name, false, "3 blocking threads are open, started by Bo and Cy.");
+    assert_met(GateFacts { blocking: three, ..ready() }, Name, false, "3 blocking points are open, started by Bo and Cy.");
 }
 
 #[test]
@@ -323,10 +323,15 @@ fn the_text_must_match_the_newest_revision() {
 #[test]
 fn the_base_must_be_the_designs_newest_version() {
     use RequirementName::BaseCurrent as Name;
-    assert_met(ready(), Name, true, "It is based on the latest version, version 3.");
-    assert_met(GateFacts { base: 0, version: 0, ..ready() }, Name, true, "The design has no accepted version yet.");
-    assert_met(GateFacts { version: 4, ..ready() }, Name, false, "Version 4 was accepted in the meantime and is not in this proposal yet.");
-    assert_met(GateFacts { version: 4, merged_version: Some(4), ..ready() }, Name, true, "It was merged as version 4.");
+    assert_met(ready(), Name, true, "It is based on the latest accepted text.");
+    assert_met(GateFacts { base: 0, version: 0, ..ready() }, Name, true, "The design has no accepted text yet.");
+    assert_met(
+        GateFacts { version: 4, ..ready() },
+        Name,
+        false,
+        "Amendment v4 was merged in the meantime and is not in this proposal yet.",
+    );
+    assert_met(GateFacts { version: 4, merged_version: Some(4), ..ready() }, Name, true, "It was merged as amendment v4.");
 }
 
 /// Returns a person's last verdict that is not a comment.

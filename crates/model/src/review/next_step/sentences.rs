@@ -37,7 +37,7 @@ impl StepFacts {
             Step::Review => format!("review revision {revision}"),
             Step::Check => "check the answers".into(),
             Step::AskReviewer => "ask a reviewer".into(),
-            Step::MeetChecks => "meet the remaining checks".into(),
+            Step::MeetChecks => "do the things that are left".into(),
             Step::MergeLater => "merge it after the time for comments".into(),
         }
     }

@@ -66,8 +66,8 @@ fn an_author_is_told_what_the_proposal_needs_from_them() {
         (StepFacts { is_edited: true, points: vec![points(BO, 2)], ..sent() }, "Next: answer 2 points and send revision 2"),
         (StepFacts { points: vec![points(ADA, 1)], ..with_bo() }, "Waiting for Bo to review revision 1"),
         (StepFacts { verdicts: vec![given(CY, RequestChanges, 1)], ..with_bo() }, "Next: make the requested changes"),
-        (StepFacts { obstacle: Some(Obstacle::Check), ..with_bo() }, "Next: meet the remaining checks"),
-        (StepFacts { obstacle: Some(Obstacle::Objection), ..sent() }, "Next: meet the remaining checks"),
+        (StepFacts { obstacle: Some(Obstacle::Check), ..with_bo() }, "Next: do the things that are left"),
+        (StepFacts { obstacle: Some(Obstacle::Objection), ..sent() }, "Next: do the things that are left"),
         (StepFacts { obstacle: Some(Obstacle::CommentTime), ..sent() }, "Next: merge it after the time for comments"),
         (StepFacts { obstacle: None, points: vec![points(BO, 1)], ..with_bo() }, "Next: merge it"),
     ] {

@@ -123,9 +123,9 @@ impl Service {
 
 /// Checks that a suggestion can be accepted, and returns its proposal. Accepting it twice changes nothing.
 fn require_acceptable(row: &SuggestionRow, edition: Option<i32>) -> Result<ProposalId> {
-    let proposal = row.proposal.ok_or_else(|| {
-        Error::conflict("merged", "The proposal was merged without this suggestion. Open a new proposal to make this change.")
-    })?;
+    let proposal = row
+        .proposal
+        .ok_or_else(|| Error::conflict("merged", "The text was merged without this suggestion. Propose it as a change instead."))?;
     match row.state {
         SuggestionState::Rejected | SuggestionState::Withdrawn => Err(already_decided(row.state)),
         SuggestionState::Open | SuggestionState::Accepted => {
@@ -143,13 +143,13 @@ fn require_edition(row: &SuggestionRow, edition: i32) -> Result<()> {
 }
 
 pub(super) fn no_suggestion() -> Error {
-    Error::conflict("no-suggestion", "This thread has no suggestion. Reply to it or resolve it.")
+    Error::conflict("no-suggestion", "This comment has no suggestion. Reply to it or resolve it.")
 }
 
 pub(super) fn already_decided(state: SuggestionState) -> Error {
     let message = match state {
         SuggestionState::Accepted => "This suggestion has already been accepted.",
-        SuggestionState::Rejected => "This suggestion was rejected. Reopen its thread first.",
+        SuggestionState::Rejected => "This suggestion was rejected. Reopen it first.",
         SuggestionState::Withdrawn | SuggestionState::Open => "This suggestion was withdrawn by its author.",
     };
     Error::conflict("decided", message)

@@ -74,7 +74,7 @@ impl Handle<MoveSuggestionToDrafts> for Service {
             return Err(Error::conflict("discussed", "This suggestion already has replies, so it must stay visible."));
         }
         if row.proposal.is_none() {
-            return Err(Error::conflict("merged", "This proposal is merged, so you can no longer add the suggestion to a review."));
+            return Err(Error::conflict("merged", "This text is merged, so you can no longer add the suggestion to a review."));
         }
         let edits: Vec<EditRow> =
             db::suggestions::list_edits(&mut *change.tx, &[thread]).await?.into_iter().map(|(_, edit)| edit).collect();

@@ -226,7 +226,7 @@ async fn withdraw(change: &mut Change, thread: ThreadId) -> sqlx::Result<()> {
 }
 
 pub(super) fn too_many_threads() -> Error {
-    Error::conflict("too-many-threads", "This proposal has reached the limit of 500 open threads. Resolve some before you suggest more.")
+    Error::conflict("too-many-threads", "This text has reached the limit of 500 open comments. Resolve some before you suggest more.")
 }
 
 /// The id that a device chose for a suggestion belongs to another thread.

@@ -32,7 +32,7 @@ impl Handle<AskAboutPassage> for Service {
         AskAboutPassage { team, number, version, from, to, body }: AskAboutPassage,
     ) -> Result<ThreadId> {
         let (grant, design) = self.authorize_design(caller, &team, number, Permission::Discuss).await?;
-        let not_accepted = || Error::conflict("not-accepted-yet", "This text is not accepted yet. Comment in its proposal instead.");
+        let not_accepted = || Error::conflict("not-accepted-yet", "This text is not accepted yet. Comment on its draft instead.");
         let proposal = db::debates::find_merged(&self.db, design, version).await?.ok_or_else(not_accepted)?;
         self.charge(caller, Cost::Comment)?;
         let body = &self.prepare_comment(grant.team, &body).await?;
@@ -57,7 +57,7 @@ impl Service {
 pub(super) async fn ask(change: &mut Change, context: &ProposalContext, located: LocatedPassage, body: &str) -> Result<ThreadId> {
     let (proposal, by) = (context.proposal, change.by.account);
     if db::debates::count_open(&mut *change.tx, proposal).await? >= MAX_OPEN_THREADS {
-        return Err(Error::conflict("too-many-threads", "This text has reached the limit of 500 open threads. Resolve some first."));
+        return Err(Error::conflict("too-many-threads", "This text has reached the limit of 500 open comments. Resolve some first."));
     }
     let id = ThreadId(fresh_id());
     let row = new_row(change, context, id, Kind::Question, &located).await?;

@@ -26,7 +26,7 @@ impl Handle<AnswerThread> for Service {
         let authors = authors(&mut *change.tx, &context, i64::MAX).await?;
         let answered_by = row.answered.as_ref().and_then(|person| person.id);
         if !row.turn_state().whose_turn(&authors).contains(&caller.account) && answered_by != Some(caller.account) {
-            return Err(Error::forbidden("You can only do this when it is your turn in the thread. Reply instead."));
+            return Err(Error::forbidden("You can only do this when it is your turn to answer. Reply instead."));
         }
         if answered {
             db::threads::mark_answered(&mut change.tx, thread, caller.account, change.at).await?;
@@ -67,7 +67,7 @@ impl Handle<AssignThread> for Service {
 /// Refuses a resolved thread, which is no one's turn.
 pub(super) fn require_unresolved(row: &ThreadRow) -> Result<()> {
     if row.resolved.is_some() {
-        return Err(Error::conflict("resolved", "This thread is resolved. Reopen it first."));
+        return Err(Error::conflict("resolved", "This comment is resolved. Reopen it first."));
     }
     Ok(())
 }

@@ -58,7 +58,7 @@ impl Handle<ListDebates> for Service {
 impl Handle<GetDebate> for Service {
     async fn handle(&self, caller: &Caller, GetDebate { team, number, version, thread }: GetDebate) -> Result<Debate> {
         let (grant, design) = self.authorize_design(caller, &team, number, Permission::Read).await?;
-        let not_merged = || Error::conflict("not-merged", "The linked thread is not in a merged proposal of this design.");
+        let not_merged = || Error::conflict("not-merged", "The linked comment is not on a merged text of this design.");
         let debate = db::debates::list(&self.db, design, Some(thread), 1).await?.pop().ok_or_else(not_merged)?;
         let row = db::threads::find(&self.db, thread).await?.ok_or_else(not_merged)?;
         self.charge(caller, Cost::Placement)?;

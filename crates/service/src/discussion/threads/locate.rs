@@ -33,7 +33,7 @@ pub(crate) struct LocatedPassage {
     pub passage: Passage,
     /// The text it was found in.
     pub text: String,
-    /// The revision that `text` belongs to; `None` for the live text or an accepted version.
+    /// The revision that `text` belongs to; `None` for the live text or an accepted text.
     pub revision: Option<i32>,
 }
 
@@ -76,7 +76,7 @@ impl Service {
         Ok(LocatedPassage { range: None, passage: Passage::default(), text: live.text, revision: None })
     }
 
-    /// Loads a revision or an accepted version.
+    /// Loads a revision or an accepted text.
     async fn load_frozen(&self, proposal: ProposalId, side: ComparisonSide) -> Result<FrozenText> {
         match side {
             ComparisonSide::Revision(number) => {
@@ -89,7 +89,7 @@ impl Service {
                 let (version, state) = version.zip(state).ok_or_else(|| Error::not_found("version"))?;
                 Ok(FrozenText { revision: None, text: version.text, state })
             }
-            _ => Err(Error::invalid("place", "Choose a revision or an accepted version. Other texts can still change.")),
+            _ => Err(Error::invalid("place", "Choose a revision or an accepted text. Other texts can still change.")),
         }
     }
 
@@ -112,7 +112,7 @@ pub(crate) fn decode_position(encoded: &str) -> Result<Vec<u8>> {
 
 /// An immutable text with its Yjs state.
 struct FrozenText {
-    /// `None` for an accepted version.
+    /// `None` for an accepted text.
     revision: Option<i32>,
     text: String,
     state: Vec<u8>,
@@ -139,14 +139,14 @@ async fn located_in(text: String, range: AnchorRange, (from, to): (u32, u32), re
 
 fn require_selection((from, to): (u32, u32)) -> Result<()> {
     if from >= to {
-        return Err(Error::invalid("place", "Select some text to comment on, or comment on the whole proposal."));
+        return Err(Error::invalid("place", "Select some text to comment on, or comment on the whole text."));
     }
     Ok(())
 }
 
 fn check_length((from, to): (u32, u32)) -> Result<()> {
     if to - from > MAX_PASSAGE_UNITS {
-        return Err(Error::invalid("place", "Select a shorter passage, or comment on the whole proposal."));
+        return Err(Error::invalid("place", "Select a shorter passage, or comment on the whole text."));
     }
     Ok(())
 }

@@ -62,7 +62,7 @@ pub(crate) async fn check_comment_limit(db: impl PgExecutor<'_>, thread: ThreadI
     if db::comments::list_participants(db, thread).await?.1 >= MAX_COMMENTS {
         return Err(Error::conflict(
             "too-many-comments",
-            "This thread has reached the limit of 500 comments. Summarise it in a new thread.",
+            "This comment has reached the limit of 500 replies. Summarise them in a new comment.",
         ));
     }
     Ok(())

@@ -31,7 +31,7 @@ impl Handle<SetThreadKind> for Service {
         let (grant, _) = self.authorize_thread(caller, thread, Permission::Judge).await?;
         let (mut change, _, row) = self.change_thread(grant, thread).await?;
         if row.by.id != Some(caller.account) && !change.by.role.may(Permission::Administer) {
-            return Err(Error::forbidden("Only the person who started this thread, or an admin, can change its kind."));
+            return Err(Error::forbidden("Only the person who wrote this comment, or an admin, can change how it is marked."));
         }
         db::threads::update_kind(&mut change.tx, thread, kind).await?;
         if row.kind != kind {

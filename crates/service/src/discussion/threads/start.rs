@@ -58,11 +58,15 @@ impl Handle<StartThread> for Service {
 impl Handle<AttachThread> for Service {
     async fn handle(&self, caller: &Caller, AttachThread { thread, place: target, quote }: AttachThread) -> Result<()> {
         let (grant, row) = self.authorize_thread(caller, thread, Permission::Discuss).await?;
-        let proposal = row.proposal.ok_or_else(|| Error::conflict("merged", "This thread is on the accepted text and cannot be moved."))?;
+        let proposal =
+            row.proposal.ok_or_else(|| Error::conflict("merged", "This comment is on the accepted text and cannot be moved."))?;
         let located = self.locate(proposal, &target, &quote).await?;
         let (mut change, _, row) = self.change_thread(grant, thread).await?;
         if !row.detached {
-            return Err(Error::conflict("not-detached", "This thread is attached to its passage again. Start a new thread for this text."));
+            return Err(Error::conflict(
+                "not-detached",
+                "This comment is attached to its passage again. Write a new comment on this text.",
+            ));
         }
         db::threads::attach(&mut change.tx, thread, located.range.as_ref(), &located.passage).await?;
         change.commit().await
@@ -89,7 +93,7 @@ pub(crate) async fn check_thread_limit(tx: &mut PgConnection, proposal: Proposal
     if db::threads::count_open(&mut *tx, proposal).await? + more > MAX_OPEN_THREADS {
         return Err(Error::conflict(
             "too-many-threads",
-            "This proposal has reached the limit of 500 open threads. Resolve some before you start another.",
+            "This text has reached the limit of 500 open comments. Resolve some before you add another.",
         ));
     }
     Ok(())

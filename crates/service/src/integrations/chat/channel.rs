@@ -47,7 +47,8 @@ fn compose(news: &News, links: &Links, team: &str) -> Option<Paragraph> {
         }
         MERGED => {
             let version = news.version?;
-            let text = format!("{actor} merged revision {}. It is accepted as version {version}.", news.revision?);
+            let outcome = if version == 1 { "The design is accepted".into() } else { format!("It is amendment v{version}") };
+            let text = format!("{actor} merged revision {}. {outcome}.", news.revision?);
             (format!("{design}/decisions/{version}"), text, news.summary.clone())
         }
         CLOSED => {

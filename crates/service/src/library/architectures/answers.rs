@@ -44,7 +44,7 @@ fn edit_for(text: &str, name: &FindingName, edit: &dyn Fn(&Model, &Finding) -> O
             && model.name(found.element) == name.element
     };
     Analysis::new(&model).findings.iter().filter(is_named).find_map(|found| edit(&model, found)).ok_or_else(|| {
-        Error::conflict("finding-gone", "The live text no longer has this finding. Somebody may have answered, accepted or fixed it.")
+        Error::conflict("finding-gone", "The latest text no longer has this finding. Somebody may have answered, accepted or fixed it.")
     })
 }
 

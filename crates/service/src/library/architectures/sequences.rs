@@ -30,10 +30,10 @@ impl Handle<AddSequenceFlow> for Service {
     async fn handle(&self, caller: &Caller, AddSequenceFlow { proposal, diagram }: AddSequenceFlow) -> Result<ArchitectureEdit> {
         let plan = move |text: &str| {
             let place = find_diagram(text, &diagram).ok_or_else(|| {
-                Error::conflict("diagram-gone", "The live text does not have this diagram, or has it in a quotation. Analyse it there.")
+                Error::conflict("diagram-gone", "The latest text does not have this diagram, or has it in a quotation. Analyse it there.")
             })?;
             let block = convert_in(text, &diagram, Some(place.end))?.block;
-            let block = block.ok_or_else(|| Error::conflict("flow-exists", "The live text already has this flow."))?;
+            let block = block.ok_or_else(|| Error::conflict("flow-exists", "The latest text already has this flow."))?;
             Ok(Edit { from: place.end, to: place.end, insert: place.insertion(&block) })
         };
         self.edit_or_suggest(caller, proposal, plan).await

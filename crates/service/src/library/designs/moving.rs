@@ -105,10 +105,7 @@ impl Service {
 async fn require_settled(change: &mut Change, design: DesignId) -> Result<i32> {
     let version = db::designs::find(&mut *change.tx, design).await?.map_or(0, |design| design.version);
     if version == 0 {
-        return Err(Error::conflict(
-            "not-accepted",
-            "Only an accepted text can move. Export this proposal and import it in the other team.",
-        ));
+        return Err(Error::conflict("not-accepted", "Only an accepted text can move. Export this draft and import it in the other team."));
     }
     if !db::proposals::list_open(&mut *change.tx, design).await?.is_empty() {
         return Err(Error::conflict("open-proposals", "Open proposals cannot move with a design. Merge or close them first."));

@@ -139,7 +139,7 @@ async fn apply_changes(state: &[u8], version: i32, changes: InitialChanges, max_
 
 /// Two proposals on the empty version 0 would share no text, so merging one would insert its text next to the other's.
 fn not_accepted_yet() -> Error {
-    Error::conflict("not-accepted-yet", "This design has no accepted text to change yet. Edit or reopen its first proposal instead.")
+    Error::conflict("not-accepted-yet", "This design has no accepted text to change yet. Edit or reopen the design instead.")
 }
 
 /// An empty proposal would wrongly suggest that something was saved.

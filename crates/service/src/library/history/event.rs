@@ -5,6 +5,7 @@ use db::history::NewHistoryRow;
 use model::design::DesignState;
 use model::gate::RequirementName;
 use model::ids::{AccountId, DesignId, ProposalId, TeamId};
+use model::invisible::spell_out;
 use model::policy::Policy;
 use model::practice::DesignKind;
 use model::proposal::ClosedAs;
@@ -170,41 +171,43 @@ pub(crate) enum Event {
 }
 
 impl Event {
-    /// The words after the actor's name. `proposal` is the number of the proposal that it happened to.
-    pub fn sentence(&self, proposal: Option<i32>) -> String {
-        let it = proposal.map_or_else(|| "it".to_owned(), |number| format!("P-{number}"));
+    /// The words after the actor's name. `proposal` is the title of the proposal that it happened to, if that needs naming.
+    pub fn sentence(&self, proposal: Option<&str>) -> String {
+        let it = proposal.map_or_else(|| "it".to_owned(), |title| format!("“{}”", spell_out(title)));
+        let of = proposal.map(|_| format!(" of {it}")).unwrap_or_default();
         match self {
             Self::Created { template } if template.is_empty() => "created it".into(),
             Self::Created { template } => format!("created it from the template “{template}”"),
             Self::Imported { title } => format!("imported it as “{title}”"),
             Self::Renamed { from, to } => format!("renamed it from “{from}” to “{to}”"),
-            Self::Proposed { title } => format!("opened {it}: “{title}”"),
-            Self::Sent { revision } => format!("sent revision {revision} of {it} for review"),
-            Self::Reviewed { revision, verdict } => format!("{} revision {revision} of {it}", verdict.past_tense()),
-            Self::Edited => format!("changed the text of {it}"),
-            Self::Held => format!("held the text of {it}"),
-            Self::Released => format!("released the text of {it}"),
-            Self::TextRestored { to, .. } => format!("restored the text of {it} to {to}"),
+            Self::Proposed { title } => format!("opened the proposal “{title}”"),
+            Self::Sent { revision } => format!("sent revision {revision}{of} for review"),
+            Self::Reviewed { revision, verdict } => format!("{} revision {revision}{of}", verdict.past_tense()),
+            Self::Edited => format!("changed the text{of}"),
+            Self::Held => format!("held the text{of}"),
+            Self::Released => format!("released the text{of}"),
+            Self::TextRestored { to, .. } => format!("restored the text{of} to {to}"),
             Self::Closed { reason, closed_as } => format!("{} {it}: {reason}", closed_as.map_or("closed", ClosedAs::as_str)),
             Self::Reopened => format!("reopened {it}"),
-            Self::Merged { revision, version } => format!("merged revision {revision} of {it} as version {version}"),
-            Self::Arrived { version } => format!("brought version {version} into {it}"),
+            Self::Merged { revision, version: 1 } => format!("merged revision {revision}{of}"),
+            Self::Merged { revision, version } => format!("merged revision {revision}{of} as amendment v{version}"),
+            Self::Arrived { version } => format!("brought amendment v{version} into {it}"),
             Self::ConflictResolved { version, resolution } => {
-                format!("resolved a conflict of {it} with version {version} by {}", describe_resolution(resolution))
+                format!("resolved a conflict{of} with amendment v{version} by {}", describe_resolution(resolution))
             }
             Self::StateChanged { state, successor, reason } => {
                 let successor = successor.map(|number| format!(" by D-{number}")).unwrap_or_default();
                 let colon = if reason.is_empty() { "" } else { ": " };
-                format!("marked it as {}{successor}{colon}{reason}", state.as_str())
+                format!("marked it as {}{successor}{colon}{reason}", state.label().to_lowercase())
             }
             Self::ReviewDateSet { by: Some(date) } => format!("set the re-check date to {}", say_stored_date(date)),
             Self::ReviewDateSet { by: None } => "removed the re-check date".into(),
             Self::Overrode { revision, requirement, reason } => {
-                format!("overrode “{}” for revision {revision} of {it}: {reason}", requirement.title())
+                format!("overrode “{}” for revision {revision}{of}: {reason}", requirement.title())
             }
             Self::OverrideRemoved { requirement } => format!("removed the override of “{}” for {it}", requirement.title()),
             Self::PictureSet { path, .. } => format!("changed the picture {path} in {it}"),
-            Self::AuthorsNamed { names, from_file, .. } => describe_authors(names, *from_file, &it),
+            Self::AuthorsNamed { names, from_file, .. } => describe_authors(names, *from_file, &of),
             Self::PolicySet { own: Some(policy) } => format!("gave it its own rules: a merge needs {}", policy.describe()),
             Self::PolicySet { own: None } => "switched it back to the team's rules".into(),
             Self::OwnerChanged { heading, name, owns: true, .. } => format!("made {name} an owner of “{heading}”"),
@@ -226,7 +229,7 @@ impl Event {
             Self::ReaderJoined => "added themselves as a reader".into(),
             Self::Archived => "archived it".into(),
             Self::Unarchived => "unarchived it".into(),
-            Self::Unknown { verb } => format!("did something to {it} that this version does not know ({verb})"),
+            Self::Unknown { verb } => format!("did something to {it} that this release of Quorum does not know ({verb})"),
         }
     }
 
@@ -277,9 +280,9 @@ impl Event {
     }
 }
 
-fn describe_authors(names: &[String], from_file: bool, proposal: &str) -> String {
+fn describe_authors(names: &[String], from_file: bool, of: &str) -> String {
     let who = if names.is_empty() { "no other member".into() } else { join_with_others(names.to_vec(), 0) };
-    format!("recorded that {who} wrote the text of {proposal} that {}", if from_file { "came from a file" } else { "the backup lacked" })
+    format!("recorded that {who} wrote the text{of} that {}", if from_file { "came from a file" } else { "the backup lacked" })
 }
 
 fn describe_resolution(resolution: &str) -> &'static str {

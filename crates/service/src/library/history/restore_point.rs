@@ -39,12 +39,12 @@ impl fmt::Display for RestorePoint {
         match self {
             Self::Revision { revision } => write!(f, "revision {revision}"),
             Self::Version { version: 0 } => write!(f, "the empty text"),
-            Self::Version { version } => write!(f, "version {version}, the accepted text"),
+            Self::Version { version } => write!(f, "the accepted text (v{version})"),
             Self::Seq { at: Some(at), .. } => {
                 let at = at.to_offset(UtcOffset::UTC);
                 write!(f, "how it was on {} at {:02}:{:02} UTC", say_date(at.date()), at.hour(), at.minute())
             }
-            Self::Seq { at: None, .. } => write!(f, "an earlier version"),
+            Self::Seq { at: None, .. } => write!(f, "an earlier text"),
         }
     }
 }

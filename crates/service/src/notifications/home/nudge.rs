@@ -33,7 +33,7 @@ impl Handle<Nudge> for Service {
         let turn = progress.and_then(|progress| turn_to_nudge(&progress.facts?));
         let (mut change, context) = self.change_proposal(grant, proposal).await?;
         let newest = db::revisions::find_latest(&mut *change.tx, proposal).await?.filter(|_| context.state == ProposalState::InReview);
-        let newest = newest.ok_or_else(|| Error::conflict("not-in-review", "This proposal has not been sent for review."))?;
+        let newest = newest.ok_or_else(|| Error::conflict("not-in-review", "This text has not been sent for review."))?;
         let mut people: Vec<AccountId> = turn.iter().flat_map(|turn| &turn.people).filter_map(|person| person.id).collect();
         // A turn names only the first few of those who are awaited.
         let is_review = turn.is_some_and(|turn| turn.step == Step::Review);
@@ -41,7 +41,7 @@ impl Handle<Nudge> for Service {
         awaited.retain(|account| *account != caller.account);
         people.retain(|account| *account != caller.account && !awaited.contains(account));
         if people.is_empty() && awaited.is_empty() {
-            return Err(Error::conflict("nobody-to-nudge", "This proposal is not waiting for anyone else."));
+            return Err(Error::conflict("nobody-to-nudge", "This text is not waiting for anyone else."));
         }
         if !db::home::mark_nudged(&mut change.tx, proposal, change.at - NUDGE_PAUSE, change.at).await? {
             return Err(Error::conflict("nudged-today", "Somebody has nudged within the last day. Try again tomorrow."));

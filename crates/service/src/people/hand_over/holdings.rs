@@ -68,7 +68,7 @@ impl Service {
             ("Owns sections of {}.", named(|design| design.owns_section)),
             ("Owns the changes labelled {}.", labels.iter().map(|label| format!("#{label}")).collect()),
             ("Is the only reader of {}.", named(|design| design.is_only_reader)),
-            ("Has open proposals in {}.", named(|design| design.has_proposals)),
+            ("Has drafts or open proposals in {}.", named(|design| design.has_proposals)),
             ("Has open points or follow-ups in {}.", named(|design| design.has_points)),
             ("Is asked to review {}.", named(|design| design.has_reviews)),
         ]);

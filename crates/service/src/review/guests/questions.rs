@@ -58,10 +58,10 @@ impl Service {
 
         let (mut change, context, share) = self.change_as_guest(share.id, actor).await?;
         if context.merged_version != merged {
-            return Err(Error::conflict("merged", "The proposal was merged just now. Send your question again."));
+            return Err(Error::conflict("merged", "The text was merged just now. Send your comment again."));
         }
         if db::shares::list_threads(&mut *change.tx, share.proposal, guest.account).await?.len() >= MAX_QUESTIONS {
-            return Err(Error::conflict("too-many-threads", "You have reached the limit of 50 questions. Reply to one of them instead."));
+            return Err(Error::conflict("too-many-threads", "You have reached the limit of 50 comments. Reply to one of them instead."));
         }
         check_thread_limit(&mut change.tx, share.proposal, 1).await?;
         let (id, range, passage) = (ThreadId(fresh_id()), located.range.as_ref(), &located.passage);
@@ -98,7 +98,7 @@ impl Service {
         self.charge_account(guest.account, Cost::Comment)?;
         let (mut change, context, share) = self.change_as_guest(share.id, actor).await?;
         let own = db::shares::list_threads(&mut *change.tx, share.proposal, guest.account).await?;
-        let (_, quote) = own.into_iter().find(|(id, _)| *id == thread).ok_or_else(|| Error::missing("There is no such question."))?;
+        let (_, quote) = own.into_iter().find(|(id, _)| *id == thread).ok_or_else(|| Error::missing("There is no such comment."))?;
         check_comment_limit(&mut *change.tx, thread).await?;
         // A reply by the person who asked gives the turn back.
         if db::threads::find(&mut *change.tx, thread).await?.is_some_and(|row| row.answered.is_some() && row.resolved.is_none()) {
@@ -117,8 +117,8 @@ impl Service {
     pub(crate) async fn write_reply_mail(&self, thread: ThreadId, by: &str, body: &str) -> Result<Option<Email>> {
         let Some((share, guest)) = self.find_askers_link(thread).await? else { return Ok(None) };
         let words = if share.restricted { String::new() } else { format!("{}\n\n", render::strip_mentions(body)) };
-        let text = format!("{by} has answered your question.\n\n{words}{}", self.config.links.shared(&guest.token));
-        Ok(Some(Email::plain(format!("{by} has answered your question on Quorum"), &spell_out(&text))))
+        let text = format!("{by} has answered your comment.\n\n{words}{}", self.config.links.shared(&guest.token));
+        Ok(Some(Email::plain(format!("{by} has answered your comment on Quorum"), &spell_out(&text))))
     }
 
     /// Returns the guest who began a thread, with the newest of their links that works.

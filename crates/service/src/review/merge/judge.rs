@@ -55,16 +55,16 @@ fn require_newest(newest: &RevisionRow, revision: i32) -> Result<()> {
 
 fn not_in_review(state: ProposalState) -> Error {
     let message = match state {
-        ProposalState::Merged => "This proposal is already merged.",
-        ProposalState::Closed => "This proposal was closed. An editor can reopen it.",
-        ProposalState::Draft | ProposalState::InReview => "This proposal has not been sent for review. Send it first.",
+        ProposalState::Merged => "This text is already merged.",
+        ProposalState::Closed => "This text was closed. An editor can reopen it.",
+        ProposalState::Draft | ProposalState::InReview => "This text has not been sent for review. Send it first.",
     };
     Error::conflict("not-in-review", message)
 }
 
 fn base_moved(version: i32) -> Error {
     let message = format!(
-        "Version {version} of this design was just accepted and is being applied to this text. When it appears, check it and send a new \
+        "Amendment v{version} was just merged and is being applied to this text. When it appears, check it and send a new \
          revision."
     );
     Error::conflict("base-moved", message)
@@ -79,5 +79,5 @@ fn text_moved_on(revision: i32) -> Error {
 }
 
 pub(super) fn gate_not_met(gate: &Gate) -> Error {
-    Error::conflict("gate-not-met", format!("This proposal cannot be merged yet. {}", gate.unmet_reasons()))
+    Error::conflict("gate-not-met", format!("This text cannot be merged yet. {}", gate.unmet_reasons()))
 }

@@ -44,7 +44,7 @@ impl Handle<MergeRevisionOnly> for Service {
         let from = from.ok_or_else(|| Error::not_found("proposal"))?;
         let base = self.load_side(proposal, ComparisonSide::Revision(revision)).await?.markdown;
         let edited = self.load_side(proposal, later).await?.markdown;
-        let why = format!("Edits made in P-{} after revision {revision}, which was merged without them.", from.number);
+        let why = format!("Edits made after revision {revision}, which was merged without them.");
         let draft = ProposalDraft { title: &from.title, why: &why, changes: Some(InitialChanges { base, edited }), pictures };
         let OpenedProposal { number, .. } = self.fork_proposal(grant, from.design, draft).await?;
         merged.map(|merged| MergeResult { rest: Some(number), ..merged })

@@ -46,7 +46,7 @@ async fn require_answerable(tx: &mut PgConnection, context: &ProposalContext, qu
         return Err(Error::invalid("question", "This question no longer applies to this design. Reload the page."));
     }
     if db::practices::list_answers(tx, context.proposal).await?.len() >= MAX_ANSWERS {
-        return Err(Error::conflict("too-many-answers", "This proposal has reached the limit of 500 answers. Continue in a thread."));
+        return Err(Error::conflict("too-many-answers", "This text has reached the limit of 500 answers. Continue in a comment."));
     }
     Ok(())
 }

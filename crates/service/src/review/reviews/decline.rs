@@ -68,10 +68,7 @@ impl Service {
 async fn delegate(change: &mut Change, context: &ProposalContext, newest: &RevisionRow, to: AccountId) -> Result<()> {
     let authors = db::authors::list_up_to(&mut *change.tx, context.proposal, newest.seq).await?;
     if authors.iter().any(|author| author.id == Some(to)) {
-        return Err(Error::invalid(
-            "instead",
-            "They have written in this proposal, so their approval would not count. Choose someone else.",
-        ));
+        return Err(Error::invalid("instead", "They have written in this text, so their approval would not count. Choose someone else."));
     }
     let from = change.by.account;
     if to == from || !db::review_requests::delegate(&mut change.tx, context.proposal, (from, to), change.at).await? {

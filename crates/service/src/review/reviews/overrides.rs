@@ -23,7 +23,7 @@ impl Handle<OverrideRequirement> for Service {
         let grant = self.authorize_proposal(caller, proposal, Permission::Administer).await?;
         let reason = markdown_fields::required("reason", &reason)?;
         if !requirement.can_be_overridden() {
-            let message = "This requirement cannot be overridden: the merged text must be the text that was reviewed.";
+            let message = "This cannot be overridden: the merged text must be the text that was reviewed.";
             return Err(Error::invalid("requirement", message));
         }
         let (mut change, context) = self.change_proposal(grant, proposal).await?;
@@ -31,13 +31,13 @@ impl Handle<OverrideRequirement> for Service {
         let newest = newest.filter(|newest| newest.number == revision && context.state == ProposalState::InReview).ok_or_else(|| {
             Error::conflict(
                 "not-newest-revision",
-                "You can only override a requirement for the newest revision in review. Read it, then decide again.",
+                "You can only override this for the newest revision in review. Read it, then decide again.",
             )
         })?;
         // Edits since the revision do not affect the requirements that can be overridden.
         let gate = gate_input_as_revised(&mut change.tx, &context, &newest, change.at).await?.gate();
         if !gate.requirements.iter().any(|candidate| candidate.name == requirement && candidate.state == RequirementStatus::Unmet) {
-            return Err(Error::conflict("nothing-to-override", "This requirement no longer blocks the merge."));
+            return Err(Error::conflict("nothing-to-override", "This no longer blocks the merge."));
         }
         db::overrides::delete(&mut change.tx, proposal, requirement).await?;
         db::overrides::insert(&mut change.tx, (proposal, revision, requirement), caller.account, reason, change.at).await?;
@@ -54,7 +54,7 @@ impl Handle<RemoveOverride> for Service {
         let grant = self.authorize_proposal(caller, proposal, Permission::Administer).await?;
         let (mut change, context) = self.change_proposal(grant, proposal).await?;
         if !db::overrides::delete(&mut change.tx, proposal, requirement).await? {
-            return Err(Error::conflict("not-overridden", "This requirement is no longer overridden."));
+            return Err(Error::conflict("not-overridden", "This is no longer overridden."));
         }
         change.record(&context, &Event::OverrideRemoved { requirement });
         change.commit().await

@@ -43,7 +43,7 @@ impl Handle<ReopenProposal> for Service {
         let (mut change, context) = self.change_proposal_state(grant, proposal).await?;
         if context.state != ProposalState::Closed {
             require_open(context.state)?;
-            return Err(Error::conflict("not-closed", "This proposal is already open."));
+            return Err(Error::conflict("not-closed", "This text is already open."));
         }
         db::proposals::reopen(&mut change.tx, proposal).await?;
         db::documents::update_state(&mut change.tx, proposal, DocumentState::Open).await?;

@@ -22,7 +22,7 @@ impl Handle<HoldProposal> for Service {
         }
         let (event, state) = if held {
             if context.state != ProposalState::InReview {
-                return Err(Error::conflict("not-in-review", "Only a proposal in review can be put on hold. Send it for review first."));
+                return Err(Error::conflict("not-in-review", "Only a text in review can be put on hold. Send it for review first."));
             }
             db::proposals::hold(&mut change.tx, proposal, caller.account, change.at).await?;
             (Event::Held, DocumentState::Held)

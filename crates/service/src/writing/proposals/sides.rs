@@ -177,7 +177,7 @@ impl Service {
                 run_cpu(document.state_bound(), move || document.text()).await?.map_err(|damaged| Error::internal(&damaged))
             }
             Err(LogError::Damaged | LogError::Missing) => {
-                Err(Error::missing("This version is now part of a longer editing session. Find it in the timeline."))
+                Err(Error::missing("This text is now part of a longer editing session. Find it in the timeline."))
             }
             Err(error) => Err(error.into()),
         }

@@ -66,7 +66,7 @@ impl Service {
         Ok(TimelineEntry {
             kind: TimelineKind::Now,
             who: sorted_people(&accounts, &people),
-            what: if accounts.is_empty() { "Current text" } else { "made the latest edits" }.into(),
+            what: if accounts.is_empty() { "Latest" } else { "made the latest edits" }.into(),
             began: writing.as_ref().map(|writing| writing.began),
             at: writing.map_or(at, |writing| writing.latest.max(at)),
             text: Some(ComparisonSide::Live),
@@ -89,7 +89,7 @@ fn entry(row: &TimelineRow, origin: &ProposalOrigin, people: &HashMap<AccountId,
     let stored = row.seq.map(ComparisonSide::At);
     let (what, (kind, text, before)) = match row.verb.as_deref() {
         None | Some("wrote") if row.people.is_empty() => {
-            ("The text before an older version was restored".into(), (TimelineKind::Wrote, stored, None))
+            ("The text before an earlier one was restored".into(), (TimelineKind::Wrote, stored, None))
         }
         None | Some("wrote") => ("wrote".into(), (TimelineKind::Wrote, stored, None)),
         Some("before_deletion") => {
@@ -115,7 +115,7 @@ fn entry(row: &TimelineRow, origin: &ProposalOrigin, people: &HashMap<AccountId,
                 Event::Proposed { .. } => (TimelineKind::Began, Some(ComparisonSide::Version(origin.base)), None),
                 _ => (TimelineKind::Other, None, None),
             };
-            (event.sentence(Some(origin.number)), texts)
+            (event.sentence(None), texts)
         }
     };
     // Quorum applies a merged version by itself.

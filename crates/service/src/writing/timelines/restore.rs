@@ -71,7 +71,7 @@ impl Service {
                 RestorePoint::Seq { seq, at: session.map(|session| session.ended) }
             }
             ComparisonSide::Live | ComparisonSide::Suggested => {
-                return Err(Error::invalid("text", "Choose an earlier version to restore."));
+                return Err(Error::invalid("text", "Choose an earlier text to restore."));
             }
         })
     }

@@ -120,7 +120,7 @@ async fn draft_replies_and_suggestions_are_published_with_the_review(db: PgPool)
     assert!(own.iter().filter(|thread| thread.draft).all(|thread| thread.suggestion.as_ref().is_some_and(Suggestion::still_applies)));
 
     world.review(&world.bo, proposal, 1, Verdict::Comment).await.unwrap();
-    let told = ["Bo reviewed revision 1 with 1 comment and 2 suggestions", "Cy started a discussion on “twice”"];
+    let told = ["Bo reviewed revision 1 with 1 comment and 2 suggestions", "Cy commented on “twice”"];
     assert_eq!(world.your_turn(&world.ada).await, ["Bo reviewed revision 1 (3 open points)"]);
     assert_eq!(world.stored_turns(&world.ada).await, told, "once, whatever came with it");
     assert_eq!(world.your_turn(&world.cy).await, ["Bo replied on “twice”"]);

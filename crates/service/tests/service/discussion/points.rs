@@ -104,7 +104,7 @@ async fn an_answer_is_edited_before_and_after_it_is_posted_and_is_stored_with_wo
     edit("").await;
     world.end_turns(&world.bo).await;
     world.service.call(&world.ada, PublishDraft { thread: ThreadId(comment.0) }).await.unwrap();
-    assert_eq!(world.your_turn(&world.bo).await, ["Ada answered the discussion on “twice”"]);
+    assert_eq!(world.your_turn(&world.bo).await, ["Ada answered the point on “twice”"]);
     edit("See the table.").await;
     edit("").await;
     let stored: String = sqlx::query_scalar("select body from comments where id = $1").bind(comment.0).fetch_one(&world.db).await.unwrap();

@@ -312,7 +312,7 @@ async fn a_proposal_forks_the_accepted_text_and_several_can_be_open(db: PgPool) 
     assert_eq!((page.base, page.version, page.wrote, page.why.as_str()), (1, 1, false, "Safer."));
     let listed = world.service.call(&world.vi, GetDesign { team: SLUG.into(), number: 2 }).await.unwrap().proposals;
     assert_eq!(listed.iter().map(|line| line.number).collect::<Vec<_>>(), [3, 2, 1]);
-    assert_eq!(history(&world, 2).await[..2], ["Ada opened P-3: “Once”", "Cy opened P-2: “Three times”"]);
+    assert_eq!(history(&world, 2).await[..2], ["Ada opened the proposal “Once”", "Cy opened the proposal “Three times”"]);
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]

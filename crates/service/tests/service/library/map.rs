@@ -42,7 +42,7 @@ async fn map(world: &World, component: &str) -> Option<MapView> {
 
 /// Returns the descriptions of the open proposals that touch a component.
 async fn touching(world: &World, component: &str) -> Vec<String> {
-    let lists = map(world, component).await.unwrap().lists.into_iter().filter(|list| list.title == "Open proposals that affect it");
+    let lists = map(world, component).await.unwrap().lists.into_iter().filter(|list| list.title == "Drafts and proposals that affect it");
     lists.flat_map(|list| list.rows).map(|row| format!("{} {}", row.name, row.says)).collect()
 }
 
@@ -88,7 +88,7 @@ async fn a_component_lists_the_open_proposals_that_touch_it(db: PgPool) {
     assert!(touching(&world, "ledger").await.is_empty(), "it is still being written");
 
     world.send(change).await.unwrap();
-    let told = "D-2 P-2: Reports It adds reports -> ledger. Blast radius after the merge: ledger: 3 components in 2 designs.";
+    let told = "D-2: Reports It adds reports -> ledger. Blast radius after the merge: ledger: 3 components in 2 designs.";
     assert_eq!(touching(&world, "ledger").await, [told]);
     assert!(touching(&world, "web").await.is_empty());
     world.service.call(&world.ada, CloseProposal::new(change, "Nobody reads them.")).await.unwrap();

@@ -174,7 +174,7 @@ async fn marking_a_row_as_done_ends_all_its_turns_and_can_be_undone(db: PgPool) 
     for quote in ["twice", "One table"] {
         world.start_thread(&world.bo, proposal, quote, Kind::Question).await;
     }
-    let both = "Bo started a discussion on “One table” (and 1 more)";
+    let both = "Bo commented on “One table” (and 1 more)";
     for (done, section, turns) in [(true, Waiting, vec![]), (false, NeedsYou, vec![both.to_owned()])] {
         world.service.call(&world.ada, SetTurnDone { proposal, done }).await.unwrap();
         assert_eq!((only_row(&world, &world.ada).await.section, world.your_turn(&world.ada).await), (section, turns));

@@ -82,7 +82,7 @@ async fn a_reply_notifies_everyone_else_in_the_thread_until_they_answer(db: PgPo
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
     let thread = world.start_thread(&world.bo, proposal, "twice", Kind::Question).await;
-    assert_eq!(world.your_turn(&world.ada).await, ["Bo started a discussion on “twice”"]);
+    assert_eq!(world.your_turn(&world.ada).await, ["Bo commented on “twice”"]);
     assert_eq!(world.your_turn(&world.bo).await, [] as [String; 0]);
     world.service.call(&world.cy, Reply { thread, body: "For the audit.".into() }).await.unwrap();
     assert_eq!(world.your_turn(&world.bo).await, ["Cy replied on “twice”"]);
@@ -162,7 +162,7 @@ async fn the_review_board_shows_who_else_a_proposal_waits_for(db: PgPool) {
     assert_eq!(owed().await, ["Ada: Bo requested changes on revision 1 (1 open point)"], "what has waited longest");
     world.write(&world.ada, proposal, &format!("Ask [@Cy](/teams/payments/people#person-{}).\n", world.cy.account)).await;
     world.send(proposal).await.unwrap();
-    assert_eq!(owed().await, ["Ada: Cy started a discussion on “twice”", "Cy: Ada mentioned Cy in revision 2"]);
+    assert_eq!(owed().await, ["Ada: Cy commented on “twice”", "Cy: Ada mentioned Cy in revision 2"]);
     world.review(&world.bo, proposal, 2, Verdict::Approve).await.unwrap();
     assert_eq!(owed().await, NOTHING, "the gate is met");
 }

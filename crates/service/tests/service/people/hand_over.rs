@@ -40,7 +40,7 @@ async fn assert_cy_took_over(world: &World) {
     assert_eq!(world.service.call(&world.di, ListLabels { team: SLUG.into() }).await.unwrap()[0].owners[0].name, "Cy");
     assert_eq!(world.turn_rows(&world.cy).await.len(), 2, "one for each proposal");
     let turns = world.stored_turns(&world.cy).await;
-    for (turn, count) in [("assigned the discussion on “twice”", 1), ("handed this proposal over to you", 2)] {
+    for (turn, count) in [("asked for a follow-up on “twice”", 1), ("handed this over to you", 2)] {
         assert_eq!(turns.iter().filter(|found| found.ends_with(turn)).count(), count, "{turns:?}");
     }
     assert_eq!(world.service.call(&world.di, ListLeavers { team: SLUG.into() }).await.unwrap(), []);
@@ -56,7 +56,7 @@ async fn the_list_names_only_what_its_viewer_can_read(db: PgPool) {
         "Owns sections of D-1 “Ledger”.",
         "Owns the changes labelled #billing.",
         "Is the only reader of D-2.",
-        "Has open proposals in D-1 “Ledger” and D-2.",
+        "Has drafts or open proposals in D-1 “Ledger” and D-2.",
         "Has open points or follow-ups in D-1 “Ledger”.",
     ];
     assert_eq!(holdings.passes_on, expected);

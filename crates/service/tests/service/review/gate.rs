@@ -300,7 +300,7 @@ async fn an_admins_override_applies_to_one_revision_and_is_recorded(db: PgPool) 
     let said = kept.overridden.as_ref().map(|said| (said.by.name.as_str(), said.reason.as_str()));
     assert_eq!(said, Some(("Di", "The audit is tomorrow.")));
     let history = service.call(&world.vi, GetHistory { team: SLUG.into(), number: 1, after: None }).await.unwrap().items;
-    assert_eq!(history[1].what, "overrode “Approved” for revision 2 of P-1: The audit is tomorrow.");
+    assert_eq!(history[1].what, "overrode “Approved” for revision 2: The audit is tomorrow.");
 
     sqlx::query("delete from accounts where id = $1").bind(di.account.0).execute(&world.db).await.unwrap();
     let kept =

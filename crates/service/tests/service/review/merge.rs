@@ -79,7 +79,7 @@ async fn every_refusal_has_its_code_and_says_what_can_be_done(db: PgPool) {
     let refused = merge(1).await;
     let message = refused.clone().unwrap_err().to_string();
     assert_eq!(conflict_code(refused), "gate-not-met");
-    assert_eq!(message, "This proposal cannot be merged yet. Nobody has approved revision 1 yet.");
+    assert_eq!(message, "This text cannot be merged yet. Nobody has approved revision 1 yet.");
     assert!(matches!(merge(2).await, Err(AppError::NotFound(_))));
     world.write(&world.ada, proposal, "# Ledger\n\nNew.\n").await;
     let refused = merge(1).await;
@@ -213,7 +213,7 @@ async fn two_proposals_merged_one_after_the_other_never_undo_each_other(db: PgPo
     // No worker runs in this test, so the job is still queued.
     assert_eq!(conflict_code(world.service.call(&world.ada, MergeProposal::new(open[1], 1)).await), "base-moved");
     let gate = world.service.call(&world.ada, GetGate { proposal: open[1] }).await.unwrap();
-    assert_eq!(gate.unmet_reasons(), "Version 2 was accepted in the meantime and is not in this proposal yet.");
+    assert_eq!(gate.unmet_reasons(), "Amendment v2 was merged in the meantime and is not in this proposal yet.");
 
     world.service.run_due_jobs().await.unwrap();
     assert_eq!(conflict_code(world.service.call(&world.ada, MergeProposal::new(open[1], 1)).await), "text-moved-on");
@@ -239,5 +239,5 @@ async fn merging_without_later_edits_moves_them_to_a_new_proposal(db: PgPool) {
     assert_eq!(world.service.export_accepted(&world.vi, SLUG, 1, false).await.unwrap(), TEXT.as_bytes());
     let rest = world.service.call(&world.vi, GetProposal { team: SLUG.into(), design: 1, number: 2 }).await.unwrap();
     assert_eq!(world.text(rest.id).await, later);
-    assert_eq!(rest.why, "Edits made in P-1 after revision 1, which was merged without them.");
+    assert_eq!(rest.why, "Edits made after revision 1, which was merged without them.");
 }

@@ -92,7 +92,7 @@ async fn after_keep_mine_it_is_the_authors_turn_to_send(db: PgPool) {
     scene.merge_other(|text| text.replace("twice", "often")).await;
     assert_eq!(
         scene.row(&world.ada).await.sentence,
-        "Di merged version 2, which conflicts with this proposal · Next: resolve the conflict"
+        "Di merged amendment v2, which conflicts with this proposal · Next: resolve the conflict"
     );
 
     scene.keep_mine(&world.ada).await;
@@ -100,7 +100,7 @@ async fn after_keep_mine_it_is_the_authors_turn_to_send(db: PgPool) {
     assert_eq!((page.edited, page.main_action(world.ada.account), page.superseded_base(1)), (false, Some(MainAction::Send), Some(1)));
     assert_eq!(
         (row.section, row.sentence.as_str()),
-        (Section::NeedsYou, "Ada resolved the last conflict with version 2 · Next: send revision 2")
+        (Section::NeedsYou, "Ada resolved the last conflict with amendment v2 · Next: send revision 2")
     );
     assert_eq!(scene.row(&world.vi).await.sentence, "Waiting for Ada to send revision 2");
 
@@ -118,7 +118,7 @@ async fn a_version_without_conflicts_also_asks_the_author_for_a_new_revision(db:
     scene.world.send(scene.proposal).await.unwrap();
     scene.merge_other(|text| text.replace("One table", "A log")).await;
     let row = scene.row(&scene.world.ada).await;
-    let sentence = "Di merged version 2, which is now part of this proposal · Next: send revision 2";
+    let sentence = "Di merged amendment v2, which is now part of this proposal · Next: send revision 2";
     assert_eq!((row.section, row.sentence.as_str()), (Section::NeedsYou, sentence));
 }
 

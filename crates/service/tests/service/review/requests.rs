@@ -139,7 +139,7 @@ async fn the_page_and_the_histories_know_the_reviews_and_later_edits(db: PgPool)
 
     let timeline = world.service.call(&world.vi, GetTimeline { proposal, after: None }).await.unwrap().items;
     let history = world.service.call(&world.vi, GetHistory { team: SLUG.into(), number: 1, after: None }).await.unwrap().items;
-    for what in ["approved revision 1 of P-1", "requested changes on revision 1 of P-1"] {
+    for what in ["approved revision 1", "requested changes on revision 1"] {
         assert!(timeline.iter().any(|entry| entry.what == what) && history.iter().any(|entry| entry.what == what), "{what}");
     }
 }

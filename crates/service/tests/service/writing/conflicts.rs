@@ -107,7 +107,7 @@ async fn a_draft_keeps_its_words_gets_the_rest_and_its_authors_are_told(db: PgPo
     assert_eq!(world.service.call(&world.vi, GetProposal { team: SLUG.into(), design: 1, number: 2 }).await.unwrap().conflicts, 1);
     assert_eq!(authors(&world, draft).await, ["Ada"], "the repair makes nobody an author");
     let as_owner = "Di merged a change to your design";
-    assert_eq!(world.your_turn(&world.ada).await, ["Di merged version 2, which conflicts with this proposal", as_owner]);
+    assert_eq!(world.your_turn(&world.ada).await, ["Di merged amendment v2, which conflicts with this proposal", as_owner]);
     resolve(&world, &world.ada, draft, Resolution::Mine).await.unwrap();
     assert_eq!(world.your_turn(&world.ada).await, [as_owner]);
 }

@@ -110,7 +110,7 @@ async fn restoring_a_revision_is_a_new_edit_that_makes_a_person_an_author(db: Pg
     assert!(world.service.rooms().read(proposal).await.unwrap().seq > before, "nothing is erased from the log");
     assert!(world.service.call(&world.cy, GetProposal { team: SLUG.into(), design: 1, number: 1 }).await.unwrap().wrote);
     let entry = world.service.call(&world.vi, GetHistory { team: SLUG.into(), number: 1, after: None }).await.unwrap().items.remove(0);
-    assert_eq!(entry.what, "restored the text of P-1 to revision 1");
+    assert_eq!(entry.what, "restored the text to revision 1");
     assert_eq!(entry.link.as_deref(), Some("/teams/payments/designs/1/proposals/1/read"));
 }
 
@@ -164,7 +164,7 @@ async fn two_proposals_merged_one_after_the_other_never_undo_each_other(db: PgPo
     approve_and_merge(&world, right).await;
     assert_eq!(world.service.export_accepted(&world.vi, SLUG, 1, false).await.unwrap(), both.as_bytes());
     let sentences = world.service.call(&world.vi, GetHistory { team: SLUG.into(), number: 1, after: None }).await.unwrap().items;
-    let arrived = sentences.iter().find(|entry| entry.what == "brought version 2 into P-3").unwrap();
+    let arrived = sentences.iter().find(|entry| entry.what.starts_with("brought amendment v2 into “")).unwrap();
     assert_eq!(arrived.who, None, "nobody did it");
 }
 

@@ -104,7 +104,7 @@ async fn the_timeline_lists_everything_in_order_and_each_point_has_its_text(db: 
     let lines = entries(world, proposal).await;
     assert_eq!(
         sentences(&lines),
-        ["Di made the latest edits", "Ada sent revision 1 of P-1 for review", "Cy wrote", "Ada wrote", "Ada imported it as “Ledger”"]
+        ["Di made the latest edits", "Ada sent revision 1 for review", "Cy wrote", "Ada wrote", "Ada imported it as “Ledger”"]
     );
     let kinds: Vec<TimelineKind> = lines.iter().map(|line| line.kind).collect();
     assert_eq!(kinds, [TimelineKind::Now, TimelineKind::Sent, TimelineKind::Wrote, TimelineKind::Wrote, TimelineKind::Began]);
@@ -219,21 +219,21 @@ async fn a_forked_proposals_timeline_starts_with_its_version_and_lists_applied_v
     assert_eq!(
         sentences(&merged)[1..],
         [
-            "Ada merged revision 1 of P-2 as version 2",
-            "Bo approved revision 1 of P-2",
-            "Ada sent revision 1 of P-2 for review",
-            "Ada opened P-2: “Left”"
+            "Ada merged revision 1 as amendment v2",
+            "Bo approved revision 1",
+            "Ada sent revision 1 for review",
+            "Ada opened the proposal “Left”"
         ]
     );
     assert_eq!(merged[4].text, Some(ComparisonSide::Version(1)));
     let arrived = entries(&world, right).await;
-    assert_eq!(sentences(&arrived), ["Current text", "brought version 2 into P-3", "Cy opened P-3: “Right”"]);
+    assert_eq!(sentences(&arrived), ["Latest", "brought amendment v2 into it", "Cy opened the proposal “Right”"]);
     assert_eq!((arrived[1].text, arrived[1].before), (Some(ComparisonSide::Version(2)), Some(ComparisonSide::Version(1))));
     assert_eq!(arrived[2].text, Some(ComparisonSide::Version(1)), "what it was forked from, though it stands on version 2 by now");
     let back = world.service.call(&world.cy, RestoreText { proposal: right, text: ComparisonSide::Version(1) }).await.unwrap();
     assert_eq!((world.text(right).await.as_str(), back.before.is_some()), (TEXT, true));
     let told = sentences(&entries(&world, right).await);
-    assert_eq!(told[1], "Cy restored the text of P-3 to version 1, the accepted text");
+    assert_eq!(told[1], "Cy restored the text to the accepted text (v1)");
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]

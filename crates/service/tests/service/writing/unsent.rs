@@ -108,7 +108,7 @@ async fn changes_to_a_merged_proposal_become_a_new_proposal_on_the_newest_versio
     assert_eq!(world.text(new.id).await, TEXT.replace("twice", "three times").replace("One table", "One wide table"));
     assert_eq!((new.base, new.version, new.wrote), (2, 2, true), "Ada is its author");
     assert!(!load_proposal(&world, &world.cy, 3).await.wrote, "nobody else is");
-    assert_eq!(new.why, "Changes that arrived after P-1 was merged.");
+    assert_eq!(new.why, "Changes that arrived after the text was merged.");
     assert_eq!(world.text(proposal).await, TEXT, "the merged text is as it was");
     // From here on it is an ordinary proposal.
     world.write(&world.ada, new.id, "# Ledger\n\nAnew.\n").await;

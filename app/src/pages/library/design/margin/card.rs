@@ -21,10 +21,11 @@ pub(super) fn DebateCard(margin: Margin, first: Debate, shown: Memo<Option<Debat
     let (id, place) = (mark.thread, mark.place);
     let debate = Memo::new(move |_| shown.get().filter(|debate| debate.mark.thread == id).unwrap_or_else(|| first.clone()));
     let title = move || debate.with(|debate| heading(&debate.mark));
+    let review = if version == 1 { "the first review".to_owned() } else { format!("amendment v{version}") };
     let standing = match mark.standing {
-        Standing::Settled => format!("Settled in version {version}"),
-        Standing::LeftOpen => format!("Not settled in version {version}"),
-        Standing::Asked => format!("Asked about version {version}"),
+        Standing::Settled => format!("Settled in {review}"),
+        Standing::LeftOpen => format!("Not settled in {review}"),
+        Standing::Asked => format!("Asked after {review}"),
     };
     let record = margin.team.with_value(|team| links::decision(team, margin.number, version));
     Effect::new(move || editor::focus_in_place(&format!("thread-{id}")));
@@ -123,7 +124,7 @@ fn ReplyForm(margin: Margin, thread: ThreadId, writing: RwSignal<bool>) -> impl 
     view! {
         <CallForm to=reply class="stack tight">
             <input type="hidden" name="thread" value=thread.to_string()/>
-            <QuestionField typed label="Your comment" hint="Everyone in this thread is notified."/>
+            <QuestionField typed label="Your comment" hint="Everyone who commented here is notified."/>
             <CallError of=reply.value()/>
             <div class="line">
                 <SubmitButton pending=reply.pending() class="soft compact">"Send"</SubmitButton>

@@ -46,7 +46,7 @@ pub(super) fn top_of(rows: Rows, id: ThreadId) -> String {
 }
 
 pub(super) fn heading(mark: &DebateMark) -> &'static str {
-    if mark.standing == Standing::Asked && !mark.resolved { "Question" } else { "Why?" }
+    if mark.standing == Standing::Asked && !mark.resolved { "Open point" } else { "Why?" }
 }
 
 #[component]
@@ -73,7 +73,7 @@ pub(super) fn DebateLine(margin: Margin, mark: DebateMark, rows: Rows) -> impl I
 #[component]
 pub(super) fn ChangeLine(margin: Margin, id: ThreadId, change: ProposedChange, rows: Rows) -> impl IntoView {
     let link = margin.team.with_value(|team| links::proposal(team, margin.number, change.proposal, ""));
-    let (tooltip, words) = (format!("P-{} {}", change.proposal, change.title), format!("{} proposes a change here", change.by.name));
+    let (tooltip, words) = (change.title, format!("{} proposes a change here", change.by.name));
     view! {
         <a class="margin-line" href=link title=tooltip hidden=move || rows.with(|rows| !rows.contains_key(&id)) style=("--top", move || top_of(rows, id))>
             <Icon name="git-pull-request"/>

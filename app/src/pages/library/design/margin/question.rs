@@ -41,7 +41,7 @@ pub(super) fn QuestionForm(margin: Margin, passage: RawSelection) -> impl IntoVi
                 <input type="hidden" name="from" value=from.to_string()/>
                 <input type="hidden" name="to" value=to.to_string()/>
                 <blockquote class="point-diff clamp">{quote}</blockquote>
-                <QuestionField typed label="Your question" hint="The design’s owner and the authors of this version are notified."/>
+                <QuestionField typed label="Your comment" hint="The design’s owner and the authors of this text are notified."/>
                 <CallError of=ask.value()/>
                 <div class="line">
                     <SubmitButton pending=ask.pending() class="soft compact">"Send"</SubmitButton>

@@ -55,7 +55,7 @@ impl FindingClicks {
         });
         let on_edit = Callback::new(move |()| {
             if let Some(toasts) = toasts {
-                toasts.show("Written into the live text.");
+                toasts.show("Written into the latest text.");
             }
             ctx.refresh();
             let mut live = query.get_untracked();

@@ -27,15 +27,15 @@ impl Changes {
         match self.from {
             ComparisonSide::Revision(number) if page.last_reviewed == Some(number) => "Changes since your review".into(),
             ComparisonSide::Revision(number) => format!("Changes since revision {number}"),
-            ComparisonSide::Version(number) => format!("Changes since version {number}"),
+            ComparisonSide::Version(number) => format!("Changes since v{number}"),
             ComparisonSide::Accepted if page.base == 0 => "Changes".into(),
             // A revision is compared with the version that it was based on.
             ComparisonSide::Accepted => match Reading::plain(self.to).revision().and_then(|number| page.superseded_base(number)) {
                 Some(0) => "Changes".into(),
-                Some(base) => format!("Changes from version {base} (outdated)"),
+                Some(base) => format!("Changes from v{base} (outdated)"),
                 None => "Changes from the accepted text".into(),
             },
-            ComparisonSide::Live => "Changes from the live text".into(),
+            ComparisonSide::Live => "Changes from the latest text".into(),
             ComparisonSide::Suggested => "Changes from the text with suggestions".into(),
             ComparisonSide::At(_) => "Changes from an earlier text".into(),
         }

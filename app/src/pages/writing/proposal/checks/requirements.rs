@@ -30,12 +30,9 @@ pub(super) fn MergeRequirements(
         let own = requirement.clone();
         view! { <RequirementRow requirement><OverrideForm requirement=own changed/></RequirementRow> }
     };
-    let met_count = move || match met.with(Vec::len) {
-        1 => "1 check is met".to_owned(),
-        count => format!("{count} checks are met"),
-    };
+    let met_count = move || format!("{} met or not required", met.with(Vec::len));
     view! {
-        <section class="gate requirements" aria-label="Gate">
+        <section class="gate requirements" aria-label="Things left">
             <h2 class="gate-headline">{headline}</h2>
             <p class="next-step muted small">{move || page.with(|page| page.next.as_ref().map(|next| next.sentence.clone()))}</p>
             <ul class="plain needs">

@@ -101,7 +101,7 @@ fn DraftList() -> impl IntoView {
     });
     move || {
         let drafts = drafts.get();
-        let heading = if drafts.len() == 1 { "1 draft goes with it".to_owned() } else { format!("{} drafts go with it", drafts.len()) };
+        let heading = if drafts.len() == 1 { "1 comment goes with it".to_owned() } else { format!("{} comments go with it", drafts.len()) };
         let row = |(words, kind)| view! { <li><span class="cut">{words}</span> <KindTag kind/></li> };
         (!drafts.is_empty()).then(|| view! { <div class="verdict-drafts"><h3>{heading}</h3> <ul class="plain">{drafts.into_iter().map(row).collect_view()}</ul></div> })
     }

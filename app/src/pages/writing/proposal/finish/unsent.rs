@@ -41,7 +41,7 @@ fn UnsentOffer(version: i32) -> impl IntoView {
         if let Ok(has_asked) = result {
             summary.discard();
             if has_asked {
-                toasts.show("Posted as questions about the accepted text.");
+                toasts.show("Posted as comments on the accepted text.");
             }
         }
     });

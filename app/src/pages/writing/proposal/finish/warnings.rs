@@ -16,13 +16,13 @@ pub(super) fn VerdictWarnings(revision: i32) -> impl IntoView {
     let message = Memo::new(move |_| {
         ctx.page.with(|page| {
             if page.wrote {
-                Some("You have written in this proposal, so your approval does not count. Other reviews do.")
+                Some("You have written in this text, so your approval does not count. Other reviews do.")
             } else if page.newest_revision() != Some(revision) {
                 Some("This is an older revision. Your approval is recorded but does not count for the newest.")
             } else if page.is_outdated() && !page.ready {
                 Some("The accepted text has changed since this revision was sent. The authors have to send a new one for approval.")
             } else {
-                page.edited.then_some("The live text has changed since. Your review is about this revision only.")
+                page.edited.then_some("The text has changed since. Your review is about this revision only.")
             }
         })
     });

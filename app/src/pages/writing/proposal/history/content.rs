@@ -65,7 +65,7 @@ fn OldVersion(side: ComparisonSide, text: RenderedText, point: TimelinePoint) ->
     let old = old.then(|| {
         view! {
             <Notice tone=Tone::Warning>
-                <p><strong>"This is an old version."</strong> " You cannot edit it."</p>
+                <p><strong>"This is an earlier text."</strong> " You cannot edit it."</p>
                 <div class="line">
                     <RestoreButton side/>
                     <a class="button" href=with_now>"Compare with current"</a>

@@ -42,7 +42,7 @@ fn TimelineLinks(kind: TimelineKind, text: Option<ComparisonSide>, before: Optio
     let mut links = Vec::new();
     links.extend(text.map(|side| link("View", format!("at={side}"))));
     links.extend(text.zip(before).map(|(side, before)| link("Changes", format!("from={before}&to={side}"))));
-    links.extend(before.filter(|_| kind == TimelineKind::PutBack).map(|before| link("Previous version", format!("at={before}"))));
+    links.extend(before.filter(|_| kind == TimelineKind::PutBack).map(|before| link("Text before", format!("at={before}"))));
     links.extend(text.filter(|_| kind != TimelineKind::Now).map(|side| link("Changes since", format!("from={side}&to=live"))));
     (!links.is_empty()).then(|| view! { <p class="timeline-links small">{links}</p> })
 }

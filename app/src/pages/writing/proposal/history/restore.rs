@@ -22,11 +22,11 @@ pub(super) fn RestoreButton(side: ComparisonSide) -> impl IntoView {
     let writable = Memo::new(move |_| ctx.page.with(ProposalPage::can_write));
     // Evaluated once, so that the label does not change when restoring makes the user an author.
     let warned = untrack(|| ctx.page.with(would_lose_approval) && !ctx.accepted_authorship.get());
-    let text = if warned { "Restore anyway" } else { "Restore this version" };
+    let text = if warned { "Restore anyway" } else { "Restore this text" };
     view! {
         <Show when=move || writable.get()>
             {warned.then(|| view! {
-                <p class="small">"You were asked to review this proposal. Restoring makes you an author; your approval will not count."</p>
+                <p class="small">"You were asked to review this text. Restoring makes you an author; your approval will not count."</p>
             })}
             <CallForm to=restore>
                 <input type="hidden" name="proposal" value=ctx.margin.proposal.to_string()/>

@@ -54,12 +54,12 @@ pub(super) fn OpenPoints(choices: Memo<Option<MergeChoices>>, sorting: Sorting) 
     let points = Memo::new(move |_| choices.with(|choices| choices.as_ref().map(|all| all.points.clone()).unwrap_or_default()));
     let people = Memo::new(move |_| choices.with(|choices| choices.as_ref().map(|all| all.people.clone()).unwrap_or_default()));
     let heading = move || match points.with(Vec::len) {
-        1 => "1 thread is still open".to_owned(),
-        count => format!("{count} threads are still open"),
+        1 => "1 point is still open".to_owned(),
+        count => format!("{count} points are still open"),
     };
     view! {
         <Show when=move || !points.with(Vec::is_empty)>
-            <section class="merge-points" aria-label="Open threads">
+            <section class="merge-points" aria-label="Open points">
                 <h3>{heading}</h3>
                 <ul class="plain">
                     <For

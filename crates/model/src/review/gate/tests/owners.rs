@@ -58,9 +58,9 @@ fn the_requirement_names_who_can_approve_for_an_owner_or_that_an_admin_is_needed
     let (ada, gone) = (owner("Storage", "Ada", &[0]), owner("Storage", "@platform", &[]));
     assert_eq!(who(&[owner("Storage", "@security", &[0, 2])]), "@security can approve it.");
     let admin = "An admin can name another owner or override this.";
-    let everyone = "Everyone in @security has written in this proposal, so none of them can approve it.";
+    let everyone = "Everyone in @security has written in this text, so none of them can approve it.";
     assert_eq!(who(&[owner("Storage", "@security", &[0])]), format!("{everyone} {admin}"));
-    let author = "Ada wrote in this proposal and cannot approve it.";
+    let author = "Ada wrote in this text and cannot approve it.";
     assert_eq!(who(&[ada.clone(), gone]), format!("{author} No one can approve for @platform right now. {admin}"));
     assert_eq!(who(&[ada, owner("Rollout", "Bo", &[1])]), format!("Bo can approve it. {author} {admin}"));
 }

@@ -10,23 +10,23 @@ fn stored_rows_keep_their_format_and_have_a_sentence() {
         ("created", json!({ "template": "ADR" }), "created it from the template “ADR”"),
         ("imported", json!({ "title": "A" }), "imported it as “A”"),
         ("renamed", json!({ "from": "A", "to": "B" }), "renamed it from “A” to “B”"),
-        ("proposed", json!({ "title": "A" }), "opened P-3: “A”"),
-        ("sent", json!({ "revision": 2 }), "sent revision 2 of P-3 for review"),
-        ("held", json!({}), "held the text of P-3"),
-        ("released", json!({}), "released the text of P-3"),
-        ("put_back", json!({ "revision": 2 }), "restored the text of P-3 to revision 2"),
-        ("put_back", json!({ "version": 0 }), "restored the text of P-3 to the empty text"),
-        ("put_back", json!({ "seq": 4, "at": null }), "restored the text of P-3 to an earlier version"),
+        ("proposed", json!({ "title": "A" }), "opened the proposal “A”"),
+        ("sent", json!({ "revision": 2 }), "sent revision 2 of “Faster” for review"),
+        ("held", json!({}), "held the text of “Faster”"),
+        ("released", json!({}), "released the text of “Faster”"),
+        ("put_back", json!({ "revision": 2 }), "restored the text of “Faster” to revision 2"),
+        ("put_back", json!({ "version": 0 }), "restored the text of “Faster” to the empty text"),
+        ("put_back", json!({ "seq": 4, "at": null }), "restored the text of “Faster” to an earlier text"),
         (
             "put_back",
             json!({ "seq": 4, "at": "2026-11-03T11:05:59+01:00" }),
-            "restored the text of P-3 to how it was on 3 November 2026 at 10:05 UTC",
+            "restored the text of “Faster” to how it was on 3 November 2026 at 10:05 UTC",
         ),
-        ("closed", json!({ "reason": "Overtaken." }), "closed P-3: Overtaken."),
-        ("closed", json!({ "reason": "Too costly.", "closed_as": "rejected" }), "rejected P-3: Too costly."),
-        ("reopened", json!({}), "reopened P-3"),
-        ("merged", json!({ "revision": 2, "version": 1 }), "merged revision 2 of P-3 as version 1"),
-        ("arrived", json!({ "version": 2 }), "brought version 2 into P-3"),
+        ("closed", json!({ "reason": "Overtaken." }), "closed “Faster”: Overtaken."),
+        ("closed", json!({ "reason": "Too costly.", "closed_as": "rejected" }), "rejected “Faster”: Too costly."),
+        ("reopened", json!({}), "reopened “Faster”"),
+        ("merged", json!({ "revision": 2, "version": 1 }), "merged revision 2 of “Faster”"),
+        ("arrived", json!({ "version": 2 }), "brought amendment v2 into “Faster”"),
         ("became", json!({ "state": "implemented", "successor": null, "reason": "" }), "marked it as implemented"),
         ("became", json!({ "state": "superseded", "successor": 9, "reason": "One." }), "marked it as superseded by D-9: One."),
         ("to_review", json!({ "by": "2027-01-31" }), "set the re-check date to 31 January 2027"),
@@ -34,13 +34,13 @@ fn stored_rows_keep_their_format_and_have_a_sentence() {
         (
             "overrode",
             json!({ "revision": 2, "requirement": "no_changes_requested", "reason": "On leave." }),
-            "overrode “No changes requested” for revision 2 of P-3: On leave.",
+            "overrode “No changes requested” for revision 2 of “Faster”: On leave.",
         ),
-        ("took_back_override", json!({ "requirement": "approved" }), "removed the override of “Approved” for P-3"),
+        ("took_back_override", json!({ "requirement": "approved" }), "removed the override of “Approved” for “Faster”"),
         (
             "named_authors",
             json!({ "accounts": [], "names": ["Ada", "Bo"] }),
-            "recorded that Ada and Bo wrote the text of P-3 that the backup lacked",
+            "recorded that Ada and Bo wrote the text of “Faster” that the backup lacked",
         ),
         ("policy", json!({ "own": null }), "switched it back to the team's rules"),
         ("owner", json!({ "heading": "Storage", "name": "@security", "owns": true }), "made @security an owner of “Storage”"),
@@ -54,7 +54,7 @@ fn stored_rows_keep_their_format_and_have_a_sentence() {
     ];
     for (verb, detail, sentence) in rows {
         let event = Event::from_row(verb, &detail);
-        assert_eq!(event.sentence(Some(3)), sentence);
+        assert_eq!(event.sentence(Some("Faster")), sentence);
         assert_eq!(event.row(), (verb.to_owned(), detail));
     }
 }
@@ -74,5 +74,5 @@ fn a_restored_text_knows_what_it_replaced() {
 #[test]
 fn a_row_of_a_newer_version_is_shown_by_its_verb() {
     let event = Event::from_row("starred", &json!({ "stars": 5 }));
-    assert_eq!(event.sentence(None), "did something to it that this version does not know (starred)");
+    assert_eq!(event.sentence(None), "did something to it that this release of Quorum does not know (starred)");
 }

@@ -35,14 +35,14 @@ impl Map<'_> {
         // The cheap question comes first, because the other joins all designs.
         let touching: Vec<(&ProposalModels, Vec<ElementChange>)> =
             changes.filter(|(open, touches)| touches.iter().any(|touch| touch.involves(component)) && has_it(open)).collect();
-        list_of("Open proposals that affect it", &touching, |(open, touches)| self.proposal_row(open, touches, component))
+        list_of("Drafts and proposals that affect it", &touching, |(open, touches)| self.proposal_row(open, touches, component))
     }
 
     fn proposal_row(&self, open: &ProposalModels, touches: &[ElementChange], component: &str) -> MapRow {
         let changes: Vec<String> =
             touches.iter().filter(|touch| touch.involves(component)).map(|touch| describe_change(open, touch)).collect();
         MapRow {
-            name: format!("D-{} P-{}: {}", open.design, open.number, open.title),
+            name: format!("D-{}: {}", open.design, open.title),
             link: format!("/teams/{}/designs/{}/proposals/{}/review", self.team.team, open.design, open.number),
             says: format!("It {}. {}{}", join_names(&changes), self.blast_radius(open, touches), self.effects_on_others(open)),
             designs: Vec::new(),

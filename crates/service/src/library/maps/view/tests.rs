@@ -56,9 +56,9 @@ fn a_proposal_is_measured_on_the_map_after_its_merge() {
     let reports = "service reports \"Reporting\"\nreports -> ledger";
     let changed = format!("{BOOKS}\n{reports}");
     let models = team_models(&[SHOP, BOOKS], &[(2, &changed), (1, SHOP)]);
-    let expected = "D-2 P-2: Change [] It adds Reporting -> ledger. Blast radius after the merge: ledger: 3 components in 2 designs.";
-    assert_eq!(rows(&models.map(&search("ledger")).unwrap(), "Open proposals that affect it"), [expected]);
-    assert_eq!(rows(&models.map(&search("web")).unwrap(), "Open proposals that affect it"), [""; 0]);
+    let expected = "D-2: Change [] It adds Reporting -> ledger. Blast radius after the merge: ledger: 3 components in 2 designs.";
+    assert_eq!(rows(&models.map(&search("ledger")).unwrap(), "Drafts and proposals that affect it"), [expected]);
+    assert_eq!(rows(&models.map(&search("web")).unwrap(), "Drafts and proposals that affect it"), [""; 0]);
 }
 
 #[test]
@@ -79,7 +79,7 @@ fn namesakes_stay_apart_until_they_are_joined() {
     let apart = models.map(&search("orders")).unwrap();
     assert_eq!(apart.heading, "2 components matching “orders”");
     assert_eq!(apart.lists[1].rows[0].link, "/teams/payments/map?component=orders&join=orders");
-    let proposals = |name| rows(&models.map(&search(name)).unwrap(), "Open proposals that affect it").len();
+    let proposals = |name| rows(&models.map(&search(name)).unwrap(), "Drafts and proposals that affect it").len();
     assert_eq!((proposals("Shop/orders"), proposals("Books/orders")), (0, 1));
     for join in ["orders", "*"] {
         let joined = models.map(&MapQuery { join: join.into(), ..search("ledger") }).unwrap();
@@ -97,7 +97,7 @@ fn a_failure_is_rehearsed_across_designs() {
     assert_eq!(rows(&map, "Affected flows"), ["Buy [1] It stops. “ledger” is off: web -> ledger."]);
     assert_eq!(map.switches[1].href, "/teams/payments/map?component=ledger&without=b");
     assert!(map.pictures[0].contains("web, client: down"));
-    let proposal = &rows(&map, "Open proposals that affect it")[0];
+    let proposal = &rows(&map, "Drafts and proposals that affect it")[0];
     assert!(proposal.ends_with(" With this change, “Buy (Shop)” stops when zone “b” fails; before, it did not."), "{proposal}");
 }
 

@@ -86,7 +86,7 @@ async fn check_watching(world: &World) {
     world.send(proposal).await.unwrap();
     assert_eq!(list(world, &world.vi, Watching).await, ["Ada sent revision 1"]);
     world.start_thread(&world.cy, proposal, "twice", Kind::Nit).await;
-    assert_eq!(list(world, &world.vi, Watching).await, ["Cy started a discussion on “twice”"]);
+    assert_eq!(list(world, &world.vi, Watching).await, ["Cy commented on “twice”"]);
     world.review(&world.bo, proposal, 1, Verdict::Approve).await.unwrap();
     assert_eq!(list(world, &world.vi, Watching).await, ["Bo approved revision 1"]);
     assert_eq!(list(world, &world.vi, Turn).await, NOTHING);
@@ -107,7 +107,7 @@ async fn check_restoring(world: &World) {
     world.service.call(&world.ada, ResolveThread { thread, resolved: true }).await.unwrap();
     let watched = world.service.call(&world.ada, GetInbox { list: Watching, after: None }).await.unwrap().items.remove(0);
     world.service.call(&world.ada, MarkInboxItemDone { item: watched.id.unwrap() }).await.unwrap();
-    assert_eq!(list(world, &world.ada, Done).await, ["Ada sent revision 1", "Cy started a discussion on “twice”"]);
+    assert_eq!(list(world, &world.ada, Done).await, ["Ada sent revision 1", "Cy commented on “twice”"]);
     let back = async |item: usize| {
         let id = world.service.call(&world.ada, GetInbox { list: Done, after: None }).await.unwrap().items[item].id.unwrap();
         world.service.call(&world.ada, RestoreInboxItem { item: id }).await
@@ -116,7 +116,7 @@ async fn check_restoring(world: &World) {
     back(0).await.unwrap();
     assert_eq!(list(world, &world.ada, Done).await, NOTHING);
     assert_eq!(list(world, &world.ada, Watching).await, ["Ada sent revision 1"]);
-    assert_eq!(list(world, &world.ada, Turn).await, ["Cy started a discussion on “twice”"]);
+    assert_eq!(list(world, &world.ada, Turn).await, ["Cy commented on “twice”"]);
     // A newer entry for the same thread prevents restoring the old entry.
     world.service.call(&world.ada, Reply { thread, body: "Because.".into() }).await.unwrap();
     world.service.call(&world.cy, Reply { thread, body: "I see.".into() }).await.unwrap();

@@ -53,7 +53,7 @@ async fn an_offline_edit_conflicts_with_a_version_that_it_has_missed(db: PgPool)
     assert!(conflicts(&world, proposal).await[0].offline);
     let mut told = world.your_turn(&world.ada).await;
     told.retain(|sentence| !sentence.ends_with("your design"));
-    assert_eq!(told, ["Di merged version 2, which conflicts with this proposal"]);
+    assert_eq!(told, ["Di merged amendment v2, which conflicts with this proposal"]);
     assert_eq!(authors(&world, proposal).await, ["Ada"]);
     resolve(&world, &world.ada, proposal, Resolution::Theirs).await.unwrap();
     assert_eq!(world.text(proposal).await, TEXT.replace("30", "10").replace('5', "9"));

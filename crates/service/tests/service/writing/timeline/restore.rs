@@ -45,12 +45,12 @@ async fn restoring_a_text_is_an_attributed_edit_that_can_be_undone(db: PgPool) {
     let now = entries(world, proposal).await;
     let at = world.service.call(&world.vi, GetTimelinePoint { proposal, text: old }).await.unwrap().at.unwrap();
     let said = format!(
-        "Cy restored the text of P-1 to how it was on {} at {:02}:{:02} UTC",
+        "Cy restored the text to how it was on {} at {:02}:{:02} UTC",
         model::sentence::say_date(at.date()),
         at.hour(),
         at.minute()
     );
-    assert_eq!(sentences(&now)[..3], ["Current text".to_owned(), said.clone(), "Ada and Di wrote".to_owned()]);
+    assert_eq!(sentences(&now)[..3], ["Latest".to_owned(), said.clone(), "Ada and Di wrote".to_owned()]);
     assert_eq!((now[1].kind, now[1].text, now[1].before), (TimelineKind::PutBack, Some(old), Some(before)));
     let entry = world.service.call(&world.vi, GetHistory { team: SLUG.into(), number: 1, after: None }).await.unwrap().items.remove(0);
     assert_eq!(format!("{} {}", entry.who.unwrap().name, entry.what), said);
@@ -72,7 +72,7 @@ async fn the_initial_text_can_be_replaced_immediately_and_restored(db: PgPool) {
     assert_eq!((world.text(proposal).await.as_str(), before), ("", Some(ComparisonSide::At(1))));
     let told = sentences(&entries(&world, proposal).await);
     assert_eq!(told.len(), 3, "{told:?}");
-    assert!(told[1].starts_with("Ada restored the text of P-1 to"), "{told:?}");
+    assert!(told[1].starts_with("Ada restored the text to"), "{told:?}");
     world.service.call(&world.ada, RestoreText { proposal, text: ComparisonSide::At(1) }).await.unwrap();
     assert_eq!(world.text(proposal).await, TEXT);
 }
