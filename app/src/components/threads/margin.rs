@@ -16,6 +16,7 @@ mod opening;
 mod pins;
 mod places;
 mod replacement;
+mod spelling;
 mod stack;
 mod state;
 mod stored_draft;

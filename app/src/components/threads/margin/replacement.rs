@@ -1,10 +1,11 @@
-//! The field in which a suggestion's replacement is written. It starts as the passage's source, because rendered text lacks the markup.
+//! The field in which a suggestion's replacement is written. It starts as the passage's source, so that formatting inside the passage is kept.
 
 use api::suggestions::QuoteSource;
 use leptos::html::Textarea;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 
+use super::spelling::Spelling;
 use super::state::{MarginState, Selection};
 use super::stored_draft::replacement_key;
 use crate::components::ui::keys::submit_on_enter;
@@ -18,6 +19,8 @@ pub(super) type Replacement = (String, String);
 pub(super) fn ReplacementField(on: Selection, replacement: RwSignal<Option<Replacement>>) -> impl IntoView {
     let margin = expect_context::<MarginState>();
     let (field, source) = (NodeRef::<Textarea>::new(), RwSignal::new(None));
+    let quote = StoredValue::new(on.quote.clone());
+    let spelling = move |original: &str| Spelling::of(original, &quote.try_get_value().unwrap_or_default());
     replacement.set(None);
     spawn_local(async move {
         let stored = editor::load_field_draft(&replacement_key(&margin), None).await;
@@ -39,11 +42,12 @@ pub(super) fn ReplacementField(on: Selection, replacement: RwSignal<Option<Repla
     });
     let on_input = move |event| {
         let Some((original, _)) = replacement.get_untracked() else { return };
-        let typed = (original, event_target_value(&event));
+        let written = spelling(&original).write(&event_target_value(&event));
+        let typed = (original, written);
         editor::keep_field(&replacement_key(&margin), &serde_json::to_string(&typed).unwrap_or_default());
         replacement.set(Some(typed));
     };
-    let text = move || replacement.get().map(|(_, text)| text).unwrap_or_default();
+    let text = move || replacement.get().map(|(original, text)| spelling(&original).show(&text)).unwrap_or_default();
     view! {
         <Show when=move || replacement.with(Option::is_some)>
             <textarea class="input" aria-label="Replace with" node_ref=field prop:value=text on:input=on_input on:keydown=submit_on_enter></textarea>
