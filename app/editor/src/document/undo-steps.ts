@@ -31,9 +31,14 @@ export function beginsStep(tr: Transaction): boolean {
   const last = tr.startState.field(lastEdit, false);
   if (!last || last.kind !== kindOf(tr)) return true;
   // An input method selects and replaces its own text.
-  if (tr.isUserEvent("input.type.compose") && !tr.isUserEvent("input.type.compose.start")) return false;
+  if (continuesComposition(tr)) return false;
   const { empty, head } = tr.startState.selection.main;
   return !empty || head !== last.caret;
+}
+
+/** Whether an edit respells an input method's unfinished text. It joins the last step, however long the choice took. */
+export function continuesComposition(tr: Transaction): boolean {
+  return tr.isUserEvent("input.type.compose") && !tr.isUserEvent("input.type.compose.start");
 }
 
 function isLocal(tr: Transaction): boolean {

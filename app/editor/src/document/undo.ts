@@ -7,7 +7,7 @@ import { EditorView, keymap, ViewPlugin, type ViewUpdate } from "@codemirror/vie
 import { ySyncAnnotation, ySyncFacet } from "y-codemirror.next";
 import * as Y from "yjs";
 
-import { beginsStep } from "./undo-steps.ts";
+import { beginsStep, continuesComposition } from "./undo-steps.ts";
 
 /** Offsets in the shared text. */
 interface SelectionOffsets {
@@ -94,6 +94,8 @@ export function sharedUndo(text: Y.Text, undo: Y.UndoManager): Extension {
       update({ docChanged, startState, transactions }: ViewUpdate) {
         const isLocalEdit = docChanged && !transactions.some((tr) => tr.annotation(ySyncAnnotation) === binding);
         if (transactions.some(beginsStep)) undo.stopCapturing();
+        // Yjs ends a step after a pause, unless the last change looks recent.
+        else if (undo.lastChange > 0 && transactions.some(continuesComposition)) undo.lastChange = Date.now();
         if (isLocalEdit) history.beforeEdit(startState.selection.main);
       },
       destroy() {
