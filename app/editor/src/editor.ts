@@ -1,9 +1,6 @@
 /** Assembles the editor from the shared text, CodeMirror and our extensions, and exposes its handle to the page. */
-import { defaultKeymap } from "@codemirror/commands";
-import { indentUnit } from "@codemirror/language";
-import { search, searchKeymap } from "@codemirror/search";
 import { Compartment, EditorState, Transaction, type Extension } from "@codemirror/state";
-import { dropCursor, EditorView, keymap, placeholder, type ViewUpdate } from "@codemirror/view";
+import { EditorView, placeholder, type ViewUpdate } from "@codemirror/view";
 import { ySyncAnnotation } from "y-codemirror.next";
 
 import { architectureLoader } from "./architecture/loader.ts";
@@ -11,13 +8,11 @@ import { Binding } from "./document/binding.ts";
 import { remoteCarets } from "./presence/carets.ts";
 import { cleanInput } from "./document/clean-text.ts";
 import { typeOverLines } from "./document/type-over.ts";
-import { hiddenCharacters } from "./invisible/labels.ts";
-import { markdownKeys } from "./markdown/commands.ts";
+import { MARGINS, textEditing } from "./document/text-editing.ts";
 import type { EditorHandle, EditorOptions, Emit, LiveThread, Mode, PageEvent, Person } from "./bridge/contract.ts";
 import { caretOnFocus } from "./document/caret-on-focus.ts";
 import { placeInitialCaret } from "./document/initial-caret.ts";
 import type { PeopleBar } from "./presence/index.ts";
-import { markdownLanguage } from "./markdown/language.ts";
 import { activateThread, threadEvents } from "./threads/anchors.ts";
 import { localCaret, PresenceTracker } from "./presence/tracker.ts";
 import { PreviewSwitch } from "./preview/index.ts";
@@ -25,15 +20,11 @@ import { selectionEvents } from "./threads/selection.ts";
 import { SharedText } from "./document/shared-text.ts";
 import { anchoredDispatch } from "./viewport/edit-anchor.ts";
 import { SuggestionMarks } from "./suggestions/marks.ts";
-import { theme } from "./ui/editor-theme.ts";
 import { baseText } from "./document/base-text.ts";
 import { EditorPlace } from "./document/editor-place.ts";
 import { Pauses } from "./document/pauses.ts";
 import { ThreadMarks } from "./threads/marks.ts";
 import { whenLoaded } from "./net/chunks.ts";
-
-/** Space kept between the caret and the window's edges, in px. The page's bar is sticky. */
-const MARGINS = { top: 96, bottom: 48 };
 
 const MODES: Readonly<Record<string, Mode>> = { writing: "writing", suggesting: "suggesting" };
 
@@ -49,6 +40,9 @@ export function openEditor(root: HTMLElement, options: EditorOptions, emit: Emit
 
 /** Background sync shares half of the editor's code. Loading it through this module keeps the editor in fewer chunks (`merge-chunks.mjs`). */
 export const loadBackgroundSync = () => whenLoaded(() => import("./offline/background-sync.ts"));
+
+/** The editor of a template is loaded through this module for the same reason. */
+export const loadTemplateEditor = () => whenLoaded(() => import("./template/editor.ts"));
 
 class Editor implements EditorHandle {
   readonly #emit: Emit;
@@ -183,23 +177,12 @@ class Editor implements EditorHandle {
   #extensions(root: HTMLElement): Extension {
     const { text, awareness } = this.#shared;
     return [
-      nonce(),
       this.#access.of(this.#accessExtension()),
       cleanInput,
       caretOnFocus,
       typeOverLines,
       this.#plugins.of([]),
-      keymap.of([...markdownKeys, ...searchKeymap, ...defaultKeymap]),
-      markdownLanguage(),
-      indentUnit.of("    "),
-      EditorState.tabSize.of(4),
-      EditorView.lineWrapping,
-      EditorView.perLineTextDirection.of(true),
-      EditorView.coveredMargins.of(({ dom }) => ({ elt: dom, top: MARGINS.top, bottom: innerHeight - MARGINS.bottom })),
-      search({ top: true, scrollToMatch: (range) => EditorView.scrollIntoView(range, { yMargin: MARGINS.top }) }),
-      dropCursor(),
-      theme,
-      hiddenCharacters,
+      textEditing(),
       this.#preview.extension,
       this.#binding.extension,
       localCaret(text, awareness),
@@ -299,10 +282,4 @@ class Editor implements EditorHandle {
       writable ? placeholder(PLACEHOLDERS[mode]) : [],
     ];
   }
-}
-
-/** Returns the page's CSP nonce for style elements. Modules have no `currentScript`, and only the property exposes the nonce. */
-function nonce(): Extension {
-  const value = document.querySelector<HTMLScriptElement>("script[nonce]")?.nonce;
-  return value ? EditorView.cspNonce.of(value) : [];
 }

@@ -1,23 +1,36 @@
 /** Focuses a new design, or the passage that a change was proposed at, so that the user can start typing immediately. */
+import { syntaxTree } from "@codemirror/language";
 import type { EditorView } from "@codemirror/view";
 
+import { isHeading, visibleNeighbour } from "../markdown/comments.ts";
+import { commentsIn } from "../preview/comments.ts";
 import type { EditorPlace } from "./editor-place.ts";
 
 /** In UTF-16 units. */
 const MAX_TEMPLATE_LENGTH = 1_000;
 
 /** A template's title and its first section's heading, with nothing written under either. The match ends where the section's text goes. */
-const UNWRITTEN = /^#.*\n+#.*\n\n(?=\n\n#)/;
+const UNWRITTEN = /^#.*\n+#.*(\n\n(?=\n\n#)|\n(?=\n#))/;
 
 /** Places the caret in a text that is empty or still a template, unless another control has focus. */
 export function placeInitialCaret(view: EditorView, place: EditorPlace): void {
   if (placeAtLinkedOffset(view, place)) return;
   const { doc, readOnly } = view.state;
-  if (readOnly || doc.length > MAX_TEMPLATE_LENGTH || !document.activeElement?.matches("body, #content")) return;
-  const anchor = doc.length === 0 ? 0 : UNWRITTEN.exec(doc.toString())?.[0].length;
+  if (readOnly || !document.activeElement?.matches("body, #content")) return;
+  const unwritten = doc.length > MAX_TEMPLATE_LENGTH ? undefined : UNWRITTEN.exec(doc.toString())?.[0].length;
+  const anchor = doc.length === 0 ? 0 : (firstPrompt(view) ?? unwritten);
   if (anchor === undefined) return;
   view.dispatch({ selection: { anchor } });
   view.focus();
+}
+
+/** Returns where the first section's prompt is, if nothing is written above it. */
+function firstPrompt({ state }: EditorView): number | undefined {
+  const title = visibleNeighbour(syntaxTree(state).topNode.firstChild, "nextSibling");
+  const section = isHeading(title) ? visibleNeighbour(title!.nextSibling, "nextSibling") : null;
+  if (!section || !isHeading(section)) return undefined;
+  const end = visibleNeighbour(section.nextSibling, "nextSibling")?.from;
+  return commentsIn(state, section.to, end).find(({ isPrompt }) => isPrompt)?.from;
 }
 
 /** Follows `#at=N`, a UTF-16 offset, once the text has arrived. Returns whether the address has one. */

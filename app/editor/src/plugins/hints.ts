@@ -2,6 +2,7 @@
 import type { Extension, Range, Text } from "@codemirror/state";
 import { Decoration, EditorView, ViewPlugin, WidgetType, type DecorationSet, type ViewUpdate } from "@codemirror/view";
 
+import { formerPrompt } from "../preview/prompts.ts";
 import { createEl, setAttrs } from "../ui/dom.ts";
 import { tokens } from "../ui/editor-theme.ts";
 
@@ -65,7 +66,7 @@ class HintWidget extends WidgetType {
 function buildDecorations({ state, viewportLineBlocks }: EditorView): DecorationSet {
   const found: Range<Decoration>[] = [];
   for (const { from, length } of state.readOnly ? [] : viewportLineBlocks) {
-    const text = length === 0 && hintAt(state.doc, state.doc.lineAt(from).number);
+    const text = length === 0 && (formerPrompt(state, from) ?? hintAt(state.doc, state.doc.lineAt(from).number));
     if (text) found.push(Decoration.widget({ widget: new HintWidget(text), side: 1 }).range(from));
   }
   return Decoration.set(found);

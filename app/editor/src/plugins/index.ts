@@ -25,16 +25,15 @@ import { selectionBar } from "./selection-bar.ts";
 import { tableBar } from "./table-bar.ts";
 import { whoWroteButton, type AuthorshipSource } from "./who-wrote.ts";
 
-/** Returns the `/`, `@` and `D-` menus, smart paste, uploading and replacing pictures, lookups, table and list editing, toolbars, authorship, design links, template hints, "Analyse this", marks in drawn blocks and printing. */
-export function plugins(source: AuthorshipSource): Extension {
-  const whoWrote = whoWroteButton(source);
+/** Returns the `/`, `@` and `D-` menus, smart paste, uploading and replacing pictures, lookups, table and list editing, toolbars, authorship, design links, template hints, "Analyse this", marks in drawn blocks and printing. A template has no `source`. */
+export function plugins(source: AuthorshipSource | null): Extension {
+  const whoWrote = source ? [whoWroteButton(source)] : [];
   return [
     menus,
     menuStyle,
     // Must run before the paste is handled as text.
     pictureUploads,
-    pictureReplacing(source.proposal),
-    loadLookups(source.proposal),
+    source ? [pictureReplacing(source.proposal), loadLookups(source.proposal), hints, analyseButtons(source.proposal)] : [],
     rowTransfer,
     smartPaste,
     selectionBar(whoWrote),
@@ -42,8 +41,6 @@ export function plugins(source: AuthorshipSource): Extension {
     drawnMarks,
     printWhole,
     designLinks,
-    hints,
-    analyseButtons(source.proposal),
     lastTyped,
     rowOvertype,
     markerOvertype,

@@ -5,7 +5,8 @@ import type { EditorState } from "@codemirror/state";
 import type { EditorView } from "@codemirror/view";
 import type { SyntaxNode } from "@lezer/common";
 
-import { lineStartEntries, GROUPS, expandEntry, inlineEntries, type InsertEntry } from "./inserts.ts";
+import { isTemplate } from "../preview/prompts.ts";
+import { templateEntries, lineStartEntries, GROUPS, expandEntry, inlineEntries, type InsertEntry } from "./inserts.ts";
 import { isVerbatim } from "./verbatim.ts";
 
 const sections = new Map(GROUPS.map((name, rank): [string, CompletionSection] => [name, { name, rank }]));
@@ -15,7 +16,7 @@ export function insertMenu(context: CompletionContext): CompletionResult | null 
   if (!typed || isVerbatim(context.state, context.pos)) return null;
   const slash = typed.from + typed.text.indexOf("/");
   const before = context.state.sliceDoc(context.state.doc.lineAt(slash).from, slash);
-  const inserts = /^[\s>]*([-*+] |\d+[.)] )?$/.test(before) ? lineStartEntries : inlineEntries;
+  const inserts = /^[\s>]*([-*+] |\d+[.)] )?$/.test(before) ? [...(context.state.facet(isTemplate) ? templateEntries : []), ...lineStartEntries] : inlineEntries;
   const query = context.state.sliceDoc(slash + 1, context.pos).trim().toLowerCase();
   const options = inserts.filter((insert) => matchesQuery(insert, query)).map(toCompletion);
   // The slash is not part of the query, but is removed when an entry is chosen.

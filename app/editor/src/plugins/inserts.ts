@@ -3,6 +3,7 @@ import { startCompletion } from "@codemirror/autocomplete";
 import type { EditorView } from "@codemirror/view";
 
 import template from "../../../../crates/sample/templates/design.md";
+import { makePrompt } from "../template/prompt-editing.ts";
 import { insertFootnote } from "./footnote.ts";
 import { choosePictures } from "./pictures.ts";
 
@@ -70,6 +71,9 @@ const sections: InsertEntry[] = [...template.matchAll(/^## (.*)/gm)].map(([headi
   group: "Design sections",
   text: `${heading}\n\n«»\n`,
 }));
+
+/** What only a template's menu has. */
+export const templateEntries: readonly InsertEntry[] = [{ name: "Prompt", keywords: "placeholder hint instruction question", group: "Basic", text: "«»", afterInsert: makePrompt }];
 
 export const lineStartEntries: readonly InsertEntry[] = [...blocks, ...inline, ...sections];
 export const inlineEntries: readonly InsertEntry[] = inline;

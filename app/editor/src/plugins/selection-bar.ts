@@ -65,7 +65,7 @@ function coords(view: EditorView, pos: number): ReturnType<EditorView["coordsAtP
   return at && at.top >= top && at.top < bottom ? at : view.coordsAtPos(view.state.selection.main.head);
 }
 
-function groups(view: EditorView, extra: ToolbarButton): ButtonGroup[] {
+function groups(view: EditorView, extra: ToolbarButton[]): ButtonGroup[] {
   const { state } = view;
   const buttons = passageButtons(view.dom, {
     canComment: canCompose(state, false),
@@ -75,12 +75,12 @@ function groups(view: EditorView, extra: ToolbarButton): ButtonGroup[] {
     copyLink: () => copyPassage(view),
   });
   // The table's toolbar has the extra button already.
-  const more = [...(canFormat(state) ? FORMATS : []), ...(state.readOnly || !selectedTable(state) ? [extra] : [])];
+  const more = [...(canFormat(state) ? FORMATS : []), ...(state.readOnly || !selectedTable(state) ? extra : [])];
   return more.length > 0 ? [{ buttons }, { buttons: more }] : [{ buttons }];
 }
 
 /** The toolbar with one extra button, its shortcuts, and wrapping a selection by typing a mark. */
-export const selectionBar = (extra: ToolbarButton): Extension => [
+export const selectionBar = (extra: ToolbarButton[]): Extension => [
   isCellStep,
   floatingToolbar({ name: TOOLBAR_NAME, gap: 6, place, coords, groups: (view) => groups(view, extra) }),
   Prec.high(keymap.of([{ key: SHORTCUTS.bar.keys[0], run: focusToolbar }, ...formatKeys])),

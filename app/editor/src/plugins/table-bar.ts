@@ -37,7 +37,7 @@ export function selectedTable(state: EditorState): SyntaxNode | null {
 }
 
 /** The toolbar with one extra button. */
-export const tableBar = (extra: ToolbarButton): Extension =>
+export const tableBar = (extra: ToolbarButton[]): Extension =>
   floatingToolbar({
     name: "Rows and columns",
     gap: 2,
@@ -45,5 +45,5 @@ export const tableBar = (extra: ToolbarButton): Extension =>
       const table = state.readOnly ? null : selectedTable(state);
       return table && { pos: table.from, above: true, variant: "" };
     },
-    groups: () => [{ name: "Row", buttons: ROW }, { name: "Column", buttons: [...COLUMN, ...ALIGN] }, { buttons: [extra] }],
+    groups: () => [{ name: "Row", buttons: ROW }, { name: "Column", buttons: [...COLUMN, ...ALIGN] }, { buttons: extra }],
   });

@@ -3,7 +3,7 @@ import { syntaxTree } from "@codemirror/language";
 import type { EditorState } from "@codemirror/state";
 import type { SyntaxNode } from "@lezer/common";
 
-const VERBATIM = /^(FencedCode|CodeText|CodeBlock|InlineCode|FrontMatter|InlineMaths|DisplayMaths|URL|HTMLBlock|HTMLTag)$/;
+const VERBATIM = /^(FencedCode|CodeText|CodeBlock|InlineCode|FrontMatter|InlineMaths|DisplayMaths|URL|HTMLBlock|HTMLTag|CommentBlock)$/;
 
 export function isVerbatim(state: EditorState, at: number): boolean {
   let node: SyntaxNode | null = syntaxTree(state).resolveInner(at, -1);

@@ -3,11 +3,14 @@ import { Compartment, Facet, type Extension } from "@codemirror/state";
 import { EditorView } from "@codemirror/view";
 
 import { blockPreview } from "./blocks.ts";
+import { commentFolds } from "./comment-folds.ts";
+import { htmlComments } from "./comments.ts";
 import { blockMouseSelection } from "./mouse-selection.ts";
 import { flowingParagraphs } from "./flow.ts";
 import { focusTracking } from "./focus.ts";
 import { inlinePreview } from "./inline.ts";
 import { openLinks } from "./open-link.ts";
+import { prompts } from "./prompts.ts";
 import { previewStyle } from "./style.ts";
 
 /** Whether the live preview is on. */
@@ -18,6 +21,9 @@ const live: Extension = [
   inlinePreview,
   blockPreview,
   flowingParagraphs,
+  htmlComments,
+  commentFolds,
+  prompts,
   blockMouseSelection,
   openLinks,
   previewStyle,

@@ -107,4 +107,18 @@ const widgets = EditorView.theme({
   },
 });
 
-export const previewStyle: Extension = [text, listStyle, boxes, widgets];
+const comments = EditorView.theme({
+  ".cm-line:not(.cm-code, .cm-prompt-line) .tok-comment": { color: MUTED, fontFamily: MONO, fontSize: "0.875em", fontStyle: "normal", fontVariantLigatures: "none" },
+  ".cm-prompt": { color: MUTED, fontStyle: "italic", pointerEvents: "none", userSelect: "none" },
+  ".cm-line.cm-prompt-line": { color: MUTED, fontStyle: "italic", backgroundColor: CODE, boxShadow: `-6px 0 ${CODE}, 6px 0 ${CODE}` },
+  ".cm-prompt-line .cm-prompt": { opacity: "0.7" },
+  // The same row as in the rendered text (`prose_blocks.css`).
+  ".cm-comment-fold": { display: "flex", alignItems: "center", gap: "var(--space-2)", inlineSize: "100%", blockSize: "28px", padding: "0", border: "0", background: "none", color: MUTED, font: `400 var(--size-sm) / 1.5 ${UI}`, whiteSpace: "nowrap", cursor: "pointer" },
+  ".cm-comment-fold:hover": { color: "var(--text)" },
+  ".cm-comment-fold::before": { content: '""', flex: "none", inlineSize: "0.45em", blockSize: "0.45em", marginInline: "0.2em 0.4em", border: "solid currentcolor", borderWidth: "0 1.5px 1.5px 0", rotate: "-45deg" },
+  ".cm-comment-fold[aria-expanded=true]::before": { rotate: "45deg", translate: "0 -25%" },
+  ".cm-comment-fold::after": { content: '""', flex: "1", borderBlockStart: `1px dashed ${BORDER}` },
+  ".cm-comment-fold .first-words": { maxInlineSize: "56ch", overflow: "hidden", fontFamily: MONO, fontVariantLigatures: "none", textOverflow: "ellipsis" },
+});
+
+export const previewStyle: Extension = [text, listStyle, boxes, widgets, comments];

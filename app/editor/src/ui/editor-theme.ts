@@ -20,7 +20,7 @@ const frame = EditorView.theme({
   "&.cm-focused": { outline: "none" },
   // The page scrolls, not the editor, so that the margin's cards scroll with the text.
   ".cm-scroller": { overflow: "visible", fontFamily: UI, fontSize: "1rem", lineHeight: "1.65" },
-  ".cm-content": { padding: "0 0 40vh", caretColor: ACCENT, overflowWrap: "anywhere" },
+  ".cm-content": { padding: "var(--editor-padding, 0 0 40vh)", caretColor: ACCENT, overflowWrap: "anywhere" },
   ".cm-line": { padding: "1px 0" },
   ".cm-cursor, .cm-dropCursor": { borderInlineStartColor: ACCENT, borderInlineStartWidth: "2px" },
   // Uses the native selection, because a drawn one would be hidden by code backgrounds.
