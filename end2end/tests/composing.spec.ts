@@ -50,6 +50,26 @@ test('composed text gets its live preview', async ({ team }) => {
   await expect(editor(page).locator('.cm-strong')).toHaveText('**漢字**')
 })
 
+test('a word that is composed slowly over a prompt is inserted once, and undone in one step', async ({ team }) => {
+  const { page, email } = await team.signInAs('Ann')
+  const text = '# Ledger\n\n## Summary\n\n<!-- Prompt: What changes? -->\n'
+  await team.restClient(email).createDesign('Ledger', text)
+  await page.clock.install()
+  await open(page, team, 'write')
+  await expect(page.locator('.cm-content[aria-autocomplete]')).toBeFocused()
+  const method = await page.context().newCDPSession(page)
+  for (const spelling of ['k', 'か', 'かんj', '漢字']) {
+    await compose(method, spelling)
+    await expect(editor(page)).toContainText(spelling)
+    await page.clock.fastForward(1_000)
+  }
+  await method.send('Input.insertText', { text: '漢字' })
+  await expect.poll(() => exportedText(page)).toBe('# Ledger\n\n## Summary\n\n漢字\n')
+  await page.keyboard.press('Control+z')
+  await expect(editor(page)).toHaveText(/Summary\s*What changes\?$/)
+  await expect.poll(() => exportedText(page)).toBe(text)
+})
+
 /** Shows each text in turn as the uncommitted composition. */
 async function compose (method: CDPSession, ...texts: string[]): Promise<void> {
   for (const text of texts) await method.send('Input.imeSetComposition', { text, selectionStart: text.length, selectionEnd: text.length })

@@ -74,7 +74,7 @@ select 1
 test('a folder is corrected and imported with its pictures and links, and a second run duplicates nothing', async ({ team }) => {
   const folder = writeFolder({
     '0001-queues.md':
-      '# 1. Use queues\n\nDate: 2017-06-30\n\n## Status\n\nAccepted\n\n![Flow](./img/flow.png)\n\nSee [the retries](0002-retries.md).\n',
+      '# 1. Use queues\n\nDate: 2017-06-30\n\n## Status\n\nAccepted\n\n![Flow](./img/flow.png)\n\nSee [the retries](0002-retries.md) and [a draft](0003-draft.md).\n',
     '0002-retries.md': '# 2. Retyr\n\n## Status\n\nAccepted\n\nThree times.\n',
     '0003-draft.md': '# 3. Not this one\n',
     'template.md': '# Title\n',
@@ -103,6 +103,7 @@ test('a folder is corrected and imported with its pictures and links, and a seco
 
   await page.getByRole('link', { name: 'Use queues' }).click()
   await expect(page.getByRole('img', { name: 'Flow' })).toHaveJSProperty('naturalWidth', 120)
+  await expect(page.locator('.prose a[data-broken]')).toHaveText(['a draft'])
   await page.getByRole('link', { name: 'the retries' }).click()
   await expect(page).toHaveURL(/\/designs\/7$/)
   await expect(page).toHaveTitle(/Retry/)

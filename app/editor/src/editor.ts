@@ -16,6 +16,7 @@ import type { PeopleBar } from "./presence/index.ts";
 import { activateThread, threadEvents } from "./threads/anchors.ts";
 import { localCaret, PresenceTracker } from "./presence/tracker.ts";
 import { PreviewSwitch } from "./preview/index.ts";
+import { goToLine } from "./preview/open-link.ts";
 import { selectionEvents } from "./threads/selection.ts";
 import { SharedText } from "./document/shared-text.ts";
 import { anchoredDispatch } from "./viewport/edit-anchor.ts";
@@ -191,6 +192,7 @@ class Editor implements EditorHandle {
       this.#threads.extension,
       this.#suggestionMarks.extension,
       architectureLoader,
+      goToLine.of((offset) => this.goTo(offset)),
       selectionEvents(text, root, this.#emit),
       EditorView.updateListener.of((update) => update.docChanged && this.#onChange(update)),
     ];

@@ -41,7 +41,7 @@ export class EditorPlace {
     this.#isReady = true;
     const waiting = this.#waiting;
     this.#waiting = null;
-    if (!waiting) void this.#showLinkedPassage().catch(() => undefined);
+    if (!waiting) void Promise.all([this.#showLinkedPassage(), this.#showLinkedHeading()]).catch(() => undefined);
     else if ("thread" in waiting) this.scrollToThread(waiting.thread, waiting.y);
     else this.scrollTo(waiting.offset, waiting.y);
     this.#scheduleReport();
@@ -97,6 +97,13 @@ export class EditorPlace {
     this.#view.dispatch({ selection: { anchor: found.from, head: found.to } });
     this.#view.focus();
     this.scrollTo(toBase(this.#view.state, found.from, 1), innerHeight / 2);
+  }
+
+  /** A section's link is copied in the rendered text, but may open in the editor. */
+  async #showLinkedHeading(): Promise<void> {
+    if (!/^#(?!thread-)[^=:]+$/.test(location.hash)) return;
+    const { goToFragment } = await import("../preview/follow-link.ts");
+    if (!this.#abort.signal.aborted) goToFragment(this.#view, location.hash);
   }
 
   readonly #scheduleReport = (): void => {

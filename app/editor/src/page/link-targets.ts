@@ -26,6 +26,11 @@ export function revealTarget(): void {
   if (target) reveal(target);
 }
 
+/** Whether a fragment means an element of the page. */
+export function hasTarget(hash: string): boolean {
+  return document.getElementById(decode(hash.slice(1))) !== null || correctedId(hash) !== null;
+}
+
 /** Returns the id that a fragment means if no element has it as written. A text's ids start with `s-`, where GitHub's start with `user-content-`. */
 function correctedId(hash: string): string | null {
   const written = decode(hash.slice(1));

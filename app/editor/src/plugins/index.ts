@@ -10,6 +10,7 @@ import { lastTyped, tableKeys } from "../table/keys.ts";
 import { rowOvertype } from "../table/overtype.ts";
 import { moveLineKeys } from "../threads/move-line.ts";
 import { analyseButtons } from "./analyse-sequence.ts";
+import { brokenLinks } from "./broken-links.ts";
 import { drawnMarks } from "./drawn-marks.ts";
 import { printWhole } from "./print.ts";
 import { hints } from "./hints.ts";
@@ -41,6 +42,7 @@ export function plugins(source: AuthorshipSource | null): Extension {
     drawnMarks,
     printWhole,
     designLinks,
+    brokenLinks,
     lastTyped,
     rowOvertype,
     markerOvertype,

@@ -104,5 +104,12 @@ export const lookupLoader = ViewPlugin.define((view, proposal: string) => new Lo
 
 /** Keeps the lookups of a proposal's text up to date. */
 export function loadLookups(proposal: string): Extension {
-  return [lookups, lookupLoader.of(proposal), designFile.of(async () => (await listPictures(proposal))?.source ?? null)];
+  let file: ReturnType<typeof listPictures> | null = null;
+  const findFile = async (): Promise<string | null | undefined> => {
+    file ??= navigator.onLine && !document.documentElement.hasAttribute("data-offline") ? listPictures(proposal) : null;
+    const list = await file;
+    if (!list) file = null;
+    return list?.source;
+  };
+  return [lookups, lookupLoader.of(proposal), designFile.of(findFile)];
 }

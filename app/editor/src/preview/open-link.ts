@@ -6,6 +6,7 @@ import type { SyntaxNode } from "@lezer/common";
 
 import { definedAddress, definitionsIn, plainAddress } from "../markdown/definitions.ts";
 import { decodeEntities, tagsIn } from "../markdown/html-tags.ts";
+import { loadNow } from "../net/chunks.ts";
 import { sourcePositionAt } from "./mouse-selection.ts";
 
 const ALLOWED_PROTOCOLS: ReadonlySet<string> = new Set(["http:", "https:", "mailto:"]);
@@ -13,11 +14,14 @@ const LINKS: ReadonlySet<string> = new Set(["Link", "Autolink", "URL"]);
 /** An address that does not depend on where the design's file is: it has a scheme or a host, or is one of Quorum's own, or stays in the page. */
 const INDEPENDENT = /^([a-z][a-z\d+.-]*:|\/\/|\/teams\/|\/pictures\/|[#?])/i;
 
-/** Asks for the address of the file that the design was imported from, such as `/teams/x/files/docs/0004-dns.md`. */
-export const designFile = Facet.define<() => Promise<string | null>>();
+/** Asks for the address of the file that the design was imported from, such as `/teams/x/files/docs/0004-dns.md`. Undefined while it is not known. */
+export const designFile = Facet.define<() => Promise<string | null | undefined>>();
+
+/** Puts the caret on the line at an offset, and that line at the top of the page. */
+export const goToLine = Facet.define<(offset: number) => void>();
 
 /** Returns the address of the link at a position, or `""`. */
-export function addressAt(state: EditorState, position: number): string {
+export function addressAt(state: EditorState, position: number, definitions = () => definitionsIn(state.doc.toString())): string {
   let [link, block]: (SyntaxNode | undefined)[] = [];
   for (let node: SyntaxNode | null = syntaxTree(state).resolveInner(position, 0); node; node = node.parent) {
     // Takes the outermost node, because a URL in a link's text is not a link itself.
@@ -26,7 +30,7 @@ export function addressAt(state: EditorState, position: number): string {
   }
   if (!link) return block && !/Code|Document/.test(block.name) ? hrefAt(state, block, position) : "";
   const url = link.name === "URL" ? link : link.getChildren("URL").at(-1);
-  const written = url ? state.sliceDoc(url.from, url.to) : definedAddress(definitionsIn(state.doc.toString()), state.sliceDoc(link.from, link.to));
+  const written = url ? state.sliceDoc(url.from, url.to) : definedAddress(definitions(), state.sliceDoc(link.from, link.to));
   const text = plainAddress(written ?? "");
   return (/^www\./i.test(text) ? "https://" : /^[^/:?#]+@[^/]+$/.test(text) ? "mailto:" : "") + text;
 }
@@ -49,10 +53,11 @@ export function resolveAddress(address: string, file: string | null): string | n
   }
 }
 
-async function open(state: EditorState, address: string): Promise<void> {
-  const file = INDEPENDENT.test(address) ? null : await state.facet(designFile)[0]?.();
-  const href = resolveAddress(address, file ?? null);
-  if (href !== null) window.open(href, "_blank", "noopener,noreferrer");
+/** Opens a link in a new tab, or goes to its heading. A link that leads nowhere says why. */
+export async function openLink(view: EditorView, address: string): Promise<void> {
+  const href = resolveAddress(address, null);
+  if (href !== null && INDEPENDENT.test(address) && !address.startsWith("#")) window.open(href, "_blank", "noopener,noreferrer");
+  else await (await loadNow(() => import("./follow-link.ts")))?.followLink(view, address);
 }
 
 export const openLinks = EditorView.domEventHandlers({
@@ -60,8 +65,8 @@ export const openLinks = EditorView.domEventHandlers({
     if (event.button !== 0 || !(event.metaKey || event.ctrlKey)) return false;
     const position = sourcePositionAt(view, event)?.at ?? view.posAtCoords({ x: event.clientX, y: event.clientY });
     const address = position === null ? "" : addressAt(view.state, position);
-    if (resolveAddress(address, null) === null) return false;
-    void open(view.state, address);
+    if (address === "") return false;
+    void openLink(view, address);
     return true;
   },
 });

@@ -5,6 +5,7 @@ import { showDesignCards } from "../references/design-cards.ts";
 import { followOutline } from "../viewport/outline.ts";
 import { PlaceKeeper } from "../viewport/place-keeper.ts";
 import { offerCommands } from "../shortcuts/text-commands.ts";
+import { markBrokenLinks } from "./broken-links.ts";
 import { BlockCursor } from "./block-cursor.ts";
 import { findChanges, uncovered, type Change } from "./changes.ts";
 import { copyLists } from "./copy-lists.ts";
@@ -67,6 +68,7 @@ class Reader implements ReaderHandle {
     this.#cleanups = [
       enhance(root, this.#onEnhanced),
       enlargePictures(root),
+      markBrokenLinks(root),
       offerReplacing(root),
       offerSequenceAnalysis(root, emit),
       linkArchitecture(root),

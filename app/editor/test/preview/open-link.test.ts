@@ -2,6 +2,8 @@ import { EditorState } from "@codemirror/state";
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
+import { anchorsIn, findAnchor } from "../../src/markdown/anchors.ts";
+import { isFilePath } from "../../src/references/broken-links.ts";
 import { markdownLanguage } from "../../src/markdown/language.ts";
 import { addressAt, resolveAddress } from "../../src/preview/open-link.ts";
 import "../support/stopped-clock.ts";
@@ -47,6 +49,20 @@ test("a relative link starts at the design's own file, and a leading slash at th
   assert.equal(leadsTo("/teams/y"), "/teams/y");
   assert.equal(leadsTo("#goals"), "/#goals");
   assert.equal(leadsTo("//a.example/b"), "http://a.example/b");
+});
+
+test("a fragment finds the heading that it finds in the rendered text", () => {
+  const lines = ["# Goals", "## Goals", "## Goals 1", "## Non-goals & `risks`!", "## Überblick", "## Own {#Context}", '<a name="old"></a>', "", "```", "# Code", "```"];
+  const text = lines.join("\n");
+  const lineOf = (fragment: string) => text.slice(findAnchor(anchorsIn(text), fragment) ?? text.length).split("\n")[0];
+  const fragments = ["#goals", "#goals-1", "#goals-1-1", "#non-goals--risks", "#%C3%BCberblick", "#Context", "#old"];
+  assert.deepEqual(fragments.map(lineOf), lines.slice(0, 7));
+  assert.deepEqual(["#Goals-1", "#s-goals-1", "#user-content-goals-1", "#code", "#100%"].map(lineOf), ["## Goals", "## Goals", "## Goals", "", ""]);
+});
+
+test("only a path among files needs the design's file", () => {
+  for (const address of ["../0007-x.md", "x.md#a", "notes", "/keps/1.md"]) assert.ok(isFilePath(address), address);
+  for (const address of ["", "#a", "?a", "/settings", "/teams/x/files/a.md", "//a.example/b.md", "mailto:a@b.example"]) assert.ok(!isFilePath(address), address);
 });
 
 test("an HTML link opens from its words only", () => {

@@ -1,0 +1,53 @@
+/** Finds where a link to `#fragment` leads in a text, by the rules of `crates/render/src/slugs.rs` and `page/link-targets.ts`. */
+import { findHeadings } from "../palette/headings.ts";
+import { HEADING_ID } from "./heading-id.ts";
+import { decodeEntities } from "./html-tags.ts";
+
+/** Offsets by anchor, without the prefix that the rendered text gives each. */
+export type Anchors = ReadonlyMap<string, number>;
+
+const HAND_MADE = /<[a-z][a-z\d]*\s(?:[^<>]{0,200}?\s)?(?:id|name)\s*=\s*["']?([^"'\s<>]+)/gi;
+
+/** Collects the anchors of a text's headings, and those that its HTML names. */
+export function anchorsIn(text: string): Anchors {
+  const [anchors, repeats] = [new Map<string, number>(), new Map<string, number>()];
+  for (const { at, text: words } of findHeadings(text)) {
+    const end = text.indexOf("\n", at);
+    const plain =
+      HEADING_ID.exec(text.slice(at, end < 0 ? undefined : end))?.[0]
+        .trim()
+        .slice(2, -1)
+        .replaceAll("\\", "") ?? slug(words);
+    let number = repeats.get(plain) ?? 0;
+    const numbered = (): string => (number === 0 ? plain : `${plain}-${number}`);
+    while (anchors.has(numbered())) number++;
+    repeats.set(plain, number);
+    anchors.set(numbered(), at);
+  }
+  for (const { 1: name, index } of text.matchAll(HAND_MADE)) if (!anchors.has(name!)) anchors.set(name!, index);
+  return anchors;
+}
+
+/** Takes a fragment with its `#`, as a text writes it or as the address of a page has it. */
+export function findAnchor(anchors: Anchors, fragment: string): number | undefined {
+  const name = decode(fragment.slice(1)).replace(/^user-content-/, "");
+  const found = [name, name.toLowerCase(), name.replace(/^s-/, "")].map((each) => anchors.get(each)).find((at) => at !== undefined);
+  // Browsers take both of these for the top of the page.
+  return found ?? (/^(top)?$/i.test(name) ? 0 : undefined);
+}
+
+function slug(words: string): string {
+  return decodeEntities(words)
+    .replace(/[^\p{Alphabetic}\p{N} _-]/gu, "")
+    .toLowerCase()
+    .replaceAll(" ", "-");
+}
+
+function decode(fragment: string): string {
+  try {
+    return decodeURIComponent(fragment);
+  } catch {
+    // A stray `%` stands for itself.
+    return fragment;
+  }
+}
