@@ -26,7 +26,7 @@ pub struct Past<'a> {
     pub history: &'a History,
     /// The paths of the texts that may be asked about.
     due: Vec<String>,
-    /// The paths of the pictures that a template or an unchanged text shows, such as a logo.
+    /// The paths of the pictures that an unchanged text shows, or a template if nobody has redrawn them, such as a logo.
     shared_pictures: HashSet<String>,
     /// Read when first needed, because that takes the whole history and most runs send nothing.
     phrases: OnceLock<Result<Phrases>>,
@@ -56,8 +56,10 @@ struct Novelty {
 impl<'a> Past<'a> {
     pub fn new(git: &'a Git, source: &'a Source, history: &'a History, rows: &[Row], is_due: impl Fn(&Row) -> bool) -> Self {
         let due = rows.iter().filter(|row| !matches!(row.action, Action::Same | Action::Skip) && is_due(row)).map(|row| row.path.clone());
-        let settled = rows.iter().filter(|row| row.action == Action::Same || archive::is_template(&row.path));
-        let shared_pictures = settled.flat_map(|row| row.pictures.values()).map(|picture| picture.path.clone()).collect();
+        let is_shared =
+            |row: &Row, path: &str| row.action == Action::Same || archive::is_template(&row.path) && history.of_file(path).len() == 1;
+        let shown = rows.iter().flat_map(|row| row.pictures.values().map(move |picture| (row, &picture.path)));
+        let shared_pictures = shown.filter(|(row, path)| is_shared(row, path)).map(|(_, path)| path.clone()).collect();
         Self { git, source, history, due: due.collect(), shared_pictures, phrases: OnceLock::new() }
     }
 

@@ -13,7 +13,7 @@ const SETTINGS: &str = "git config diff.renames false; git config diff.renameLim
     git config diff.noprefix true; git config color.ui always; git config mailmap.file .people";
 
 /// A script that leaves the design `$n` at `$f`, and what becomes of Bo's approval. `$d` is a place for a draft.
-const NEW_FILES: [(&str, &str); 23] = [
+const NEW_FILES: [(&str, &str); 24] = [
     ("text $n >$d; by bo; git mv $d $f; by cy", OWN),
     ("text $n >$d; by stranger; git mv $d $f; by cy", UNKNOWN),
     ("text $n >$d; by bo; git mv $d $f; echo More. >>$f; by cy", OWN),
@@ -41,6 +41,11 @@ const NEW_FILES: [(&str, &str); 23] = [
     ("text $n >$f; by cy --author 'Other <bo@example.org>'; echo 'Cy <cy@example.org> Other <bo@example.org>' >>.people", OWN),
     ("text $n >$f; by home; echo '<bo@example.org> <home@example.org>' >>.mailmap", OWN),
     ("cp docs/flow.png docs/$n.png; by bo; text $n >$f; echo \"![A]($n.png)\" >>$f; by cy", OWN),
+    (
+        "cp docs/flow.png docs/plot.png; echo '![A](plot.png)' >docs/0000-template.md; by cy; echo >>docs/plot.png; by bo
+         text $n | cat - docs/0000-template.md >$f; by cy",
+        OWN,
+    ),
     ("printf -- '---\\nauthor: Bo <bo@example.org>\\n---\\n' >$f; text $n >>$f; by cy", OWN),
     // Ordinary use: an old address, a reviewer or a git host as the committer, a template, a picture in use, and a path that was used before.
     ("text $n >$f; by old; echo '<cy@example.org> <old@example.org>' >>.mailmap", COUNTS),
