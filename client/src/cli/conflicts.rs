@@ -32,7 +32,7 @@ pub fn refuse(checkout: &mut Checkout, link: &mut Link, local: &Files, merged: &
     let cause = if is_behind { format!("{file} looks like an older copy. ") } else { String::new() };
     let lead = format!("{cause}The same words have changed on the server. Nothing was written.");
     let advice = format!("Write what should stand there, then run “quorum pull {file} --keep mine”. Or use “--keep theirs”.");
-    let advice = format!("{advice} Either settles only the conflicts that are printed here.");
+    let advice = format!("{advice} Both apply only to the conflicts above.");
     let text = report::paragraphs([vec![lead], shown, vec![advice]].concat(), "");
     Ok(Output::new(text, json!({ "changed": false, "behind": is_behind, "conflicts": data })).exit(Exit::No))
 }

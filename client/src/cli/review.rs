@@ -120,9 +120,9 @@ pub async fn status(connection: &Connection, Status { subject }: Status) -> Resu
         data["proposal"] = json!(proposal);
     }
     if let Some((_, mut link)) = local {
-        let (files, _) = link.trace(&subject.checkout()?.root, false)?;
+        let (files, mistake) = link.trace(&subject.checkout()?.root, false)?;
         let (unpushed, unpulled) = (files.text != link.base, fetch(&subject.api, &link).await?.0 != link.base);
-        lines.extend(unpushed.then(|| "You have changes to push.".into()));
+        lines.extend(mistake.map(|mistake| mistake.detail).or_else(|| unpushed.then(|| "You have changes to push.".into())));
         lines.extend(unpulled.then(|| "There are changes to pull.".into()));
         (data["unpushed"], data["unpulled"]) = (json!(unpushed), json!(unpulled));
     }

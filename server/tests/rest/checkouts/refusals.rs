@@ -19,6 +19,7 @@ async fn an_emptied_or_unrelated_file_needs_force(db: PgPool) {
             checkout.laptop.write(FILE, text);
             checkout.laptop.run(0, &["pull", FILE]).await;
             assert!(checkout.laptop.run(2, &["push", FILE]).await.contains("--force"));
+            assert!(checkout.laptop.run(0, &["status", FILE]).await.contains("--force"));
             assert_eq!(checkout.live().await, live);
         }
         checkout.write_live(|text| text + "\nMore.\n").await;
