@@ -9,8 +9,9 @@ const MAX_GROWTH: usize = 1_000;
 impl IndexedText<'_> {
     /// Returns what stands between the passage's context, or else in its `resolved` range, or else the line where that has collapsed.
     pub fn find_replacement(&self, resolved: Option<(u32, u32)>, passage: &Passage) -> Option<(u32, u32)> {
-        self.between_context(passage).filter(|range| !self.is_twin(*range, passage)).or_else(|| match resolved? {
-            (from, to) if from < to => self.slice(from, to).map(|_| (from, to)),
+        let is_own = |range: &(u32, u32)| !self.is_twin(*range, passage);
+        self.between_context(passage).filter(is_own).or_else(|| match resolved? {
+            (from, to) if from < to => self.slice(from, to).map(|_| (from, to)).filter(is_own),
             (spot, _) => self.line_at(self.byte_offset(spot), passage),
         })
     }
@@ -31,6 +32,10 @@ impl IndexedText<'_> {
             return None;
         }
         let start = self.text[..spot].rfind('\n').map_or(0, |at| at + 1);
-        Some(self.range_of(start..self.text[spot..].find('\n').map_or(self.text.len(), |at| spot + at)))
+        let line = start..self.text[spot..].find('\n').map_or(self.text.len(), |at| spot + at);
+        // A deleted section collapses at the next heading, which replaces nothing.
+        let own_line = passage.before.rsplit('\n').next().filter(|head| !head.is_empty()).unwrap_or(&passage.quote);
+        let is_next_heading = self.text[line.clone()].starts_with('#') && !own_line.starts_with('#');
+        Some(self.range_of(if is_next_heading { spot..spot } else { line }))
     }
 }

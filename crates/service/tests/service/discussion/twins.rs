@@ -171,7 +171,8 @@ async fn neither_a_thread_nor_a_suggestion_is_shown_at_an_earlier_or_a_later_twi
         assert_eq!([&threads[0].anchor, &threads[1].anchor], [&Anchor::Detached; 2], "{door:?} {is_later}");
         let text = world.text(proposal).await;
         for place in world.service.call(&world.vi, PlaceThreads { proposal, from: None, to: ComparisonSide::Live }).await.unwrap() {
-            assert_ne!(place.new.and_then(|(from, to)| slice(&text, from, to)), Some(SENTENCE), "{door:?} {is_later}");
+            let shown = place.new.and_then(|(from, to)| slice(&text, from, to)).unwrap_or_default();
+            assert!(shown != SENTENCE && !shown.contains('#'), "{door:?} {is_later}: {shown}");
         }
     }
 }
