@@ -57,11 +57,13 @@ async fn a_webhook_waits_for_an_admin_however_its_adder_leaves(db: PgPool) {
     for way in ["removed", "left", "demoted", "suspended", "erased", "deleted"] {
         let leaver = create_member(&f.db, f.team, way, "admin").await;
         let connection = add(&f, &leaver, Webhook, &receiver.url).await;
+        f.service.call(&leaver, api::integrations::RenameConnection { team: SLUG.into(), connection, name: way.into() }).await.unwrap();
         leave(&f, &leaver, way).await;
         f.create_design().await;
         f.deliver().await;
         assert_eq!((receiver.take().len(), stays.take().len()), (0, 1), "{way}");
-        assert_eq!(on_home(&f, &f.di).await, [connection], "{way}");
+        let home = f.service.call(&f.di, GetHome { all_teams: false, rows: 0 }).await.unwrap();
+        assert_eq!(home.broken.iter().map(|broken| (broken.id, broken.name.as_deref())).collect::<Vec<_>>(), [(connection, Some(way))]);
         let mail = f.server.mail.as_ref().unwrap().next().await;
         assert!(mail.to == f.di.email && mail.text.contains("/teams/payments/integrations"), "{way}: {mail:?}");
         switch_on(&f, connection).await;

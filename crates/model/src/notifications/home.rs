@@ -39,6 +39,8 @@ pub struct BrokenConnection {
     pub kind: ConnectionKind,
     pub label: String,
     #[serde(default)]
+    pub name: Option<String>,
+    #[serde(default)]
     pub is_on: bool,
     #[serde(default)]
     pub is_orphaned: bool,

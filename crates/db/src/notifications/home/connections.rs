@@ -10,8 +10,8 @@ use crate::decode::parse_enum;
 pub async fn list_broken_connections(db: impl PgExecutor<'_>, teams: &[Uuid]) -> sqlx::Result<Vec<BrokenConnection>> {
     let query = sqlx::query!(
         r#"
-        select connections.id, teams.slug, teams.name, connections.kind, connections.label, off is null as "is_on!",
-            orphaned_at is not null as "is_orphaned!"
+        select connections.id, teams.slug, teams.name as team_name, connections.kind, connections.label, connections.name,
+            off is null as "is_on!", orphaned_at is not null as "is_orphaned!"
         from connections join teams on teams.id = connections.team
         where connections.team = any($1)
             and (is_broken or off is null and (orphaned_at is not null or exists (select from unset_statuses where connection = connections.id)))
@@ -24,9 +24,10 @@ pub async fn list_broken_connections(db: impl PgExecutor<'_>, teams: &[Uuid]) ->
         Ok(BrokenConnection {
             id: ConnectionId(row.id),
             team: row.slug,
-            team_name: row.name,
+            team_name: row.team_name,
             kind: parse_enum(&row.kind)?,
             label: row.label,
+            name: row.name,
             is_on: row.is_on,
             is_orphaned: row.is_orphaned,
         })
