@@ -4,6 +4,7 @@ use api::threads::ResolveThread;
 use leptos::prelude::*;
 use model::decision::{Acceptance, AcceptedRisk, FollowUp, LeadingDecision, Refusal};
 use model::ids::ThreadId;
+use model::invisible::spell_out;
 use model::proposal::ClosedAs;
 use model::sentence::{list_names, say_stored_date};
 
@@ -21,7 +22,7 @@ pub fn DecisionCard(
 ) -> impl IntoView {
     let content = match decision {
         LeadingDecision::Accepted(accepted) => acceptance(&team, number, accepted, moved),
-        LeadingDecision::Refused(refused) => refusal(&team, number, refused),
+        LeadingDecision::Refused(refused) => refusal(refused),
     };
     view! { <section id="decision" class="decision-card" aria-label="Decision">{content}</section> }.into_any()
 }
@@ -45,13 +46,13 @@ fn acceptance(team: &str, number: i32, accepted: Acceptance, moved: bool) -> Any
             {(!approvers.is_empty()).then(|| view! { <span class="muted">{format!("Approved by {}", list_names(&approvers))}</span> })}
             <a href=links::decision(team, number, version)>"Full record"</a>
         </header>
-        {(!summary.is_empty()).then(|| view! { <p class="decision-summary">{summary}</p> })}
+        {(!summary.is_empty()).then(|| view! { <p class="decision-summary">{spell_out(&summary)}</p> })}
         {lists}
     }
     .into_any()
 }
 
-fn refusal(team: &str, number: i32, Refusal { closed_as, proposal, reason, by, at, imported }: Refusal) -> AnyView {
+fn refusal(Refusal { closed_as, reason, by, at, imported, .. }: Refusal) -> AnyView {
     let icon = match closed_as {
         ClosedAs::Rejected => "circle-x",
         ClosedAs::Deferred => "clock",
@@ -61,9 +62,8 @@ fn refusal(team: &str, number: i32, Refusal { closed_as, proposal, reason, by, a
             <span class=format!("decision-mark {}", closed_as.as_str())><Icon name=icon/></span>
             <strong>{format!("{} ", closed_as.label())} {(!imported).then(|| view! { <Timestamp at/> })}</strong>
             <span class="muted">{if imported { "before it came here".to_owned() } else { format!("by {}", by.name) }}</span>
-            <a href=links::proposal(team, number, proposal, "")>"Comments"</a>
         </header>
-        <p class="decision-summary">{reason}</p>
+        <p class="decision-summary">{spell_out(&reason)}</p>
     }
     .into_any()
 }
@@ -77,7 +77,7 @@ fn risk_item(link: String, AcceptedRisk { words, by, resolved, .. }: AcceptedRis
     view! {
         <li class:done=resolved>
             <span class="decision-mark risk"><Icon name=icon/></span>
-            <div><a href=link>{words}</a><p class="muted">{format!("Raised by {by}{since}")}</p></div>
+            <div><a href=link>{spell_out(&words)}</a><p class="muted">{format!("Raised by {by}{since}")}</p></div>
         </li>
     }
     .into_any()
@@ -114,7 +114,7 @@ fn follow_up_item(link: String, follow_up: FollowUp, can_tick: bool) -> AnyView 
         <li class:done=move || done.get() class:overdue=overdue>
             {mark}
             <div>
-                <a href=link>{words}</a>
+                <a href=link>{spell_out(&words)}</a>
                 <p class="muted">{move || format!("{who} · {}", if done.get() { "done" } else { when.as_str() })}</p>
                 <CallError of=tick.value()/>
             </div>

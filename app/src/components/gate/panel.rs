@@ -2,6 +2,7 @@
 
 use leptos::prelude::*;
 use model::gate::{Gate, Override, Requirement, RequirementStatus};
+use model::invisible::spell_out;
 
 use crate::components::{Icon, Timestamp};
 
@@ -85,7 +86,7 @@ pub fn RequirementRow(
 pub fn override_note(Override { by, reason, at }: Override, record: bool) -> impl IntoView {
     view! {
         <p class="gate-override">
-            "Overridden by " <strong>{by.name}</strong> ", " <Timestamp at record/> ": " <q>{reason}</q>
+            "Overridden by " <strong>{by.name}</strong> ", " <Timestamp at record/> ": " <q>{spell_out(&reason)}</q>
         </p>
     }
 }

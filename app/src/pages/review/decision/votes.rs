@@ -1,6 +1,7 @@
 //! Every vote on every revision, newest revision first, dissent included.
 
 use std::collections::BTreeMap;
+use model::invisible::spell_out;
 
 use leptos::prelude::*;
 use model::decision::Vote;
@@ -43,7 +44,7 @@ fn vote_row(Vote { by, verdict, summary, at, counted, standing: status, carried_
                 {counted.then(|| view! { <span class="badge">"counted"</span> })}
                 <span class="muted small"><Timestamp at record=true/> {carried_suffix(carried_from)} {status_suffix(status)}</span>
             </div>
-            {(!summary.is_empty()).then(|| view! { <p class="vote-summary">{summary}</p> })}
+            {(!summary.is_empty()).then(|| view! { <p class="vote-summary">{spell_out(&summary)}</p> })}
         </li>
     }
 }
