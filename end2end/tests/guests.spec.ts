@@ -6,6 +6,7 @@ import type { MailServer } from '../fixtures/mail.ts'
 import type { Proposal, RestClient } from '../fixtures/program.ts'
 import { chooseMode, hydrated, openChecks, saved, typeAtEnd } from '../fixtures/proposal.ts'
 import { audit, expect, type TestTeam } from '../fixtures/quorum.ts'
+import { openShare } from '../fixtures/share.ts'
 
 const WORDS = 'Every payment is written twice.'
 const LINK = /http:\S+\/shared\/\S+/
@@ -28,7 +29,7 @@ test('a named guest is asked again about a newer revision and signs off, and the
   await expect(guest.getByLabel('What you typed')).toHaveValue('Too late.')
   await expect(guest.getByRole('article')).not.toContainText('And read once.')
 
-  await openChecks(page)
+  await openShare(page)
   await guests(page).getByRole('button', { name: 'Ask again about revision 2' }).click()
   const link = await mail.take(rita, LINK)
   await guest.goto(link)
@@ -43,6 +44,8 @@ test('a named guest is asked again about a newer revision and signs off, and the
   await guest.getByRole('button', { name: 'Approve' }).click()
   await expect(guest.getByRole('status')).toHaveText('You approved revision 2.')
   await expect(guests(page)).toContainText(`Guest Rita Ray, ${rita}, approved revision 2`)
+  await page.keyboard.press('Escape')
+  await expect((await openChecks(page)).getByRole('region', { name: 'Guests' })).toContainText('Fine for the bank.')
   await expect(page.getByRole('region', { name: 'Things left' }).getByText('Not met:')).toHaveCount(1)
   await guest.goto(`/teams/${team.slug}/designs/1`)
   await expect(guest).toHaveURL(/\/sign-in\?next=/)
@@ -74,10 +77,10 @@ test('a read link works for anyone until it is revoked', async ({ team }) => {
   expect(await guest.content()).not.toContain(WORDS)
 })
 
-/** The list of guest links in the checks. */
-const guests = (page: Page): Locator => page.getByRole('region', { name: 'Guests' })
+/** The list of guest links in Share. */
+const guests = (page: Page): Locator => page.getByRole('region', { name: 'Guest links' })
 
-/** Allows guests, sends a design for review and opens its checks as the admin. */
+/** Allows guests, sends a design for review and opens Share as the admin. */
 async function openReview (team: TestTeam): Promise<{ page: Page, rita: string, api: RestClient, proposal: Proposal }> {
   const { page, email } = await team.signInAs('Ada Admin', 'admin')
   const api = team.restClient(email)
@@ -89,7 +92,7 @@ async function openReview (team: TestTeam): Promise<{ page: Page, rita: string, 
   await expect(page.getByRole('button', { name: 'Turn off guests' })).toBeVisible()
   await page.goto(`/teams/${team.slug}/designs/1/proposals/1/review`)
   await hydrated(page)
-  await openChecks(page)
+  await openShare(page)
   return { page, rita: `rita@${team.slug}.bank.example`, api, proposal }
 }
 

@@ -4,8 +4,9 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import type { Locator, Page } from '@playwright/test'
 import { dropFile, naturalWidth } from '../fixtures/picture.ts'
-import { boxOf, chooseMode, editor, exportedText, hydrated, openChecks, saved, selectPassage } from '../fixtures/proposal.ts'
+import { boxOf, chooseMode, editor, exportedText, hydrated, saved, selectPassage } from '../fixtures/proposal.ts'
 import { expect, test } from '../fixtures/quorum.ts'
+import { openShare } from '../fixtures/share.ts'
 import { openInRead } from '../fixtures/reading.ts'
 import { open } from '../fixtures/review.ts'
 
@@ -115,10 +116,10 @@ test('hostile HTML and SVG run nothing, load nothing from elsewhere and cover no
 
   await api.send(proposal)
   await open(page, team, 'review')
-  const checks = await openChecks(page)
-  await checks.getByText('Share revision 1').click()
-  await checks.getByRole('radio', { name: 'Anyone with the link can read' }).check()
-  await checks.getByRole('button', { name: 'Create guest link' }).click()
+  const share = await openShare(page)
+  await share.getByText('Share revision 1').click()
+  await share.getByRole('radio', { name: 'Anyone with the link can read' }).check()
+  await share.getByRole('button', { name: 'Create guest link' }).click()
   await guest.goto(await page.getByRole('textbox', { name: 'Guest link' }).inputValue())
   await expectHarmless(guest, guest.locator('.prose'))
 

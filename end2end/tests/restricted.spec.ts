@@ -1,10 +1,12 @@
-// What restricting a design does to the open pages and the device of a member who is not among its readers.
+// Share, and what restricting a design does to the open pages and the device of a member who is not among its readers.
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
 import { takeAccess } from '../fixtures/disruptions.ts'
 import { storedCopies, writeUrl } from '../fixtures/device.ts'
+import { Hands } from '../fixtures/hands.ts'
 import { editor, hydrated, saved, status, typeAtEnd } from '../fixtures/proposal.ts'
 import { audit, expect, test, type TestTeam } from '../fixtures/quorum.ts'
+import { participant, restrictToListed, share } from '../fixtures/share.ts'
 
 const SECRET = /zanzibar/i
 const TEXT = '# Zanzibar merger\n\nThe takeover of Zanzibar builds on D-1.\n\n```architecture\nservice zanzibar "Zanzibar"\n```\n'
@@ -25,25 +27,45 @@ test('a writer who loses access far down a long text is shown the unsaved change
   await expect(warning.getByText('This text is no longer available to you.')).toBeInViewport()
 })
 
-test('restricting tells another member in their open editor, and adding them as a reader lets them back in', async ({ team }) => {
+test('Share restricts a design under an open editor, lets its writer back in by asking, and asks before it opens the design', async ({ team }) => {
   const [ann, bo] = [await team.signInAs('Ann'), await team.signInAs('Bo')]
+  team.addMember('Bob Other')
   const api = team.restClient(ann.email)
   await api.createDesign('Ledger', '# Ledger\n')
-  const design = await api.createDesign('Zanzibar merger', TEXT)
+  const design = await api.createDesign('Zanzibar merger', TEXT + '\nMore.\n'.repeat(100))
   await bo.page.goto(writeUrl(team, design))
   await expect(editor(bo.page)).toHaveAttribute('contenteditable', 'true')
   const giveBack = await takeAccess(bo.context, () => restrict(ann.page, team))
   await expect(status(bo.page)).toContainText('You no longer have access')
   await expect(editor(bo.page)).toHaveAttribute('contenteditable', 'false')
 
-  const readers = ann.page.getByRole('region', { name: 'Readers' })
-  await readers.getByLabel('New reader').fill(bo.email)
-  await ann.page.keyboard.press('Enter')
-  await expect(readers.getByRole('listitem').filter({ hasText: 'Bo' })).toBeVisible()
-  await giveBack()
+  const [hands, button] = [new Hands(ann.page), ann.page.getByRole('button', { name: 'Share' })]
+  await hands.press('Escape')
+  await expect(button).toBeFocused()
+  await hands.wheel(900)
+  await hands.press('Enter')
+  await hands.type('b')
+  await expect(share(ann.page).getByRole('option')).toHaveText([/Bo .*Gets access/, /Bob Other/])
   await audit(ann.page)
-  await bo.page.reload()
-  await expect(editor(bo.page)).toContainText('The takeover')
+  for (const key of ['ArrowDown', 'ArrowUp', 'Enter']) await hands.press(key)
+  await expect(participant(ann.page, 'Bo')).toContainText('Asked to take a look')
+  await hands.type('sam@example.com')
+  await expect(share(ann.page)).toContainText('This address is not in')
+
+  await bo.page.goto('/')
+  await giveBack()
+  await expect(bo.page.getByRole('main')).toContainText('Ann asked you to take a look')
+  await bo.page.getByRole('main').getByRole('link', { name: 'Zanzibar merger' }).click()
+  await expect(participant(ann.page, 'Bo')).toContainText('Took a look')
+  await bo.page.goto('/')
+  await expect(bo.page.getByRole('main')).not.toContainText('take a look')
+
+  await hands.click(share(ann.page).getByRole('button', { name: 'Remove Bo' }))
+  await expect(participant(ann.page, 'Bo')).toBeHidden()
+  await hands.click(share(ann.page).getByRole('switch'))
+  await expect(share(ann.page).getByRole('switch')).toBeChecked()
+  await hands.click(share(ann.page).getByRole('button', { name: 'Open to the team' }))
+  await expect(share(ann.page)).toContainText(/Everyone in .* can see it/)
 })
 
 test('the next page load removes the copy, the drafts and the recent choices of a design that was restricted', async ({ team }) => {
@@ -101,9 +123,7 @@ async function everythingStored (page: Page): Promise<string> {
 
 /** Restricts D-2 on its page. */
 async function restrict (page: Page, team: TestTeam): Promise<void> {
-  await page.goto(`/teams/${team.slug}/designs/2?details=open`)
+  await page.goto(`/teams/${team.slug}/designs/2`)
   await hydrated(page)
-  await page.getByText('Restrict this design').click()
-  await page.getByRole('button', { name: 'Restrict', exact: true }).click()
-  await expect(page.getByRole('region', { name: 'Readers' })).toContainText('Ann')
+  await restrictToListed(page)
 }

@@ -2,6 +2,7 @@
 import type { Locator, Page } from '@playwright/test'
 import { hydrated } from '../fixtures/proposal.ts'
 import { audit, expect, signIn, test } from '../fixtures/quorum.ts'
+import { restrictToListed } from '../fixtures/share.ts'
 
 const OPERATOR = 'operator@example.org'
 const LEAVER = 'Lea Quaxley'
@@ -70,10 +71,8 @@ test('a team lives through a year', async ({ team, quorum }) => {
     quorum.command('account', 'release', '--email', lea)
     quorum.createAccount(lea, 'Nia')
     quorum.command('team', 'add', '--team', team.slug, '--account', lea, '--role', 'editor')
-    await go(admin, `${old}/designs/2?details=open`)
-    await admin.getByText('Restrict this design').click()
-    await admin.getByRole('button', { name: 'Restrict', exact: true }).click()
-    await expect(admin.getByLabel('New reader')).toBeVisible()
+    await go(admin, `${old}/designs/2`)
+    await restrictToListed(admin)
     const { page: nia } = await team.visit()
     await nia.goto(`${old}/designs/2`)
     await signIn(nia, lea)

@@ -1,7 +1,6 @@
 //! Reviews and reviewers of a proposal.
 
-mod guest_form;
-pub mod guest_panel;
+pub mod guest_list;
 pub mod pending_replies;
 pub mod review_actions;
 pub mod review_list;

@@ -10,7 +10,8 @@ use leptos::wasm_split::wasm_split;
 use leptos_router::params::ParamsMap;
 use model::ids::ProposalId;
 
-use crate::components::Loaded;
+use crate::components::{Loaded, SharePanel};
+use crate::pages::library::design::{self, DraftDetails, PackedDesign};
 use crate::pages::writing::proposal::architecture::ArchitectureView;
 use crate::pages::writing::proposal::author_notice::AuthorNotice;
 use crate::pages::writing::proposal::bar::{ActionItems, ChangesSwitch, TextItems};
@@ -28,6 +29,7 @@ use crate::pages::writing::proposal::view::Reading;
 use crate::pages::writing::proposal::{architecture, history};
 
 type InitialDataFuture = Pin<Box<dyn Future<Output = InitialData> + Send>>;
+type DesignFuture = Pin<Box<dyn Future<Output = model::error::Result<PackedDesign>> + Send>>;
 
 /// One function for all parts, because each function must be preloaded by itself before it can hydrate.
 #[wasm_split(review, wasm_split_path = leptos::wasm_split, preload(preload_part), fallible)]
@@ -84,4 +86,25 @@ pub fn author_notice() -> Loaded<AnyView> {
 #[wasm_split(review, wasm_split_path = leptos::wasm_split, fallible)]
 pub fn recovery_panel() -> Loaded<AnyView> {
     Ok(view! { <RecoveryPanel/> }.into_any())
+}
+
+/// An accepted design's page has it too.
+#[wasm_split(share, wasm_split_path = leptos::wasm_split, fallible)]
+pub fn share() -> Loaded<AnyView> {
+    Ok(view! { <SharePanel/> }.into_any())
+}
+
+#[wasm_split(library, wasm_split_path = leptos::wasm_split, preload(preload_accepted_page), fallible)]
+pub fn accepted_page(design: PackedDesign, changed: Callback<()>) -> Loaded<AnyView> {
+    Ok(design.render(changed))
+}
+
+#[wasm_split(library, wasm_split_path = leptos::wasm_split, fallible)]
+pub fn accepted_data(team: String, number: i32) -> Loaded<DesignFuture> {
+    Ok(Box::pin(design::load_design(team, number)))
+}
+
+#[wasm_split(library, wasm_split_path = leptos::wasm_split, fallible)]
+pub fn draft_details(team: String, number: i32, open: RwSignal<bool>, changed: Callback<()>) -> Loaded<AnyView> {
+    Ok(view! { <DraftDetails team number open changed/> }.into_any())
 }

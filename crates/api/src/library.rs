@@ -8,3 +8,5 @@ pub mod labels;
 pub mod maps;
 pub mod pictures;
 pub mod readers;
+pub mod sharing;
+pub mod templates;

@@ -21,7 +21,7 @@ pub use discussion::{anchor, debate, reaction, suggestion, thread};
 pub use integrations::{integration, pull_request};
 pub use library::{
     architecture, architecture_edit, design, file_path, label, lifecycle, map, name_list, origin, owner, picture, policy, references,
-    search, source,
+    search, sharing, source, template,
 };
 pub use notifications::{home, inbox, mailing};
 pub use operating::instance;

@@ -14,4 +14,6 @@ pub mod picture;
 pub mod policy;
 pub mod references;
 pub mod search;
+pub mod sharing;
 pub mod source;
+pub mod template;

@@ -16,7 +16,7 @@ use crate::doors::table::Actor;
 pub const SLUG: &str = "payments";
 
 /// The tables that a refused request must leave unchanged.
-const PROTECTED_TABLES: [&str; 41] = [
+const PROTECTED_TABLES: [&str; 43] = [
     "access_requests",
     "accounts",
     "answers",
@@ -37,6 +37,7 @@ const PROTECTED_TABLES: [&str; 41] = [
     "inbox",
     "instance",
     "invitations",
+    "looks",
     "members",
     "overrides",
     "owners",
@@ -54,6 +55,7 @@ const PROTECTED_TABLES: [&str; 41] = [
     "shares",
     "team_slugs",
     "teams",
+    "templates",
     "threads",
     "tokens",
     "updates",

@@ -63,6 +63,8 @@ fn team_rows() -> Vec<Row> {
         get("/home", Account, "shows items", |_| String::new()),
         get("/decisions", Account, "shows items", |_| String::new()),
         of_team("/teams/{slug}/events", "shows proposal.merged"),
+        of_team("/teams/{slug}/templates", "shows Decision record"),
+        of_team("/teams/{slug}/templates/rfc", "shows Drawbacks"),
         of_team("/teams/{slug}/labels", "shows items"),
         of_team("/teams/{slug}/groups", "shows items"),
         of_team("/teams/{slug}/rules", "shows browser_approvals"),
@@ -77,6 +79,7 @@ fn team_rows() -> Vec<Row> {
         post("/teams/{slug}/findings", Read, "shows report", |ids| (ids.slug.clone(), json!({ "markdown": "" }))),
         post("/teams/{slug}/designs/1/title", Write, "invalid title", |ids| (ids.slug.clone(), json!({ "title": "" }))),
         post("/teams/{slug}/designs/1/labels", Write, "invalid labels", |ids| (ids.slug.clone(), json!({ "labels": ["É"] }))),
+        post("/teams/{slug}/designs/1/looks", Discuss, "invalid who", |ids| (ids.slug.clone(), json!({ "who": "nobody@example.org" }))),
         post("/teams/{slug}/designs/1/archive", Administer, "done", |ids| (ids.slug.clone(), json!({ "archived": false }))),
     ]
 }
@@ -235,6 +238,7 @@ fn send(method: Method, path: &'static str, need: Requirement, granted: &'static
 fn route(path: &str) -> String {
     path.replace("/designs/1", "/designs/{number}")
         .replace("/designs/2", "/designs/{number}")
+        .replace("/templates/rfc", "/templates/{template}")
         .replace("/decisions/1", "/decisions/{version}")
 }
 

@@ -18,7 +18,7 @@ use crate::doors::table::{Actor, Requirement};
 use crate::doors::{functions, other_routes, pages, rest};
 
 /// The tables that hold a design and its parts.
-const DESIGN_TABLES: [&str; 19] = [
+const DESIGN_TABLES: [&str; 20] = [
     "answers",
     "comments",
     "contributions",
@@ -27,6 +27,7 @@ const DESIGN_TABLES: [&str; 19] = [
     "documents",
     "drafts",
     "history",
+    "looks",
     "overrides",
     "owners",
     "proposals",

@@ -1,7 +1,6 @@
 //! The decision page: the permanent record of a merge, designed to be printed, e-mailed and read years later.
 
 mod dissent;
-mod guests;
 mod practices;
 mod text;
 mod threads;
@@ -15,13 +14,12 @@ use model::decision;
 use model::invisible::spell_out;
 
 use self::dissent::DissentSection;
-use self::guests::GuestsSection;
 use self::practices::PracticesSection;
 use self::text::{ArchitectureChanges, DecisionText, TextChanges};
 use self::threads::{open_threads, resolved_threads};
 use self::votes::VotesSection;
 use crate::backend;
-use crate::components::{DesignBadge, GatePanel, PageResource, ResourceView, Timestamp, page_resource};
+use crate::components::{DesignBadge, GatePanel, GuestList, PageResource, ResourceView, Timestamp, page_resource};
 use crate::pages::frame::{DesignName, TeamCrumb};
 use crate::pages::library::lifecycle::{related_links, review_date};
 use crate::pages::links;
@@ -67,12 +65,12 @@ fn DecisionRecord(team: String, decision: decision::Decision) -> impl IntoView {
                 // Fails only if printing is disabled.
                 <div class="acts"><button type="button" class="button" on:click=move |_| drop(window().print())>"Print"</button></div>
             </div>
-            {decision.summary.clone().map(|summary| view! { <p class="decision-summary">{summary}</p> })}
+            {decision.summary.clone().map(|summary| view! { <p class="decision-summary">{spell_out(&summary)}</p> })}
             <dl class="facts">{merge_facts(&team, &decision)} {current_status(&team, &decision)}</dl>
             {(!decision.why.is_empty()).then(|| view! { <section aria-label="Why"><h2>"Why"</h2><p class="why">{decision.why}</p></section> })}
         </header>
         {review}
-        {decision.shares.map(|first| view! { <GuestsSection first/> })}
+        {decision.shares.map(|shares| view! { <GuestList links=shares.links/> })}
         {is_reviewed.then_some(open)}
         {resolved}
         {gate}

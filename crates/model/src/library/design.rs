@@ -9,7 +9,7 @@ use super::policy::EffectivePolicy;
 use super::search::SearchHit;
 use crate::account::Person;
 use crate::ids::DesignId;
-use crate::practice::DesignKind;
+use crate::practice::{ChecklistSummary, DesignKind};
 use crate::proposal::{ProposalState, ProposalSummary};
 use crate::review::Verdict;
 use crate::role::Role;
@@ -153,6 +153,9 @@ pub struct DesignPage {
     /// The members who have asked to read it, if it is restricted and the caller can let them.
     #[serde(default)]
     pub asking: Vec<Asker>,
+    /// The proposal that stands for it, if the caller was asked to take a look and has not yet.
+    #[serde(default)]
+    pub look: Option<crate::ids::ProposalId>,
     /// The newest accepted version, or 0 if there is none.
     pub version: i32,
     /// An archived design is hidden from lists and read-only.
@@ -168,8 +171,11 @@ pub struct DesignPage {
     pub origin: Option<super::origin::Origin>,
     /// Sorted.
     pub labels: Vec<String>,
-    /// Decides which practice questions apply.
+    /// Its checklist.
     pub kind: Option<DesignKind>,
+    /// The team's checklists.
+    #[serde(default)]
+    pub checklists: Vec<ChecklistSummary>,
     pub policy: EffectivePolicy,
     /// The owners of its sections.
     pub owners: Vec<Owner>,

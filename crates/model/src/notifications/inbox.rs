@@ -15,6 +15,8 @@
 //! | answers are sent, with a revision or without | everyone in those threads, with one entry each | those whose turn it was in those threads |
 //! | a thread is assigned, marked as answered, or marked as unanswered | see `thread/turn.rs` | everyone else, in that thread |
 //! | a thread is resolved or reopened, or a suggestion is decided | | the person who did it, in that thread |
+//! | someone is asked to take a look | that person, as a mention | |
+//! | they open it | | that person |
 //! | a guest answers | the person who shared the revision | |
 //! | an admin makes themselves a reader of a restricted design | its readers | |
 //! | a member asks for access to a restricted design | its readers who are editors | |
@@ -213,6 +215,7 @@ pub enum MentionContext {
 
 /// The data that an entry's sentence needs besides its reason. Stored with the entry.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[expect(clippy::struct_excessive_bools, reason = "each is stored by name, and belongs to another reason")]
 pub struct InboxDetail {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub revision: Option<i32>,
@@ -239,6 +242,9 @@ pub struct InboxDetail {
     /// Whether someone reminded them with Nudge.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub nudged: bool,
+    /// Whether a mention is a request to take a look.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub look: bool,
     /// The reviewer's reason for declining.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub declined: Option<String>,

@@ -68,6 +68,9 @@ pub struct Share {
     pub summary: String,
     /// Who shared it, and why it no longer works if it does not.
     pub status: String,
+    /// Whether the guest has approved or requested changes.
+    #[serde(default)]
+    pub is_answered: bool,
     /// The guest's words.
     pub answer: String,
     /// When it expires; `None` if it no longer works.

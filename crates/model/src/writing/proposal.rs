@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 
 use crate::account::Person;
+use crate::design::DesignState;
 use crate::ids::{DesignId, ProposalId};
 use crate::markup::Markup;
 use crate::next_step::NextStep;
@@ -12,6 +13,9 @@ use crate::revision::RevisionSummary;
 use crate::role::Role;
 use crate::section::Heading;
 use crate::status::Status;
+
+/// The number of the proposal that a design is created with.
+pub const FIRST_PROPOSAL: i32 = 1;
 
 /// A proposal's state: draft → in review → merged or closed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -142,6 +146,12 @@ pub struct ProposalPage {
     /// The 12 in D-12.
     pub design_number: i32,
     pub design_title: String,
+    /// Whether the design's title follows the text's first heading.
+    #[serde(default)]
+    pub title_follows: bool,
+    /// The design's state if it is withdrawn or superseded.
+    #[serde(default)]
+    pub retired: Option<DesignState>,
     /// The design's newest accepted version.
     pub version: i32,
     /// The version that it is based on. Lower than `version` until the newer merges have reached it.
@@ -155,6 +165,9 @@ pub struct ProposalPage {
     pub merged_version: Option<i32>,
     /// Whether the design is archived, which makes the proposal read-only.
     pub archived: bool,
+    /// Whether the design came with a byte order mark or line endings other than LF, so that there are two ways to export it.
+    #[serde(default)]
+    pub imported: bool,
     /// Whether only the design's readers can see it. Devices then store no copy.
     pub restricted: bool,
     /// The caller's role in the team.
@@ -163,6 +176,9 @@ pub struct ProposalPage {
     pub wrote: bool,
     /// Whether the caller was asked to review it.
     pub asked: bool,
+    /// Whether the caller was asked to take a look, and has not yet.
+    #[serde(default)]
+    pub asked_to_look: bool,
     /// Whether the caller may merge and the newest revision meets the gate.
     pub mergeable: bool,
     /// Whether the newest revision meets the gate, leaving later edits aside.
@@ -196,6 +212,11 @@ pub struct ProposalPage {
 }
 
 impl ProposalPage {
+    /// Returns whether the proposal is simply the design: until the first merge, a design has no other.
+    pub fn is_design(&self) -> bool {
+        self.version == 0
+    }
+
     pub fn status(&self) -> Status {
         Status::of(self.state, self.closed_as).reviewed(self.ready && !self.edited, self.changes_requested)
     }

@@ -13,6 +13,7 @@ use super::history::Event;
 use crate::blocking::run_cpu;
 use crate::input::keyset;
 use crate::people::teams::validate_policy;
+use crate::review::practices::checklist_name;
 use crate::writing::proposals::invisible;
 use crate::writing::texts;
 use crate::{Error, Handle, Result, Service};
@@ -33,9 +34,10 @@ mod proposed_changes;
 mod references;
 mod rename;
 mod seed;
+pub(crate) mod title;
 
-pub use create::DesignImport;
 pub(crate) use create::FIRST_SEQ;
+pub use create::{DesignImport, DesignRequest};
 pub(crate) use propose::{InitialChanges, OpenedProposal, ProposalDraft};
 pub(crate) use seed::seed;
 
@@ -64,9 +66,11 @@ impl Handle<GetDesign> for Service {
             origin: db::sources::find_origin(&self.db, id).await?,
             labels: db::labels::list_by_design(&self.db, id).await?,
             kind: db::designs::find_kind(&self.db, id).await?,
+            checklists: db::practices::find_by_team(&self.db, grant.team).await?.summaries(),
             policy: db::policies::find_by_design(&self.db, id).await?,
             owners: db::owners::list_by_design(&self.db, id).await?,
             readers: db::readers::list(&self.db, id).await?,
+            look: db::looks::find_open(&self.db, id, caller.account).await?,
             proposals: self.with_statuses(db::proposals::list(&self.db, id, None, PROPOSALS_PER_PAGE).await?).await?,
             pull_requests: if row.is_named { db::pull_requests::list(&self.db, id, MAX_PULL_REQUESTS).await? } else { Vec::new() },
         })
@@ -108,10 +112,13 @@ impl Handle<SetDesignKind> for Service {
             return Ok(());
         }
         if before.is_some() && !change.by.role.may(Permission::Administer) {
-            return Err(Error::forbidden("A design's kind affects what a merge needs, so only a team admin can change it."));
+            return Err(Error::forbidden("A design’s checklist affects what a merge needs, so only a team admin can change or remove it."));
         }
+        let checklists = db::practices::find_by_team(&mut *change.tx, grant.team).await?;
+        let own = kind.filter(|kind| kind.own_id().is_some());
+        let title = own.map(|kind| checklist_name(&checklists, kind).map(str::to_owned)).transpose()?;
         db::designs::update_kind(&mut change.tx, design, kind, change.at).await?;
-        change.record(design, &Event::KindSet { kind });
+        change.record(design, &Event::KindSet { kind, title });
         change.commit().await
     }
 }

@@ -1,6 +1,7 @@
 //! Restricted designs and their readers. To everyone else such a design does not exist (404).
 
 use api::readers::{AddReader, JoinReaders, ListHiddenDesigns, ListStoredAccess, RemoveReader, SetRestricted};
+use api::sharing::RestrictToParticipants;
 use async_trait::async_trait;
 use model::account::Caller;
 use model::design::Reader;
@@ -29,20 +30,30 @@ impl Handle<SetRestricted> for Service {
         if db::readers::list(&mut *change.tx, design).await?.is_some() == restricted {
             return Ok(());
         }
-        db::readers::update_restricted(&mut change.tx, design, restricted).await?;
-        let name = format!("D-{number} of {team}");
-        change.log(if restricted { Action::Restricted } else { Action::Unrestricted }, None, &name);
+        let mut readers = None;
         if restricted {
+            // They would become readers on joining.
+            db::looks::delete_invitees(&mut change.tx, design, None).await?;
             let owner = db::designs::find(&mut *change.tx, design).await?.and_then(|design| design.owner.id);
-            for account in owner.into_iter().chain([caller.account]) {
-                if db::readers::insert(&mut change.tx, change.by.team, design, account.into()).await?.is_some() {
-                    change.log(Action::ReaderAdded, account, &name);
-                }
-            }
+            readers = Some(owner.into_iter().chain([caller.account]).collect());
         }
-        change.record(design, if restricted { &Event::Restricted } else { &Event::Unrestricted });
-        requests::announce_granted(&mut change, design).await?;
-        commit(change).await
+        set_readers(change, design, readers, (&team, number)).await
+    }
+}
+
+#[async_trait]
+impl Handle<RestrictToParticipants> for Service {
+    async fn handle(&self, caller: &Caller, RestrictToParticipants { team, number }: RestrictToParticipants) -> Result<()> {
+        let (mut change, design) = self.change_readers(caller, &team, number).await?;
+        if db::readers::list(&mut *change.tx, design).await?.is_some() {
+            return Ok(());
+        }
+        let others = db::participants::list(&mut *change.tx, design).await?.into_iter().filter_map(|one| one.person.id);
+        let readers: Vec<AccountId> = others.filter(|account| *account != caller.account).chain([caller.account]).collect();
+        if readers.len() > MAX_READERS {
+            return Err(Error::conflict("too-many-readers", "More than 100 people take part, which is the limit for a restricted design."));
+        }
+        set_readers(change, design, Some(readers), (&team, number)).await
     }
 }
 
@@ -50,16 +61,10 @@ impl Handle<SetRestricted> for Service {
 impl Handle<AddReader> for Service {
     async fn handle(&self, caller: &Caller, AddReader { team, number, who }: AddReader) -> Result<()> {
         let (mut change, design) = self.change_readers(caller, &team, number).await?;
-        if list(&mut change, design).await?.len() >= MAX_READERS {
-            return Err(Error::conflict("too-many-readers", "This design has reached the limit of 100 readers. Use a group."));
-        }
+        list(&mut change, design).await?;
         let party = find_party(&mut change, who.trim()).await?;
-        let Some(id) = db::readers::insert(&mut change.tx, change.by.team, design, party).await? else { return Ok(()) };
-        let Reader { name, .. } = find(&mut change, design, id).await?;
-        log_reader(&mut change, Action::ReaderAdded, (party.person(), &name), (&team, number));
-        change.record(design, &Event::ReaderChanged { name, account: party.person(), reads: true });
-        requests::announce_granted(&mut change, design).await?;
-        commit(change).await
+        add_reader(&mut change, design, party, (&team, number)).await?;
+        change.commit().await
     }
 }
 
@@ -115,11 +120,39 @@ impl Handle<ListStoredAccess> for Service {
 
 impl Service {
     /// Begins a change of who can read a design, archived or not.
-    async fn change_readers(&self, caller: &Caller, team: &str, number: i32) -> Result<(Change, DesignId)> {
+    pub(super) async fn change_readers(&self, caller: &Caller, team: &str, number: i32) -> Result<(Change, DesignId)> {
         require_session(caller)?;
         let (grant, design) = self.authorize_design(caller, team, number, Permission::Write).await?;
         Ok((self.change_designs(grant, design, None).await?.0, design))
     }
+}
+
+/// Restricts a design to these members, or with `None` opens it to the team, and commits.
+async fn set_readers(mut change: Change, design: DesignId, readers: Option<Vec<AccountId>>, (team, number): (&str, i32)) -> Result<()> {
+    let (restricted, name) = (readers.is_some(), format!("D-{number} of {team}"));
+    db::readers::update_restricted(&mut change.tx, design, restricted).await?;
+    change.log(if restricted { Action::Restricted } else { Action::Unrestricted }, None, &name);
+    for account in readers.into_iter().flatten() {
+        if db::readers::insert(&mut change.tx, change.by.team, design, account.into()).await?.is_some() {
+            change.log(Action::ReaderAdded, account, &name);
+        }
+    }
+    change.record(design, if restricted { &Event::Restricted } else { &Event::Unrestricted });
+    requests::announce_granted(&mut change, design).await?;
+    commit(change).await
+}
+
+/// Lets a member or a group into a restricted design, unless they are listed already.
+pub(super) async fn add_reader(change: &mut Change, design: DesignId, party: Party, place: (&str, i32)) -> Result<()> {
+    if list(change, design).await?.len() >= MAX_READERS {
+        return Err(Error::conflict("too-many-readers", "This design has reached the limit of 100 readers. Use a group."));
+    }
+    let Some(id) = db::readers::insert(&mut change.tx, change.by.team, design, party).await? else { return Ok(()) };
+    let Reader { name, .. } = find(change, design, id).await?;
+    log_reader(change, Action::ReaderAdded, (party.person(), &name), place);
+    change.record(design, &Event::ReaderChanged { name, account: party.person(), reads: true });
+    requests::announce_granted(change, design).await?;
+    change.team_access_changed(change.by.team).await
 }
 
 /// Restricts a design in the change that creates it. Readers who are not in the team are left out.
@@ -167,7 +200,7 @@ async fn find(change: &mut Change, design: DesignId, id: ReaderId) -> Result<Rea
 }
 
 /// Finds a `@group`, or a member of any role by e-mail address.
-async fn find_party(change: &mut Change, who: &str) -> Result<Party> {
+pub(super) async fn find_party(change: &mut Change, who: &str) -> Result<Party> {
     let team = change.by.team;
     let party = if let Some(name) = who.strip_prefix('@') {
         db::groups::list_by_team(&mut *change.tx, team)

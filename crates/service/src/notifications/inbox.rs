@@ -17,6 +17,7 @@ use model::token::Scope;
 
 use crate::access::require_scope;
 use crate::input::keyset;
+use crate::notifications::links::proposal_address;
 use crate::{Error, Handle, Result, Service};
 
 const PAGE_SIZE: i64 = 50;
@@ -137,14 +138,17 @@ fn not_in_inbox() -> Error {
 /// Converts a row for display. Links use numbers, so they survive a rename.
 pub(crate) fn inbox_item(entry: InboxRow) -> InboxItem {
     let design = format!("/teams/{}/designs/{}", entry.slug, entry.design);
+    let proposal = proposal_address(&design, entry.proposal);
     let page = match entry.detail.within {
         Some(MentionContext::State) => format!("{design}/history"),
-        None if entry.detail.answers.is_none() => format!("{design}/proposals/{}/{}", entry.proposal, entry.reason.tab()),
-        _ => format!("{design}/proposals/{}/review", entry.proposal),
+        None if entry.detail.answers.is_none() => format!("{proposal}/{}", entry.reason.tab()),
+        _ => format!("{proposal}/review"),
     };
     let link = match (entry.reason, entry.thread) {
         (InboxReason::FollowUp, _) => format!("{design}#decision"),
         (InboxReason::AccessAsked | InboxReason::AccessGiven, _) => design,
+        _ if entry.detail.look && entry.detail.within == Some(MentionContext::State) => design,
+        _ if entry.detail.look => format!("{design}/proposals/{}", entry.proposal),
         (_, Some(thread)) => format!("{page}?thread={thread}"),
         (_, None) => page,
     };
@@ -172,7 +176,7 @@ fn waiting_item(row: WaitingProposal, caller: &Caller) -> InboxItem {
         design: format!("D-{}", row.design),
         title: row.title,
         team: row.team,
-        link: format!("/teams/{}/designs/{}/proposals/{}/review", row.slug, row.design, row.proposal),
+        link: format!("{}/review", proposal_address(&format!("/teams/{}/designs/{}", row.slug, row.design), row.proposal)),
         at: row.since,
     }
 }

@@ -210,6 +210,7 @@ fn describe(row: &ShareRow, may_ask_again: bool, mail: Option<Delivery>, now: Of
         id: row.id,
         summary: format!("{who} {what} revision {}{problem}", row.revision),
         status: format!("Shared by {}{state}{end}", row.by_name),
+        is_answered: row.answer.is_some(),
         answer: row.answer.as_ref().map(|(_, words)| words.clone()).unwrap_or_default(),
         expires: row.works.then_some(row.expires),
         again: row.guest.as_ref().filter(|_| may_ask_again).map(|guest| (row.kind, guest.name.clone(), guest.email.clone())),

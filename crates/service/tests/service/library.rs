@@ -14,3 +14,6 @@ mod references;
 mod removed_pictures;
 pub mod search;
 mod search_discussion;
+mod sharing;
+mod templates;
+mod titles;

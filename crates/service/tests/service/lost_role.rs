@@ -11,7 +11,7 @@ use api::groups::{AddGroupMember, CreateGroup, RemoveGroup, RemoveGroupMember, R
 use api::home::{Nudge, SetTurnDone};
 use api::inboxes::SetWatching;
 use api::labels::{AddLabelOwner, RemoveLabelOwner, SetLabelPolicy};
-use api::practices::{AddQuestion, AnswerQuestion, ChooseQuestions, RemoveQuestion};
+use api::practices::{AddQuestion, AnswerQuestion, ChooseQuestions, DeleteChecklist, RemoveQuestion, SaveChecklist};
 use api::proposals::{
     AddReviewers, CloseProposal, HoldProposal, MergeProposal, MergeRevisionOnly, ReopenProposal, RestoreRevision, SendForReview,
 };
@@ -22,8 +22,10 @@ use api::reviews::{
 };
 use api::rules::{AddRule, RemoveRule};
 use api::shares::{CreateShare, RevokeShare};
+use api::sharing::{AskToLook, InviteToLook, MarkLooked, RemoveInvitee, RestrictToParticipants};
 use api::suggestions::{AcceptAllSuggestions, AcceptSuggestion, MoveSuggestionToDrafts, RejectSuggestion, Suggest, SuggestReplacement};
 use api::teams::{AllowGuests, ChangeRole, Invite, RemoveMember, RevokeInvitation, SetDeviceCopies, SetPolicy, SetTeamOpen};
+use api::templates::{DeleteTemplate, SaveTemplate};
 use api::threads::{
     AnswerPoint, AnswerThread, AssignThread, AttachThread, ConcludePoint, DiscardDraft, DraftReply, EditComment, PublishDraft, React,
     Reply, ResolveThread, SetThreadKind, StartThread,
@@ -69,7 +71,7 @@ macro_rules! refused {
 
 refused! { &[Loss::Demoted, Loss::Removed], |scene|
     create_design: CreateDesign { team: SLUG.into(), title: "Cache".into(), template: "blank".into(), kind: None, restricted: false };
-    import_design: ImportDesign { team: SLUG.into(), title: "Cache".into(), markdown: "# Cache".into(), restricted: false };
+    import_design: ImportDesign { team: SLUG.into(), title: "Cache".into(), markdown: "# Cache".into(), kind: None, restricted: false };
     rename_design: RenameDesign { team: SLUG.into(), number: 1, title: "Books".into() };
     change_design_state: ChangeDesignState {
         team: SLUG.into(), number: 1, state: DesignState::Implemented, successor: None, reason: String::new()
@@ -181,6 +183,10 @@ refused! { &[Loss::Demoted, Loss::Removed], |scene|
     remove_rule: RemoveRule { team: SLUG.into(), rule: scene.id("rules").await }, after scene.ruled();
 
     set_restricted: SetRestricted { team: SLUG.into(), number: 1, restricted: true };
+    restrict_to_participants: RestrictToParticipants { team: SLUG.into(), number: 1 };
+    ask_to_look: AskToLook { team: SLUG.into(), number: 1, proposal: None, who: "cy@example.org".into() };
+    invite_to_look: InviteToLook { team: SLUG.into(), number: 1, proposal: None, email: "sam@example.com".into(), role: Role::Viewer };
+    remove_invitee: RemoveInvitee { team: SLUG.into(), number: 1, invitation: scene.id("invitations").await }, after scene.invitation();
     create_share: CreateShare { share: scene.share() }, after scene.guests_allowed();
     revoke_share: RevokeShare { share: scene.id("shares").await }, after scene.shared();
 
@@ -197,6 +203,10 @@ refused! { &[Loss::Demoted, Loss::Removed], |scene|
     remove_label_owner: RemoveLabelOwner { team: SLUG.into(), owner: scene.id("owners").await }, after scene.label_owner();
     choose_questions: ChooseQuestions { team: SLUG.into(), kind: DesignKind::ApiChange, questions: vec!["Q101".into()] };
     add_question: AddQuestion { team: SLUG.into(), kind: DesignKind::ApiChange, question: question() };
+    save_checklist: checklist();
+    delete_checklist: DeleteChecklist { team: SLUG.into(), checklist: scene.own_checklist().await }, after scene.as_admin(checklist());
+    save_template: template();
+    delete_template: DeleteTemplate { team: SLUG.into(), template: scene.own_template().await }, after scene.as_admin(template());
     remove_question: RemoveQuestion { team: SLUG.into(), question: scene.own_question().await }, after scene.asks(question());
 }
 
@@ -209,6 +219,7 @@ refused! { &[Loss::Demoted], |scene|
 refused! { &[Loss::Removed], |scene|
     set_section_viewed: SetSectionViewed { proposal: scene.proposal, wording: "0".repeat(64), viewed: true };
     set_turn_done: SetTurnDone { proposal: scene.proposal, done: true };
+    mark_looked: MarkLooked { proposal: scene.proposal };
     set_watching: SetWatching { proposal: scene.proposal, watched: true };
     save_field_draft: SaveFieldDraft { team: SLUG.into(), field: "summary".into(), text: "Looks good".into() };
     create_token: CreateToken { team: SLUG.into(), name: "ci".into(), scope: Scope::Read, days: None };
@@ -225,4 +236,12 @@ async fn add_picture(db: PgPool) {
 
 fn question() -> Question {
     Question { id: String::new(), practice: Practice::People, high: false, asks: "Who is on call?".into(), why: "Pages.".into() }
+}
+
+fn checklist() -> SaveChecklist {
+    SaveChecklist { team: SLUG.into(), checklist: None, name: "Money".into() }
+}
+
+fn template() -> SaveTemplate {
+    SaveTemplate { team: SLUG.into(), template: None, edition: String::new(), name: "Form".into(), text: String::new(), checklist: None }
 }

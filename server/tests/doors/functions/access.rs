@@ -1,13 +1,14 @@
-//! Rows for ways to sign in, rules, open teams, restricted designs and guest links.
+//! Rows for ways to sign in, rules, open teams, restricted designs, Share and guest links.
 
 use serde_json::json;
 
 use super::{empty_form, form, function, team_form};
 use crate::doors::matrix::{Body, Row};
-use crate::doors::table::Requirement::{Account, Administer, Public, Read, Write};
+use crate::doors::table::Actor;
+use crate::doors::table::Requirement::{Account, Administer, Discuss, Public, Read, Write};
 
 pub fn rows() -> Vec<Row> {
-    [signing_in(), credentials(), rules(), readers(), shares()].into_iter().flatten().collect()
+    [signing_in(), credentials(), rules(), readers(), sharing(), shares()].into_iter().flatten().collect()
 }
 
 /// No browser has begun a sign-in, so there is none to go on with.
@@ -62,6 +63,25 @@ fn readers() -> Vec<Row> {
         function("readers/hidden", Administer, "done", team_form),
         // There is no D-99. `restricted.rs` has an admin join a design that exists.
         function("readers/join", Administer, "hidden", |ids| form(&[("team", &ids.slug), ("number", "99")])),
+    ]
+}
+
+fn sharing() -> Vec<Row> {
+    vec![
+        function("sharing/get", Read, "shows Ada", |ids| form(&[("team", &ids.slug), ("number", "1"), ("proposal", "1")])),
+        function("sharing/contacts", Discuss, "shows ada@example.org", |ids| {
+            form(&[("team", &ids.slug), ("number", "1"), ("like", "ada")])
+        }),
+        function("sharing/ask", Discuss, "shows Ada", |ids| form(&[("team", &ids.slug), ("number", "1"), ("who", "ada@example.org")])),
+        function("sharing/invite", Administer, "done", |ids| {
+            form(&[("team", &ids.slug), ("number", "1"), ("email", "sam@example.com"), ("role", "viewer")])
+        }),
+        function("sharing/remove_invitee", Write, "done", |ids| {
+            form(&[("team", &ids.slug), ("number", "1"), ("invitation", &ids.unknown)])
+        }),
+        // There is no D-99, because a restriction would hide D-1 from the rows that follow. The service's `sharing.rs` has the roles.
+        function("sharing/restrict", Read, "hidden", |ids| form(&[("team", &ids.slug), ("number", "99")])),
+        function("sharing/looked", Read, "done", |ids| form(&[("proposal", &ids.proposal)])).except(Actor::Visitor, "forbidden"),
     ]
 }
 

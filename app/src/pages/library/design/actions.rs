@@ -7,37 +7,40 @@ use model::design::DesignPage;
 use model::lifecycle::is_in_effect;
 use model::role::Permission;
 
-use super::delete_dialog::DeleteDialog;
 use super::move_dialog::MoveDialog;
 use super::propose_dialog::{ProposeDialog, Proposing};
-use super::rename_dialog::RenameDialog;
 use super::review_date_dialog::ReviewDateDialog;
 use super::state_dialog::{StateDialog, allowed_states};
-use crate::components::{Call, CallError, CallForm, Icon, Menu};
+use crate::components::{Call, CallError, CallForm, Icon, Menu, ShareItem};
 use crate::pages::links;
 
 /// The buttons at the end of the bar.
 #[component]
-pub(super) fn DesignActions(team: String, design: DesignPage, proposing: Proposing, changed: Callback<()>) -> impl IntoView {
+pub(super) fn DesignActions(
+    team: String,
+    design: DesignPage,
+    proposing: Proposing,
+    renaming: RwSignal<bool>,
+    changed: Callback<()>,
+) -> impl IntoView {
     let choices = allowed_states(&design);
-    let DesignPage { number, title, state, life: lifecycle, version, archived, role, decided, imported, .. } = design;
+    let DesignPage { number, state, life: lifecycle, archived, role, imported, .. } = design;
     let archive = Call::<ArchiveDesign>::new();
     Effect::new(move |_| {
         if matches!(archive.value().get(), Some(Ok(()))) {
             changed.run(());
         }
     });
-    let (renaming, deleting) = (RwSignal::new(false), RwSignal::new(false));
     let hash = use_location().hash;
     Effect::new(move || proposing.open.set(hash.get_untracked().trim_start_matches('#') == "propose"));
     let (moving, dating) = (RwSignal::new(false), RwSignal::new(false));
     let may_rename = role.may(Permission::Write) && !archived;
     let (may_change_state, may_set_review_date) = (!choices.is_empty(), role.may(Permission::Write) && !archived && is_in_effect(state));
     let may_manage = role.may(Permission::Administer) && lifecycle.moved_to.is_none();
-    let (may_move, changing_team) = (may_manage && version > 0 && !archived, RwSignal::new(false));
-    let export = (version > 0).then(|| export_links(&team, number, imported));
+    let (may_move, changing_team) = (may_manage && !archived, RwSignal::new(false));
+    let export = export_links(&team, number, imported);
     let lifecycle_items = (
-        may_rename.then(|| opener("pencil", "Rename…", renaming)),
+        may_rename.then(|| opener("pencil", "Rename", renaming)),
         may_change_state.then(|| opener("circle-dot", "Change state…", moving)),
         may_set_review_date.then(|| opener("clock", "Set re-check date…", dating)),
     );
@@ -51,9 +54,6 @@ pub(super) fn DesignActions(team: String, design: DesignPage, proposing: Proposi
                 <button><Icon name="archive"/>{if archived { "Unarchive" } else { "Archive" }}</button>
             </CallForm>
             {may_move.then(|| opener("arrow-right", "Move to another team…", changing_team))}
-            {(!decided).then(|| view! {
-                <button type="button" class="danger" on:click=move |_| deleting.set(true)><Icon name="x"/>"Delete…"</button>
-            })}
         }
     });
     view! {
@@ -63,16 +63,15 @@ pub(super) fn DesignActions(team: String, design: DesignPage, proposing: Proposi
             })}
         </div>
         <Menu id="design-menu" label="More about this design">
+            <ShareItem/>
             <a href=details data-noscroll=""><Icon name="info"/>"Details"</a>
             {export}{lifecycle_items}{manage}
         </Menu>
         <CallError of=archive.value()/>
         {proposing.allowed.then(|| view! { <ProposeDialog proposing team=team.clone() number/> })}
-        {may_rename.then(|| view! { <RenameDialog open=renaming team=team.clone() number title=title.clone() changed/> })}
         {may_change_state.then(|| view! { <StateDialog open=moving team=team.clone() number choices changed/> })}
         {may_set_review_date.then(|| view! { <ReviewDateDialog open=dating team=team.clone() number date=lifecycle.review_by changed/> })}
-        {may_move.then(|| view! { <MoveDialog open=changing_team team=team.clone() number/> })}
-        {may_manage.then(|| view! { <DeleteDialog open=deleting team number title/> })}
+        {may_move.then(|| view! { <MoveDialog open=changing_team team number/> })}
     }
     .into_any()
 }

@@ -3,14 +3,14 @@
 use leptos::prelude::*;
 use leptos_meta::Title;
 use model::decision::DecisionSummary;
-use model::design::{DesignPage, DesignState};
+use model::design::DesignPage;
 use model::invisible::spell_out;
 use model::proposal::{ProposalState, ProposalSummary};
-use model::status::Status;
+use model::role::Permission;
 
 use super::actions::DesignActions;
 use super::propose_dialog::Proposing;
-use crate::components::{Badge, DesignBadge, Icon, StatusBadge, Timestamp, Tone};
+use crate::components::{Badge, BarTitle, DesignBadge, Icon, ShareButton, SharePopover, Timestamp, Tone};
 use crate::pages::frame::{DesignName, DrawerButtons, TeamCrumb};
 use crate::pages::links;
 
@@ -23,32 +23,35 @@ pub(super) fn DesignBar(
     design: DesignPage,
     /// The open proposals.
     open: Vec<ProposalSummary>,
-    /// Of the open proposal, or else of the newest.
-    status: Option<Status>,
     decisions: Vec<DecisionSummary>,
     proposing: Proposing,
     changed: Callback<()>,
 ) -> impl IntoView {
-    let (number, version, title) = (design.number, design.version, spell_out(&design.title));
-    let (window_title, tooltip) = (format!("D-{number} {title}"), title.clone());
-    let state = match status.filter(|_| design.state == DesignState::Proposed) {
-        Some(status) => view! { <StatusBadge status/> }.into_any(),
-        None => view! { <DesignBadge state=design.state/> }.into_any(),
-    };
+    let (number, state, title) = (design.number, design.state, RwSignal::new(design.title.clone()));
+    let window_title = format!("D-{number} {}", spell_out(&design.title));
+    let (may_rename, renaming) = (Signal::stored(design.role.may(Permission::Write) && !design.archived), RwSignal::new(false));
+    let on_renamed = Callback::new(move |renamed: String| {
+        title.set(renamed);
+        changed.run(());
+    });
+    let (restricted, may_ask) = (RwSignal::new(design.readers.is_some()), design.role.may(Permission::Discuss));
+    let share = view! { <SharePopover team=team.clone() number proposal=None may_ask look=design.look restricted/> };
     view! {
         <Title text=window_title/>
         <header class="review-bar">
             <DrawerButtons outline="Outline and details"/>
             <nav class="crumbs" aria-label="Breadcrumb"><TeamCrumb slug=team.clone()/> <span><DesignName team=team.clone() number/></span></nav>
-            <h1 title=tooltip>{title}</h1>
+            <BarTitle team=team.clone() number title=Signal::from(title) may_rename renaming on_renamed/>
             <div class="design-state">
-                {state}
-                {design.readers.is_some().then(|| view! { <Badge tone=Tone::Warning text="Restricted"/> })}
+                <DesignBadge state/>
+                {move || restricted.get().then(|| view! { <Badge tone=Tone::Warning text="Restricted"/> })}
             </div>
             {version_menu(&team, number, decisions)}
-            <div class="bar-state">{(version > 0).then(|| open_changes(&team, number, &open))}</div>
-            <DesignActions team design proposing changed/>
+            <div class="bar-state">{open_changes(&team, number, &open)}</div>
+            <ShareButton/>
+            <DesignActions team design proposing renaming changed/>
         </header>
+        {share}
     }
     .into_any()
 }

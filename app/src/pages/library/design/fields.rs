@@ -9,8 +9,7 @@ use model::sentence::join_with_others;
 
 use super::owner::OwnerPanel;
 use super::owners::OwnersPanel;
-use super::readers::ReadersPanel;
-use crate::components::{Call, CallError, CallForm, KindSelect, PolicyForm, SubmitButton};
+use crate::components::{Call, CallError, CallForm, ChecklistSelect, PolicyForm, SubmitButton};
 use crate::pages::links;
 use crate::pages::signing_in::auth::on_success;
 
@@ -21,8 +20,7 @@ pub(super) fn FieldPanels(team: String, design: DesignPage, headings: Vec<String
         <LabelsPanel team=team.clone() design=design.clone() changed/>
         <OwnerPanel team=team.clone() design=design.clone() changed/>
         <OwnersPanel team=team.clone() design=design.clone() headings changed/>
-        <ReadersPanel team=team.clone() number=design.number readers=design.readers.clone() can_edit=design.role.may(Permission::Write) changed/>
-        <KindPanel team=team.clone() design=design.clone() changed/>
+        <ChecklistPanel team=team.clone() design=design.clone() changed/>
         <PolicyPanel team design changed/>
     }
 }
@@ -67,25 +65,28 @@ fn LabelsPanel(team: String, design: DesignPage, changed: Callback<()>) -> impl 
     .into_any()
 }
 
-/// Shows the kind, and the form to users who may change it.
+/// Shows the checklist, and the form to users who may change it.
 #[component]
-fn KindPanel(team: String, design: DesignPage, changed: Callback<()>) -> impl IntoView {
-    let DesignPage { number, kind, role, archived, .. } = design;
+fn ChecklistPanel(team: String, design: DesignPage, changed: Callback<()>) -> impl IntoView {
+    let DesignPage { number, kind, checklists, role, archived, .. } = design;
     let set = Call::<SetDesignKind>::new();
     on_success(set.value().into(), move |()| changed.run(()));
-    let description = match kind {
-        Some(kind) => format!("{}. Proposals answer the team’s questions for this kind.", kind.title()),
-        None => "No kind chosen. Proposals do not have to answer questions.".into(),
+    let description = match checklists.iter().find(|checklist| Some(checklist.id) == kind) {
+        Some(checklist) => format!("{}. Its questions are answered before each merge.", checklist.name),
+        None => "None. A merge needs no answers.".into(),
     };
     let permission = if kind.is_some() { Permission::Administer } else { Permission::Write };
     let form = (role.may(permission) && !archived).then(|| {
         view! {
             <details class="fold">
-                <summary>"Change kind"</summary>
+                <summary>{if kind.is_some() { "Change the checklist" } else { "Add a checklist" }}</summary>
                 <CallForm to=set class="stack tight">
                     <input type="hidden" name="team" value=team/>
                     <input type="hidden" name="number" value=number.to_string()/>
-                    <KindSelect chosen=kind/>
+                    <label class="field">
+                        <span class="label">"Checklist"</span>
+                        <ChecklistSelect checklists chosen=RwSignal::new(kind)/>
+                    </label>
                     <CallError of=set.value()/>
                     <div class="line"><SubmitButton pending=set.pending()>"Save"</SubmitButton></div>
                 </CallForm>
@@ -93,8 +94,8 @@ fn KindPanel(team: String, design: DesignPage, changed: Callback<()>) -> impl In
         }
     });
     view! {
-        <section class="facts-list" aria-label="Practices">
-            <h2>"Practices"</h2>
+        <section class="facts-list" aria-label="Checklist">
+            <h2>"Checklist"</h2>
             <p class="small muted">{description}</p>
             {form}
         </section>

@@ -5,43 +5,38 @@ mod changes_switch;
 mod main_button;
 mod modes;
 mod text_menu;
+mod title;
 
 use leptos::prelude::*;
-use leptos_meta::Title;
-use model::invisible::spell_out;
-use model::proposal::ProposalPage;
+use model::proposal::FIRST_PROPOSAL;
+use model::role::Permission;
 
 pub(crate) use self::actions::ActionItems;
 pub(crate) use self::changes_switch::ChangesSwitch;
 use self::main_button::MainButton;
 use self::modes::ModeSegments;
 pub(crate) use self::text_menu::TextItems;
-use self::text_menu::TextMenu;
+use self::text_menu::{TextMenu, has_text_menu};
+use self::title::PageTitle;
 use super::context::ProposalPageContext;
 use super::part::{LazyPart, Part};
 use super::view::PageView;
-use crate::components::{Badge, Icon, Menu, StatusBadge, StatusLine, Tone, focus_first};
+use crate::components::{Badge, DesignBadge, Icon, Menu, ShareButton, SharePopover, StatusBadge, StatusLine, Tone, focus_first};
 use crate::pages::frame::DrawerButtons;
 use crate::pages::links;
 
 #[component]
 pub(super) fn ReviewBar() -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
-    let page = ctx.page;
-    let (design, number) = page.with_untracked(|page| (page.design_number, page.number));
-    let title = move || page.with(|page| spell_out(&page.title));
-    // An `ArcRwSignal`, because the server writes the title after rendering, when the thread's arena may belong to another request.
-    let window_title = ArcRwSignal::new(untrack(title));
-    let renamed = window_title.clone();
-    Effect::new(move || renamed.set(title()));
+    let label =
+        if ctx.page.with_untracked(|page| page.number == FIRST_PROPOSAL) { "More about this design" } else { "More about this proposal" };
     view! {
-        <Title text=move || format!("{} · D-{design} P-{number}", window_title.get())/>
         <header class="review-bar">
             <DrawerButtons outline="Outline and status"/>
             <Breadcrumbs/>
-            <h1 title=title>{title}</h1>
+            <PageTitle/>
             <Status/>
-            <TextMenu/>
+            <Show when=move || ctx.page.with(has_text_menu)><TextMenu/></Show>
             <div class="switch-place"><LazyPart part=Part::ChangesSwitch/></div>
             <div class="bar-state">
                 <Show when=move || ctx.save_state.with(Option::is_some)><StatusLine saving=ctx.save_state.into()/></Show>
@@ -51,11 +46,21 @@ pub(super) fn ReviewBar() -> impl IntoView {
             <div class="audience"></div>
             <ModeSegments/>
             <Show when=move || matches!(ctx.view.get(), PageView::Edit | PageView::Read(_))><ThreadsButton/></Show>
+            <ShareButton/>
             <MainButton/>
-            <Menu id="proposal-menu" label="More about this proposal"><LazyPart part=Part::ActionItems/></Menu>
+            <Menu id="proposal-menu" label><LazyPart part=Part::ActionItems/></Menu>
         </header>
+        <Share/>
     }
     .into_any()
+}
+
+#[component]
+fn Share() -> impl IntoView {
+    let ctx = expect_context::<ProposalPageContext>();
+    let (number, proposal) = ctx.page.with_untracked(|page| (page.design_number, Some(page.number)));
+    let (may_ask, look) = ctx.page.with_untracked(|page| (page.may(Permission::Discuss), page.asked_to_look.then_some(page.id)));
+    view! { <SharePopover team=ctx.team.get_value() number proposal may_ask look/> }
 }
 
 #[component]
@@ -64,10 +69,18 @@ fn Breadcrumbs() -> impl IntoView {
     let design = ctx.page.with_untracked(|page| page.design_number);
     let (team, prefix) = ctx.membership().map(|membership| (membership.name, membership.prefix)).unwrap_or_default();
     let (list, link) = ctx.team.with_value(|team| (links::designs(team), links::design(team, design)));
+    let name = format!("{}-{design}", prefix.as_deref().unwrap_or("D"));
+    let design = move || {
+        if ctx.is_design.get() {
+            view! { <span>{name.clone()}</span> }.into_any()
+        } else {
+            view! { <a href=link.clone() title=move || ctx.page.with(|page| page.design_title.clone())>{name.clone()}</a> }.into_any()
+        }
+    };
     view! {
         <nav class="crumbs" aria-label="Breadcrumb">
             <a href=list>{team}</a>
-            <a href=link title=move || ctx.page.with(|page| page.design_title.clone())>{format!("{}-{design}", prefix.as_deref().unwrap_or("D"))}</a>
+            {design}
         </nav>
     }
     .into_any()
@@ -77,10 +90,14 @@ fn Breadcrumbs() -> impl IntoView {
 #[component]
 fn Status() -> impl IntoView {
     let page = expect_context::<ProposalPageContext>().page;
-    let status = Memo::new(move |_| page.with(ProposalPage::status));
+    let status = Memo::new(move |_| page.with(|page| (page.retired.filter(|_| page.is_design()), page.status())));
+    let badge = move || match status.get() {
+        (Some(state), _) => view! { <DesignBadge state/> }.into_any(),
+        (None, status) => view! { <StatusBadge status/> }.into_any(),
+    };
     view! {
         <button type="button" class="bar-status" popovertarget="checks" title="Status and reviewers" data-command="Status and reviewers">
-            {move || view! { <StatusBadge status=status.get()/> }}
+            {badge}
         </button>
         <Show when=move || page.with(|page| page.restricted)><Badge tone=Tone::Warning text="Restricted"/></Show>
     }

@@ -1,4 +1,4 @@
-//! The checks: what is left before the merge, the reviewers and their reviews, and the guests.
+//! The checks: what is left before the merge, the reviewers and their reviews, and the guests' answers.
 
 mod add_reviewers;
 mod authors_form;
@@ -19,7 +19,7 @@ use self::practices::PracticeChecklist;
 use self::requirements::MergeRequirements;
 use super::board::use_board;
 use super::context::ProposalPageContext;
-use crate::components::{ErrorView, GuestPanel, PendingReplies, ReviewList, ReviewerList, Skeleton, WatchButton};
+use crate::components::{ErrorView, GuestList, PendingReplies, ReviewList, ReviewerList, Skeleton, WatchButton};
 
 /// A popover, which opens without scripts.
 #[component]
@@ -52,7 +52,7 @@ fn LoadedChecks() -> impl IntoView {
     let pending_turns = part(|board| board.owed.clone());
     let reviews = part(|board| board.reviews.clone());
     let shows_reviews = RwSignal::new(false);
-    let shares = part(|board| board.shares.clone());
+    let answers = part(|board| board.shares.iter().flat_map(|all| &all.links).filter(|link| link.is_answered).cloned().collect::<Vec<_>>());
     let practices = part(|board| board.practices.clone());
     let excusing = Callback::new(move |account: AccountId| {
         let may = ctx.margin.is_editor.get() && state.get().is_open() && account != me;
@@ -68,7 +68,7 @@ fn LoadedChecks() -> impl IntoView {
         {move || view! { <PendingReplies owed=pending_turns.get()/> }}
         <Show when=move || state.get().is_open() && practices.with(Option::is_some)><PracticeChecklist summary=practices changed/></Show>
         {move || Some(reviews.get()).filter(|reviews| !reviews.is_empty()).map(|reviews| view! { <ReviewList reviews me role=role.get() is_open=shows_reviews changed/> })}
-        <GuestPanel shares changed/>
+        {move || view! { <GuestList links=answers.get()/> }}
         <Show when=move || state.get().is_open()><WatchButton proposal/></Show>
     }
     .into_any()

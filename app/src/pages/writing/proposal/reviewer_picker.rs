@@ -49,9 +49,8 @@ pub(super) fn ReviewerPicker(
             "No other reviewer has that name. Viewers cannot review.".into_any()
         } else if !chosen.with(Vec::is_empty) || listed.is_some_and(|listed| !listed.with(Vec::is_empty)) {
             return None;
-        } else if let Some(design) = ctx.page.with_untracked(|page| page.restricted.then_some(page.design_number)) {
-            let details = ctx.team.with_value(|team| links::design_details(team, design));
-            view! { "Only readers can review a restricted design. Add them in its " <a href=details>"Details"</a> "." }.into_any()
+        } else if ctx.page.with_untracked(|page| page.restricted) {
+            "Only people who can see this restricted design can review it. Add them under Share.".into_any()
         } else {
             let people = ctx.team.with_value(|team| links::people(team));
             view! { "No one else in this team can review yet. An admin can invite others under " <a href=people>"People"</a> "." }

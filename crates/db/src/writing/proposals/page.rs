@@ -1,6 +1,7 @@
 //! The data for a proposal's page.
 
 use model::ids::{AccountId, DesignId, ProposalId};
+use model::lifecycle::is_retired;
 use model::proposal::ProposalPage;
 use model::revision::RevisionSummary;
 use model::role::Role;
@@ -23,6 +24,8 @@ pub async fn find_page(db: impl PgExecutor<'_>, proposal: ProposalId, viewer: Ac
             design: DesignId(row.design),
             design_number: row.design_number,
             design_title: row.design_title,
+            title_follows: row.title_follows,
+            retired: Some(parse_enum(&row.design_state)?).filter(|state| is_retired(*state)),
             version: row.version,
             base: row.base,
             held_by: row.held.then(|| person(row.holder, row.holder_name)),
@@ -30,10 +33,12 @@ pub async fn find_page(db: impl PgExecutor<'_>, proposal: ProposalId, viewer: Ac
             closed_as: row.closed_as.as_deref().map(parse_enum).transpose()?,
             merged_version: row.merged_version,
             archived: row.archived,
+            imported: row.imported,
             restricted: row.restricted,
             role,
             wrote: row.wrote,
             asked: row.asked,
+            asked_to_look: row.asked_to_look,
             mergeable: false,
             ready: false,
             edited: false,

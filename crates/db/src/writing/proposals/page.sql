@@ -2,10 +2,12 @@
 select proposals.number, proposals.title, proposals.why, proposals.state, proposals.base, proposals.close_reason,
     proposals.closed_as, proposals.merged_version, proposals.held_at is not null as "held!",
     designs.id as design, designs.number as design_number, designs.title as design_title, designs.version,
-    designs.archived_at is not null as "archived!", designs.restricted,
+    designs.archived_at is not null as "archived!", designs.restricted, designs.imported is not null as "imported!",
+    designs.title_follows, designs.state as design_state,
     makers.id as "by?", makers.name as "by_name?", holders.id as "holder?", holders.name as "holder_name?",
     exists (select from contributions where contributions.document = proposals.id and contributions.account = $2) as "wrote!",
     exists (select from asked where asked.proposal = proposals.id and asked.account = $2) as "asked!",
+    exists (select from looks where looks.proposal = proposals.id and looks.account = $2 and looked_at is null) as "asked_to_look!",
     (select count(*) from threads where threads.proposal = proposals.id and threads.resolved_at is null) as "open_threads!",
     (
         select count(*) from conflicts

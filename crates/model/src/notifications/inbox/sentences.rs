@@ -51,6 +51,7 @@ impl InboxDetail {
                 let drafts = describe_draft_counts(self.comments.unwrap_or_default(), self.suggestions.unwrap_or_default());
                 format!("{action} {revision} {drafts}").trim_end().to_owned()
             }
+            (InboxReason::Mentioned, _) if self.look => "asked you to take a look".into(),
             (InboxReason::Mentioned, _) => self.describe_mention("you"),
             (InboxReason::Reply, _) => self.describe_reply(),
             (InboxReason::Watched, _) => match self.news {

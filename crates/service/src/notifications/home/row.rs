@@ -15,6 +15,7 @@ use time::{Date, OffsetDateTime};
 use super::STUCK_AFTER;
 use super::nudge::{NUDGE_PAUSE, turn_to_nudge};
 use crate::notifications::inbox::inbox_item;
+use crate::notifications::links::proposal_address;
 use crate::notifications::news;
 
 /// About what fits into a row.
@@ -91,6 +92,10 @@ impl Listed<'_> {
     fn add_turn(&self, row: &mut HomeRow, turn: InboxRow) {
         let (reason, note) = (turn.reason, turn.note.as_deref().map(|note| format!(": “{}” ·", quote(note))).unwrap_or_default());
         let reviews = news::sum_up(&turn, self.facts.as_ref());
+        if turn.detail.look {
+            // An accepted design may have been renamed since its first proposal.
+            row.title.clone_from(&turn.title);
+        }
         let item = inbox_item(turn);
         (row.turn, row.at) = (true, item.at);
         if row.section == Section::Ready && reason == InboxReason::Verdict {
@@ -152,7 +157,7 @@ impl Listed<'_> {
     }
 
     fn proposal_link(&self) -> String {
-        format!("{}/proposals/{}", self.design_link(), self.row.number)
+        proposal_address(&self.design_link(), self.row.number)
     }
 }
 

@@ -27,6 +27,7 @@ use crate::{Actor, Error, Handle, Result, Service};
 
 mod addresses;
 mod lists;
+mod looks;
 
 /// How long an invitation can be used.
 const LIFETIME: Duration = Duration::days(7);

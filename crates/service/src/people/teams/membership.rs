@@ -14,6 +14,7 @@ use sqlx::PgConnection;
 use super::invitations::end_invitations_to;
 use crate::access::{require_operator, require_session};
 use crate::change::{Change, NoRole};
+use crate::library::sharing::looks;
 use crate::operating::audit;
 use crate::operating::audit::MemberEvent;
 use crate::operating::operations::lock_operator;
@@ -109,6 +110,7 @@ pub(crate) async fn add_member<By>(change: &mut Change<By>, member: MemberEvent,
     require_not_erased(&mut change.tx, member.account).await?;
     let added = db::teams::add_member(&mut change.tx, member.team, member.account, role, change.at).await?;
     if added {
+        looks::welcome(change, member.team, member.account).await?;
         end_invitations_to(change, Some(member.team), member.account).await?;
         audit::log_member(change, member, "joined", json!({ "role": role }));
         log(change, Action::Joined, member, role).await?;

@@ -7,7 +7,9 @@ use model::proposal::ProposalState;
 
 use super::main_button::FinishButton;
 use super::modes::{ModeLink, use_modes};
-use crate::components::{Call, CallForm, Icon, Toasts};
+use super::text_menu::{TextItems, has_text_menu};
+use super::title::may_rename;
+use crate::components::{Call, CallForm, Icon, ShareItem, Toasts};
 use crate::pages::links;
 use crate::pages::writing::proposal::context::ProposalPageContext;
 use crate::pages::writing::proposal::dialogs::Dialogs;
@@ -33,6 +35,7 @@ pub fn ActionItems() -> impl IntoView {
     let mode = |ModeLink { name, icon, url, is_usual, .. }| view! { <a class:phone-only=is_usual href=url data-noscroll=""><Icon name=icon/>{name}</a> };
     view! {
         {move || modes.get().into_iter().filter(|mode| !mode.is_current).map(mode).collect_view()}
+        <ShareItem/>
         <Show when=move || may_change() && is_other(MainAction::Send)>
             <button type="button" on:click=move |_| dialogs.sending.set(true)><Icon name="send"/>{move || ctx.with_visit(send_label)}</button>
         </Show>
@@ -55,10 +58,21 @@ pub fn ActionItems() -> impl IntoView {
         <Show when=move || ctx.margin.may_discuss.get()>
             <button type="button" class="to-present" on:click=move |_| dialogs.presenting.set(true)><Icon name="monitor"/>"Present"</button>
         </Show>
+        <Show when=move || !ctx.page.with(has_text_menu)><TextItems/> <hr/></Show>
+        <Show when=move || ctx.is_design.get()>
+            <button type="button" on:click=move |_| dialogs.details.set(true)><Icon name="info"/>"Details"</button>
+        </Show>
+        <Show when=move || ctx.page.with(may_rename)>
+            <button type="button" on:click=move |_| dialogs.renaming.set(true)><Icon name="pencil"/>"Rename"</button>
+        </Show>
         <a href=export(false) rel="external" download=""><Icon name="download"/>"Export as Markdown"</a>
-        <a href=export(true) rel="external" download=""><Icon name="download"/>"Export as imported"</a>
+        {ctx.page.with_untracked(|page| page.imported).then(|| view! {
+            <a href=export(true) rel="external" download=""><Icon name="download"/>"Export as imported"</a>
+        })}
         <Show when=may_change>
-            <button type="button" class="danger" on:click=move |_| dialogs.closing.set(true)><Icon name="x"/>"Close…"</button>
+            <button type="button" class="danger" on:click=move |_| dialogs.closing.set(true)>
+                <Icon name="x"/>{move || if ctx.is_design.get() { "Reject…" } else { "Close…" }}
+            </button>
         </Show>
     }
     .into_any()

@@ -6,20 +6,19 @@ use model::share::{Share, Shares};
 use model::team::NewLink;
 
 use super::guest_form::{DEFAULT_DAYS, GuestForm, share_fields};
-use crate::components::{Call, CallError, CallForm, FormError, Icon, OneTimeSecret, Timestamp, field_errors};
+use super::panel::Panel;
+use crate::components::{Call, CallError, CallForm, FormError, OneTimeSecret, field_errors, guest_row};
+use crate::pages::links;
 
-/// Renders nothing if there are no links and the user cannot create one.
+/// Renders nothing if there are no links and the user cannot create one, except to tell an admin where to allow them.
 #[component]
-pub fn GuestPanel(
-    shares: Memo<Option<Shares>>,
-    /// Called after a link was created or revoked.
-    changed: Callback<()>,
-) -> impl IntoView {
-    let (create, revoke) = (Call::<CreateShare>::new(), Call::<RevokeShare>::new());
-    Effect::watch(move || create.version().get() + revoke.version().get(), move |_, _, _| changed.run(()), false);
-    // Memos, so that typed text and the new link survive updates of the list.
-    let kinds = Memo::new(move |_| shares.with(|shares| shares.as_ref().map(|shares| shares.kinds.clone()).unwrap_or_default()));
-    let shown = Memo::new(move |_| shares.with(|shares| shares.as_ref().is_some_and(|all| !all.links.is_empty() || !all.kinds.is_empty())));
+pub(super) fn GuestPart(panel: Panel) -> impl IntoView {
+    let (create, revoke, shares) = (Call::<CreateShare>::new(), Call::<RevokeShare>::new(), panel.part(|data| data.guests.clone()));
+    panel.refetch_after(move || create.version().get() + revoke.version().get());
+    let kinds = panel.part(|data| data.guests.as_ref().map(|shares| shares.kinds.clone()).unwrap_or_default());
+    let (is_admin, is_off) = (panel.is_admin(), panel.part(|data| data.guests.is_some() && !data.allows_guests));
+    let has_content = panel.part(|data| data.guests.as_ref().is_some_and(|all| !all.links.is_empty() || !all.kinds.is_empty()));
+    let can_allow = move || is_admin.get() && is_off.get();
     let problem = field_errors(move || create.value().get(), &["name", "email"]);
     let (general, name, email) = (problem(""), problem("name"), problem("email"));
     let rows = move || shares.get().map(|all| all.links.iter().map(|link| link_row(link.clone(), &all, create, revoke)).collect_view());
@@ -27,25 +26,25 @@ pub fn GuestPanel(
         let kinds = kinds.get();
         kinds.last().copied().map(|first| view! { <GuestForm shares kinds first create name email/> })
     };
-    let panel = move || {
-        view! {
-            <section class="reviews guests" aria-label="Guests">
-                <h2><Icon name="link"/>"Guests"</h2>
+    let settings = move || panel.ctx.team.with_value(|team| links::team_settings(team, "access"));
+    view! {
+        <Show when=move || has_content.get() || can_allow()>
+            <section class="reviews guests" aria-label="Guest links">
+                <h2>"Guest links"</h2>
+                {move || can_allow().then(|| view! { <p class="muted">"They are off in this team. " <a href=settings()>"Allow guests"</a></p> })}
                 <ol class="plain">{rows}</ol>
                 <CallError of=revoke.value()/>
                 {form}
                 <FormError problem=general/>
                 {move || create.value().get().and_then(Result::ok).map(new_link)}
             </section>
-        }
-        .into_any()
-    };
-    move || shown.get().then(panel)
+        </Show>
+    }
+    .into_any()
 }
 
 fn link_row(link: Share, all: &Shares, create: Call<CreateShare>, revoke: Call<RevokeShare>) -> AnyView {
-    let Share { id, summary, status, answer, expires, again } = link;
-    let again = again.map(|(kind, name, email)| {
+    let again = link.again.clone().map(|(kind, name, email)| {
         let (fields, button) = (share_fields(all), format!("Ask again about revision {}", all.revision));
         view! {
             <CallForm to=create>
@@ -58,23 +57,16 @@ fn link_row(link: Share, all: &Shares, create: Call<CreateShare>, revoke: Call<R
             </CallForm>
         }
     });
-    let revoke = (all.may_revoke && expires.is_some()).then(|| {
+    let id = link.id;
+    let revoke = (all.may_revoke && link.expires.is_some()).then(|| {
         view! {
             <CallForm to=revoke>
                 <input type="hidden" name="share" value=id.to_string()/>
-                <button class="button quiet compact danger">"Revoke"</button>
+                <button class="button compact">"Revoke"</button>
             </CallForm>
         }
     });
-    view! {
-        <li class="review">
-            <p>{summary}</p>
-            {(!answer.is_empty()).then(|| view! { <p class="vote vote-summary">{answer}</p> })}
-            <p class="small muted">{status} {expires.map(|at| view! { " · expires " <Timestamp at/> })}</p>
-            <div class="line">{again} {revoke}</div>
-        </li>
-    }
-    .into_any()
+    guest_row(link, Some(view! { <div class="line">{again} {revoke}</div> }.into_any()))
 }
 
 fn new_link(NewLink { link, mailed }: NewLink) -> AnyView {

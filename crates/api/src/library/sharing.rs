@@ -1,0 +1,51 @@
+//! Share: who takes part in a design, and asking somebody to take a look. `proposal` is a proposal's number, or `None` for the design.
+
+use model::ids::{InvitationId, ProposalId};
+use model::role::Role;
+use model::sharing::{Contacts, Sharing};
+use model::team::NewLink;
+use utoipa::ToSchema;
+
+use crate::rest::Route::Post;
+
+operations! {
+    /// Returns who takes part in a design and who can see it.
+    GetSharing { team: String, number: i32, #[serde(default)] proposal: Option<i32> } -> Sharing, rpc: "/rpc/sharing/get";
+
+    /// Finds members and groups by name or address. Role: commenter.
+    FindContacts { team: String, number: i32, like: String } -> Contacts, rpc: "/rpc/sharing/contacts";
+
+    /// Puts a design on the Home of a member or a group, and returns a sentence that says so. Role: commenter, or editor in a browser to
+    /// let somebody into a restricted design. Conflicts: `too-many-readers`.
+    #[derive(ToSchema)]
+    #[schema(as = NewLook, description = "Whom to ask to take a look.")]
+    AskToLook {
+        /// The team's slug
+        team: String,
+        /// 12 for design D-12
+        number: i32,
+        /// The number of one of the design's proposals. Without it, the design itself.
+        #[serde(default)]
+        proposal: Option<i32>,
+        /// A member's e-mail address, or a group such as `@security`.
+        who: String,
+    } -> String, rpc: "/rpc/sharing/ask", rest: {
+        route: Post("/teams/{slug}/designs/{number}/looks"), id: "ask_to_look", tag: "designs",
+        summary: "Ask a member or a group to take a look, without sending a revision. Of a restricted design, only readers can be asked.",
+        conflicts: Some("`archived`"),
+    };
+
+    /// Invites an address to the team, and asks its person to take a look once they have joined. Returns `None` if the address has an
+    /// invitation already. Role: admin. Conflicts: `too-many-invitations`.
+    InviteToLook { team: String, number: i32, #[serde(default)] proposal: Option<i32>, email: String, role: Role } -> Option<NewLink>,
+        rpc: "/rpc/sharing/invite";
+
+    /// Takes an invited person off a design. Their invitation to the team stays. Role: editor.
+    RemoveInvitee { team: String, number: i32, invitation: InvitationId } -> (), rpc: "/rpc/sharing/remove_invitee";
+
+    /// Restricts a design to the caller and everyone who takes part. Role: editor. Conflicts: `too-many-readers`.
+    RestrictToParticipants { team: String, number: i32 } -> (), rpc: "/rpc/sharing/restrict";
+
+    /// Records that the caller has opened what they were asked to look at.
+    MarkLooked { proposal: ProposalId } -> (), rpc: "/rpc/sharing/looked";
+}
