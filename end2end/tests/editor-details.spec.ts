@@ -6,9 +6,9 @@ import { expect, type TestTeam, test } from '../fixtures/quorum.ts'
 import { CODE_AND_DIAGRAM, openInRead } from '../fixtures/reading.ts'
 import { open } from '../fixtures/review.ts'
 
-const TABLE = 'Intro.\n\n| Store | Limit |\n| --- | --- |\n| The **ledger** | one replica |\n| Cache | no ledger |\n'
+const TABLE = 'Intro.\n\n<table><tr><td>The <b>ledger</b></td><td>one replica</td></tr><tr><td>Cache</td><td>no ledger</td></tr></table>\n'
 
-test('a drawn table shows a thread and the matches of Find, which also opens a diagram’s source', async ({ team }) => {
+test('a drawn HTML table shows a thread and the matches of Find, which opens its source and a diagram’s', async ({ team }) => {
   const { page } = await openInRead(team, `${TABLE}\n${CODE_AND_DIAGRAM}`)
   await selectPassage(page, 'one replica')
   await page.getByRole('toolbar', { name: 'Selection' }).getByRole('button', { name: 'Comment' }).click()
@@ -22,8 +22,7 @@ test('a drawn table shows a thread and the matches of Find, which also opens a d
   await expect.poll(() => painted(page, 'found')).toEqual(['ledger', 'ledger'])
   await expect(page.locator('.cm-diagram')).toHaveAttribute('data-marked', 'found')
   await page.keyboard.press('Enter')
-  await expect.poll(() => painted(page, 'found-current')).toEqual(['ledger'])
-  await expect(page.locator('.cm-table')).toBeVisible()
+  await expect(page.locator('.cm-searchMatch-selected')).toHaveText('ledger')
   await page.keyboard.press('Enter')
   await page.keyboard.press('Enter')
   await expect(page.locator('.cm-searchMatch-selected')).toHaveText('Ledger')

@@ -93,17 +93,17 @@ test('marks show and hide around the caret without moving the text', async ({ te
   })
 
   await test.step('the source shows under a caret that was placed while the text changed', async () => {
-    await openText(team, ann, 'Above.\n\n| a | b |\n| --- | --- |\n| one | two |\n')
+    await openText(team, ann, 'Above.\n\n<table><td>one</td></table>\n')
     await editor(page).locator('.cm-table').waitFor()
     await page.evaluate(() => {
       interface View { dispatch: (...specs: object[]) => void, focus: () => void }
       const { view } = (document.querySelector('.cm-content') as unknown as { cmTile: { root: { view: View } } }).cmTile.root
       view.focus()
-      view.dispatch({ selection: { anchor: 'Above.\n\n| a'.length } })
+      view.dispatch({ selection: { anchor: 'Above.\n\n<table><td>one'.length } })
       view.dispatch({ changes: { from: 0, insert: 'From ' } })
     })
     await page.keyboard.type('!')
-    await expect(line(page, '| a! | b |')).toBeVisible()
+    await expect(line(page, '<td>one!</td>')).toBeVisible()
   })
 })
 
@@ -113,21 +113,21 @@ test('a table renders its cells, and a click puts the caret at the clicked lette
     team,
     `Above.\n\n| Key | Meaning |\n|---|---|\n| <kbd>Esc</kbd> | one &amp; two<br>*three* [four](https://example.com/4)[^1] |\n\n| ${wide.join(' | ')} |\n${'|---'.repeat(16)}|\n\n[^1]: Note.\n`
   )
-  const table = editor(page).getByRole('group', { name: 'Table' }).first()
+  const table = editor(page).getByRole('table').first()
   const cell = table.getByRole('cell').last()
   expect(await cell.innerText()).toBe('one & two\nthree four1')
-  await expect(table.locator('kbd')).toHaveText('Esc')
+  await expect(table.locator('.cm-kbd')).toHaveText('Esc')
 
   const other = page.context().waitForEvent('page')
   await cell.getByText('four').click({ modifiers: ['ControlOrMeta'] })
   await (await other).close()
   await expect(table).toBeVisible()
 
-  // Scrolling a wide table does not open its source.
-  const scrolled = editor(page).getByRole('group', { name: 'Table' }).last()
-  const box = (await scrolled.boundingBox())!
-  await page.mouse.click(box.x + box.width / 2, box.y + box.height - 3)
-  await expect(scrolled).toBeVisible()
+  // A wide table scrolls by itself.
+  const scrolled = editor(page).getByRole('table').last()
+  await scrolled.hover()
+  await page.mouse.wheel(200, 0)
+  await expect.poll(() => scrolled.evaluate((box) => box.scrollLeft)).toBe(200)
 
   await line(page, 'Above.').click()
   await page.keyboard.press('Home')
@@ -135,14 +135,13 @@ test('a table renders its cells, and a click puts the caret at the clicked lette
   await page.keyboard.down('Shift')
   await page.mouse.click(three.x, three.y)
   await page.keyboard.up('Shift')
-  await expect.poll(() => selectedText(page)).toMatch(/^Above\.[^]*<br>\*th?r?$/)
+  await expect.poll(() => selectedText(page)).toMatch(/^Above\.[^]*two\s+\*?th?r?$/)
   await page.keyboard.press('Control+Home')
   await expect(table).toBeVisible()
 
   const two = await centreOf(page, 'two')
   await page.mouse.dblclick(two.x, two.y)
   await page.keyboard.type('2')
-  // Changing a word does not realign the table unless the caret moves to another cell.
   await saved(page)
   expect(await exportedText(page)).toContain('|---|---|\n| <kbd>Esc</kbd> | one &amp; 2<br>*three*')
 })

@@ -25,10 +25,9 @@ async function openTable (team: TestTeam): Promise<Page> {
 async function selectLastRow (page: Page): Promise<void> {
   await chooseText(page, 'Source')
   await editor(page).click()
-  // The table's bar comes with the editing plugins.
-  await press(page, 'ControlOrMeta+End', 'ArrowUp')
-  await page.getByRole('toolbar', { name: 'Rows and columns' }).waitFor()
-  await press(page, 'Shift+ArrowDown')
+  // The table's handles come with the editing plugins.
+  await page.locator('.cm-grid-tools').waitFor({ state: 'attached' })
+  await press(page, 'ControlOrMeta+End', 'ArrowUp', 'Shift+ArrowDown')
 }
 
 test('a row that is cut and pasted stays a row, at the start of another or inside it', async ({ team }) => {

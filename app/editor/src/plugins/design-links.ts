@@ -6,7 +6,6 @@ import { Decoration, EditorView, ViewPlugin, type DecorationSet, type ViewUpdate
 import { DesignCardCache } from "../references/cards.ts";
 import { DESIGN_LINK_CLASS, showDesignCards } from "../references/design-cards.ts";
 import { designUrl, parseDesignName } from "../references/names.ts";
-import { NAME_IN_CELL } from "../preview/cell.ts";
 import { currentTeam } from "../palette/teams.ts";
 
 const refreshLinks = StateEffect.define<null>();
@@ -58,15 +57,6 @@ class DesignLinks {
       });
     }
     this.decorations = Decoration.set(ranges);
-    // Table widgets render separately, possibly later.
-    this.#view.requestMeasure({ key: this, read: () => [...this.#view.dom.querySelectorAll<HTMLElement>(`.${NAME_IN_CELL}`)], write: (names) => this.#mark(names) });
-  }
-
-  #mark(names: HTMLElement[]): void {
-    for (const name of names) {
-      const exists = this.#resolves(name.textContent ?? "");
-      for (const word of ["cm-link", DESIGN_LINK_CLASS]) name.classList.toggle(word, exists);
-    }
   }
 
   #resolves(name: string): boolean {

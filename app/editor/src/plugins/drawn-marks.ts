@@ -1,4 +1,4 @@
-/** Marks threads and search matches in drawn tables, and frames the drawn blocks that have no words to mark. */
+/** Marks threads and search matches in drawn HTML tables, and frames the drawn blocks that have no words to mark. */
 import { getSearchQuery, searchPanelOpen } from "@codemirror/search";
 import type { EditorState } from "@codemirror/state";
 import { type EditorView, ViewPlugin, type ViewUpdate } from "@codemirror/view";
@@ -6,7 +6,6 @@ import { type EditorView, ViewPlugin, type ViewUpdate } from "@codemirror/view";
 import { type DrawnBlock, drawnBlocks, isTable, rangeInTable } from "../preview/drawn-ranges.ts";
 import { activeThread, threadAnchors } from "../threads/anchors.ts";
 import { frameDrawing, type Look, paint } from "../threads/highlights.ts";
-import { reveal } from "../viewport/scroll.ts";
 
 const LOOKS: readonly Look[] = ["resolved", "open", "blocking", "active", "found", "found-current"];
 /** A search for one letter matches all over a large table, and more marks than this help nobody. */
@@ -20,15 +19,12 @@ interface Mark {
 
 class DrawnMarks {
   #isPainted = false;
-  /** Whether Find has moved to a match that has not been scrolled to yet. */
-  #hasFound = false;
 
   constructor(view: EditorView) {
     this.#schedule(view);
   }
 
   update({ view, transactions, viewportChanged }: ViewUpdate): void {
-    this.#hasFound ||= transactions.some((tr) => tr.isUserEvent("select.search"));
     if (viewportChanged || transactions.length > 0) this.#schedule(view);
   }
 
@@ -60,10 +56,6 @@ class DrawnMarks {
       );
     }
     this.#isPainted = painted.length > 0;
-    const found = this.#hasFound ? painted.find(({ look }) => look === "found-current")?.range.startContainer : null;
-    this.#hasFound = false;
-    // CodeMirror scrolls to the table's edge after this, which in a large table is far from the match.
-    if (found) requestAnimationFrame(() => found.parentElement && reveal(found.parentElement, "center"));
   }
 }
 

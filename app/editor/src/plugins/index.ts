@@ -6,8 +6,7 @@ import { levelKeys } from "../lists/levels.ts";
 import { renumberLists } from "../lists/numbers.ts";
 import { markerOvertype } from "../lists/overtype.ts";
 import { lineEdgeKeys } from "../preview/line-edge.ts";
-import { lastTyped, tableKeys } from "../table/keys.ts";
-import { rowOvertype } from "../table/overtype.ts";
+import { tableEditing } from "../table/editing.ts";
 import { moveLineKeys } from "../threads/move-line.ts";
 import { analyseButtons } from "./analyse-sequence.ts";
 import { brokenLinks } from "./broken-links.ts";
@@ -23,7 +22,6 @@ import { smartPaste } from "./paste.ts";
 import { pictureUploads } from "./pictures.ts";
 import { pictureReplacing } from "./replace-picture.ts";
 import { selectionBar } from "./selection-bar.ts";
-import { tableBar } from "./table-bar.ts";
 import { whoWroteButton, type AuthorshipSource } from "./who-wrote.ts";
 
 /** Returns the `/`, `@` and `D-` menus, smart paste, uploading and replacing pictures, lookups, table and list editing, toolbars, authorship, design links, template hints, "Analyse this", marks in drawn blocks and printing. A template has no `source`. */
@@ -38,16 +36,14 @@ export function plugins(source: AuthorshipSource | null): Extension {
     rowTransfer,
     smartPaste,
     selectionBar(whoWrote),
-    tableBar(whoWrote),
     drawnMarks,
     printWhole,
     designLinks,
     brokenLinks,
-    lastTyped,
-    rowOvertype,
+    tableEditing,
     markerOvertype,
     renumberLists,
     // Takes precedence over Enter in other blocks.
-    Prec.highest(keymap.of([...tableKeys, ...levelKeys, ...lineEdgeKeys, ...moveLineKeys])),
+    Prec.highest(keymap.of([...levelKeys, ...lineEdgeKeys, ...moveLineKeys])),
   ];
 }

@@ -1,20 +1,56 @@
 /** Pastes cells into an existing table. */
-import type { EditorState, TransactionSpec } from "@codemirror/state";
+import { ChangeSet, type EditorState, type TransactionSpec } from "@codemirror/state";
 
-import { cellAt, applyPlan, type Cell, type Grid } from "../table/grid.ts";
+import { editRows, gridAfter } from "../table/actions.ts";
+import { caretCell, extendRow } from "../table/caret.ts";
+import { type Change, columnAt } from "../table/cells.ts";
+import { type Grid, RULE } from "../table/grid.ts";
+import { EMPTY_CELL, emptyRow, RULE_CELL } from "../table/new-table.ts";
+import { splitRow } from "../table/row-lines.ts";
 import { escapeCell, type Rows } from "./cells.ts";
 import { replaceWithAltText } from "./embedded-pictures.ts";
 
-/** Returns the edits that overwrite cells from the caret rightwards and downwards, growing the table as needed. */
-export function overwriteCells(state: EditorState, grid: Grid, pasted: Rows): readonly TransactionSpec[] {
-  const { row: top, column: left } = cellAt(grid, state.selection.main.from);
-  const columns = Math.max(grid.rule.length, ...pasted.map((row) => left + row.length));
-  const wide = (cells: readonly Cell[]) => Array.from({ length: Math.max(columns, cells.length) }, (_, column) => cells[column] ?? null);
-  const rows = Array.from({ length: Math.max(grid.rows.length, top + pasted.length) }, (_, row) => wide(grid.rows[row] ?? []));
-  const { changes, cells } = applyPlan(state, grid, { rows, rule: wide(grid.rule) }, false);
-  const filled = pasted.flatMap((row, down) =>
-    row.map((text, right) => ({ ...cells[top + down]![left + right]!, insert: replaceWithAltText(escapeCell(text.trim())) })),
-  );
-  const end = filled.reduce((at, { from, to, insert }) => at + insert.length - (to - from), filled.at(-1)!.to);
-  return [{ changes }, { changes: filled, selection: { anchor: end }, sequential: true }];
+/** Returns the edit that overwrites cells from the selection's start rightwards and downwards, growing the table as needed. */
+export function overwriteCells(state: EditorState, grid: Grid, pasted: Rows): TransactionSpec {
+  const { from, empty } = state.selection.main;
+  const top = Math.max(0, grid.rowAt(from));
+  const left = empty ? caretCell(state, grid).column : columnAt(grid.row(grid.rowAt(from)), from);
+  const room = grow(grid, top + pasted.length, Math.max(grid.width, ...pasted.map((row) => left + row.length)));
+  const grown = gridAfter(grid, room);
+  const extensions = pasted.flatMap(({ length }, down) => {
+    const row = grown.row(top + down);
+    // An empty first or last cell would vanish from a row without outer pipes.
+    return [{ from: row.from, insert: row.isOpened ? "" : "| " }, extendRow(row, Math.max(row.cells.length, left + length) - 1).change];
+  });
+  const changes = room.compose(ChangeSet.of(extensions, room.newLength));
+  const ready = gridAfter(grid, changes);
+  const filled = pasted.flatMap((texts, down) => {
+    const { cells } = ready.row(top + down);
+    return texts.map((text, right): Change => {
+      const { from, to, outer } = cells[left + right]!;
+      const insert = replaceWithAltText(escapeCell(text.trim()));
+      return { from, to, insert: to === outer.to && insert.endsWith("\\") ? `${insert} ` : insert };
+    });
+  });
+  const texts = ChangeSet.of(filled, changes.newLength);
+  return { changes: changes.compose(texts), selection: { anchor: texts.mapPos(filled.at(-1)!.to, 1) } };
+}
+
+function grow(grid: Grid, height: number, width: number): ChangeSet {
+  const widen = (): ChangeSet =>
+    editRows(grid, { has: grid.width, opens: false, closes: Infinity }, ({ cells }, number) => ({
+      from: cells.at(-1)!.outer.to + 1,
+      insert: (number === RULE ? RULE_CELL : EMPTY_CELL).repeat(Math.max(0, width - cells.length)),
+    }));
+  const columns = width > grid.width ? widen() : ChangeSet.empty(grid.doc.length);
+  const insert = `\n${grid.margin}${emptyRow(width)}`.repeat(Math.max(0, height - grid.height));
+  return columns.compose(ChangeSet.of({ from: columns.mapPos(grid.to, 1), insert }, columns.newLength));
+}
+
+/** Returns the cells of `a | b` if it is pasted over several cells of a row. In one cell it is that cell's text. */
+export function cellsOverCells(state: EditorState, grid: Grid, text: string): Rows | null {
+  const { from, to } = state.selection.main;
+  const row = grid.row(grid.rowAt(from));
+  const cells = splitRow(text.trim());
+  return to <= row.to && columnAt(row, from) < columnAt(row, to) && !text.trim().includes("\n") && cells.length > 1 ? [cells] : null;
 }

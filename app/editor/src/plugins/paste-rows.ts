@@ -14,7 +14,7 @@ export const rowTransfer = EditorView.domEventHandlers({
   paste({ clipboardData }, view) {
     const { selection, readOnly } = view.state;
     if (!clipboardData || readOnly || selection.ranges.length > 1) return false;
-    return dispatch(view, transferRows(view.state, selection.main, cleanText(clipboardData.getData("text/plain"))), "input.paste");
+    return dispatch(view, transferRows(view.state, selection.main, cleanText(clipboardData.getData("text/plain"))), "input.paste.table");
   },
   dragstart: (_, view) => void dragging.add(view),
   dragend: (_, view) => void dragging.delete(view),
@@ -25,7 +25,7 @@ export const rowTransfer = EditorView.domEventHandlers({
     const source = state.selection.main;
     const moves = dragging.delete(view) && !(isMac ? event.altKey : event.ctrlKey) && state.sliceDoc(source.from, source.to) === text;
     if (state.readOnly) return false;
-    const isHandled = dispatch(view, transferRows(state, { from: at, to: at }, text, moves ? source : null), moves ? "move.drop" : "input.drop");
+    const isHandled = dispatch(view, transferRows(state, { from: at, to: at }, text, moves ? source : null), moves ? "move.drop.table" : "input.drop.table");
     if (isHandled) view.focus();
     return isHandled;
   },

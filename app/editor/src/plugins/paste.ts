@@ -14,7 +14,7 @@ import { extractPictures } from "./embedded-pictures.ts";
 import { fencedCode } from "./fence.ts";
 import { MEANINGFUL_STYLE, parseStyled } from "./html/styles.ts";
 import { fitToContext, pasteStart } from "./paste-context.ts";
-import { overwriteCells } from "./paste-cells.ts";
+import { cellsOverCells, overwriteCells } from "./paste-cells.ts";
 import { pendingRanges } from "./pending-ranges.ts";
 import { linkDestination, markdownLink } from "./link.ts";
 import { uploader } from "./uploader.ts";
@@ -53,11 +53,12 @@ function handlePaste(view: EditorView, plain: string, html: string, origin: stri
   const { state } = view;
   const url = replaceLinkUrl(state, plain);
   const ready = linkSelection(state, plain) ?? fenceEditorCode(plain, origin);
-  const cells = parseTabSeparated(plain);
+  const grid = selectedGrid(state);
+  const cells = parseTabSeparated(plain) ?? (grid && cellsOverCells(state, grid, plain));
   if (url) view.dispatch({ changes: url, ...PASTE_SPEC });
   else if (ready !== null) insert(view, asMarkdown(state, ready));
   else if (isFormatted(html, plain)) pasteFormatted(view, html, plain);
-  else if (plain !== "" && selectedGrid(state)) insert(view, { text: plain, cells: cells ?? [[plain]] });
+  else if (plain !== "" && grid) insert(view, { text: plain, cells: cells ?? [[plain]] });
   else if (html === "" && cells && cells.length > 1) insert(view, { text: `${fitToContext(state, toMarkdownTable(cells))}\n` });
   else if (pasteStart(state, plain) < state.selection.main.from) insert(view, asMarkdown(state, plain));
   else return false;
@@ -74,8 +75,11 @@ function pasteFormatted(view: EditorView, html: string, plain: string): void {
 
 /** Code in a table cell must also stay on one line. */
 function pasteIntoCode(view: EditorView, plain: string): boolean {
-  if (plain === "" || !selectedGrid(view.state)) return false;
-  insert(view, { text: plain.trim().replace(/\s*\n\s*/g, " ") });
+  const grid = selectedGrid(view.state);
+  if (plain === "" || !grid) return false;
+  // A selection of several cells may end in code.
+  const cells = cellsOverCells(view.state, grid, plain.replaceAll("\t", " | "));
+  insert(view, { text: plain.trim().replace(/\s*\n\s*/g, " "), ...(cells && { cells }) });
   return true;
 }
 
@@ -90,12 +94,12 @@ function insert(view: EditorView, pasted: PastedContent, state = view.state): vo
   const grid = selectedGrid(state);
   const { text: content, pictures } = extractPictures(grid ? escapeCell(cells[0]![0]!) : text);
   const isMany = grid !== null && cells.flat().length > 1;
-  const edits = isMany
+  const edit = isMany
     ? overwriteCells(state, grid, cells)
-    : [{ changes: { from, to: range.to, insert: content }, selection: { anchor: from + content.length } }];
-  const { changes, newSelection } = state.update(...edits, { filter: false });
+    : { changes: { from, to: range.to, insert: content }, selection: { anchor: from + content.length } };
+  const { changes, newSelection } = state.update(edit, { filter: false });
   const caretUnmoved = view.state.selection.main.to === range.to;
-  const tr = view.state.update({ changes, ...(caretUnmoved && { selection: newSelection }), ...PASTE_SPEC });
+  const tr = view.state.update({ changes, ...(caretUnmoved && { selection: newSelection }), ...PASTE_SPEC, ...(isMany && { userEvent: "input.paste.table" }) });
   view.dispatch(tr);
   if (!isMany) for (const { at, file } of pictures) view.plugin(uploader)?.upload([file], tr.changes.mapPos(from, -1) + at);
 }

@@ -12,9 +12,7 @@ import { formatShortcut } from "../shortcuts/keycaps.ts";
 import { SHORTCUTS } from "../shortcuts/registry.ts";
 import { textCommands } from "../shortcuts/text-commands.ts";
 import { readingBand } from "../viewport/screen.ts";
-import { tableAt } from "../table/grid.ts";
 import { canCompose } from "../threads/selection.ts";
-import { selectedTable } from "./table-bar.ts";
 import { floatingToolbar, focusToolbar, type ButtonGroup, type ToolbarButton, type ToolbarPlace } from "./toolbar.ts";
 import { isVerbatim } from "./verbatim.ts";
 import { wrapSelected } from "./wrap.ts";
@@ -37,11 +35,11 @@ function copyPassage({ state }: EditorView): void {
   void copyLink(page, createPassage(stripLinkUrls(state.sliceDoc(from, to)), stripLinkUrls(around[0]), stripLinkUrls(around[1])));
 }
 
-/** Marks cannot span paragraphs, and tables have their own toolbar. */
+/** Marks cannot span paragraphs. */
 function canFormat(state: EditorState): boolean {
   const { main } = state.selection;
   const isOneBlock = !/\n\s*\n/.test(state.sliceDoc(main.from, Math.min(main.to, main.from + 2_000)));
-  return !state.readOnly && isOneBlock && !isVerbatim(state, main.to) && !tableAt(state, main.from);
+  return !state.readOnly && isOneBlock && !isVerbatim(state, main.to);
 }
 
 /** Whether the selection is the cell that Tab or Enter went to. A toolbar at every step would hide the row above. */
@@ -55,7 +53,7 @@ function place(state: EditorState): ToolbarPlace | null {
   if (empty || state.field(isCellStep)) return null;
   // On a touch screen the system's own menu is above the selection.
   const above = !matchMedia("(pointer: coarse)").matches;
-  const variant = [state.readOnly, canFormat(state), canCompose(state, false), canCompose(state, true), selectedTable(state) !== null].join();
+  const variant = [state.readOnly, canFormat(state), canCompose(state, false), canCompose(state, true)].join();
   return { pos: above ? from : to, above, variant };
 }
 
@@ -74,8 +72,7 @@ function groups(view: EditorView, extra: ToolbarButton[]): ButtonGroup[] {
     compose: (suggest) => textCommands()?.compose(suggest),
     copyLink: () => copyPassage(view),
   });
-  // The table's toolbar has the extra button already.
-  const more = [...(canFormat(state) ? FORMATS : []), ...(state.readOnly || !selectedTable(state) ? extra : [])];
+  const more = [...(canFormat(state) ? FORMATS : []), ...extra];
   return more.length > 0 ? [{ buttons }, { buttons: more }] : [{ buttons }];
 }
 

@@ -12,7 +12,6 @@ import type { RenderedBlock } from "./mouse-selection.ts";
 import { PictureBlock } from "./picture.ts";
 import { fillsParagraph } from "./piece.ts";
 import { formulaOf } from "./scan-maths.ts";
-import { TableWidget } from "./table.ts";
 
 /** Longer HTML stays source, because it is read again on each key in it. In UTF-16 units. */
 const MAX_HTML_LENGTH = 50_000;
@@ -26,8 +25,6 @@ export function widgetFor(state: EditorState, node: SyntaxNode): RenderedBlock |
 
 function previewOf(state: EditorState, node: SyntaxNode): RenderedBlock | null {
   switch (node.name) {
-    case "Table":
-      return new TableWidget(sourceOf(state, node), lookupsOf(state));
     case "HTMLBlock":
       return htmlWidgetFor(state, node);
     case "FencedCode":

@@ -1,5 +1,5 @@
 /**
- * Previews of whole blocks: tables, diagrams, maths, pictures and HTML. CodeMirror takes block decorations only from state, so this field holds every
+ * Previews of whole blocks: diagrams, maths, pictures and HTML. CodeMirror takes block decorations only from state, so this field holds every
  * block, maps them through changes and rescans only those that a change or the parser touched.
  */
 import { syntaxTree } from "@codemirror/language";
@@ -8,12 +8,11 @@ import { Decoration, EditorView, keymap, type DecorationSet, type WidgetType } f
 
 import { widgetFor } from "./block-widgets.ts";
 import { dirtyRange, touching } from "./dirty-range.ts";
-import { hasFocus, revealedSelection } from "./focus.ts";
+import { revealedSelection } from "./focus.ts";
 import { LiveBlock } from "./live.ts";
 import { lookupsOf } from "./lookups.ts";
 import { suggestedEdits } from "./marked.ts";
 import type { RenderedBlock } from "./mouse-selection.ts";
-import { TableWidget } from "./table.ts";
 
 interface BlockPreviews {
   /** Every block that has a preview. */
@@ -50,10 +49,7 @@ function rescan(all: DecorationSet, state: EditorState, from: number, to: number
 function revealedBlocks(all: DecorationSet, state: EditorState): Set<number> {
   const starts = new Set<number>();
   for (const range of revealedSelection(state)?.ranges ?? []) {
-    all.between(range.from, range.to, (from, _to, { spec }) => {
-      // A table shows a match of Find as it is drawn.
-      if (hasFocus(state) || !(spec.widget instanceof TableWidget)) starts.add(from);
-    });
+    all.between(range.from, range.to, (from) => void starts.add(from));
   }
   for (const edit of suggestedEdits(state)) {
     all.between(edit.from, edit.to, (from, _to, { spec }) => {
@@ -92,7 +88,7 @@ const blocks = StateField.define<BlockPreviews>({
     if (tr.docChanged) all = all.map(tr.changes);
     const range = lookupsOf(tr.startState) === lookupsOf(tr.state) ? dirtyRange(tr) : { from: 0, to: tr.newDoc.length };
     if (range) all = rescan(all, tr.state, range.from, range.to);
-    const isSame = revealedSelection(tr.startState) === revealedSelection(tr.state) && hasFocus(tr.startState) === hasFocus(tr.state);
+    const isSame = revealedSelection(tr.startState) === revealedSelection(tr.state);
     // Suggestions arrive as effects.
     return all === value.all && isSame && tr.effects.length === 0 ? value : splitBySelection(all, tr.state);
   },

@@ -5,12 +5,11 @@ import { spellOut } from "../invisible/find.ts";
 import { decodeEntities, ENTITY, type Tag } from "../markdown/html-tags.ts";
 import { hasElement, type HtmlElement, type HtmlNode, type HtmlText } from "../markdown/html-tree.ts";
 import { addressOf } from "../markdown/picture.ts";
-import { createEl } from "../ui/dom.ts";
+import { createEl, setAttrs } from "../ui/dom.ts";
 import { HeightCache } from "./heights.ts";
 import { elementFor, textWithEmoji, type BlockSource } from "./html-element.ts";
 import type { Lookups } from "./lookups.ts";
 import { RenderedBlock, sourceTextNode } from "./mouse-selection.ts";
-import { labelAsTable } from "./table.ts";
 
 const heights = new HeightCache();
 /** The estimate for each line of source before the first render, in px. */
@@ -40,7 +39,8 @@ export class HtmlBlock extends RenderedBlock {
   override toDOM(view: EditorView): HTMLElement {
     const isTable = hasElement(this.nodes, "table");
     const box = this.createBox(isTable ? "cm-html-block cm-table" : "cm-html-block");
-    if (isTable) labelAsTable(box);
+    // Wide tables scroll, so they must be focusable.
+    if (isTable) setAttrs(box, { tabindex: "0", role: "group", "aria-label": "Table" });
     box.append(...this.nodes.flatMap((node) => render(this, node, false)));
     heights.measure(view, box, this.source);
     return box;

@@ -2,6 +2,7 @@
 import { Compartment, Facet, type Extension } from "@codemirror/state";
 import { EditorView } from "@codemirror/view";
 
+import { gridPreview } from "../table/preview.ts";
 import { blockPreview } from "./blocks.ts";
 import { commentFolds } from "./comment-folds.ts";
 import { htmlComments } from "./comments.ts";
@@ -20,6 +21,7 @@ const live: Extension = [
   isLive.of(true),
   inlinePreview,
   blockPreview,
+  gridPreview,
   flowingParagraphs,
   htmlComments,
   commentFolds,

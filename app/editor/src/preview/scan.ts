@@ -3,7 +3,9 @@ import { syntaxTree } from "@codemirror/language";
 import type { EditorState } from "@codemirror/state";
 import type { SyntaxNode, SyntaxNodeRef } from "@lezer/common";
 
+import { spellOut } from "../invisible/find.ts";
 import { HEADING_ID } from "../markdown/heading-id.ts";
+import { decodeEntities } from "../markdown/html-tags.ts";
 import { isStyled } from "../markdown/long-lines.ts";
 import { isMention } from "../references/names.ts";
 import { anchorsOf, hidesMark } from "./marked.ts";
@@ -16,7 +18,7 @@ import { scanDisplayMaths, scanInlineMaths, scanParagraph } from "./scan-maths.t
 import { scanFootnoteDefinition, scanFootnoteReference } from "./scan-note.ts";
 import { scanPicture } from "./scan-picture.ts";
 import { scanQuote } from "./scan-quote.ts";
-import { addLineClass, hide, type Piece, type ScanContext } from "./piece.ts";
+import { addLineClass, canReplace, hide, type Piece, type ScanContext } from "./piece.ts";
 
 export function scan(state: EditorState, from: number, to: number, touched: ScanContext["touched"]): Piece[] {
   const anchors = anchorsOf(state).filter((anchor) => anchor.from <= to && anchor.to >= from);
@@ -113,9 +115,10 @@ const RULES: Readonly<Record<string, Rule>> = {
     addLineClass(scan, node.from, node.to, () => "cm-front-matter");
     return false;
   },
-  // The block preview renders tables. Their source needs a monospace font.
-  Table: (scan, node) => {
-    addLineClass(scan, node.from, node.to, () => "cm-table-source");
+  // Tables often hold `&nbsp;` and `&#124;`.
+  Entity: (scan, { from, to, node }) => {
+    const text = spellOut(decodeEntities(scan.state.sliceDoc(from, to)));
+    if (node.matchContext(["TableCell"]) && canReplace(scan, from, to)) scan.pieces.push({ kind: "label", from, to, text, class: "" });
     return false;
   },
 };

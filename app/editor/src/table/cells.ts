@@ -1,9 +1,12 @@
-/** Locates table cells in the source. */
-import type { SyntaxNode } from "@lezer/common";
+/** Splits a line of a table into its cells, as the Markdown parser does. */
 
 export interface TextRange {
   from: number;
   to: number;
+}
+
+export interface Change extends TextRange {
+  insert: string;
 }
 
 /** A cell's content, without surrounding spaces. */
@@ -12,42 +15,59 @@ export interface Cell extends TextRange {
   outer: TextRange;
 }
 
+/** A line of a table, without the margin of its quote or list. */
+export interface Row extends TextRange {
+  /** At least one. A row may have fewer or more cells than the header. */
+  cells: Cell[];
+  /** Whether a pipe stands before the first cell. */
+  isOpened: boolean;
+  /** Whether a pipe stands after the last cell. */
+  isClosed: boolean;
+}
+
 export type Align = "" | "left" | "centre" | "right";
 
-/** Returns a row's cells. Empty cells have no syntax node, so cells are found from the pipes. */
-export function cellsOf(row: SyntaxNode): Cell[] {
+/** Reads the row that begins at `from`. */
+export function parseRow(text: string, from: number): Row {
+  const isOpened = text.startsWith("|");
   const cells: Cell[] = [];
-  const pipes = row.getChildren("TableDelimiter");
-  const edges = [...(pipes[0]?.from === row.from ? [] : [{ to: row.from }]), ...pipes];
-  edges.forEach((edge, at) => {
-    const next = edges[at + 1] as SyntaxNode | undefined;
-    const outer = { from: edge.to, to: next ? next.from : row.to };
-    const content = row.getChildren("TableCell").find((cell) => cell.from >= outer.from && cell.to <= outer.to);
-    if (content) cells.push({ from: content.from, to: content.to, outer });
-    else if (next) cells.push(emptyCell(outer));
-  });
-  return cells;
+  let start = isOpened ? 1 : 0;
+  for (const { 0: sign, index } of text.matchAll(/\\.|\|/g)) {
+    if (sign !== "|" || index < start) continue;
+    cells.push(parseCell(text.slice(start, index), from + start));
+    start = index + 1;
+  }
+  const isClosed = cells.length > 0 && !/[^ \t]/.test(text.slice(start));
+  if (!isClosed) cells.push(parseCell(text.slice(start), from + start));
+  return { from, to: from + text.length, cells, isOpened, isClosed };
 }
 
-/** The alignments that a delimiter row (`|:--|--:|`) gives. */
-export function alignsOf(rule: string): Align[] {
-  const columns = rule.trim().replace(/^\||\|$/g, "").split("|");
-  return columns.map((column) => {
-    const [left, right] = [column.trim().startsWith(":"), column.trim().endsWith(":")];
-    if (right) return left ? "centre" : "right";
-    return left ? "left" : "";
-  });
+function parseCell(text: string, from: number): Cell {
+  const outer = { from, to: from + text.length };
+  const start = text.search(/[^ \t]/);
+  // An empty cell is typed in after its first space.
+  if (start < 0) return { from: Math.min(from + 1, outer.to), to: Math.min(from + 1, outer.to), outer };
+  return { from: from + start, to: from + text.search(/[^ \t][ \t]*$/) + 1, outer };
 }
 
-/** The cells of a delimiter row that begins at `start`. */
-export function delimiterCells(line: string, start: number): Cell[] {
-  return [...line.matchAll(/[^|]*-[^|]*/g)].map(({ 0: cell, index }) => {
-    const [from, to] = [start + index, start + index + cell.length];
-    return { from: from + cell.search(/\S/), to: from + cell.trimEnd().length, outer: { from, to } };
-  });
+/** Returns the cell at a position. Positions beyond the outer pipes belong to the nearest cell. */
+export function columnAt({ cells }: Row, at: number): number {
+  const column = cells.findIndex(({ outer }) => at <= outer.to);
+  return column < 0 ? cells.length - 1 : column;
 }
 
-export function emptyCell(outer: TextRange): Cell {
-  const at = Math.min(outer.from + 1, outer.to);
-  return { from: at, to: at, outer };
+/** The alignment that a cell of the delimiter row, such as `--:`, gives. */
+export function alignOf(rule: string): Align {
+  if (rule.endsWith(":")) return rule.startsWith(":") ? "centre" : "right";
+  return rule.startsWith(":") ? "left" : "";
+}
+
+/** Returns the signs in a cell that are written with several characters: `\|` and `<br>`. */
+export function signsIn(text: string, from: number): TextRange[] {
+  const signs = [...text.matchAll(/\\.|<br\s*\/?>/gi)].filter(([sign]) => sign === "\\|" || sign.startsWith("<"));
+  return signs.map(({ 0: sign, index }) => ({ from: from + index, to: from + index + sign.length }));
+}
+
+export function clamp(at: number, { from, to }: TextRange): number {
+  return Math.max(from, Math.min(to, at));
 }

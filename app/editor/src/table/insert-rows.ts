@@ -38,9 +38,11 @@ export function insertRows(state: EditorState, range: TextRange, text: string): 
   return { ...insertion, changes: [...widen(head, rows), ...insertion.changes] };
 }
 
-/** Whether a range covers its lines from their first to their last character. */
+/** Whether a range covers its lines from their first to their last character, or several cells from the first to the last. */
 export function selectsRows({ doc }: EditorState, { from, to }: TextRange): boolean {
   const [first, last] = [doc.lineAt(from), doc.lineAt(to)];
+  const [before, after] = [first.text.slice(prefixOf(first.text).length, from - first.from), last.text.slice(to - last.from)];
+  if (/^\| *$/.test(before) && /^ *\|\s*$/.test(after) && splitRow(doc.sliceString(from, to)).length > 1) return true;
   return from < to && from <= first.from + prefixOf(first.text).length && (to === last.from || to >= last.from + last.text.trimEnd().length);
 }
 

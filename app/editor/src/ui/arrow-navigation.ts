@@ -8,7 +8,7 @@ export function handleArrowKeys(leave: () => void, element: HTMLElement, event: 
   if (event.key === "Escape") {
     leave();
   } else if (event.key in STEPS) {
-    const buttons = [...element.querySelectorAll<HTMLElement | SVGElement>("button, a")];
+    const buttons = [...element.querySelectorAll<HTMLElement | SVGElement>("button, a")].filter((button) => button.checkVisibility());
     const at = buttons.findIndex((button) => button === document.activeElement) + STEPS[event.key]!;
     focusAndReveal(buttons[(at + buttons.length) % buttons.length]);
   } else {

@@ -11,7 +11,7 @@ import { indentItems, outdentItems } from "../../src/lists/levels.ts";
 import { renumberLists } from "../../src/lists/numbers.ts";
 import { markerOvertype } from "../../src/lists/overtype.ts";
 import { markdownLanguage } from "../../src/markdown/language.ts";
-import { lastTyped, tableKeys } from "../../src/table/keys.ts";
+import { tableKeys } from "../../src/table/keys.ts";
 import { rowOvertype } from "../../src/table/overtype.ts";
 import "../support/stopped-clock.ts";
 
@@ -38,7 +38,7 @@ const KEYS: Readonly<Record<string, StateCommand[]>> = {
 function after(marked: string, keys: string | StateCommand): string {
   const anchor = Math.max(0, marked.search(/[«^]/));
   const selection = { anchor, head: Math.max(anchor, marked.indexOf("»") - 1) };
-  const extensions = [markdownLanguage(), lastTyped, rowOvertype, markerOvertype, renumberLists];
+  const extensions = [markdownLanguage(), rowOvertype, markerOvertype, renumberLists];
   let state = EditorState.create({ doc: marked.replace(/[«»^]/g, ""), selection, extensions });
   for (const tries of typeof keys === "string" ? [...keys].map((key) => KEYS[key] ?? [insert(key, "input.type")]) : [[keys]]) {
     assert.ok(tries.some((command) => command({ state, dispatch: (tr) => (state = tr.state) })), marked);

@@ -44,7 +44,7 @@ test("in a cell everything is one line", () => {
 test("pasted cells overwrite a table's cells and grow it", () => {
   const after = (marked: string, ...rows: string[][]) => {
     const state = stateOf(marked);
-    const { state: next } = state.update(...overwriteCells(state, selectedGrid(state)!, rows));
+    const { state: next } = state.update(overwriteCells(state, selectedGrid(state)!, rows));
     const { head } = next.selection.main;
     return `${next.sliceDoc(0, head)}^${next.sliceDoc(head)}`;
   };

@@ -1,131 +1,162 @@
-import { ChangeSet, EditorState, type Extension, type StateCommand } from "@codemirror/state";
+// Keys and menus in a table, in the grid and in Source.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { StateCommand } from "@codemirror/state";
 
-import { viewOverlay } from "../../src/document/base-text.ts";
-import { markdownLanguage } from "../../src/markdown/language.ts";
-import * as acts from "../../src/table/actions.ts";
-import { gridAt, applyPlan } from "../../src/table/grid.ts";
-import { tableCommand, lastTyped, tableKeys } from "../../src/table/keys.ts";
-import "../support/stopped-clock.ts";
+import { cellsOverCells, overwriteCells } from "../../src/plugins/paste-cells.ts";
+import { transferRows } from "../../src/plugins/paste-rows.ts";
+import { alignColumn, appendColumn, deleteColumn, deleteRow, insertColumn, insertRow, tableCommand } from "../../src/table/actions.ts";
+import { gridAt, selectedGrid } from "../../src/table/grid.ts";
+import { selectedCells } from "../../src/table/input.ts";
+import { moveColumn, moveRow } from "../../src/table/moves.ts";
+import { NEW_TABLE } from "../../src/table/new-table.ts";
+import { marked, run, select, stateOf, type } from "../support/grid.ts";
 
-function stateOf(marked: string, more: (text: string) => Extension = () => []): EditorState {
-  const at = marked.indexOf("^");
-  const doc = marked.replace("^", "");
-  const state = EditorState.create({ doc, selection: { anchor: at }, extensions: [EditorState.lineSeparator.of("\n"), markdownLanguage(), lastTyped, more(doc)] });
-  return state;
-}
+const HEAD = "| a | b |\n| --- | --- |\n";
+const after = (text: string, ...steps: (string | StateCommand)[]): string => marked(run(stateOf(text), ...steps));
 
-/** Simulates suggesting mode. */
-const suggesting = (text: string) => viewOverlay.of({ base: EditorState.create({ doc: text }).doc, changes: ChangeSet.empty(text.length), drafts: [] });
+test("a key changes only the characters of its cell", () => {
+  const cases: [before: string, keys: string | StateCommand, after: string][] = [
+    ["| 1^ | 2 |", "x|y", "| 1x\\|y^ | 2 |"],
+    ["| 1^ | 2 |", "\\|", "| 1\\|^ | 2 |"],
+    ["| `1^` | 2 |", "|", "| `1\\|^` | 2 |"],
+    ["|1^|2|", "\\", "|1\\^ |2|"],
+    ["| ^\\| | 2 |", "\\", "| \\^\\\\| | 2 |"],
+    ["| 1^ | 2 |", " x", "| 1 x^ | 2 |"],
+    ["| 1^ | 2 |", " ⌫⌫⌫⌫⌦⌦", "| ^ | 2 |"],
+    ["| 1 | ^2 |", "⌫⌫", "| 1 | ^2 |"],
+    ["|^1|2|", "⌫⌦⌦", "|^|2|"],
+    ["| 1\\|^ | 2 |", "⌫", "| 1^ | 2 |"],
+    ["| ^\\|1 | 2 |", "⌦", "| ^1 | 2 |"],
+    ["| 1^ | 2 |", "↵x", "| 1<br>x^ | 2 |"],
+    ["| 1^ | 2 |", "↵⌫", "| 1^ | 2 |"],
+    ["| 1^ | 2 |", type("x\ny|", "input.drop"), "| 1x<br>y\\|^ | 2 |"],
+    ["| 1«1 | 2»2 |", "x", "| 1x^ | 2 |"],
+    ["«| 1 | 2 |\n| 3 | 4 |»", "⌫", "| ^ |  |\n|  |  |"],
+    ["1^ | 2", "⌫- x", "| - x^ | 2"],
+    ["1 | 2^", "⌫x", "1 | x^ |"],
+    ["| 1^ |", "⇥⌫|x", "| 1 | \\|x^ |"],
+    ["1^", "⇥x", "1 | x^ |"],
+  ];
+  for (const [before, keys, expected] of cases) assert.equal(after(HEAD + before, keys), HEAD + expected, before);
+});
 
-/** Returns the text after the commands. `^` marks the caret and `[…]` the selection. */
-function after(marked: string, ...commands: StateCommand[]): string {
-  return afterIn(stateOf(marked), ...commands);
-}
+test("text beside a table stays out of the table", () => {
+  const table = `${HEAD}| 1 | 2 |`;
+  const cases: [before: string, keys: string, after: string][] = [
+    [`${table}\n^\nEnd`, "x", `${table}\n\nx^\n\nEnd`],
+    [`Top\n^\n${table}`, "x", `Top\nx^\n\n${table}`],
+    [`${table}\n\n^End`, "⌫", `${HEAD}| 1 | 2^ |\n\nEnd`],
+    [`${table}\n^\nEnd`, "⌫", `${HEAD}| 1 | 2^ |\n\nEnd`],
+    [`${table}\n^\nEnd`, "⌦", `${table}\n^\nEnd`],
+    [`${table}\n\n^\nEnd`, "⌫", `${table}\n^\nEnd`],
+    [`Top^\n\n${table}`, "⌦", `Top\n\n| ^${table.slice(2)}`],
+    [`^\n${table}`, "⌦", `^${table}`],
+    [`T«op\n\n| a» | b |\n| --- | --- |`, "⌫", "T^\n\n|  | b |\n| --- | --- |"],
+    [`${HEAD}| 1 | «2 |\n\nEn»d`, "⌫", `${HEAD}| 1 | ^ |\n\nd`],
+    [`T«op\n\n${table}\n\nEn»d`, "x", "Tx^d"],
+    [`«${table}»`, "x", "x^"],
+    [`«${table}\n\nEn»d`, "x", "x^d"],
+  ];
+  for (const [before, keys, expected] of cases) assert.equal(after(before, keys), expected, before);
+});
 
-function afterIn(state: EditorState, ...commands: StateCommand[]): string {
-  for (const command of commands) {
-    assert.ok(command({ state, dispatch: (tr) => (state = tr.state) }), "the command was not handled in the table");
+test("a selection is text in a cell, whole cells in a row, or whole rows", () => {
+  const text = `${HEAD}| 11  | 22 |\n| 3 | 4 |`;
+  const selected = (anchor: number, head?: number): string =>
+    after(text, select(HEAD.length + anchor, HEAD.length + (head ?? anchor))).slice(HEAD.length);
+  assert.equal(selected(0), "| ^11  | 22 |\n| 3 | 4 |");
+  assert.equal(selected(6), "| 11^  | 22 |\n| 3 | 4 |");
+  assert.equal(selected(-3), "| ^11  | 22 |\n| 3 | 4 |");
+  assert.equal(selected(3, 9), "| «11  | 22» |\n| 3 | 4 |");
+  assert.equal(selected(9, 16), "«| 11  | 22 |\n| 3 | 4 |»");
+});
+
+test("a new table is filled with Tab, and is what a careful person would have typed", () => {
+  const filled = after(NEW_TABLE.replace("«»", "^"), "Role⇥Limit⇥Since⇥Owner⇥500⇥May⇥Staff⇥5⇥June⇥\nEnd");
+  assert.equal(filled, "| Role | Limit | Since |\n| --- | --- | --- |\n| Owner | 500 | May |\n| Staff | 5 | June |\n\nEnd^\n");
+});
+
+test("a table that is typed with its pipes arrives as typed", () => {
+  for (const text of [`${HEAD}| 1 | 2 |\n|  | \\| |\n\nEnd`, "|a|b|\n|:-|-:|\n|1|2|", "| a |\n| --- |\n| 1 |"]) {
+    for (const view of ["grid", "source"] as const) assert.equal(run(stateOf("", view), text).doc.toString(), text);
   }
-  const { from, to } = state.selection.main;
-  const text = state.doc.toString();
-  return from === to ? `${text.slice(0, from)}^${text.slice(from)}` : `${text.slice(0, from)}[${text.slice(from, to)}]${text.slice(to)}`;
-}
-
-const key = (name: string) => tableKeys.find((binding) => binding.key === name)!.run as StateCommand;
-const [tab, enter] = [key("Tab"), key("Enter")];
-const [back, lineBreak] = [key("Shift-Tab"), key("Shift-Enter")];
-
-const type =
-  (text: string): StateCommand =>
-  ({ state, dispatch }) => {
-    dispatch(state.update(state.replaceSelection(text), { userEvent: "input.type" }));
-    return true;
-  };
-
-test("walking from cell to cell changes nothing, however the table is written", () => {
-  assert.equal(after("|a|bcde|\n|-|--:|\n|^1|2|\n", tab), "|a|bcde|\n|-|--:|\n|1|[2]|\n");
-  assert.equal(after("|a|bcde|\n|-|--:|\n|1|2|\n|^3|\n", tab, back, back), "|a|bcde|\n|-|--:|\n|1|[2]|\n|3|\n");
-  assert.equal(after("a^ | bcde\n-|--:\n1|2\n", enter), "a | bcde\n-|--:\n[1]|2\n");
+  assert.equal(after(`${HEAD}| ^ |  |\n| 1 | 2 |`, "|⌫x|"), `${HEAD}| x\\|^ |  |\n| 1 | 2 |`);
+  assert.equal(after(`${HEAD}^`, "| 1 | 2 |"), `${HEAD}| 1 | 2 |^`);
 });
 
-test("a step aligns only the column that was typed in", () => {
-  assert.equal(after("|a|bcde|\n|-|--:|\n|^1|2|\n", type("xyz"), tab), "| a    |bcde|\n| ---- |--:|\n| xyz1 |[2]|\n");
-  assert.equal(after("|a|bcde|\n|-|--:|\n|1|2^|\n", type("3"), enter), "|a| bcde |\n|-| ---: |\n|1|   23 |\n| ^  |      |\n");
+test("Tab and Enter walk from cell to cell without realigning anything", () => {
+  const cases: [before: string, keys: string, after: string][] = [
+    ["|a|bcde|\n|-|--:|\n|^1|2|\n", "xyz⇥", "|a|bcde|\n|-|--:|\n|xyz1|«2»|\n"],
+    ["a^ | bcde\n-|--:\n1|2\n", "\n", "a | bcde\n-|--:\n«1»|2\n"],
+    ["| ^a |\n| --- |\n", "⇤", "| «a» |\n| --- |\n"],
+    [`${HEAD}| 1 | 2^ |\n`, "⇥", `${HEAD}| 1 | 2 |\n| ^ |  |\n`],
+    [`${HEAD}| 1 | 2^ |\n`, "⇥⇤", `${HEAD}| 1 | «2» |\n|  |  |\n`],
+    [`${HEAD}| 1 | 2^ |\n\nEnd.`, "\n\n", `${HEAD}| 1 | 2 |\n\n^\n\nEnd.`],
+    ["> | a^ |\n> | - |", "\nx\n\ny", "> | a |\n> | - |\n> | x |\n>\n> y^"],
+    ["1. | a^ |\n   | - |", "⇥x", "1. | a |\n   | - |\n   | x^ |"],
+  ];
+  for (const [before, keys, expected] of cases) {
+    for (const view of ["grid", "source"] as const) assert.equal(marked(run(stateOf(before, view), keys)), expected, before);
+  }
+  assert.equal(after(`${HEAD}|^3|\n|4|`, "⇥⇥⇥⇤"), `${HEAD}|3|\n|«4»|`);
 });
 
-test("in suggesting mode existing cells are not realigned", () => {
-  const text = "|a|bcde|\n|-|--:|\n|^1|2|\n";
-  const state = () => stateOf(text, suggesting);
-  assert.equal(afterIn(state(), type("xyz"), tab), "|a|bcde|\n|-|--:|\n|xyz1|[2]|\n");
-  assert.equal(afterIn(state(), type("x"), tableCommand(acts.insertRowAbove)), "|a|bcde|\n|-|--:|\n| ^  |    |\n|x1|2|\n");
-  assert.equal(afterIn(state(), tableCommand(acts.alignColumn("right"))), "|a|bcde|\n| --: |--:|\n|[1]|2|\n");
-  assert.equal(afterIn(state(), tableCommand(acts.insertColumn(1))), "|a|     |bcde|\n|-| --- |--:|\n|1| ^    |2|\n");
-});
-
-test("Tab behind the last cell makes a row, Shift and Tab goes back", () => {
-  const text = "| a   | b   |\n| --- | --- |\n| 1   | 2^   |\n";
-  assert.equal(after(text, tab), "| a   | b   |\n| --- | --- |\n| 1   | 2   |\n| ^    |     |\n");
-  assert.equal(after(text, tab, back), "| a   | b   |\n| --- | --- |\n| 1   | [2]   |\n|     |     |\n");
-  assert.equal(after("| ^a   |\n| --- |\n", back), "| [a]   |\n| --- |\n");
-});
-
-test("Enter goes down, makes a row below the last, and leaves the table from an empty one", () => {
-  const text = "| a   | b   |\n| --- | --- |\n| 1   | 2^   |\n\nEnd.\n";
-  assert.equal(after(text, enter), "| a   | b   |\n| --- | --- |\n| 1   | 2   |\n| ^    |     |\n\nEnd.\n");
-  assert.equal(after(text, enter, enter), "| a   | b   |\n| --- | --- |\n| 1   | 2   |\n\n^\n\nEnd.\n");
-});
-
-test("Shift and Enter breaks the line in a cell", () => {
-  assert.equal(after("| a^ |\n|---|\n", lineBreak), "| a<br>^ |\n|---|\n");
-});
-
-test("rows and columns are made, moved and removed", () => {
-  const text = "| a   |  b  |\n| --- | :-: |\n| 1^   |  2  |\n| 3   |  4  |\n";
-  const table = (...lines: string[]) => `${lines.join("\n")}\n`;
-  const [head, rule, one, three] = text.replace("^", "").split("\n") as [string, string, string, string];
-  const blank = "|     |     |";
-  assert.equal(after(text, tableCommand(acts.insertRowAbove)).replace("^", ""), table(head, rule, blank, one, three));
-  assert.equal(after(text, tableCommand(acts.insertRowBelow)).replace("^", ""), table(head, rule, one, blank, three));
-  assert.equal(after(text, tableCommand(acts.moveRow(1))).replace(/[\[\]]/g, ""), table(head, rule, three, one));
-  assert.equal(after(text, tableCommand(acts.moveRow(-1))).replace(/[\[\]]/g, ""), table(head, rule, one, three));
-  assert.equal(after(text, tableCommand(acts.deleteRow)).replace(/[\[\]]/g, ""), table(head, rule, three));
-  assert.equal(after(text, tableCommand(acts.deleteColumn)).replace(/[\[\]]/g, ""), table("|  b  |", "| :-: |", "|  2  |", "|  4  |"));
-  assert.equal(after(text, tableCommand(acts.moveColumn(1))).replace(/[\[\]]/g, ""), table("|  b  | a   |", "| :-: | --- |", "|  2  | 1   |", "|  4  | 3   |"));
-  assert.equal(
-    after(text, tableCommand(acts.insertColumn(1))).replace("^", ""),
-    table("| a   |     |  b  |", "| --- | --- | :-: |", "| 1   |     |  2  |", "| 3   |     |  4  |"),
-  );
-  assert.equal(after(text, tableCommand(acts.alignColumn("right"))).replace(/[\[\]]/g, "").split("\n")[1], "| --: | :-: |");
-});
-
-test("deleting the last row or column deletes the table", () => {
-  assert.equal(after("Before.\n\n| ^a |\n|---|\n", tableCommand(acts.deleteColumn)), "Before.\n\n^\n");
-});
-
-test("aligned and unchanged text is not rewritten", () => {
-  const state = stateOf("| a^   | b   |\n| --- | --- |\n| 1   |     |\n");
-  const grid = gridAt(state, 2)!;
-  assert.deepEqual(applyPlan(state, grid, { ...grid, column: { at: 0, align: "" } }, true).changes, []);
-  const { changes } = applyPlan(state, grid, acts.insertRowBelow(grid, { row: 1, column: 0 })!.plan, true);
-  assert.deepEqual(changes.map(({ insert }) => insert.includes("a") || insert.includes("1")), [false]);
+test("rows and columns are inserted, moved, aligned and deleted", () => {
+  const text = "| a |  b  |\n| - | :-: |\n| 1^ |  2  |\n| 3 |";
+  const cases = [
+    [insertRow(0), "| a |  b  |\n| - | :-: |\n| ^ |  |\n| 1 |  2  |\n| 3 |"],
+    [moveRow(1), "| a |  b  |\n| - | :-: |\n| 3 |\n| «1» |  2  |"],
+    [moveRow(-1), text],
+    [deleteRow, "| a |  b  |\n| - | :-: |\n| «3» |"],
+    [insertColumn(1), "| a |  |  b  |\n| - | --- | :-: |\n| 1 | ^ |  2  |\n| 3 |  |"],
+    [appendColumn, "| a |  b  | ^ |\n| - | :-: | --- |\n| 1 |  2  |  |\n| 3 |"],
+    [moveColumn(1), "|  b  | a |\n| :-: | - |\n|  2  | «1» |\n|  | 3 |"],
+    [deleteColumn, "|  b  |\n| :-: |\n|  «2»  |\n|  |"],
+    [alignColumn("right"), "| a |  b  |\n| --: | :-: |\n| «1» |  2  |\n| 3 |"],
+  ] as const;
+  for (const [action, expected] of cases) assert.equal(after(text, tableCommand(action)), expected);
+  assert.equal(after("> | ^a | b |\n> | - | -: |\n> | 1 |", tableCommand(deleteRow)), "> | «1» |  |\n> | - | -: |");
+  assert.equal(after("Before.\n\n| ^a |\n|---|\n", tableCommand(deleteColumn)), "Before.\n\n^\n");
 });
 
 test("no words are ever lost, whatever the table is like", () => {
-  const tables = ["a|b\n-|-\n1", "|a|b|\n|-|-|\n|1|2|3|4|\n||\n|x", "|a\\|b|`c|d`|\n|:-:|-|\n| **x** |", "| 🦀 | é |\n|--|--|\n|||\n", "|a|\n|-|\n|"];
-  const all = [acts.unchanged, acts.insertRowAbove, acts.insertRowBelow, acts.moveRow(1), acts.moveRow(-1), acts.insertColumn(0), acts.insertColumn(1), acts.moveColumn(1), acts.moveColumn(-1)];
+  const tables = [
+    "a|b\n-|-\n1",
+    "|a|b|\n|-|-|\n|1|2|3|4|\n||\n|x",
+    "|a\\|b|`c|d`|\n|:-:|-|-|\n| **x** |",
+    "| 🦀 | é |\n|--|--|\n|||\n",
+    "|a|\n|-|\n|",
+  ];
+  const actions = [insertRow(0), insertRow(1), moveRow(1), moveRow(-1), insertColumn(0), insertColumn(1), moveColumn(1), moveColumn(-1)];
+  const content = (text: string): string => [...text.replace(/[\s|:-]/g, "")].sort().join("");
   for (const source of tables) {
-    const content = (text: string) => text.replace(/[\s|:-]/g, "").split("").sort().join("");
     for (let at = 0; at <= source.length; at++) {
-      const state = stateOf(`${source.slice(0, at)}^${source.slice(at)}`);
-      for (const action of all) {
-        let result = state;
-        if (!tableCommand(action)({ state, dispatch: (tr) => (result = tr.state) })) continue;
+      for (const action of actions) {
+        const result = run(stateOf(`${source.slice(0, at)}^${source.slice(at)}`), tableCommand(action));
         const text = result.doc.toString();
         assert.equal(content(text), content(source), JSON.stringify({ source, at, text }));
         assert.ok(gridAt(result, 1), JSON.stringify({ source, at, text }));
       }
     }
   }
+});
+
+test("two cells pasted over two cells stay two", () => {
+  const text = "| a | b | c |\n| - | - | - |\n| «1 | 2» | 3 |";
+  assert.equal(selectedCells(stateOf(text)), "1\t2");
+  for (const view of ["grid", "source"] as const) {
+    const state = stateOf(text, view);
+    const grid = selectedGrid(state)!;
+    for (const copied of ["x\\|y | z", "| x\\|y | z |"]) {
+      assert.equal(
+        state.update(overwriteCells(state, grid, cellsOverCells(state, grid, copied)!)).newDoc.line(3).text,
+        "| x\\|y | z | 3 |",
+      );
+    }
+  }
+  const inOne = stateOf(`${HEAD}| «1» | 2 |`);
+  assert.equal(cellsOverCells(inOne, selectedGrid(inOne)!, "x | y"), null);
+  const row = stateOf(`${HEAD}| «1 | 2» |`, "source");
+  assert.equal(row.update(transferRows(row, row.selection.main, "| x | y |")!).newDoc.toString(), `${HEAD}| x | y |`);
 });

@@ -1,0 +1,12 @@
+/** The part of table editing that is not needed to show a table. */
+import { type Extension, Prec } from "@codemirror/state";
+import { keymap } from "@codemirror/view";
+
+import { gridArrows } from "./arrows.ts";
+import { gridHandles } from "./handles.ts";
+import { gridInput } from "./input.ts";
+import { tableKeys } from "./keys.ts";
+import { rowOvertype } from "./overtype.ts";
+
+/** Takes precedence over the keys of other blocks. */
+export const tableEditing: Extension = [rowOvertype, gridInput, Prec.highest([gridHandles, keymap.of([...tableKeys, ...gridArrows])])];

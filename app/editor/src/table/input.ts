@@ -1,0 +1,75 @@
+/** The pointer, input methods and the clipboard in a grid. */
+import type { EditorState, Extension, TransactionSpec } from "@codemirror/state";
+import { EditorView } from "@codemirror/view";
+
+import { deleteRow, tableCommand } from "./actions.ts";
+import { caretCell, drawnGridAt, enterCell, extendRow } from "./caret.ts";
+import { clamp, columnAt } from "./cells.ts";
+import { cellOfEvent } from "./elements.ts";
+import { selectedGrid } from "./grid.ts";
+import { roomAround } from "./repair.ts";
+import { fitSelection } from "./selection.ts";
+
+/** Returns what must be written before an input method begins, because an input method gives up if the text around it changes. */
+export function prepareComposition(state: EditorState): TransactionSpec | null {
+  const { main } = state.selection;
+  const grid = drawnGridAt(state, main.head);
+  if (!grid) {
+    const line = state.doc.lineAt(main.head);
+    const { before, after } = roomAround(state, line);
+    const changes = [
+      { from: line.from, insert: before },
+      { from: line.to, insert: after },
+    ];
+    return before + after === "" ? null : { changes, selection: { anchor: main.head + before.length }, userEvent: "input.table" };
+  }
+  const { row, column } = caretCell(state, grid);
+  const cell = grid.row(row).cells[column];
+  if (!cell) {
+    const { change, at } = extendRow(grid.row(row), column);
+    return { changes: change, selection: { anchor: at }, userEvent: "input.table" };
+  }
+  if ([main.from, main.to].every((at) => at === clamp(at, cell.outer))) return null;
+  return main.empty ? { selection: fitSelection(state, main) } : { ...state.replaceSelection(""), userEvent: "delete.selection" };
+}
+
+/** Returns the selected cells of one row as a spreadsheet would copy them, or null if the selection is something else. */
+export function selectedCells(state: EditorState): string | null {
+  const { from, to } = state.selection.main;
+  const grid = drawnGridAt(state, from);
+  if (!grid || to > state.doc.lineAt(from).to) return null;
+  const row = grid.row(grid.rowAt(from));
+  const cells = row.cells.slice(columnAt(row, from), columnAt(row, to) + 1);
+  return cells.length < 2 ? null : cells.map((cell) => state.sliceDoc(clamp(from, cell), clamp(to, cell))).join("\t");
+}
+
+/** Cutting whole rows removes them. So does cutting without a selection, which takes a line everywhere else. */
+function cutRows(event: ClipboardEvent, view: EditorView): boolean {
+  const { state } = view;
+  const { from, to, empty } = state.selection.main;
+  const grid = drawnGridAt(state, from) && selectedGrid(state);
+  if (!grid || state.readOnly || !event.clipboardData || (!empty && grid.rowAt(from) === grid.rowAt(to))) return false;
+  event.clipboardData.setData("text/plain", state.sliceDoc(grid.row(grid.rowAt(from)).from, grid.row(grid.rowAt(to)).to));
+  return tableCommand(deleteRow)(view);
+}
+
+export const gridInput: Extension = [
+  EditorView.domEventObservers({
+    compositionstart(_, view) {
+      const spec = view.state.readOnly ? null : prepareComposition(view.state);
+      if (spec) view.dispatch(spec);
+    },
+  }),
+  EditorView.domEventHandlers({
+    cut: cutRows,
+    // A missing cell has no position to click, and a third click would select the whole line.
+    mousedown(event, view) {
+      const pressed = event.button === 0 && !event.shiftKey ? cellOfEvent(view, event) : null;
+      if (!pressed || (event.detail < 3 && pressed.grid.row(pressed.position.row).cells[pressed.position.column])) return false;
+      view.dispatch({ ...enterCell(view.state, pressed.grid, pressed.position, "all"), userEvent: "select" });
+      view.focus();
+      return true;
+    },
+  }),
+  EditorView.clipboardOutputFilter.of((text, state) => selectedCells(state) ?? text),
+];

@@ -1,0 +1,18 @@
+/** Tables in the live preview: the grid, and the rules that keep it whole. Keys and handles load later (`editing.ts`). */
+import type { Extension } from "@codemirror/state";
+
+import { missingColumn, showsGrids, typesMarkdown } from "./caret.ts";
+import { cellGuard } from "./guard.ts";
+import { gridLayout } from "./layout.ts";
+import { selectionInCells } from "./selection.ts";
+import { gridStyle } from "./style.ts";
+
+export const gridPreview: Extension = [
+  showsGrids.of(true),
+  missingColumn,
+  typesMarkdown,
+  cellGuard,
+  selectionInCells,
+  gridLayout,
+  gridStyle,
+];
