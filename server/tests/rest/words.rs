@@ -60,6 +60,10 @@ async fn pages_and_mail_use_the_everyday_words(db: PgPool) {
     let pages = ["?details", "/history", "/decisions/1", "/decisions/2", "/proposals/2/history", "/proposals/3/review"];
     found.extend(replaced_words(&world, &pages, &[]).await);
     assert!(found.is_empty(), "{}", found.join("\n"));
+
+    world.bo.post(&format!("/proposals/{open}/threads"), json!({ "body": "Mind the gate." })).await.assert_ok();
+    let found = replaced_words(&world, &["/proposals/3/review"], &[]).await;
+    assert!(found.iter().any(|place| place.contains("mind the gate")), "the search itself works: {found:?}");
 }
 
 /// Reads the lists, these pages of the design and the mail that is due, as author and reviewer. Returns each replaced word in its context.

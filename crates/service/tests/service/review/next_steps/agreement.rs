@@ -71,7 +71,7 @@ fn assert_button(who: &Caller, page: &ProposalPage, next: &NextStep) {
         Some(MainAction::Send) => next.is_yours && (next.sentence.contains(" send ") || starts(&["make"])),
         Some(MainAction::ResolveConflicts) => starts(&["resolve"]),
         Some(MainAction::AskReviewer) => starts(&["ask"]),
-        Some(MainAction::ShowChecks) => starts(&["meet"]),
+        Some(MainAction::ShowChecks) => starts(&["do the things"]),
         Some(MainAction::Finish) if starts(&["review"]) => true,
         Some(MainAction::Merge) if starts(&["merge"]) => true,
         // The rest are offers, to somebody who waits or whose step is on the cards.
