@@ -10,7 +10,7 @@ test('the / menu is used by keyboard', async ({ team }) => {
   await test.step('an item in the / menu is found by name, inserted and ready for typing', async () => {
     await page.keyboard.type('/')
     const menu = page.getByRole('listbox')
-    await expect(menu.getByRole('option', { name: /Heading 2/ })).toBeVisible()
+    await expect(menu.getByRole('option', { name: 'Heading', exact: true })).toBeVisible()
     // The arrow keys scroll the list while the focus stays in the editor.
     await audit(page, ['scrollable-region-focusable'])
     await typeForMenu(page, 'todo')
@@ -156,8 +156,44 @@ test('text is formatted by shortcuts, the toolbar and typed markers', async ({ t
     await bar.getByRole('button', { name: 'Bold' }).click()
     await bar.getByRole('button', { name: 'Italic' }).click()
     expect(await savedText(page)).toBe('***all of it***')
+    await expect(bar.getByRole('button', { name: 'Bold' })).toHaveAttribute('aria-pressed', 'true')
+    await expect(editor(page)).toHaveText('all of it')
     await page.keyboard.press('End')
     await expect(bar).toBeHidden()
+  })
+
+  await test.step('by keyboard alone, a line becomes a heading, words become a link, and no marker shows', async () => {
+    await clear(page)
+    const press = async (...keys: string[]): Promise<void> => {
+      for (const key of keys) await page.keyboard.press(key)
+    }
+    await page.keyboard.type('Fraud')
+    await press('Shift+Home', 'Alt+F10', 'ArrowDown')
+    await expect(page.getByRole('menuitemradio', { name: 'Text' })).toBeFocused()
+    await audit(page)
+    await press('ArrowDown', 'ArrowDown', 'Enter', 'End')
+    await page.keyboard.type('\n\nSee the handbook')
+    await press('Control+Shift+ArrowLeft', 'Control+k')
+    const address = page.getByRole('form', { name: 'Link' }).getByLabel('Address')
+    await expect(address).toBeFocused()
+    await audit(page)
+    await page.keyboard.type('wiki.example.com/risk\n now')
+    expect(await savedText(page)).toBe('## Fraud\n\nSee the [handbook](https://wiki.example.com/risk) now')
+    await press('Control+ArrowLeft', 'ArrowLeft', 'ArrowLeft', 'Control+k')
+    await expect(address).toHaveValue('https://wiki.example.com/risk')
+    await press('Escape')
+    await expect(editor(page)).toBeFocused()
+    await expect(editor(page)).toHaveText('FraudSee the handbook now')
+    await press('Control+k', 'Backspace', 'Enter')
+    expect(await savedText(page)).toBe('## Fraud\n\nSee the handbook now')
+  })
+
+  await test.step('the + beside a line opens the block menu below it', async () => {
+    await editor(page).getByText('Fraud').hover()
+    await page.getByRole('button', { name: 'Add a block' }).click()
+    await typeForMenu(page, 'list')
+    await page.keyboard.type('\nNew devices')
+    expect(await savedText(page)).toBe('## Fraud\n\n- New devices\n\nSee the handbook now')
   })
 
   await test.step('lists and tables typed with their markers match Read, and undo loses no words', async () => {

@@ -6,7 +6,7 @@ import * as Y from "yjs";
 import { backoff } from "../src/net/backoff.ts";
 import { cleanText } from "../src/document/clean-text.ts";
 import { closeActionFor } from "../src/net/close-codes.ts";
-import { breakLine, continueMarkup, insertLink, linkSelected } from "../src/markdown/commands.ts";
+import { breakLine, continueMarkup } from "../src/markdown/commands.ts";
 import { markdownLanguage } from "../src/markdown/language.ts";
 import { listPeople, type Presence } from "../src/presence/people.ts";
 import * as protocol from "../src/document/protocol.ts";
@@ -14,7 +14,7 @@ import { decodePosition, encodePosition } from "../src/document/relative-positio
 import { formatAgo } from "../src/page/relative-time.ts";
 import "./support/stopped-clock.ts";
 
-function run(command: typeof insertLink, doc: string, from: number, to = from): string {
+function run(command: typeof breakLine, doc: string, from: number, to = from): string {
   const state = EditorState.create({ doc, selection: EditorSelection.single(from, to), extensions: markdownLanguage() });
   let after = state;
   command({ state, dispatch: (tr: Transaction) => (after = tr.state) });
@@ -22,11 +22,6 @@ function run(command: typeof insertLink, doc: string, from: number, to = from): 
   const text = after.doc.toString();
   return main.empty ? `${text.slice(0, main.head)}|${text.slice(main.head)}` : `${text.slice(0, main.from)}<${text.slice(main.from, main.to)}>${text.slice(main.to)}`;
 }
-
-test("a link uses the selection as its text or its URL", () => {
-  assert.equal(run(insertLink, "see this", 4, 8), "see [this](|)");
-  assert.equal(run(insertLink, "https://x.y", 0, 11), "[|](https://x.y)");
-});
 
 test("a line break deletes nothing after the caret", () => {
   assert.equal(run(breakLine, "From Ben. Ann", 9), "From Ben.\n| Ann");
@@ -104,10 +99,4 @@ test("times are formatted", () => {
   assert.equal(formatAgo(now - 3 * 86_400_000, now), "3 d ago");
   assert.equal(formatAgo(now - 8 * 86_400_000, now), null);
   assert.equal(formatAgo(now + 86_400_000, now), null);
-});
-
-test("without a selection the link key is left to the page", () => {
-  const state = EditorState.create({ doc: "see this", selection: EditorSelection.single(4) });
-  assert.equal(linkSelected({ state, dispatch: () => assert.fail("something was written") }), false);
-  assert.equal(run(linkSelected, "see this", 4, 8), "see [this](|)");
 });

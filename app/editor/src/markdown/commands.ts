@@ -1,15 +1,14 @@
-/** Markdown key bindings: links, Enter in lists and quotes, line breaks, and Tab in code. */
+/** Markdown key bindings: Enter in lists and quotes, line breaks, and Tab in code. */
 import { indentLess, indentMore, insertNewlineKeepIndent } from "@codemirror/commands";
 import { deleteMarkupBackward, insertNewlineContinueMarkupCommand } from "@codemirror/lang-markdown";
 import { syntaxTree } from "@codemirror/language";
-import { EditorSelection, type EditorState, type StateCommand } from "@codemirror/state";
+import { type EditorState, type StateCommand } from "@codemirror/state";
 import type { Command, KeyBinding } from "@codemirror/view";
 import type { SyntaxNode } from "@lezer/common";
 
 import { SHORTCUTS } from "../shortcuts/registry.ts";
 
 export const markdownKeys: readonly KeyBinding[] = [
-  { key: SHORTCUTS.link.keys[0], run: linkSelected },
   // Outside code, lists and tables, Tab moves focus as usual. Inside them, Escape then Tab does.
   { key: SHORTCUTS.indent.keys[0], run: inCode(indentMore) },
   { key: SHORTCUTS.outdent.keys[0], run: inCode(indentLess) },
@@ -43,25 +42,6 @@ export function breakLine(target: Parameters<StateCommand>[0]): boolean {
   const { state } = target;
   if (state.readOnly || state.selection.ranges.some(({ head }) => isWithin(state, head, CODE))) return false;
   return insertNewlineKeepIndent(target);
-}
-
-/** Turns the selection into a link and puts the caret where the URL goes. */
-export function insertLink({ state, dispatch }: Parameters<StateCommand>[0]): boolean {
-  if (state.readOnly) return false;
-  const tr = state.changeByRange(({ from, to }) => {
-    const text = state.sliceDoc(from, to);
-    const isUrl = /^https?:\/\/\S+$/.test(text);
-    const insert = isUrl ? `[](${text})` : `[${text}]()`;
-    const caret = from + (isUrl || text === "" ? 1 : text.length + 3);
-    return { changes: { from, to, insert }, range: EditorSelection.cursor(caret) };
-  });
-  dispatch(state.update(tr, { scrollIntoView: true, userEvent: "input.format" }));
-  return true;
-}
-
-/** Like `insertLink`, but only with a selection. Otherwise the key opens the palette. */
-export function linkSelected(target: Parameters<StateCommand>[0]): boolean {
-  return target.state.selection.ranges.some((range) => !range.empty) && insertLink(target);
 }
 
 const CODE: ReadonlySet<string> = new Set(["FencedCode", "CodeBlock"]);

@@ -1,4 +1,5 @@
 /** Toggles bold, italic, strikethrough and code so that the result is always valid Markdown. */
+import { syntaxTree } from "@codemirror/language";
 import { EditorSelection, type ChangeSpec, type EditorState, type SelectionRange, type StateCommand } from "@codemirror/state";
 import type { KeyBinding } from "@codemirror/view";
 import type { SyntaxNode, Tree } from "@lezer/common";
@@ -41,6 +42,11 @@ export function toggleMark(mark: Mark): StateCommand {
   };
 }
 
+/** Whether all the selected words have a mark. */
+export function hasMark(state: EditorState, mark: Mark): boolean {
+  return new MarkToggler(state, syntaxTree(state), mark).covers(state.selection.main);
+}
+
 /** Adds or removes one kind of mark. */
 class MarkToggler {
   constructor(
@@ -63,6 +69,11 @@ class MarkToggler {
     return isBetween
       ? { changes: { from: at - width, to: at + width }, range: EditorSelection.cursor(at - width) }
       : { changes: { from: at, insert: mark + mark }, range: EditorSelection.cursor(at + width) };
+  }
+
+  covers(part: TextRange): boolean {
+    const marked = this.#markedNodes(part).filter((node) => overlaps(node, part));
+    return marked.length > 0 && textRangesIn(this.state, this.tree, part).every((line) => this.#isAllIn(marked, line));
   }
 
   toggle(selected: SelectionRange, part: TextRange): RangeChange {

@@ -1,4 +1,4 @@
-/** The Comment, Suggest and Link buttons of the selection toolbar, for both the reader and the editor. */
+/** The Comment, Suggest and Copy link buttons of the selection toolbar, for both the reader and the editor. */
 import { createEl, createIcon, setAttrs } from "../ui/dom.ts";
 import { adoptStyles } from "../ui/style-sheet.ts";
 
@@ -12,7 +12,7 @@ export interface PassageActions {
   /** False where a letter would be typed into the text. */
   showsKeys: boolean;
   compose(suggest: boolean): void;
-  copyLink(): void;
+  copyLink?(): void;
 }
 
 /** Whether the page lets the user comment or suggest on the text in an element. */
@@ -29,12 +29,12 @@ export function passageButtons(text: Element, actions: PassageActions): HTMLButt
   const comment = renderButton(isAccepted ? "Ask" : "Comment", "message-square", key("C"), () => actions.compose(false));
   comment.classList.add("comment-button");
   const suggest = renderButton(isAccepted ? "Propose a change here" : "Suggest", "pencil", key("S"), () => actions.compose(true));
-  const link = renderButton("Link", "link", "", () => actions.copyLink());
+  const link = renderButton("Copy link", "copy", "", () => actions.copyLink?.());
   link.title = "Copy a link to this passage";
   return [
     ...(actions.canComment && mayCompose(text, false) ? [comment] : []),
     ...(actions.canSuggest && mayCompose(text, true) ? [suggest] : []),
-    link,
+    ...(actions.copyLink ? [link] : []),
   ];
 }
 

@@ -5,6 +5,7 @@ import { keymap } from "@codemirror/view";
 import { levelKeys } from "../lists/levels.ts";
 import { renumberLists } from "../lists/numbers.ts";
 import { markerOvertype } from "../lists/overtype.ts";
+import { hiddenMarkers } from "../markers/hidden-markers.ts";
 import { lineEdgeKeys } from "../preview/line-edge.ts";
 import { tableEditing } from "../table/editing.ts";
 import { moveLineKeys } from "../threads/move-line.ts";
@@ -28,6 +29,8 @@ import { whoWroteButton, type AuthorshipSource } from "./who-wrote.ts";
 export function plugins(source: AuthorshipSource | null): Extension {
   const whoWrote = source ? [whoWroteButton(source)] : [];
   return [
+    // Its keys prepare the steps that other keys take.
+    hiddenMarkers,
     menus,
     menuStyle,
     // Must run before the paste is handled as text.

@@ -1,54 +1,62 @@
-/** The `/` menu. It offers everything at the start of a line and only inline items elsewhere. */
+/** The menu that `/` and "+" open. It offers everything at the start of a line and only inline items elsewhere. */
 import { pickedCompletion, type Completion, type CompletionContext, type CompletionResult, type CompletionSection } from "@codemirror/autocomplete";
-import { syntaxTree } from "@codemirror/language";
 import type { EditorState } from "@codemirror/state";
 import type { EditorView } from "@codemirror/view";
-import type { SyntaxNode } from "@lezer/common";
 
 import { isTemplate } from "../preview/prompts.ts";
+import { blockSearch } from "./block-button.ts";
 import { templateEntries, lineStartEntries, GROUPS, expandEntry, inlineEntries, type InsertEntry } from "./inserts.ts";
+import { actionIcon } from "./toolbar-controls.ts";
 import { isVerbatim } from "./verbatim.ts";
 
-const sections = new Map(GROUPS.map((name, rank): [string, CompletionSection] => [name, { name, rank }]));
+const sections = new Map(GROUPS.map((name, rank): [string, CompletionSection] => [name, { name, rank, header: () => document.createElement("completion-section") }]));
 
-export function insertMenu(context: CompletionContext): CompletionResult | null {
-  const typed = context.matchBefore(/(^|[\s([])\/([\p{L}\d][\p{L}\d -]{0,24})?$/u);
-  if (!typed || isVerbatim(context.state, context.pos)) return null;
-  const slash = typed.from + typed.text.indexOf("/");
-  const before = context.state.sliceDoc(context.state.doc.lineAt(slash).from, slash);
-  const inserts = /^[\s>]*([-*+] |\d+[.)] )?$/.test(before) ? [...(context.state.facet(isTemplate) ? templateEntries : []), ...lineStartEntries] : inlineEntries;
-  const query = context.state.sliceDoc(slash + 1, context.pos).trim().toLowerCase();
-  const options = inserts.filter((insert) => matchesQuery(insert, query)).map(toCompletion);
+export function insertMenu({ state, pos }: CompletionContext): CompletionResult | null {
+  const line = state.doc.lineAt(pos);
+  const typed = /(?<=^|[\s([])\/([\p{L}\d][\p{L}\d -]{0,24})?$/u.exec(state.sliceDoc(Math.max(line.from, pos - 30), pos));
+  const start = typed ? pos - typed[0].length : (state.field(blockSearch, false) ?? null);
+  if (start === null || isVerbatim(state, pos)) return null;
+  const isLineStart = /^[\s>]*([-*+] (\[[ x]\] )?|\d+[.)] )?$/.test(state.sliceDoc(line.from, start));
+  const inserts = isLineStart ? [...(state.facet(isTemplate) ? templateEntries : []), ...lineStartEntries] : inlineEntries;
   // The slash is not part of the query, but is removed when an entry is chosen.
-  return options.length === 0 ? null : { from: slash + 1, options, filter: false };
-}
-
-/** Whether a word of the entry's name or keywords starts with the query. */
-function matchesQuery({ name, keywords = "" }: InsertEntry, query: string): boolean {
-  return ` ${name} ${keywords}`.toLowerCase().includes(` ${query}`);
-}
-
-function toCompletion(insert: InsertEntry): Completion {
-  return {
+  const from = typed ? start + 1 : start;
+  const query = state.sliceDoc(from, pos).trim().toLowerCase();
+  const isBrowsing = query === "" && isLineStart;
+  const found = isBrowsing ? inserts.filter(({ group }) => group) : search(inserts, query);
+  const options = found.map((insert): Completion => ({
     label: insert.name,
-    section: sections.get(insert.group)!,
-    ...(insert.hint === undefined ? {} : { detail: insert.hint }),
-    apply: (view, chosen, from, to) => apply(view, chosen, insert, from - 1, to),
-  };
+    type: `block ${insert.icon}`,
+    ...(isBrowsing && { section: sections.get(insert.group!)! }),
+    apply: (view, chosen, at, to) => apply(view, chosen, insert, at - (from - start), to),
+  }));
+  return options.length === 0 ? null : { from, options, filter: false };
 }
 
-/** Whether a block would continue the text above it or turn that text into a heading. Headings, quotes and fences never do. */
-function needsBlankLine(state: EditorState, at: number, { group, text }: InsertEntry): boolean {
-  if (group === "Inline" || /^[#>`]/.test(text)) return false;
-  let node: SyntaxNode | null = syntaxTree(state).resolveInner(at, 1);
-  while (node && !/^(Paragraph|Task|Table)$/.test(node.name)) node = node.parent;
-  const isBelow = node !== null && node.from < state.doc.lineAt(at).from;
-  // An item below another item simply continues the list.
-  return isBelow && !(node!.parent?.name === "ListItem" && /^(-|1\.) /.test(text));
+/** Returns the entries with a word that starts with the query: exact names first, then names, then keywords. */
+function search(inserts: readonly InsertEntry[], query: string): InsertEntry[] {
+  const rank = ({ name, keywords = "" }: InsertEntry): number => {
+    const plain = name.replace("…", "").toLowerCase();
+    return [plain === query, plain.startsWith(query), plain.includes(` ${query}`), ` ${keywords}`.includes(` ${query}`)].indexOf(true);
+  };
+  return inserts.filter((insert) => rank(insert) >= 0).sort((a, b) => rank(a) - rank(b));
+}
+
+/** Returns the icon of an option of this menu. */
+export function renderOptionIcon({ type }: Completion): Node | null {
+  return type?.startsWith("block ") ? actionIcon(type.slice("block ".length)) : null;
+}
+
+/** Returns a block's text with the blank lines that keep it apart from the lines around it. */
+function spaced(state: EditorState, from: number, to: number, text: string): string {
+  const line = state.doc.lineAt(from);
+  const hasText = (number: number): boolean => number >= 1 && number <= state.doc.lines && /[^\s>]/.test(state.doc.line(number).text);
+  const isInItem = /[^\s>]/.test(state.sliceDoc(line.from, from));
+  const isFollowed = to < line.to ? text.endsWith("\n") : !text.endsWith("\n") && hasText(line.number + 1) && !isInItem;
+  return (hasText(line.number - 1) && !isInItem ? "\n" : "") + text + (isFollowed ? "\n" : "");
 }
 
 function apply(view: EditorView, chosen: Completion, insert: InsertEntry, from: number, to: number): void {
-  const { text, from: start, to: end } = expandEntry(needsBlankLine(view.state, from, insert) ? { ...insert, text: `\n${insert.text}` } : insert);
+  const { text, from: start, to: end } = expandEntry(insert.text.includes("\n") ? { ...insert, text: spaced(view.state, from, to, insert.text) } : insert);
   // Later lines repeat the first line's quote marks and list indentation.
   const line = view.state.doc.lineAt(from);
   const lead = view.state.sliceDoc(line.from, from).replace(/[^>\s]/g, " ");

@@ -1,22 +1,25 @@
-/** The entries of the `/` menu. */
+/** The entries of the block menu. */
 import { startCompletion } from "@codemirror/autocomplete";
 import type { EditorView } from "@codemirror/view";
 
 import template from "../../../../crates/sample/templates/design.md";
 import { makePrompt } from "../template/prompt-editing.ts";
+import { setBlockKind, type BlockKind } from "../markdown/block-kinds.ts";
+import { NEW_TABLE } from "../table/new-table.ts";
 import { insertFootnote } from "./footnote.ts";
+import { openLinkField } from "./link-field.ts";
 import { choosePictures } from "./pictures.ts";
 
 /** Menu sections, in order. */
-export const GROUPS = ["Basic", "Blocks", "Alerts", "Inline", "Design sections"] as const;
+export const GROUPS = ["Basic", "Blocks"] as const;
 
 export interface InsertEntry {
   name: string;
-  /** Its Markdown syntax or another short hint. */
-  hint?: string;
+  icon: string;
   /** Extra search terms. */
   keywords?: string;
-  group: (typeof GROUPS)[number];
+  /** An entry without one is found only by typing. */
+  group?: (typeof GROUPS)[number];
   /** The inserted text. `«…»` marks the selection afterwards and `«»` the caret. */
   text: string;
   /** Runs after insertion. */
@@ -34,48 +37,59 @@ const SEQUENCE = `sequenceDiagram
 
 const ARCHITECTURE = 'flow "Buy" app -> shop -> orders';
 
+/** The kinds that a line can be given, here and in the toolbar. */
+export const KINDS: readonly (Omit<InsertEntry, "text"> & { kind: BlockKind })[] = [
+  { kind: "text", name: "Text", icon: "type", keywords: "paragraph plain" },
+  { kind: "h1", name: "Title", icon: "heading", keywords: "h1 heading 1" },
+  { kind: "h2", name: "Heading", icon: "heading", keywords: "section h2 heading 2", group: "Basic" },
+  { kind: "h3", name: "Subheading", icon: "subheading", keywords: "subsection h3 heading 3", group: "Basic" },
+  { kind: "bullets", name: "List", icon: "list", keywords: "bulleted list bullets unordered points", group: "Basic" },
+  { kind: "numbers", name: "Numbered list", icon: "list-ordered", keywords: "ordered steps", group: "Basic" },
+  { kind: "tasks", name: "Task list", icon: "list-checks", keywords: "todo checkbox checklist", group: "Basic" },
+  { kind: "quote", name: "Quotation", icon: "quote", keywords: "quote blockquote", group: "Blocks" },
+];
+
+const kinds = KINDS.map((entry): InsertEntry => ({ ...entry, text: "«»", afterInsert: setBlockKind(entry.kind) }));
+const picture: InsertEntry = { name: "Picture…", icon: "image", keywords: "image photo screenshot upload file", group: "Blocks", text: "«»", afterInsert: choosePictures };
+
 const blocks: InsertEntry[] = [
-  { name: "Heading 1", hint: "#", keywords: "title h1", group: "Basic", text: "# «»" },
-  { name: "Heading 2", hint: "##", keywords: "section h2", group: "Basic", text: "## «»" },
-  { name: "Heading 3", hint: "###", keywords: "subsection h3", group: "Basic", text: "### «»" },
-  { name: "Bulleted list", hint: "-", keywords: "unordered points", group: "Basic", text: "- «»" },
-  { name: "Numbered list", hint: "1.", keywords: "ordered steps", group: "Basic", text: "1. «»" },
-  { name: "Task list", hint: "- [ ]", keywords: "todo checkbox", group: "Basic", text: "- [ ] «»" },
-  { name: "Quotation", hint: ">", keywords: "blockquote", group: "Basic", text: "> «»" },
-  { name: "Table", keywords: "grid columns rows", group: "Blocks", text: "| «Column» | Column |\n| ------ | ------ |\n|        |        |\n" },
-  { name: "Code", hint: "```", keywords: "block fence source", group: "Blocks", text: "```\n«»\n```\n" },
-  { name: "Mermaid diagram", keywords: "picture flowchart sequence", group: "Blocks", text: `\`\`\`mermaid\n«${SEQUENCE}»\n\`\`\`\n` },
-  { name: "Architecture", keywords: "components dependencies model", group: "Blocks", text: `\`\`\`architecture\n«${ARCHITECTURE}»\n\`\`\`\n` },
-  { name: "Maths", hint: "$$", keywords: "formula equation tex latex math", group: "Blocks", text: "$$\n«»\n$$\n" },
-  { name: "Collapsible section", hint: "<details>", keywords: "collapse toggle spoiler", group: "Blocks", text: "<details>\n<summary>«Summary»</summary>\n\n\n\n</details>\n" },
-  { name: "Glossary", keywords: "terms definitions abbreviations words", group: "Blocks", text: "## Glossary\n\n- **«Term»**: what it means here" },
-  { name: "Divider", hint: "---", keywords: "rule line separator", group: "Blocks", text: "---\n\n«»" },
+  ...kinds.filter(({ group }) => group === "Basic"),
+  { name: "Table", icon: "table", keywords: "grid columns rows", group: "Blocks", text: NEW_TABLE },
+  picture,
+  { name: "Diagram", icon: "workflow", keywords: "mermaid diagram flowchart sequence", group: "Blocks", text: `\`\`\`mermaid\n«${SEQUENCE}»\n\`\`\`\n` },
+  { name: "Architecture", icon: "network", keywords: "components dependencies model", group: "Blocks", text: `\`\`\`architecture\n«${ARCHITECTURE}»\n\`\`\`\n` },
+  { name: "Code", icon: "code", keywords: "code block fence source", group: "Blocks", text: "```\n«»\n```\n" },
+  ...kinds.filter(({ group }) => group !== "Basic"),
+  { name: "Maths", icon: "sigma", keywords: "formula equation tex latex math", text: "$$\n«»\n$$\n" },
+  { name: "Collapsible section", icon: "chevron-right", keywords: "collapse toggle spoiler details", text: "<details>\n<summary>«Summary»</summary>\n\n\n\n</details>\n" },
+  { name: "Glossary", icon: "book-open", keywords: "terms definitions abbreviations words", text: "## Glossary\n\n- **«Term»**: what it means here" },
+  { name: "Divider", icon: "minus", keywords: "rule line separator", text: "---\n\n«»" },
   ...["Note", "Tip", "Important", "Warning", "Caution"].map(
-    (kind): InsertEntry => ({ name: kind, hint: `[!${kind.toUpperCase()}]`, keywords: "alert callout admonition", group: "Alerts", text: `> [!${kind.toUpperCase()}]\n> «»` }),
+    (kind): InsertEntry => ({ name: kind, icon: "info", keywords: "alert callout admonition", text: `> [!${kind.toUpperCase()}]\n> «»` }),
   ),
 ];
 
 const inline: InsertEntry[] = [
-  { name: "Link", hint: "[](…)", keywords: "url address", group: "Inline", text: "[«words»](https://)" },
-  { name: "Person or group", hint: "@", keywords: "mention member name team", group: "Inline", text: "@«»", afterInsert: startCompletion },
-  { name: "Design", hint: "D-", keywords: "reference number related", group: "Inline", text: "D-«»", afterInsert: startCompletion },
-  { name: "Formula", hint: "$", keywords: "maths inline tex math", group: "Inline", text: "$«x»$" },
-  { name: "Footnote", hint: "[^1]", keywords: "note reference source", group: "Inline", text: "«»", afterInsert: insertFootnote },
-  { name: "Picture…", hint: "![](…)", keywords: "image photo screenshot upload file", group: "Inline", text: "«»", afterInsert: choosePictures },
+  { name: "Link", icon: "link", keywords: "url address", text: "«»", afterInsert: openLinkField },
+  { name: "Person or group", icon: "at-sign", keywords: "mention member name team", text: "@«»", afterInsert: startCompletion },
+  { name: "Design", icon: "file-text", keywords: "reference number related", text: "D-«»", afterInsert: startCompletion },
+  { name: "Formula", icon: "sigma", keywords: "maths inline tex math", text: "$«x»$" },
+  { name: "Footnote", icon: "superscript", keywords: "note reference source", text: "«»", afterInsert: insertFootnote },
+  picture,
 ];
 
 /** The design template's sections, each with blank lines for its hint. */
 const sections: InsertEntry[] = [...template.matchAll(/^## (.*)/gm)].map(([heading, name = ""]) => ({
   name,
+  icon: "file-text",
   keywords: "section template",
-  group: "Design sections",
   text: `${heading}\n\n«»\n`,
 }));
 
 /** What only a template's menu has. */
-export const templateEntries: readonly InsertEntry[] = [{ name: "Prompt", keywords: "placeholder hint instruction question", group: "Basic", text: "«»", afterInsert: makePrompt }];
+export const templateEntries: readonly InsertEntry[] = [{ name: "Prompt", icon: "circle-help", keywords: "placeholder hint instruction question", group: "Basic", text: "«»", afterInsert: makePrompt }];
 
-export const lineStartEntries: readonly InsertEntry[] = [...blocks, ...inline, ...sections];
+export const lineStartEntries: readonly InsertEntry[] = [...blocks, ...inline.filter((entry) => entry !== picture), ...sections];
 export const inlineEntries: readonly InsertEntry[] = inline;
 
 /** Returns an entry's text without the `«»` markers, and the range they select. */

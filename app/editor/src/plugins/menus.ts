@@ -1,10 +1,11 @@
-/** The completion menus opened by `/`, `@` and `D-`. */
+/** The completion menus opened by "+", `/`, `@` and `D-`. */
 import { acceptCompletion, autocompletion, startCompletion } from "@codemirror/autocomplete";
 import { EditorState, Prec, type Extension } from "@codemirror/state";
 import { EditorView, keymap, ViewPlugin } from "@codemirror/view";
 
+import { blockButton, blockSearch } from "./block-button.ts";
 import { designsMenu } from "./designs-menu.ts";
-import { insertMenu } from "./insert-menu.ts";
+import { insertMenu, renderOptionIcon } from "./insert-menu.ts";
 import { peopleMenu, renderOptionAvatar } from "./people-menu.ts";
 
 /** Matches a trigger and up to 100 characters of query before the caret. */
@@ -14,7 +15,7 @@ const sources = [insertMenu, peopleMenu, designsMenu].map((autocomplete) => ({ a
 
 function isAfterTrigger(state: EditorState, at: number): boolean {
   const line = state.doc.lineAt(at);
-  return TRIGGER.test(state.sliceDoc(Math.max(line.from, at - 104), at));
+  return state.field(blockSearch) !== null || TRIGGER.test(state.sliceDoc(Math.max(line.from, at - 104), at));
 }
 
 /** A trigger may have been typed before this plugin loaded, typically as the first key in an empty text. */
@@ -28,12 +29,13 @@ const openOnLoad = ViewPlugin.define((view) => {
  * keystroke's cost in a long text.
  */
 export const menus: Extension = [
+  blockButton,
   EditorState.languageData.of((state, at) => (isAfterTrigger(state, at) ? sources : [])),
   // Takes precedence over Tab in lists and tables.
   Prec.highest(keymap.of([{ key: "Tab", run: acceptCompletion }])),
   // Set permanently, not only while a menu is open.
   EditorView.contentAttributes.of({ "aria-autocomplete": "list" }),
   // No delays: someone who types a slash and a name already knows what they want.
-  autocompletion({ icons: false, activateOnTypingDelay: 0, interactionDelay: 0, addToOptions: [{ render: renderOptionAvatar, position: 10 }] }),
+  autocompletion({ icons: false, activateOnTypingDelay: 0, interactionDelay: 0, addToOptions: [{ render: (option) => renderOptionAvatar(option) ?? renderOptionIcon(option), position: 10 }] }),
   openOnLoad,
 ];

@@ -3,7 +3,7 @@
  * pastes into code stay unchanged, except in a table cell, which holds one line.
  */
 import { syntaxTree } from "@codemirror/language";
-import type { ChangeSpec, EditorState, Extension } from "@codemirror/state";
+import type { ChangeSpec, EditorState, Extension, TransactionSpec } from "@codemirror/state";
 import { EditorView } from "@codemirror/view";
 import type { SyntaxNode } from "@lezer/common";
 
@@ -16,7 +16,8 @@ import { MEANINGFUL_STYLE, parseStyled } from "./html/styles.ts";
 import { fitToContext, pasteStart } from "./paste-context.ts";
 import { cellsOverCells, overwriteCells } from "./paste-cells.ts";
 import { pendingRanges } from "./pending-ranges.ts";
-import { linkDestination, markdownLink } from "./link.ts";
+import { linkSpec } from "./link-field.ts";
+import { linkDestination } from "./link.ts";
 import { uploader } from "./uploader.ts";
 import { isVerbatim } from "./verbatim.ts";
 
@@ -52,10 +53,12 @@ export const smartPaste: Extension = [pendingRanges, handler];
 function handlePaste(view: EditorView, plain: string, html: string, origin: string): boolean {
   const { state } = view;
   const url = replaceLinkUrl(state, plain);
-  const ready = linkSelection(state, plain) ?? fenceEditorCode(plain, origin);
+  const link = linkSelection(state, plain);
+  const ready = fenceEditorCode(plain, origin);
   const grid = selectedGrid(state);
   const cells = parseTabSeparated(plain) ?? (grid && cellsOverCells(state, grid, plain));
   if (url) view.dispatch({ changes: url, ...PASTE_SPEC });
+  else if (link) view.dispatch({ ...link, scrollIntoView: true });
   else if (ready !== null) insert(view, asMarkdown(state, ready));
   else if (isFormatted(html, plain)) pasteFormatted(view, html, plain);
   else if (plain !== "" && grid) insert(view, { text: plain, cells: cells ?? [[plain]] });
@@ -114,13 +117,13 @@ export function replaceLinkUrl(state: EditorState, plain: string): ChangeSpec | 
   return old && { from: old.from, to: old.to, insert: linkDestination(plain.trim()) };
 }
 
-/** Returns the selected text as a link to the pasted URL. */
-function linkSelection(state: EditorState, plain: string): string | null {
+/** Returns the edit that links the selected text to the pasted URL. */
+function linkSelection(state: EditorState, plain: string): TransactionSpec | null {
   const { main, ranges } = state.selection;
   const text = state.sliceDoc(main.from, main.to);
   const url = plain.trim();
   if (ranges.length > 1 || main.empty || text.includes("\n") || URL_PATTERN.test(text) || !URL_PATTERN.test(url)) return null;
-  return markdownLink(text, url);
+  return linkSpec(state, main, url);
 }
 
 /** Fences multi-line text from VS Code, which reports its language. Markdown and plain text are left alone. */

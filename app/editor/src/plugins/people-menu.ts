@@ -31,7 +31,7 @@ function toCompletion(team: string, target: MentionTarget): MentionCompletion {
   };
 }
 
-/** Adds a trailing space, or the caret would touch the link and reveal its URL. */
+/** Adds a trailing space, for the next word. */
 function insertMention(view: EditorView, chosen: Completion, mention: string, from: number, to: number): void {
   const next = view.state.sliceDoc(to, to + 1);
   const space = next === "" || /[\p{L}\p{N}\n]/u.test(next) ? " " : "";

@@ -104,7 +104,7 @@ function targetAtCaret(state: EditorState): Target | null {
 }
 
 function barButton(view: EditorView, name: string, run: (target: Target) => void): HTMLElement {
-  const button = Object.assign(createEl("button", "", name), { type: "button", tabIndex: -1 });
+  const button = Object.assign(createEl("button", "cm-bar-button", name), { type: "button", tabIndex: -1 });
   button.addEventListener("click", () => {
     const target = targetAtCaret(view.state);
     view.focus();
@@ -127,8 +127,8 @@ const pictureBar = floatingToolbar({
     const choose = (target: Target): void => {
       if (canReplace(view.state, target)) chooseFiles(false, ([file]) => void view.plugin(replacer)?.replace(target, file!, null));
     };
-    if (targetAtCaret(view.state)?.url === null) return [{ buttons: [barButton(view, "Add picture…", choose)] }];
-    return [{ buttons: [barButton(view, "Replace…", choose), barButton(view, "Download", ({ url, key }) => downloadPicture(url!, key))] }];
+    if (targetAtCaret(view.state)?.url === null) return [[barButton(view, "Add picture…", choose)]];
+    return [[barButton(view, "Replace…", choose), barButton(view, "Download", ({ url, key }) => downloadPicture(url!, key))]];
   },
 });
 

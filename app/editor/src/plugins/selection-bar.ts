@@ -1,10 +1,13 @@
 /** The toolbar for selected text. */
+import { syntaxTree } from "@codemirror/language";
 import { Prec, StateField, type EditorState, type Extension } from "@codemirror/state";
 import { keymap, type EditorView } from "@codemirror/view";
 
-import { insertLink } from "../markdown/commands.ts";
-import { formatKeys, toggleMark } from "../markdown/formatting.ts";
-import { passageButtons, TOOLBAR_NAME } from "../passage/actions.ts";
+import { blockKind, setBlockKind } from "../markdown/block-kinds.ts";
+import { formatKeys, hasMark, toggleMark } from "../markdown/formatting.ts";
+import { textRangesIn } from "../markdown/text-ranges.ts";
+import { linkAround } from "../markers/links.ts";
+import { mayCompose, passageButtons, TOOLBAR_NAME } from "../passage/actions.ts";
 import { copyLink } from "../passage/copy.ts";
 import { stripLinkUrls, CONTEXT_LENGTH, createPassage } from "../passage/link.ts";
 import { isMac } from "../ui/platform.ts";
@@ -13,19 +16,32 @@ import { SHORTCUTS } from "../shortcuts/registry.ts";
 import { textCommands } from "../shortcuts/text-commands.ts";
 import { readingBand } from "../viewport/screen.ts";
 import { canCompose } from "../threads/selection.ts";
-import { floatingToolbar, focusToolbar, type ButtonGroup, type ToolbarButton, type ToolbarPlace } from "./toolbar.ts";
-import { isVerbatim } from "./verbatim.ts";
+import { KINDS } from "./inserts.ts";
+import { isLinkFieldOpen, linkField, openLinkField } from "./link-field.ts";
+import { choiceButton, iconButton, moreButton, type ToolbarAction } from "./toolbar-controls.ts";
+import { floatingToolbar, focusToolbar, type ToolbarPlace } from "./toolbar.ts";
 import { wrapSelected } from "./wrap.ts";
 
-const keys = (name: keyof typeof SHORTCUTS): string => formatShortcut(SHORTCUTS[name].keys[0], isMac);
+/** A longer selection, in UTF-16 units, is not searched for its formats on every change. */
+const MAX_INSPECTED = 5_000;
 
-const FORMATS: readonly ToolbarButton[] = [
-  { name: `Bold (${keys("bold")})`, icon: "bold", run: toggleMark("**") },
-  { name: `Italic (${keys("italic")})`, icon: "italic", run: toggleMark("*") },
-  { name: `Strikethrough (${keys("strike")})`, icon: "strikethrough", run: toggleMark("~~") },
-  { name: `Code (${keys("code")})`, icon: "code", run: toggleMark("`") },
-  { name: `Insert link (${keys("link")})`, icon: "link", run: insertLink },
+const keys = (name: keyof typeof SHORTCUTS): string => formatShortcut(SHORTCUTS[name].keys[0], isMac);
+const isShort = ({ selection: { main } }: EditorState): boolean => main.to - main.from <= MAX_INSPECTED;
+
+function format(name: string, icon: string, shortcut: keyof typeof SHORTCUTS, mark: Parameters<typeof toggleMark>[0]): ToolbarAction {
+  return { name, icon, keys: keys(shortcut), run: toggleMark(mark), isOn: (state) => isShort(state) && hasMark(state, mark) };
+}
+
+const FORMATS: readonly ToolbarAction[] = [
+  format("Bold", "bold", "bold", "**"),
+  format("Italic", "italic", "italic", "*"),
+  format("Code", "code", "code", "`"),
+  { name: "Link", icon: "link", keys: keys("link"), run: openLinkField, isOn: (state) => isShort(state) && linkAround(state, state.selection.main) !== undefined },
 ];
+const STRIKE = format("Strikethrough", "strikethrough", "strike", "~~");
+const BLOCK_KINDS = KINDS.map(({ name, icon, kind }): ToolbarAction => ({ name, icon, run: setBlockKind(kind), isOn: (state) => blockKind(state) === kind }));
+const SUGGEST: ToolbarAction = { name: "Suggest", icon: "pencil", run: () => textCommands()?.compose(true) };
+const COPY_LINK: ToolbarAction = { name: "Copy link", icon: "copy", run: copyPassage };
 
 /** Links to the rendered text, which every reader can open. */
 function copyPassage({ state }: EditorView): void {
@@ -35,11 +51,10 @@ function copyPassage({ state }: EditorView): void {
   void copyLink(page, createPassage(stripLinkUrls(state.sliceDoc(from, to)), stripLinkUrls(around[0]), stripLinkUrls(around[1])));
 }
 
-/** Marks cannot span paragraphs. */
+/** Whether the selection holds words, and not only a block of code or maths. */
 function canFormat(state: EditorState): boolean {
-  const { main } = state.selection;
-  const isOneBlock = !/\n\s*\n/.test(state.sliceDoc(main.from, Math.min(main.to, main.from + 2_000)));
-  return !state.readOnly && isOneBlock && !isVerbatim(state, main.to);
+  const { from, to } = state.selection.main;
+  return !state.readOnly && textRangesIn(state, syntaxTree(state), { from, to: Math.min(to, from + MAX_INSPECTED) }).length > 0;
 }
 
 /** Whether the selection is the cell that Tab or Enter went to. A toolbar at every step would hide the row above. */
@@ -50,10 +65,10 @@ const isCellStep = StateField.define<boolean>({
 
 function place(state: EditorState): ToolbarPlace | null {
   const { empty, from, to } = state.selection.main;
-  if (empty || state.field(isCellStep)) return null;
+  if (empty || state.field(isCellStep) || isLinkFieldOpen(state)) return null;
   // On a touch screen the system's own menu is above the selection.
   const above = !matchMedia("(pointer: coarse)").matches;
-  const variant = [state.readOnly, canFormat(state), canCompose(state, false), canCompose(state, true)].join();
+  const variant = [state.readOnly, canFormat(state), canCompose(state, false), canCompose(state, true), blockKind(state) !== null].join();
   return { pos: above ? from : to, above, variant };
 }
 
@@ -63,22 +78,30 @@ function coords(view: EditorView, pos: number): ReturnType<EditorView["coordsAtP
   return at && at.top >= top && at.top < bottom ? at : view.coordsAtPos(view.state.selection.main.head);
 }
 
-function groups(view: EditorView, extra: ToolbarButton[]): ButtonGroup[] {
+function groups(view: EditorView, extra: readonly ToolbarAction[]): HTMLElement[][] {
   const { state } = view;
-  const buttons = passageButtons(view.dom, {
+  const [formats, canSuggest] = [canFormat(state), canCompose(state, true) && mayCompose(view.dom, true)];
+  // Without formats there is room for Suggest and Copy link, as in Read.
+  const passage = passageButtons(view.dom, {
     canComment: canCompose(state, false),
-    canSuggest: canCompose(state, true),
+    canSuggest: canSuggest && !formats,
     showsKeys: state.readOnly,
     compose: (suggest) => textCommands()?.compose(suggest),
-    copyLink: () => copyPassage(view),
+    ...(!formats && extra.length > 0 && { copyLink: () => copyPassage(view) }),
   });
-  const more = [...(canFormat(state) ? FORMATS : []), ...extra];
-  return more.length > 0 ? [{ buttons }, { buttons: more }] : [{ buttons }];
+  // A template has no extra action, and no page to link to.
+  const more = [...(formats ? [STRIKE, ...(canSuggest ? [SUGGEST] : []), ...(extra.length > 0 ? [COPY_LINK] : [])] : []), ...extra];
+  return [
+    formats && blockKind(state) !== null ? [choiceButton(view, "Kind of block", BLOCK_KINDS)] : [],
+    formats ? FORMATS.map((action) => iconButton(view, action)) : [],
+    [...passage, ...(more.length > 0 ? [moreButton(view, more)] : [])],
+  ];
 }
 
-/** The toolbar with one extra button, its shortcuts, and wrapping a selection by typing a mark. */
-export const selectionBar = (extra: ToolbarButton[]): Extension => [
+/** The toolbar with extra actions in its menu, the link field, their shortcuts, and wrapping a selection by typing a mark. */
+export const selectionBar = (extra: readonly ToolbarAction[]): Extension => [
   isCellStep,
+  linkField,
   floatingToolbar({ name: TOOLBAR_NAME, gap: 6, place, coords, groups: (view) => groups(view, extra) }),
   Prec.high(keymap.of([{ key: SHORTCUTS.bar.keys[0], run: focusToolbar }, ...formatKeys])),
   wrapSelected,

@@ -1,7 +1,7 @@
 /** The "Who wrote this" button. Its implementation loads on first use. */
 import type * as Y from "yjs";
 
-import type { ToolbarButton } from "./toolbar.ts";
+import type { ToolbarAction } from "./toolbar-controls.ts";
 import { loadNow } from "../net/chunks.ts";
 
 export interface AuthorshipSource {
@@ -9,7 +9,7 @@ export interface AuthorshipSource {
   text: Y.Text;
 }
 
-export function whoWroteButton({ proposal, text }: AuthorshipSource): ToolbarButton {
+export function whoWroteButton({ proposal, text }: AuthorshipSource): ToolbarAction {
   return {
     name: "Who wrote this",
     icon: "users",

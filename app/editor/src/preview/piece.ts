@@ -1,5 +1,5 @@
 /** The scanners' output as plain data, which can be tested without a DOM. `inline.ts` turns it into decorations. */
-import type { EditorState } from "@codemirror/state";
+import { Facet, type EditorState } from "@codemirror/state";
 import type { SyntaxNode } from "@lezer/common";
 
 import type { Picture } from "../markdown/picture.ts";
@@ -31,6 +31,14 @@ export interface ScanContext {
   /** Whether replacing a range would hide a suggestion or a thread's mark. */
   marked: (from: number, to: number) => boolean;
   pieces: Piece[];
+}
+
+/** Whether a span's markers, or a heading's or quotation's mark, stay hidden at the caret. `markers/` provides it, with the editing that makes it safe. */
+export const staysHidden = Facet.define<(state: EditorState, node: SyntaxNode) => boolean>();
+
+/** Whether a node's marks are hidden. `range` is where the selection would show them. */
+export function hidesMarks({ state, touched }: ScanContext, node: SyntaxNode, range: { from: number; to: number } = node): boolean {
+  return !touched(range.from, range.to) || state.facet(staysHidden).some((stays) => stays(state, node));
 }
 
 /** Hides markup unless it spans lines, because a view plugin may not hide a line break. */

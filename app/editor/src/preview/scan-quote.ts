@@ -1,11 +1,11 @@
 /** Preview of quotes and GitHub alerts such as `[!NOTE]`. */
 import type { SyntaxNodeRef } from "@lezer/common";
 
-import { addLineClass, hide, type ScanContext } from "./piece.ts";
+import { addLineClass, hide, hidesMarks, type ScanContext } from "./piece.ts";
 
 const ALERT = /^>\s?\[!(note|tip|important|warning|caution)\]\s*$/i;
 
-/** Adds line classes, and hides the quote marks on lines without the caret. */
+/** Adds line classes, and hides the quote marks. */
 export function scanQuote(scan: ScanContext, node: SyntaxNodeRef): undefined {
   const { doc } = scan.state;
   const firstLine = doc.lineAt(node.from);
@@ -21,7 +21,7 @@ export function scanQuote(scan: ScanContext, node: SyntaxNodeRef): undefined {
     if (inner.name !== "QuoteMark") return true;
     const line = doc.lineAt(inner.from);
     const end = inner.to + (doc.sliceString(inner.to, inner.to + 1) === " " ? 1 : 0);
-    if (!scan.touched(line.from, line.to) && !(alert && line.from === firstLine.from)) hide(scan, inner.from, end);
+    if (hidesMarks(scan, inner.node, line) && !(alert && line.from === firstLine.from)) hide(scan, inner.from, end);
     return false;
   });
   return undefined;

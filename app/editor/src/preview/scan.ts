@@ -18,7 +18,7 @@ import { scanDisplayMaths, scanInlineMaths, scanParagraph } from "./scan-maths.t
 import { scanFootnoteDefinition, scanFootnoteReference } from "./scan-note.ts";
 import { scanPicture } from "./scan-picture.ts";
 import { scanQuote } from "./scan-quote.ts";
-import { addLineClass, canReplace, hide, type Piece, type ScanContext } from "./piece.ts";
+import { addLineClass, canReplace, hide, hidesMarks, type Piece, type ScanContext } from "./piece.ts";
 
 export function scan(state: EditorState, from: number, to: number, touched: ScanContext["touched"]): Piece[] {
   const anchors = anchorsOf(state).filter((anchor) => anchor.from <= to && anchor.to >= from);
@@ -49,7 +49,7 @@ const inlineRule =
   (name: string): Rule =>
   (scan, node) => {
     scan.pieces.push({ kind: "mark", from: node.from, to: node.to, class: name });
-    if (!scan.touched(node.from, node.to)) hideMarks(scan, node.node);
+    if (hidesMarks(scan, node.node)) hideMarks(scan, node.node);
     return undefined;
   };
 
@@ -59,7 +59,9 @@ const headingRule =
     addLineClass(scan, node.from, node.to, () => `cm-h cm-h${level}`);
     const below = scan.state.doc.lineAt(node.to).to + 1;
     if (scan.state.sliceDoc(below, below + 1) === "\n") scan.pieces.push({ kind: "line", from: below, class: "cm-below-h" });
+    const mark = node.node.firstChild;
     if (!scan.touched(node.from, node.to)) hideHeadingMarks(scan, node.node);
+    else if (mark && hidesMarks(scan, mark, node)) hideLeadingMark(scan, mark);
     return undefined;
   };
 
@@ -139,13 +141,18 @@ function hideHeadingMarks(scan: ScanContext, node: SyntaxNode): void {
     if (node.name.startsWith("Setext")) {
       scan.pieces.push({ kind: "line", from: doc.lineAt(mark.from).from, class: "cm-setext-mark" });
     } else if (mark.from === node.from) {
-      const space = /^[ \t]*/.exec(doc.sliceString(mark.to, doc.lineAt(mark.to).to))?.[0].length ?? 0;
-      hide(scan, mark.from, mark.to + space);
+      hideLeadingMark(scan, mark);
     } else {
       const space = /[ \t]*$/.exec(doc.sliceString(node.from, mark.from))?.[0].length ?? 0;
       hide(scan, mark.from - space, mark.to);
     }
   }
+}
+
+function hideLeadingMark(scan: ScanContext, mark: SyntaxNode): void {
+  const { doc } = scan.state;
+  const space = /^[ \t]*/.exec(doc.sliceString(mark.to, doc.lineAt(mark.to).to))?.[0].length ?? 0;
+  hide(scan, mark.from, mark.to + space);
 }
 
 /** Shows only the text of `[text](url)`. A bare `[text]` may not be a link and is left as it is. */
@@ -159,7 +166,7 @@ function scanLink(scan: ScanContext, node: SyntaxNodeRef): undefined {
   scan.pieces.push({ kind: "mark", from: open.to, to: close.from, ...style });
   // A URL that spans lines cannot be hidden, so its brackets stay too.
   const oneLine = scan.state.doc.lineAt(close.from).to >= node.to;
-  if (oneLine && !scan.touched(node.from, node.to)) {
+  if (oneLine && hidesMarks(scan, link)) {
     hide(scan, open.from, open.to);
     hide(scan, close.from, node.to);
   }

@@ -1,5 +1,5 @@
 /** Reports the selected passage, and starts threads on it. */
-import type { EditorState, Extension } from "@codemirror/state";
+import { Facet, type EditorState, type Extension } from "@codemirror/state";
 import { ViewPlugin, type EditorView, type ViewUpdate } from "@codemirror/view";
 import type * as Y from "yjs";
 
@@ -10,6 +10,9 @@ import { offerCommands } from "../shortcuts/text-commands.ts";
 import { keepsPassage, watchComposer } from "./composer.ts";
 import { topOf } from "./anchors.ts";
 import { encodePosition } from "../document/relative-position.ts";
+
+/** Narrows the selection to the words that a thread is about. */
+export const passageRange = Facet.define<(state: EditorState) => { from: number; to: number }>();
 
 /** Spares the page an event for every pixel of a drag. */
 const DEBOUNCE_MS = 150;
@@ -80,7 +83,8 @@ export function canCompose(state: EditorState, suggest: boolean): boolean {
 function selectedPassage(view: EditorView, text: Y.Text, root: HTMLElement): SelectedPassage | null {
   const { main } = view.state.selection;
   if (main.empty) return null;
-  const [from, to] = [toBase(view.state, main.from, 1), toBase(view.state, main.to, -1)];
+  const words = view.state.facet(passageRange)[0]?.(view.state) ?? main;
+  const [from, to] = [toBase(view.state, words.from, 1), toBase(view.state, words.to, -1)];
   if (from >= to) return null;
   return {
     from,

@@ -1,5 +1,5 @@
 import { CompletionContext, completionStatus } from "@codemirror/autocomplete";
-import { EditorState, type TransactionSpec } from "@codemirror/state";
+import { EditorState, Transaction, type TransactionSpec } from "@codemirror/state";
 import { EditorView } from "@codemirror/view";
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -20,20 +20,21 @@ function offered(text: string): string[] | null {
 /** Returns the text after choosing the first entry. `|` marks the caret. */
 function chosen(text: string, after = ""): string {
   let state = EditorState.create({ doc: text + after, selection: { anchor: text.length }, extensions: markdownLanguage() });
-  const view = { get state() { return state }, dispatch: (spec: TransactionSpec) => (state = state.update(spec).state) } as unknown as EditorView;
+  const view = { get state() { return state }, dispatch: (spec: TransactionSpec) => (state = (spec instanceof Transaction ? spec : state.update(spec)).state) } as unknown as EditorView;
   const { from, options } = insertMenu(new CompletionContext(state, text.length, false))!;
   (options[0]!.apply as (...args: unknown[]) => void)(view, options[0], from, text.length);
   const { doc, selection: { main } } = state;
   return `${doc.sliceString(0, main.from)}|${doc.sliceString(main.to)}`;
 }
 
-test("entries are found by any of their words, in any case", () => {
-  assert.deepEqual(offered("/mer"), ["Mermaid diagram"]);
-  assert.deepEqual(offered("- /DIAG"), ["Mermaid diagram"]);
+test("entries are found by any of their words, in any case, and exact names come first", () => {
+  assert.deepEqual(offered("/mer"), ["Diagram"]);
+  assert.deepEqual(offered("- /DIAG"), ["Diagram"]);
   assert.deepEqual(offered("> /callout"), ["Note", "Tip", "Important", "Warning", "Caution"]);
   assert.deepEqual(offered("/non-goals"), ["Non-goals"]);
   assert.deepEqual(offered("at /screenshot"), ["Picture…"]);
-  assert.equal(offered("/")?.length, lineStartEntries.length);
+  assert.equal(offered("/")?.join(), "Heading,Subheading,List,Numbered list,Task list,Table,Picture…,Diagram,Architecture,Code,Quotation");
+  for (const { name } of lineStartEntries) assert.equal(offered(`/${name.replace(/…|,.*/, "").slice(0, 20)}`)?.[0], name);
 });
 
 test("only menu triggers cause an extra editor update", () => {
@@ -59,8 +60,10 @@ test("a block gets a blank line if it would continue the text above or turn it i
     ["text\n/bullet", "text\n\n- |"],
     ["text\n\n/bullet", "text\n\n- |"],
     ["- one\n/bullet", "- one\n- |"],
-    ["- one\n- /formula", "- one\n- $$\n  |\n  $$\n  "],
-    ["text\n/quot", "text\n> |"],
+    ["- one\n- /maths", "- one\n- $$\n  |\n  $$\n  "],
+    ["text\n/quot", "text\n\n> |"],
+    ["- one\n- /heading", "- one\n\n## |"],
+    ["/table", "| | |  |  |\n| --- | --- | --- |\n|  |  |  |\n|  |  |  |\n"],
     ["text\n/person", "text\n@|"],
   ] as const;
   for (const [before, after] of rows) assert.equal(chosen(before), after, before);
@@ -94,9 +97,9 @@ test("every entry places the caret, and every template section has an entry", ()
     const { text, from, to } = expandEntry(insert);
     assert.ok(0 <= from && from <= to && to <= text.length && !/[«»]/.test(text), insert.name);
   }
-  const sections = lineStartEntries.filter(({ group }) => group === "Design sections").map(({ name }) => name);
+  const sections = lineStartEntries.filter(({ keywords }) => keywords === "section template").map(({ name }) => name);
   assert.ok(sections.includes("Goals") && sections.includes("What fails, and what then"), sections.join());
-  for (const name of ["Mermaid diagram", "Architecture"]) {
+  for (const name of ["Diagram", "Architecture"]) {
     const { text, from, to } = expandEntry(lineStartEntries.find((insert) => insert.name === name)!);
     assert.ok(to - from > 30, text);
   }

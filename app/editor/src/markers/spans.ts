@@ -1,0 +1,129 @@
+/** Finds the markers that the preview keeps hidden: the pairs around formatted words, and the marks that begin a heading or a quoted line. */
+import { syntaxTree } from "@codemirror/language";
+import { type EditorState, StateField, Transaction } from "@codemirror/state";
+import type { SyntaxNode, Tree } from "@lezer/common";
+
+import { isStyled } from "../markdown/long-lines.ts";
+import type { TextRange } from "../markdown/text-ranges.ts";
+import { hasFocus, isRevealed, revealedSelection } from "../preview/focus.ts";
+
+/** The marker of each kind of formatting, by its syntax node. */
+export const MARKERS = { StrongEmphasis: "**", Emphasis: "*", Strikethrough: "~~", InlineCode: "`" } as const;
+export type Format = keyof typeof MARKERS;
+export type Kind = Format | "Link";
+
+/** Formatted words with their markers. The words are from `start` to `end`. */
+export interface Span extends TextRange {
+  kind: Kind;
+  start: number;
+  end: number;
+}
+
+export interface Marker extends TextRange {
+  kind: Kind | "Heading" | "Quote";
+}
+
+/** Returns null for other nodes, and for brackets that are no link or have no words. */
+export function spanOf(node: SyntaxNode): Span | null {
+  const { name, from, to } = node;
+  if (name in MARKERS) return { kind: name as Format, from, to, start: node.firstChild!.to, end: node.lastChild!.from };
+  const [open, close] = name === "Link" ? node.getChildren("LinkMark") : [];
+  const hasTarget = close && (node.getChild("LinkLabel") || node.getChildren("URL").some((url) => url.from > close.from));
+  return open && close && hasTarget && open.to < close.from ? { kind: "Link", from, to, start: open.to, end: close.from } : null;
+}
+
+/** Returns the spans that touch a range, outer ones first. */
+export function spansIn(tree: Tree, from: number, to: number): Span[] {
+  const found: Span[] = [];
+  tree.iterate({
+    from,
+    to,
+    enter: ({ name, node }) => {
+      const span = spanOf(node);
+      if (span) found.push(span);
+      return name !== "Image" && name !== "FencedCode";
+    },
+  });
+  return found;
+}
+
+/** Where the user last typed a character of a marker, until the caret leaves that span or line. */
+export const typedMarker = StateField.define<number | null>({
+  create: () => null,
+  update(before, tr) {
+    const { head } = tr.newSelection.main;
+    let at = before === null ? null : tr.changes.mapPos(before, 1);
+    if (tr.isUserEvent("input.type") && !tr.annotation(Transaction.userEvent)?.endsWith(".formatted")) {
+      tr.changes.iterChanges((_from, _to, _start, end, text) => {
+        if (/^[*_~`)\]]$/.test(text.sliceString(text.length - 1))) at = end - 1;
+      });
+    }
+    if (at === null || (!tr.selection && !tr.docChanged)) return at;
+    const position = at;
+    const typed = spansIn(syntaxTree(tr.state), at, at).filter((span) => isInMarker(span, position));
+    const isLeft = typed.length > 0 ? typed.every(({ from, to }) => head < from || head > to) : tr.newDoc.lineAt(at).from !== tr.newDoc.lineAt(head).from;
+    return isLeft ? null : at;
+  },
+});
+
+function isInMarker({ from, start, end, to }: Span, at: number): boolean {
+  return (from <= at && at < start) || (end <= at && at < to);
+}
+
+/** Whether a span's markers show: while they are being typed, and when the caret or a match of Find is in one. */
+export function showsMarkers(state: EditorState, span: Span): boolean {
+  const { from, start, end, to } = span;
+  if (!isStyled(state.doc, from) || (span.kind === "Link" && state.doc.lineAt(end).to < to)) return true;
+  if (!hasFocus(state) && isRevealed(state, from, to)) return true;
+  const { anchor, head } = (revealedSelection(state) ?? state.selection).main;
+  if ([anchor, head].some((at) => (from < at && at < start) || (end < at && at < to))) return true;
+  return from <= head && head <= to && isInMarker(span, state.field(typedMarker, false) ?? -1);
+}
+
+export function hiddenSpans(state: EditorState, from: number, to: number): Span[] {
+  return spansIn(syntaxTree(state), from, to).filter((span) => !showsMarkers(state, span));
+}
+
+/** Returns a heading's or quotation's mark with its space. Without the space the mark is still being typed. */
+export function lineMarkOf(state: EditorState, { name, from, to, parent }: SyntaxNode): Marker | null {
+  const isHeading = name === "HeaderMark" && parent?.from === from && parent.name.startsWith("ATX");
+  if (!isHeading && name !== "QuoteMark") return null;
+  const spaces = (isHeading ? /^[ \t]*/ : /^ ?/).exec(state.sliceDoc(to, to + 80))![0].length;
+  return spaces > 0 && isStyled(state.doc, from) ? { kind: isHeading ? "Heading" : "Quote", from, to: to + spaces } : null;
+}
+
+/** Returns the hidden marks that begin a position's line. */
+export function lineMarks(state: EditorState, at: number): Marker[] {
+  const line = state.doc.lineAt(at);
+  const margin = /^[\s>#*+\d.)-]*/.exec(line.text)![0];
+  const found: Marker[] = [];
+  if (!/[>#]/.test(margin)) return found;
+  syntaxTree(state).iterate({
+    from: line.from,
+    to: line.from + margin.length,
+    enter: ({ node }) => {
+      const mark = lineMarkOf(state, node);
+      if (mark) found.push(mark);
+    },
+  });
+  return found;
+}
+
+export function markersOf({ kind, from, start, end, to }: Span): Marker[] {
+  return [
+    { kind, from, to: start },
+    { kind, from: end, to },
+  ];
+}
+
+/** Returns the hidden markers of the spans in a position's line. */
+export function inlineMarkers(state: EditorState, at: number): Marker[] {
+  const { from, to } = state.doc.lineAt(at);
+  return isStyled(state.doc, at) ? hiddenSpans(state, from, to).flatMap(markersOf) : [];
+}
+
+/** Moves a position over all the markers that directly follow or precede it. */
+export function skip(markers: readonly TextRange[], at: number, forward: boolean): number {
+  const next = markers.find(({ from, to }) => (forward ? from <= at && at < to : from < at && at <= to));
+  return next ? skip(markers, forward ? next.to : next.from, forward) : at;
+}

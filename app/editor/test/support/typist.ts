@@ -1,0 +1,96 @@
+/** An editor without a browser, with the live preview and hidden markers. In texts, `^` is the caret and `«…»` the selection. */
+import { EditorSelection, EditorState, type Extension, findClusterBreak, type StateCommand, type TransactionSpec } from "@codemirror/state";
+
+import { breakLine, continueMarkup } from "../../src/markdown/commands.ts";
+import { toggleMark } from "../../src/markdown/formatting.ts";
+import { markdownLanguage } from "../../src/markdown/language.ts";
+import { takeOff, wordEdge } from "../../src/markers/caret.ts";
+import { finishComposition } from "../../src/markers/composition.ts";
+import { hiddenMarkers } from "../../src/markers/hidden-markers.ts";
+import { togglePending } from "../../src/markers/pending.ts";
+import { type Format, MARKERS } from "../../src/markers/spans.ts";
+import { isLive } from "../../src/preview/preview.ts";
+import { scan } from "../../src/preview/scan.ts";
+import "./stopped-clock.ts";
+
+export class Typist {
+  state: EditorState;
+
+  constructor(marked: string, extensions: Extension = isLive.of(true)) {
+    const [from, to] = [Math.max(0, marked.search(/[«^]/)), marked.indexOf("»") - 1];
+    const selection = EditorSelection.single(from, Math.max(from, to));
+    this.state = EditorState.create({ doc: marked.replace(/[«»^]/g, ""), selection, extensions: [markdownLanguage(), hiddenMarkers, extensions] });
+  }
+
+  get marked(): string {
+    const { from, to, empty } = this.state.selection.main;
+    return this.state.sliceDoc(0, from) + (empty ? "^" : `«${this.state.sliceDoc(from, to)}»`) + this.state.sliceDoc(to);
+  }
+
+  /** The offsets of the characters that the preview shows, with the caret everywhere. */
+  get visible(): number[] {
+    const { length } = this.state.doc;
+    const hidden = scan(this.state, 0, length, () => true).filter((piece) => piece.kind === "hide");
+    return Array.from({ length }, (_, at) => at).filter((at) => !hidden.some(({ from, to }) => from <= at && at < to));
+  }
+
+  get shown(): string {
+    return this.visible.map((at) => this.state.sliceDoc(at, at + 1)).join("");
+  }
+
+  dispatch(spec: TransactionSpec): this {
+    this.state = this.state.update(spec).state;
+    return this;
+  }
+
+  run(command: StateCommand): boolean {
+    return command({ state: this.state, dispatch: (tr) => this.#accept(tr.state) });
+  }
+
+  #accept(state: EditorState): void {
+    this.state = state;
+  }
+
+  replace(text: string, userEvent: string): this {
+    return this.dispatch({ ...this.state.replaceSelection(text), userEvent });
+  }
+
+  type(text: string): this {
+    for (const character of text) {
+      if (character !== "\n") this.replace(character, "input.type");
+      else if (!this.run(continueMarkup)) this.run(breakLine);
+    }
+    return this;
+  }
+
+  compose(text: string): this {
+    const { from } = this.state.selection.main;
+    this.replace("n", "input.type.compose.start");
+    this.dispatch({ changes: { from, to: from + 1, insert: text }, selection: { anchor: from + text.length }, userEvent: "input.type.compose" });
+    return this.dispatch(finishComposition(this.state));
+  }
+
+  toggle(format: Format): this {
+    if (!this.run(togglePending(format))) this.run(toggleMark(MARKERS[format]));
+    return this;
+  }
+
+  /** Where CodeMirror's own key would go from the place that the caret is first moved to. */
+  #step(forward: boolean, action: "move" | "delete"): number {
+    const at = takeOff(this.state, forward, action);
+    if (at !== this.state.selection.main.head) this.dispatch({ selection: { anchor: at } });
+    return findClusterBreak(this.state.doc.toString(), at, forward);
+  }
+
+  arrow(forward: boolean): this {
+    return this.dispatch({ selection: { anchor: this.#step(forward, "move") }, userEvent: "select" });
+  }
+
+  erase(forward: boolean, unit: "character" | "word" = "character"): this {
+    if (!this.state.selection.main.empty) return this.replace("", "delete.selection");
+    const other = (unit === "word" ? wordEdge(this.state, forward) : null) ?? this.#step(forward, "delete");
+    const { head } = this.state.selection.main;
+    const [from, to] = [Math.min(head, other), Math.max(head, other)];
+    return this.dispatch({ changes: { from, to }, selection: { anchor: from }, userEvent: forward ? "delete.forward" : "delete.backward" });
+  }
+}
