@@ -7,6 +7,12 @@ import { open } from './drivers.ts'
 const KEYS: Record<string, string> = {
   Control: Key.CONTROL,
   Shift: Key.SHIFT,
+  Alt: Key.ALT,
+  F10: Key.F10,
+  Home: Key.HOME,
+  End: Key.END,
+  Backspace: Key.BACK_SPACE,
+  ArrowDown: Key.ARROW_DOWN,
   Enter: Key.ENTER,
   Escape: Key.ESCAPE,
   ArrowLeft: Key.ARROW_LEFT,

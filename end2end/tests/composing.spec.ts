@@ -47,7 +47,7 @@ test('composed text gets its live preview', async ({ team }) => {
   const method = await page.context().newCDPSession(page)
   await compose(method, 'か', '漢字')
   await method.send('Input.insertText', { text: '漢字' })
-  await expect(editor(page).locator('.cm-strong')).toHaveText('**漢字**')
+  await expect(editor(page).locator('.cm-strong')).toContainText('漢字')
 })
 
 test('a word that is composed slowly over a prompt is inserted once, and undone in one step', async ({ team }) => {

@@ -301,8 +301,9 @@ async function createWithLine (page: Page, team: TestTeam, line: string): Promis
 
 async function typeAtStart (page: Page, text: string): Promise<void> {
   await page.locator('.cm-content[contenteditable="true"]').click()
-  await page.keyboard.press('Control+Home')
-  await page.keyboard.type(text)
+  // A new line above the title.
+  for (const key of ['Control+Home', 'Enter', 'Control+Home']) await page.keyboard.press(key)
+  await page.keyboard.type(text.trimEnd())
 }
 
 const writeUrl = (team: TestTeam, design: Design, proposal: number): string => `/teams/${team.slug}/designs/${design.number}/proposals/${proposal}/write`

@@ -6,9 +6,9 @@ import { openInRead } from '../fixtures/reading.ts'
 
 const TEXT = '# Ledger\n\nIt is $a^2 + b$ to the letter.\n'
 
-const linkButton = (page: Page) => page.getByRole('toolbar', { name: 'Selection' }).getByRole('button', { name: 'Link', exact: true })
+const linkButton = (page: Page) => page.getByRole('toolbar', { name: 'Selection' }).getByRole('button', { name: 'Copy link', exact: true })
 
-test('the Link button appears at the selection on every kind of page and stays on screen', async ({ team }) => {
+test('the Copy link button appears at the selection on every kind of page and stays on screen', async ({ team }) => {
   const { page, email } = await team.signInAs('Ann')
   const [api, rita] = [team.restClient(email), team.restClient(team.addMember('Rita', 'commenter'))]
   const { proposal } = await api.createDesign('Ledger', `${'Some words.\n\n'.repeat(9)}The passage.\n`)
@@ -46,7 +46,8 @@ test('a passage link still works after the passage and the text around it change
   await chooseMode(page, 'Edit')
   await typeAtEnd(page, '')
   await page.keyboard.press('Control+Home')
-  await page.keyboard.type('One more paragraph.\n\n')
+  await page.keyboard.press('End')
+  await page.keyboard.type('\n\nOne more paragraph.')
   await saved(page)
   await visitor.page.goto('/')
   await visitor.page.goto(link)

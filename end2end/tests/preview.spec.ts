@@ -37,11 +37,11 @@ test('a diagram and a formula preview during typing and keep their last valid re
   await expect(formula.locator('.maths-reason')).toHaveCount(0)
 })
 
-test('marks show and hide around the caret without moving the text', async ({ team }) => {
+test('markers stay hidden around the caret, and the text does not move', async ({ team }) => {
   const ann = await team.signInAs('Ann')
   const { page } = ann
 
-  await test.step('text under the pointer does not move until the button is released', async () => {
+  await test.step('text under the pointer does not move when it is clicked', async () => {
     await openText(team, ann, '## The second heading\n\nSome **bold** words.\n')
     await editor(page).click()
     await page.keyboard.press('Control+End')
@@ -51,13 +51,12 @@ test('marks show and hide around the caret without moving the text', async ({ te
     await page.mouse.move(bold.x + 1, bold.y)
     await expect(line(page, 'Some')).toHaveText('Some bold words.')
     await page.mouse.up()
-    await expect(line(page, 'Some')).toHaveText('Some **bold** words.')
+    await expect(line(page, 'Some')).toHaveText('Some bold words.')
     expect(await selectedText(page)).toBe('')
 
-    // The first click reveals the marks and moves the word, which is still selected.
     const second = await centreOf(page, 'second')
     await page.mouse.dblclick(second.x, second.y)
-    await expect(line(page, 'heading')).toHaveText('## The second heading')
+    await expect(line(page, 'heading')).toHaveText('The second heading')
     expect(await selectedText(page)).toBe('second')
   })
 
@@ -68,7 +67,7 @@ test('marks show and hide around the caret without moving the text', async ({ te
     expect(below - goals).toBeLessThan(0.8 * (goals - above))
     await editor(page).focus()
     await page.keyboard.press('Control+Home')
-    for (const there of ['Above.', '', '## Goals', '', 'Below.']) {
+    for (const there of ['Above.', '', 'Goals', '', 'Below.']) {
       await expect.poll(() => lineAtCaret(page)).toBe(there)
       // Too small to be visible.
       for (const [n, place] of (await places()).entries()) expect(Math.abs(place - [above, goals, below][n]!)).toBeLessThan(0.5)

@@ -8,7 +8,7 @@ const MINUTES = Number(process.env.QUORUM_TYPIST_MINUTES ?? 1)
 const SEED = Number(process.env.QUORUM_SEED ?? 1)
 
 const MARKERS = ['- ', '1. ', '3. ', '- [ ] ', '> ', '## ']
-const KEYS = ['Enter', 'Enter', 'Enter', 'Tab', 'Tab', 'Shift+Tab', 'Backspace', 'Control+Backspace', 'ArrowUp', 'ArrowDown', 'Home', 'End', 'Control+z', 'Control+y']
+const KEYS = ['Enter', 'Enter', 'Enter', 'Tab', 'Tab', 'Shift+Tab', 'Backspace', 'Control+Backspace', 'ArrowUp', 'ArrowDown', 'ArrowLeft', 'ArrowRight', 'Delete', 'Home', 'End', 'Control+b', 'Control+i', 'Control+z', 'Control+y']
 
 /** Each typist has their own set of letters. */
 interface Typist { page: Page, letters: string }
@@ -65,7 +65,7 @@ async function randomAction ({ page, letters }: Typist, pick: <T>(some: T[]) => 
     () => page.keyboard.type(`\n${pick(MARKERS)}${word()}`),
     () => page.keyboard.press(pick(KEYS)),
     () => page.keyboard.press(pick(KEYS)),
-    () => paste(pick([`${word()} ${word()}`, `- ${word()}\n- ${word()}`, `1. ${word()}\n2. ${word()}`])),
+    () => paste(pick([`${word()} ${word()}`, `**${word()}** ${word()}`, `- ${word()}\n- ${word()}`, `1. ${word()}\n2. ${word()}`])),
   ])()
 }
 

@@ -30,8 +30,8 @@ import { whenLoaded } from "./net/chunks.ts";
 const MODES: Readonly<Record<string, Mode>> = { writing: "writing", suggesting: "suggesting" };
 
 const PLACEHOLDERS = {
-  writing: "Write in Markdown. Type / to insert a heading, a table, a diagram…",
-  suggesting: "Suggest in Markdown. Type / to insert a heading, a table, a diagram…",
+  writing: "Start writing. Type / to insert a heading, a table, a diagram…",
+  suggesting: "Type to suggest. Type / to insert a heading, a table, a diagram…",
 } as const;
 
 /** Mounts an editor into an empty element. */

@@ -116,7 +116,9 @@ class Conversion {
 
   #mayTouch(neighbour: Parts, own: Parts): boolean {
     if (isBlank(neighbour) || (own.kind === this.kind && !own.continues)) return true;
-    return isList(this.kind) ? neighbour.marker !== "" || neighbour.continues : this.kind === "quote" && neighbour.quote !== "" && !own.marker;
+    return isList(this.kind)
+      ? neighbour.marker !== "" || neighbour.continues
+      : this.kind === "quote" && neighbour.quote !== "" && !own.marker;
   }
 
   #separate(above: Parts, own: Parts): void {
@@ -143,7 +145,8 @@ class Conversion {
 
   #prefix({ kind, line, quote, indent, start }: Parts, column: number): string {
     if (this.kind === "quote") return "";
-    if (this.kind !== "numbers") return isList(kind) && kind === this.kind ? line.text.slice((quote + indent).length, start - line.from) : PREFIXES[this.kind];
+    if (this.kind !== "numbers")
+      return isList(kind) && kind === this.kind ? line.text.slice((quote + indent).length, start - line.from) : PREFIXES[this.kind];
     this.#counts.length = column + 1;
     this.#counts[column] = (this.#counts[column] ?? 0) + 1;
     return `${this.#counts[column]}. `;

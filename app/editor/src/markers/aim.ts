@@ -31,7 +31,8 @@ function atCaret(state: EditorState, edit: Edit, isTyped: boolean): Edit {
 function wholeMentions(state: EditorState, edit: Edit): Edit {
   let { from, to } = edit;
   for (const span of from < to ? [...hiddenSpans(state, from, from), ...hiddenSpans(state, to, to)] : []) {
-    const isHit = span.kind === "Link" && edit.from < span.end && edit.to > span.start && isMention(state.sliceDoc(span.end + 2, span.to - 1));
+    const isHit =
+      span.kind === "Link" && edit.from < span.end && edit.to > span.start && isMention(state.sliceDoc(span.end + 2, span.to - 1));
     if (isHit) [from, to] = [Math.min(from, span.from), Math.max(to, span.to)];
   }
   return { ...edit, from, to };

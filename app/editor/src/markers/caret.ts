@@ -1,5 +1,12 @@
 /** Moves the caret as if hidden markers were not there. */
-import { CharCategory, EditorSelection, type EditorState, findClusterBreak, type Transaction, type TransactionSpec } from "@codemirror/state";
+import {
+  CharCategory,
+  EditorSelection,
+  type EditorState,
+  findClusterBreak,
+  type Transaction,
+  type TransactionSpec,
+} from "@codemirror/state";
 import { Direction, type EditorView, type KeyBinding } from "@codemirror/view";
 
 import { tableAt } from "../table/grid.ts";
@@ -22,7 +29,9 @@ export function restCaret(tr: Transaction): Transaction | readonly TransactionSp
   const { main, ranges } = tr.newSelection;
   if (tr.docChanged || !tr.isUserEvent("select") || !main.empty || ranges.length > 1) return tr;
   const at = restingPlace(tr.startState, main.head);
-  return at === main.head ? tr : [tr, { selection: EditorSelection.create([EditorSelection.cursor(at, main.assoc, undefined, main.goalColumn)]) }];
+  return at === main.head
+    ? tr
+    : [tr, { selection: EditorSelection.create([EditorSelection.cursor(at, main.assoc, undefined, main.goalColumn)]) }];
 }
 
 /** Returns the place from which one step in a direction passes a character that can be seen. */
@@ -66,10 +75,16 @@ function byWord(view: EditorView, forward: boolean, action: Parameters<typeof ta
   const { empty, anchor, head } = view.state.selection.main;
   const at = (empty || action === "select") && !(action === "delete" && view.state.readOnly) ? wordEdge(view.state, forward) : null;
   if (at === null) return prepare(view, forward, action === "move" && empty ? "select" : action);
-  if (action !== "delete") view.dispatch({ selection: { anchor: action === "select" ? anchor : at, head: at }, scrollIntoView: true, userEvent: "select" });
+  if (action !== "delete")
+    view.dispatch({ selection: { anchor: action === "select" ? anchor : at, head: at }, scrollIntoView: true, userEvent: "select" });
   else {
     const [from, to] = [Math.min(at, head), Math.max(at, head)];
-    view.dispatch({ changes: { from, to }, selection: { anchor: from }, scrollIntoView: true, userEvent: forward ? "delete.forward" : "delete.backward" });
+    view.dispatch({
+      changes: { from, to },
+      selection: { anchor: from },
+      scrollIntoView: true,
+      userEvent: forward ? "delete.forward" : "delete.backward",
+    });
   }
   return true;
 }
@@ -78,7 +93,12 @@ function arrowKeys(key: string, isRight: boolean): KeyBinding[] {
   const inLine = (view: EditorView): boolean => isRight === (view.textDirectionAt(view.state.selection.main.head) === Direction.LTR);
   return [
     { key, run: (view) => prepare(view, inLine(view), "move"), shift: (view) => prepare(view, inLine(view), "select") },
-    { key: `Mod-${key}`, mac: `Alt-${key}`, run: (view) => byWord(view, inLine(view), "move"), shift: (view) => byWord(view, inLine(view), "select") },
+    {
+      key: `Mod-${key}`,
+      mac: `Alt-${key}`,
+      run: (view) => byWord(view, inLine(view), "move"),
+      shift: (view) => byWord(view, inLine(view), "select"),
+    },
   ];
 }
 

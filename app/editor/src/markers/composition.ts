@@ -1,5 +1,14 @@
 /** Guards what an input method writes once it has finished, because any other change during a composition breaks it. */
-import { type ChangeSet, type EditorState, type Extension, Prec, StateEffect, StateField, type Transaction, type TransactionSpec } from "@codemirror/state";
+import {
+  type ChangeSet,
+  type EditorState,
+  type Extension,
+  Prec,
+  StateEffect,
+  StateField,
+  type Transaction,
+  type TransactionSpec,
+} from "@codemirror/state";
 import { EditorView } from "@codemirror/view";
 
 import { guard, isUserEdit } from "./guard.ts";
@@ -35,7 +44,8 @@ export function finishComposition(state: EditorState): TransactionSpec {
 
 function finishSoon(view: EditorView): void {
   setTimeout(() => {
-    if (view.dom.isConnected && !view.compositionStarted && view.state.field(unguarded, false)) view.dispatch(finishComposition(view.state));
+    if (view.dom.isConnected && !view.compositionStarted && view.state.field(unguarded, false))
+      view.dispatch(finishComposition(view.state));
   });
 }
 

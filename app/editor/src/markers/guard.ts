@@ -20,7 +20,8 @@ export function guardEdit(tr: Transaction): Transaction | TransactionSpec | read
   if (!guarded) return tr;
   const pending = setPending.of(guarded.pending);
   const hasMoved = newSelection.main.empty && guarded.selection.main.head !== newSelection.main.head;
-  if (guarded.changes.apply(startState.doc).eq(tr.newDoc)) return [tr, { effects: pending, ...(hasMoved && { selection: guarded.selection, sequential: true }) }];
+  if (guarded.changes.apply(startState.doc).eq(tr.newDoc))
+    return [tr, { effects: pending, ...(hasMoved && { selection: guarded.selection, sequential: true }) }];
   // The markers that are added here were not typed, so they do not show.
   const userEvent = tr.isUserEvent("input.type") ? "input.type.formatted" : tr.annotation(Transaction.userEvent)!;
   return { changes: guarded.changes, selection: guarded.selection, effects: [...effects, pending], scrollIntoView, userEvent };
@@ -46,7 +47,8 @@ export function guard(start: EditorState, wanted: ChangeSet, selection: EditorSe
     const edit = { from: changes.mapPos(from), to: changes.mapPos(to), insert };
     const done = (isTyped && stepOut(state, edit)) || perform(state, aim(state, edit, isTyped), isTyped, pending);
     const step = state.changes(done.changes);
-    for (const point of ends) point.now = end - insert.length <= point.at && point.at <= end ? Math.max(0, done.caret - (end - point.at)) : step.mapPos(point.now);
+    for (const point of ends)
+      point.now = end - insert.length <= point.at && point.at <= end ? Math.max(0, done.caret - (end - point.at)) : step.mapPos(point.now);
     [changes, pending] = [changes.compose(step), done.pending];
   }
   const [anchor, head] = ends.map(({ now }) => now) as [number, number];
@@ -69,6 +71,7 @@ function isNearMarker(state: EditorState, { from, to, insert }: Edit): boolean {
 
 /** Typing the marker that is hidden after the caret ends its span. */
 function stepOut(state: EditorState, { from, to, insert }: Edit): Replacement | null {
-  const closed = from === to && hiddenSpans(state, from, from).find((span) => span.end === from && state.sliceDoc(from, span.to) === insert);
+  const closed =
+    from === to && hiddenSpans(state, from, from).find((span) => span.end === from && state.sliceDoc(from, span.to) === insert);
   return closed ? { changes: [], caret: closed.to, pending: null } : null;
 }

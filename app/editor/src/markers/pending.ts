@@ -26,9 +26,14 @@ export function togglePending(format: Format): StateCommand {
   return ({ state, dispatch }) => {
     const { empty, head } = state.selection.main;
     const word = state.wordAt(head);
-    if (state.readOnly || !empty || (word && word.from < head && head < word.to && !isUnspaced(state.sliceDoc(head - 1, head + 1)))) return false;
+    if (state.readOnly || !empty || (word && word.from < head && head < word.to && !isUnspaced(state.sliceDoc(head - 1, head + 1))))
+      return false;
     const formats = formatsAtCaret(state);
-    dispatch(state.update({ effects: setPending.of(formats.includes(format) ? formats.filter((other) => other !== format) : [...formats, format]) }));
+    dispatch(
+      state.update({
+        effects: setPending.of(formats.includes(format) ? formats.filter((other) => other !== format) : [...formats, format]),
+      }),
+    );
     return true;
   };
 }

@@ -75,7 +75,10 @@ export function repair(tokens: Token[], original: () => readonly Token[]): void 
   let ignored: Set<number | undefined> | undefined;
   for (let round = 0; round < MAX_ROUNDS; round++) {
     tidy(tokens);
-    const broken = brokenPairs(tokens).filter(([open]) => !(ignored ??= new Set(brokenPairs(original()).map(([{ at }]) => at))).has(open.at));
+    const found = brokenPairs(tokens);
+    if (found.length === 0) return;
+    ignored ??= new Set(brokenPairs(original()).map(([{ at }]) => at));
+    const broken = found.filter(([{ at }]) => !ignored?.has(at));
     if (broken.some((pair) => fix(tokens, ...pair))) continue;
     // Plain words are better than stray asterisks. A link stays, because its address would be lost.
     const lost = broken.find(([{ kind }]) => kind !== "Link");

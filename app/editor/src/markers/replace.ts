@@ -54,7 +54,9 @@ export function replace(state: EditorState, edit: Edit, isTyped: boolean, pendin
   while (tokens[index]?.kind && isBehindCaret(tokens[index]!)) index++;
   const before = tokens.slice(0, outsideRun(tokens, index));
   // A space at the end of bold words moves out of the markers, but the next word is still bold.
-  const goesOn = !isBreak && (isTyped || (edit.insert === "" && (pending !== null || open.every(({ at, text }) => at! + text.length <= (previous?.at ?? -1)))));
+  const goesOn =
+    !isBreak &&
+    (isTyped || (edit.insert === "" && (pending !== null || open.every(({ at, text }) => at! + text.length <= (previous?.at ?? -1)))));
   const isPending = goesOn && [...formats].sort().join() !== formatsOf(openIn(before)).sort().join();
   return { changes: changesTo(tokens, region), caret: region.from + textOf(before).length, pending: isPending ? formats : null };
 }
@@ -70,8 +72,13 @@ function outsideRun(tokens: readonly Token[], index: number): number {
 function survivors(state: EditorState, edit: Edit, region: ReturnType<typeof surroundings>, isTyped: boolean): [Token[], Token[]] {
   const markers = region.spans.flatMap(markersOf);
   const seen = edit.from < edit.to ? { from: skip(markers, edit.from, true), to: skip(markers, edit.to, false) } : edit;
-  const spans = region.spans.filter(({ from, start, end, to }) => from < edit.from || to > edit.to || (isTyped && start <= seen.from && seen.to <= end));
-  const kept = spans.flatMap(markersOf).filter(({ from }) => edit.from <= from && from < edit.to).sort((a, b) => a.from - b.from);
+  const spans = region.spans.filter(
+    ({ from, start, end, to }) => from < edit.from || to > edit.to || (isTyped && start <= seen.from && seen.to <= end),
+  );
+  const kept = spans
+    .flatMap(markersOf)
+    .filter(({ from }) => edit.from <= from && from < edit.to)
+    .sort((a, b) => a.from - b.from);
   const inside = kept.flatMap(({ from, to }) => tokensIn(state, from, to, spans));
   const leading = isTyped ? inside.filter(({ at }) => at! < seen.from) : [];
   const end = markers.find(({ from, to }) => from < edit.to && edit.to < to)?.to ?? edit.to;
@@ -101,7 +108,9 @@ function format(inserted: Token[], open: readonly Token[], formats: readonly For
   if (inserted.length === 0) return [];
   const isOwn = (kind: Token["kind"]): boolean => inserted.some((token) => token.kind === kind);
   const adds = formats?.some((kind) => !formatsOf(open).includes(kind));
-  const ends = open.findIndex(({ kind }) => !formats || isOwn(kind) || (kind !== "Link" && !formats.includes(kind!)) || (kind === "InlineCode" && adds));
+  const ends = open.findIndex(
+    ({ kind }) => !formats || isOwn(kind) || (kind !== "Link" && !formats.includes(kind!)) || (kind === "InlineCode" && adds),
+  );
   const [stay, interrupted] = ends < 0 ? [open, []] : [open.slice(0, ends), open.slice(ends)];
   const missing = (formats ?? []).filter((kind) => !formatsOf(stay).includes(kind) && !isOwn(kind));
   // Code can hold no other marker, so it is innermost.

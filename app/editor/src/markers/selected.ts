@@ -13,21 +13,35 @@ function edges(state: EditorState, range: TextRange): TextRange & { first: Span[
   let [from, to] = [skip(markers, range.from, true), skip(markers, range.to, false)];
   while (from < to && /\s/.test(state.sliceDoc(from, from + 1))) from = skip(markers, from + 1, true);
   while (from < to && /\s/.test(state.sliceDoc(to - 1, to))) to = skip(markers, to - 1, false);
-  return { from, to, first: spans.filter(({ start, end }) => start <= from && from < end), last: spans.filter(({ start, end }) => start < to && to <= end) };
+  return {
+    from,
+    to,
+    first: spans.filter(({ start, end }) => start <= from && from < end),
+    last: spans.filter(({ start, end }) => start < to && to <= end),
+  };
 }
 
 /** Returns the selection as Markdown in which every pair is whole. A part of one span, and code by itself, is copied as plain text. */
 export function copiedText(state: EditorState): string {
   const { main } = state.selection;
-  const heading = main.to > state.doc.lineAt(main.from).to ? lineMarks(state, main.from).find(({ kind, to }) => kind === "Heading" && to === main.from) : undefined;
+  const heading =
+    main.to > state.doc.lineAt(main.from).to
+      ? lineMarks(state, main.from).find(({ kind, to }) => kind === "Heading" && to === main.from)
+      : undefined;
   const range = { from: heading?.from ?? main.from, to: main.to };
   const { from, to, first, last } = edges(state, range);
   const markers = surroundings(state, range).spans.flatMap(markersOf);
   const spaces = (start: number, end: number): string =>
-    state.sliceDoc(start, end).replace(/[^]/g, (sign, index: number) => (markers.some((marker) => marker.from <= start + index && start + index < marker.to) ? "" : sign));
+    state
+      .sliceDoc(start, end)
+      .replace(/./gs, (sign, index: number) =>
+        markers.some((marker) => marker.from <= start + index && start + index < marker.to) ? "" : sign,
+      );
   if (from >= to) return spaces(range.from, range.to);
-  const isWhole = (span: Span): boolean => span.kind !== "InlineCode" && skip(markers, span.start, true) === from && skip(markers, span.end, false) === to;
-  const isNeeded = (span: Span): boolean => !first.includes(span) || !last.includes(span) || isWhole(span) || (range.from <= span.from && span.to <= range.to);
+  const isWhole = (span: Span): boolean =>
+    span.kind !== "InlineCode" && skip(markers, span.start, true) === from && skip(markers, span.end, false) === to;
+  const isNeeded = (span: Span): boolean =>
+    !first.includes(span) || !last.includes(span) || isWhole(span) || (range.from <= span.from && span.to <= range.to);
   const open = first.filter(isNeeded).map((span) => state.sliceDoc(span.from, span.start));
   const close = last.filter(isNeeded).map((span) => state.sliceDoc(span.end, span.to));
   return [spaces(range.from, from), ...open, state.sliceDoc(from, to), ...close.reverse(), spaces(to, range.to)].join("");

@@ -61,7 +61,10 @@ export const typedMarker = StateField.define<number | null>({
     if (at === null || (!tr.selection && !tr.docChanged)) return at;
     const position = at;
     const typed = spansIn(syntaxTree(tr.state), at, at).filter((span) => isInMarker(span, position));
-    const isLeft = typed.length > 0 ? typed.every(({ from, to }) => head < from || head > to) : tr.newDoc.lineAt(at).from !== tr.newDoc.lineAt(head).from;
+    const isLeft =
+      typed.length > 0
+        ? typed.every(({ from, to }) => head < from || head > to)
+        : tr.newDoc.lineAt(at).from !== tr.newDoc.lineAt(head).from;
     return isLeft ? null : at;
   },
 });

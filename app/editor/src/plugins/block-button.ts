@@ -20,7 +20,14 @@ export const blockSearch = StateField.define<number | null>({
   create: () => null,
   update(before, tr) {
     for (const effect of tr.effects) if (effect.is(setSearch)) return effect.value;
-    if (before === null || tr.isUserEvent("input.complete") || tr.isUserEvent("input.format") || tr.isUserEvent("select") || !hasFocus(tr.state)) return null;
+    if (
+      before === null ||
+      tr.isUserEvent("input.complete") ||
+      tr.isUserEvent("input.format") ||
+      tr.isUserEvent("select") ||
+      !hasFocus(tr.state)
+    )
+      return null;
     const at = tr.changes.mapPos(before);
     return tr.newDoc.lineAt(tr.newSelection.main.head).from === at ? at : null;
   },
@@ -65,7 +72,8 @@ class BlockButton implements PluginValue {
   }
 
   update({ geometryChanged, selectionSet, state, startState }: ViewUpdate): void {
-    if (geometryChanged || selectionSet || hasFocus(state) !== hasFocus(startState) || state.readOnly !== startState.readOnly) this.#place();
+    if (geometryChanged || selectionSet || hasFocus(state) !== hasFocus(startState) || state.readOnly !== startState.readOnly)
+      this.#place();
   }
 
   destroy(): void {
@@ -103,7 +111,8 @@ class BlockButton implements PluginValue {
       if (!isShown || tableAt(state, block.to)) return null;
       this.#at = block.from;
       const [box, first] = [view.dom.getBoundingClientRect(), view.coordsAtPos(block.from, 1)];
-      const middle = first && first.bottom - first.top < 3 * SIZE ? (first.top + first.bottom) / 2 : view.documentTop + block.top + SIZE / 2;
+      const middle =
+        first && first.bottom - first.top < 3 * SIZE ? (first.top + first.bottom) / 2 : view.documentTop + block.top + SIZE / 2;
       return `${-Math.min(DISTANCE, box.left + 4)}px ${Math.round(middle - box.top - SIZE / 2)}px`;
     },
     write: (place: string | null): void => {
@@ -115,7 +124,11 @@ class BlockButton implements PluginValue {
   #open(): void {
     const view = this.#view;
     view.focus();
-    view.dispatch({ ...emptyLineAt(view.state, Math.min(this.#at, view.state.doc.length)), scrollIntoView: true, userEvent: "input.format" });
+    view.dispatch({
+      ...emptyLineAt(view.state, Math.min(this.#at, view.state.doc.length)),
+      scrollIntoView: true,
+      userEvent: "input.format",
+    });
     view.dispatch({ effects: setSearch.of(view.state.selection.main.head) });
     startCompletion(view);
   }
@@ -141,9 +154,19 @@ const style = EditorView.theme({
   },
   ".cm-add-block > .icon": { display: "block", pointerEvents: "none" },
   ".cm-add-block:hover": { color: "var(--text)", backgroundColor: "var(--surface-hover)" },
-  "[data-search-hint]::before": { content: "attr(data-search-hint)", position: "absolute", color: "var(--text-muted)", pointerEvents: "none" },
+  "[data-search-hint]::before": {
+    content: "attr(data-search-hint)",
+    position: "absolute",
+    color: "var(--text-muted)",
+    pointerEvents: "none",
+  },
   "[data-search-hint] > :not(br)": { visibility: "hidden" },
   "@media print": { ".cm-add-block": { display: "none" } },
 });
 
-export const blockButton: Extension = [blockSearch, ViewPlugin.fromClass(BlockButton), Prec.highest(keymap.of([{ key: "Escape", run: endSearch }])), style];
+export const blockButton: Extension = [
+  blockSearch,
+  ViewPlugin.fromClass(BlockButton),
+  Prec.highest(keymap.of([{ key: "Escape", run: endSearch }])),
+  style,
+];

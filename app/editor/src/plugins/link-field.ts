@@ -7,8 +7,10 @@ import { parseToSelection, type TextRange, textRangesIn } from "../markdown/text
 import { addLink, addressOf, changeLink, linkAround } from "../markers/links.ts";
 import { currentTeam } from "../palette/teams.ts";
 import { EDITOR_PART, syncFocus } from "../preview/focus.ts";
+import { formatShortcut } from "../shortcuts/keycaps.ts";
 import { SHORTCUTS } from "../shortcuts/registry.ts";
 import { createEl, createIcon, setAttrs } from "../ui/dom.ts";
+import { isMac } from "../ui/platform.ts";
 import { focusInPlace } from "../viewport/focus.ts";
 import { completeAddress, writeAddress } from "./link-address.ts";
 import { isVerbatim } from "./verbatim.ts";
@@ -20,7 +22,8 @@ const selected = Decoration.mark({ class: "cm-link-target" });
 const target = StateField.define<(TextRange & Tooltip) | null>({
   create: () => null,
   update(before, tr) {
-    let range: TextRange | null = before && tr.docChanged ? { from: tr.changes.mapPos(before.from, 1), to: tr.changes.mapPos(before.to, -1) } : before;
+    let range: TextRange | null =
+      before && tr.docChanged ? { from: tr.changes.mapPos(before.from, 1), to: tr.changes.mapPos(before.to, -1) } : before;
     for (const effect of tr.effects) if (effect.is(setTarget)) range = effect.value;
     if (!range || tr.state.readOnly) return null;
     const from = Math.min(range.from, range.to);
@@ -28,7 +31,9 @@ const target = StateField.define<(TextRange & Tooltip) | null>({
   },
   provide: (field) => [
     showTooltip.from(field),
-    EditorView.decorations.from(field, (range) => (range && range.from < range.to ? Decoration.set(selected.range(range.from, range.to)) : Decoration.none)),
+    EditorView.decorations.from(field, (range) =>
+      range && range.from < range.to ? Decoration.set(selected.range(range.from, range.to)) : Decoration.none,
+    ),
   ],
 });
 
@@ -66,7 +71,11 @@ export function linkSpec(state: EditorState, range: TextRange, address: string, 
   const words = state.sliceDoc(range.from, range.to);
   if (!link && (words === "" || isAddress(words))) {
     const insert = `[${(words.replace(/^<|>$/g, "") || label).replace(/[\\`*_[\]<>&~$|]/g, "\\$&")}](${destination})`;
-    return { changes: { from: range.from, to: range.to, insert }, selection: { anchor: range.from + insert.length }, userEvent: "input.complete" };
+    return {
+      changes: { from: range.from, to: range.to, insert },
+      selection: { anchor: range.from + insert.length },
+      userEvent: "input.complete",
+    };
   }
   const changes = state.changes(link ? changeLink(state, link, destination) : addLink(state, range, destination));
   // The caret goes behind the link, so that writing goes on in plain text.
@@ -86,10 +95,19 @@ function renderField(view: EditorView): TooltipView {
   const form = createEl("form", "cm-link-field");
   setAttrs(form, { "aria-label": "Link", [EDITOR_PART]: "" });
   const input = createEl("input", "input");
-  setAttrs(input, { "aria-label": "Address", placeholder: "Paste or type an address", inputmode: "url", autocapitalize: "none", autocomplete: "off", spellcheck: "false" });
+  setAttrs(input, {
+    "aria-label": "Address",
+    placeholder: "Paste or type an address",
+    inputmode: "url",
+    autocapitalize: "none",
+    autocomplete: "off",
+    spellcheck: "false",
+  });
   input.value = link ? addressOf(view.state, link) : isAddress(words) ? words.replace(/^<|>$/g, "") : "";
   const button = createEl("button", "button soft", link ? "Save" : "Add link");
   form.append(createIcon("link"), input, button);
+  if (range.from === range.to)
+    form.append(createEl("small", "", `To search or run a command, press ${formatShortcut(SHORTCUTS.palette.keys[0], isMac)} again.`));
   input.addEventListener("input", () => {
     input.setCustomValidity("");
     if (link) button.textContent = input.value.trim() === "" ? "Remove link" : "Save";
@@ -140,7 +158,8 @@ function listenForLeaving(view: EditorView, form: HTMLElement): void {
 
 const style = EditorView.theme({
   ".cm-tooltip.cm-link-field": {
-    display: "flex",
+    display: "grid",
+    gridTemplateColumns: "1fr auto",
     alignItems: "center",
     gap: "6px",
     inlineSize: "min(400px, 100vw - 16px)",
@@ -152,9 +171,18 @@ const style = EditorView.theme({
     boxShadow: "var(--shadow-high)",
     font: "var(--size-md) / 1.45 var(--font-ui)",
   },
-  ".cm-link-field > .icon": { position: "absolute", insetInlineStart: "16px", inlineSize: "14px", blockSize: "14px", color: "var(--text-muted)" },
-  ".cm-link-field > .input": { flex: "1", minInlineSize: "0", paddingInlineStart: "32px" },
-  ".cm-link-field > .button": { flex: "none" },
+  ".cm-link-field > .icon": {
+    gridArea: "1 / 1",
+    zIndex: "1",
+    marginInlineStart: "10px",
+    pointerEvents: "none",
+    inlineSize: "14px",
+    blockSize: "14px",
+    color: "var(--text-muted)",
+  },
+  ".cm-link-field > .input": { gridArea: "1 / 1", minInlineSize: "0", paddingInlineStart: "32px" },
+  ".cm-link-field > small": { gridColumn: "1 / -1", paddingInline: "4px", color: "var(--text-muted)", fontSize: "var(--size-sm)" },
+  "@media (pointer: coarse)": { ".cm-link-field > small": { display: "none" } },
   ".cm-link-target": { backgroundColor: "color-mix(in oklch, var(--accent) 28%, transparent)" },
 });
 

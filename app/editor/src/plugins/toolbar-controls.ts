@@ -104,12 +104,16 @@ function opening(button: HTMLElement, render: () => HTMLElement): HTMLElement {
     close = shut;
     menu.addEventListener("click", shut);
     menu.addEventListener("keydown", (event) => (event.key === "Tab" ? shut() : handleArrowKeys(shut, menu, event)));
-    addEventListener("pointerdown", ({ target }) => [menu, button].some((part) => part.contains(target as Node)) || shut(), { signal: abort.signal, capture: true });
+    addEventListener("pointerdown", ({ target }) => [menu, button].some((part) => part.contains(target as Node)) || shut(), {
+      signal: abort.signal,
+      capture: true,
+    });
     button.setAttribute("aria-expanded", "true");
     button.after(menu);
     fit(menu, button);
     // On a touch screen the keyboard would close, and the page would move.
-    if (button === document.activeElement || !matchMedia("(pointer: coarse)").matches) focusInPlace(menu.querySelector<HTMLElement>("[role=menuitemradio][aria-checked=true]") ?? menu.querySelector("button"));
+    if (button === document.activeElement || !matchMedia("(pointer: coarse)").matches)
+      focusInPlace(menu.querySelector<HTMLElement>("[role=menuitemradio][aria-checked=true]") ?? menu.querySelector("button"));
   };
   button.addEventListener("click", () => (close ?? open)());
   button.addEventListener("keydown", (event) => {

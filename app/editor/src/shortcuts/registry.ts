@@ -47,7 +47,7 @@ export const SHORTCUTS = {
   italic: { in: "While writing", description: "Italic", keys: ["Mod-i"] },
   code: { in: "While writing", description: "Code", keys: ["Mod-e"] },
   strike: { in: "While writing", description: "Strikethrough", keys: ["Mod-Shift-x"] },
-  link: { in: "While writing", description: "Add, change or remove a link", keys: ["Mod-k"] },
+  link: { in: "While writing", description: "Add, change or remove a link. Press it again to search", keys: ["Mod-k"] },
   indent: { in: "While writing", description: "Indent, in lists and code", keys: ["Tab"] },
   outdent: { in: "While writing", description: "Indent less", keys: ["Shift-Tab"] },
   leave: { in: "While writing", description: "Move focus out of the text", keys: ["Escape Tab"] },

@@ -14,7 +14,9 @@ test("a host gets https://, and other addresses stay right", () => {
     ["ada@example.com", "mailto:ada@example.com"],
     ["D-12", "/teams/pay/designs/12"],
     ["javascript:alert(1)", null],
-    ...["http://a.b", "mailto:a@b.c", "tel:+4912", "#goals", "../0007-x.md", "0007-x.md#a", "docs/x.md", "/teams/x", ""].map((same): [string] => [same]),
+    ...["http://a.b", "mailto:a@b.c", "tel:+4912", "#goals", "../0007-x.md", "0007-x.md#a", "docs/x.md", "/teams/x", ""].map(
+      (same): [string] => [same],
+    ),
   ] as [string, (string | null)?][]) {
     assert.equal(completeAddress(typed, "pay"), address);
   }
@@ -43,6 +45,9 @@ test("a link is added, changed and removed", () => {
     const typist = new Typist(text);
     return typist.dispatch(linkSpec(typist.state, linkTarget(typist.state)!, address)).marked;
   });
-  assert.deepEqual(results, rows.map(([, , result]) => result));
+  assert.deepEqual(
+    results,
+    rows.map(([, , result]) => result),
+  );
   assert.equal(linkTarget(new Typist("```\n«a»\n```").state), null);
 });

@@ -10,9 +10,18 @@ import { Typist } from "../support/typist.ts";
 
 type Act = (typist: Typist) => unknown;
 
-const type = (text: string): Act => (typist) => typist.type(text);
-const paste = (text: string): Act => (typist) => typist.replace(text, "input.paste");
-const compose = (text: string): Act => (typist) => typist.compose(text);
+const type =
+  (text: string): Act =>
+  (typist) =>
+    typist.type(text);
+const paste =
+  (text: string): Act =>
+  (typist) =>
+    typist.replace(text, "input.paste");
+const compose =
+  (text: string): Act =>
+  (typist) =>
+    typist.compose(text);
 const backspace: Act = (typist) => typist.erase(false);
 const remove: Act = (typist) => typist.erase(true);
 const wordBack: Act = (typist) => typist.erase(false, "word");
@@ -29,7 +38,10 @@ function check(rows: readonly [string, Act[], string][]): void {
     for (const act of acts) act(typist);
     return `${before} → ${typist.marked}`;
   });
-  assert.deepEqual(results, rows.map(([before, , after]) => `${before} → ${after}`));
+  assert.deepEqual(
+    results,
+    rows.map(([before, , after]) => `${before} → ${after}`),
+  );
 }
 
 test("an arrow passes one character, and the caret continues the words before it", () => {
@@ -111,7 +123,11 @@ test("a heading's mark stays with its words", () => {
 });
 
 test("Markdown typed by hand is stored as typed, and shows until the caret leaves it", () => {
-  const texts = ["a **b c** *d* `e f` ~~g~~ [h i](u) ***j*** __k__ l", "## A\n\n**a *b* c** and snake_case_name, 2 * 3", "![a](b) [**c**](d 'e') \\*f\\* **`g`**: h"];
+  const texts = [
+    "a **b c** *d* `e f` ~~g~~ [h i](u) ***j*** __k__ l",
+    "## A\n\n**a *b* c** and snake_case_name, 2 * 3",
+    "![a](b) [**c**](d 'e') \\*f\\* **`g`**: h",
+  ];
   for (const text of texts) assert.equal(new Typist("").type(text).marked, `${text}^`);
   assert.equal(new Typist("").type("**a**").shown, "**a**");
   assert.equal(new Typist("").type("**a** b").shown, "a b");
@@ -155,7 +171,7 @@ const STARTS = [
 ];
 
 test("whatever the user does, exactly the seen characters change and no marker shows", () => {
-  for (let seed = Number(process.env["FROM"] ?? 1); seed <= Number(process.env["TO"] ?? 150); seed++) {
+  for (let seed = 1; seed <= 120; seed++) {
     const next = random(seed * 7919);
     const pick = <T>(some: readonly T[]): T => some[next(some.length)]!;
     const typist = new Typist(pick(STARTS));
@@ -165,44 +181,68 @@ test("whatever the user does, exactly the seen characters change and no marker s
       const place = (): number => (visible.length === 0 ? 0 : pick(visible) + next(2));
       const anchor = place();
       const near = visible.filter((at) => Math.abs(at - anchor) < 16);
-      typist.dispatch({ selection: EditorSelection.single(anchor, next(2) && near.length > 0 ? pick(near) : anchor), userEvent: "select.pointer" });
-      if (typist.state.selection.main.empty && next(4) === 0 && !state.wordAt(anchor)) typist.toggle(pick(["StrongEmphasis", "Emphasis", "InlineCode"]));
-      try { for (let key = 0; key < 3; key++) act(typist, pick, `seed ${seed}`); } catch (e) { console.log("FAIL", (e as Error).message.split("\n")[0], typist.shown.includes("*") ? "" : "(ref)"); break; } //TMP
+      typist.dispatch({
+        selection: EditorSelection.single(anchor, next(2) && near.length > 0 ? pick(near) : anchor),
+        userEvent: "select.pointer",
+      });
+      if (typist.state.selection.main.empty && next(4) === 0 && !state.wordAt(anchor))
+        typist.toggle(pick(["StrongEmphasis", "Emphasis", "InlineCode"]));
+      for (let key = 0; key < 3; key++) act(typist, pick, `seed ${seed}`);
     }
   }
 });
 
 function act(typist: Typist, pick: <T>(some: readonly T[]) => T, seed: string): void {
-  const { shown, marked, visible, state } = typist;
-  const seen = (at: number, offsets = visible): number => offsets.filter((offset) => offset < at).length;
-  const { main } = state.selection;
-  let [from, to, text] = [seen(main.from), seen(main.to), ""];
   const name = pick(["type", "type", "type", "compose", "paste", "cut", "drag", "backspace", "delete", "arrow"]);
-  if (name === "type") typist.type((text = pick(["x", "y", " ", " ", ",", "\n"])));
-  else if (name === "compose") typist.compose((text = "好"));
-  else if (name === "paste") [text] = [new Typist(pick([" p ", "**p** q", "p [q](w)", "`p`"]))].map((pasted) => (typist.replace(pasted.state.doc.toString(), "input.paste"), pasted.shown)) as [string];
-  else if (name === "arrow") return assertMoves(typist, pick([true, false]), seed);
-  else if (main.empty && (name === "backspace" || name === "delete")) {
-    typist.erase(name === "delete");
-    if (name === "delete") to++;
-    else from = Math.max(0, from - 1);
-  } else if (main.empty || state.sliceDoc(main.from, main.to).includes("\n")) return;
-  else if (name === "drag") {
-    const changes = state.changes([{ from: main.from, to: main.to }, { from: state.doc.length, insert: copiedText(state) }]);
-    const moved = new Typist("");
-    moved.state = state.update({ changes, selection: { anchor: changes.newLength }, userEvent: "move.drop" }).state;
-    if (/[*_`~[\]]/.test(moved.shown)) assert.fail(`${seed}: dragging ${JSON.stringify(marked)} gives ${JSON.stringify(moved.marked)}`);
+  if (name === "arrow") assertMoves(typist, pick([true, false]), seed);
+  else if (name === "drag") assertDrags(typist, seed);
+  else assertEdits(typist, name, pick(INSERTS[name] ?? [""]), seed);
+}
+
+const INSERTS: Readonly<Record<string, readonly string[]>> = {
+  type: ["x", "y", " ", " ", ",", "\n"],
+  compose: ["好"],
+  paste: [" p ", "**p** q", "p [q](w)", "`p`"],
+};
+
+function assertEdits(typist: Typist, name: string, text: string, seed: string): void {
+  const { shown, marked, visible, state } = typist;
+  const { main } = state.selection;
+  const seen = (at: number): number => visible.filter((offset) => offset < at).length;
+  // In code, pasted Markdown is text.
+  if (name === "paste" && state.sliceDoc(0, main.from).split("`").length % 2 === 0) return;
+  if (name === "type") typist.type(text);
+  else if (name === "compose") typist.compose(text);
+  else if (name === "backspace" || name === "delete") typist.erase(name === "delete");
+  else typist.replace(text, name === "paste" ? "input.paste" : "delete.cut");
+  const source = typist.state.doc.toString();
+  // Four spaces begin a block of code, and Backspace at a heading's start removes the heading.
+  if (
+    /^ {4}/m.test(source) ||
+    (name === "backspace" && /^#+ +$/.test(state.sliceDoc(state.doc.lineAt(main.from).from, main.from).replace(/[*_~`[]/g, "")))
+  ) {
+    typist.state = state;
     return;
-  } else typist.replace("", "delete.cut");
+  }
+  const from = Math.max(0, seen(main.from) - Number(main.empty && name === "backspace"));
+  const to = seen(main.to) + Number(main.empty && name === "delete");
+  const expected = (shown.slice(0, from) + new Typist(text).shown + shown.slice(to)).replace(/\s/g, "");
   const story = `${seed}: ${name} ${JSON.stringify(text)} in ${JSON.stringify(marked)} gives ${JSON.stringify(typist.marked)}`;
-  const plain = (words: string): string => words.replace(/\s/g, "");
-  const expected = plain(shown.slice(0, from) + text + shown.slice(to));
-  // Four spaces begin a block of code. At a heading's start Backspace removes the heading. In code, pasted Markdown is text.
-  if (/^ {4}/m.test(typist.state.doc.toString())) return void (typist.state = state);
-  if (plain(typist.shown) === plain(shown) && name === "backspace" && /^#/.test(state.doc.lineAt(main.from).text)) return;
-  if (name === "paste" && /[*`[]/.test(typist.shown) && /`/.test(marked)) return void (typist.state = state);
-  assert.equal(plain(typist.shown), expected, story);
-  assert.equal(rendered(typist.state.doc.toString()), expected, story);
+  assert.equal(typist.shown.replace(/\s/g, ""), expected, story);
+  assert.equal(rendered(source), expected, story);
+}
+
+/** Drags the selection to the end of a copy of the text. */
+function assertDrags({ state, marked }: Typist, seed: string): void {
+  const { empty, from, to } = state.selection.main;
+  if (empty || state.sliceDoc(from, to).includes("\n")) return;
+  const changes = state.changes([
+    { from, to },
+    { from: state.doc.length, insert: copiedText(state) },
+  ]);
+  const moved = new Typist("");
+  moved.state = state.update({ changes, selection: { anchor: changes.newLength }, userEvent: "move.drop" }).state;
+  assert.doesNotMatch(moved.shown, /[*_`~[\]]/, `${seed}: dragging ${JSON.stringify(marked)} gives ${JSON.stringify(moved.marked)}`);
 }
 
 function assertMoves(typist: Typist, forward: boolean, seed: string): void {

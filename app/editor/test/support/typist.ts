@@ -19,7 +19,11 @@ export class Typist {
   constructor(marked: string, extensions: Extension = isLive.of(true)) {
     const [from, to] = [Math.max(0, marked.search(/[«^]/)), marked.indexOf("»") - 1];
     const selection = EditorSelection.single(from, Math.max(from, to));
-    this.state = EditorState.create({ doc: marked.replace(/[«»^]/g, ""), selection, extensions: [markdownLanguage(), hiddenMarkers, extensions] });
+    this.state = EditorState.create({
+      doc: marked.replace(/[«»^]/g, ""),
+      selection,
+      extensions: [markdownLanguage(), hiddenMarkers, extensions],
+    });
   }
 
   get marked(): string {
@@ -66,7 +70,11 @@ export class Typist {
   compose(text: string): this {
     const { from } = this.state.selection.main;
     this.replace("n", "input.type.compose.start");
-    this.dispatch({ changes: { from, to: from + 1, insert: text }, selection: { anchor: from + text.length }, userEvent: "input.type.compose" });
+    this.dispatch({
+      changes: { from, to: from + 1, insert: text },
+      selection: { anchor: from + text.length },
+      userEvent: "input.type.compose",
+    });
     return this.dispatch(finishComposition(this.state));
   }
 
