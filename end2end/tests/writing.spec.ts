@@ -196,6 +196,30 @@ test('text is formatted by shortcuts, the toolbar and typed markers', async ({ t
     expect(await savedText(page)).toBe('## Fraud\n\n- New devices\n\nSee the handbook now')
   })
 
+  await test.step('a suggestion on a plain sentence shows no Markdown, from Edit and from Read', async () => {
+    await clear(page)
+    await page.keyboard.type('- **Now** it is plain\nnext')
+    await saved(page)
+    const bar = page.getByRole('toolbar', { name: 'Selection' })
+    const field = page.getByLabel('Replace with')
+    await editor(page).getByText('next').click({ clickCount: 3 })
+    await bar.getByRole('button', { name: 'More' }).click()
+    await bar.getByRole('menuitem', { name: 'Suggest' }).click()
+    await expect(field).toHaveValue('next')
+    await page.keyboard.press('Escape')
+    await chooseMode(page, 'Read')
+    // A browser often starts a selection at the end of the word before, and ends it at the start of the next item.
+    await page.locator('.prose ul').evaluate((list) => {
+      const [bold, next] = [list.querySelector('strong')!, list.lastElementChild!].map((part) => document.createTreeWalker(part, NodeFilter.SHOW_TEXT).nextNode()!)
+      getSelection()!.setBaseAndExtent(bold!, 3, next!, 0)
+    })
+    await bar.getByRole('button', { name: 'Suggest' }).click()
+    await expect(field).toHaveValue(' it is plain')
+    await page.keyboard.press('Escape')
+    await chooseMode(page, 'Edit')
+    await expect(page.locator('.cm-content[aria-autocomplete][contenteditable="true"]')).toBeVisible()
+  })
+
   await test.step('lists and tables typed with their markers match Read, and undo loses no words', async () => {
     await clear(page)
     await page.keyboard.type('| Zone | Nodes |\n| --- | --- |\n| eu-1 | 3 |\n\n1. Stop the writer\n2. Take a backup')

@@ -125,13 +125,16 @@ export class SourceMap {
   /** Maps one end of a selection to the source, using the nearest run inwards if it is in none. */
   #edge(node: Node, offset: number, isStart: boolean): number | null {
     const run = elementOf(node)?.closest<HTMLElement>("[data-s]");
-    if (run && this.#has(run)) {
-      const { from, to } = runOf(run);
-      if (isExact(run)) return from + lengthBefore(run, node, offset);
-      return isStart ? from : to;
-    }
     const point = document.createRange();
     point.setStart(node, offset);
+    if (run && this.#has(run)) {
+      const { from, to } = runOf(run);
+      const [before, length] = [lengthBefore(run, node, offset), run.textContent.length];
+      // A selection that only touches a run would take in the markup between that run and the next.
+      const onlyTouches = length > 0 && before === (isStart ? length : 0) && run.dataset[TEX] === undefined;
+      if (!onlyTouches) return isExact(run) ? from + before : isStart ? from : to;
+      if (!isStart) point.setStartBefore(run);
+    }
     const runs = this.#runs;
     const next = firstIndex(runs.length, (at) => isAfter(point, runs[at]!.element));
     return (isStart ? runs[next]?.from : runs[next - 1]?.to) ?? null;
