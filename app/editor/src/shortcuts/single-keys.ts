@@ -23,7 +23,7 @@ export function ownsKeys(target: EventTarget | null): boolean {
 
 /** Whether an editor that is still opening will take the caret, so that letters are meant for its text. */
 function awaitsCaret(): boolean {
-  const isPromised = history.state === "new-design" || location.hash.startsWith("#at=");
+  const isPromised = ["new-design", "new-import"].includes(history.state) || location.hash.startsWith("#at=");
   return isPromised && document.querySelector(".editor-place:not(:has(.cm-content[aria-busy=false]))") !== null;
 }
 
