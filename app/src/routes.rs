@@ -44,7 +44,9 @@ pub fn App() -> impl IntoView {
                     <Route path=erased(path!("/teams/:team/people/rules")) view=lazy::RULES ssr=Async/>
                     <Route path=erased(path!("/teams/:team/settings")) view=lazy::MERGING ssr=Async/>
                     <Route path=erased(path!("/teams/:team/settings/labels")) view=lazy::LABELS ssr=Async/>
-                    <Route path=erased(path!("/teams/:team/settings/practices")) view=lazy::PRACTICES ssr=Async/>
+                    <Route path=erased(path!("/teams/:team/settings/practices")) view=lazy::TEMPLATES ssr=Async/>
+                    <Route path=erased(path!("/teams/:team/settings/templates")) view=lazy::TEMPLATES ssr=Async/>
+                    <Route path=erased(path!("/teams/:team/settings/templates/:template")) view=lazy::TEMPLATE ssr=Async/>
                     <Route path=erased(path!("/teams/:team/settings/devices")) view=lazy::DEVICES ssr=Async/>
                     <Route path=erased(path!("/teams/:team/settings/access")) view=lazy::ACCESS ssr=Async/>
                     <Route path=erased(path!("/teams/:team/settings/time-zone")) view=lazy::TIME_ZONE ssr=Async/>
@@ -56,10 +58,12 @@ pub fn App() -> impl IntoView {
                     <Route path=erased(path!("/teams/:team/files/*path")) view=lazy::FILE ssr=Async/>
                     <Route path=erased(path!("/teams/:team/map")) view=lazy::MAP ssr=Async/>
                     <Route path=erased(path!("/teams/:team/designs/new")) view=lazy::NEW_DESIGN ssr=Async/>
-                    <Route path=erased(path!("/teams/:team/designs/:number")) view=lazy::DESIGN ssr=Async/>
                     <Route path=erased(path!("/teams/:team/designs/:number/history")) view=lazy::HISTORY ssr=Async/>
                     <Route path=erased(path!("/teams/:team/designs/:number/decisions/:version")) view=lazy::DECISION ssr=Async/>
-                    <Route path=erased(path!("/teams/:team/designs/:number/proposals/:proposal/:state?")) view=lazy::PROPOSAL ssr=Async/>
+                    // One route for a design and its proposals, so that the editor stays mounted when the address changes between them.
+                    <Route path=erased(path!("/teams/:team/designs/:number/*view")) view=lazy::DOCUMENT ssr=Async/>
+                    // Only for the server's router, whose wildcard does not match an empty rest.
+                    <Route path=erased(path!("/teams/:team/designs/:number")) view=lazy::DOCUMENT ssr=Async/>
                 </ParentRoute>
             </Routes>
         </Router>

@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test'
 import { audit, EVERY_VARIANT, expect, PASSWORD, collectErrors } from '../fixtures/quorum.ts'
 import { button, cards, compose } from '../fixtures/points.ts'
-import { act, bar, chooseText, editor, hydrated, openChecks, openVerdict } from '../fixtures/proposal.ts'
+import { act, bar, chooseText, editor, hydrated, openChecks, openDetails, openVerdict } from '../fixtures/proposal.ts'
 import { signInToSample } from '../fixtures/sample-people.ts'
 import { setUp, test } from '../fixtures/sample.ts'
 
@@ -85,7 +85,7 @@ const TEAM: PageCase[] = [
   ['/teams/sample/settings/access'],
   ['/teams/sample/integrations'],
   ['/decisions'],
-  ['/teams/sample/settings/practices'],
+  ['/teams/sample/settings/templates'],
   ['/settings', async (page) => {
     await page.getByLabel('What is it for?').fill('Trying it')
     await page.getByRole('button', { name: 'Create token' }).click()
@@ -102,9 +102,11 @@ const OPERATOR: PageCase[] = [
 const DESIGNS: PageCase[] = [
   [`${D}/1`, asLoaded, opens('Propose a change', 'Propose a change'), async (page) => { await page.getByRole('button', { name: 'More about this design' }).click() }],
   [`${D}/3`, async (page) => {
-    await chooses('More about this design', 'Delete…')(page)
+    await (await openDetails(page)).getByRole('button', { name: 'Delete…' }).click()
     await expect(page.getByRole('dialog', { name: 'Delete this design' })).toBeVisible()
-  }, chooses('More about this design', 'Rename…')],
+  }],
+  [`${D}/3?details=open`, async (page) => await expect(page.getByRole('region', { name: 'Merging' })).toBeVisible()],
+  [`${D}/1`, chooses('More about this design', 'Rename')],
   [`${D}/1?details=open`],
   [`${D}/5/history`],
   [`${D}/1/decisions/1`],
@@ -142,7 +144,7 @@ const OPEN: PageCase[] = [
   [`${D}/2/proposals/1/architecture`],
   [`${D}/2/proposals/1/history`],
   [`${D}/2/proposals/1/review?from=accepted&to=2&view=source`],
-  [`${D}/2/proposals/1/read`, acts('Merge'), acts('Close…', 'Close')],
+  [`${D}/2/proposals/1/read`, acts('Merge'), acts('Reject…', 'Reject')],
   ...variants([`${D}/2/proposals/1/read?text=1`], [`${D}/2/proposals/1/history?at=1`], [`${D}/2/proposals/1/history?from=at-1&to=live`]),
   // Approved.
   [`${D}/4/proposals/1`, acts('Merge')],
@@ -150,7 +152,7 @@ const OPEN: PageCase[] = [
 
 /** What opens above a revision that the user is asked to review. */
 const POPOVERS: PageCase[] = [
-  [`${D}/2/proposals/1`, shows('Menu', '#navigation'), shows('More about this proposal', '#proposal-menu'), async (page) => {
+  [`${D}/2/proposals/1`, shows('Menu', '#navigation'), shows('More about this design', '#proposal-menu'), async (page) => {
     await chooseText(page, 'Compare with…')
     await expect(page.getByRole('group', { name: 'Compare with' })).toBeVisible()
   }, showChecks, showVerdict],
@@ -265,7 +267,7 @@ test('sending for review and reviewing work by keyboard', async ({ sample: { pag
   await page.goto(`${D}/3/proposals/1/write`)
   await hydrated(page)
   await editor(page).waitFor()
-  await tabTo(page, 'button', 'More about this proposal')
+  await tabTo(page, 'button', 'More about this design')
   await page.keyboard.press('Enter')
   await tabTo(page, 'button', 'Send for review')
   await page.keyboard.press('Enter')

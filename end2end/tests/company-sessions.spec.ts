@@ -31,7 +31,7 @@ test.describe('with copies on the device', () => {
     await expect(page.getByRole('link', { name: 'Continue with Acme' })).toBeVisible()
     await expect.poll(() => storedCopies(page)).toEqual([])
     await signInWithAcme(page, 'Ann')
-    await expect(page).toHaveURL(writeUrl(team, design))
+    await expect(page).toHaveURL(`/teams/${team.slug}/designs/${design.number}/write`)
   })
 
   test('a page that is open meanwhile comes back by itself, with the text that it had not sent', async ({ team, quorum, provider, servers }) => {
@@ -47,7 +47,7 @@ test.describe('with copies on the device', () => {
     await context.setOffline(false)
     await renewed
 
-    await expect(page).toHaveURL(writeUrl(team, design))
+    await expect(page).toHaveURL(`/teams/${team.slug}/designs/${design.number}/write`)
     await expect.poll(() => exportedText(page)).toBe(`${TEXT}Overnight.`)
     await saved(page)
     expect(provider.formsShown).toBe(1)

@@ -11,7 +11,7 @@ test('a mailed link leads through the first company sign-in to the proposal that
   const { proposal } = await api.createDesign('Ledger', '# Ledger\n\nEvery payment is written twice.\n')
   await api.send(proposal, rita)
   quorum.sql("update inbox set at = at - interval '3 minutes', untold_since = untold_since - interval '3 minutes'")
-  const link = await mail.take(rita, /http:\S+\/proposals\/1\/\S+/)
+  const link = await mail.take(rita, /http:\S+\/designs\/1\/\S+/)
   const revision = link.replace(/review$/, 'read?text=1')
 
   const { page } = await team.visit()

@@ -2,7 +2,7 @@
 import type { Locator } from '@playwright/test'
 import { confirmMerge, mergeDialog, openRecord, SUMMARY } from '../fixtures/merge.ts'
 import { button } from '../fixtures/points.ts'
-import { act, hydrated } from '../fixtures/proposal.ts'
+import { act, hydrated, openDetails } from '../fixtures/proposal.ts'
 import { audit, expect, test } from '../fixtures/quorum.ts'
 import { LEDGER, open } from '../fixtures/review.ts'
 
@@ -66,18 +66,15 @@ test('a design leads with its rejection', async ({ team }) => {
   const { page, email } = await team.signInAs('Ann')
   await team.restClient(email).createDesign('Ledger', LEDGER)
   await open(page, team, 'read')
-  await act(page, 'Close…')
-  const dialog = page.getByRole('dialog', { name: 'Close this proposal' })
-  await dialog.getByRole('combobox').selectOption('rejected')
+  await act(page, 'Reject…')
+  const dialog = page.getByRole('dialog', { name: 'Reject this design' })
   await dialog.getByLabel('Reason').fill('The bank keeps the ledger.')
-  await button(dialog, 'Close proposal').click()
+  await button(dialog, 'Reject').click()
   await expect(page.getByText('Rejected: The bank keeps the ledger.', { exact: true })).toBeVisible()
   await page.goto(`/teams/${team.slug}/designs/1`)
-  await expect(page.getByRole('region', { name: 'Decision', exact: true })).toContainText(/Rejected.*by Ann.*The bank keeps the ledger\./)
-  await expect(page.locator('.design-state')).toHaveText('Rejected')
-  await page.setViewportSize({ width: 375, height: 800 })
-  await expect(page.locator('.design-state > .badge')).toBeInViewport({ ratio: 0.99 })
-  await expect(page.locator('.text-choice')).toHaveText('Latest')
-  await expect(page.getByRole('link', { name: 'Comments', exact: true })).toBeVisible()
-  await expect(page.getByRole('article', { name: 'Proposed text' })).toContainText('Ledger')
+  await hydrated(page)
+  await expect(page.getByText('Rejected: The bank keeps the ledger.', { exact: true })).toBeVisible()
+  await expect(page.locator('.bar-status')).toHaveText('Rejected')
+  await expect(page.getByRole('article', { name: 'Text' })).toContainText('Ledger')
+  await expect((await openDetails(page)).getByRole('region', { name: 'Decision' })).toContainText(/Rejected.*by Ann.*The bank keeps the ledger\./)
 })

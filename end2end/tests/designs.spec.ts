@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test'
 import { expect, test } from '../fixtures/quorum.ts'
 import { rows } from '../fixtures/design-list.ts'
-import { editor, exportedText, hydrated, importDesign, saved, status, typeAtEnd } from '../fixtures/proposal.ts'
+import { bar, editor, exportedText, hydrated, importDesign, openDetails, saved, status, typeAtEnd } from '../fixtures/proposal.ts'
 import type { Design, RestClient } from '../fixtures/program.ts'
 
 /** Rejected requests show up as console errors. */
@@ -14,9 +14,9 @@ test('a design is created from a template with its own title', async ({ team }) 
   await hydrated(page)
   await page.getByLabel('Title').fill('One queue less')
   await page.getByRole('radio', { name: /Decision record/ }).check()
-  await page.getByRole('checkbox', { name: /^Restricted/ }).check()
-  await page.getByRole('button', { name: 'Create design' }).click()
-  await page.waitForURL(/\/designs\/1\/proposals\/1\/write$/)
+  await page.getByRole('switch', { name: /^Restricted/ }).check()
+  await page.getByRole('button', { name: 'Create' }).click()
+  await page.waitForURL(/\/designs\/1\/write$/)
   await expect(editor(page)).toContainText('One queue less')
   await expect(editor(page)).toContainText('Context')
   await expect(editor(page)).toBeFocused()
@@ -40,10 +40,10 @@ test('a design is imported unchanged by paste, file and drop', async ({ team }) 
   const pasted = '---\ntitle: From the front matter\n---\n\n# A heading\n\nPasted.\n'
   await page.goto(`/teams/${team.slug}/designs/new`)
   await hydrated(page)
-  await page.getByRole('link', { name: /Markdown/ }).click()
+  await page.getByRole('button', { name: 'Import a file or folder…' }).click()
   await page.getByLabel('Or paste the text').fill(pasted)
   await page.getByRole('button', { name: 'Import' }).click()
-  await page.waitForURL(/\/designs\/1\/proposals\/1\/write$/)
+  await page.waitForURL(/\/designs\/1\/write$/)
   await expect(page.getByRole('heading', { level: 1, name: 'From the front matter' })).toBeVisible()
   expect(await exported()).toBe(pasted)
 
@@ -64,12 +64,12 @@ test('a design is imported unchanged by paste, file and drop', async ({ team }) 
   await expect(page.getByRole('status').filter({ hasText: 'dropped.md' })).toBeVisible()
   await page.getByLabel(/^Title/).fill('A title of my own')
   await page.getByRole('button', { name: 'Import' }).click()
-  await page.waitForURL(/\/designs\/3\/proposals\/1\/write$/)
+  await page.waitForURL(/\/designs\/3\/write$/)
   await expect(page.getByRole('heading', { level: 1, name: 'A title of my own' })).toBeVisible()
   expect(await exported()).toBe(dropped)
 })
 
-test('a proposed design opens at its proposal, an accepted one at its accepted text, and each page names its design', async ({ team }) => {
+test('a draft opens in its editor, an accepted design at its accepted text, and each page names its design', async ({ team }) => {
   const ann = await team.signInAs('Ann')
   const api = team.restClient(ann.email)
   await api.createDesign('Proposed', '# Proposed\n')
@@ -77,7 +77,7 @@ test('a proposed design opens at its proposal, an accepted one at its accepted t
   const { page } = ann
   // A narrower bar leaves out the team.
   await page.setViewportSize({ width: 1500, height: 800 })
-  for (const [title, address] of [['Proposed', /\/designs\/1\/proposals\/1\/write$/], ['Decided', /\/designs\/2$/]] as const) {
+  for (const [title, address] of [['Proposed', /\/designs\/1\/write$/], ['Decided', /\/designs\/2$/]] as const) {
     await page.goto(`/teams/${team.slug}`)
     await hydrated(page)
     await rows(page).getByRole('link', { name: title, exact: true }).click()
@@ -94,39 +94,37 @@ test('a design is renamed in place, archived, restored, and deleted unless it ha
   team.allowErrors(REJECTED)
   const { page, email } = await team.signInAs('Ada Admin', 'admin')
   const api = team.restClient(email)
-  await api.createDesign('Befor', '# Befor\n')
+  await api.createDesign('Befor', '# Another heading\n')
   await createMergedDesign(api, team.restClient(team.addMember('Rita', 'commenter')), 'Decided', '# Decided\n')
   await page.goto(`/teams/${team.slug}/designs/1`)
   await hydrated(page)
-  await rename(page, ' '.repeat(5))
-  await expect(page.getByRole('alert')).toContainText('Enter a title.')
-  await page.keyboard.press('Escape')
-  await expect(page.getByRole('heading', { level: 1, name: 'Befor', exact: true })).toBeVisible()
-  await rename(page, 'Before')
-  await expect(page.getByRole('heading', { level: 1, name: 'Before', exact: true })).toBeVisible()
-  await expect(page).toHaveTitle(/D-1 Before/)
-  await page.locator('.text-choice').click()
-  await page.getByRole('link', { name: 'History' }).click()
+  const title = bar(page).getByRole('heading', { level: 1 })
+  for (const [typed, key] of [['Nothing', 'Escape'], [' ', 'Enter'], ['Before', 'Enter']] as const) {
+    await title.click()
+    await expect(page.getByRole('textbox', { name: 'Title' })).toBeFocused()
+    await page.keyboard.type(typed)
+    await page.keyboard.press(key)
+    await expect(title).toHaveText(typed === 'Before' ? 'Before' : 'Befor')
+    await expect(title).toBeFocused()
+  }
+  await expect(page).toHaveTitle(/Before · D-1/)
+  await (await openDetails(page)).getByRole('link', { name: 'Activity' }).click()
   await expect(page.getByRole('main').getByRole('listitem')).toHaveText([/Ada Admin renamed it from “Befor” to “Before”/, /Ada Admin \(via command line\) imported it as “Befor”/])
 
-  await page.goto(`/teams/${team.slug}/designs/1`)
-  await hydrated(page)
-  await chooseFromMenu(page, 'Archive')
-  await expect(page.getByText('This design is archived. It is read-only and hidden from lists.')).toBeVisible()
-  await expect(page.getByRole('button', { name: 'Propose a change' })).toHaveCount(0)
+  await page.goto(`/teams/${team.slug}/designs/1?details=open`)
+  const details = page.getByRole('complementary', { name: 'Details' })
+  await details.getByRole('button', { name: 'Archive' }).click()
+  await expect(page.getByText('The design is archived and read-only.')).toBeVisible()
   await page.goto(`/teams/${team.slug}`)
   await hydrated(page)
   await expect(rows(page)).toHaveText([/Decided/])
   await page.getByRole('link', { name: 'Archived' }).click()
   await expect(rows(page)).toHaveText([/Before.*Archived/])
   await rows(page).getByRole('link', { name: 'Before' }).click()
-  await page.waitForURL(/\/designs\/1$/)
-  await chooseFromMenu(page, 'Unarchive')
-  await expect(page.getByText('This design is archived')).toHaveCount(0)
-
-  await page.reload()
-  await hydrated(page)
-  await chooseFromMenu(page, 'Delete…')
+  await (await openDetails(page)).getByRole('button', { name: 'Unarchive' }).click()
+  await expect(page.getByText('The design is archived')).toHaveCount(0)
+  await expect(details.getByRole('button', { name: 'Archive', exact: true })).toBeVisible()
+  await details.getByRole('button', { name: 'Delete…' }).click()
   const dialog = page.getByRole('dialog', { name: 'Delete this design' })
   await dialog.getByRole('textbox').fill('before')
   await dialog.getByRole('button', { name: 'Delete permanently' }).click()
@@ -139,7 +137,11 @@ test('a design is renamed in place, archived, restored, and deleted unless it ha
   await page.goto(`/teams/${team.slug}/designs/2`)
   await hydrated(page)
   await page.getByRole('button', { name: 'More about this design' }).click()
-  await expect(page.getByRole('group', { name: 'More about this design' }).getByRole('button')).toHaveText(['Rename…', 'Change state…', 'Set re-check date…', 'Archive', 'Move to another team…'])
+  await expect(page.getByRole('group', { name: 'More about this design' }).getByRole('button')).toHaveText(['Rename', 'Change state…', 'Set re-check date…', 'Archive', 'Move to another team…'])
+  await page.getByRole('button', { name: 'Rename' }).click()
+  await page.getByRole('textbox', { name: 'Title' }).fill('Settled')
+  await page.keyboard.press('Tab')
+  await expect(page).toHaveTitle(/D-2 Settled/)
 })
 
 test('a change to an accepted design is proposed, closed with a reason and reopened', async ({ team }) => {
@@ -247,12 +249,6 @@ test('a superseded design and its successor link to each other, and the successo
 async function chooseFromMenu (page: Page, words: string): Promise<void> {
   await page.getByRole('button', { name: 'More about this design' }).click()
   await page.getByRole('group', { name: 'More about this design' }).getByRole('button', { name: words, exact: true }).click()
-}
-
-async function rename (page: Page, title: string): Promise<void> {
-  await chooseFromMenu(page, 'Rename…')
-  await page.getByRole('textbox', { name: 'Title' }).fill(title)
-  await page.getByRole('button', { name: 'Rename', exact: true }).click()
 }
 
 /** Creates a design and merges its first proposal. */

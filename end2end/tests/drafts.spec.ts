@@ -44,7 +44,8 @@ test('draft comments are private until the review is submitted', async ({ team }
 
   await ann.page.goto(read)
   await hydrated(ann.page)
-  await expect(ann.page.getByRole('button', { name: 'No open comments' })).toBeVisible()
+  await expect(ann.page.getByRole('button', { name: 'Comment on the whole text' })).toBeVisible()
+  await expect(ann.page.locator('#threads .thread')).toHaveCount(0)
 
   // The comments give the reasons, so no summary is required.
   const form = await openVerdict(page)

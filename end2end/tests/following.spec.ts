@@ -50,7 +50,7 @@ test('a person is followed until you stop or they leave', async ({ team }) => {
   })
 
   await test.step('a person outside the text is shown as elsewhere, and following ends when they leave', async () => {
-    await bar(ben.page).getByRole('button', { name: /^Text:/ }).focus()
+    await bar(ben.page).getByRole('button', { name: 'More about this design' }).focus()
     await expect(ann.page.locator('.cm-other-caret')).toHaveCount(0)
     await avatar(ann.page, 'Ben').click()
     await expect(ann.page.getByText('Ben, not in the text right now')).toBeVisible()

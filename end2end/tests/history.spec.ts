@@ -30,7 +30,7 @@ test('two people write, view the history, compare, restore and undo the restore'
   await timeline.getByRole('button', { name: 'Compare', exact: true }).press('Enter')
   const comparison = ann.page.getByRole('region', { name: 'Comparison' })
   await expect(comparison.locator('.diff ins').first()).toContainText('Ann was here.')
-  await expect(ann.page).toHaveURL(/history\?(?=.*from=1)(?=.*to=live)/)
+  await expect(ann.page).toHaveURL(/timeline\?(?=.*from=1)(?=.*to=live)/)
   await comparison.getByRole('link', { name: 'Source' }).click()
   await expect(comparison.locator('.source-diff')).toContainText('Bo was here.')
 

@@ -38,7 +38,7 @@ test('turns are marked as done by keyboard, one after another, and that can be u
   await page.keyboard.press('u')
   await expect(page).toHaveTitle(/^\(1\) Home/)
   await entry(page, 'Needs you', 'Ledger').press('Enter')
-  await page.waitForURL(/\/proposals\/1\/read\?text=1$/)
+  await page.waitForURL(/\/designs\/\d+\/read\?text=1$/)
 })
 
 test('a stuck review is nudged, and its row moves to Ready when the reviewer approves', async ({ team, quorum }) => {

@@ -113,7 +113,7 @@ test('an invalid file is rejected with a reason, and the form keeps its input', 
   await page.getByRole('button', { name: 'Remove file' }).click()
   await expect(page.getByLabel('Or paste the text')).toHaveValue('# Pasted before\n')
   await page.getByRole('button', { name: 'Import' }).click()
-  await page.waitForURL(/\/designs\/1\/proposals\/1\/write$/)
+  await page.waitForURL(/\/designs\/1\/write$/)
   await expect(page.getByRole('heading', { level: 1, name: 'My title' })).toBeVisible()
   await expect(editor(page)).toContainText('Pasted before')
 })

@@ -79,8 +79,8 @@ async function createDesign ({ page, keyboard }: Typist): Promise<void> {
   await expect(page.getByRole('radio', { name: /Blank/ })).not.toBeChecked()
   await keyboard.checkFocus()
   await audit(page)
-  await keyboard.press(page.getByRole('button', { name: 'Create design' }))
-  await page.waitForURL(/\/proposals\/1\/write$/)
+  await keyboard.press(page.getByRole('button', { name: 'Create' }))
+  await page.waitForURL(/\/designs\/\d+\/write$/)
   await expect(page.locator('.cm-content[contenteditable="true"]')).toBeVisible()
 }
 
@@ -237,5 +237,5 @@ async function openFromHome ({ page, keyboard }: Typist, what: RegExp): Promise<
   await keyboard.checkFocus()
   await audit(page)
   await keyboard.keys('Enter')
-  await page.waitForURL(/\/proposals\/1\//)
+  await page.waitForURL(/\/designs\/\d+\//)
 }

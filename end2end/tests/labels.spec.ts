@@ -1,6 +1,6 @@
 // Labels: adding one, filtering by it and giving it merge rules.
 import { audit, expect, test } from '../fixtures/quorum.ts'
-import { hydrated } from '../fixtures/proposal.ts'
+import { hydrated, openDetails } from '../fixtures/proposal.ts'
 
 test('a label filters designs and applies its merge rules', async ({ team }) => {
   const [ed, ada] = [await team.signInAs('Ed'), await team.signInAs('Ada Admin', 'admin')]
@@ -8,7 +8,7 @@ test('a label filters designs and applies its merge rules', async ({ team }) => 
   for (const title of ['Ledger', 'Cache']) await api.createDesign(title, `# ${title}\n`)
   await ed.page.goto(`/teams/${team.slug}/designs/1`)
   await hydrated(ed.page)
-  await ed.page.getByRole('link', { name: 'Details' }).click()
+  await openDetails(ed.page)
   const labels = ed.page.getByRole('region', { name: 'Labels' })
   await labels.getByText('Edit labels').click()
   await labels.getByLabel(/^Labels/).fill('billing')

@@ -108,7 +108,7 @@ test('on a small laptop the text begins within 200 px of the top, plus the reque
 })
 
 async function expectState(page: Page, [address, text, mode, filled]: State): Promise<void> {
-  await expect.poll(() => page.url().split('/proposals/1/')[1]).toBe(address)
+  await expect.poll(() => page.url().split(/\/designs\/1\/(?:proposals\/1\/)?/)[1]).toBe(address)
   await expect(bar(page).getByRole('button', { name: `Text: ${text}` })).toBeVisible()
   await expect(bar(page).locator('.segments [aria-current]')).toHaveText(mode)
   await expect(page.locator('.button.primary:visible')).toHaveText(filled ? [filled] : [])

@@ -29,7 +29,7 @@ test('@ completes a person, who appears as a mention and is notified when the te
   await expect(zoe.page.getByText('mentioned you')).toHaveCount(0)
   await api.send(proposal, team.addMember('Ben', 'commenter'))
   await zoe.page.getByRole('link', { name: 'Ann mentioned you in revision 1' }).click()
-  await zoe.page.waitForURL('**/proposals/1/read')
+  await zoe.page.waitForURL('**/designs/*/read')
   const mention = zoe.page.locator('.prose a.mention')
   await expect(mention).toHaveText('@Zoë Zimmer')
   await mention.click()
@@ -82,7 +82,7 @@ test('a design completes by number or title, shows its state and is a link in th
   await expect(page.getByRole('tooltip')).toContainText('Ledger of payments')
   const opened = page.context().waitForEvent('page')
   await names.last().click({ modifiers: ['Control'] })
-  expect(new URL((await opened).url()).pathname).toBe(`/teams/${team.slug}/designs/2`)
+  expect(new URL((await opened).url()).pathname).toMatch(new RegExp(`^/teams/${team.slug}/designs/2\\b`))
 })
 
 test('a design link shows its card on hover, on focus and in a comment, which completes a person by name', async ({ team }) => {
@@ -106,7 +106,7 @@ test('a design link shows its card on hover, on focus and in a comment, which co
   await page.keyboard.press('Escape')
   await expect(card).toBeHidden()
   await page.mouse.move(0, 0)
-  await page.getByRole('button', { name: 'More about this proposal' }).focus()
+  await page.getByRole('button', { name: 'More about this design' }).focus()
   await tabTo(page, link)
   await expect(card).toBeVisible()
   await expect(link).toHaveAccessibleDescription(/Ledger.*Owner: Ann/)
@@ -146,7 +146,7 @@ test('the first tap shows the card and the second follows the link', async ({ te
   await expect(page.getByRole('tooltip')).toContainText('Tap again to go there.')
   expect(new URL(page.url()).pathname).toMatch(/\/read$/)
   await link.tap()
-  await page.waitForURL('**/designs/1')
+  await page.waitForURL(/\/designs\/1\b/)
   await phone.close()
 })
 
@@ -186,12 +186,11 @@ test('a design lists the designs that mention it', async ({ team }) => {
   const { page } = ann
   await page.goto(`/teams/${team.slug}/designs/1?details=open`)
   await hydrated(page)
-  await expect(page.getByText('Linked from 1 design')).toBeVisible()
   const list = page.getByRole('region', { name: 'Linked from' })
   await expect(list.getByRole('listitem')).toHaveText([/D-2.*Cache.*not accepted yet/])
   await list.getByRole('link', { name: 'Cache' }).click()
-  await page.waitForURL('**/designs/2')
-  await expect(page.getByRole('heading', { name: 'Cache' })).toBeVisible()
+  await page.waitForURL('**/designs/2/write')
+  await expect(page.getByRole('heading', { name: 'Cache', level: 1 })).toBeVisible()
   await expect(page.getByText('Linked from')).toHaveCount(0)
 })
 

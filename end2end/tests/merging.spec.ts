@@ -38,5 +38,5 @@ test('a merge leaves out later edits and arrives in another proposal that change
   await expect(rita.page.getByText('One passage conflicts with the accepted text.').filter({ visible: true })).toBeVisible()
   await expect(rita.page.getByText('The approval from Rita does not cover the current text.')).toBeVisible()
   await hydrated(rita.page)
-  await expect(rita.page).toHaveTitle(/Three times · D-1 P-2/)
+  await expect(rita.page).toHaveTitle(/Three times · D-1/)
 })

@@ -6,7 +6,7 @@ import { bar, editor, hydrated } from '../fixtures/proposal.ts'
 test('a new page is announced and focused, also when going back', async ({ team }) => {
   const { page } = await openAsAnn(team, '')
   await page.getByRole('main').getByRole('link', { name: 'Ledger' }).press('Enter')
-  await expect(announcements(page)).toHaveText([/^Ledger · D-1 P-1 /])
+  await expect(announcements(page)).toHaveText([/^Ledger · D-1 /])
   await expect(page.locator('#content')).toBeFocused()
   await page.keyboard.press('Tab')
   await expect(bar(page).getByRole('button', { name: 'Menu' })).toBeFocused()

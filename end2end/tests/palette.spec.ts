@@ -37,7 +37,7 @@ test('the palette finds designs and people, works offline and forgets its choice
     await retype(page, 'everything once')
     await expect(selected(palette)).toContainText('Everything, once.')
     await page.keyboard.press('Enter')
-    await page.waitForURL(`**/teams/${team.slug}/designs/1/proposals/1/read#found=Everything+once&near=Everything+once`)
+    await page.waitForURL(`**/teams/${team.slug}/designs/1/read#found=Everything+once&near=Everything+once`)
     await expect(page.locator('.prose p', { hasText: 'Everything, once.' })).toBeInViewport()
     await expect(palette).toBeHidden()
 
@@ -152,8 +152,8 @@ test('the palette runs the current page’s actions, even before it has loaded',
     await hydrated(page)
     await page.locator('.cm-content[contenteditable="true"]').waitFor()
     await page.keyboard.press('Control+k')
-    await page.keyboard.type('close…')
-    await expect(selected(palette)).toHaveText(/^Close…/)
+    await page.keyboard.type('reject…')
+    await expect(selected(palette)).toHaveText(/^Reject…/)
     await retype(page, 'sfr')
     await expect(selected(palette)).toHaveText('Send for review')
     await page.keyboard.press('Enter')
@@ -213,7 +213,7 @@ test('the palette finds every action of the bar', async ({ team }) => {
 
   await page.keyboard.press('Control+k')
   const texts = ['Latest', 'Accepted text', 'Source', 'Architecture', 'History']
-  for (const name of [...texts, 'Edit', 'Merge', 'Send again', 'Hold the text', 'Export as Markdown', 'Export as imported', 'Close…']) await find(name)
+  for (const name of [...texts, 'Edit', 'Merge', 'Send again', 'Hold the text', 'Export as Markdown', 'Close…']) await find(name)
   await page.keyboard.press('Escape')
 
   await run('Changes from the accepted text')
@@ -245,7 +245,7 @@ test('shortcuts move between pages and through lists, are listed and can be turn
   await press(page, 'k')
   await expect(page.getByRole('main').getByRole('link', { name: 'Second' })).toBeFocused()
   await press(page, 'j', 'Enter')
-  await page.waitForURL('**/designs/1/proposals/1/write')
+  await page.waitForURL('**/designs/1/write')
   await press(page, 'g', 'i')
   await page.waitForURL((at) => at.pathname === '/')
 

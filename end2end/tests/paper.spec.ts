@@ -19,8 +19,7 @@ test('print shows the text and its URLs, without controls and notes', async ({ t
     await page.emulateMedia({ media: 'print' })
     await expect(page.locator('.prose')).toBeVisible()
     for (const hidden of ['.navigation', '#outline', '#threads', '.review-bar .segments']) await expect(page.locator(hidden)).toBeHidden()
-    // The text's menu stays as a label that says which text this is.
-    await expect(page.getByRole('button').filter({ visible: true })).toHaveText(['Text: Latest'])
+    await expect(page.getByRole('button').filter({ visible: true })).toHaveCount(0)
   })
 
   await test.step('print shows URLs after links unless the link text is the URL, and hides notes for writers', async () => {

@@ -86,7 +86,7 @@ test('a picture is read, commented on and removed', async ({ team }) => {
     await expect(dialog).toHaveCount(0)
     await page.emulateMedia({ media: 'print' })
     await expect(picture).toBeVisible()
-    await expect(page.getByRole('button').filter({ visible: true })).toHaveText(['Text: Latest'])
+    await expect(page.getByRole('button').filter({ visible: true })).toHaveCount(0)
     await page.emulateMedia({ media: null })
 
     const cora = await team.signInAs('Cora', 'viewer')

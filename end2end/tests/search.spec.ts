@@ -25,7 +25,7 @@ test('a word leads to its passage and to its thread, before and after the merge'
   await hydrated(page)
   await expect(page.locator('.snippet mark')).toHaveText(['Redis', 'Redis'])
   await page.getByRole('link', { name: `Comment: ${OBJECTION}` }).click()
-  await expect(page).toHaveURL(/\/proposals\/1/)
+  await expect(page).toHaveURL(/\/designs\/\d+/)
   await expect(comment).toBeInViewport()
 
   await team.restClient(team.addMember('Rita', 'commenter')).review(proposal, 1, 'approve')

@@ -13,7 +13,7 @@ test('two people write a proposal, two others review it, it is merged and surviv
   // 1. The author creates a design from a template.
   await createDesign(author.page, team.slug, 'Ledger of payments')
   const link = author.page.url()
-  await typeAtEnd(author.page, '# Ledger\n\nEvery payment is written twice.\n')
+  await typeAtEnd(author.page, 'Every payment is written twice.\n')
   await saved(author.page)
 
   // 2. A second author joins; each sees what the other writes.
@@ -35,7 +35,7 @@ test('two people write a proposal, two others review it, it is merged and surviv
   await hydrated(reviewer.page)
   await expect(reviewer.page).toHaveTitle(/\(1\)/)
   await reviewer.page.getByRole('link', { name: /asked you to review revision 1/ }).click()
-  await reviewer.page.waitForURL(/\/proposals\/1\/read\?text=1$/)
+  await reviewer.page.waitForURL(/\/designs\/\d+\/read\?text=1$/)
   await expect(reviewer.page.locator('.prose')).toContainText('The ledger has one replica.')
   await comment(reviewer.page, 'one replica', 'What happens when it is lost?', { blocking: true })
   await chooseMode(reviewer.page, 'Suggest')

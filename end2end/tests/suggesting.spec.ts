@@ -148,7 +148,7 @@ test('a reloaded page stays in suggesting mode', async ({ team }) => {
   await page.locator('.cm-content[contenteditable="true"]').waitFor()
   await chooseMode(page, 'Suggest')
   await chooseText(page, 'History')
-  await page.waitForURL(/\/history$/)
+  await page.waitForURL(/\/timeline$/)
   await page.goBack()
   await page.reload()
   await hydrated(page)

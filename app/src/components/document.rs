@@ -7,3 +7,4 @@ pub mod outline;
 pub mod position;
 pub mod status_line;
 pub mod text_event;
+pub mod title;

@@ -23,6 +23,14 @@ pub fn proposal(team: &str, design: i32, number: i32, view: &str) -> String {
     format!("/teams/{team}/designs/{design}/proposals/{number}{}{view}", if view.is_empty() { "" } else { "/" })
 }
 
+/// A view of a design's first proposal while that is simply the design. Its history is `timeline`, because `history` is the design's.
+pub fn draft(team: &str, number: i32, view: &str) -> String {
+    match view.strip_prefix("history") {
+        Some(query) => format!("/teams/{team}/designs/{number}/timeline{query}"),
+        None => format!("/teams/{team}/designs/{number}{}{view}", if view.is_empty() { "" } else { "/" }),
+    }
+}
+
 /// A comparison of two of a proposal's texts.
 pub fn comparison(team: &str, design: i32, number: i32, from: &str, to: &str) -> String {
     format!("{}?from={from}&to={to}", proposal(team, design, number, "review"))
@@ -79,6 +87,11 @@ pub fn rules(team: &str) -> String {
 
 pub fn integrations(team: &str) -> String {
     format!("/teams/{team}/integrations")
+}
+
+/// The editor of a team's template. With `new` as the key, it adds one.
+pub fn template(team: &str, key: &str) -> String {
+    format!("/teams/{team}/settings/templates/{key}")
 }
 
 /// A section of the team settings, such as `general` or `merging`.

@@ -11,13 +11,11 @@ use std::sync::Arc;
 use leptos::prelude::*;
 use leptos::wasm_split::wasm_split;
 use leptos_router::ChooseView;
-use leptos_router::hooks::use_params_map;
 
-use super::proposal_parts::{preload_architecture, preload_history_view, preload_review};
+use super::proposal_parts::{preload_accepted_page, preload_architecture, preload_history_view, preload_review};
 use crate::backend::RequestContext;
 use crate::components::{Loaded, or_error};
 use crate::pages;
-use crate::shell::EDITOR;
 
 type LocalFuture<T> = Pin<Box<dyn Future<Output = T>>>;
 
@@ -84,7 +82,8 @@ parts! {
         RULES: rules, preload_rules => pages::people::RulesRoute,
         MERGING: merging, preload_merging => pages::people::team_settings::MergingSettings,
         LABELS: labels, preload_labels => pages::people::team_settings::LabelSettings,
-        PRACTICES: practices, preload_practices => pages::people::team_settings::PracticeSettings,
+        TEMPLATES: templates, preload_templates => pages::people::team_settings::TemplateSettings,
+        TEMPLATE: template, preload_template => pages::people::team_settings::TemplateRoute,
         DEVICES: devices, preload_devices => pages::people::team_settings::DeviceSettings,
         ACCESS: access, preload_access => pages::people::team_settings::AccessSettings,
         TIME_ZONE: time_zone, preload_time_zone => pages::people::team_settings::TimeZoneSettings,
@@ -94,8 +93,7 @@ parts! {
         IMPORT: import, preload_import => pages::library::import::ImportRoute,
         FILE: file, preload_file => pages::library::file::FileRoute,
         DECISION_LOG: decision_log, preload_decision_log => pages::review::decision_log::DecisionLog,
-        NEW_DESIGN: new_design, preload_new_design => pages::library::new_design::NewDesignRoute,
-        DESIGN: design, preload_design => pages::library::design::DesignRoute,
+        NEW_DESIGN: new_design, preload_new_design => pages::library::team::NewDesignRoute,
         HISTORY: history, preload_history => pages::library::history::DesignHistory,
         DECISION: decision, preload_decision => pages::review::decision::DecisionRoute,
         MAP: map, preload_map => pages::library::map::MapRoute,
@@ -103,40 +101,32 @@ parts! {
     }
 }
 
-/// Declared separately because reading, the architecture and the history have their own chunks.
-pub const PROPOSAL: LazyPage = LazyPage { part: "proposal", load: || Box::pin(proposal()), preload: || Box::pin(preload_proposal_page()) };
+/// Declared separately because the accepted text, reading, the architecture and the history have their own chunks.
+pub const DOCUMENT: LazyPage = LazyPage { part: "proposal", load: || Box::pin(proposal()), preload: || Box::pin(preload_document()) };
 
-async fn preload_proposal_page() {
-    let part = view_chunk();
+async fn preload_document() {
     drop(preload_proposal().await);
-    // Hydration cannot wait for a chunk, so the open view's chunk must be loaded first.
-    match part {
-        Some("architecture") => drop(preload_architecture().await),
-        Some("history") => drop(preload_history_view().await),
-        _ => {}
-    }
-    if part.is_some_and(|part| part != EDITOR) {
-        drop(preload_review().await);
+    // Hydration cannot wait for a chunk, so the chunks of what the server has rendered must be loaded first.
+    for chunk in rendered_chunks().unwrap_or_default().split(' ') {
+        match chunk {
+            "library" => drop(preload_accepted_page().await),
+            "review" => drop(preload_review().await),
+            "architecture" => drop(preload_architecture().await),
+            "history" => drop(preload_history_view().await),
+            _ => {}
+        }
     }
 }
 
-/// Returns the chunk of the view that the URL names.
-fn view_chunk() -> Option<&'static str> {
-    match use_params_map().with_untracked(|params| params.get("state")).as_deref() {
-        None | Some("" | "read" | "review") => Some("review"),
-        Some("architecture") => Some("architecture"),
-        Some("history") => Some("history"),
-        Some("write") => Some(EDITOR),
-        Some(_) => None,
-    }
+/// The address does not tell whether a design is merged, so the page names its chunks.
+fn rendered_chunks() -> Option<String> {
+    let page = cfg!(target_arch = "wasm32").then(document)?;
+    page.query_selector("main[data-chunks]").ok()??.get_attribute("data-chunks")
 }
 
 #[wasm_split(proposal, wasm_split_path = leptos::wasm_split, preload(preload_proposal), fallible)]
 fn proposal() -> Loaded<AnyView> {
-    if let Some(part) = view_chunk() {
-        add_preload_headers(part);
-    }
-    Ok(pages::writing::proposal::ProposalRoute().into_any())
+    Ok(pages::writing::proposal::route::DocumentRoute().into_any())
 }
 
 /// On the server, adds preload headers for a chunk.

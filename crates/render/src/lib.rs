@@ -33,6 +33,7 @@ mod merge;
 mod model_difference;
 mod outline;
 mod plain;
+mod prompt;
 mod pull_request;
 mod raw;
 mod references;
@@ -57,6 +58,7 @@ pub use merge::{MergedText, TextConflict};
 pub use model_difference::ModelDifference;
 pub use outline::OutlineSection;
 pub use plain::strip_markup;
+pub use prompt::without_prompts;
 pub use pull_request::named_designs;
 pub use references::References;
 pub use targets::Targets;
@@ -180,6 +182,11 @@ pub fn heading_at(markdown: &str, at: usize) -> Option<(String, String)> {
 /// Returns the front matter's `title`, or else the first heading that can serve as a title.
 pub fn proposed_title(markdown: &str) -> Option<String> {
     title::proposed(markdown)
+}
+
+/// Returns the words of the text's first heading, or `None` if that heading is not of level 1.
+pub fn title_heading(markdown: &str) -> Option<String> {
+    title::heading(markdown)
 }
 
 /// Renders the diff between two texts.

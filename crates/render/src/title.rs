@@ -17,6 +17,14 @@ pub fn proposed(text: &str) -> Option<String> {
     Some(title.chars().take(MAX_TITLE_CHARS).collect())
 }
 
+/// Returns the words of the text's first heading, or `None` if that heading is not of level 1.
+pub fn heading(text: &str) -> Option<String> {
+    let mut events = Events::new(text).map(|(event, _)| event).skip_while(|event| !matches!(event, Event::Start(Tag::Heading { .. })));
+    let Event::Start(Tag::Heading { level: HeadingLevel::H1, .. }) = events.next()? else { return None };
+    let inside: Vec<Event<'_>> = events.take_while(|event| !matches!(event, Event::End(TagEnd::Heading(_)))).collect();
+    Some(inside.iter().filter_map(|event| plain_text(event)).collect())
+}
+
 fn first_heading(text: &str) -> Option<String> {
     let (mut heading, mut fallback) = (None, None);
     for (event, span) in Events::new(text) {

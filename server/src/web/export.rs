@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use api::designs::GetDesign;
 use api::proposals::GetProposal;
 use axum::extract::{Path, Query, State};
 use axum::response::{IntoResponse, Response};
@@ -22,7 +23,7 @@ pub fn routes() -> Router<AppState> {
     Router::new()
         .route("/operator/events.csv", get(events::download))
         .route("/teams/{team}/export.zip", get(zip::download))
-        .route("/teams/{team}/designs/{number}/export", get(export_accepted))
+        .route("/teams/{team}/designs/{number}/export", get(export_design))
         .route("/teams/{team}/designs/{number}/proposals/{proposal}/export", get(export_live))
 }
 
@@ -38,13 +39,19 @@ impl ExportQuery {
     }
 }
 
-async fn export_accepted(
+/// Until the first merge, a design's text is its first proposal's.
+async fn export_design(
     State(service): State<Service>,
     Extension(context): Extension<Arc<BrowserRequest>>,
     Path((team, number)): Path<(String, i32)>,
     Query(query): Query<ExportQuery>,
 ) -> Result<Response, Problem> {
-    let text = service.export_accepted(context.require_caller()?, &team, number, query.as_imported()).await?;
+    let caller = context.require_caller()?;
+    let design = service.call(caller, GetDesign { team: team.clone(), number }).await?;
+    let text = match design.proposals.first().filter(|_| design.version == 0) {
+        Some(first) => service.export_proposal(caller, first.id, query.as_imported()).await?,
+        None => service.export_accepted(caller, &team, number, query.as_imported()).await?,
+    };
     Ok(download(&format!("D-{number}.md"), text))
 }
 

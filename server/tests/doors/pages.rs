@@ -51,6 +51,10 @@ fn team() -> Vec<Row> {
         page("/teams/{team}/settings", Read, "shows Settings for", |ids| format!("/teams/{}/settings", ids.slug)),
         page("/teams/{team}/settings/labels", Read, "shows Settings for", |ids| format!("/teams/{}/settings/labels", ids.slug)),
         page("/teams/{team}/settings/practices", Read, "shows Settings for", |ids| format!("/teams/{}/settings/practices", ids.slug)),
+        page("/teams/{team}/settings/templates", Read, "shows Decision record", |ids| format!("/teams/{}/settings/templates", ids.slug)),
+        page("/teams/{team}/settings/templates/{template}", Read, "shows Request for comments", |ids| {
+            format!("/teams/{}/settings/templates/rfc", ids.slug)
+        }),
         page("/teams/{team}/settings/devices", Read, "shows Settings for", |ids| format!("/teams/{}/settings/devices", ids.slug)),
         page("/teams/{team}/settings/time-zone", Read, "shows counted in UTC", |ids| format!("/teams/{}/settings/time-zone", ids.slug)),
         page("/teams/{team}/settings/archive", Read, "shows Settings for", |ids| format!("/teams/{}/settings/archive", ids.slug)),
@@ -60,18 +64,15 @@ fn team() -> Vec<Row> {
         page("/teams/{team}/import", Read, "shows Import an archive", |ids| format!("/teams/{}/import", ids.slug)),
         page("/teams/{team}/files/{*path}", Read, "shows docs/a.md", |ids| format!("/teams/{}/files/docs/a.md", ids.slug)),
         page("/teams/{team}/map", Read, "shows kestrel-store", |ids| format!("/teams/{}/map", ids.slug)),
-        // The form shows no team data. Submitting it requires write permission.
-        page("/teams/{team}/designs/new", Account, "shows New design", |ids| format!("/teams/{}/designs/new", ids.slug)),
+        // Submitting the dialog requires write permission.
+        page("/teams/{team}/designs/new", Read, "shows New design", |ids| format!("/teams/{}/designs/new", ids.slug)),
         page("/teams/{team}/designs/{number}", Read, "shows It forgets.", |ids| format!("/teams/{}/designs/2", ids.slug)),
         page("/teams/{team}/designs/{number}/history", Read, "shows ada", |ids| format!("/teams/{}/designs/1/history", ids.slug)),
         page("/teams/{team}/designs/{number}/decisions/{version}", Read, "shows It forgets.", |ids| {
             format!("/teams/{}/designs/2/decisions/1", ids.slug)
         }),
-        page("/teams/{team}/designs/{number}/proposals/{proposal}", Read, "shows written twice", |ids| {
+        page("/teams/{team}/designs/{number}/{*view}", Read, "shows written twice", |ids| {
             format!("/teams/{}/designs/1/proposals/1", ids.slug)
-        }),
-        page("/teams/{team}/designs/{number}/proposals/{proposal}/{state}", Read, "shows Kestrel ledger", |ids| {
-            format!("/teams/{}/designs/1/proposals/1/review", ids.slug)
         }),
     ]
 }

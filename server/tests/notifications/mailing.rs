@@ -95,7 +95,7 @@ async fn a_turn_is_emailed_after_two_minutes_with_a_link(db: PgPool) {
     let mail = fixture.next_email().await;
     assert_eq!(mail.to, "bo@example.org");
     assert_eq!(header(&mail, "Subject"), "D-1 Ledger: ada asked you to review revision 1");
-    let link = format!("{}/teams/payments/designs/1/proposals/1/review", fixture.server.url);
+    let link = format!("{}/teams/payments/designs/1/review", fixture.server.url);
     assert!(mail.text.contains(&format!("ada asked you to review revision 1:\r\n{link}\r\n")), "{}", mail.text);
     assert!(mail.text.contains(&format!("<a href=\"{link}\"><strong>D-1 Ledger · Team payments</strong></a>")), "{}", mail.text);
     assert_eq!(fixture.send_due_after(60).await, 0, "once");

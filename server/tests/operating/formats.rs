@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use model::decision::{Decision, LeadingDecision};
 use model::design::DesignSummary;
 use model::page::Page;
+use model::practice::{AnswerChoice, Checklist};
 use model::review::ReviewBoard;
 use model::thread::Thread;
 use reqwest::Method;
@@ -21,6 +22,14 @@ use crate::operating::support::{Running, empty_database, quorum, succeed};
 /// Sessions expire, so their times move forward by the age of the kept database.
 const MAKE_SESSIONS_RECENT: &str =
     "update public.sessions set created_at = created_at + (now() - seen_at), expires_at = expires_at + (now() - seen_at), seen_at = now()";
+
+/// No kept database has a kind, so the rows are added as every release wrote them, before any migration.
+const ADD_KINDS: &str = r#"
+    update public.teams set checklists = '{"own": [{"id": "1f", "practice": "people", "high": true, "asks": "Does Legal know?", "why": "Law."}],
+        "chosen": {"api_change": ["Q601", "1f"]}}';
+    update public.designs set kind = 'api_change';
+    insert into public.answers (proposal, question, choice, reason, evidence, at)
+    select id, '1f', 'not_met', 'Not yet.', '', now() from public.proposals"#;
 
 /// What the release stored, and every later one must serve.
 #[derive(Deserialize)]
@@ -83,7 +92,7 @@ async fn load(beside: &PgPool, format: i64, folder: &Path) -> (String, Facts) {
     let url = empty_database(beside).await;
     // psql does not know the options that sqlx adds to a URL.
     let plain_url = url.split('?').next().expect("a URL");
-    let psql = ["-qX1", "-v", "ON_ERROR_STOP=1", "-d", plain_url, "-f", "dump.sql", "-c", MAKE_SESSIONS_RECENT];
+    let psql = ["-qX1", "-v", "ON_ERROR_STOP=1", "-d", plain_url, "-f", "dump.sql", "-c", MAKE_SESSIONS_RECENT, "-c", ADD_KINDS];
     succeed(Command::new("psql").current_dir(folder).args(psql)).await;
     (url, facts)
 }
@@ -109,12 +118,29 @@ async fn assert_serves(url: &str, facts: &Facts) {
         assert!(threads.iter().flat_map(|thread| &thread.comments).any(|found| found.body == comment.body), "{comment:?}");
         assert_found(&browser, facts, comment, &threads).await;
     }
+    assert_keeps_checklist(&browser, &facts.votes[0].proposal).await;
     assert_shows_decisions(url, &browser).await;
     Browser::new(&server.url, &server.url).sign_in(&facts.email, &facts.password).await.assert_ok();
     for head in &facts.heads {
         succeed(&mut quorum(url, &["audit", "verify", "--team", &head.team, "--head", &head.hash])).await;
     }
     server.child.kill().await.expect("it ends");
+}
+
+async fn list_titles(url: &str) -> Vec<String> {
+    let db = PgPool::connect(url).await.expect("a connection");
+    let all = "select designs.title || ' / ' || proposals.title from designs join proposals on design = designs.id order by proposals.id";
+    let titles: Vec<String> = sqlx::query_scalar(all).fetch_all(&db).await.expect("titles");
+    db.close().await;
+    assert!(!titles.is_empty(), "the kept database has designs");
+    titles
+}
+
+/// The design's kind is its checklist, with the team's questions and their answers.
+async fn assert_keeps_checklist(browser: &Browser, proposal: &str) {
+    let checklist: Checklist = browser.rpc("practices/checklist", &[("proposal", proposal)]).await.json();
+    let asked: Vec<_> = checklist.asked.iter().map(|one| (one.question.id.as_str(), one.stands, one.blocker().is_some())).collect();
+    assert_eq!(asked, [("Q601", None, false), ("1f", Some(AnswerChoice::NotMet), true)]);
 }
 
 /// Searches the teams for a comment, and expects a link to its thread.
@@ -200,10 +226,12 @@ async fn every_kept_database_is_opened_backed_up_restored_and_erased_from(db: Pg
     futures::future::join_all(formats.map(async |format| {
         let folder = tempfile::tempdir().expect("a folder");
         let (url, facts) = load(&db, format, folder.path()).await;
+        let titles = list_titles(&url).await;
         assert_comes_back(&db, &url, &folder.path().join("before.tar"), &facts).await;
         let plan = succeed(&mut quorum(&url, &["migrate", "--plan"])).await;
         assert!(plan.contains(&format!("The database has format {format:04}")), "a backup does not migrate: {plan}");
         assert_serves(&url, &facts).await;
+        assert_eq!(list_titles(&url).await, titles, "format {format}");
         assert_comes_back(&db, &url, &folder.path().join("after.tar"), &facts).await;
         assert_erases(&url, &facts, format).await;
     }))

@@ -102,7 +102,7 @@ async fn filters_narrow_the_list(db: PgPool) {
     let hit = &found[0]["hits"][0];
     assert_eq!(hit["kind"], "text");
     assert!(hit["snippet"].as_str().expect("a snippet").contains("<mark>Stripes</mark> of paint."), "{hit}");
-    assert!(hit["link"].as_str().expect("a link").ends_with("/proposals/1/read#found=Stripes&near=Stripes+of+paint"), "{hit}");
+    assert!(hit["link"].as_str().expect("a link").ends_with("/read#found=Stripes&near=Stripes+of+paint"), "{hit}");
     let mine: Value = world.ada.get("/teams/payments/designs?mine=true&search=zebra").await.json();
     assert_eq!(mine["items"].as_array().expect("items").len(), 1);
     for (name, wrong) in [("state", "done"), ("proposal", "merging"), ("after", "nonsense"), ("mine", "perhaps"), ("archived", "2")] {

@@ -1,9 +1,10 @@
 /** Syncs a proposal's offline copy in the background, without an editor. */
-import type { EditorOptions, Status } from "../bridge/contract.ts";
+import type { CopyLabel, EditorOptions, Status } from "../bridge/contract.ts";
 import { SharedText } from "../document/shared-text.ts";
 import { isOpen } from "./memory-only.ts";
 import type { SignedInUser } from "./startup.ts";
 import { listCopies } from "./copies.ts";
+import { editorUrl, isDraftPath } from "./urls.ts";
 
 /** Statuses in which the server has all it will accept and this device has the full text. */
 const DONE: ReadonlySet<Status> = new Set(["saved", "read-only", "refused", "too-large"]);
@@ -30,7 +31,15 @@ export async function syncProposal(options: EditorOptions): Promise<void> {
 export async function sendUnsent({ account, name, teams }: SignedInUser): Promise<void> {
   for (const { proposal, label, unsent } of await listCopies(account)) {
     if (unsent === 0) continue;
+    if (label && cameToEditMerged(label)) return location.replace(editorUrl(label));
     const copy = label && teams.includes(label.team) ? label : null;
     await syncProposal({ proposal, account, name, mode: label?.mode ?? "writing", copy });
   }
+}
+
+/** Whether the tab was opened in a design's editor and shows its accepted text instead, which does not offer the unsent changes. */
+function cameToEditMerged(label: CopyLabel): boolean {
+  const opened = new URL(performance.getEntriesByType("navigation")[0]?.name ?? location.href).pathname;
+  const isStillThere = `${location.pathname}/write` === opened && document.querySelector("main.design") !== null;
+  return isStillThere && isDraftPath(opened, label);
 }

@@ -10,13 +10,14 @@ export function announceNavigation(): void {
   /** The last announced page. */
   let path = location.pathname;
   let title = pageTitle();
+  let proposal = shownProposal();
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   const check = (): void => {
     const tab = document.querySelector<HTMLAnchorElement>(".tabs [aria-current=page]");
     if (tab) revealSideways(tab, tab.parentElement!);
     // Another state of the same proposal is not another page.
-    if (proposalOf(path) !== undefined && proposalOf(path) === proposalOf(location.pathname)) path = location.pathname;
+    if (proposal !== undefined && proposal === shownProposal()) [path, title] = [location.pathname, pageTitle()];
     if (location.pathname !== path) {
       if (document.activeElement === document.body) focusPage();
       // The tabs of a page may share its title.
@@ -25,6 +26,7 @@ export function announceNavigation(): void {
       if (text === "") return;
       path = location.pathname;
       title = pageTitle();
+      proposal = shownProposal();
       announce(text, "aside");
     }
   };
@@ -38,8 +40,9 @@ export function announceNavigation(): void {
   scheduleCheck();
 }
 
-function proposalOf(path: string): string | undefined {
-  return /^.*\/proposals\/\d+(?=\/|$)/.exec(path)?.[0];
+/** The id of the proposal on the screen. Its address does not tell, because a first proposal has its design's. */
+function shownProposal(): string | undefined {
+  return document.querySelector<HTMLElement>("main.proposal")?.dataset["id"];
 }
 
 /** Omits the count of turns, which can change on any page. */

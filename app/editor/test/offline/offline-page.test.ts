@@ -14,6 +14,8 @@ const LABEL: CopyLabel = { team: "payments", teamName: "Payments", design: 12, n
 test("only a proposal's own addresses match its copy", () => {
   assert.equal(editorUrl(LABEL), "/teams/payments/designs/12/proposals/2/write");
   for (const state of ["", "/", "/write", "/read", "/review", "/architecture", "/history"]) assert.ok(isProposalPath(`/teams/payments/designs/12/proposals/2${state}`, LABEL), state);
+  for (const state of ["", "/write", "/read", "/timeline", "/proposals/1/history"]) assert.ok(isProposalPath(`/teams/payments/designs/12${state}`, { ...LABEL, number: 1 }), state);
+  assert.ok(!isProposalPath("/teams/payments/designs/12/history", { ...LABEL, number: 1 }));
   for (const other of ["/", "/teams/payments/designs/12", "/teams/payments/designs/12/history", "/teams/payments/designs/12/proposals/22/write", "/teams/payments/designs/12/proposals/2/export"]) {
     assert.ok(!isProposalPath(other, LABEL), other);
   }

@@ -22,14 +22,17 @@ impl From<SplitLoaderError> for ChunkError {
     }
 }
 
+impl From<ChunkError> for AppError {
+    fn from(_: ChunkError) -> Self {
+        Self::Connection("This part of Quorum could not be loaded. Check your connection and try again.".into())
+    }
+}
+
 type ViewFuture = Pin<Box<dyn Future<Output = Loaded<AnyView>> + Send>>;
 
 /// Returns the view, or one that says that it could not be loaded.
 pub fn or_error(loaded: Loaded<AnyView>) -> AnyView {
-    loaded.unwrap_or_else(|_| {
-        let error = AppError::Connection("This part of Quorum could not be loaded. Check your connection and try again.".into());
-        view! { <ErrorView error/> }.into_any()
-    })
+    loaded.unwrap_or_else(|error| view! { <ErrorView error=AppError::from(error)/> }.into_any())
 }
 
 /// Shows a skeleton until the chunk is loaded, and an error if loading fails.

@@ -9,6 +9,7 @@ mod checks;
 pub(crate) mod close_dialog;
 mod conflict_notice;
 mod context;
+mod details;
 mod dialogs;
 mod finish;
 pub(crate) mod history;
@@ -21,12 +22,14 @@ mod mode;
 mod notices;
 mod options;
 pub(crate) mod part;
+mod place;
 pub(crate) mod rail;
 pub(crate) mod read;
 mod reading;
 pub(crate) mod recovery;
 mod request_note;
 mod reviewer_picker;
+pub(crate) mod route;
 pub(crate) mod send_dialog;
 pub(crate) mod side;
 mod unsaved;
@@ -35,42 +38,25 @@ pub(crate) mod view;
 mod write;
 
 use leptos::prelude::*;
-use leptos_router::hooks::use_query_map;
 use model::error::AppError;
 
+use self::address::Routing;
 use self::bar::ReviewBar;
-use self::context::{ProposalData, ProposalPageContext, load_proposal_data};
+use self::context::{ProposalData, ProposalPageContext};
+use self::details::DesignDetails;
 use self::dialogs::Dialogs;
 use self::notices::Notices;
 use self::options::editor_options;
 use self::part::{LazyPart, Part};
 use self::view::PageView;
 use self::write::WriteView;
-use crate::components::{ErrorView, LazyView, ResourceView, page_resource};
+use crate::components::{ErrorView, LazyView};
 use crate::editor;
-use crate::pages::params::{number_param, text_param};
 use crate::routes::proposal_parts;
 
-/// Loads once per proposal. Switches and hints update the page in place, so that the editor stays mounted.
 #[component]
-pub fn ProposalRoute() -> impl IntoView {
-    let (team, design, number) = (text_param("team"), number_param("number"), number_param("proposal"));
-    let (state, query) = (text_param("state"), use_query_map());
-    let first = page_resource(
-        move || (team.get(), design.get(), number.get()),
-        move |(team, design, number)| load_proposal_data(team, design, number, state.get_untracked(), query.get_untracked()),
-    );
-    view! {
-        <main class="page proposal">
-            <ResourceView page=true from=first render=move |first: ProposalData| view! { <ProposalContent first/> }.into_any()/>
-        </main>
-    }
-    .into_any()
-}
-
-#[component]
-fn ProposalContent(first: ProposalData) -> impl IntoView {
-    let (ctx, dialogs) = (ProposalPageContext::new(first), Dialogs::new());
+fn ProposalContent(first: ProposalData, routing: Routing) -> impl IntoView {
+    let (ctx, dialogs) = (ProposalPageContext::new(first, routing), Dialogs::new());
     provide_context(ctx);
     provide_context(ctx.margin);
     provide_context(dialogs);
@@ -95,13 +81,15 @@ fn ProposalContent(first: ProposalData) -> impl IntoView {
     };
     let has_text = Memo::new(move |_| matches!(ctx.view.get(), PageView::Edit | PageView::Read(_)));
     view! {
-        <ReviewBar/>
-        <div class="review-page" class:whole-width=move || !has_text.get()>
-            <div class="beside"><LazyPart part=Part::Side/></div>
-            <div class="text-column"><Notices/> {body}</div>
-            <div class="beside">{move || has_text.get().then(|| view! { <LazyPart part=Part::Rail/> })}</div>
-        </div>
-        {dialogs.view()}
+        <main class="page proposal" data-id=ctx.margin.proposal.to_string() data-chunks=ctx.view.get_untracked().chunks().join(" ")>
+            <ReviewBar/>
+            <div class="review-page" class:whole-width=move || !has_text.get()>
+                <div class="beside"><LazyPart part=Part::Side/></div>
+                <div class="text-column"><Notices/> <DesignDetails/> {body}</div>
+                <div class="beside">{move || has_text.get().then(|| view! { <LazyPart part=Part::Rail/> })}</div>
+            </div>
+            {dialogs.view()}
+        </main>
     }
     .into_any()
 }

@@ -21,6 +21,9 @@ operations! {
     /// Returns what a proposal's page needs in every mode.
     GetProposal { team: String, design: i32, number: i32 } -> ProposalPage, rpc: "/rpc/proposals/get";
 
+    /// Says that typing has paused, so that the design's title follows the first heading without waiting for the indexer. Role: editor.
+    FollowHeading { proposal: ProposalId } -> (), rpc: "/rpc/proposals/follow_heading";
+
     /// Renders one of a proposal's texts. The live text includes only committed edits.
     ReadProposal { proposal: ProposalId, side: ComparisonSide } -> RenderedText, rpc: "/rpc/proposals/read";
 
@@ -35,6 +38,9 @@ operations! {
 
     /// Lists the sections of the text `to`, with how they differ from `from` and whether the caller has viewed them.
     GetOutline { proposal: ProposalId, from: Option<ComparisonSide>, to: ComparisonSide } -> Vec<OutlineEntry>, rpc: "/rpc/proposals/outline";
+
+    /// Lists the anchors of the live text's sections that still have a template's text, example or prompt.
+    ListLeftovers { proposal: ProposalId } -> Vec<String>, rpc: "/rpc/proposals/leftovers";
 
     /// Returns the UTF-16 offset in the text `to` that corresponds to one in `from`.
     CarryOffset { proposal: ProposalId, from: ComparisonSide, to: ComparisonSide, offset: u32 } -> u32, rpc: "/rpc/proposals/carry";

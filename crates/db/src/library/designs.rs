@@ -14,11 +14,13 @@ mod cards;
 mod lifecycle;
 mod list;
 mod summaries;
+mod title;
 
 pub use cards::{find_existing_numbers, list_cards, search_cards};
 pub use lifecycle::{LockedDesign, RESTRICTED_TITLE, find_lifecycle, find_state, lock, update_moved, update_review_by, update_state};
 pub use list::{DesignPosition, list_recent};
 pub use summaries::load_summaries;
+pub use title::{TitleRow, find_title, update_title, update_title_follows};
 
 pub struct NewDesign<'a> {
     pub id: DesignId,
@@ -59,8 +61,8 @@ pub async fn claim_number(db: &mut Writer, team: TeamId, number: i32) -> sqlx::R
 pub async fn insert(db: &mut Writer, new: NewDesign<'_>) -> sqlx::Result<()> {
     sqlx::query!(
         "
-        insert into designs (id, team, number, title, owner, imported, kind, next_proposal, created_at, changed_at)
-        values ($1, $2, $3, $4, $5, $6, $7, 2, $8, $8)
+        insert into designs (id, team, number, title, owner, imported, kind, checklist, next_proposal, created_at, changed_at)
+        values ($1, $2, $3, $4, $5, $6, $7, $9, 2, $8, $8)
         ",
         new.id.0,
         new.team.0,
@@ -68,8 +70,9 @@ pub async fn insert(db: &mut Writer, new: NewDesign<'_>) -> sqlx::Result<()> {
         new.title,
         new.owner.0,
         new.imported,
-        new.kind.map(DesignKind::as_str),
+        new.kind.and_then(DesignKind::built_in_key),
         new.at,
+        new.kind.and_then(DesignKind::own_id).map(|id| id.0),
     )
     .execute(&mut **db)
     .await?;
@@ -152,27 +155,21 @@ pub async fn touch(db: &mut Writer, design: DesignId, at: OffsetDateTime) -> sql
 }
 
 pub async fn find_kind(db: impl PgExecutor<'_>, design: DesignId) -> sqlx::Result<Option<DesignKind>> {
-    let kind = sqlx::query_scalar!("select kind from designs where id = $1", design.0).fetch_one(db).await?;
+    let kind = sqlx::query_scalar!("select coalesce(checklist::text, kind) from designs where id = $1", design.0).fetch_one(db).await?;
     kind.as_deref().map(parse_enum).transpose()
 }
 
 /// Sets a design's kind. The design must be locked.
 pub async fn update_kind(db: &mut Writer, design: DesignId, kind: Option<DesignKind>, at: OffsetDateTime) -> sqlx::Result<()> {
     sqlx::query!(
-        "update designs set kind = $2, changed_at = greatest(changed_at, $3) where id = $1",
+        "update designs set kind = $2, checklist = $3, changed_at = greatest(changed_at, $4) where id = $1",
         design.0,
-        kind.map(DesignKind::as_str),
+        kind.and_then(DesignKind::built_in_key),
+        kind.and_then(DesignKind::own_id).map(|id| id.0),
         at,
     )
     .execute(&mut **db)
     .await?;
-    Ok(())
-}
-
-pub async fn update_title(db: &mut Writer, design: DesignId, title: &str, at: OffsetDateTime) -> sqlx::Result<()> {
-    sqlx::query!("update designs set title = $2, changed_at = greatest(changed_at, $3) where id = $1", design.0, title, at)
-        .execute(&mut **db)
-        .await?;
     Ok(())
 }
 

@@ -1,7 +1,14 @@
 //! Absolute links to pages of `app::routes`, under the public URL.
 
+use model::proposal::FIRST_PROPOSAL;
 use platform::public_url::PublicUrl;
 use uuid::Uuid;
+
+/// Returns a proposal's address, given its design's. The first proposal is simply the design, also after the merge if a comment or a
+/// revision is named.
+pub(crate) fn proposal_address(design: &str, number: i32) -> String {
+    if number == FIRST_PROPOSAL { design.to_owned() } else { format!("{design}/proposals/{number}") }
+}
 
 /// The default has no base URL, for commands that create no links.
 #[derive(Clone, Debug, Default)]
@@ -39,8 +46,7 @@ impl Links {
 
     /// Returns the page of a design, or of one of its proposals.
     pub fn design(&self, team: &str, design: i32, proposal: Option<i32>) -> String {
-        let proposal = proposal.map(|number| format!("/proposals/{number}")).unwrap_or_default();
-        self.page(&format!("/teams/{team}/designs/{design}{proposal}"))
+        self.page(&proposal_address(&format!("/teams/{team}/designs/{design}"), proposal.unwrap_or(FIRST_PROPOSAL)))
     }
 
     /// Returns the absolute URL of a path.

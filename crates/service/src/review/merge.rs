@@ -22,6 +22,7 @@ use crate::blocking::run_cpu;
 use crate::change::Change;
 use crate::input::text_fields;
 use crate::jobs::Job;
+use crate::library::designs::title;
 use crate::library::history::Event;
 use crate::{Handle, Result, Service};
 
@@ -59,6 +60,7 @@ impl Handle<MergeProposal> for Service {
         let decided = outcomes::decide(&mut change, &merge.context, &open, &agreed, &given).await?;
         record::decision(&mut change, &merge, summary, &open, &decided).await?;
         finish(&mut change, &merge).await?;
+        title::follow_amendment(&mut change, &merge.context, &merge.newest.text).await?;
         outcomes::apply(&mut change, &merge.context, &decided).await?;
         change.commit().await?;
         Ok(MergeResult { version: merge.version, rest: None })

@@ -59,6 +59,7 @@ impl Handle<SendForReview> for Service {
         wishes::validate_sections(&sections)?;
         for _ in 0..MAX_ATTEMPTS {
             let draft = self.draft_revision(proposal).await?;
+            self.follow_heading(proposal, &draft.live.text).await?;
             let (mut change, context) = self.change_proposal(grant, proposal).await?;
             if context.base != draft.base {
                 // An accepted version arrived after the text was read.

@@ -93,6 +93,7 @@ impl Service {
         if base == text {
             return Ok(());
         }
+        self.keep_title(proposal, &base, &text).await?;
         let edit = ServerEdit { account: Some(grant.account), cause: None, change: TextChange::Merge { base, text } };
         match self.rooms.edit(proposal, edit).await {
             Err(RoomError::Outdated) => return Err(text_conflict()),

@@ -1,10 +1,12 @@
 //! Answers a program that fetches a page's address with its text.
 
+use api::designs::GetDesign;
 use axum::extract::{Request, State};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
 use http::Method;
 use http::header::ACCEPT;
+use model::proposal::FIRST_PROPOSAL;
 use service::Service;
 
 use super::files::{read_accepted, read_live};
@@ -19,7 +21,8 @@ pub async fn markdown(State(service): State<Service>, request: Request, next: Ne
     let Some((secret, (team, design, proposal))) = secret.zip(parse_path(request.uri().path())) else { return Ok(next.run(request).await) };
     let caller = token_caller(&service, &secret).await?;
     let _turn = service.admit_request(caller.account).await?;
-    Ok(match proposal {
+    let is_unmerged = proposal.is_none() && service.call(&caller, GetDesign { team: team.clone(), number: design }).await?.version == 0;
+    Ok(match proposal.or(is_unmerged.then_some(FIRST_PROPOSAL)) {
         Some(number) => read_live(&service, &caller, team, design, number).await?,
         None => read_accepted(&service, &caller, team, design).await?,
     }
@@ -28,7 +31,12 @@ pub async fn markdown(State(service): State<Service>, request: Request, next: Ne
 
 fn parse_path(path: &str) -> Option<(String, i32, Option<i32>)> {
     match path.split('/').collect::<Vec<_>>()[..] {
-        ["", "teams", team, "designs", design] => Some((team.into(), design.parse().ok()?, None)),
+        ["", "teams", team, "designs", design] | ["", "teams", team, "designs", design, "write" | "read"] => {
+            Some((team.into(), design.parse().ok()?, None))
+        }
+        ["", "teams", team, "designs", design, "review" | "architecture" | "timeline"] => {
+            Some((team.into(), design.parse().ok()?, Some(FIRST_PROPOSAL)))
+        }
         ["", "teams", team, "designs", design, "proposals", proposal]
         | ["", "teams", team, "designs", design, "proposals", proposal, _] => {
             Some((team.into(), design.parse().ok()?, Some(proposal.parse().ok()?)))

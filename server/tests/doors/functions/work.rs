@@ -98,6 +98,7 @@ fn proposals_read() -> Vec<Row> {
             form(&[("proposal", &ids.proposal), ("from", "accepted"), ("to", "live")])
         }),
         function("proposals/outline", Read, "shows Kestrel ledger", |ids| form(&[("proposal", &ids.proposal), ("to", "live")])),
+        function("proposals/leftovers", Read, "done", |ids| form(&[("proposal", &ids.proposal)])),
         function("proposals/carry", Read, "done", |ids| {
             form(&[("proposal", &ids.proposal), ("from", "accepted"), ("to", "live"), ("offset", "0")])
         }),
@@ -114,6 +115,7 @@ fn proposals_changed() -> Vec<Row> {
             form(&[("proposal", &ids.proposal), ("reviewers[0][person]", &ids.viewer)])
         }),
         function("proposals/ask", Write, "invalid reviewers", |ids| Body::Json(json!({ "proposal": ids.proposal, "reviewers": [] }))),
+        function("proposals/follow_heading", Write, "done", |ids| form(&[("proposal", &ids.proposal)])),
         function("proposals/hold", Write, "done", |ids| form(&[("proposal", &ids.proposal), ("held", "false")])),
         function("proposals/merge_choices", Write, "shows Why kestrels?", proposal),
         function("proposals/merge", Write, "conflict gate-not-met", |ids| form(&[("proposal", &ids.proposal), ("revision", "1")])),

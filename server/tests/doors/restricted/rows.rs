@@ -49,6 +49,8 @@ pub fn indirect() -> Vec<Row> {
 pub fn tabs() -> Vec<Row> {
     with_names([
         ("write", page("proposal page", Read, "done", |ids| format!("/teams/{}/designs/1/proposals/1/write", ids.slug))),
+        ("draft", page("proposal page", Read, "done", |ids| format!("/teams/{}/designs/1", ids.slug))),
+        ("review", page("proposal page", Read, "done", |ids| format!("/teams/{}/designs/1/review", ids.slug))),
         ("architecture", page("proposal page", Read, "done", |ids| format!("/teams/{}/designs/1/proposals/1/architecture", ids.slug))),
         ("history", page("proposal page", Read, "done", |ids| format!("/teams/{}/designs/1/proposals/1/history", ids.slug))),
     ])
@@ -110,9 +112,8 @@ pub const WITH_SECRET: &[&str] = &[
     "/teams/{team}/designs/{number}/decisions/{version}",
     "/teams/{team}/designs/{number}/export",
     "/teams/{team}/designs/{number}/history",
-    "/teams/{team}/designs/{number}/proposals/{proposal}",
     "/teams/{team}/designs/{number}/proposals/{proposal}/export",
-    "/teams/{team}/designs/{number}/proposals/{proposal}/{state}",
+    "/teams/{team}/designs/{number}/{*view}",
     "/teams/{team}/export.zip",
     "GET /api/v1/decisions",
     "GET /api/v1/home",
@@ -137,6 +138,8 @@ pub const WITH_SECRET: &[&str] = &[
     "GET /api/v1/teams/{slug}/designs?search=why+kestr (search in threads)",
     "GET /api/v1/teams/{slug}/events?after=0 (all)",
     "proposal page (architecture)",
+    "proposal page (draft)",
     "proposal page (history)",
+    "proposal page (review)",
     "proposal page (write)",
 ];

@@ -60,7 +60,7 @@ async fn a_bot_gets_nothing_of_another_team_and_only_the_number_of_a_restricted_
     fixture.service.call(&fixture.ada, AddReader { team: SLUG.into(), number: 1, who: "bo@example.org".into() }).await.unwrap();
     chat.mock.answer(script(MattermostBot));
     fixture.deliver_after(Duration::minutes(1)).await;
-    let link = format!("{}/teams/payments/designs/1/proposals/1/review", fixture.server.url);
+    let link = format!("{}/teams/payments/designs/1/review", fixture.server.url);
     let message = format!("**[D-1 {} · payments]({link})**\nAda has news for you", db::designs::RESTRICTED_TITLE);
     assert_eq!(chat.messages(), [serde_json::json!({ "channel_id": "bot__bo", "message": message })]);
 }

@@ -29,7 +29,7 @@ async fn titles_names_and_notes_ping_nobody_in_messages_that_the_products_own_li
 
     let sentence = "\n# @all sent revision 1 for review. It waits for Bo.";
     assert_eq!(texts(&slack["blocks"]), [&format!("D-1 {MARKUP}"), sentence, MARKUP], "rich text is shown as it is");
-    let link = format!("{}/teams/payments/designs/1/proposals/1/review", fixture.server.url);
+    let link = format!("{}/teams/payments/designs/1/review", fixture.server.url);
     let markdown = texts(&mattermost).concat().replace(&link, "");
     let previews = [&slack, &direct].map(|message| message["text"].as_str().unwrap().to_owned());
     for parsed in previews.iter().chain([&markdown, &texts(&teams).concat()]) {

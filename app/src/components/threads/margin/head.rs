@@ -15,6 +15,7 @@ pub(super) fn RailHead() -> impl IntoView {
         let choose = move |_| margin.as_list.set(as_list);
         view! { <button type="button" aria-pressed=move || (margin.as_list.get() == as_list).to_string() on:click=choose>{name}</button> }
     };
+    let has_comments = move || margin.threads.with(|all| !all.is_empty());
     view! {
         <div class="rail-head">
             <button
@@ -24,7 +25,7 @@ pub(super) fn RailHead() -> impl IntoView {
                 aria-expanded=move || margin.sheet_expanded.get().to_string()
                 on:click=move |_| margin.sheet_expanded.update(|expanded| *expanded = !*expanded)
             ></button>
-            <FilterMenu/>
+            <Show when=has_comments><FilterMenu/></Show>
             <span class="rail-due muted small">{move || margin.listed.with(|listed| describe_due(listed))}</span>
             <Stepper/>
             <Show when=move || margin.may_discuss.get()>
@@ -38,7 +39,9 @@ pub(super) fn RailHead() -> impl IntoView {
                     <Icon name="message-square-plus"/>
                 </button>
             </Show>
-            <div class="segments small" role="group" aria-label="Show comments as">{layout("Margin", false)} {layout("List", true)}</div>
+            <Show when=has_comments>
+                <div class="segments small" role="group" aria-label="Show comments as">{layout("Margin", false)} {layout("List", true)}</div>
+            </Show>
             <button type="button" class="button quiet square compact drawer-only" aria-label="Close" on:click=move |_| margin.close_drawer()>
                 <Icon name="x"/>
             </button>

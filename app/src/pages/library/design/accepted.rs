@@ -1,4 +1,4 @@
-//! The accepted text with its margin, or a proposal's text if nothing is accepted yet.
+//! The accepted text with its margin.
 
 use leptos::html::Div;
 use leptos::prelude::*;
@@ -15,30 +15,27 @@ pub(super) fn DesignText(
     text: RenderedText,
     /// Where the reader can ask for this text again.
     source: Option<(ProposalId, ComparisonSide)>,
-    /// `None` if the text is only proposed.
-    margin: Option<Margin>,
+    margin: Margin,
     /// Set to the `id` of the heading being read.
     reading: RwSignal<Option<String>>,
 ) -> impl IntoView {
     let (container, mount_point) = (NodeRef::<Div>::new(), MountPoint::new());
-    let handle_event = move |event| match (event, margin) {
-        (TextEvent::Heading { anchor }, _) => reading.set(Some(anchor)),
-        (event, Some(margin)) => margin.apply(event),
-        (_, None) => {}
+    let handle_event = move |event| match event {
+        TextEvent::Heading { anchor } => reading.set(Some(anchor)),
+        event => margin.apply(event),
     };
     Effect::new(move |_| {
         if let Some(container) = container.get() {
             mount_point.mount(|on_event| editor::mount_reader(&container, "{}", on_event), handle_event);
         }
     });
-    let (long, is_accepted) = (text.is_long(), margin.is_some());
-    let (may_ask, may_propose) = margin.map_or((false, false), |margin| (margin.may_ask, margin.proposing.allowed));
+    let (long, may_ask, may_propose) = (text.is_long(), margin.may_ask, margin.proposing.allowed);
     view! {
         <div class="design-text">
             <article
                 class="desk-text"
-                aria-label=if is_accepted { "Accepted text" } else { "Proposed text" }
-                data-accepted=is_accepted
+                aria-label="Accepted text"
+                data-accepted=true
                 data-may-comment=may_ask
                 data-may-suggest=may_propose
                 data-proposal=source.map(|(proposal, _)| proposal.to_string())
@@ -46,7 +43,7 @@ pub(super) fn DesignText(
             >
                 <div class="prose" class:long=long node_ref=container inner_html=text.html.inner()></div>
             </article>
-            {margin.map(|margin| view! { <DesignMargin margin mount_point/> })}
+            <DesignMargin margin mount_point/>
         </div>
     }
     .into_any()

@@ -13,7 +13,7 @@ use crate::pages::links;
 
 /// The id of the link that opens the panel.
 pub(super) const OPENER_ID: &str = "open-details";
-const PANEL_ID: &str = "design-details";
+pub(super) const PANEL_ID: &str = "design-details";
 
 #[component]
 pub(super) fn Details(team: String, number: i32, children: Children) -> impl IntoView {
@@ -26,19 +26,23 @@ pub(super) fn Details(team: String, number: i32, children: Children) -> impl Int
         }
         now
     });
-    let link = closed.clone();
+    let button =
+        view! { <a class="button quiet square" href=closed.clone() aria-label="Close details" data-noscroll=""><Icon name="x"/></a> };
+    let close = move || navigate(&closed, NavigateOptions { scroll: false, ..NavigateOptions::default() });
+    panel(open.into(), close, button.into_any(), children())
+}
+
+/// Renders the panel. Escape calls `close`, which `button` does too.
+pub(super) fn panel(open: Signal<bool>, close: impl Fn() + 'static, button: AnyView, content: AnyView) -> AnyView {
     let on_key = move |event: KeyboardEvent| {
         if event.key() == "Escape" {
-            navigate(&closed, NavigateOptions { scroll: false, ..NavigateOptions::default() });
+            close();
         }
     };
     view! {
         <aside class="design-details" id=PANEL_ID aria-label="Details" tabindex="-1" hidden=move || !open.get() on:keydown=on_key>
-            <header>
-                <h2>"Details"</h2>
-                <a class="button quiet square" href=link aria-label="Close details" data-noscroll=""><Icon name="x"/></a>
-            </header>
-            {children()}
+            <header><h2>"Details"</h2> {button}</header>
+            {content}
         </aside>
     }
     .into_any()

@@ -21,10 +21,9 @@ pub(super) struct Proposing {
 }
 
 impl Proposing {
-    pub fn new(design: &DesignPage, has_open_proposal: bool) -> Self {
-        let may_write = design.role.may(Permission::Write) && !design.archived && !is_retired(design.state);
-        // Until a text is accepted, changes belong in the open proposal.
-        Self { allowed: may_write && (design.version > 0 || !has_open_proposal), open: RwSignal::new(false), at: StoredValue::new(None) }
+    pub fn new(design: &DesignPage) -> Self {
+        let allowed = design.role.may(Permission::Write) && !design.archived && !is_retired(design.state);
+        Self { allowed, open: RwSignal::new(false), at: StoredValue::new(None) }
     }
 
     pub fn start(self, at: Option<u32>) {

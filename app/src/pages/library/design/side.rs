@@ -33,8 +33,11 @@ pub(super) fn DesignSide(
     // Fails harmlessly where it is no drawer.
     let close = move || drop(element.get_untracked().map(|element| element.hide_popover()));
     let on_choose = Callback::new(move |_: (usize, MouseEvent)| close());
+    let headings = without_title(headings);
     let level = headings.iter().map(|heading| heading.level).min().unwrap_or(1);
-    let decision = decided.then(|| Heading { level, text: "Decision".into(), anchor: DECISION_ID.into() });
+    // Many texts have a heading "Decision" of their own.
+    let name = if headings.iter().any(|heading| heading.text.eq_ignore_ascii_case("decision")) { "Decision in brief" } else { "Decision" };
+    let decision = decided.then(|| Heading { level, text: name.into(), anchor: DECISION_ID.into() });
     let headings: Vec<Heading> = decision.into_iter().chain(headings).collect();
     let current =
         Signal::derive(move || reading.get().filter(|anchor| !anchor.is_empty()).or_else(|| decided.then(|| DECISION_ID.to_owned())));
@@ -57,8 +60,16 @@ pub(super) fn DesignSide(
     .into_any()
 }
 
+/// The bar has the title.
+fn without_title(mut headings: Vec<Heading>) -> Vec<Heading> {
+    if matches!(headings.as_slice(), [first, rest @ ..] if first.level == 1 && rest.iter().all(|other| other.level > 1)) {
+        headings.remove(0);
+    }
+    headings
+}
+
 /// What its archive said of an imported design.
-fn origin_facts(origin: &Origin) -> AnyView {
+pub(super) fn origin_facts(origin: &Origin) -> AnyView {
     let authors = (!origin.authors.is_empty()).then(|| format!("Written by {}", origin.authors.join(", ")));
     let facts =
         [authors, origin.dated().map(|date| format!("Dated {date}")), origin.name.as_ref().map(|name| format!("Also known as {name}"))];

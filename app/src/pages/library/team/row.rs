@@ -13,29 +13,11 @@ use crate::pages::links;
 /// Shows the number, title, states, reviewers with their verdicts, open threads, owner and last change.
 #[component]
 pub fn DesignListItem(team: String, line: DesignSummary) -> impl IntoView {
-    let DesignSummary {
-        number,
-        title,
-        state,
-        proposal,
-        current,
-        owner,
-        reviewers,
-        open_threads,
-        labels,
-        archived,
-        overdue,
-        changed,
-        hits,
-        ..
-    } = line;
+    let DesignSummary { number, title, state, current, owner, reviewers, open_threads, labels, archived, overdue, changed, hits, .. } =
+        line;
     let threads = format!("{open_threads} open comment{}", if open_threads == 1 { "" } else { "s" });
     let tooltip = threads.clone();
-    // A design that is only proposed links to its proposal, where the text is.
-    let open = match proposal {
-        Some((proposal, _)) if state == DesignState::Proposed && !archived => links::proposal(&team, number, proposal, ""),
-        _ => links::design(&team, number),
-    };
+    let open = links::design(&team, number);
     let open = hits.first().filter(|hit| hit.kind != HitKind::Title).map_or(open, |hit| hit.link.clone());
     let label = |label: String| {
         let address = links::labelled(&team, &label);

@@ -20,18 +20,26 @@ pub(crate) fn CloseDialog() -> impl IntoView {
             ctx.refresh();
         }
     });
+    let closed_as = RwSignal::new("rejected".to_owned());
+    let verb = move || match closed_as.get().as_str() {
+        _ if !ctx.is_design.get() => "Close proposal",
+        "rejected" => "Reject",
+        "deferred" => "Defer",
+        _ => "Close design",
+    };
+    let title = Signal::derive(move || if ctx.is_design.get() { "Reject this design" } else { "Close this proposal" }.to_owned());
     view! {
-        <Dialog open title="Close this proposal">
+        <Dialog open title>
             <CallForm to=close class="stack">
                 <input type="hidden" name="proposal" value=ctx.margin.proposal.to_string()/>
                 <p>"The text becomes read-only. Nothing is deleted, and it can be reopened."</p>
-                <Show when=move || ctx.page.with(|page| page.version == 0)>
+                <Show when=move || ctx.is_design.get()>
                     <label class="field">
                         <span class="label">"Decision"</span>
-                        <select class="input" name="closed_as">
-                            <option value="">"None: just close it"</option>
+                        <select class="input" name="closed_as" on:change:target=move |event| closed_as.set(event.target().value())>
                             <option value="rejected">"Rejected: we will not do this"</option>
                             <option value="deferred">"Deferred: not now"</option>
+                            <option value="">"None: just close it"</option>
                         </select>
                     </label>
                 </Show>
@@ -48,7 +56,7 @@ pub(crate) fn CloseDialog() -> impl IntoView {
                 </label>
                 <CallError of=close.value()/>
                 <div class="actions">
-                    <SubmitButton pending=close.pending() class="danger">"Close proposal"</SubmitButton>
+                    <SubmitButton pending=close.pending() class="danger">{verb}</SubmitButton>
                 </div>
             </CallForm>
         </Dialog>

@@ -18,7 +18,7 @@ use model::role::Permission;
 use model::thread::Thread;
 use serde::{Deserialize, Serialize};
 
-use super::address::{name_landing, use_address};
+use super::address::{Routing, name_proposal, use_address};
 use super::initial_data::InitialData;
 use super::landing::{Visit, has_points_in_hand, landing, round};
 use super::mode::{EditorMode, can_edit_text};
@@ -26,8 +26,8 @@ use super::view::{PageView, Reading};
 use crate::backend;
 use crate::components::{MarginState, Permissions, Refetchable, SaveState, ThreadFilter, ThreadedText, Toasts, use_hydrated};
 use crate::live::{PageHint, on_hint};
+use crate::pages::links;
 use crate::routes::lazy::add_preload_headers;
-use crate::shell::EDITOR;
 
 /// The data that the page is first rendered with.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -40,15 +40,13 @@ pub(super) struct ProposalData {
 }
 
 /// Loads the data that all views need, and the initial data of the one that the address leads to.
-pub(super) async fn load_proposal_data(team: String, design: i32, number: i32, state: String, query: ParamsMap) -> Result<ProposalData> {
+pub(super) async fn load_proposal_data(team: String, page: ProposalPage, state: &str, query: ParamsMap) -> Result<ProposalData> {
     let me = backend::call(GetMe {}).await?.ok_or(AppError::SignedOut)?;
-    let page = backend::call(GetProposal { team: team.clone(), design, number }).await?;
     let threads = backend::call(ListThreads { proposal: page.id }).await?;
     let view =
-        PageView::from_url(&state, &query, &page).unwrap_or_else(|| landing(Visit { page: &page, threads: &threads, me: me.account }));
-    // The route knows only of an address that names the editor.
-    if view == PageView::Edit && state != "write" {
-        add_preload_headers(EDITOR);
+        PageView::from_url(state, &query, &page).unwrap_or_else(|| landing(Visit { page: &page, threads: &threads, me: me.account }));
+    for chunk in view.chunks() {
+        add_preload_headers(chunk);
     }
     let initial = InitialData::load(view, query, page.id).await;
     Ok(ProposalData { team, me, page, threads, given: initial })
@@ -61,6 +59,9 @@ pub(super) struct ProposalPageContext {
     pub team: StoredValue<String>,
     pub me: StoredValue<Me>,
     pub page: Refetchable<ProposalPage>,
+    /// Whether the proposal is simply the design, which it is until the first merge.
+    pub is_design: Memo<bool>,
+    pub routing: Routing,
     /// Whether the lazy parts may be rendered.
     pub has_parts: Memo<bool>,
     /// What the reviewers said of the newest revision as a whole, as HTML, for its authors.
@@ -85,12 +86,13 @@ pub(super) struct ProposalPageContext {
 }
 
 impl ProposalPageContext {
-    pub fn new(first: ProposalData) -> Self {
+    pub fn new(first: ProposalData, routing: Routing) -> Self {
         let ProposalData { team, me, page, threads, given: initial } = first;
         let (id, design, number, slug, account) = (page.id, page.design_number, page.number, team.clone(), me.account);
         let page = Refetchable::new(page, move || backend::call(GetProposal { team: slug.clone(), design, number }));
         let threads = Refetchable::new(threads, move || backend::call(ListThreads { proposal: id }));
-        let (agreed, address) = (RwSignal::new(false), use_address());
+        let place = routing.own_place();
+        let (agreed, address) = (RwSignal::new(false), use_address(place));
         // The page is not tracked, so that a new revision does not replace the one being reviewed.
         let named = Memo::new(move |_| address.with(|(state, query)| page.with_untracked(|page| PageView::from_url(state, query, page))));
         let land = move || page.with_untracked(|page| threads.with_untracked(|threads| landing(Visit { page, threads, me: account })));
@@ -104,6 +106,8 @@ impl ProposalPageContext {
             team: StoredValue::new(team),
             me: StoredValue::new(me),
             page,
+            is_design: Memo::new(move |_| page.with(ProposalPage::is_design)),
+            routing,
             has_parts: Memo::new(move |_| is_preloaded || hydrated.get()),
             summaries: RwSignal::default(),
             margin: new_margin(page, threads, account, agreed),
@@ -121,7 +125,7 @@ impl ProposalPageContext {
             ctx.margin.shown.set(ThreadedText { from, to });
         }
         untrack(|| ctx.arrange_rail(false));
-        name_landing(&ctx, address, Memo::new(move |_| named.get().is_none()));
+        name_proposal(&ctx, place, Memo::new(move |_| named.get().is_none()));
         Effect::watch(move || view.get(), move |_, _, _| ctx.on_screen.set(None), false);
         ctx
     }
@@ -229,7 +233,9 @@ impl ProposalPageContext {
     /// Returns the address of one of the page's views, given its end.
     pub fn url(&self, path: &str) -> String {
         let (design, number) = self.page.with_untracked(|page| (page.design_number, page.number));
-        self.team.with_value(|team| crate::pages::links::proposal(team, design, number, path))
+        // Tracked, so that the links of an open page follow the merge.
+        let is_design = self.is_design.try_get().unwrap_or_default();
+        self.team.with_value(|team| if is_design { links::draft(team, design, path) } else { links::proposal(team, design, number, path) })
     }
 
     /// Returns the newest revision's number, or 0 if there is none.

@@ -13,6 +13,10 @@ pub(super) struct Dialogs {
     pub sending: RwSignal<bool>,
     pub merging: RwSignal<bool>,
     pub closing: RwSignal<bool>,
+    /// The panel with the details of a design that is not merged yet.
+    pub details: RwSignal<bool>,
+    /// The field that stands in for the bar's title.
+    pub renaming: RwSignal<bool>,
     /// Asks for the verdict's popover, which opens once a revision is on the screen.
     pub finishing: RwSignal<bool>,
     /// Asks to start a meeting, or to take one over.
@@ -27,6 +31,8 @@ impl Dialogs {
             sending: RwSignal::new(false),
             merging: RwSignal::new(false),
             closing: RwSignal::new(false),
+            details: RwSignal::new(false),
+            renaming: RwSignal::new(false),
             finishing: RwSignal::new(false),
             presenting: RwSignal::new(false),
             finding_conflict: RwSignal::new(false),

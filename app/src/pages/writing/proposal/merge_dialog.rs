@@ -166,7 +166,8 @@ fn open_design(summary: FieldDraft) -> Callback<MergeResult> {
         if rest.is_some() {
             toasts.show("Later changes moved to a new proposal.");
         }
-        let design = ctx.page.with_untracked(|page| page.design_number);
+        let (design, number) = ctx.page.with_untracked(|page| (page.design_number, page.number));
+        ctx.routing.serve(number, false);
         navigate(&ctx.team.with_value(|team| links::design(team, design)), NavigateOptions::default());
     })
 }

@@ -49,7 +49,7 @@ pub(crate) fn Side() -> impl IntoView {
         <aside class="side" id="outline" popover="auto" aria-label="Outline and status" node_ref=element>
             <button type="button" class="button quiet phone-only" popovertarget="navigation"><Icon name="panel-left"/>"Menu"</button>
             <SideOutline outline close/>
-            <ThingsLeft/>
+            <Show when=move || ctx.newest_revision() != 0><ThingsLeft/></Show>
             <Meeting/>
         </aside>
         <div class="page-notes">

@@ -6,6 +6,7 @@ use model::proposal::ProposalPage;
 use model::revision::ComparisonSide::{self, Accepted, Live, Revision, Suggested, Version};
 
 use super::initial_data::{diff_view_param, text_side_param};
+use crate::shell::EDITOR;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum PageView {
@@ -40,6 +41,17 @@ impl PageView {
 
     pub fn reading(self) -> Option<Reading> {
         if let Self::Read(reading) = self { Some(reading) } else { None }
+    }
+
+    /// Returns the chunks that it is rendered with.
+    pub fn chunks(self) -> &'static [&'static str] {
+        match self {
+            Self::Edit => &[EDITOR],
+            Self::Read(_) => &["review"],
+            Self::Architecture => &["architecture", "review"],
+            Self::History => &["history", "review"],
+            Self::Unknown => &[],
+        }
     }
 
     /// Returns the end of its address.

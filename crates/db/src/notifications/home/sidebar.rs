@@ -24,10 +24,7 @@ pub async fn list_recent(db: impl PgExecutor<'_>, account: AccountId) -> sqlx::R
         RecentDesign,
         r#"
         select designs.title as "title!",
-            '/teams/' || teams.slug || '/designs/' || designs.number || coalesce((
-                -- until a text is accepted, it is in the proposal
-                select '/proposals/' || max(number) from proposals where design = designs.id and designs.version = 0
-            ), '') as "link!"
+            '/teams/' || teams.slug || '/designs/' || designs.number as "link!"
         from (
             select design, max(at) as at
             from (

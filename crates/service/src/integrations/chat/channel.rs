@@ -8,6 +8,7 @@ use super::message::Paragraph;
 use crate::integrations::attempt::Outcome;
 use crate::integrations::deliveries::CHANNEL_GIVE_UP;
 use crate::integrations::secrets::Opened;
+use crate::notifications::links::proposal_address;
 use crate::{Links, Result, Service};
 
 const SENT: &str = "proposal.sent";
@@ -43,7 +44,7 @@ fn compose(news: &News, links: &Links, team: &str) -> Option<Paragraph> {
         SENT => {
             let note = news.note.as_deref().map(|note| truncate_quote(&render::strip_markup(note), MAX_NOTE_CHARS));
             let text = format!("{actor} sent revision {} for review.{}", news.revision?, describe_wait(news));
-            (format!("{design}/proposals/{}/review", news.proposal), text, note)
+            (format!("{}/review", proposal_address(&design, news.proposal)), text, note)
         }
         MERGED => {
             let version = news.version?;

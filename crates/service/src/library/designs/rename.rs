@@ -6,6 +6,7 @@ use model::account::Caller;
 use model::role::Permission;
 
 use crate::input::text_fields;
+use crate::jobs::Job;
 use crate::library::history::Event;
 use crate::{Handle, Result, Service};
 
@@ -19,8 +20,11 @@ impl Handle<RenameDesign> for Service {
             return Ok(());
         }
         db::designs::update_title(&mut change.tx, design, title, change.at).await?;
+        db::designs::update_title_follows(&mut change.tx, design, false).await?;
         db::search::upsert_sections(&mut change.tx, grant.team, design, 0, &[db::search::IndexSection { heading: title, body: "" }])
             .await?;
+        // The indexer notices if the new title equals the first heading.
+        change.queue(Job::Index { design });
         change.record(design, &Event::Renamed { from: current.title, to: title.into() });
         change.commit().await
     }

@@ -5,6 +5,7 @@ use model::search::{HitKind, SearchHit};
 use url::form_urlencoded::Serializer;
 
 use super::{SearchTerms, snippet, words};
+use crate::notifications::links::proposal_address;
 
 /// Enough words to tell a passage from others that have the same found words.
 const NEAR_WORDS: usize = 12;
@@ -14,7 +15,7 @@ pub(super) fn build(team: &str, number: i32, place: &SearchPlace, terms: &Search
     let body = shown_words(place, terms);
     let excerpt = snippet::Excerpt::find(&body, terms);
     let design = format!("/teams/{team}/designs/{number}");
-    let proposal = place.proposal.map(|proposal| format!("{design}/proposals/{proposal}"));
+    let proposal = place.proposal.map(|proposal| proposal_address(&design, proposal));
     let link = match (place.thread, place.version, proposal) {
         (Some(thread), _, Some(proposal)) => format!("{proposal}?thread={thread}"),
         (Some(thread), _, None) => format!("{design}#thread-{thread}"),

@@ -82,6 +82,9 @@ impl Service {
         text: String,
         live: Option<LivePosition>,
     ) -> Result<bool> {
+        if let Some((document, _)) = live {
+            self.follow_heading(document, &text).await?;
+        }
         let title = source.title.clone();
         let (rows, named) = run_cpu(text.len(), move || (rows(&title, &text), referenced_designs(&text))).await?;
         // A reference that the proposal removes is still in the accepted text.
@@ -130,7 +133,7 @@ fn referenced_designs(text: &str) -> Vec<i32> {
 /// Returns the heading and body of each index row: the title, then the sections.
 fn rows(title: &str, text: &str) -> Vec<(String, String)> {
     let sections = render::sections(text).into_iter().take(MAX_SECTIONS).filter(|section| !section.text.trim().is_empty());
-    let sections = sections.map(|section| (truncate(&section.heading).to_owned(), truncate(section.text).to_owned()));
+    let sections = sections.map(|section| (truncate(&section.heading).to_owned(), render::without_prompts(truncate(section.text))));
     std::iter::once((title.to_owned(), String::new())).chain(sections).collect()
 }
 

@@ -46,8 +46,9 @@ impl Service {
         }
         let (account, subject) = (Some(caller.account), Subject { design, proposal: Some(proposal) });
         let entry = Event::TextRestored { to, before: None }.entry(team, subject, account, self.clock.now());
-        let edit = ServerEdit { account, cause: None, change: rooms::TextChange::Restore(text, entry) };
+        let edit = ServerEdit { account, cause: None, change: rooms::TextChange::Restore(text.clone(), entry) };
         let before = self.rooms.edit(proposal, edit).await? - 1;
+        self.follow_heading(proposal, &text).await?;
         // Someone else may have restored the same text at the same moment.
         if !db::checkpoints::is_replaced(&self.db, proposal, before).await? {
             return Ok(None);

@@ -67,7 +67,7 @@ async fn answers_to_an_unchanged_text_wait_in_the_inbox_until_they_are_checked(d
     }
     assert_eq!(send(&world, proposal).await, 1);
     let rows = world.turn_rows(&world.bo).await;
-    assert!(rows[0].link.ends_with("/proposals/1/review"), "{rows:?}");
+    assert!(rows[0].link.ends_with("/designs/1/review"), "{rows:?}");
     for thread in threads {
         assert_eq!(world.your_turn(&world.bo).await, ["Ada answered 2 of your points"]);
         world.service.call(&world.bo, ResolveThread { thread, resolved: true }).await.unwrap();

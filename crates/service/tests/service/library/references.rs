@@ -266,7 +266,7 @@ async fn a_person_is_notified_once_when_a_revision_first_mentions_them(db: PgPoo
     world.send(proposal).await.unwrap();
     assert_eq!(world.your_turn(&world.cy).await, ["Ada mentioned you in revision 3"]);
     assert_eq!(world.your_turn(&world.eve).await, [] as [String; 0], "of another team");
-    assert_eq!(world.turn_rows(&world.cy).await[0].link, "/teams/payments/designs/1/proposals/1/read");
+    assert_eq!(world.turn_rows(&world.cy).await[0].link, "/teams/payments/designs/1/read");
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]

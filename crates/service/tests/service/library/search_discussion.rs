@@ -25,7 +25,7 @@ async fn a_comment_is_found_as_it_is_now_and_only_once_published(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
     let thread = world.start_thread(&world.bo, proposal, "One table", Kind::Question).await;
-    let at_thread = [(HitKind::Thread, format!("/proposals/1?thread={thread}"))];
+    let at_thread = [(HitKind::Thread, format!("?thread={thread}"))];
     let comment = world.service.call(&world.bo, Reply { thread, body: "It needs sharding. 使用消息队列".into() }).await.unwrap();
     assert_eq!(places(&world, "shard").await, at_thread);
     assert_eq!(places(&world, "队列").await, at_thread);
@@ -83,7 +83,7 @@ async fn the_reason_of_a_rejection_is_found_until_it_is_reopened(db: PgPool) {
     let proposal = world.sent_proposal().await;
     let reject = CloseProposal { closed_as: Some(ClosedAs::Rejected), ..CloseProposal::new(proposal, "Too expensive.") };
     world.service.call(&world.ada, reject).await.unwrap();
-    assert_eq!(places(&world, "expensive").await, [(HitKind::Decision, "/proposals/1".to_owned())]);
+    assert_eq!(places(&world, "expensive").await, [(HitKind::Decision, String::new())]);
     world.service.call(&world.ada, ReopenProposal { proposal }).await.unwrap();
     assert_eq!(matching_numbers(&world, "expensive").await, [0_i32; 0]);
 }

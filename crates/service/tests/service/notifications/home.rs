@@ -256,7 +256,7 @@ async fn the_sidebar_has_recent_designs_unless_they_are_restricted(db: PgPool) {
     let world = World::new(db).await;
     world.approved_proposal().await;
     let links = async |who: &Caller| world.service.get_me(who).await.unwrap().recent.into_iter().map(|one| one.link).collect::<Vec<_>>();
-    assert_eq!(links(&world.bo).await, ["/teams/payments/designs/1/proposals/1"]);
+    assert_eq!(links(&world.bo).await, ["/teams/payments/designs/1"]);
     sqlx::query("update designs set restricted = true").execute(&world.db).await.unwrap();
     assert!(links(&world.ada).await.is_empty());
 }

@@ -117,7 +117,7 @@ async fn a_person_can_end_only_their_own_turn(db: PgPool) {
     let reading = Caller { token: Some(crate::fixture::used_token(world.team, Scope::Read)), ..world.bo.clone() };
     assert!(matches!(end(&reading).await, Err(AppError::Forbidden(_))));
     let row = world.turn_rows(&world.bo).await.remove(0);
-    assert_eq!(row.link, "/teams/payments/designs/1/proposals/1/review");
+    assert_eq!(row.link, "/teams/payments/designs/1/review");
     assert_eq!((row.title.as_str(), row.place.as_str()), ("Ledger", "payments"));
     end(&world.bo).await.unwrap();
     end(&world.bo).await.unwrap();

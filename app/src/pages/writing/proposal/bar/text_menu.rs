@@ -2,6 +2,7 @@
 
 use leptos::prelude::*;
 use model::diff::DiffMode;
+use model::proposal::ProposalPage;
 use model::revision::ComparisonSide::{self, Accepted, Live, Revision, Suggested};
 use model::suggestion::SuggestionState;
 use model::thread::Thread;
@@ -11,6 +12,11 @@ use crate::components::Icon;
 use crate::pages::writing::proposal::context::ProposalPageContext;
 use crate::pages::writing::proposal::part::{LazyPart, Part};
 use crate::pages::writing::proposal::view::{PageView, Reading, preceding, text_name};
+
+/// A new design has only one text until revision 1, so the menu's entries stand under ⋯.
+pub(super) fn has_text_menu(page: &ProposalPage) -> bool {
+    !page.is_design() || !page.revisions.is_empty()
+}
 
 #[component]
 pub(super) fn TextMenu() -> impl IntoView {
@@ -59,8 +65,10 @@ pub fn TextItems() -> impl IntoView {
     let architecture =
         move || ctx.url(&if reading.get().to == Live { "architecture".into() } else { format!("architecture?text={}", reading.get().to) });
     view! {
-        <For each=move || texts.get() key=|side| side.to_string() children=text/>
-        <hr/>
+        <Show when=move || texts.with(Vec::len) != 1>
+            <For each=move || texts.get() key=|side| side.to_string() children=text/>
+            <hr/>
+        </Show>
         <PhoneChanges/>
         <Show when=move || !others().is_empty()>
             <button type="button" popovertarget="compare-menu"><Icon name="git-pull-request"/>"Compare with…"</button>

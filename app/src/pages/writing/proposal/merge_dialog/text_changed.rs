@@ -5,7 +5,6 @@ use leptos::prelude::*;
 use model::proposal::ProposalPage;
 
 use crate::components::{Call, CallError};
-use crate::pages::links;
 use crate::pages::writing::proposal::context::ProposalPageContext;
 use crate::pages::writing::proposal::dialogs::Dialogs;
 
@@ -26,10 +25,7 @@ pub(super) fn TextChangedOptions(
         }
     });
     let newest = move || ctx.newest_revision();
-    let changes = move || {
-        let (design, number) = ctx.page.with(|page| (page.design_number, page.number));
-        ctx.team.with_value(|team| links::comparison(team, design, number, &newest().to_string(), "live"))
-    };
+    let changes = move || ctx.url(&format!("review?from={}&to=live", newest()));
     let send = move |_| {
         dialogs.merging.set(false);
         dialogs.sending.set(true);

@@ -81,7 +81,7 @@ pub(super) fn SideOutline(outline: Refetchable<Vec<OutlineEntry>>, close: Callba
         first..count.min(first + 3 * STRETCH)
     });
     let sections = Memo::new(move |_| outline.with(|outline| listed_sections(outline).get(stretch.get()).unwrap_or_default().to_vec()));
-    let headings = Memo::new(move |_| sections.with(|sections| sections.iter().map(to_heading).collect::<Vec<_>>()));
+    let headings = Memo::new(move |_| sections.with(|sections| to_headings(sections, stretch.get().start == 0)));
     let counts = Memo::new(move |_| outline.with(|outline| count_threads(listed_sections(outline), &ctx.margin)));
     let current_anchor = Memo::new(move |_| outline.with(|outline| listed_sections(outline).get(current.get())?.anchor.clone()));
     let asked = use_asked();
@@ -123,6 +123,18 @@ pub(super) fn SideOutline(outline: Refetchable<Vec<OutlineEntry>>, close: Callba
 /// Returns whether the user ticks sections as viewed, which reviewers do while they read.
 pub(super) fn ticks_sections(ctx: &ProposalPageContext) -> bool {
     ctx.margin.is_reviewer.get() && ctx.margin.may_discuss.get() && ctx.view.get().reading().is_some()
+}
+
+/// The bar has the title. A row for the text under the title is called "Top", and a title that is the only heading gets none.
+fn to_headings(sections: &[OutlineEntry], is_start: bool) -> Vec<Heading> {
+    let mut headings: Vec<Heading> = sections.iter().map(to_heading).collect();
+    let is_title = |first: &Heading, rest: &[Heading]| is_start && first.level == 1 && rest.iter().all(|other| other.level > 1);
+    match headings.split_first_mut() {
+        Some((first, [])) if is_title(first, &[]) => return Vec::new(),
+        Some((first, rest)) if is_title(first, rest) => (first.text, first.level) = ("Top".into(), rest[0].level),
+        _ => {}
+    }
+    headings
 }
 
 fn to_heading(entry: &OutlineEntry) -> Heading {

@@ -58,13 +58,13 @@ async fn check_waiting(world: &World) {
         assert_eq!(list(world, author, Waiting).await, ["Di and Bo have yet to review revision 2"]);
     }
     let item = world.service.call(&world.ada, GetInbox { list: Waiting, after: None }).await.unwrap().items.remove(0);
-    assert_eq!((item.id, item.link.as_str()), (None, "/teams/payments/designs/1/proposals/1/review"));
+    assert_eq!((item.id, item.link.as_str()), (None, "/teams/payments/designs/1/review"));
 }
 
 async fn check_marking_as_done(world: &World) {
     world.sent_proposal().await;
     let item = world.service.call(&world.bo, GetInbox { list: Turn, after: None }).await.unwrap().items.remove(0);
-    assert_eq!(item.link, "/teams/payments/designs/2/proposals/1/review");
+    assert_eq!(item.link, "/teams/payments/designs/2/review");
     assert_eq!((item.design.as_str(), item.title.as_str(), item.team.as_str()), ("D-2", "Ledger", "payments"));
     let id = item.id.unwrap();
     for stranger in [&world.ada, &world.eve] {

@@ -1,0 +1,69 @@
+//! What an address under a design names.
+
+use leptos_router::params::ParamsMap;
+use model::proposal::FIRST_PROPOSAL;
+
+/// The parts of `/teams/TEAM/designs/DESIGN[/proposals/PROPOSAL][/VIEW]`.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct Place {
+    pub team: String,
+    /// Its number, or a name such as `KEP-3866`.
+    pub design: String,
+    pub proposal: Option<i32>,
+    pub view: String,
+}
+
+impl Place {
+    /// Returns `None` for the address of another page.
+    pub fn parse(path: &str) -> Option<Self> {
+        let segments: Vec<&str> = path.trim_end_matches('/').split('/').collect();
+        let ["", "teams", team, "designs", design, rest @ ..] = segments.as_slice() else { return None };
+        let (proposal, view) = match rest {
+            [] if *design == "new" => return None,
+            ["history"] | ["decisions", _] => return None,
+            ["timeline"] => (None, "history".to_owned()),
+            // No proposal has the number 0.
+            ["proposals", number, view @ ..] => (Some(number.parse().unwrap_or(0)), view.join("/")),
+            view => (None, view.join("/")),
+        };
+        Some(Self { team: (*team).to_owned(), design: (*design).to_owned(), proposal, view })
+    }
+
+    /// Returns the proposal to show, or `None` for the design as it is now. A comment, a revision or a review under the design's own address
+    /// is the first proposal's, also after the merge.
+    pub fn wanted(&self, query: &ParamsMap) -> Option<i32> {
+        let is_latest = matches!(self.view.as_str(), "" | "write" | "read") && query.get_str("text").is_none_or(|text| text == "live");
+        self.proposal.or((!is_latest || query.get_str("thread").is_some()).then_some(FIRST_PROPOSAL))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_address_names_the_design_one_of_its_proposals_or_another_page() {
+        for (address, expected) in [
+            ("12", Some((None, ""))),
+            ("12/", Some((None, ""))),
+            ("12?details=open", Some((None, ""))),
+            ("12/write?typing=suggesting", Some((None, "write"))),
+            ("12/read?text=live", Some((None, "read"))),
+            ("12?thread=7", Some((Some(1), ""))),
+            ("12/read?text=2", Some((Some(1), "read"))),
+            ("12/review", Some((Some(1), "review"))),
+            ("12/timeline?at=3", Some((Some(1), "history"))),
+            ("12/proposals/1", Some((Some(1), ""))),
+            ("12/proposals/2/history", Some((Some(2), "history"))),
+            ("12/proposals/x/write", Some((Some(0), "write"))),
+            ("12/history", None),
+            ("12/decisions/1", None),
+            ("new", None),
+        ] {
+            let (path, query) = address.split_once('?').unwrap_or((address, ""));
+            let query: ParamsMap = query.split_once('=').map(|(name, value)| (name.to_owned(), value.to_owned())).into_iter().collect();
+            let place = Place::parse(&format!("/teams/pay/designs/{path}"));
+            assert_eq!(place.as_ref().map(|place| (place.wanted(&query), place.view.as_str())), expected, "{address}");
+        }
+    }
+}

@@ -1,0 +1,65 @@
+//! The route of a design and its proposals. Until the first merge the design's address shows its first proposal, and then its accepted text.
+
+use api::archives::FindNamedDesign;
+use api::proposals::GetProposal;
+use leptos::prelude::*;
+use leptos_router::hooks::use_location;
+use leptos_router::params::ParamsMap;
+use model::error::Result;
+use model::proposal::FIRST_PROPOSAL;
+use serde::{Deserialize, Serialize};
+
+use super::ProposalContent;
+use super::address::{Request, Routing, name_accepted};
+use super::context::{ProposalData, load_proposal_data};
+use super::place::Place;
+use crate::backend;
+use crate::components::{AsyncView, ErrorView, or_error, page_resource};
+use crate::pages::library::design::PackedDesign;
+use crate::pages::library::file::redirect;
+use crate::routes::lazy::add_preload_headers;
+use crate::routes::proposal_parts::{accepted_data, accepted_page};
+
+#[derive(Clone, Serialize, Deserialize)]
+enum Document {
+    Proposal(Box<ProposalData>),
+    Accepted(PackedDesign),
+    /// The team and number of the design that a name such as `KEP-3866` means.
+    Named(String, i32),
+}
+
+/// Loads once per text. Switches and hints update the page in place, so that the editor stays mounted.
+#[component]
+pub fn DocumentRoute() -> impl IntoView {
+    let (routing, query) = (Routing::new(), use_location().query);
+    let first = page_resource(move || routing.request.get(), move |request| load(request, query.get_untracked()));
+    let changed = Callback::new(move |()| first.refetch());
+    let show = move || async move {
+        Ok(match first.await {
+            Ok(Document::Proposal(first)) => view! { <ProposalContent first=*first routing/> }.into_any(),
+            Ok(Document::Accepted(design)) => {
+                let page = or_error(accepted_page(design, changed).await);
+                name_accepted(routing);
+                view! { <main class="page design" data-chunks="library">{page}</main> }.into_any()
+            }
+            Ok(Document::Named(team, number)) => redirect(&team, number),
+            Err(error) => view! { <main class="page"><ErrorView error page=true/></main> }.into_any(),
+        })
+    };
+    view! { <AsyncView show/> }.into_any()
+}
+
+async fn load(Request { place, wanted, .. }: Request, query: ParamsMap) -> Result<Document> {
+    let Place { team, design: name, view, .. } = place;
+    if name.starts_with(|first: char| first.is_ascii_alphabetic()) {
+        return Ok(Document::Named(team.clone(), backend::call(FindNamedDesign { team, name }).await?));
+    }
+    let design = name.parse().unwrap_or(0);
+    let page = backend::call(GetProposal { team: team.clone(), design, number: wanted.unwrap_or(FIRST_PROPOSAL) }).await?;
+    if wanted.is_some() || page.is_design() {
+        return Ok(Document::Proposal(Box::new(load_proposal_data(team, page, &view, query).await?)));
+    }
+    add_preload_headers("library");
+    let loading = accepted_data(team, design).await?;
+    Ok(Document::Accepted(loading.await?))
+}
