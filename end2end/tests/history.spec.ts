@@ -97,7 +97,9 @@ test('a selection shows who wrote it', async ({ team }) => {
   const bar = ann.page.getByRole('toolbar', { name: 'Selection' })
   await expect(bar.getByRole('button').first()).toBeFocused()
   await ann.page.keyboard.press('ArrowLeft')
-  await expect(bar.getByRole('button', { name: 'Who wrote this' })).toBeFocused()
+  await ann.page.keyboard.press('Enter')
+  await ann.page.keyboard.press('ArrowUp')
+  await expect(bar.getByRole('menuitem', { name: 'Who wrote this' })).toBeFocused()
   await ann.page.keyboard.press('Enter')
   const card = ann.page.getByRole('dialog', { name: 'Who wrote this' })
   await expect(card).toBeFocused()
@@ -109,7 +111,8 @@ test('a selection shows who wrote it', async ({ team }) => {
 
   // Select everything: several paragraphs by two authors.
   await ann.page.keyboard.press('Control+a')
-  await ann.page.getByRole('toolbar', { name: 'Selection' }).getByRole('button', { name: 'Who wrote this' }).click()
+  await bar.getByRole('button', { name: 'More' }).click()
+  await bar.getByRole('menuitem', { name: 'Who wrote this' }).click()
   await expect(card.getByRole('listitem')).toHaveCount(2)
   await expect(card.getByRole('listitem').first()).toContainText('Ann')
   await expect(card.getByRole('listitem').first()).toContainText('from a file or template')

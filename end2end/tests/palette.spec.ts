@@ -110,8 +110,8 @@ test('the palette jumps to headings and shares its shortcut with the editor', as
     await expect(page.getByRole('heading', { name: 'What fails' })).toBeInViewport()
 
     await page.goto(`${proposal}/write`)
-    await page.locator('.cm-content[contenteditable="true"]').focus()
-    await page.keyboard.press('Control+k')
+    await page.locator('.cm-content[contenteditable="true"][aria-autocomplete]').focus()
+    await press(page, 'Control+k', 'Control+k')
     await page.keyboard.type('#')
     await expect(palette.getByRole('option')).toHaveText(['Ledger', 'Double entry', 'What fails'])
     await page.keyboard.press('ArrowUp')
@@ -122,10 +122,9 @@ test('the palette jumps to headings and shares its shortcut with the editor', as
     expect(await exportedText(page)).toContain('## What fails, and how\n')
   })
 
-  await test.step('in the editor the shortcut links a selection, or else opens the palette and keeps the caret', async () => {
+  await test.step('in the editor the shortcut adds a link, and pressed twice opens the palette and keeps the caret', async () => {
     await page.keyboard.press('Control+Home')
-    await page.keyboard.press('End')
-    await page.keyboard.press('Control+k')
+    await press(page, 'End', 'Control+k', 'Control+k')
     await expect(palette).toBeVisible()
     // Typing in the palette does not reach the text.
     await page.keyboard.type('nothing of this')
@@ -138,7 +137,7 @@ test('the palette jumps to headings and shares its shortcut with the editor', as
     await page.keyboard.press('Control+Shift+ArrowLeft')
     await page.keyboard.press('Control+k')
     await expect(palette).toBeHidden()
-    await page.keyboard.type('https://example.com')
+    await page.keyboard.type('example.com\n')
     await saved(page)
     expect(await exportedText(page)).toContain('# Ledger of [money](https://example.com)\n')
   })
