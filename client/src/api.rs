@@ -16,8 +16,10 @@ use crate::{Error, Result};
 
 pub(crate) mod answers;
 pub(crate) mod network;
+mod templates;
 mod texts;
 
+pub(crate) use self::templates::Start;
 pub(crate) use self::texts::DesignRef;
 
 /// Carries a request to the server: over the network, or inside the server's own process.

@@ -30,6 +30,7 @@ mod pull;
 mod push;
 mod review;
 mod subject;
+mod templates;
 
 /// A command's own arguments, and those of every command that asks a server.
 #[derive(Args, Debug)]
@@ -51,6 +52,10 @@ pub enum Command {
     Login(login::Login),
     /// Forget the tokens of a server, or all
     Logout(login::Logout),
+    /// List the team's templates and checklists, or print a template
+    Templates(Remote<templates::Templates>),
+    /// Create a design from a template, by default a blank one
+    New(Remote<templates::New>),
     /// Create a design from a file, or add the file's changes to its proposal
     ///
     /// What others have written meanwhile stays, also if git has put an older file back. Prints what it changed. Exits with 1, and changes
@@ -125,6 +130,8 @@ pub async fn run(command: Command, definition: fn() -> clap::Command) -> ExitCod
     let exit = match command {
         Command::Login(login) => finish(login.json, login::login(login).await),
         Command::Logout(logout) => finish(logout.json, login::logout(&logout)),
+        Command::Templates(remote) => remote.run(templates::show).await,
+        Command::New(remote) => remote.run(templates::create).await,
         Command::Push(remote) => remote.run(push::run).await,
         Command::Pull(remote) => remote.run(pull::run).await,
         Command::Send(remote) => remote.run(review::send).await,

@@ -39,6 +39,7 @@ impl Tools {
         Some(match tool {
             "find" => run(arguments, |arguments| read::find(api, arguments)).await,
             "read" => run(arguments, |arguments| read::read(api, arguments)).await,
+            "templates" => run(arguments, |arguments| read::templates(api, arguments)).await,
             "points" => run(arguments, |arguments| read::points(api, arguments)).await,
             "turn" => run(arguments, |arguments| read::turn(api, arguments)).await,
             "findings" => run(arguments, |arguments| read::findings(api, arguments)).await,

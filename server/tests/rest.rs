@@ -19,6 +19,7 @@ mod pictures;
 mod problems;
 mod story;
 mod sync;
+mod templates;
 mod texts;
 mod time_zones;
 mod tokens;

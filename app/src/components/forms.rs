@@ -2,6 +2,6 @@
 
 pub mod call;
 pub mod call_error;
+pub mod checklist_select;
 pub mod field;
 pub mod field_draft;
-pub mod kind_select;

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::answers::{Design, DesignGate, List, ListedDesign, ListedProposal, Me, NewDesign, ProposalRef, WithJson, is_open};
-use super::{Api, query};
+use super::{Api, Start, query};
 use crate::name::{Name, Part};
 use crate::{Error, Result};
 
@@ -45,12 +45,17 @@ impl Api {
         &self,
         team: &str,
         title: Option<&str>,
-        text: &str,
-        restricted: bool,
+        text: Option<&str>,
+        start: &Start,
         key: Option<&str>,
     ) -> Result<NewDesign> {
         let mut body = json!({ "title": title.unwrap_or_default(), "markdown": text });
-        if restricted {
+        if start.is_named() {
+            // An older server would ignore both fields, and has no such list.
+            self.list_templates(team).await?;
+            (body["template"], body["checklist"]) = (json!(start.template), json!(start.checklist));
+        }
+        if start.restricted {
             // An older server ignores the field and shows the design to the whole team, so its description is read first.
             if self.get::<Value>("/openapi.json").await?.pointer("/components/schemas/NewDesign/properties/restricted").is_none() {
                 return Err(Error::new("not-restricted", "This server is too old to create a restricted design. Nothing was sent."));

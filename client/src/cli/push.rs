@@ -15,7 +15,7 @@ use super::files::{Files, LinkedFile};
 use super::output::Output;
 use super::pictures::{self, LocalPicture};
 use crate::api::answers::{Design, Proposal, ProposalRef};
-use crate::api::{Api, DesignRef};
+use crate::api::{Api, DesignRef, Start};
 use crate::io::warn;
 use crate::name::{Name, slug};
 use crate::{Error, Result};
@@ -40,9 +40,8 @@ pub struct Push {
     /// The reason for a new proposal
     #[arg(long, default_value = "", hide_default_value = true)]
     why: String,
-    /// Create the design so that only you can read it, until you add readers on its page
-    #[arg(long)]
-    restricted: bool,
+    #[command(flatten)]
+    start: Start,
     /// Treat whatever the file lacks as deleted on purpose, even if the file is empty, unrelated or an older copy
     #[arg(long)]
     force: bool,
@@ -59,8 +58,11 @@ pub async fn run(connection: &Connection, push: Push) -> Result<Output> {
         (_, Some(link)) => (link.connect(connection)?, link),
         (_, None) => return create(connection, &mut checkout, &push, files).await,
     };
-    if push.restricted {
+    if push.start.restricted {
         require_restricted(&api, &link, "Nothing was sent, because --restricted can only create a design.").await?;
+    }
+    if push.start.is_named() {
+        warn("This design exists already, so --template and --checklist change nothing.");
     }
     link.confirm(&api).await?;
     if push.design.is_some() {
@@ -123,8 +125,9 @@ async fn create(connection: &Connection, checkout: &mut Checkout, push: &Push, f
     let (team, pictures, text) = (api.team(push.team.as_deref()).await?, pictures::find(&checkout.root, &joined)?, joined.text.clone());
     let stem = || files[0].path.file_stem().map(|stem| stem.to_string_lossy().into_owned());
     let title = push.title.clone().or_else(|| render::proposed_title(&text)).or_else(stem);
-    let key = key(&(checkout.root.join(&files[0].path), &team, &title, &text)) + if push.restricted { "-restricted" } else { "" };
-    let created = api.create_design(&team, title.as_deref(), &text, push.restricted, Some(&key)).await.map_err(advise)?;
+    let key = key(&(checkout.root.join(&files[0].path), &team, &title, &text)) + if push.start.restricted { "-restricted" } else { "" };
+    let key = if push.start.is_named() { self::key(&(key, &push.start.template, &push.start.checklist)) } else { key };
+    let created = api.create_design(&team, title.as_deref(), Some(&text), &push.start, Some(&key)).await.map_err(advise)?;
     for warning in &created.warnings {
         warn(warning);
     }
@@ -132,7 +135,7 @@ async fn create(connection: &Connection, checkout: &mut Checkout, push: &Push, f
     let mut link = Link::new(&api, files, DesignRef { team, design: created.number }, Some(created.proposal), text);
     link.pushed(joined);
     link.trace(&checkout.root, true)?;
-    if push.restricted {
+    if push.start.restricted {
         // During an upgrade, an older process may have taken the request.
         checkout.remember(&link)?;
         require_restricted(&api, &link, "The server created it so that the whole team can read it.").await?;

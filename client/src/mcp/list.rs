@@ -31,6 +31,7 @@ fn reading() -> Vec<Tool> {
             }),
             &["name"],
         ),
+        tool("templates", "List the team's templates and checklists, or read a template.", json!({ "name": text("A template") }), &[]),
         tool(
             "points",
             "List a proposal's open threads, with their passages and replies, and its conflicts with the accepted text.",
@@ -64,9 +65,10 @@ fn drafting() -> Vec<Tool> {
     let kinds = json!({ "type": "string", "enum": ["question", "blocking", "suggestion", "nit", "praise"] });
     let create = tool(
         "create",
-        "Create a design from Markdown. With `design`, open a proposal to change its accepted text instead, then use `edit`.",
+        "Create a design from Markdown or a template. With `design`, open a proposal to change its accepted text instead, then use `edit`.",
         json!({
             "markdown": text("A new design's text"), "title": text("By default the first heading"),
+            "template": text("Gives its checklist, and its text without `markdown`"), "checklist": text("Instead of the template's"),
             "restricted": flag("Hide a new design from the team"), "design": text("D-12"), "why": text("The reason for the change"),
         }),
         &[],

@@ -59,6 +59,20 @@ pub async fn read(api: &Api, Read { name, revision, section, outline: wants_outl
     tokio::task::spawn_blocking(choose).await.map_err(|error| Error::new("internal", error.to_string()))?
 }
 
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Templates {
+    name: Option<String>,
+}
+
+pub async fn templates(api: &Api, Templates { name }: Templates) -> Result<String> {
+    let team = api.team(None).await?;
+    Ok(match name {
+        Some(name) => api.template(&team, &name).await?.markdown.clone(),
+        None => api.list_templates(&team).await?.to_string(),
+    })
+}
+
 fn outline(text: &str) -> String {
     let row = |section: &SectionText<'_>| {
         let indent = "  ".repeat(section.section.path.len().checked_sub(1)?);

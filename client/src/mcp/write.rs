@@ -5,8 +5,8 @@ use serde_json::json;
 use uuid::Uuid;
 
 use super::{find_proposal, parse_name};
-use crate::api::Api;
 use crate::api::answers::{Created, Edit, Proposal, ProposalRef, Revision};
+use crate::api::{Api, Start};
 use crate::{Error, Result, report};
 
 #[derive(Deserialize)]
@@ -14,6 +14,8 @@ use crate::{Error, Result, report};
 pub struct Create {
     markdown: Option<String>,
     title: Option<String>,
+    template: Option<String>,
+    checklist: Option<String>,
     design: Option<String>,
     #[serde(default)]
     why: String,
@@ -21,20 +23,22 @@ pub struct Create {
     restricted: bool,
 }
 
-pub async fn create(api: &Api, Create { markdown, title, design, why, restricted }: Create) -> Result<String> {
+pub async fn create(api: &Api, Create { markdown, title, template, checklist, design, why, restricted }: Create) -> Result<String> {
+    let start = Start { template, checklist, restricted };
     let (proposal, warnings) = match (design, markdown, title) {
-        (None, Some(markdown), title) => {
-            let created = api.create_design(&api.me().await?.team, title.as_deref(), &markdown, restricted, None).await?;
+        (None, markdown, title) if markdown.is_some() || start.template.is_some() => {
+            let created = api.create_design(&api.me().await?.team, title.as_deref(), markdown.as_deref(), &start, None).await?;
             (created.proposal, created.warnings)
         }
         (Some(_), ..) if restricted => {
             return Err(Error::usage("Only a new design can be `restricted`. A change has the readers of its design."));
         }
+        (Some(_), ..) if start.is_named() => return Err(Error::usage("Only a new design takes a `template` or a `checklist`.")),
         (Some(design), None, Some(title)) => {
             let path = format!("{}/proposals", api.place(&parse_name(&design)?).await?.path());
             (api.post::<ProposalRef>(&path, json!({ "title": title, "why": why })).await?, Vec::new())
         }
-        _ => return Err(Error::usage("Give `markdown` for a new design, or `design` and `title` for a change.")),
+        _ => return Err(Error::usage("Give `markdown` or `template` for a new design, or `design` and `title` for a change.")),
     };
     let proposal: Proposal = api.get(&format!("/proposals/{}", proposal.id)).await?;
     Ok(report::paragraphs([report::proposal(&proposal)].into_iter().chain(warnings), ""))

@@ -8,7 +8,7 @@ use model::picture::{PictureMap, PictureName};
 
 mod folder;
 mod record;
-mod relink;
+pub(crate) mod relink;
 
 pub use folder::Folder;
 pub use record::{IndexLine, Record, decision, decision_path, index};

@@ -15,6 +15,7 @@ mod fields;
 mod names;
 mod plan;
 mod status;
+pub mod template;
 mod titles;
 
 pub use facts::describe;

@@ -68,6 +68,8 @@ ids! {
     ConnectionId,
     /// Something to send to a connection.
     DeliveryId,
+    /// A checklist that a team has added.
+    ChecklistId,
     /// An inbox entry.
     InboxId,
 }

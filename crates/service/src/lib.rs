@@ -31,7 +31,7 @@ pub use blocking::run_request;
 pub use error::{Error, Result};
 pub use handle::Handle;
 pub use integrations::Integrations;
-pub use library::designs::DesignImport;
+pub use library::designs::{DesignImport, DesignRequest};
 pub use library::pictures::{DEFAULT_QUOTA_MB, PictureStorage};
 pub use notifications::feed::Feed;
 pub use notifications::links::Links;

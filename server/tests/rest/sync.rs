@@ -301,3 +301,16 @@ async fn it_writes_no_restricted_design_and_through_no_link_and_refuses_a_shallo
     repository.git(&["clone", "--depth=1", &format!("file://{}", laptop.0.path().display()), ".shallow"]);
     assert!(laptop.run(2, &["sync", ".shallow"]).await.contains("git fetch --unshallow"));
 }
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn only_an_admins_sync_offers_a_template_and_only_once(db: PgPool) {
+    let repository = Repository::new(db).await;
+    repository.commit("cy", "docs/0000-template.md", "# Title\n\n## Why\n");
+    let (laptop, as_admin) = (&repository.laptop, ["sync", "docs", "--token", &repository.admin]);
+    assert_eq!(laptop.run(0, &["sync", "docs"]).await, QUIET);
+    assert!(!laptop.run(0, &["templates"]).await.contains("Imported template"));
+    assert!(laptop.run(0, &as_admin).await.contains("sent as a template"));
+    assert_eq!(laptop.run(0, &as_admin).await, QUIET);
+    repository.import("docs").await;
+    assert_eq!(laptop.run(0, &["templates"]).await.matches("Imported template").count(), 1);
+}

@@ -1,96 +1,112 @@
-//! A new design: from a template or from a Markdown file.
+//! The dialog that creates a design, from a template or from a Markdown file.
 
 mod file;
 mod import;
+mod options;
+mod picker;
 mod template;
 
-use leptos::html::Input;
+use api::templates::ListTeamTemplates;
+use leptos::ev::MouseEvent;
 use leptos::prelude::*;
-use leptos_meta::Title;
 use leptos_router::NavigateOptions;
-use leptos_router::hooks::{use_navigate, use_query_map};
+use leptos_router::hooks::use_navigate;
 use model::design::NewDesignIds;
 use model::error::AppError;
+use model::practice::DesignKind;
+use model::template::TemplateList;
 
 use self::file::TextFile;
 use self::import::ImportForm;
 use self::template::TemplateForm;
-use crate::components::{FieldDraft, Icon};
-use crate::pages::frame::TeamCrumb;
+use crate::backend;
+use crate::components::{Dialog, Refetchable};
+use crate::pages::frame::Session;
 use crate::pages::links;
-use crate::pages::params::text_param;
 use crate::pages::signing_in::auth::on_success;
 
-/// The user's input, which survives switching between the two forms.
+/// Whether the dialog is open, and for what.
+#[derive(Clone, Copy, Default)]
+pub struct NewDesign {
+    pub open: RwSignal<bool>,
+    team: RwSignal<String>,
+    from_file: RwSignal<bool>,
+}
+
+impl NewDesign {
+    pub fn show(self, team: String, from_file: bool) {
+        self.team.set(team);
+        self.from_file.set(from_file);
+        self.open.set(true);
+    }
+
+    /// Returns the click handler of a link to the dialog's address, which opens the dialog without leaving the page.
+    pub fn on_click(self, team: String, from_file: bool) -> impl Fn(MouseEvent) + Send + 'static {
+        move |event| {
+            if !(event.ctrl_key() || event.meta_key() || event.shift_key()) {
+                event.prevent_default();
+                self.show(team.clone(), from_file);
+            }
+        }
+    }
+}
+
+/// The user's input, which survives closing the dialog and switching between the two forms.
 #[derive(Clone, Copy)]
 struct NewDesignInput {
+    dialog: NewDesign,
+    /// Empty until it has arrived.
+    offered: Refetchable<TemplateList>,
     title: RwSignal<String>,
-    pasted: FieldDraft,
-    chosen: RwSignal<Option<TextFile>>,
+    /// A key. The first template counts while none of the offered ones is chosen.
+    template: RwSignal<String>,
+    checklist: RwSignal<Option<DesignKind>>,
+    file: RwSignal<Option<TextFile>>,
     restricted: RwSignal<bool>,
 }
 
-/// The URL selects the form.
 #[component]
-pub fn NewDesignRoute() -> impl IntoView {
-    let team = text_param("team");
-    let query = use_query_map();
-    let import = Memo::new(move |_| query.with(|query| query.get_str("from") == Some("file")));
-    let source_chip = move |file: bool, icon: &'static str, label: &'static str| {
-        view! {
-            <a class="chip" href=if file { "?from=file" } else { "?" } aria-current=move || (import.get() == file).then_some("true")>
-                <Icon name=icon/>
-                {label}
-            </a>
-        }
-    };
+pub fn NewDesignDialog(dialog: NewDesign) -> impl IntoView {
+    let NewDesign { open, team, from_file } = dialog;
     let input = NewDesignInput {
+        dialog,
+        offered: Refetchable::new(TemplateList::default(), move || backend::call(ListTeamTemplates { team: team.get_untracked() })),
         title: RwSignal::default(),
-        pasted: FieldDraft::new("import".into(), String::new()),
-        chosen: RwSignal::default(),
+        template: RwSignal::default(),
+        checklist: RwSignal::default(),
+        file: RwSignal::default(),
         restricted: RwSignal::default(),
     };
-    let form =
-        move || if import.get() { view! { <ImportForm team input/> }.into_any() } else { view! { <TemplateForm team input/> }.into_any() };
-    view! {
-        <Title text="New design"/>
-        <main class="page narrow stack">
-            <nav class="crumbs" aria-label="Breadcrumb">
-                {move || view! { <TeamCrumb slug=team.get()/> }}
-            </nav>
-            <h1>"New design"</h1>
-            <nav class="chips" aria-label="Where to start">
-                {source_chip(false, "file-plus", "From a template")}
-                {source_chip(true, "upload", "Import Markdown")}
-                <a class="chip" href=move || links::import(&team.get())><Icon name="archive"/>"Import an archive"</a>
-            </nav>
-            {form}
-        </main>
-    }
+    Effect::new(move |before: Option<String>| {
+        let now = team.get();
+        if before.is_some_and(|before| before != now) {
+            input.offered.update(|offered| *offered = TemplateList::default());
+            input.checklist.set(None);
+        }
+        if open.get() {
+            input.offered.refetch();
+        }
+        now
+    });
+    let (session, title) = (expect_context::<Session>(), RwSignal::new("New design".to_owned()));
+    Effect::new(move || {
+        let teams = session.me.get().and_then(Result::ok).flatten().map(|me| me.teams).unwrap_or_default();
+        let found = team.with(|slug| teams.into_iter().find(|team| team.slug == *slug));
+        title.set(found.map_or_else(|| "New design".into(), |team| format!("New design in {}", team.name)));
+    });
+    let shown = Memo::new(move |_| open.get().then(|| from_file.get()));
+    let form = move || {
+        shown.get().map(|file| if file { view! { <ImportForm input/> }.into_any() } else { view! { <TemplateForm input/> }.into_any() })
+    };
+    view! { <Dialog open title>{form}</Dialog> }.into_any()
 }
 
-/// The choice to keep the design from the team from its start.
-#[component]
-fn RestrictedChoice(restricted: RwSignal<bool>) -> impl IntoView {
-    let input = NodeRef::<Input>::new();
-    // The box may have been ticked before the page's code had loaded.
-    input.on_load(move |input| restricted.set(input.checked()));
-    let change = move |event| restricted.set(event_target_checked(&event));
-    view! {
-        <label class="choice">
-            <input type="checkbox" name="restricted" value="true" node_ref=input checked=restricted.get_untracked() on:change=change/>
-            <span>"Restricted" <span class="muted">": only you can see it, until you add readers."</span></span>
-        </label>
-    }
-}
-
-/// Opens the new design in the editor once it is created.
-fn open_when_created(team: Memo<String>, answer: Signal<Option<Result<NewDesignIds, AppError>>>) {
+/// Opens the new design in the editor once it is created. The editor reads `state` to place the caret.
+fn open_when_created(team: RwSignal<String>, answer: Signal<Option<Result<NewDesignIds, AppError>>>, state: &'static str) {
     let navigate = use_navigate();
     on_success(answer, move |created: NewDesignIds| {
         // `shortcuts/single-keys.ts` reads the state, and takes no letter for a shortcut until the editor has the caret.
-        let options =
-            NavigateOptions { state: leptos_router::location::State::new(Some("new-design".into())), ..NavigateOptions::default() };
-        navigate(&links::proposal(&team.get_untracked(), created.number, created.proposal_number, "write"), options);
+        let options = NavigateOptions { state: leptos_router::location::State::new(Some(state.into())), ..NavigateOptions::default() };
+        navigate(&links::draft(&team.get_untracked(), created.number, "write"), options);
     });
 }

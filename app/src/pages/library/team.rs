@@ -7,7 +7,8 @@ mod row;
 use api::designs::ListDesigns;
 use leptos::prelude::*;
 use leptos_meta::Title;
-use leptos_router::hooks::use_query_map;
+use leptos_router::NavigateOptions;
+use leptos_router::hooks::{use_navigate, use_query_map};
 use model::account::{Me, Membership};
 use model::design::{DesignFilter, DesignSummary};
 use model::page::Page;
@@ -17,6 +18,7 @@ use model::team_life::TeamState;
 use self::filter::from_query;
 use self::filters::Filters;
 use self::row::DesignListItem;
+use super::new_design::{NewDesign, NewDesignDialog};
 use crate::backend;
 use crate::components::{Badge, EmptyState, Icon, LiveList, Refetchable, ResourceView, ShowMore, Tone, page_resource};
 use crate::live::{PageHint, on_hint};
@@ -26,6 +28,26 @@ use crate::pages::params::text_param;
 
 #[component]
 pub fn TeamRoute() -> impl IntoView {
+    team_page(NewDesign::default())
+}
+
+/// The list with "New design" open. Closing the dialog leads to the list's own address.
+#[component]
+pub fn NewDesignRoute() -> impl IntoView {
+    let (slug, query, dialog, navigate) = (text_param("team"), use_query_map(), NewDesign::default(), use_navigate());
+    Effect::new(move || dialog.show(slug.get(), query.with(|query| query.get_str("from") == Some("file"))));
+    Effect::new(move |was_open: Option<bool>| {
+        let is_open = dialog.open.get();
+        if was_open == Some(true) && !is_open {
+            navigate(&links::designs(&slug.get_untracked()), NavigateOptions { replace: true, ..NavigateOptions::default() });
+        }
+        is_open
+    });
+    team_page(dialog)
+}
+
+fn team_page(dialog: NewDesign) -> AnyView {
+    provide_context(dialog);
     let slug = text_param("team");
     let query = use_query_map();
     let filter = Memo::new(move |_| query.with(from_query));
@@ -46,7 +68,9 @@ pub fn TeamRoute() -> impl IntoView {
             <Filters slug filter/>
             <ResourceView from=first render/>
         </main>
+        <NewDesignDialog dialog/>
     }
+    .into_any()
 }
 
 /// Returns the user's membership of a team.
@@ -57,7 +81,7 @@ fn find_membership(me: Me, slug: &str) -> Option<Membership> {
 /// The two ways to create a first design, for users who may write.
 #[component]
 fn FirstDesignLinks(slug: Memo<String>) -> impl IntoView {
-    let session = expect_context::<Session>();
+    let (session, dialog) = (expect_context::<Session>(), expect_context::<NewDesign>());
     let show = move || {
         let slug = slug.get();
         Suspend::new(async move {
@@ -67,7 +91,10 @@ fn FirstDesignLinks(slug: Memo<String>) -> impl IntoView {
                 .ok()
                 .and_then(|me| find_membership(me, &slug))
                 .is_some_and(|membership| membership.role.may(Permission::Write));
-            let link = |query, words| view! { <a class="button" href=format!("{}{query}", links::new_design(&slug))>{words}</a> };
+            let link = |query: &str, words: &'static str| {
+                let (href, open) = (format!("{}{query}", links::new_design(&slug)), dialog.on_click(slug.clone(), !query.is_empty()));
+                view! { <a class="button" href=href on:click=open>{words}</a> }.into_any()
+            };
             let archive = view! { <a class="button" href=links::import(&slug)>"Import an archive"</a> };
             writes.then(
                 || view! { <div class="line">{link("", "Start from a template")} {link("?from=file", "Import Markdown")} {archive}</div> },
@@ -80,7 +107,7 @@ fn FirstDesignLinks(slug: Memo<String>) -> impl IntoView {
 /// The title, the links to the team's other pages and, for users who may write, the "New design" button.
 #[component]
 fn TeamHeader(slug: Memo<String>) -> impl IntoView {
-    let session = expect_context::<Session>();
+    let (session, dialog) = (expect_context::<Session>(), expect_context::<NewDesign>());
     let show = move || {
         let slug = slug.get();
         Suspend::new(async move {
@@ -88,7 +115,7 @@ fn TeamHeader(slug: Memo<String>) -> impl IntoView {
                 return view! { <h1>"Designs"</h1> }.into_any();
             };
             let button = view! {
-                <a class="button primary" href=links::new_design(&slug)>
+                <a class="button primary" href=links::new_design(&slug) on:click=dialog.on_click(slug.clone(), false)>
                     <Icon name="plus"/>
                     "New design"
                 </a>

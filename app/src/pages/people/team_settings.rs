@@ -2,17 +2,18 @@
 
 mod access;
 mod archive;
+mod checklists;
 mod devices;
 mod general;
 mod labels;
 mod merging;
 mod pictures;
-mod practices;
+mod template_editor;
+mod templates;
 mod time_zone;
 
 use api::archives::SetPrefix;
 use api::labels::ListLabels;
-use api::practices::ListQuestions;
 use api::readers::ListHiddenDesigns;
 use api::teams::{AllowGuests, GetTeam, SetDeviceCopies, SetPolicy, SetTeamOpen};
 use api::time_zones::{GetTimeZone, ListTimeZones, SetTimeZone};
@@ -29,7 +30,8 @@ pub use self::general::GeneralSettings;
 use self::labels::{LabelActions, LabelList};
 use self::merging::TeamPolicySection;
 pub use self::pictures::PictureSettings;
-use self::practices::{PracticeActions, PracticeList, QuestionWithKinds};
+pub use self::template_editor::TemplateRoute;
+pub use self::templates::TemplateSettings;
 use self::time_zone::TimeZoneSection;
 use crate::backend;
 use crate::components::{Call, ResourceView, Tab, Tabs, page_resource};
@@ -59,22 +61,6 @@ pub fn LabelSettings() -> impl IntoView {
         settings_section(&team, |team, is_admin| view! { <LabelList team labels is_admin actions/> }.into_any())
     };
     settings_page("Labels", view! { <ResourceView page=true from render/> }.into_any())
-}
-
-/// The practice questions for each kind of design.
-#[component]
-pub fn PracticeSettings() -> impl IntoView {
-    let (slug, actions) = (text_param("team"), PracticeActions::new());
-    let from = page_resource(
-        move || (slug.get(), actions.version()),
-        |(slug, _)| async move {
-            Ok((backend::call(GetTeam { team: slug.clone() }).await?, backend::call(ListQuestions { team: slug }).await?))
-        },
-    );
-    let render = move |(team, questions): (Team, Vec<QuestionWithKinds>)| {
-        settings_section(&team, |team, is_admin| view! { <PracticeList team questions is_admin actions/> }.into_any())
-    };
-    settings_page("Practices", view! { <ResourceView page=true from render/> }.into_any())
 }
 
 /// Whether devices may store offline copies.
@@ -166,7 +152,7 @@ pub(crate) fn settings_section(team: &Team, content: impl FnOnce(String, bool) -
         ("general", "General"),
         ("merging", "Merging"),
         ("labels", "Labels"),
-        ("practices", "Practices"),
+        ("templates", "Templates"),
         ("devices", "Devices"),
         ("access", "Access"),
         ("time-zone", "Time zone"),

@@ -64,6 +64,8 @@ enum Outcome {
     Written,
     Proposed,
     Moved,
+    /// A template was sent.
+    Kept,
     Warning,
     /// Somebody must act before the two sides can agree.
     Conflict,
@@ -153,6 +155,10 @@ impl Run<'_> {
             let proposed = self.propose_design(row).await;
             self.settle(&row.path, proposed)?;
         }
+        for row in rows.iter().filter(|row| row.action == Action::Keep && archive::template::name(&row.path).is_some()) {
+            let kept = self.keep_template(row).await;
+            self.settle(&row.path, kept)?;
+        }
         if elsewhere > 0 {
             warn(&format!("Designs whose files are outside {scope} were left alone: {elsewhere}."));
         }
@@ -179,6 +185,19 @@ impl Run<'_> {
             created => created?,
         };
         self.note(&row.path, Outcome::Proposed, format!("It is new, and became {}", self.to_review(number, 1)));
+        Ok(())
+    }
+
+    /// The plan keeps files only for an admin's token with the scope `admin`.
+    async fn keep_template(&mut self, row: &Row) -> Result<()> {
+        if !self.is_committed(row) {
+            self.note(&row.path, Outcome::Warning, "This template is sent once it is committed.".into());
+        } else if self.past.would_leak(row, &Base::default(), &self.restricted)? {
+            self.note(&row.path, Outcome::Warning, LEFT_OUT.into());
+        } else {
+            self.sender.keep(row).await?;
+            self.note(&row.path, Outcome::Kept, "It was sent as a template for new designs.".into());
+        }
         Ok(())
     }
 

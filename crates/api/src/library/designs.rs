@@ -25,7 +25,7 @@ operations! {
     /// Lists a team's designs, 50 per page: most recently changed first, or best match first when searching.
     ListDesigns { team: String, filter: DesignFilter } -> Page<DesignSummary>, rpc: "/rpc/designs/list";
 
-    /// Lists the templates for a new design.
+    /// Lists the built-in templates.
     ListTemplates {} -> Vec<Template>, rpc: "/rpc/designs/templates";
 
     /// Creates a design and its first proposal from a template. Role: editor.
@@ -33,6 +33,7 @@ operations! {
         team: String,
         title: String,
         template: String,
+        /// Its checklist, in place of the template's.
         #[serde(default)]
         kind: Option<DesignKind>,
         /// Whether its creator is its only reader.
@@ -45,6 +46,9 @@ operations! {
         team: String,
         title: String,
         markdown: String,
+        /// Its checklist.
+        #[serde(default)]
+        kind: Option<DesignKind>,
         /// Whether its creator is its only reader.
         #[serde(default)]
         restricted: bool,
@@ -227,7 +231,7 @@ operations! {
         summary: "Replace a design's labels. A label with merge rules needs the scope `admin`.",
     };
 
-    /// Sets a design's kind, which decides the questions that its proposals must answer. Role: editor, or admin if it already has a kind.
+    /// Sets a design's checklist, whose questions its proposals must answer. Role: editor, or admin if it already has one.
     SetDesignKind { team: String, number: i32, #[serde(default)] kind: Option<DesignKind> } -> (), rpc: "/rpc/designs/kind";
 
     /// Makes a person (by e-mail address) or a group (as `@security`) an owner of the section under a heading. Role: admin.

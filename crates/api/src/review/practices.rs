@@ -1,8 +1,8 @@
-//! Practices: the questions that a team asks about designs, and the answers of proposals.
+//! Checklists: the questions that a team asks about designs, and the answers of proposals.
 //!
-//! A design's kind is set with [`crate::designs::SetDesignKind`].
+//! A design's checklist, which operations call its kind, is set with [`crate::designs::SetDesignKind`].
 
-use model::ids::ProposalId;
+use model::ids::{ChecklistId, ProposalId};
 use model::practice::{AnswerChoice, Checklist, DesignKind, Question};
 use utoipa::ToSchema;
 
@@ -13,19 +13,26 @@ use crate::rest::Route::{Get, Post};
 pub mod answers;
 
 operations! {
-    /// Lists all questions available to a team, each with the kinds of design that must answer it.
+    /// Lists all questions available to a team, each with the checklists that ask it.
     ListQuestions { team: String } -> Vec<(Question, Vec<DesignKind>)>, rpc: "/rpc/practices/questions";
 
-    /// Replaces the questions, given by id, for a kind of design. Role: admin.
+    /// Replaces the questions, given by id, on a checklist. Role: admin.
     ChooseQuestions { team: String, kind: DesignKind, #[serde(default)] questions: Vec<String> } -> (), rpc: "/rpc/practices/choose";
 
-    /// Adds a custom question and asks it for a kind of design. Role: admin. Conflicts: `too-many-questions`.
+    /// Adds a custom question to a checklist. Role: admin. Conflicts: `too-many-questions`.
     AddQuestion { team: String, kind: DesignKind, question: Question } -> (), rpc: "/rpc/practices/add";
 
     /// Removes a custom question; existing decisions keep it. Role: admin.
     RemoveQuestion { team: String, question: String } -> (), rpc: "/rpc/practices/remove";
 
-    /// Returns a proposal's questions with their status. The list is empty if the design has no kind.
+    /// Adds an empty checklist or renames one of the team's own, and returns its id. Role: admin. Conflicts: `too-many-checklists`.
+    SaveChecklist { team: String, #[serde(default)] checklist: Option<ChecklistId>, name: String } -> ChecklistId,
+        rpc: "/rpc/practices/save_checklist";
+
+    /// Deletes one of the team's own checklists, also from its templates. Role: admin. Conflicts: `checklist-in-use`.
+    DeleteChecklist { team: String, checklist: ChecklistId } -> (), rpc: "/rpc/practices/delete_checklist";
+
+    /// Returns a proposal's questions with their status. The list is empty if the design has no checklist.
     #[derive(ToSchema)]
     GetChecklist {
         /// The proposal's id
@@ -33,7 +40,7 @@ operations! {
         proposal: ProposalId,
     } -> Checklist, rpc: "/rpc/practices/checklist", rest: {
         route: Get("/proposals/{id}/questions"), id: "list_questions", tag: "reviews",
-        summary: "List the questions that the design's kind asks of a proposal.",
+        summary: "List the questions that the design's checklist asks of a proposal.",
         answer: Answer::json::<Self, QuestionList>(200, "The questions"),
     };
 

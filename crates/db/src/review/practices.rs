@@ -1,6 +1,6 @@
 //! The practice questions that teams ask about designs, and the answers of proposals.
 
-use model::ids::{AccountId, DesignId, ProposalId, TeamId};
+use model::ids::{AccountId, ChecklistId, DesignId, ProposalId, TeamId};
 use model::practice::{Answer, AnswerChoice, Checklists};
 use sqlx::PgExecutor;
 use sqlx::types::Json;
@@ -9,18 +9,36 @@ use time::OffsetDateTime;
 use crate::Writer;
 use crate::decode::{parse_enum, person};
 
-/// Returns a team's questions for each kind of design.
+/// Returns a team's checklists.
 pub async fn find_by_team(db: impl PgExecutor<'_>, team: TeamId) -> sqlx::Result<Checklists> {
-    let chosen = sqlx::query_scalar!(r#"select checklists as "checklists: Json<Checklists>" from teams where id = $1"#, team.0)
-        .fetch_one(db)
-        .await?;
-    Ok(chosen.map_or_else(Checklists::default, |chosen| chosen.0))
+    let stored = sqlx::query_scalar!(
+        r#"
+        select coalesce(checklists, '{"own": [], "chosen": {}}') || jsonb_build_object('named', own_checklists)
+            as "checklists!: Json<Checklists>"
+        from teams where id = $1
+        "#,
+        team.0,
+    );
+    Ok(stored.fetch_one(db).await?.0)
 }
 
-/// Sets a team's questions. The team must be locked.
+/// Sets a team's checklists. The team must be locked.
 pub async fn update_for_team(db: &mut Writer, team: TeamId, checklists: &Checklists) -> sqlx::Result<()> {
-    sqlx::query!("update teams set checklists = $2 where id = $1", team.0, Json(checklists) as _).execute(&mut **db).await?;
+    sqlx::query!(
+        "update teams set checklists = $2::jsonb - 'named', own_checklists = coalesce($2::jsonb -> 'named', '[]') where id = $1",
+        team.0,
+        Json(checklists) as _,
+    )
+    .execute(&mut **db)
+    .await?;
     Ok(())
+}
+
+/// Returns whether any of a team's designs, restricted or not, has this checklist.
+pub async fn is_in_use(db: impl PgExecutor<'_>, team: TeamId, checklist: ChecklistId) -> sqlx::Result<bool> {
+    sqlx::query_scalar!(r#"select exists (select from designs where team = $1 and checklist = $2) as "used!""#, team.0, checklist.0)
+        .fetch_one(db)
+        .await
 }
 
 /// Lists a proposal's answers with their question ids, newest first.

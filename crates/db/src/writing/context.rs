@@ -51,7 +51,8 @@ pub async fn find(db: impl PgExecutor<'_>, proposal: ProposalId) -> sqlx::Result
             proposals.held_at is not null as "held!",
             accepted_pictures(proposals.design, proposals.base) || proposals.pictures as "pictures!: Json<PictureMap>",
             accounts.id as "by?", accounts.name as "by_name?",
-            designs.id as design, designs.team, designs.title, designs.kind, designs.version, designs.archived_at is not null as "archived!"
+            designs.id as design, designs.team, designs.title, coalesce(designs.checklist::text, designs.kind) as kind,
+            designs.version, designs.archived_at is not null as "archived!"
         from proposals
         join designs on designs.id = proposals.design
         left join accounts on accounts.id = proposals.created_by

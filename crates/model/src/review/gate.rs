@@ -145,7 +145,7 @@ impl RequirementName {
             Self::NoArchitectureError => "No error in the architecture",
             Self::TextAsRevised => "Text matches the latest revision",
             Self::BaseCurrent => "Up to date with the accepted text",
-            Self::PracticesMet => "Practices met",
+            Self::PracticesMet => "Checklist answered",
             Self::AuthorsKnown => "Authors known",
             Self::ConflictsResolved => "Conflicts resolved",
             Self::CommentTime => "Time for comments",

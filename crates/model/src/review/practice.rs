@@ -1,14 +1,16 @@
-//! The practices that a review checks, their questions, and the kinds of design that decide which questions apply.
+//! The practices that a review checks, their questions, and the checklists that decide which questions apply.
 //!
 //! The six practices come from T. Johnson, “6 Best Practices Every Backend Dev Should Know”.
 
 use serde::{Deserialize, Serialize};
 
 mod checklists;
+mod kind;
 mod questions;
 mod status;
 
-pub use checklists::Checklists;
+pub use checklists::{ChecklistSummary, Checklists};
+pub use kind::DesignKind;
 pub use questions::{BuiltInQuestion, ModelEvidence, built_in_questions};
 pub use status::{Answer, AnswerChoice, ArchitectureFindings, Checklist, QuestionStatus, summary};
 
@@ -55,48 +57,6 @@ impl Practice {
             Self::Monitoring => "Monitor and measure",
             Self::People => "People",
         }
-    }
-}
-
-/// The kind of a design, which decides the questions that apply to it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum DesignKind {
-    NewService,
-    DataMigration,
-    ApiChange,
-    IncidentFollowUp,
-}
-
-impl DesignKind {
-    pub const ALL: [Self; 4] = [Self::NewService, Self::DataMigration, Self::ApiChange, Self::IncidentFollowUp];
-
-    /// Returns the value used in the database and forms.
-    pub fn as_str(self) -> &'static str {
-        match self {
-            Self::NewService => "new_service",
-            Self::DataMigration => "data_migration",
-            Self::ApiChange => "api_change",
-            Self::IncidentFollowUp => "incident_follow_up",
-        }
-    }
-
-    /// Returns the label shown to users.
-    pub fn title(self) -> &'static str {
-        match self {
-            Self::NewService => "New service",
-            Self::DataMigration => "Data migration",
-            Self::ApiChange => "API change",
-            Self::IncidentFollowUp => "Incident follow-up",
-        }
-    }
-}
-
-impl std::str::FromStr for DesignKind {
-    type Err = String;
-
-    fn from_str(word: &str) -> Result<Self, String> {
-        Self::ALL.into_iter().find(|kind| kind.as_str() == word).ok_or_else(|| format!("“{word}” is not a kind of design"))
     }
 }
 

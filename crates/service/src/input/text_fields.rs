@@ -19,6 +19,14 @@ pub(crate) fn title(text: &str) -> Result<&str> {
     }
 }
 
+/// Trims and validates the name of a template or a checklist.
+pub(crate) fn short_name(text: &str) -> Result<&str> {
+    let (name, max) = (text.trim(), model::template::MAX_NAME_CHARS);
+    let is_valid =
+        name.chars().any(model::section::is_legible) && name.chars().count() <= usize::from(max) && !name.contains(char::is_control);
+    is_valid.then_some(name).ok_or_else(|| Error::invalid("name", format!("Enter a name of up to {max} characters, on one line.")))
+}
+
 /// Turns a heading from a text into a valid title, or `None` if nothing is left of it.
 pub(crate) fn title_from_heading(heading: &str) -> Option<String> {
     let line: String = heading.chars().map(|char| if char.is_control() { ' ' } else { char }).collect();

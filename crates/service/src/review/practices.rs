@@ -1,4 +1,4 @@
-//! Practices: the questions that a team asks for each kind of design, and the answers of proposals.
+//! Checklists: the questions that a team asks about designs, and the answers of proposals.
 
 use api::practices::{AddQuestion, ChooseQuestions, GetChecklist, ListQuestions, RemoveQuestion};
 use async_trait::async_trait;
@@ -16,9 +16,11 @@ use crate::{Error, Handle, Result, Service};
 mod answer;
 mod evidence;
 mod findings;
+mod own;
 mod team;
 
 pub(crate) use evidence::with_evidence_links;
+pub(crate) use own::{checklist_name, copy_checklist};
 
 #[async_trait]
 impl Handle<ListQuestions> for Service {
@@ -33,7 +35,7 @@ impl Handle<ChooseQuestions> for Service {
     async fn handle(&self, caller: &Caller, ChooseQuestions { team, kind, questions }: ChooseQuestions) -> Result<()> {
         let grant = self.authorize_admin(caller, &team).await?;
         let unknown = || Error::invalid("questions", "One of these questions no longer exists. Reload the page.");
-        self.edit_questions(grant, |asked| asked.choose(kind, &questions).then_some(()).ok_or_else(unknown)).await
+        self.edit_questions(grant, Some(kind), |asked| asked.choose(kind, &questions).then_some(()).ok_or_else(unknown)).await
     }
 }
 
@@ -45,7 +47,7 @@ impl Handle<AddQuestion> for Service {
         let message =
             format!("This team has reached the limit of {} custom questions. Remove one first.", Checklists::MAX_CUSTOM_QUESTIONS);
         let full = || Error::conflict("too-many-questions", message);
-        self.edit_questions(grant, |asked| asked.add(kind, question).then_some(()).ok_or_else(full)).await
+        self.edit_questions(grant, Some(kind), |asked| asked.add(kind, question).then_some(()).ok_or_else(full)).await
     }
 }
 
@@ -54,7 +56,7 @@ impl Handle<RemoveQuestion> for Service {
     async fn handle(&self, caller: &Caller, RemoveQuestion { team, question }: RemoveQuestion) -> Result<()> {
         let grant = self.authorize_admin(caller, &team).await?;
         let not_found = || Error::missing("This team has no such custom question.");
-        self.edit_questions(grant, |asked| asked.remove(&question).then_some(()).ok_or_else(not_found)).await
+        self.edit_questions(grant, None, |asked| asked.remove(&question).then_some(()).ok_or_else(not_found)).await
     }
 }
 
@@ -74,7 +76,7 @@ impl Handle<GetChecklist> for Service {
     }
 }
 
-/// Returns the status of each question for a proposal with this text, or `None` if its design has no kind.
+/// Returns the status of each question for a proposal with this text, or `None` if its design has no checklist.
 pub(crate) async fn question_statuses(db: &mut PgConnection, context: &ProposalContext, text: &str) -> Result<Option<Vec<QuestionStatus>>> {
     let Some(kind) = context.kind else { return Ok(None) };
     let questions = db::practices::find_by_team(&mut *db, context.team).await?.questions_for(kind);

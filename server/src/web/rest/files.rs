@@ -13,7 +13,7 @@ use model::ids::ProposalId;
 use model::revision::ComparisonSide;
 use model::source;
 use serde::{Deserialize, Serialize};
-use service::{DesignImport, Service};
+use service::{DesignRequest, Service};
 use utoipa::{IntoParams, ToSchema};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
@@ -36,8 +36,12 @@ struct NewDesign {
     /// If empty or absent, the front matter's `title` or else the first heading is used.
     #[serde(default)]
     title: String,
-    /// At most 5 MB, without U+0000. Line endings are converted to LF and remembered for export.
-    markdown: String,
+    /// At most 5 MB, without U+0000. Line endings are converted to LF and remembered for export. Needed without a `template`.
+    markdown: Option<String>,
+    /// A template's key or name. The design gets its checklist and, without `markdown`, its text under the `title`.
+    template: Option<String>,
+    /// A checklist's id or name, in place of the template's.
+    checklist: Option<String>,
     /// Whether you are its only reader, until you add others.
     #[serde(default)]
     restricted: bool,
@@ -53,6 +57,10 @@ struct FileQuery {
     /// Works like `restricted` in the JSON body, with either kind of body.
     #[serde(default)]
     restricted: bool,
+    /// Works like `template` in the JSON body, when the body is `text/markdown`.
+    template: Option<String>,
+    /// Works like `checklist` in the JSON body, when the body is `text/markdown`.
+    checklist: Option<String>,
 }
 
 /// The query parameter that also counts beside JSON, because ignoring it would show the design to the whole team.
@@ -63,7 +71,7 @@ struct JsonQuery {
 }
 
 /// A text to import, sent as JSON or as the whole body.
-struct ImportBody(DesignImport);
+struct ImportBody(DesignRequest);
 
 impl<S: Send + Sync> FromRequest<S> for ImportBody {
     type Rejection = Problem;
@@ -72,13 +80,15 @@ impl<S: Send + Sync> FromRequest<S> for ImportBody {
         let (mut parts, body) = request.into_parts();
         let Some(kind) = media_type(&parts.headers).filter(|kind| kind.essence_str() == "text/markdown") else {
             let Query::<JsonQuery>(query) = Query::from_request_parts(&mut parts, state).await?;
-            let Json(NewDesign { title, markdown, restricted }) = Json::from_request(Request::from_parts(parts, body), state).await?;
-            return Ok(Self(DesignImport { title, markdown: markdown.into_bytes(), restricted: restricted || query.restricted }));
+            let Json(NewDesign { title, markdown, template, checklist, restricted }) =
+                Json::from_request(Request::from_parts(parts, body), state).await?;
+            let (markdown, restricted) = (markdown.map(String::into_bytes), restricted || query.restricted);
+            return Ok(Self(DesignRequest { title, markdown, template, checklist, restricted }));
         };
-        let Query(FileQuery { title, restricted }) = Query::from_request_parts(&mut parts, state).await?;
+        let Query(FileQuery { title, restricted, template, checklist }) = Query::from_request_parts(&mut parts, state).await?;
         let bytes = Bytes::from_request(Request::from_parts(parts, body), state).await?;
         let charset = kind.get_param("charset").map(|name| name.as_str());
-        Ok(Self(DesignImport { title, markdown: to_utf8(&bytes, charset)?, restricted }))
+        Ok(Self(DesignRequest { title, markdown: Some(to_utf8(&bytes, charset)?), template, checklist, restricted }))
     }
 }
 
@@ -96,7 +106,7 @@ struct CreatedDesign {
     restricted: bool,
 }
 
-/// Create a design from Markdown. It starts as a proposal.
+/// Create a design from Markdown or from a template. It starts as a proposal.
 #[utoipa::path(
     post, path = "/teams/{slug}/designs", tag = "designs", operation_id = "create_design",
     params(("slug" = String, Path, description = "The team's slug"), FileQuery),
@@ -115,9 +125,15 @@ async fn import_design(
     Path(slug): Path<String>,
     ImportBody(import): ImportBody,
 ) -> Result<(StatusCode, Json<CreatedDesign>), Problem> {
-    let warnings = source::decode_utf8(&import.markdown).ok().and_then(source::encoding_warning).into_iter().collect();
+    let warnings = import
+        .markdown
+        .as_deref()
+        .and_then(|bytes| source::decode_utf8(bytes).ok())
+        .and_then(source::encoding_warning)
+        .into_iter()
+        .collect();
     let restricted = import.restricted;
-    let created = service.import_design(&caller, &slug, import).await?;
+    let created = service.create_design(&caller, &slug, import).await?;
     let proposal = ProposalRef { id: created.proposal.0, number: created.proposal_number };
     Ok((StatusCode::CREATED, Json(CreatedDesign { number: created.number, proposal, warnings, restricted })))
 }

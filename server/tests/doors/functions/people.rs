@@ -132,6 +132,12 @@ fn questions() -> Vec<Row> {
             ])
         }),
         function("practices/remove", Administer, "missing", |ids| form(&[("team", &ids.slug), ("question", "Q101")])),
+        function("practices/save_checklist", Administer, "invalid name", |ids| form(&[("team", &ids.slug), ("name", "")])),
+        function("practices/delete_checklist", Administer, "missing", |ids| form(&[("team", &ids.slug), ("checklist", &ids.unknown)])),
+        function("templates/list", Read, "shows Decision record", team_form),
+        function("templates/get", Read, "shows Drawbacks", |ids| form(&[("team", &ids.slug), ("template", "rfc")])),
+        function("templates/save", Administer, "invalid name", |ids| form(&[("team", &ids.slug), ("name", ""), ("text", "Kestrels.")])),
+        function("templates/delete", Administer, "missing", |ids| form(&[("team", &ids.slug), ("template", "rfc")])),
     ]
 }
 

@@ -9,19 +9,22 @@ use model::error::AppError;
 use model::source;
 
 use super::file::{TextFile, dropped_file, first_file, read_file};
-use super::{NewDesignInput, RestrictedChoice, open_when_created};
-use crate::components::{Call, Field, FieldDraft, FormError, Icon, Notice, SubmitButton, Tone, field_errors};
+use super::options::Options;
+use super::{NewDesignInput, open_when_created};
+use crate::components::{Call, Field, FieldDraft, FormError, Icon, Notice, Tone, field_errors};
+use crate::pages::links;
 
 #[component]
-pub(super) fn ImportForm(team: Memo<String>, input: NewDesignInput) -> impl IntoView {
+pub(super) fn ImportForm(input: NewDesignInput) -> impl IntoView {
     let action = Call::<ImportDesign>::new();
-    let NewDesignInput { title, pasted, chosen, restricted } = input;
+    let NewDesignInput { dialog, title, checklist, file: chosen, restricted, .. } = input;
+    let (team, pasted) = (dialog.team, FieldDraft::new("import".into(), String::new()));
     Effect::new(move |_| {
         if matches!(action.value().get(), Some(Ok(_))) && chosen.with_untracked(Option::is_none) {
             pasted.discard();
         }
     });
-    open_when_created(team, action.value().into());
+    open_when_created(team, action.value().into(), "new-import");
     let file_error = RwSignal::new(None::<AppError>);
     let over = RwSignal::new(false);
     let take = move |file| take_file(file, chosen, file_error);
@@ -33,6 +36,7 @@ pub(super) fn ImportForm(team: Memo<String>, input: NewDesignInput) -> impl Into
             team: team.get_untracked(),
             title: title.get_untracked(),
             markdown,
+            kind: checklist.get_untracked(),
             restricted: restricted.get_untracked(),
         });
     };
@@ -51,22 +55,14 @@ pub(super) fn ImportForm(team: Memo<String>, input: NewDesignInput) -> impl Into
         Memo::new(move |_| chosen.with(|file| file.as_ref().map_or_else(pasted_damage, |file| source::encoding_warning(&file.text))));
     let problem = field_errors(move || file_error.get().map(Err).or_else(|| action.value().get()), &["title"]);
     view! {
-        <form class="stack" on:submit=send on:drop=drop on:dragover=hover on:dragleave=move |_| over.set(false)>
-            <FormError problem=problem("")/>
-            <ImportSource chosen pasted over take/>
-            {move || damage.get().map(|damage| view! { <Notice tone=Tone::Warning>{damage}</Notice> })}
-            <Field
-                name="title"
-                label="Title"
-                draft=title
-                optional=true
-                hint="Defaults to the title in the front matter, or the first heading. The text is not changed."
-                problem=problem("title")
-            />
-            <RestrictedChoice restricted/>
-            <div class="line">
-                <SubmitButton class="primary large" pending=action.pending() needs_script=true>"Import"</SubmitButton>
+        <form class="new-design" on:submit=send on:drop=drop on:dragover=hover on:dragleave=move |_| over.set(false)>
+            <div class="stack">
+                <FormError problem=problem("")/>
+                <ImportSource chosen pasted over take archive=links::import(&team.get_untracked())/>
+                {move || damage.get().map(|damage| view! { <Notice tone=Tone::Warning>{damage}</Notice> })}
+                <Field name="title" label="Title" draft=title optional=true hint="By default the text’s own title." problem=problem("title")/>
             </div>
+            <Options input pending=action.pending()/>
         </form>
     }
 }
@@ -92,6 +88,8 @@ fn ImportSource(
     pasted: FieldDraft,
     over: RwSignal<bool>,
     take: impl Fn(Option<Blob>) + Copy + Send + Sync + 'static,
+    /// The address of the page that imports many files.
+    archive: String,
 ) -> impl IntoView {
     let choose = move |event: Event| {
         let input = event_target::<HtmlInputElement>(&event);
@@ -106,6 +104,7 @@ fn ImportSource(
                 <label class="link" for="file">"Choose a Markdown file"</label>
                 " or drop it here, up to 5 MB. A Compose file is imported as an architecture."
             </p>
+            <p class="small muted">"For a folder or a zip, " <a href=archive>"import an archive"</a> "."</p>
             <input class="aside" id="file" type="file" accept=".md,.markdown,.txt,.yaml,.yml,text/markdown,text/plain" on:change=choose/>
             {move || chosen.get().map(|file| view! { <ChosenFile file chosen/> })}
         </div>
@@ -114,7 +113,8 @@ fn ImportSource(
             <textarea
                 class="input mono"
                 id="markdown"
-                rows="12"
+                autofocus
+                rows="4"
                 spellcheck="false"
                 placeholder="# Title"
                 prop:value=pasted.text

@@ -1,56 +1,49 @@
 //! Starting from a template.
 
-use api::designs::{CreateDesign, ListTemplates};
+use api::designs::CreateDesign;
+use leptos::ev::SubmitEvent;
 use leptos::prelude::*;
-use model::design::Template;
 
-use super::{NewDesignInput, RestrictedChoice, open_when_created};
-use crate::backend;
-use crate::components::{Call, CallForm, Field, FormError, KindSelect, ResourceView, SubmitButton, field_errors, page_resource};
+use super::options::Options;
+use super::picker::TemplatePicker;
+use super::{NewDesignInput, open_when_created};
+use crate::components::{Call, Field, FormError, field_errors};
 
-/// The title field and the template cards.
 #[component]
-pub(super) fn TemplateForm(team: Memo<String>, input: NewDesignInput) -> impl IntoView {
-    let action = Call::<CreateDesign>::new();
-    open_when_created(team, action.value().into());
-    let templates = page_resource(|| (), |()| backend::call(ListTemplates {}));
-    let problem = field_errors(move || action.value().get(), &["title"]);
-    let render = |templates: Vec<Template>| {
-        let cards =
-            templates.into_iter().enumerate().map(|(index, template)| view! { <TemplateCard template checked=index == 0/> }).collect_view();
-        view! { <div class="templates">{cards}</div> }.into_any()
+pub(super) fn TemplateForm(input: NewDesignInput) -> impl IntoView {
+    let NewDesignInput { dialog, offered, title, template, checklist, restricted, .. } = input;
+    let create = Call::<CreateDesign>::new();
+    open_when_created(dialog.team, create.value().into(), "new-design");
+    let chosen = Memo::new(move |_| {
+        let key = template.get();
+        offered.with(|offered| offered.templates.iter().find(|one| one.key == key).or(offered.templates.first()).cloned())
+    });
+    // Holds the title, because Enter may come before the list of templates.
+    let submitted = RwSignal::new(None::<String>);
+    Effect::new(move || {
+        if let (Some(title), Some(template)) = (submitted.get(), chosen.get()) {
+            submitted.set(None);
+            let (team, kind, restricted) = (dialog.team.get_untracked(), checklist.get_untracked(), restricted.get_untracked());
+            create.send(&CreateDesign { team, title, template: template.key, kind, restricted });
+        }
+    });
+    let submit = move |event: SubmitEvent| {
+        event.prevent_default();
+        submitted.set(Some(title.get_untracked()));
+        if offered.error().is_some() {
+            offered.refetch();
+        }
     };
+    let problem = field_errors(move || create.value().get().or_else(|| offered.error().map(Err)), &["title"]);
+    let fallback = Signal::derive(move || chosen.with(|chosen| chosen.as_ref()?.checklist));
     view! {
-        <CallForm to=action>
+        <form class="new-design" on:submit=submit>
             <div class="stack">
-                <input type="hidden" name="team" value=move || team.get()/>
                 <FormError problem=problem("")/>
-                <Field name="title" label="Title" hint="You can change it later." draft=input.title autofocus=true problem=problem("title")/>
-                <fieldset class="field">
-                    <legend>"Start from"</legend>
-                    <ResourceView from=templates render/>
-                </fieldset>
-                <KindSelect/>
-                <p class="small muted">"Editors answer your team’s questions for this kind before the merge."</p>
-                <RestrictedChoice restricted=input.restricted/>
-                <div class="line">
-                    <SubmitButton class="primary large" pending=action.pending() needs_script=true>"Create design"</SubmitButton>
-                </div>
+                <Field name="title" label="Title" draft=title autofocus=true problem=problem("title")/>
+                <TemplatePicker input chosen/>
             </div>
-        </CallForm>
-    }
-}
-
-#[component]
-fn TemplateCard(template: Template, checked: bool) -> impl IntoView {
-    let Template { key, name, about: description } = template;
-    view! {
-        <label class="card template">
-            <input type="radio" name="template" value=key checked=checked/>
-            <span>
-                <strong>{name}</strong>
-                <span class="small muted">{description}</span>
-            </span>
-        </label>
+            <Options input fallback pending=create.pending()/>
+        </form>
     }
 }

@@ -6,12 +6,13 @@ use model::role::Permission;
 
 use crate::components::Icon;
 use crate::pages::frame::Session;
+use crate::pages::library::new_design::{NewDesign, NewDesignDialog};
 use crate::pages::links;
 
 #[component]
 pub(super) fn HomeHead(all_teams: Memo<bool>) -> impl IntoView {
-    let session = expect_context::<Session>();
-    let new_design = move || Suspend::new(async move { new_design(session.me().await.map(|me| me.teams).unwrap_or_default()) });
+    let (session, dialog) = (expect_context::<Session>(), NewDesign::default());
+    let new_design = move || Suspend::new(async move { new_design(dialog, session.me().await.map(|me| me.teams).unwrap_or_default()) });
     view! {
         <header class="head">
             <h1>"Home"</h1>
@@ -21,17 +22,23 @@ pub(super) fn HomeHead(all_teams: Memo<bool>) -> impl IntoView {
             </nav>
             <Transition>{new_design}</Transition>
         </header>
+        <NewDesignDialog dialog/>
     }
 }
 
 /// A link if the user writes in one team, and a menu if in several.
-fn new_design(mut teams: Vec<Membership>) -> AnyView {
+fn new_design(dialog: NewDesign, mut teams: Vec<Membership>) -> AnyView {
+    let open = |team: &Membership| dialog.on_click(team.slug.clone(), false);
     teams.retain(|team| team.role.may(Permission::Write));
     match &teams[..] {
         [] => ().into_any(),
-        [team] => view! { <a class="button primary" href=links::new_design(&team.slug)><Icon name="plus"/>"New design"</a> }.into_any(),
+        [team] => {
+            view! { <a class="button primary" href=links::new_design(&team.slug) on:click=open(team)><Icon name="plus"/>"New design"</a> }
+                .into_any()
+        }
         _ => {
-            let link = |team: &Membership| view! { <a href=links::new_design(&team.slug)>{format!("In {}", team.name)}</a> };
+            let link =
+                |team: &Membership| view! { <a href=links::new_design(&team.slug) on:click=open(team)>{format!("In {}", team.name)}</a> };
             let items = teams.iter().map(link).collect_view();
             view! {
                 <button type="button" class="button primary" popovertarget="new-design"><Icon name="plus"/>"New design"</button>

@@ -10,8 +10,8 @@ use crate::components::QuestionRow;
 pub(super) fn PracticesSection(asked: Vec<QuestionStatus>) -> impl IntoView {
     (!asked.is_empty()).then(|| {
         view! {
-            <section class="gate" aria-label="Practices">
-                <h2>"Practices at the merge"</h2>
+            <section class="gate" aria-label="Checklist">
+                <h2>"Checklist at the merge"</h2>
                 <details>
                     <summary>{summary(&asked)}</summary>
                     <ul class="plain">{asked.into_iter().map(|asked| view! { <QuestionRow asked past=true/> }).collect_view()}</ul>

@@ -26,6 +26,8 @@ pub struct DesignDetails {
     version: i32,
     owner: PersonRef,
     labels: Vec<String>,
+    /// The `id` of its checklist.
+    checklist: Option<String>,
     archived: bool,
     /// Whether only named readers can see it.
     restricted: bool,
@@ -41,10 +43,25 @@ pub struct DesignDetails {
 
 impl From<(DesignPage, Vec<InvisibleCharacters>)> for DesignDetails {
     fn from((page, invisible): (DesignPage, Vec<InvisibleCharacters>)) -> Self {
+        let checklist = page.kind.map(String::from);
         let DesignPage { number, title, state, version, owner, labels, archived, readers, policy, owners, pull_requests, .. } = page;
         let (owners, pull_requests) = (all(owners), all(pull_requests));
         let (state, restricted, rules) = (state.as_str(), readers.is_some(), policy.policy.into());
-        Self { number, title, state, version, owner: owner.into(), labels, archived, restricted, rules, owners, pull_requests, invisible }
+        Self {
+            number,
+            title,
+            state,
+            version,
+            owner: owner.into(),
+            labels,
+            checklist,
+            archived,
+            restricted,
+            rules,
+            owners,
+            pull_requests,
+            invisible,
+        }
     }
 }
 

@@ -22,7 +22,7 @@ pub struct InventoryRow {
     pub is_visible: bool,
     /// The numbers of the designs that hold it. For a visible picture, only those that the viewer can read.
     pub designs: Vec<i32>,
-    /// Whether a file that belongs to no design shows it.
+    /// Whether a template, or a file that belongs to no design, shows it.
     pub is_in_file: bool,
 }
 
@@ -63,7 +63,7 @@ pub async fn list(db: impl PgExecutor<'_>, team: TeamId, filter: InventoryFilter
                 order by number
             ) as "designs!",
             hash in (select pictures_in(pictures::text || kept_files.text) from kept_files where team = $1 and design is null)
-                as "is_in_file!"
+                or hash in (select pictures_in(templates.text) from templates where team = $1) as "is_in_file!"
         from page, lateral (
             select $2::uuid is null or sees_picture($1, hash, $2) and (
                 -- one that no design holds yet may be in a draft on a design that they cannot read

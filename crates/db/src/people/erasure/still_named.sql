@@ -66,7 +66,10 @@ with ours as (
     union all
     select id, null, 'settings', name from teams where id = any($3)
     union all
-    select id, null, 'settings', jsonb_path_query(checklists, 'strict $.** ? (@.type() == "string")') #>> '{}' from teams where id = any($3)
+    select team, null, 'settings', concat_ws(E'\t', name, text) from templates where team = any($3)
+    union all
+    select id, null, 'settings', jsonb_path_query(jsonb_build_array(checklists, own_checklists), 'strict $.** ? (@.type() == "string")') #>> '{}'
+    from teams where id = any($3)
 ), patterns as (
     -- A name of one word, such as May, counts only as it is written. A line can break within a longer one.
     select whole_words($2) as exact, replace(

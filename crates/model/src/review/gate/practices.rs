@@ -1,4 +1,4 @@
-//! The "Practices met" requirement: every high-risk question needs a good answer.
+//! The checklist's requirement: every high-risk question needs a good answer.
 
 use super::requirements::{met, not_applicable, unmet};
 use super::{GateFacts, Requirement, RequirementName};
@@ -11,7 +11,7 @@ const MAX_LISTED: usize = 3;
 pub(super) fn practices_met(facts: &GateFacts) -> Requirement {
     let name = RequirementName::PracticesMet;
     let Some(questions) = &facts.practices else {
-        return not_applicable(name, "No questions are asked about this kind of design.");
+        return not_applicable(name, "This design has no checklist.");
     };
     let mut open: Vec<String> = questions.iter().filter_map(|one| Some(format!("“{}” ({})", one.question.asks, one.blocker()?))).collect();
     if open.is_empty() {
@@ -20,5 +20,5 @@ pub(super) fn practices_met(facts: &GateFacts) -> Requirement {
     let others = open.len().saturating_sub(MAX_LISTED);
     open.truncate(MAX_LISTED);
     let why = format!("High-risk questions still open: {}.", join_with_others(open, others));
-    unmet(name, why, "An editor can answer them under “Practices”.")
+    unmet(name, why, "An editor can answer them under “Checklist”.")
 }

@@ -1,4 +1,4 @@
-//! The built-in questions, one file per practice, and the defaults for each kind of design.
+//! The built-in questions, one file per practice, and the defaults of each built-in checklist.
 
 use super::{DesignKind, Practice, Question};
 
@@ -68,6 +68,7 @@ impl DesignKind {
             Self::DataMigration => &["Q104", "Q106", "Q107", "Q202", "Q207", "Q304", "Q406", "Q505", "Q603"],
             Self::ApiChange => &["Q102", "Q203", "Q301", "Q405", "Q406", "Q407", "Q504", "Q601", "Q603"],
             Self::IncidentFollowUp => &["Q102", "Q105", "Q107", "Q206", "Q306", "Q402", "Q501", "Q502", "Q505", "Q605", "Q607"],
+            Self::Own(_) => &[],
         }
     }
 }

@@ -41,12 +41,12 @@ fn every_practice_has_its_questions_and_every_kind_has_high_risk_questions() {
     }
     let ids: BTreeSet<&str> = built_in_questions().map(|(_, built_in)| built_in.id).collect();
     assert_eq!(ids.len(), built_in_questions().count(), "no id is given twice");
-    for kind in DesignKind::ALL {
+    for kind in DesignKind::BUILT_IN {
         let asked = Checklists::default().questions_for(kind);
         assert_eq!(asked.len(), kind.default_questions().len(), "{kind:?} has only default questions that exist");
         assert!(asked.iter().any(|question| question.high) && asked.iter().any(|question| question.practice == Practice::People));
-        assert_eq!(kind.as_str().parse(), Ok(kind));
-        assert_eq!(serde_json::to_value(kind).unwrap(), kind.as_str());
+        assert_eq!(kind.to_string().parse(), Ok(kind));
+        assert_eq!(serde_json::to_value(kind).unwrap(), kind.built_in_key().unwrap());
     }
 }
 

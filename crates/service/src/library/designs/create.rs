@@ -1,18 +1,19 @@
 //! Creates a design, its first proposal and that proposal's document in one transaction.
 
-use api::designs::{CreateDesign, ImportDesign, ListTemplates};
+use api::designs::{CreateDesign, ImportDesign};
 use async_trait::async_trait;
 use bus::Hint;
 use db::checkpoints::{Checkpoint, CheckpointReason};
 use db::locks::TeamLock;
 use db::search::IndexSource;
 use model::account::Caller;
-use model::design::{NewDesignIds, Template};
+use model::design::NewDesignIds;
 use model::ids::{DesignId, ProposalId};
 use model::practice::DesignKind;
 use model::role::Permission;
 use model::source;
 use model::source::{FileFormat, ImportError, ImportedFile};
+use model::template::TemplateText;
 use platform::clock::fresh_id;
 use rooms::log;
 use rooms::log::InitialContent;
@@ -23,6 +24,7 @@ use crate::blocking::{run_cpu, turn_to_store};
 use crate::input::text_fields;
 use crate::library::history::Event;
 use crate::library::{readers, templates};
+use crate::review::practices::checklist_name;
 use crate::{Error, Handle, Result, Service};
 
 /// The number of a design's first proposal.
@@ -53,17 +55,28 @@ pub struct DesignImport {
     pub restricted: bool,
 }
 
-#[async_trait]
-impl Handle<ImportDesign> for Service {
-    async fn handle(&self, caller: &Caller, ImportDesign { team, title, markdown, restricted }: ImportDesign) -> Result<NewDesignIds> {
-        self.import_design(caller, &team, DesignImport { title, markdown: markdown.into_bytes(), restricted }).await
-    }
+/// A design to create from a file, a template or both. With both, the template gives only its checklist.
+#[derive(Clone, Debug, Default)]
+pub struct DesignRequest {
+    /// Can be empty with a file, as in [`DesignImport`].
+    pub title: String,
+    pub markdown: Option<Vec<u8>>,
+    /// A template's key or name.
+    pub template: Option<String>,
+    /// A checklist's id or name, in place of the template's.
+    pub checklist: Option<String>,
+    pub restricted: bool,
 }
 
 #[async_trait]
-impl Handle<ListTemplates> for Service {
-    async fn handle(&self, _caller: &Caller, _: ListTemplates) -> Result<Vec<Template>> {
-        Ok(templates::all())
+impl Handle<ImportDesign> for Service {
+    async fn handle(
+        &self,
+        caller: &Caller,
+        ImportDesign { team, title, markdown, kind, restricted }: ImportDesign,
+    ) -> Result<NewDesignIds> {
+        let (markdown, checklist) = (Some(markdown.into_bytes()), kind.map(String::from));
+        self.create_design(caller, &team, DesignRequest { title, markdown, template: None, checklist, restricted }).await
     }
 }
 
@@ -74,29 +87,44 @@ impl Handle<CreateDesign> for Service {
         caller: &Caller,
         CreateDesign { team, title, template, kind, restricted }: CreateDesign,
     ) -> Result<NewDesignIds> {
-        let grant = self.authorize_team(caller, &team, Permission::Propose).await?;
-        let title = text_fields::title(&title)?.to_owned();
-        let template = templates::find(&template)?;
-        let draft = DesignDraft {
-            text: with_title(template.text, &title),
-            title,
-            format: None,
-            kind,
-            restricted,
-            event: Event::Created { template: template.name.into() },
-        };
-        self.insert_design(grant, draft).await
+        let (template, checklist) = (Some(template), kind.map(String::from));
+        self.create_design(caller, &team, DesignRequest { title, markdown: None, template, checklist, restricted }).await
     }
 }
 
 impl Service {
     pub async fn import_design(&self, caller: &Caller, team: &str, import: DesignImport) -> Result<NewDesignIds> {
-        let grant = self.authorize_team(caller, team, Permission::Propose).await?;
         let DesignImport { title, markdown, restricted } = import;
-        let (title, imported) = run_cpu(markdown.len(), move || read_import(&title, &markdown)).await??;
-        let format = (!imported.form.is_plain()).then_some(imported.form);
-        let draft =
-            DesignDraft { event: Event::Imported { title: title.clone() }, title, text: imported.text, format, kind: None, restricted };
+        self.create_design(caller, team, DesignRequest { title, markdown: Some(markdown), restricted, ..DesignRequest::default() }).await
+    }
+
+    pub async fn create_design(&self, caller: &Caller, team: &str, request: DesignRequest) -> Result<NewDesignIds> {
+        let grant = self.authorize_team(caller, team, Permission::Propose).await?;
+        let DesignRequest { title, markdown, template, checklist, restricted } = request;
+        let unknown = |what: &str, name: &str| Error::invalid(what, format!("There is no {what} “{name}”. Choose one from the list."));
+        let template = match template {
+            Some(name) => Some(self.find_template(grant.team, &name).await?.ok_or_else(|| unknown("template", &name))?),
+            None => None,
+        };
+        let kind = match checklist {
+            Some(name) => {
+                Some(db::practices::find_by_team(&self.db, grant.team).await?.find(&name).ok_or_else(|| unknown("checklist", &name))?)
+            }
+            None => template.as_ref().and_then(|template| template.checklist),
+        };
+        let draft = match (markdown, template) {
+            (Some(markdown), _) => {
+                let (title, imported) = run_cpu(markdown.len(), move || read_import(&title, &markdown)).await??;
+                let format = (!imported.form.is_plain()).then_some(imported.form);
+                DesignDraft { event: Event::Imported { title: title.clone() }, title, text: imported.text, format, kind, restricted }
+            }
+            (None, Some(TemplateText { name, text, .. })) => {
+                let title = text_fields::title(&title)?.to_owned();
+                let (text, title) = run_cpu(text.len(), move || (templates::with_title(&text, &title), title)).await?;
+                DesignDraft { title, text, format: None, kind, restricted, event: Event::Created { template: name } }
+            }
+            (None, None) => return Err(Error::invalid("markdown", "The body is invalid: missing field `markdown` or `template`.")),
+        };
         self.insert_design(grant, draft).await
     }
 
@@ -110,6 +138,14 @@ impl Service {
         // Taking a number updates the team's row.
         let mut change = self.change_team(grant, TeamLock::Members).await?;
         let (team, owner, at) = (grant.team, grant.account, change.at);
+        if let Some(kind) = kind {
+            // Again under the lock, because a checklist that no design has can be deleted.
+            checklist_name(&db::practices::find_by_team(&mut *change.tx, team).await?, kind)?;
+        }
+        if restricted && matches!(event, Event::Created { .. }) {
+            // The pictures of an imported template must not become this design's alone.
+            db::templates::share_pictures(&mut change.tx, team, &text).await?;
+        }
         let number = db::designs::next_number(&mut change.tx, team).await?;
         let new = db::designs::NewDesign { id: design, team, number, title: &title, owner, imported: imported.as_ref(), kind, at };
         db::designs::insert(&mut change.tx, new).await?;
@@ -134,14 +170,6 @@ impl Service {
             tracing::warn!(%error, "a new design is not indexed yet");
         }
         Ok(NewDesignIds { number, proposal, proposal_number: FIRST_PROPOSAL })
-    }
-}
-
-/// Replaces a template's first heading with the design's title.
-fn with_title(text: &str, title: &str) -> String {
-    match text.strip_prefix("# ").and_then(|rest| rest.split_once('\n')) {
-        Some((_, rest)) => format!("# {title}\n{rest}"),
-        None => text.to_owned(),
     }
 }
 

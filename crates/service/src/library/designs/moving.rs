@@ -24,6 +24,7 @@ use crate::library::designs::seed;
 use crate::library::history::Event;
 use crate::library::readers::restrict_new;
 use crate::operating::security_events::Action;
+use crate::review::practices::copy_checklist;
 use crate::review::revisions::sections;
 use crate::{Error, Handle, Result, Service};
 
@@ -125,6 +126,7 @@ async fn insert_copy(change: &mut Change, arrival: &Arrival, (old_team, old): (T
     let (Arrival { design, proposal, title, at, .. }, team, by) = (arrival, change.by.team, change.by.account);
     let row = db::designs::find(&mut *change.tx, old).await?.ok_or_else(|| Error::not_found("design"))?;
     let (number, kind) = (db::designs::next_number(&mut change.tx, team).await?, db::designs::find_kind(&mut *change.tx, old).await?);
+    let kind = copy_checklist(change, old_team, kind).await?;
     let new = db::designs::NewDesign { id: *design, team, number, title, owner: by, imported: row.imported.as_ref(), kind, at: *at };
     db::designs::insert(&mut change.tx, new).await?;
     if db::readers::list(&mut *change.tx, old).await?.is_some() {

@@ -147,6 +147,9 @@ pub(crate) enum Event {
     #[serde(rename = "kind")]
     KindSet {
         kind: Option<DesignKind>,
+        /// The name of a checklist of the team's own.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        title: Option<String>,
     },
     Restricted,
     Unrestricted,
@@ -220,8 +223,10 @@ impl Event {
             Self::Labelled { labels } => {
                 format!("labelled it {}", join_with_others(labels.iter().map(|label| format!("#{label}")).collect(), 0))
             }
-            Self::KindSet { kind: Some(kind) } => format!("set its kind to “{}”", kind.title()),
-            Self::KindSet { kind: None } => "removed its kind".into(),
+            Self::KindSet { kind, title } => match title.as_deref().or_else(|| (*kind)?.built_in_name()) {
+                Some(name) => format!("set its checklist to “{name}”"),
+                None => "removed its checklist".into(),
+            },
             Self::Restricted => "restricted it to its readers".into(),
             Self::Unrestricted => "opened it to the whole team".into(),
             Self::ReaderChanged { name, reads: true, .. } => format!("added {name} as a reader"),

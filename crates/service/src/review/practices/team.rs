@@ -1,9 +1,10 @@
 //! Edits a team's questions. A change waits for running merges, which finish with the old questions.
 
 use db::locks::TeamLock;
-use model::practice::{Checklists, Question};
+use model::practice::{Checklists, DesignKind, Question};
 use serde_json::json;
 
+use super::checklist_name;
 use crate::access::Grant;
 use crate::{Error, Result, Service};
 
@@ -11,9 +12,16 @@ use crate::{Error, Result, Service};
 const MAX_CHARS: usize = 300;
 
 impl Service {
-    pub(super) async fn edit_questions(&self, grant: Grant, edit: impl FnOnce(&mut Checklists) -> Result<()>) -> Result<()> {
+    /// Fails if `checklist` no longer exists.
+    pub(super) async fn edit_questions(
+        &self,
+        grant: Grant,
+        checklist: Option<DesignKind>,
+        edit: impl FnOnce(&mut Checklists) -> Result<()>,
+    ) -> Result<()> {
         let mut change = self.change_team(grant, TeamLock::Exclusive).await?;
         let mut checklists = db::practices::find_by_team(&mut *change.tx, grant.team).await?;
+        checklist.map(|kind| checklist_name(&checklists, kind)).transpose()?;
         edit(&mut checklists)?;
         db::practices::update_for_team(&mut change.tx, grant.team, &checklists).await?;
         change.audit("questions_changed", json!(checklists));

@@ -192,6 +192,25 @@ impl Scene {
         self.world.service.call(&self.world.di, AddQuestion { team: SLUG.into(), kind: DesignKind::ApiChange, question }).await.unwrap();
     }
 
+    pub async fn as_admin<O: api::Operation>(&self, operation: O)
+    where
+        service::Service: service::Handle<O>,
+    {
+        self.world.service.call(&self.world.di, operation).await.unwrap();
+    }
+
+    async fn templates(&self) -> model::template::TemplateList {
+        self.world.service.call(&self.world.ada, api::templates::ListTeamTemplates { team: SLUG.into() }).await.unwrap()
+    }
+
+    pub async fn own_template(&self) -> String {
+        self.templates().await.templates.remove(0).key
+    }
+
+    pub async fn own_checklist(&self) -> model::ids::ChecklistId {
+        self.templates().await.checklists[0].id.own_id().unwrap()
+    }
+
     /// The id of the question that the team added.
     pub async fn own_question(&self) -> String {
         let questions = self.world.service.call(&self.world.ada, ListQuestions { team: SLUG.into() }).await.unwrap();

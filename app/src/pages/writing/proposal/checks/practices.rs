@@ -43,8 +43,8 @@ pub(super) fn PracticeChecklist(
         checklist.with(|checklist| checklist.places.iter().map(|place| view! { <option value=place.clone()></option> }).collect_view())
     };
     view! {
-        <section class="gate practices" aria-label="Practices">
-            <h2><Icon name="list-checks"/>"Practices"</h2>
+        <section class="gate practices" aria-label="Checklist">
+            <h2><Icon name="list-checks"/>"Checklist"</h2>
             <details class="row-fold" id=LIST_ID node_ref=list on:toggle=move |_| expanded.set(true)>
                 <summary>{move || summary.get()}</summary>
                 <Show when=missing>

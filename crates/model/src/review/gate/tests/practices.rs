@@ -21,7 +21,7 @@ pub fn question_status(text: &str, answers: &[AnswerChoice]) -> QuestionStatus {
 #[test]
 fn three_open_high_risk_questions_are_named_and_the_rest_are_counted() {
     use RequirementName::PracticesMet as Name;
-    assert_state(&ready(), Name, RequirementStatus::NotApplicable, "No questions are asked about this kind of design.");
+    assert_state(&ready(), Name, RequirementStatus::NotApplicable, "This design has no checklist.");
     let facts = |practices| GateFacts { practices: Some(practices), ..ready() };
     let normal = || {
         let status = question_status("Short?", &[]);

@@ -47,8 +47,8 @@ fn stored_rows_keep_their_format_and_have_a_sentence() {
         ("owner", json!({ "heading": "Storage", "name": "Bo", "owns": false }), "removed Bo as an owner of “Storage”"),
         ("labelled", json!({ "labels": ["billing", "pci"] }), "labelled it #billing and #pci"),
         ("labelled", json!({ "labels": [] }), "removed its labels"),
-        ("kind", json!({ "kind": "api_change" }), "set its kind to “API change”"),
-        ("kind", json!({ "kind": null }), "removed its kind"),
+        ("kind", json!({ "kind": "api_change" }), "set its checklist to “API change”"),
+        ("kind", json!({ "kind": null }), "removed its checklist"),
         ("archived", json!({}), "archived it"),
         ("restored", json!({}), "unarchived it"),
     ];

@@ -69,7 +69,8 @@ const LISTED: &str = "
     shares: answer
     sources: path
     suggested_edits: replacement
-    teams: checklists name
+    teams: checklists name own_checklists
+    templates: name text
     threads: follow_up quote
 ";
 
@@ -148,6 +149,7 @@ const IMPERSONAL: &str = "
     suggestions: state
     team_slugs: slug
     teams: policy prefix slug time_zone
+    templates: checklist
     threads: anchor_end anchor_start kind
     tokens: hint scope token_hash
     updates: cause

@@ -53,6 +53,7 @@ begin
     insert into answers (proposal, question, choice, reason, evidence, at) values (first_proposal, 'Q101', 'met', 'Yes.', '', now());
     insert into declined (proposal, account, reason, at) values (first_proposal, ada, 'On leave.', now());
     insert into overrides (proposal, revision, requirement, reason, at) values (first_proposal, 1, 'approved', 'Urgent.', now());
+    insert into templates (team, id, name, text) values (payments, other, 'Form', '');
     insert into kept_files (team, path, text, pictures, fingerprint) values (payments, 'notes.md', '', '{}', '');
     insert into connections (id, team, kind, label, secrets, off, created_at) values (other, payments, 'gitea', 'git.example.org', '', 'Off.', now());
     insert into pull_requests (id, connection, host_id, name, title, state, repository, head, names_other_team, changed_at)

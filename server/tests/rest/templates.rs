@@ -1,0 +1,45 @@
+//! REST, the command line and MCP list and use a team's templates.
+
+use serde_json::{Value, json};
+use sqlx::PgPool;
+
+use crate::common::mcp::call;
+use crate::rest::fixture::World;
+use crate::rest::laptop::Laptop;
+
+const TEXT: &str = "# Title\n\n## Accounts\n";
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn programs_list_templates_and_start_designs_from_them(db: PgPool) {
+    let world = World::new(db).await;
+    let form = [("team", "payments"), ("name", "Money / flows?"), ("text", TEXT), ("checklist", "api_change")];
+    world.admin().await.person.rpc("templates/save", &form).await.assert_ok();
+    let (agent, laptop) = (world.ada_with(model::token::Scope::Draft).await, Laptop::new(&world).await);
+
+    let listed: Value = world.reader.get("/teams/payments/templates").await.json();
+    let first = &listed["items"][0];
+    assert_eq!((&first["checklist"], &first["sections"]), (&json!("api_change"), &json!(["Accounts"])));
+    let line = "Money / flows?, with the checklist “API change”";
+    assert!(laptop.run(0, &["templates"]).await.contains(line));
+    assert!(call(&world.server, &agent.token, "templates", json!({})).await.unwrap().contains(line));
+    assert_eq!(laptop.run(0, &["templates", "money / flows?"]).await, TEXT);
+    assert_eq!(call(&world.server, &agent.token, "templates", json!({ "name": first["key"] })).await.unwrap(), TEXT);
+
+    assert_eq!(agent.post("/teams/payments/designs", json!({ "title": "One", "template": first["key"] })).await.status, 201);
+    laptop.run(0, &["new", "Two", "--template", "Money / flows?"]).await;
+    let arguments = json!({ "title": "Three", "template": first["key"], "checklist": "New service" });
+    call(&world.server, &agent.token, "create", arguments).await.unwrap();
+    laptop.write("four.md", "# Four\n\n## Accounts\n");
+    laptop.run(0, &["push", "four.md", "--template", "Money / flows?"]).await;
+    for (number, title, checklist) in
+        [(1, "One", "api_change"), (2, "Two", "api_change"), (3, "Three", "new_service"), (4, "Four", "api_change")]
+    {
+        assert_eq!(world.text(&world.newest(number).await).await, format!("# {title}\n\n## Accounts\n"));
+        assert_eq!(world.design(&number.to_string()).await["checklist"], checklist);
+    }
+    laptop.run(0, &["pull", "two.md", "--from", "payments/D-2"]).await;
+    for field in ["template", "checklist"] {
+        let refused = agent.post("/teams/payments/designs", json!({ "markdown": "# Five\n", field: "Other" })).await;
+        assert_eq!((refused.status, &refused.json::<Value>()["field"]), (422, &json!(field)));
+    }
+}
