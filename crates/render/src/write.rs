@@ -100,6 +100,9 @@ impl<'o, 'a> Writer<'o, 'a> {
 
     /// Writes a block's content.
     pub fn content(&mut self, block: &Block<'_>) {
+        if let Some(words) = comment::prompt_words(block) {
+            return self.text(&words);
+        }
         match (&block.kind, block.runs.as_slice()) {
             // The `code` element already has the offset.
             (BlockKind::Code(_), [Run { content: Inline::Text(text), .. }]) if text.exact => {
@@ -145,6 +148,7 @@ impl<'o, 'a> Writer<'o, 'a> {
             BlockKind::Element(element) => self.open_element(*element, block),
             BlockKind::Summary => self.tag("summary", "", block),
             BlockKind::Raw { .. } if self.is_folded_comment(block) => self.open_folded_comment(block),
+            BlockKind::Raw { .. } if comment::prompt_words(block).is_some() => self.tag("div", " class=\"raw comment prompt\"", block),
             BlockKind::Raw { comment } => self.tag("div", if *comment { " class=\"raw comment\"" } else { " class=\"raw\"" }, block),
             BlockKind::Unseen => {
                 self.tag("div", " class=\"raw unseen\"", block);

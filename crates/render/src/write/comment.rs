@@ -3,8 +3,8 @@
 use std::fmt::Write as _;
 
 use super::{Purpose, Writer};
-use crate::escape;
-use crate::tree::{Block, BlockKind, Inline};
+use crate::tree::{Block, BlockKind, Inline, Run, TextSpan};
+use crate::{escape, prompt};
 
 /// A comment of up to this many lines is shown whole.
 const MAX_OPEN_LINES: usize = 3;
@@ -15,6 +15,7 @@ impl Writer<'_, '_> {
     pub(super) fn is_folded_comment(&self, block: &Block<'_>) -> bool {
         self.purpose != Purpose::Reading
             && block.kind == BlockKind::Raw { comment: true }
+            && prompt_words(block).is_none()
             && text(block).trim_end().lines().nth(MAX_OPEN_LINES).is_some()
     }
 
@@ -25,6 +26,16 @@ impl Writer<'_, '_> {
         escape::content(&mut self.out, &first_words(&text));
         let _ = write!(self.out, "</span> <span>{} lines</span></summary>", text.trim_end().lines().count());
     }
+}
+
+/// Returns the words of a template's prompt, which is shown without its marks.
+pub(super) fn prompt_words<'b>(block: &'b Block<'_>) -> Option<TextSpan<'b>> {
+    let (BlockKind::Raw { comment: true }, [Run { content: Inline::Text(text), .. }]) = (&block.kind, block.runs.as_slice()) else {
+        return None;
+    };
+    let words = prompt::words(&text.displayed).filter(|_| text.exact)?;
+    let span = text.span.start + words.start..text.span.start + words.end;
+    Some(TextSpan { displayed: text.displayed[words].into(), span, exact: true })
 }
 
 fn text(block: &Block<'_>) -> String {

@@ -60,7 +60,7 @@ impl Writer<'_, '_> {
         }
     }
 
-    fn text(&mut self, text: &TextSpan<'_>) {
+    pub(super) fn text(&mut self, text: &TextSpan<'_>) {
         if !self.has_offsets(text) {
             return escape::content(&mut self.out, &text.displayed);
         }

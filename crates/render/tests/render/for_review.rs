@@ -36,6 +36,15 @@ fn only_the_accepted_text_hides_comments_and_it_keeps_what_is_beside_them() {
 }
 
 #[test]
+fn a_prompt_is_shown_without_its_marks_and_is_no_part_of_what_a_text_says() {
+    let text = "# A\n\n<!-- Prompt: Who <b> notices? -->\n\nWords.\n";
+    let html = for_review(text);
+    assert!(html.contains("class=\"raw comment prompt\"") && html.contains("<span data-s=\"18\">Who &lt;b&gt; notices?</span>"), "{html}");
+    assert!(!accepted(text).contains("notices"));
+    assert_eq!(render::without_prompts(text), "# A\n\n\n\nWords.\n");
+}
+
+#[test]
 fn a_comment_of_more_than_three_lines_folds_to_its_first_words_and_its_length() {
     let row = "<summary><span class=\"first-words\">&lt;!-- Describe the risks of this proposal, and how we…</span> <span>5 lines</span>";
     for text in [LONG.to_owned(), format!("  {LONG}"), format!("- Item\n\n   {}", LONG.replace('\n', "\n   "))] {

@@ -10,6 +10,7 @@ mod candidates;
 mod close;
 mod hold;
 pub(crate) mod invisible;
+mod leftovers;
 mod outline;
 mod page;
 mod sides;

@@ -5,7 +5,7 @@ mod reading_lists;
 mod sections;
 mod warnings;
 
-use api::proposals::{GetOutline, SendForReview};
+use api::proposals::{GetOutline, ListLeftovers, SendForReview};
 use leptos::prelude::*;
 use model::outline::OutlineEntry;
 use model::request::{Candidate, ReadingList};
@@ -68,7 +68,8 @@ pub(crate) fn SendDialog() -> impl IntoView {
     // Pending changes would be missing from the revision. `try_get`, because this runs once more after the page is disposed.
     let waiting = Memo::new(move |_| ctx.save_state.try_get().flatten().is_some_and(|saving| saving.pending > 0));
     let board = new_board(&ctx, None);
-    let outline = load_while_open(&ctx, board, open, waiting);
+    let leftovers = Refetchable::new(Vec::new(), move || backend::call(ListLeftovers { proposal }));
+    let outline = load_while_open(&ctx, board, leftovers, open, waiting);
     let label = Signal::derive(move || ctx.with_visit(send_label));
     let submit = move |event: leptos::ev::SubmitEvent| {
         event.prevent_default();
@@ -86,7 +87,7 @@ pub(crate) fn SendDialog() -> impl IntoView {
                         <DueChoice due board/>
                         <ReadingLists chosen lists board outline/>
                     </div>
-                    <SendWarnings outline/>
+                    <SendWarnings outline leftovers/>
                 </div>
                 <Show when=move || waiting.get()>
                     <p class="muted" role="status">"Waiting for your last changes to be saved…"</p>
@@ -101,7 +102,13 @@ pub(crate) fn SendDialog() -> impl IntoView {
 
 /// Fetches the reviewers and the live text's outline when the dialog opens, and again once the last changes are saved. The outline marks
 /// what differs from the newest revision, or else from the accepted text.
-fn load_while_open(ctx: &ProposalPageContext, board: Board, open: RwSignal<bool>, waiting: Memo<bool>) -> Refetchable<Vec<OutlineEntry>> {
+fn load_while_open(
+    ctx: &ProposalPageContext,
+    board: Board,
+    leftovers: Refetchable<Vec<String>>,
+    open: RwSignal<bool>,
+    waiting: Memo<bool>,
+) -> Refetchable<Vec<OutlineEntry>> {
     let (page, proposal) = (ctx.page, ctx.margin.proposal);
     let outline = Refetchable::new(Vec::new(), move || {
         let from = page.with_untracked(|page| {
@@ -114,6 +121,7 @@ fn load_while_open(ctx: &ProposalPageContext, board: Board, open: RwSignal<bool>
             page.refetch();
             board.refetch();
             outline.refetch();
+            leftovers.refetch();
         }
     });
     outline

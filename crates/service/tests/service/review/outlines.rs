@@ -1,7 +1,7 @@
 //! A text's outline, the same spot in another text, and what reviewers see that readers do not.
 
 use api::designs::ReadAccepted;
-use api::proposals::{CarryOffset, GetOutline, MergeProposal, ReadProposal};
+use api::proposals::{CarryOffset, GetOutline, ListLeftovers, MergeProposal, ReadProposal};
 use api::reviews::SetSectionViewed;
 use model::diff::SectionChange;
 use model::review::Verdict;
@@ -24,6 +24,25 @@ async fn the_outline_says_what_changed_and_what_the_caller_has_viewed(db: PgPool
         outline(&world.bo, Some(Revision(1)), Live).await.into_iter().map(|one| (one.heading, one.change, one.viewed)).collect();
     assert_eq!(seen, [("Ledger".into(), None, true), ("Storage".into(), Some(SectionChange::Changed), false)]);
     assert!(outline(&world.cy, None, Revision(1)).await.iter().all(|entry| !entry.viewed && entry.change.is_none()));
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn what_still_stands_as_a_template_had_it_is_found(db: PgPool) {
+    let world = World::new(db).await;
+    let (_, proposal) = world.create_design().await;
+    let example = "```architecture\nflow \"Buy\" app -> shop -> orders\n```\n";
+    for (body, is_left) in [
+        (example.to_owned(), true),
+        (format!("Our own words.\n\n{example}\nMore of them.\n"), true),
+        (example.replace("shop", "ledger"), false),
+        ("Words.\n\n<!-- Prompt: Why? -->\n".to_owned(), true),
+        ("Write `<!-- Prompt: Why? -->`.\n".to_owned(), false),
+        (String::new(), false),
+    ] {
+        world.write(&world.ada, proposal, &format!("{TEXT}\n## Parts\n\n{body}")).await;
+        let found = world.service.call(&world.ada, ListLeftovers { proposal }).await.unwrap();
+        assert_eq!(found, is_left.then_some("s-parts").as_slice(), "{body}");
+    }
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]

@@ -14,7 +14,7 @@ use crate::pages::writing::proposal::dialogs::Dialogs;
 const MAX_NAMED: usize = 3;
 
 #[component]
-pub(super) fn SendWarnings(outline: Refetchable<Vec<OutlineEntry>>) -> impl IntoView {
+pub(super) fn SendWarnings(outline: Refetchable<Vec<OutlineEntry>>, leftovers: Refetchable<Vec<String>>) -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
     let (margin, open) = (ctx.margin, expect_context::<Dialogs>().sending);
     let changed = move || {
@@ -37,16 +37,20 @@ pub(super) fn SendWarnings(outline: Refetchable<Vec<OutlineEntry>>) -> impl Into
             view! { <li class="warning"><Icon name="triangle-alert"/><span>{text}</span> <a href=link on:click=move |_| open.set(false)>{action}</a></li> },
         )
     };
-    let empty = move || {
-        // What was empty in the last revision or the accepted text is not this change's business.
+    let unfinished = move |matches: &dyn Fn(&OutlineEntry) -> bool, one: &'static str, many: &'static str| {
+        // What was unfinished in the last revision or the accepted text is not this change's business.
         let is_first = ctx.page.with(|page| page.base == 0 && page.newest_revision().is_none());
         let is_touched = |entry: &OutlineEntry| is_first || matches!(entry.change, Some(SectionChange::New | SectionChange::Changed));
-        let (names, count) = outline.with(|outline| name_sections(outline, |entry| entry.is_empty && is_touched(entry)))?;
-        Some(
-            view! { <li class="warning"><Icon name="triangle-alert"/><span>{names} {if count == 1 { " is empty" } else { " are empty" }}</span></li> },
-        )
+        let (names, count) = outline.with(|outline| name_sections(outline, |entry| matches(entry) && is_touched(entry)))?;
+        Some(view! { <li class="warning"><Icon name="triangle-alert"/><span>{names} {if count == 1 { one } else { many }}</span></li> })
     };
-    view! { <ul class="plain send-warnings">{changed} {answers} {unanswered} {empty}</ul> }.into_any()
+    let empty = move || unfinished(&|entry| entry.is_empty, " is empty", " are empty");
+    let left = move || {
+        let anchors = leftovers.get();
+        let is_left = |entry: &OutlineEntry| !entry.is_empty && entry.anchor.as_ref().is_some_and(|anchor| anchors.contains(anchor));
+        unfinished(&is_left, " still has text from the template", " still have text from the template")
+    };
+    view! { <ul class="plain send-warnings">{changed} {answers} {unanswered} {empty} {left}</ul> }.into_any()
 }
 
 /// Names the sections that match, and counts them.
