@@ -3,7 +3,7 @@ import type { Locator, Page } from '@playwright/test'
 import { cardsLoaded } from '../fixtures/reading.ts'
 import { audit, expect, test } from '../fixtures/quorum.ts'
 import { createGroup } from '../fixtures/groups.ts'
-import { createDesign, editor, exportedText, hydrated, saved, sendForReview, typeAtEnd, MENU } from '../fixtures/proposal.ts'
+import { chooseMode, createDesign, editor, exportedText, hydrated, saved, sendForReview, typeAtEnd, MENU } from '../fixtures/proposal.ts'
 import { open } from '../fixtures/review.ts'
 
 test('@ completes a person, who appears as a mention and is notified when the text is sent', async ({ team }) => {
@@ -83,6 +83,33 @@ test('a design completes by number or title, shows its state and is a link in th
   const opened = page.context().waitForEvent('page')
   await names.last().click({ modifiers: ['Control'] })
   expect(new URL((await opened).url()).pathname).toMatch(new RegExp(`^/teams/${team.slug}/designs/2\\b`))
+})
+
+test('a link leads to its heading in the editor, and one that leads nowhere says so', async ({ team }) => {
+  const { page, email } = await team.signInAs('Ann')
+  const links = 'See [the risks](#risks--costs), [other](../0007-x.md), [gone](#gone) and [the web](https://example.com/).'
+  await team.restClient(email).createDesign('Ledger', `<!--\n${'Advice.\n'.repeat(60)}-->\n# Ledger\n\n${links}\n\n${'Words.\n\n'.repeat(200)}## Risks & costs\n\nFew.\n`)
+  await open(page, team, 'write')
+  await expect(editor(page).getByRole('button', { name: /62 lines/ })).toBeVisible()
+  await expect(editor(page).locator('.cm-broken-link')).toHaveText(['other', 'gone'])
+  await editor(page).getByText('other').click({ modifiers: ['Control'] })
+  await expect(page.locator('.toast')).toContainText('no such file was imported')
+  await editor(page).getByText('the risks').click({ modifiers: ['Control'] })
+  await expect(editor(page).getByText('Few.')).toBeInViewport()
+  expect(page.context().pages()).toHaveLength(1)
+
+  await chooseMode(page, 'Read')
+  await expect(page.locator('.prose a[data-broken]')).toHaveText(['other', 'gone'])
+  const address = page.url()
+  await page.getByRole('link', { name: 'gone' }).click()
+  await expect(page.locator('.toast').last()).toContainText('no such heading')
+  await page.getByRole('link', { name: 'other', exact: true }).click()
+  await expect(page.locator('.toast').last()).toContainText('no such file')
+  expect(page.url()).toBe(address)
+
+  await page.goto('about:blank')
+  await open(page, team, 'write#s-risks--costs')
+  await expect(editor(page).getByText('Few.')).toBeInViewport()
 })
 
 test('a design link shows its card on hover, on focus and in a comment, which completes a person by name', async ({ team }) => {
