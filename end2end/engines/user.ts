@@ -2,7 +2,7 @@
 import { expect } from '@playwright/test'
 import { Key, Origin, type WebDriver, type WebElement } from 'selenium-webdriver'
 import { cardWith, type PassageAction, type Target, type User } from '../fixtures/user.ts'
-import { open } from './drivers.ts'
+import { find, open } from './drivers.ts'
 
 const KEYS: Record<string, string> = {
   Control: Key.CONTROL,
@@ -15,6 +15,7 @@ const KEYS: Record<string, string> = {
   ArrowDown: Key.ARROW_DOWN,
   Enter: Key.ENTER,
   Escape: Key.ESCAPE,
+  Tab: Key.TAB,
   ArrowLeft: Key.ARROW_LEFT,
   ArrowRight: Key.ARROW_RIGHT,
 }
@@ -71,16 +72,35 @@ export class DriverUser implements User {
   }
 
   async compose(paragraph: string, action: PassageAction): Promise<void> {
-    const [start, end] = await this.driver.executeScript<[Spot, Spot]>(
-      showLine,
-      await this.#find({ css: '.desk-text p', words: paragraph }),
-    )
-    await this.driver.actions().move(moveTo(start)).press().move(moveTo(end)).release().perform()
+    await this.#drag(showLine, await this.#find({ css: '.desk-text p', words: paragraph }))
     await this.activate({ css: '.selection-bar button', words: action })
+  }
+
+  async goToLine(words: string): Promise<void> {
+    await this.#click({ css: '.cm-line', words })
+  }
+
+  async select(words: string): Promise<void> {
+    await this.#drag(endsOfLastWords, words)
+  }
+
+  /** WebDriver cannot answer the system's dialog, and fills the field behind it instead. */
+  async chooseFile(file: string, action: () => Promise<void>): Promise<void> {
+    await this.driver.executeScript(() =>
+      addEventListener('click', (event) => (event.target as Element).matches('[type=file]') && event.preventDefault()),
+    )
+    await action()
+    await (await find(this.driver, 'body > [type=file]')).sendKeys(file)
   }
 
   /** Accessibility is checked in Chromium. */
   async audit(): Promise<void> {}
+
+  /** Drags the pointer between the two spots that a function finds in the page. */
+  async #drag(findEnds: (argument: never) => Spot[] | Promise<Spot[]>, argument: unknown): Promise<void> {
+    const [start, end] = await this.driver.executeScript<[Spot, Spot]>(findEnds, argument)
+    await this.driver.actions().move(moveTo(start)).press().move(moveTo(end)).release().perform()
+  }
 
   async #find(target: Target): Promise<WebElement> {
     let found: WebElement[] = []
@@ -123,6 +143,14 @@ async function clickableSpot(element: Element, offset: Spot | null): Promise<Spo
   if (element.contains(hit)) return spot
   element.scrollIntoView({ block: 'center' })
   return `${width}×${height} px at ${x}, ${y}, ${hit ? `under ${hit.outerHTML.slice(0, 200)}` : 'outside the window'}`
+}
+
+/** Runs in the page, and returns the ends of the words before the caret. */
+function endsOfLastWords(words: string): Spot[] {
+  const range = getSelection()!.getRangeAt(0).cloneRange()
+  range.setStart(range.endContainer, range.endOffset - words.length)
+  const { left, right, top, height } = range.getBoundingClientRect()
+  return [left + 1, right].map((x) => ({ x: Math.round(x), y: Math.round(top + height / 2) }))
 }
 
 /** Runs in the page. Scrolls to a paragraph of one line, and returns that line's ends. */

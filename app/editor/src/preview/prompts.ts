@@ -1,5 +1,15 @@
 /** Draws a template's prompts as placeholders, which leave the text with the first key that is typed in their place. */
-import { type ChangeSpec, EditorState, type Extension, Facet, Prec, StateEffect, StateField, type Transaction } from "@codemirror/state";
+import {
+  type ChangeSpec,
+  EditorState,
+  type Extension,
+  Facet,
+  Prec,
+  StateEffect,
+  StateField,
+  type Transaction,
+  type TransactionSpec,
+} from "@codemirror/state";
 import { type Command, Decoration, type DecorationSet, EditorView, keymap } from "@codemirror/view";
 
 import { promptText } from "../markdown/comments.ts";
@@ -117,15 +127,20 @@ const vanish = EditorState.transactionFilter.of((tr) => {
   return changes.length === 0 ? tr : [tr, { effects, sequential: true }, { changes, sequential: true }];
 });
 
+/** Returns the edit that empties the prompt at a position and puts the caret there, or null if there is none. */
+export function clearPrompt(state: EditorState, at: number): (TransactionSpec & { selection: { anchor: number } }) | null {
+  const prompt = promptAt(state, at, at, "a");
+  if (!prompt) return null;
+  const whole = withNeighbours(state, prompt);
+  return { changes: whole, selection: { anchor: whole.from }, effects: answer.of({ at: whole.from, words: promptText(prompt.words) }) };
+}
+
 /** An input method inserts its first letter twice if the line changes under it, so the prompt goes before that letter comes. */
 const vanishBeforeComposing = EditorView.domEventObservers({
   compositionstart(_, view): void {
     const { empty, head } = view.state.selection.main;
-    const prompt = empty && !view.state.readOnly ? promptAt(view.state, head, head, "a") : undefined;
-    if (!prompt) return;
-    const whole = withNeighbours(view.state, prompt);
-    const effects = answer.of({ at: whole.from, words: promptText(prompt.words) });
-    view.dispatch({ changes: whole, selection: { anchor: whole.from }, effects, userEvent: "input.type" });
+    const edit = empty && !view.state.readOnly ? clearPrompt(view.state, head) : null;
+    if (edit) view.dispatch({ ...edit, userEvent: "input.type" });
   },
 });
 
