@@ -115,12 +115,16 @@ function stripClosingHashes(source: string): string {
 }
 
 function stripMarkdown(source: string): string {
+  // Code is set aside, because `Vec<u8>` in it is no tag.
+  const code: string[] = [];
   return source
+    .replace(/(?<![\\`])(`+)(.+?)\1(?!`)/g, (_, _marks, words: string) => `\uE000${code.push(words.trim()) - 1}\uE000`)
     .replace(/!?\[([^\]]*)\](?:\([^)]*\)|\[[^\]]*\])/g, "$1")
     .replace(/\[\^[^\]]*\]/g, "")
     .replace(/<[^>\s][^>]*>/g, "")
-    .replace(/(\*\*|__|~~|`)(.+?)\1/g, "$2")
+    .replace(/(\*\*|__|~~)(.+?)\1/g, "$2")
     .replace(/(^|\W)[*_](\S(?:.*?\S)?)[*_](?=\W|$)/g, "$1$2")
     .replace(/\\([!-/:-@[-`{-~])/g, "$1")
+    .replace(/\uE000(\d+)\uE000/g, (written, index: string) => code[Number(index)] ?? written)
     .trim();
 }

@@ -52,7 +52,7 @@ test("a relative link starts at the design's own file, and a leading slash at th
 });
 
 test("a fragment finds the heading that it finds in the rendered text", () => {
-  const lines = ["# Goals", "## Goals", "## Goals 1", "## Non-goals & `risks`!", "## Überblick", "## Own {#Context}", '<a name="old"></a>', "", "```", "# Code", "```"];
+  const lines = ["# Goals", "## Goals", "## Goals 1", "## Non-goals & `<risks>`!", "## Überblick", "## Own {#Context}", '<a name="old"></a>', "", "```", "# Code", "```"];
   const text = lines.join("\n");
   const lineOf = (fragment: string) => text.slice(findAnchor(anchorsIn(text), fragment) ?? text.length).split("\n")[0];
   const fragments = ["#goals", "#goals-1", "#goals-1-1", "#non-goals--risks", "#%C3%BCberblick", "#Context", "#old"];
