@@ -46,8 +46,11 @@ pub(super) fn AskForm(panel: Panel) -> impl IntoView {
         focus_first("#share .share-field input");
     };
     let choose = Callback::new(move |who: String| {
-        requests.ask.send(&AskToLook { team: team.get_value(), number, proposal, who });
-        sent(Request::Ask);
+        // A second call would be dropped, so its words stay in the field.
+        if !requests.ask.pending().get_untracked() {
+            requests.ask.send(&AskToLook { team: team.get_value(), number, proposal, who });
+            sent(Request::Ask);
+        }
     });
     let submit = when_current(completion, typed, move |was_seen| {
         let found = completion.contacts.get_untracked().found;

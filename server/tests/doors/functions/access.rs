@@ -68,11 +68,11 @@ fn readers() -> Vec<Row> {
 
 fn sharing() -> Vec<Row> {
     vec![
-        function("sharing/get", Read, "shows Ada", |ids| form(&[("team", &ids.slug), ("number", "1"), ("proposal", "1")])),
+        function("sharing/get", Read, "shows writing", |ids| form(&[("team", &ids.slug), ("number", "1"), ("proposal", "1")])),
         function("sharing/contacts", Discuss, "shows ada@example.org", |ids| {
             form(&[("team", &ids.slug), ("number", "1"), ("like", "ada")])
         }),
-        function("sharing/ask", Discuss, "shows Ada", |ids| form(&[("team", &ids.slug), ("number", "1"), ("who", "ada@example.org")])),
+        function("sharing/ask", Discuss, "shows ada", |ids| form(&[("team", &ids.slug), ("number", "1"), ("who", "ada@example.org")])),
         function("sharing/invite", Administer, "done", |ids| {
             form(&[("team", &ids.slug), ("number", "1"), ("email", "sam@example.com"), ("role", "viewer")])
         }),
