@@ -127,6 +127,13 @@ impl ProposalPageContext {
         untrack(|| ctx.arrange_rail(false));
         name_proposal(&ctx, place, Memo::new(move |_| named.get().is_none()));
         Effect::watch(move || view.get(), move |_, _, _| ctx.on_screen.set(None), false);
+        // Not in the editor's cleanup, which also runs while the whole page is disposed and must then wake nothing.
+        let is_editing = Memo::new(move |_| view.get() == PageView::Edit);
+        Effect::new(move || {
+            if !is_editing.get() {
+                ctx.save_state.set(None);
+            }
+        });
         ctx
     }
 

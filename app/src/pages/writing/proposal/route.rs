@@ -31,8 +31,17 @@ enum Document {
 /// Loads once per text. Switches and hints update the page in place, so that the editor stays mounted.
 #[component]
 pub fn DocumentRoute() -> impl IntoView {
-    let (routing, query) = (Routing::new(), use_location().query);
-    let first = page_resource(move || routing.request.get(), move |request| load(request, query.get_untracked()));
+    let routing = Routing::new();
+    // The old page goes at once. A transition would keep showing it after its state is disposed.
+    move || {
+        let request = routing.request.get();
+        untrack(|| document_view(request, routing))
+    }
+}
+
+fn document_view(request: Request, routing: Routing) -> AnyView {
+    let query = use_location().query.get_untracked();
+    let first = page_resource(|| (), move |()| load(request.clone(), query.clone()));
     let changed = Callback::new(move |()| first.refetch());
     let show = move || async move {
         Ok(match first.await {

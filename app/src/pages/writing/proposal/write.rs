@@ -42,7 +42,6 @@ pub(super) fn WriteView() -> impl IntoView {
         ctx.margin.uncovered.set(Vec::new());
         spawn_local(ctx.margin.position.carry_to(ComparisonSide::Live));
     });
-    on_cleanup(move || _ = ctx.save_state.try_set(None));
     view! {
         <Show when=move || warned.get()><LazyView view=proposal_parts::author_notice/></Show>
         <UnsavedChanges mount_point remount/>
