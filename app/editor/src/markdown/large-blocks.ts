@@ -7,6 +7,8 @@ import type { BlockContext, Element, LeafBlock, LeafBlockParser, MarkdownConfig,
 
 /** In UTF-16 units. */
 const LARGE_BLOCK_LENGTH = 10_000;
+/** A table's rows are read one by one without loss, so that begins sooner. */
+const LARGE_TABLE_LENGTH = 1_000;
 /** How far apart two paired marks in different sentences can be, in UTF-16 units. */
 const MAX_PAIR_DISTANCE = 2_000;
 /** The cache is cleared when it holds this many UTF-16 units. */
@@ -39,7 +41,7 @@ class LargeBlock implements LeafBlockParser {
   ) {}
 
   nextLine(_cx: BlockContext, _line: unknown, leaf: LeafBlock): boolean {
-    if (this.#head !== undefined || leaf.content.length < LARGE_BLOCK_LENGTH || !leaf.content.includes("\n")) return false;
+    if (this.#head !== undefined || leaf.content.length < LARGE_TABLE_LENGTH || !leaf.content.includes("\n")) return false;
     this.#head = this.parser.parse(leaf.content.split("\n", 2).join("\n")).topNode.getChild("Table")?.toTree() ?? null;
     // The table parser stops reading rows but stays registered, because it keeps a row of dashes from starting another table.
     if (this.#head) leaf.parsers = [this, ...leaf.parsers.map((other) => Object.create(other, { nextLine: { value: () => false } }) as LeafBlockParser)];
@@ -48,7 +50,7 @@ class LargeBlock implements LeafBlockParser {
 
   finish(cx: BlockContext, leaf: LeafBlock): boolean {
     const { start, content } = leaf;
-    if (content.length < LARGE_BLOCK_LENGTH) return false;
+    if (!this.#head && content.length < LARGE_BLOCK_LENGTH) return false;
     const children = this.#head ? this.#rows(cx, leaf, this.#head) : this.#sentences(cx, leaf);
     cx.addLeafElement(leaf, cx.elt(this.#head ? "Table" : "Paragraph", start, start + content.length, children));
     return true;

@@ -74,7 +74,8 @@ span.diagram-frame img[width$="%"] { inline-size: 100% }
 .small-picture:hover > .diagram-buttons { pointer-events: auto }
 .drawn-frame > .diagram-enlarge { justify-self: end }
 .drawn-frame { display: grid }
-.diagram-frame:has(.diagram-enlarge) :is(img, svg) { cursor: zoom-in }
+.diagram-frame:has(.diagram-enlarge) { --zoom-cursor: zoom-in }
+.diagram-frame :is(img, svg) { cursor: var(--zoom-cursor) }
 .diagram-frame:not(:has(img, svg)) > .diagram-buttons { display: none }
 .diagram-frame:is(:hover, :focus-within) > .diagram-buttons, .drawn-frame:is(:hover, :focus-within) > .diagram-enlarge { opacity: 1 }
 @media (hover: none) { .drawn-frame > .diagram-enlarge, [data-may-comment] :not(.small-picture) > .diagram-buttons { opacity: 1 } }

@@ -1,12 +1,15 @@
 /** Reads a table's source as a grid. Rows are read only when they are asked for, so a key costs the same in a table of any length. */
-import { syntaxTree } from "@codemirror/language";
+import { ensureSyntaxTree, syntaxTree } from "@codemirror/language";
 import type { EditorState, Line, Text } from "@codemirror/state";
-import type { SyntaxNode } from "@lezer/common";
+import type { SyntaxNode, Tree } from "@lezer/common";
 
 import { type Align, alignOf, parseRow, type Row, type TextRange } from "./cells.ts";
 
 /** The number of the delimiter row. The header is row 0, and the rows below count from 1. */
 export const RULE = -1;
+
+/** How long a key may wait for the parser to reach a table. */
+const PARSE_MS = 50;
 
 export interface CellPosition {
   row: number;
@@ -59,9 +62,16 @@ export class Grid implements TextRange {
   }
 }
 
+/** On a slow device a key can leave the parser short of a table, which would then show its pipes and lose its guard. */
+export function treeUpTo(state: EditorState, to: number): Tree {
+  const tree = syntaxTree(state);
+  return (tree.length < to && ensureSyntaxTree(state, to, PARSE_MS)) || tree;
+}
+
 /** Returns the table in a position's line, or null. */
 export function tableAt(state: EditorState, at: number): SyntaxNode | null {
-  let node: SyntaxNode | null = syntaxTree(state).resolveInner(state.doc.lineAt(at).to, -1);
+  const { to, text } = state.doc.lineAt(at);
+  let node: SyntaxNode | null = (text.includes("|") ? treeUpTo(state, to) : syntaxTree(state)).resolveInner(to, -1);
   while (node && node.name !== "Table") node = node.parent;
   return node;
 }

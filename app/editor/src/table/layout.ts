@@ -7,7 +7,7 @@ import { hasFocus } from "../preview/focus.ts";
 import { isRtl } from "../preview/scan-direction.ts";
 import { caretCell } from "./caret.ts";
 import { type Drawing, drawRow } from "./draw-row.ts";
-import { Grid } from "./grid.ts";
+import { Grid, treeUpTo } from "./grid.ts";
 import { columnWidths } from "./widths.ts";
 
 const CONTAINER = /^(Document|BulletList|OrderedList|ListItem|Blockquote|FootnoteDefinition)$/;
@@ -70,7 +70,7 @@ class GridLayout {
     const { head } = state.selection.main;
     const drawing: Drawing = { cells: [], inner: [], atoms: [] };
     const boxes: Range<BlockWrapper>[] = [];
-    for (const grid of gridsNearWindow(view)) {
+    for (const grid of gridsNearWindow(view, this.boxes.size > 0)) {
       const { id, widths } = this.#shapeOf(grid);
       const caret = hasFocus(state) && !state.readOnly && grid.from <= head && head <= grid.to ? caretCell(state, grid) : null;
       const [first, last] = [
@@ -90,9 +90,9 @@ class GridLayout {
   }
 }
 
-function gridsNearWindow({ state, viewport }: EditorView): Grid[] {
+function gridsNearWindow({ state, viewport }: EditorView, hadGrids: boolean): Grid[] {
   const grids: Grid[] = [];
-  syntaxTree(state).iterate({
+  (hadGrids ? treeUpTo(state, viewport.to) : syntaxTree(state)).iterate({
     from: viewport.from,
     to: viewport.to,
     enter({ name, from, to }) {
