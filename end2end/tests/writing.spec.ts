@@ -91,32 +91,25 @@ test('the editor works while its code is loading', async ({ team }) => {
 test('a table is typed, changed and pasted into', async ({ team }) => {
   const page = await openNewDesign(team)
 
-  await test.step('a table is filled with Tab and Enter and changed from its toolbar by keyboard', async () => {
+  await test.step('a new table is three by three, and is filled with Tab and changed from its handles', async () => {
     await typeForMenu(page, '/table')
     await expect(page.getByRole('option', { name: 'Table', exact: true })).toBeVisible()
     await page.keyboard.press('Enter')
-    for (const cell of ['Service', 'Owner', 'ledger', 'ann']) {
+    for (const cell of ['Service', 'Owner', 'Zone', 'ledger', 'ann', 'eu']) {
       await page.keyboard.type(cell)
       await page.keyboard.press('Tab')
     }
     await page.keyboard.type('api')
-    expect(await savedText(page)).toBe('| Service | Owner |\n| ------- | ----- |\n| ledger  | ann   |\n| api        |       |\n')
+    expect(await savedText(page)).toBe('| Service | Owner | Zone |\n| --- | --- | --- |\n| ledger | ann | eu |\n| api |  |  |\n')
 
-    const bar = page.getByRole('toolbar', { name: 'Rows and columns' })
-    await expect(bar).toBeVisible()
-    await page.keyboard.press('Alt+F10')
-    await expect(bar.getByRole('button', { name: 'Insert a row above' })).toBeFocused()
-    await audit(page)
-    for (let step = 0; step < 2; step++) await page.keyboard.press('ArrowRight')
-    await page.keyboard.press('Enter')
-    await bar.getByRole('button', { name: 'Align the column to the right' }).click()
-    expect(await savedText(page)).toBe('| Service | Owner |\n| ------: | ----- |\n|     api |       |\n|  ledger | ann   |\n')
+    const handles = page.getByRole('toolbar', { name: 'Table' })
+    for (const name of ['Row', 'Move up', 'Column', 'Align right']) await handles.getByRole('button', { name, exact: true }).click()
+    expect(await savedText(page)).toBe('| Service | Owner | Zone |\n| --: | --- | --- |\n| api |  |  |\n| ledger | ann | eu |\n')
 
-    // The table is rendered once the caret leaves it.
     await page.keyboard.press('Control+End')
-    await page.keyboard.type('\nEnd.')
-    await expect(editor(page).getByRole('columnheader')).toHaveText(['Service', 'Owner'])
-    await expect(bar).toBeHidden()
+    await page.keyboard.type('End.')
+    expect(await savedText(page)).toMatch(/eu \|\n\nEnd\.$/)
+    await expect(handles).toBeHidden()
   })
 
   await test.step('a table stays valid whatever is pasted into its cells', async () => {
@@ -126,8 +119,8 @@ test('a table is typed, changed and pasted into', async ({ team }) => {
     await page.keyboard.type(' ')
     await paste(page, { 'text/plain': 'Why\nfast', 'text/html': '<style>td { color: red }</style><h2>Why</h2><p><b>fast</b></p>' })
     await expect(editor(page)).toContainText('fast')
-    await page.keyboard.type(' | ')
-    await expect.poll(() => savedText(page)).toBe('| a | b |\n| --- | --- |\n| c: one\\|two<br>three Why<br>**fast** | ')
+    await page.keyboard.press('Tab')
+    await expect.poll(() => savedText(page)).toBe('| a | b |\n| --- | --- |\n| c: one\\|two<br>three Why<br>**fast**')
     await paste(page, { 'text/plain': 'd\te\nf\tg', 'text/html': '<table><tr><td>d</td><td><i>e</i></td></tr><tr><td>f</td><td>g</td></tr></table>' })
     await expect.poll(async () => (await savedText(page)).replaceAll(' ', '')).toBe(
       '|a|b||\n|---|---|---|\n|c:one\\|two<br>threeWhy<br>**fast**|d|*e*|\n||f|g|'

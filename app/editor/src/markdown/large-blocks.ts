@@ -14,6 +14,8 @@ const MAX_PAIR_DISTANCE = 2_000;
 /** The cache is cleared when it holds this many UTF-16 units. */
 const MAX_CACHE_SIZE = 4_000_000;
 
+/** Rows are grouped, because every walk of the tree would otherwise step past each row above the window. */
+const ROW_GROUP = /[^\n]+(?:\n[^\n]+){0,49}/g;
 /** Excludes hard line breaks, which need the following line. */
 const BETWEEN_SENTENCES = /(?<![ \\])\n|(?<=[.?]) (?=\S)/g;
 /** A sentence without any of these is plain text. */
@@ -22,12 +24,13 @@ const MARKUP = /[\\&`<>*_~[\]$@:\n]|www\.|D-/;
 const UNPAIRED = /[`<>*~[\]$]|\b_|_\b/;
 
 export function largeBlockParsing(parser: MarkdownParser): MarkdownConfig {
-  const pieces = { row: memoise((row) => parseRow(parser, row)), sentences: memoise((text) => parseSentences(parser, text)) };
+  const row = memoise((text) => parseRow(parser, text));
+  const pieces = { rows: memoise((text) => groupRows(text, row)), sentences: memoise((text) => parseSentences(parser, text)) };
   return { parseBlock: [{ name: "LargeBlock", leaf: (cx) => (cx.depth === 1 ? new LargeBlock(parser, pieces) : null) }] };
 }
 
 interface PieceParsers {
-  row: (text: string) => Tree | null;
+  rows: (text: string) => Tree;
   sentences: (text: string) => Sentences;
 }
 
@@ -58,12 +61,8 @@ class LargeBlock implements LeafBlockParser {
 
   #rows(cx: BlockContext, { start, content }: LeafBlock, head: Tree): Element[] {
     const rows = [cx.elt(childrenFrom(head, 0), start)];
-    let end = start + head.length;
-    for (const line of content.slice(head.length + 1).split("\n")) {
-      end += line.length + 1;
-      const row = this.pieces.row(line);
-      if (row) rows.push(cx.elt(row, end - row.length));
-    }
+    const body = head.length + 1;
+    for (const { 0: lines, index } of content.slice(body).matchAll(ROW_GROUP)) rows.push(cx.elt(this.pieces.rows(lines), start + body + index));
     return rows;
   }
 
@@ -84,6 +83,19 @@ class LargeBlock implements LeafBlockParser {
     }
     return runs.map(({ from, to }) => cx.elt(this.pieces.sentences(content.slice(from, to)).tree, start + from));
   }
+}
+
+function groupRows(text: string, readRow: (line: string) => Tree | null): Tree {
+  const [rows, positions]: [Tree[], number[]] = [[], []];
+  let end = -1;
+  for (const line of text.split("\n")) {
+    end += line.length + 1;
+    const row = readRow(line);
+    if (!row) continue;
+    rows.push(row);
+    positions.push(end - row.length);
+  }
+  return new Tree(NodeType.none, rows, positions, text.length);
 }
 
 function parseRow(parser: MarkdownParser, row: string): Tree | null {
