@@ -41,7 +41,7 @@ async function fillTable(driver: WebDriver, team: TestTeam): Promise<void> {
   await press('last', Key.ENTER, 'new')
   await (await find(driver, '.cm-grid-column')).click()
   await (await driver.findElement(By.xpath('//button[normalize-space() = "Move right"]'))).click()
-  await press('newer')
+  await press('er')
   await expect.poll(stored).toBe('| b | a |\n|---|---|\n| y z | one \\| two |\n|1d|c2|\n| last | e |\n|  | newer |\n\nEnd.\n')
 }
 

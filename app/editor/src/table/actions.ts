@@ -15,15 +15,15 @@ export interface TableChange {
 /** Returns null where the action does not apply. */
 export type TableAction = (grid: Grid, position: CellPosition, state: EditorState) => TableChange | null;
 
-/** Makes a command that applies an action to the table at the caret. */
-export function tableCommand(action: TableAction): StateCommand {
+/** Makes a command that applies an action to the table at the caret. The caret goes to the end of its new cell, or selects all of it. */
+export function tableCommand(action: TableAction, where: "to" | "all" = "to"): StateCommand {
   return ({ state, dispatch }) => {
     const grid = state.readOnly ? null : selectedGrid(state);
     if (!grid) return false;
     const change = action(grid, caretCell(state, grid), state);
     if (!change) return true;
     const changes = state.changes(change.changes);
-    const caret = change.position ? enterCell(state, gridAfter(grid, changes), change.position, "all") : {};
+    const caret = change.position ? enterCell(state, gridAfter(grid, changes), change.position, where) : {};
     dispatch(state.update({ changes, scrollIntoView: true, userEvent: "input.table" }, { ...caret, sequential: true }));
     return true;
   };

@@ -16,7 +16,7 @@ export function stepCell(by: 1 | -1): StateCommand {
     const at = Math.max(0, row * grid.width + Math.min(column, grid.width - 1) + by);
     const position = { row: Math.floor(at / grid.width), column: at % grid.width };
     return position.row < grid.height ? { changes: [], position } : insertRow(1, 0)(grid, { row, column }, state);
-  });
+  }, "all");
 }
 
 /** Must take precedence over the keys of other blocks. */
@@ -56,7 +56,7 @@ function stepDown(target: Target): boolean {
   const { head } = state.selection.main;
   const isAfterRow = !drawnGridAt(state, head) && head === state.doc.lineAt(head).to && state.sliceDoc(head - 1, head) === "|";
   const below = { changes: [], position: { row: row + 1, column: Math.min(column, grid.width - 1) } };
-  return tableCommand(row + 1 < grid.height && !isAfterRow ? () => below : insertRow(1, 0))(target);
+  return tableCommand(row + 1 < grid.height && !isAfterRow ? () => below : insertRow(1, 0), "all")(target);
 }
 
 function exitTable(grid: Grid, { state, dispatch }: Target): boolean {

@@ -106,17 +106,17 @@ test("rows and columns are inserted, moved, aligned and deleted", () => {
   const text = "| a |  b  |\n| - | :-: |\n| 1^ |  2  |\n| 3 |";
   const cases = [
     [insertRow(0), "| a |  b  |\n| - | :-: |\n| ^ |  |\n| 1 |  2  |\n| 3 |"],
-    [moveRow(1), "| a |  b  |\n| - | :-: |\n| 3 |\n| «1» |  2  |"],
+    [moveRow(1), "| a |  b  |\n| - | :-: |\n| 3 |\n| 1^ |  2  |"],
     [moveRow(-1), text],
-    [deleteRow, "| a |  b  |\n| - | :-: |\n| «3» |"],
+    [deleteRow, "| a |  b  |\n| - | :-: |\n| 3^ |"],
     [insertColumn(1), "| a |  |  b  |\n| - | --- | :-: |\n| 1 | ^ |  2  |\n| 3 |  |"],
     [appendColumn, "| a |  b  | ^ |\n| - | :-: | --- |\n| 1 |  2  |  |\n| 3 |"],
-    [moveColumn(1), "|  b  | a |\n| :-: | - |\n|  2  | «1» |\n|  | 3 |"],
-    [deleteColumn, "|  b  |\n| :-: |\n|  «2»  |\n|  |"],
-    [alignColumn("right"), "| a |  b  |\n| --: | :-: |\n| «1» |  2  |\n| 3 |"],
+    [moveColumn(1), "|  b  | a |\n| :-: | - |\n|  2  | 1^ |\n|  | 3 |"],
+    [deleteColumn, "|  b  |\n| :-: |\n|  2^  |\n|  |"],
+    [alignColumn("right"), "| a |  b  |\n| --: | :-: |\n| 1^ |  2  |\n| 3 |"],
   ] as const;
   for (const [action, expected] of cases) assert.equal(after(text, tableCommand(action)), expected);
-  assert.equal(after("> | ^a | b |\n> | - | -: |\n> | 1 |", tableCommand(deleteRow)), "> | «1» |  |\n> | - | -: |");
+  assert.equal(after("> | ^a | b |\n> | - | -: |\n> | 1 |", tableCommand(deleteRow)), "> | 1^ |  |\n> | - | -: |");
   assert.equal(after("Before.\n\n| ^a |\n|---|\n", tableCommand(deleteColumn)), "Before.\n\n^\n");
 });
 
