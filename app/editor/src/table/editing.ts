@@ -5,8 +5,8 @@ import { keymap } from "@codemirror/view";
 import { gridArrows } from "./arrows.ts";
 import { gridHandles } from "./handles.ts";
 import { gridInput } from "./input.ts";
-import { tableKeys } from "./keys.ts";
+import { rowKeys, tableKeys } from "./keys.ts";
 import { rowOvertype } from "./overtype.ts";
 
 /** Takes precedence over the keys of other blocks. */
-export const tableEditing: Extension = [rowOvertype, gridInput, Prec.highest([gridHandles, keymap.of([...tableKeys, ...gridArrows])])];
+export const tableEditing: Extension = [rowOvertype, gridInput, Prec.highest([gridHandles, keymap.of([...tableKeys, ...rowKeys, ...gridArrows])])];

@@ -25,7 +25,10 @@ export const tableKeys: readonly KeyBinding[] = [
   { key: SHORTCUTS.previousCell.keys[0], run: stepCell(-1) },
   { key: SHORTCUTS.cellBelow.keys[0], run: stepDown },
   { key: SHORTCUTS.lineBreak.keys[0], run: insertLineBreak },
-  // The commands for lines would tear a grid apart.
+];
+
+/** The editor's commands for lines would tear a grid apart. */
+export const rowKeys: readonly KeyBinding[] = [
   { key: SHORTCUTS.moveUp.keys[0], run: inGrid(moveRow(-1)) },
   { key: SHORTCUTS.moveDown.keys[0], run: inGrid(moveRow(1)) },
   { key: "Shift-Mod-k", run: inGrid(deleteRow) },

@@ -22,7 +22,7 @@ export const gridStyle = EditorView.theme({
   },
   ".cm-grid > .cm-line.cm-row-rule": { blockSize: "0", paddingBlock: "0", overflow: "hidden" },
   ".cm-row > :not(.cm-cell, .cm-row-marker), .cm-pipe": { display: "none" },
-  ".cm-row-marker": { position: "absolute", insetBlockStart: "6px", whiteSpace: "pre", translate: "-100%" },
+  ".cm-row-marker": { position: "absolute", insetBlockStart: "6px", insetInlineStart: "0", whiteSpace: "pre" },
   ".cm-cell": {
     minInlineSize: "0",
     padding: "6px 12px",
