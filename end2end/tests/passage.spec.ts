@@ -73,10 +73,9 @@ test('a passage link can be copied in the editor', async ({ team }) => {
   await saved(page)
   await page.keyboard.press('Shift+Home')
   await page.keyboard.press('Alt+F10')
-  // It follows Comment and Suggest.
-  await page.keyboard.press('ArrowRight')
-  await page.keyboard.press('ArrowRight')
-  await expect(linkButton(page)).toBeFocused()
+  // It follows Strikethrough and Suggest in the last button's menu.
+  for (const key of ['ArrowLeft', 'ArrowDown', 'ArrowDown', 'ArrowDown']) await page.keyboard.press(key)
+  await expect(page.getByRole('menuitem', { name: 'Copy link' })).toBeFocused()
   await page.keyboard.press('Enter')
   await expect(page.getByText('Link copied.')).toBeVisible()
   await page.goto(await page.evaluate(() => navigator.clipboard.readText()))

@@ -2,13 +2,18 @@
 import type { ChangeSpec, EditorState, Line, StateCommand } from "@codemirror/state";
 import type { SyntaxNode } from "@lezer/common";
 
-import { parseUpTo, TEXT_BLOCK } from "./text-ranges.ts";
+import { parseUpTo, textBlockAt } from "./text-ranges.ts";
 
 /** What a line of each kind begins with. */
 const PREFIXES = { text: "", h1: "# ", h2: "## ", h3: "### ", bullets: "- ", numbers: "1. ", tasks: "- [ ] ", quote: "> " } as const;
 export type BlockKind = keyof typeof PREFIXES;
 
 const START = /^((?:[ \t]*> ?)*)([ \t]*)((?:[-+*]|\d{1,9}[.)])(?: +|$))?((?<=\S +)\[[ x]\] )?(#{1,6}(?: +|$))?/i;
+
+/** A long line that breaks in the middle of a sentence. Lines that somebody ended with Enter are converted one by one. */
+const WRAPPED = /^.{50,}[^.!?:\n]\n[ \t>]*\p{Ll}/mu;
+/** Words that Markdown would read as a mark at the start of a line. The match ends where the backslash goes. */
+const LIKE_A_MARK = /^(\d{1,9}(?=[.)] )|(?=[-+*] |>|#{1,6} ))/;
 
 interface Parts {
   line: Line;
@@ -20,7 +25,7 @@ interface Parts {
   kind: BlockKind;
   /** Null for a blank line, code or a table. */
   block: SyntaxNode | null;
-  /** Whether it is a later line of a list item's paragraph. */
+  /** Whether it is a later line of a block that is converted as a whole. */
   continues: boolean;
 }
 
@@ -28,19 +33,27 @@ function partsOf(state: EditorState, number: number): Parts {
   const line = state.doc.line(number);
   const [all, quote = "", indent = "", marker = "", box, marks] = START.exec(line.text)!;
   const start = line.from + all.length;
-  let block: SyntaxNode | null = parseUpTo(state, line.to).resolveInner(start, 1);
-  while (block && !TEXT_BLOCK.test(block.name)) block = block.parent;
-  if (block?.name === "TableCell") block = null;
+  const found = textBlockAt(parseUpTo(state, line.to), start);
+  const block = found?.name === "TableCell" ? null : found;
+  if (block && block.from < line.from) {
+    // What looks like a mark is text here, as in a wrapped line that begins with "2020."
+    const { kind } = partsOf(state, state.doc.lineAt(block.from).number);
+    return { line, quote, indent, marker: "", start: line.from + (quote + indent).length, kind, block, continues: isWhole(state, block) };
+  }
   const level = marks?.trim().length ?? Number(/^SetextHeading(\d)/.exec(block?.name ?? "")?.[1] ?? 0);
   const inList = box ? "tasks" : /\d/.test(marker) ? "numbers" : "bullets";
   const kind = level > 0 ? (`h${Math.min(level, 3)}` as BlockKind) : marker ? inList : quote ? "quote" : "text";
-  return { line, quote, indent, marker, start, kind, block, continues: block?.parent?.name === "ListItem" && block.from < line.from };
+  return { line, quote, indent, marker, start, kind, block, continues: false };
+}
+
+function isWhole(state: EditorState, { name, parent, from, to }: SyntaxNode): boolean {
+  return parent?.name === "ListItem" || name.startsWith("Setext") || WRAPPED.test(state.sliceDoc(from, Math.min(to, from + 1_000)));
 }
 
 /** Returns the kind of the line where the selection starts, or null in code and tables. */
 export function blockKind(state: EditorState): BlockKind | null {
-  const { block, continues, kind } = partsOf(state, state.doc.lineAt(state.selection.main.from).number);
-  return block && (continues ? partsOf(state, state.doc.lineAt(block.from).number).kind : kind);
+  const { block, kind } = partsOf(state, state.doc.lineAt(state.selection.main.from).number);
+  return block && kind;
 }
 
 const isList = (kind: BlockKind): boolean => kind === "bullets" || kind === "numbers" || kind === "tasks";
@@ -73,7 +86,8 @@ class Conversion {
     const [first, last] = [lines[0], lines.at(-1)];
     if (!first || !last) return [];
     const [above, below] = [this.#at(first.line.number - 1), this.#at(last.line.number + 1)];
-    if (above?.kind === "numbers") this.#counts[above.indent.length] = Number.parseInt(above.marker, 10);
+    const item = above?.continues ? this.#at(this.state.doc.lineAt(above.block!.from).number) : above;
+    if (item?.kind === "numbers") this.#counts[item.indent.length] = Number.parseInt(item.marker, 10);
     if (above && !this.#mayTouch(above, first)) this.#insert(above.line.to, `\n${this.#blankBetween(above, first)}`);
     for (const [index, parts] of lines.entries()) {
       if (index > 0) this.#separate(lines[index - 1]!, parts);
@@ -92,7 +106,7 @@ class Conversion {
     return number >= 1 && number <= this.state.doc.lines ? partsOf(this.state, number) : undefined;
   }
 
-  /** A list item is converted with all the lines of its paragraph. */
+  /** A list item or a wrapped paragraph is converted with all its lines. */
   #selectedLines(): Parts[] {
     const { doc, selection } = this.state;
     const { from, to, empty } = selection.main;
@@ -106,8 +120,8 @@ class Conversion {
   }
 
   /** A heading or list in a quotation stays in it. */
-  #quoteOf({ kind, quote, continues }: Parts): string {
-    return this.kind === "quote" ? quote || PREFIXES.quote : kind === "quote" && !continues ? "" : quote;
+  #quoteOf({ kind, quote }: Parts): string {
+    return this.kind === "quote" ? quote || PREFIXES.quote : kind === "quote" ? "" : quote;
   }
 
   #blankBetween(neighbour: Parts, own: Parts): string {
@@ -115,9 +129,9 @@ class Conversion {
   }
 
   #mayTouch(neighbour: Parts, own: Parts): boolean {
-    if (isBlank(neighbour) || (own.kind === this.kind && !own.continues)) return true;
+    if (isBlank(neighbour) || own.kind === this.kind) return true;
     return isList(this.kind)
-      ? neighbour.marker !== "" || neighbour.continues
+      ? neighbour.marker !== "" || neighbour.block?.parent?.name === "ListItem"
       : this.kind === "quote" && neighbour.quote !== "" && !own.marker;
   }
 
@@ -138,15 +152,34 @@ class Conversion {
       const prefix = this.#prefix(parts, indent.length);
       const width = isList(this.kind) ? prefix.indexOf(" ") + 1 : 0;
       if (marker && block?.parent) this.#shifts.push({ until: block.parent.to, by: width - marker.length });
+      else if (block && this.#at(line.number + 1)?.continues) this.#shifts.push({ until: block.to, by: width - parts.indent.length });
       this.#replace(line.from, start, this.#quoteOf(parts) + indent + prefix);
+      if (parts.kind !== this.kind) this.#keepWords(parts);
     }
     if (block?.name.startsWith("Setext") && this.state.doc.lineAt(block.to).from === line.to + 1) this.#replace(line.to, block.to, "");
   }
 
-  #prefix({ kind, line, quote, indent, start }: Parts, column: number): string {
+  /** Only a heading can begin with "1." and end with "##" without changing what the reader sees. */
+  #keepWords({ line, start, block }: Parts): void {
+    const words = line.text.slice(start - line.from);
+    if (this.kind.startsWith("h")) {
+      const number = /^\d+(?=\\[.)] )/.exec(words)?.[0];
+      if (number) this.#replace(start + number.length, start + number.length + 1, "");
+      return;
+    }
+    const mark = LIKE_A_MARK.exec(words)?.[0];
+    if (mark !== undefined) this.#insert(start + mark.length, "\\");
+    const closing = block?.name.startsWith("ATX") ? /\s+#+\s*$/.exec(words) : null;
+    if (closing) this.#replace(start + closing.index, line.to, "");
+  }
+
+  #prefix({ kind, line, quote, indent, marker, start }: Parts, column: number): string {
     if (this.kind === "quote") return "";
-    if (this.kind !== "numbers")
-      return isList(kind) && kind === this.kind ? line.text.slice((quote + indent).length, start - line.from) : PREFIXES[this.kind];
+    if (this.kind !== "numbers") {
+      if (isList(kind) && kind === this.kind) return line.text.slice((quote + indent).length, start - line.from);
+      // Another bullet would split the list.
+      return PREFIXES[this.kind].replace("-", /^[+*]/.exec(marker)?.[0] ?? "-");
+    }
     this.#counts.length = column + 1;
     this.#counts[column] = (this.#counts[column] ?? 0) + 1;
     return `${this.#counts[column]}. `;

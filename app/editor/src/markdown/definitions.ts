@@ -1,4 +1,6 @@
 /** The addresses of links and pictures, and the definitions (`[label]: address`) that reference-style ones take them from. */
+import type { Text } from "@codemirror/state";
+
 import { decodeEntities } from "./html-tags.ts";
 
 /** Addresses by normalised label. */
@@ -8,6 +10,14 @@ export type Definitions = ReadonlyMap<string, string>;
 export function definitionsIn(text: string): Definitions {
   const found = [...text.matchAll(/^[ >]*\[([^[\]]+)\]:\s*(<[^>\n]*>|\S+)/gm)];
   return new Map(found.reverse().map(([, label, address]) => [normalise(label!), address!]));
+}
+
+const collected = new WeakMap<Text, Definitions>();
+
+/** Like `definitionsIn`, but reads each version of the editor's text only once. */
+export function definitionsOf(doc: Text): Definitions {
+  if (!collected.has(doc)) collected.set(doc, definitionsIn(doc.toString()));
+  return collected.get(doc)!;
 }
 
 /** Looks up the source of `[text][label]`, `[label][]` or `[label]`. */

@@ -1,7 +1,7 @@
 /** Finds the ranges of a Markdown text that can be formatted. */
 import { ensureSyntaxTree, syntaxTree } from "@codemirror/language";
 import type { EditorState } from "@codemirror/state";
-import type { Tree } from "@lezer/common";
+import type { SyntaxNode, Tree } from "@lezer/common";
 
 export const TEXT_BLOCK = /^(Paragraph|Task|TableCell|(ATX|Setext)Heading\d)$/;
 /** Nodes inside a text block that are not text. */
@@ -20,6 +20,13 @@ export function parseUpTo(state: EditorState, at: number): Tree {
 
 export function parseToSelection(state: EditorState): Tree {
   return parseUpTo(state, state.selection.ranges.at(-1)!.to);
+}
+
+/** Returns the paragraph, heading or cell that holds the character after a position. */
+export function textBlockAt(tree: Tree, at: number): SyntaxNode | null {
+  let block: SyntaxNode | null = tree.resolveInner(at, 1);
+  while (block && !TEXT_BLOCK.test(block.name)) block = block.parent;
+  return block;
 }
 
 /** Returns each line's text within a range, excluding list, heading and quote markers, surrounding spaces and code blocks. */

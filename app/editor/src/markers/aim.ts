@@ -1,9 +1,11 @@
 /** Turns an edit of the source into the edit that the user meant, who sees no markers. */
+import { syntaxTree } from "@codemirror/language";
 import { type EditorState, findClusterBreak } from "@codemirror/state";
 
+import { type TextRange, textBlockAt } from "../markdown/text-ranges.ts";
 import { isMention } from "../references/names.ts";
 import type { Edit } from "./replace.ts";
-import { hiddenSpans, inlineMarkers, lineMarks, type Marker, skip } from "./spans.ts";
+import { afterItemMark, hiddenSpans, inlineMarkers, lineMarks, type Marker, skip } from "./spans.ts";
 
 export function aim(state: EditorState, edit: Edit, isTyped: boolean): Edit {
   const seen = wholeMentions(state, atCaret(state, edit, isTyped));
@@ -54,11 +56,29 @@ function withinLine(state: EditorState, edit: Edit, isTyped: boolean): Edit {
     const isAtStart = from >= heading.to && skip(inlineMarkers(state, from), from, false) === heading.to;
     if (isAtStart && heading.to < line.to && /\n[\s>]*$/.test(insert)) return { from: heading.from, to: heading.from, insert };
   }
-  if (from === to) return isTyped && !insert.includes("\n") ? { from: start, to: start, insert } : edit;
+  // A pasted heading brings its own mark.
+  if (heading && !isTyped && from === heading.to && /^#{1,6} /.test(insert)) return { ...edit, from: heading.from };
+  if (from === to && isTyped && !insert.includes("\n")) {
+    const needsSpace = marks.at(-1)?.to === line.to && line.text.endsWith(">") && /^[^\s>]/.test(insert);
+    return { from: start, to: start, insert: needsSpace ? ` ${insert}` : insert };
+  }
+  if (from === to) return edit;
   const hit = marks.find((mark) => mark.from <= from && to <= mark.to);
-  if (hit && insert === "" && state.selection.main.empty) return { from: hit.from, to: hit.to, insert };
+  if (hit && insert === "" && state.selection.main.empty) {
+    // A paragraph's later line stays quoted without its mark, so the line break is meant.
+    const isLaterLine = (textBlockAt(syntaxTree(state), hit.from)?.from ?? line.from) < line.from;
+    return isLaterLine ? { from: line.from - 1, to: start, insert } : { from: hit.from, to: hit.to, insert };
+  }
   const isEverything = from === 0 && to === state.doc.length;
   return to > start && !isEverything && (to < line.to || isTyped) ? { ...edit, from: start } : edit;
+}
+
+/** If a range is one line of text with its line break, as a triple click selects it, returns where that line's words start. */
+export function wordsOfLine(state: EditorState, { from, to }: TextRange): number | null {
+  const line = state.doc.lineAt(from);
+  if (line.length === 0 || from !== line.from || to !== line.to + 1 || to === state.doc.length) return null;
+  const block = textBlockAt(syntaxTree(state), line.to - 1);
+  return block && block.name !== "TableCell" ? afterItemMark(state, from) : null;
 }
 
 function acrossLines(state: EditorState, edit: Edit, isTyped: boolean): Edit {
@@ -66,10 +86,14 @@ function acrossLines(state: EditorState, edit: Edit, isTyped: boolean): Edit {
   const [first, last] = [state.doc.lineAt(edit.from), state.doc.lineAt(to)];
   const [heading, marks] = [headingIn(lineMarks(state, first.from)), lineMarks(state, to)];
   // A triple click also selects the line break, which typing must not remove.
+  const words = isTyped && !heading && !insert.includes("\n") ? wordsOfLine(state, edit) : null;
+  // A typed marker replaces the item's own.
+  if (words !== null) return withinLine(state, { from: /^[-+*\d]$/.test(insert) ? first.from : words, to: first.to, insert }, isTyped);
   const isOneLine = to === first.to + 1 && to < state.doc.length;
   if (isTyped && isOneLine && (heading || marks.length > 0)) return withinLine(state, { ...edit, to: first.to }, isTyped);
   const from = heading && !isTyped && edit.from === heading.to ? heading.from : edit.from;
-  const textStart = skip(marks, last.from, true);
+  const isDeleteKey = insert === "" && state.selection.main.empty && state.selection.main.head < to;
+  const textStart = skip(marks, isDeleteKey ? afterItemMark(state, last.from) : last.from, true);
   if (to > textStart) return { from, to, insert };
   // The last line keeps its marks only if it still begins a line.
   const beginsLine = insert === "" ? from === first.from : insert.endsWith("\n");

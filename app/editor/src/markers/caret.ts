@@ -16,7 +16,7 @@ import { inlineMarkers, lineMarks, type Marker, skip } from "./spans.ts";
 const withoutCode = (markers: readonly Marker[]): Marker[] => markers.filter(({ kind }) => kind !== "InlineCode");
 
 /** Of the positions that look the same, returns the one where typing continues the words before. The end of a link, line or cell continues nothing. */
-export function restingPlace(state: EditorState, head: number): number {
+function restingPlace(state: EditorState, head: number): number {
   const at = skip(lineMarks(state, head), head, true);
   if (/^( *\||\n|$)/.test(state.sliceDoc(at, at + 80))) return at;
   const markers = withoutCode(inlineMarkers(state, at));

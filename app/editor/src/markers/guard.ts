@@ -1,10 +1,10 @@
 /** Rewrites the user's edits so that none leaves half a pair of hidden markers. Undo, commands and other people's edits pass unchanged. */
 import { type ChangeSet, EditorSelection, type EditorState, Transaction, type TransactionSpec } from "@codemirror/state";
 
-import { aim } from "./aim.ts";
+import { aim, wordsOfLine } from "./aim.ts";
 import { pendingFormats, setPending } from "./pending.ts";
 import { type Edit, type Replacement, replace } from "./replace.ts";
-import { hiddenSpans, lineMarks, markersOf, skip } from "./spans.ts";
+import { afterItemMark, hiddenSpans, lineMarks, markersOf, skip } from "./spans.ts";
 
 /** Not `input.continue`, which repeats the changes of an `input` that was guarded already. */
 const EDITS = /^(input(\.(type(\.compose.*)?|paste|drop|complete))?|delete(\.(backward|forward|selection|cut))?|move\.drop)$/;
@@ -37,7 +37,7 @@ export function guard(start: EditorState, wanted: ChangeSet, selection: EditorSe
   const edits: (Edit & { end: number })[] = [];
   wanted.iterChanges((from, to, _start, end, text) => edits.unshift({ from, to, insert: text.toString(), end }));
   let pending = start.field(pendingFormats);
-  if (selection.ranges.length > 1 || (!pending && !edits.some((edit) => isNearMarker(start, edit)))) return null;
+  if (selection.ranges.length > 1 || (!pending && !edits.some((edit) => isNearMarker(start, edit, isTyped)))) return null;
 
   let changes = start.changes();
   const ends = [selection.main.anchor, selection.main.head].map((at) => ({ at, now: wanted.invertedDesc.mapPos(at) }));
@@ -61,10 +61,12 @@ function perform(state: EditorState, edit: Edit, isTyped: boolean, pending: Repl
   return { ...done, caret: done.caret + skip(lineMarks(state, edit.to), edit.to, true) - edit.to };
 }
 
-function isNearMarker(state: EditorState, { from, to, insert }: Edit): boolean {
+function isNearMarker(state: EditorState, { from, to, insert }: Edit, isTyped: boolean): boolean {
   const spans = [...hiddenSpans(state, from, from), ...(to > from ? hiddenSpans(state, to, to) : [])];
   const isLetter = from === to && /^[\p{L}\p{N} ]$/u.test(insert);
   if (isLetter ? spans.flatMap(markersOf).some((marker) => marker.from <= to && from <= marker.to) : spans.length > 0) return true;
+  const isJoin = insert === "" && to === from + 1 && state.doc.lineAt(to).from === to;
+  if (isJoin ? afterItemMark(state, to) > to : isTyped && wordsOfLine(state, { from, to }) !== null) return true;
   // Far enough to include a heading's mark that is typed after the hidden one.
   return [from, to].some((at) => lineMarks(state, at).some((mark) => at <= mark.to + 6));
 }

@@ -2,6 +2,7 @@
 import { EditorState, type Extension, Prec } from "@codemirror/state";
 import { EditorView, type KeyBinding, keymap } from "@codemirror/view";
 
+import { isVerbatim } from "../plugins/verbatim.ts";
 import { staysHidden } from "../preview/piece.ts";
 import { isLive } from "../preview/preview.ts";
 import { SHORTCUTS } from "../shortcuts/registry.ts";
@@ -9,10 +10,10 @@ import { passageRange } from "../threads/selection.ts";
 import { caretKeys, restCaret } from "./caret.ts";
 import { guardCompositions, isComposing } from "./composition.ts";
 import { guardEdit, isUserEdit } from "./guard.ts";
+import { leaveHeading } from "./leave-heading.ts";
 import { pendingFormats, togglePending } from "./pending.ts";
 import { copiedText, selectedWords } from "./selected.ts";
 import { hiddenSpans, lineMarkOf, showsMarkers, spanOf, typedMarker } from "./spans.ts";
-import { isVerbatim } from "../plugins/verbatim.ts";
 
 const FORMATS = { bold: "StrongEmphasis", italic: "Emphasis", strike: "Strikethrough", code: "InlineCode" } as const;
 
@@ -20,6 +21,8 @@ const pendingKeys: KeyBinding[] = Object.entries(FORMATS).map(([name, format]) =
   key: SHORTCUTS[name as keyof typeof FORMATS].keys[0],
   run: (view) => !isInSourceBlock(view.state) && togglePending(format)(view),
 }));
+
+const keys: KeyBinding[] = [...caretKeys, { key: "Backspace", run: leaveHeading }, ...pendingKeys];
 
 /** Inline code is verbatim too, but its format can be switched off. */
 function isInSourceBlock(state: EditorState): boolean {
@@ -42,7 +45,7 @@ export const hiddenMarkers: Extension = [
     }),
   ),
   guardCompositions,
-  Prec.highest(keymap.compute([isLive], (state) => (state.facet(isLive) ? [...caretKeys, ...pendingKeys] : []))),
+  Prec.highest(keymap.compute([isLive], (state) => (state.facet(isLive) ? keys : []))),
   EditorView.clipboardOutputFilter.of((text, state) => {
     const { empty, from, to } = state.selection.main;
     return state.facet(isLive) && !empty && text === state.sliceDoc(from, to) ? copiedText(state) : text;

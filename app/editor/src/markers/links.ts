@@ -1,15 +1,26 @@
 /** Adds, changes and removes links. The words stay untouched, so their comments and authors stay too. */
 import { syntaxTree } from "@codemirror/language";
 import type { ChangeSpec, EditorState } from "@codemirror/state";
+import type { SyntaxNode } from "@lezer/common";
 
-import { definedAddress, definitionsIn, plainAddress } from "../markdown/definitions.ts";
-import { parseUpTo, type TextRange, textRangesIn } from "../markdown/text-ranges.ts";
+import { definedAddress, definitionsOf, plainAddress } from "../markdown/definitions.ts";
+import { parseUpTo, type TextRange, textBlockAt, textRangesIn } from "../markdown/text-ranges.ts";
 import { repair } from "./repair.ts";
 import { surroundings, tokensIn } from "./replace.ts";
-import { markersOf, type Span, skip, spansIn } from "./spans.ts";
+import { markersOf, type Span, skip, spanOf, spansIn } from "./spans.ts";
 import { asNew, changesTo, closing, openIn, type Token } from "./tokens.ts";
 
-const allSpans = (state: EditorState, from: number, to: number): Span[] => spansIn(syntaxTree(state), from, to);
+/** Unlike `spanOf`, this knows the definitions: `[label]` may be a link, and `grid[0][1]` may be none. */
+function linkOf(state: EditorState, node: SyntaxNode): Span | null {
+  const { from, to } = node;
+  const [open, close, parenthesis] = node.getChildren("LinkMark");
+  const isLink = open && close && (parenthesis || definedAddress(definitionsOf(state.doc), state.sliceDoc(from, to)) !== undefined);
+  return isLink ? { kind: "Link", from, to, start: open.to, end: close.from } : null;
+}
+
+function allSpans(state: EditorState, from: number, to: number): Span[] {
+  return spansIn(syntaxTree(state), from, to, (node) => (node.name === "Link" ? linkOf(state, node) : spanOf(node)));
+}
 
 /** Returns the link that holds a range or touches a caret. */
 export function linkAround(state: EditorState, range: TextRange): Span | undefined {
@@ -30,9 +41,7 @@ function urlOf(state: EditorState, link: Span): TextRange | undefined {
 export function addressOf(state: EditorState, link: Span): string {
   const url = urlOf(state, link);
   return plainAddress(
-    url
-      ? state.sliceDoc(url.from, url.to)
-      : (definedAddress(definitionsIn(state.doc.toString()), state.sliceDoc(link.from, link.to)) ?? ""),
+    url ? state.sliceDoc(url.from, url.to) : (definedAddress(definitionsOf(state.doc), state.sliceDoc(link.from, link.to)) ?? ""),
   );
 }
 
@@ -44,15 +53,24 @@ export function changeLink(state: EditorState, link: Span, destination: string):
   return rewrite(state, link, (tokens) => tokens.filter(({ at }) => at !== link.from && at !== link.end));
 }
 
-/** Links the words of each line or cell in a range. */
+/** Links the words of each paragraph, heading or cell in a range. */
 export function addLink(state: EditorState, range: TextRange, destination: string): ChangeSpec {
   const link: Token = { text: "[", kind: "Link", closer: `](${destination})` };
   const old = allSpans(state, range.from, range.to).filter(
     ({ kind, start, end }) => kind === "Link" && start < range.to && range.from < end,
   );
-  const lines = textRangesIn(state, parseUpTo(state, range.to), range);
   const unlinked = (tokens: Token[]): Token[] => tokens.filter(({ at }) => !old.some(({ from, end }) => at === from || at === end));
-  return rewrite(state, range, (tokens) => lines.reduce((all, line) => wrap(all, line, link), unlinked(tokens)));
+  return rewrite(state, range, (tokens) => wordsByBlock(state, range).reduce((all, words) => wrap(all, words, link), unlinked(tokens)));
+}
+
+function wordsByBlock(state: EditorState, range: TextRange): TextRange[] {
+  const tree = parseUpTo(state, range.to);
+  const blocks = new Map<number | undefined, TextRange>();
+  for (const { from, to } of textRangesIn(state, tree, range)) {
+    const block = textBlockAt(tree, from)?.from;
+    blocks.set(block, { from: blocks.get(block)?.from ?? from, to });
+  }
+  return [...blocks.values()];
 }
 
 function rewrite(state: EditorState, range: TextRange, change: (tokens: Token[]) => Token[]): ChangeSpec {

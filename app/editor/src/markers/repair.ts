@@ -56,7 +56,7 @@ function respell(token: Token, text: string): void {
 }
 
 /** Returns the pairs of which Markdown would show a character. */
-export function brokenPairs(tokens: readonly Token[]): [Token, Token][] {
+function brokenPairs(tokens: readonly Token[]): [Token, Token][] {
   // Read as one paragraph, whatever its lines begin with.
   let text = "a ";
   const offsets = new Map<Token, number>();
@@ -89,7 +89,8 @@ export function repair(tokens: Token[], original: () => readonly Token[]): void 
 
 function fix(tokens: Token[], open: Token, close: Token): boolean {
   const [first, last] = [tokens.indexOf(open), tokens.indexOf(close)];
-  if (open.kind === "Link") return escapeAt(tokens, first - 1, /!/) || escapeBrackets(tokens, open, close);
+  if (open.kind === "Link")
+    return escapeAt(tokens, first - 1, /[!\\]/) || escapeAt(tokens, last - 1, /\\/) || escapeBrackets(tokens, open, close);
   if (open.text.startsWith("_")) {
     // Underscores do not work inside a word.
     open.closer = "*".repeat(open.text.length);

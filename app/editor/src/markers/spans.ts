@@ -3,6 +3,7 @@ import { syntaxTree } from "@codemirror/language";
 import { type EditorState, StateField, Transaction } from "@codemirror/state";
 import type { SyntaxNode, Tree } from "@lezer/common";
 
+import { definedAddress, definitionsOf } from "../markdown/definitions.ts";
 import { isStyled } from "../markdown/long-lines.ts";
 import type { TextRange } from "../markdown/text-ranges.ts";
 import { hasFocus, isRevealed, revealedSelection } from "../preview/focus.ts";
@@ -33,13 +34,13 @@ export function spanOf(node: SyntaxNode): Span | null {
 }
 
 /** Returns the spans that touch a range, outer ones first. */
-export function spansIn(tree: Tree, from: number, to: number): Span[] {
+export function spansIn(tree: Tree, from: number, to: number, read = spanOf): Span[] {
   const found: Span[] = [];
   tree.iterate({
     from,
     to,
     enter: ({ name, node }) => {
-      const span = spanOf(node);
+      const span = read(node);
       if (span) found.push(span);
       return name !== "Image" && name !== "FencedCode";
     },
@@ -76,23 +77,31 @@ function isInMarker({ from, start, end, to }: Span, at: number): boolean {
 /** Whether a span's markers show: while they are being typed, and when the caret or a match of Find is in one. */
 export function showsMarkers(state: EditorState, span: Span): boolean {
   const { from, start, end, to } = span;
-  if (!isStyled(state.doc, from) || (span.kind === "Link" && state.doc.lineAt(end).to < to)) return true;
+  if (!isStyled(state.doc, from) || (span.kind === "Link" && needsSource(state, span))) return true;
   if (!hasFocus(state) && isRevealed(state, from, to)) return true;
   const { anchor, head } = (revealedSelection(state) ?? state.selection).main;
   if ([anchor, head].some((at) => (from < at && at < start) || (end < at && at < to))) return true;
   return from <= head && head <= to && isInMarker(span, state.field(typedMarker, false) ?? -1);
 }
 
+/** An address over several lines cannot be hidden, the words of `[label][]` are its label, and `grid[0][1]` is no link at all. */
+function needsSource({ doc }: EditorState, { end, to }: Span): boolean {
+  if (doc.lineAt(end).to < to) return true;
+  return doc.sliceString(end, end + 2) === "][" && definedAddress(definitionsOf(doc), doc.sliceString(end, to)) === undefined;
+}
+
 export function hiddenSpans(state: EditorState, from: number, to: number): Span[] {
   return spansIn(syntaxTree(state), from, to).filter((span) => !showsMarkers(state, span));
 }
 
-/** Returns a heading's or quotation's mark with its space. Without the space the mark is still being typed. */
+/** Returns a heading's or quotation's mark with its space. Without the space the mark is still being typed, unless its quotation has more lines. */
 export function lineMarkOf(state: EditorState, { name, from, to, parent }: SyntaxNode): Marker | null {
   const isHeading = name === "HeaderMark" && parent?.from === from && parent.name.startsWith("ATX");
   if (!isHeading && name !== "QuoteMark") return null;
   const spaces = (isHeading ? /^[ \t]*/ : /^ ?/).exec(state.sliceDoc(to, to + 80))![0].length;
-  return spaces > 0 && isStyled(state.doc, from) ? { kind: isHeading ? "Heading" : "Quote", from, to: to + spaces } : null;
+  const line = state.doc.lineAt(from);
+  const isFinished = spaces > 0 || (!isHeading && parent !== null && (parent.from < line.from || parent.to > line.to));
+  return isFinished && isStyled(state.doc, from) ? { kind: isHeading ? "Heading" : "Quote", from, to: to + spaces } : null;
 }
 
 /** Returns the hidden marks that begin a position's line. */
@@ -110,6 +119,12 @@ export function lineMarks(state: EditorState, at: number): Marker[] {
     },
   });
   return found;
+}
+
+/** Returns where the words start if a list item begins at a line's start, or else that start. */
+export function afterItemMark(state: EditorState, lineStart: number): number {
+  const [all, margin] = /^([\s>]*)(?:[-+*]|\d+[.)]) +(?:\[[ x]\] )?/i.exec(state.doc.lineAt(lineStart).text) ?? [];
+  return all && syntaxTree(state).resolveInner(lineStart + margin!.length, 1).name === "ListMark" ? lineStart + all.length : lineStart;
 }
 
 export function markersOf({ kind, from, start, end, to }: Span): Marker[] {

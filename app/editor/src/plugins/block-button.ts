@@ -53,7 +53,7 @@ class BlockButton implements PluginValue {
   readonly #view: EditorView;
   readonly #button = createEl("button", "cm-add-block");
   readonly #abort = new AbortController();
-  /** The pointer's height in the text, until a key is pressed or the pointer leaves. */
+  /** The pointer's height in the window, until a key is pressed or the pointer leaves. */
   #hovered: number | null = null;
   #at = 0;
 
@@ -67,6 +67,8 @@ class BlockButton implements PluginValue {
     view.dom.append(this.#button);
     const { signal } = this.#abort;
     addEventListener("pointermove", (event) => this.#onPointer(event), { signal, passive: true });
+    // Scrolling brings another line under a pointer that rests.
+    addEventListener("scroll", () => this.#hovered !== null && this.#place(), { signal, passive: true, capture: true });
     view.contentDOM.addEventListener("keydown", () => this.#hover(null), { signal });
     this.#place();
   }
@@ -86,7 +88,7 @@ class BlockButton implements PluginValue {
     const { left, right, top, bottom } = this.#view.contentDOM.getBoundingClientRect();
     const isNear = clientX > left - 2 * DISTANCE && clientX < right && clientY > top && clientY < bottom;
     const isCovered = target instanceof Element && target.closest(".cm-tooltip") !== null;
-    this.#hover(isNear && !isCovered ? clientY - this.#view.documentTop : null);
+    this.#hover(isNear && !isCovered ? clientY : null);
   }
 
   #hover(height: number | null): void {
@@ -106,7 +108,7 @@ class BlockButton implements PluginValue {
       const search = state.field(blockSearch);
       const height = search === null ? this.#hovered : null;
       const isShown = !state.readOnly && (height !== null || (hasFocus(state) && state.selection.main.empty));
-      const block = height === null ? view.lineBlockAt(state.selection.main.head) : view.lineBlockAtHeight(height);
+      const block = height === null ? view.lineBlockAt(state.selection.main.head) : view.lineBlockAtHeight(height - view.documentTop);
       // A table's rows have handles in this place.
       if (!isShown || tableAt(state, block.to)) return null;
       this.#at = block.from;

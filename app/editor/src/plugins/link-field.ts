@@ -2,6 +2,7 @@
 import { syntaxTree } from "@codemirror/language";
 import { type EditorState, type Extension, Prec, StateEffect, StateField, type TransactionSpec } from "@codemirror/state";
 import { type Command, Decoration, EditorView, keymap, showTooltip, type Tooltip, type TooltipView } from "@codemirror/view";
+import type { SyntaxNode } from "@lezer/common";
 
 import { parseToSelection, type TextRange, textRangesIn } from "../markdown/text-ranges.ts";
 import { addLink, addressOf, changeLink, linkAround } from "../markers/links.ts";
@@ -14,6 +15,9 @@ import { isMac } from "../ui/platform.ts";
 import { focusInPlace } from "../viewport/focus.ts";
 import { completeAddress, writeAddress } from "./link-address.ts";
 import { isVerbatim } from "./verbatim.ts";
+
+/** Nodes that a bracket in their middle would break. */
+const INDIVISIBLE = /^(Image|InlineMaths|HTMLTag|Comment|Escape|Entity|Autolink|URL|FootnoteReference)$/;
 
 const setTarget = StateEffect.define<TextRange | null>();
 const selected = Decoration.mark({ class: "cm-link-target" });
@@ -47,10 +51,22 @@ export function linkTarget(state: EditorState): TextRange | null {
   const link = linkAround(state, main);
   if (link) return { from: link.start, to: link.end };
   const url = syntaxTree(state).resolveInner(main.from, 1);
-  if (url.name === "URL" && main.to <= url.to) return url.parent?.name === "Autolink" ? url.parent : url;
-  if (!main.empty) return textRangesIn(state, parseToSelection(state), main).length > 0 ? main : null;
+  if (url.name === "LinkReference" || url.parent?.name === "LinkReference") return null;
+  if (url.name === "URL" && main.to <= url.to) return unsplit(state, url);
+  if (!main.empty) return textRangesIn(state, parseToSelection(state), main).length > 0 ? unsplit(state, main) : null;
   const word = state.wordAt(main.head);
-  return isVerbatim(state, main.head) ? null : word && word.from < main.head && main.head < word.to ? word : main;
+  return isVerbatim(state, main.head) ? null : unsplit(state, word && word.from < main.head && main.head < word.to ? word : main);
+}
+
+/** Widens a range to all of a picture, formula or the like that one of its ends is in. */
+function unsplit(state: EditorState, { from, to }: TextRange): TextRange {
+  const around = (at: number): TextRange => {
+    let whole = { from: at, to: at };
+    for (let node: SyntaxNode | null = syntaxTree(state).resolveInner(at, 0); node; node = node.parent)
+      if (INDIVISIBLE.test(node.name)) whole = node;
+    return whole;
+  };
+  return { from: around(from).from, to: around(to).to };
 }
 
 export const openLinkField: Command = (view) => {

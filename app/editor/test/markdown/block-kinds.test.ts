@@ -5,6 +5,8 @@ import { type BlockKind, blockKind, setBlockKind } from "../../src/markdown/bloc
 import { emptyLineAt } from "../../src/plugins/block-button.ts";
 import { Typist } from "../support/typist.ts";
 
+const WRAPPED = "A line that an editor has wrapped after about sixty columns,";
+
 test("lines change their kind, and stay apart from their neighbours", () => {
   const rows: [string, BlockKind, string][] = [
     ["a «b»", "h2", "## a «b»"],
@@ -21,6 +23,15 @@ test("lines change their kind, and stay apart from their neighbours", () => {
     ["«a\n\nb»", "quote", "> «a\n>\n> b»"],
     ["> «a\n>\n> b»", "text", "«a\n\nb»"],
     ["> - «a»", "numbers", "> 1. «a»"],
+    ["a\n«2020. was» good", "bullets", "a\n\n- «2020\\. was» good"],
+    ["## «1. A» ##", "text", "«1\\. A»"],
+    ["«1\\. A»", "h2", "## «1. A»"],
+    ["«a»\nb\n===", "h2", "## «a» b"],
+    ["* a\n* «b»", "tasks", "* a\n* [ ] «b»"],
+    ["1. a\n   b\n- «c»", "numbers", "1. a\n   b\n2. «c»"],
+    [`${WRAPPED}\nand «goes» on.`, "bullets", `- ${WRAPPED}\n  and «goes» on.`],
+    [`«${WRAPPED}\nand goes on.\n\nb»`, "numbers", `1. «${WRAPPED}\n   and goes on.\n2. b»`],
+    [`> «${WRAPPED}»\n> and goes on.`, "text", `«${WRAPPED}»\nand goes on.`],
     ["1. a\n^", "numbers", "1. a\n2. ^"],
     ["«a\n\n```\nb\n```\n\nc»", "bullets", "- «a\n\n```\nb\n```\n\n- c»"],
   ];

@@ -40,6 +40,18 @@ test("a link is added, changed and removed", () => {
     ["[a^b][ref]\n\n[ref]: v", "u", "[ab](u)^\n\n[ref]: v"],
     ["[**a^b**](v) c", "", "**ab**^ c"],
     ["«a»", "", "«a»"],
+    ["[a^b] c\n\n[ab]: v", "u", "[ab](u)^ c\n\n[ab]: v"],
+    ["[a^b] c\n\n[ab]: v", "", "ab^ c\n\n[ab]: v"],
+    ["[a^b]()", "u", "[ab](u)^"],
+    ["«grid[0][1]»", "u", "[grid\\[0\\]\\[1\\]](u)^"],
+    ["> «a\n> b»", "u", "> [a\n> b](u)^"],
+    ["«# a\nb»", "u", "# [a](u)\n[b](u)^"],
+    ["![a^b](v)", "u", "[![ab](v)](u)^"],
+    ["![a](https://v.^w)", "u", "[![a](https://v.w)](u)^"],
+    ["«a $x» y$", "u", "[a $x y$](u)^"],
+    ["a \\«*b»", "u", "a [\\*b](u)^"],
+    ["«a\\»", "u", "[a\\\\](u)^"],
+    ["<https://a.b/^c>", "https://a.b/c", "[https://a.b/c](https://a.b/c)^"],
   ] as const;
   const results = rows.map(([text, address]) => {
     const typist = new Typist(text);
@@ -49,5 +61,5 @@ test("a link is added, changed and removed", () => {
     results,
     rows.map(([, , result]) => result),
   );
-  assert.equal(linkTarget(new Typist("```\n«a»\n```").state), null);
+  for (const text of ["```\n«a»\n```", "[a]: https://a.^b", "[a^b]: u"]) assert.equal(linkTarget(new Typist(text).state), null);
 });

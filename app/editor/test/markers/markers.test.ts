@@ -118,8 +118,39 @@ test("a heading's mark stays with its words", () => {
     ["a\n^\n## B", [remove], "a\n## ^B"],
     ["«# A\n»\nb", [type("C")], "# C^\n\nb"],
     ["## «A\n\nb\n\n### »C", [remove], "### ^C"],
-    ["> a^\n> b", [remove], "> a^b"],
+    ["x\n\n## ^A", [type("\n"), backspace], "x\n\n## ^A"],
+    ["x\n## ^**A**\ny", [backspace], "x\n\n^**A**\n\ny"],
+    ["## ^1. A ##", [backspace], "^1\\. A"],
+    ["# ^", [paste("## A\n\nb")], "## A\n\nb^"],
+    ["# «A»", [paste("# B")], "# B^"],
   ]);
+});
+
+test("the marks of quotations and list items never become text", () => {
+  check([
+    ["> a^\n> b", [remove], "> a^b"],
+    ["> a\n> ^b", [backspace], "> a^b"],
+    ["> a\n>\n> ^b", [backspace], "> a\n>\n^b"],
+    ["> a^\n>\n> b", [remove], "> a^\n> b"],
+    ["> a^\n>\n> b", [right, type("x")], "> a\n> x^\n> b"],
+    ["- **a^**\n  - [x] b", [remove], "- **a**^b"],
+    ["> 1. a^\n> 2. b", [remove], "> 1. a^b"],
+    ["«- [ ] **a**\n»- b", [type("x")], "- [ ] **x^**\n- b"],
+    ["«- a\n»- b", [type("1. x")], "1. x^\n- b"],
+    ["«> a\n»> b", [type("x")], "> x^\n> b"],
+    ["«a\n»\nb", [type("x")], "x^\n\nb"],
+    ["«a\n»\nb", [paste("x\n")], "x\n^\nb"],
+    ["a\n^\n- b", [remove], "a\n^- b"],
+    ["```\na^\n- b\n```", [remove], "```\na^- b\n```"],
+  ]);
+});
+
+test("brackets stay hidden only where the words can change without breaking a link", () => {
+  check([
+    ["[ab][c]^\n\n[c]: u", [backspace], "[a^][c]\n\n[c]: u"],
+    ["grid[0][1]^ x", [backspace], "grid[0][1^ x"],
+  ]);
+  assert.match(new Typist("[a^b][]\n\n[ab]: u").shown, /^\[ab\]\[\]/);
 });
 
 test("Markdown typed by hand is stored as typed, and shows until the caret leaves it", () => {

@@ -7,6 +7,7 @@ import { markdownLanguage } from "../../src/markdown/language.ts";
 import { takeOff, wordEdge } from "../../src/markers/caret.ts";
 import { finishComposition } from "../../src/markers/composition.ts";
 import { hiddenMarkers } from "../../src/markers/hidden-markers.ts";
+import { leaveHeading } from "../../src/markers/leave-heading.ts";
 import { togglePending } from "../../src/markers/pending.ts";
 import { type Format, MARKERS } from "../../src/markers/spans.ts";
 import { isLive } from "../../src/preview/preview.ts";
@@ -97,6 +98,7 @@ export class Typist {
   erase(forward: boolean, unit: "character" | "word" = "character"): this {
     if (!this.state.selection.main.empty) return this.replace("", "delete.selection");
     const other = (unit === "word" ? wordEdge(this.state, forward) : null) ?? this.#step(forward, "delete");
+    if (!forward && unit === "character" && this.run(leaveHeading)) return this;
     const { head } = this.state.selection.main;
     const [from, to] = [Math.min(head, other), Math.max(head, other)];
     return this.dispatch({ changes: { from, to }, selection: { anchor: from }, userEvent: forward ? "delete.forward" : "delete.backward" });
