@@ -191,14 +191,14 @@ test('text is formatted by shortcuts, the toolbar and typed markers', async ({ t
 
   await test.step('a suggestion on a plain sentence shows no Markdown, from Edit and from Read', async () => {
     await clear(page)
-    await page.keyboard.type('- **Now** it is plain\nnext')
+    await page.keyboard.type('- **Now** it is plain\nnext\\_day')
     await saved(page)
     const bar = page.getByRole('toolbar', { name: 'Selection' })
     const field = page.getByLabel('Replace with')
     await editor(page).getByText('next').click({ clickCount: 3 })
     await bar.getByRole('button', { name: 'More' }).click()
     await bar.getByRole('menuitem', { name: 'Suggest' }).click()
-    await expect(field).toHaveValue('next')
+    await expect(field).toHaveValue('next_day')
     await page.keyboard.press('Escape')
     await chooseMode(page, 'Read')
     // A browser often starts a selection at the end of the word before, and ends it at the start of the next item.

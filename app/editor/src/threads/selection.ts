@@ -1,4 +1,5 @@
 /** Reports the selected passage, and starts threads on it. */
+import { syntaxTree } from "@codemirror/language";
 import { Facet, type EditorState, type Extension } from "@codemirror/state";
 import { ViewPlugin, type EditorView, type ViewUpdate } from "@codemirror/view";
 import type * as Y from "yjs";
@@ -90,10 +91,24 @@ function selectedPassage(view: EditorView, text: Y.Text, root: HTMLElement): Sel
     from,
     to,
     quote: baseText(view.state).sliceString(from, to),
+    prose: isProse(view.state, words.from, words.to),
     start: encodePosition(text, from, 0),
     end: encodePosition(text, to, -1),
     top: topInRoot(view, root, main.from),
   };
+}
+
+function isProse(state: EditorState, from: number, to: number): boolean {
+  let isLiteral = false;
+  syntaxTree(state).iterate({
+    from,
+    to,
+    enter(node): boolean {
+      isLiteral ||= node.from < to && node.to > from && /Code|Math|HTML|Comment|URL|Front/.test(node.name);
+      return !isLiteral;
+    },
+  });
+  return !isLiteral;
 }
 
 function topInRoot(view: EditorView, root: HTMLElement, at: number): number {

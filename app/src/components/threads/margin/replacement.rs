@@ -19,7 +19,7 @@ pub(super) type Replacement = (String, String);
 pub(super) fn ReplacementField(on: Selection, replacement: RwSignal<Option<Replacement>>) -> impl IntoView {
     let margin = expect_context::<MarginState>();
     let (field, source) = (NodeRef::<Textarea>::new(), RwSignal::new(None));
-    let quote = StoredValue::new(on.quote.clone());
+    let quote = StoredValue::new(if on.is_prose { String::new() } else { on.quote.clone() });
     let spelling = move |original: &str| Spelling::of(original, &quote.try_get_value().unwrap_or_default());
     replacement.set(None);
     spawn_local(async move {

@@ -21,6 +21,9 @@ pub struct Selection {
     /// The anchor that a thread on it would get.
     pub place: ThreadTarget,
     pub quote: String,
+    /// Whether the quote is source without code, whose escapes a reader does not see.
+    #[serde(default)]
+    pub is_prose: bool,
     /// In whole px from the top of the text.
     pub top: i32,
 }
