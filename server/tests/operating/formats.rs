@@ -25,11 +25,12 @@ const MAKE_SESSIONS_RECENT: &str =
 
 /// No kept database has a kind, so the rows are added as every release wrote them, before any migration.
 const ADD_KINDS: &str = r#"
-    update public.teams set checklists = '{"own": [{"id": "1f", "practice": "people", "high": true, "asks": "Does Legal know?", "why": "Law."}],
+    set search_path = public;
+    update teams set checklists = '{"own": [{"id": "1f", "practice": "people", "high": true, "asks": "Does Legal know?", "why": "Law."}],
         "chosen": {"api_change": ["Q601", "1f"]}}';
-    update public.designs set kind = 'api_change';
-    insert into public.answers (proposal, question, choice, reason, evidence, at)
-    select id, '1f', 'not_met', 'Not yet.', '', now() from public.proposals"#;
+    update designs set kind = 'api_change';
+    insert into answers (proposal, question, choice, reason, evidence, at)
+    select id, '1f', 'not_met', 'Not yet.', '', now() from proposals"#;
 
 /// What the release stored, and every later one must serve.
 #[derive(Deserialize)]

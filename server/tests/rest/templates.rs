@@ -40,6 +40,6 @@ async fn programs_list_templates_and_start_designs_from_them(db: PgPool) {
     laptop.run(0, &["pull", "two.md", "--from", "payments/D-2"]).await;
     for field in ["template", "checklist"] {
         let refused = agent.post("/teams/payments/designs", json!({ "markdown": "# Five\n", field: "Other" })).await;
-        assert_eq!((refused.status, &refused.json::<Value>()["field"]), (422, &json!(field)));
+        assert!(refused.status == 422 && refused.text.contains(&format!("There is no {field} “Other”")), "{}", refused.text);
     }
 }

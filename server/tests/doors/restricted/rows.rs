@@ -105,6 +105,7 @@ pub const WITH_SECRET: &[&str] = &[
     "/rpc/threads/wordings",
     "/rpc/timeline/list",
     "/teams/{team}",
+    "/teams/{team}/designs/new",
     "/teams/{team} (search in threads)",
     "/teams/{team} (search)",
     "/teams/{team}/designs/{number}",
