@@ -10,8 +10,18 @@ import { selectedGrid } from "./grid.ts";
 import { roomAround } from "./repair.ts";
 import { fitSelection } from "./selection.ts";
 
+/** Returns the edit that writes the caret's cell, or null if its row has that cell. */
+function writeMissingCell(state: EditorState): TransactionSpec | null {
+  const grid = drawnGridAt(state, state.selection.main.head);
+  if (!grid) return null;
+  const { row, column } = caretCell(state, grid);
+  if (column < grid.row(row).cells.length) return null;
+  const { change, at } = extendRow(grid.row(row), column);
+  return { changes: change, selection: { anchor: at }, userEvent: "input.table" };
+}
+
 /** Returns what must be written before an input method begins, because an input method gives up if the text around it changes. */
-export function prepareComposition(state: EditorState): TransactionSpec | null {
+function prepareComposition(state: EditorState): TransactionSpec | null {
   const { main } = state.selection;
   const grid = drawnGridAt(state, main.head);
   if (!grid) {
@@ -25,10 +35,7 @@ export function prepareComposition(state: EditorState): TransactionSpec | null {
   }
   const { row, column } = caretCell(state, grid);
   const cell = grid.row(row).cells[column];
-  if (!cell) {
-    const { change, at } = extendRow(grid.row(row), column);
-    return { changes: change, selection: { anchor: at }, userEvent: "input.table" };
-  }
+  if (!cell) return writeMissingCell(state);
   if ([main.from, main.to].every((at) => at === clamp(at, cell.outer))) return null;
   return main.empty ? { selection: fitSelection(state, main) } : { ...state.replaceSelection(""), userEvent: "delete.selection" };
 }
@@ -57,6 +64,11 @@ export const gridInput: Extension = [
   EditorView.domEventObservers({
     compositionstart(_, view) {
       const spec = view.state.readOnly ? null : prepareComposition(view.state);
+      if (spec) view.dispatch(spec);
+    },
+    // Formatted text and pictures arrive later, at a position, and a missing cell has none.
+    paste(_, view) {
+      const spec = view.state.readOnly ? null : writeMissingCell(view.state);
       if (spec) view.dispatch(spec);
     },
   }),
