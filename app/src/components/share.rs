@@ -35,7 +35,7 @@ struct ShareContext {
     restricted: Option<RwSignal<bool>>,
 }
 
-/// The bar's button. Phones have [`ShareItem`] instead.
+/// The bar's button. Narrow windows have [`ShareItem`] instead.
 #[component]
 pub fn ShareButton() -> impl IntoView {
     view! { <button type="button" class="button soft to-share" popovertarget="share" data-command="Share">"Share"</button> }

@@ -10,7 +10,12 @@ with own as (
     from asked
     where proposal = any(array(select id from own where is_open))
         and not exists (select from declined where declined.proposal = asked.proposal and declined.account = asked.account)
-    union select account, case when looked_at is null then 'asked' else 'looked' end from own join looks on proposal = own.id
+    union
+    select account, case
+        when looked_at is null and not exists (select from reviews where proposal = own.id and account = looks.account and at > asked_at)
+        then 'asked' else 'looked'
+    end
+    from own join looks on proposal = own.id
     union select owner, 'owner' from designs where id = $1
     union select author, 'commented' from threads join comments on comments.thread = threads.id where threads.design = $1
     union select account, 'reader' from readers where design = $1
