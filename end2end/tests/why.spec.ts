@@ -25,7 +25,7 @@ test('a stranger gets from one word to the passage, the argument and the decisio
   await expect(button(card, 'Ask')).toHaveCount(0)
   await audit(page)
 
-  await page.getByRole('navigation', { name: 'Outline' }).getByRole('link', { name: 'Decision', exact: true }).click()
+  await page.getByRole('navigation', { name: 'Outline' }).getByRole('link', { name: 'Decision' }).click()
   await expect(page.getByRole('region', { name: 'Decision', exact: true }).getByText(SUMMARY)).toBeInViewport()
 
   await button(card, 'Close').click()

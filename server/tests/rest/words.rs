@@ -60,6 +60,9 @@ async fn pages_and_mail_use_the_everyday_words(db: PgPool) {
     let pages = ["?details", "/history", "/decisions/1", "/decisions/2", "/proposals/2/history", "/proposals/3/review"];
     found.extend(replaced_words(&world, &pages, &[]).await);
     assert!(found.is_empty(), "{}", found.join("\n"));
+    let page = world.ada.person.browser.get("/teams/payments/designs/1").await.text;
+    let menu = words(page.split_once("id=\"version-menu\"").unwrap().1);
+    assert!(menu.contains(" latest a change ") && menu.contains(" v2 first decision "), "{menu}");
 
     world.bo.post(&format!("/proposals/{open}/threads"), json!({ "body": "Mind the gate." })).await.assert_ok();
     let found = replaced_words(&world, &["/proposals/3/review"], &[]).await;

@@ -133,7 +133,8 @@ pub async fn list(db: impl PgExecutor<'_>, design: DesignId, before: Option<i32>
     let rows = sqlx::query!(
         r#"
         select decisions.version, versions.title, decisions.merged_at, accounts.id as "by?", accounts.name as "by_name?",
-            case when accounts.erased_at is null then decisions.via end as via
+            case when accounts.erased_at is null then decisions.via end as via,
+            (select title from proposals where id = decisions.proposal and decisions.version > 1) as "amendment?"
         from decisions
         join versions on versions.design = decisions.design and versions.number = decisions.version
         left join accounts on accounts.id = decisions.merged_by
@@ -152,6 +153,7 @@ pub async fn list(db: impl PgExecutor<'_>, design: DesignId, before: Option<i32>
         .map(|row| DecisionSummary {
             version: row.version,
             title: row.title,
+            amendment: row.amendment,
             by: person(row.by, row.by_name).via(row.via),
             at: row.merged_at,
         })

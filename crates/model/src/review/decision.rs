@@ -24,15 +24,18 @@ pub struct DecisionSummary {
     /// The version that the merge created.
     pub version: i32,
     pub title: String,
+    /// The merged proposal's title. `None` for the first merge.
+    #[serde(default)]
+    pub amendment: Option<String>,
     pub by: Person,
     #[serde(with = "time::serde::rfc3339")]
     pub at: OffsetDateTime,
 }
 
 impl DecisionSummary {
-    /// Returns an amendment's title. The first merge has the design's title, which would not tell it apart.
+    /// Returns what lists call it.
     pub fn name(&self) -> &str {
-        if self.version == 1 { "First decision" } else { &self.title }
+        self.amendment.as_deref().unwrap_or("First decision")
     }
 }
 

@@ -102,7 +102,7 @@ pub struct DecisionList {
 
 impl From<Page<DecisionSummary>> for DecisionList {
     fn from(Page { items, next }: Page<DecisionSummary>) -> Self {
-        let item = |DecisionSummary { version, title, by, at }| DecisionItem { version, title, by: PersonRef::from(by), at };
+        let item = |DecisionSummary { version, title, by, at, .. }| DecisionItem { version, title, by: PersonRef::from(by), at };
         Self { items: items.into_iter().map(item).collect(), next }
     }
 }
