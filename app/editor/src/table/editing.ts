@@ -9,4 +9,8 @@ import { rowKeys, tableKeys } from "./keys.ts";
 import { rowOvertype } from "./overtype.ts";
 
 /** Takes precedence over the keys of other blocks. */
-export const tableEditing: Extension = [rowOvertype, gridInput, Prec.highest([gridHandles, keymap.of([...tableKeys, ...rowKeys, ...gridArrows])])];
+export const tableEditing: Extension = [
+  rowOvertype,
+  gridInput,
+  Prec.highest([gridHandles, keymap.of([...tableKeys, ...rowKeys, ...gridArrows])]),
+];
