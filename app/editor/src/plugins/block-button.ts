@@ -5,6 +5,7 @@ import { Decoration, EditorView, keymap, type PluginValue, ViewPlugin, type View
 
 import { parseUpTo } from "../markdown/text-ranges.ts";
 import { hasFocus } from "../preview/focus.ts";
+import { clearPrompt } from "../preview/prompts.ts";
 import { tableAt } from "../table/grid.ts";
 import { createEl, createIcon, setAttrs } from "../ui/dom.ts";
 import { isVerbatim } from "./verbatim.ts";
@@ -126,11 +127,8 @@ class BlockButton implements PluginValue {
   #open(): void {
     const view = this.#view;
     view.focus();
-    view.dispatch({
-      ...emptyLineAt(view.state, Math.min(this.#at, view.state.doc.length)),
-      scrollIntoView: true,
-      userEvent: "input.format",
-    });
+    const at = Math.min(this.#at, view.state.doc.length);
+    view.dispatch({ ...(clearPrompt(view.state, at) ?? emptyLineAt(view.state, at)), scrollIntoView: true, userEvent: "input.format" });
     view.dispatch({ effects: setSearch.of(view.state.selection.main.head) });
     startCompletion(view);
   }

@@ -52,7 +52,8 @@ function spaced(state: EditorState, from: number, to: number, text: string): str
   const hasText = (number: number): boolean => number >= 1 && number <= state.doc.lines && /[^\s>]/.test(state.doc.line(number).text);
   const isInItem = /[^\s>]/.test(state.sliceDoc(line.from, from));
   const isFollowed = to < line.to ? text.endsWith("\n") : !text.endsWith("\n") && hasText(line.number + 1) && !isInItem;
-  return (hasText(line.number - 1) && !isInItem ? "\n" : "") + text + (isFollowed ? "\n" : "");
+  const hasRoom = to === line.to && line.number < state.doc.lines && !hasText(line.number + 1);
+  return (hasText(line.number - 1) && !isInItem ? "\n" : "") + (hasRoom ? text.replace(/\n$/, "") : text) + (isFollowed ? "\n" : "");
 }
 
 function apply(view: EditorView, chosen: Completion, insert: InsertEntry, from: number, to: number): void {

@@ -5,6 +5,7 @@ import { EditorView } from "@codemirror/view";
 import { chooseFiles } from "./picture-files.ts";
 import { uploader } from "./uploader.ts";
 import { uploadPlaceholders } from "./upload-placeholders.ts";
+import { roomUnderPicture } from "./uploads.ts";
 import { isVerbatim } from "./verbatim.ts";
 
 const handlers = EditorView.domEventHandlers({
@@ -42,4 +43,4 @@ export function choosePictures(view: EditorView): void {
   });
 }
 
-export const pictureUploads: Extension = [uploader, uploadPlaceholders, handlers];
+export const pictureUploads: Extension = [uploader, uploadPlaceholders, handlers, roomUnderPicture];

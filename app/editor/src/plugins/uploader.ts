@@ -63,11 +63,13 @@ class Uploader {
     this.#files.delete(id);
     const insert = padPicture(state, upload.at, `![${altTextOf(name)}](${url})`);
     const { main } = state.selection;
+    // On the picture's own line, the caret would show its source.
+    const isAlone = state.doc.lineAt(upload.at).length === 0 && !insert.endsWith("\n");
     const caretUnmoved = main.empty && main.head === upload.at;
     this.#view.dispatch({
       changes: { from: upload.at, insert },
       // A caret that is still at the placeholder moves past the picture.
-      ...(caretUnmoved ? { selection: { anchor: upload.at + insert.length } } : {}),
+      ...(caretUnmoved ? { selection: { anchor: upload.at + insert.length + (isAlone ? 1 : 0) } } : {}),
       effects: [uploadEnded.of(id), EditorView.announce.of(`${name} was added`)],
       userEvent: "input.paste",
     });

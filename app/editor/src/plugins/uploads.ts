@@ -1,5 +1,5 @@
 /** Editor state for uploads in progress, mapped through edits. None of it is in the document. */
-import { StateEffect, StateField, type EditorState, type Transaction } from "@codemirror/state";
+import { EditorState, StateEffect, StateField, Transaction } from "@codemirror/state";
 
 export type UploadStage =
   /** `progress` is the fraction of bytes sent, from 0 to 1. */
@@ -41,20 +41,34 @@ function mapUploads(all: readonly Upload[], tr: Transaction): Upload[] {
   return all.map((one, index) => ({ ...one, at: tr.changes.mapPos(one.at, inserted >= 0 && index > inserted ? 1 : -1) }));
 }
 
-/** Pads a picture's Markdown: a blank line below it on an empty line, and a separator from adjacent pictures. */
+/** Pads a picture's Markdown: blank lines around it on an empty line, and a separator from adjacent pictures. */
 export function padPicture(state: EditorState, at: number, markdown: string): string {
   const line = state.doc.lineAt(at);
   const before = state.sliceDoc(line.from, at);
   const after = state.sliceDoc(at, line.to);
   if (line.text.trim() === "") {
     const roomBelow = line.number < state.doc.lines && state.doc.line(line.number + 1).text.trim() === "";
-    return roomBelow ? `${markdown}\n` : `${markdown}\n\n`;
+    const isBelowText = line.length === 0 && line.number > 1 && state.doc.line(line.number - 1).text.trim() !== "";
+    return (isBelowText ? "\n" : "") + markdown + (roomBelow ? "" : "\n\n");
   }
+  const isBlock = after === "" && /^!\[[^\]]*\]\([^()]*\)$/.test(before);
   const isFirst = before.trim() === "";
-  const front = before.endsWith(")") ? " " : "";
+  const front = before.endsWith(")") ? (isBlock ? "\n\n" : " ") : "";
   const back = after.startsWith("![") ? (isFirst ? "\n\n" : " ") : "";
   return `${front}${markdown}${back}`;
 }
+
+/** Words that are typed on the blank line under a picture become a paragraph of their own, or the picture would become part of them. */
+export const roomUnderPicture = EditorState.transactionFilter.of((tr) => {
+  const { doc, selection } = tr.startState;
+  const line = doc.lineAt(selection.main.head);
+  const typed = tr.newDoc.lineAt(tr.newSelection.main.head);
+  // An input method gives up if the text around it changes.
+  const isFirstKey = tr.annotation(Transaction.userEvent) === "input.type" && line.length === 0 && typed.from === line.from && typed.length > 0;
+  if (!isFirstKey || line.number === 1 || !/^!\[.*\]\(\/pictures\/[^()]*\)$/.test(doc.line(line.number - 1).text)) return tr;
+  const isFollowed = line.number < doc.lines && doc.line(line.number + 1).length > 0;
+  return [tr, { changes: [{ from: typed.from, insert: "\n" }, { from: typed.to, insert: isFollowed ? "\n" : "" }], sequential: true }];
+});
 
 /** Returns the default alt text, the file name without its extension. */
 export function altTextOf(name: string): string {

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { toUploadError } from "../../src/plugins/send-picture.ts";
-import { uploadStarted, uploadEnded, padPicture, uploads, uploadUpdated, altTextOf } from "../../src/plugins/uploads.ts";
+import { uploadStarted, uploadEnded, padPicture, roomUnderPicture, uploads, uploadUpdated, altTextOf } from "../../src/plugins/uploads.ts";
 
 /** Returns a text with uploads pending at `|`. */
 function waiting(marked: string, ...names: string[]): EditorState {
@@ -45,13 +45,18 @@ test("pictures at one position keep their order, whichever finishes first", () =
     const inLine = order.reduce(arrive, waiting("see |.", ...all));
     assert.equal(inLine.doc.toString(), "see ![a](/p) ![b](/p) ![c](/p).", order.join());
     const apart = order.reduce(arrive, waiting("x\n\n|", ...all));
+    const between = order.reduce(arrive, waiting("x\n\n|\n\ny", ...all));
+    assert.equal(between.doc.toString(), "x\n\n![a](/p)\n\n![b](/p)\n\n![c](/p)\n\ny", order.join());
     assert.equal(apart.doc.toString(), "x\n\n![a](/p)\n\n![b](/p)\n\n![c](/p)\n\n", order.join());
   }
 });
 
-test("a picture on an empty line gets exactly one blank line below", () => {
+test("a picture on an empty line gets exactly one blank line on each side", () => {
   const laid = (marked: string) => arrive(waiting(marked, "a"), 1).doc.toString();
-  assert.equal(laid("x\n\n|\n\ny"), "x\n\n![a](/p)\n\n\ny");
+  assert.equal(laid("x\n\n|\n\ny"), "x\n\n![a](/p)\n\ny");
+  assert.equal(laid("# x\n|\n\ny"), "# x\n\n![a](/p)\n\ny");
+  const under = EditorState.create({ doc: "![a](/pictures/p)\n\ny", selection: { anchor: 18 }, extensions: roomUnderPicture });
+  assert.equal(under.update({ ...under.replaceSelection("x"), userEvent: "input.type" }).newDoc.toString(), "![a](/pictures/p)\n\nx\n\ny");
   assert.equal(laid("|"), "![a](/p)\n\n");
   assert.equal(laid("- |"), "- ![a](/p)");
   assert.equal(laid("> x |y"), "> x ![a](/p)y");
