@@ -1,6 +1,6 @@
 // Writing without Markdown: a template with its prompts, and a design from it.
-import { editor, openSendDialog } from '../fixtures/proposal.ts'
-import { expect, test } from '../fixtures/quorum.ts'
+import { editor, hydrated, openSendDialog, typeForMenu } from '../fixtures/proposal.ts'
+import { audit, expect, test } from '../fixtures/quorum.ts'
 import { KeyboardUser, MouseUser } from '../fixtures/user.ts'
 import { writeFromTemplate } from '../fixtures/writing.ts'
 
@@ -15,4 +15,27 @@ test('a design is written from the team’s template with a mouse, and sending n
 test('a design is written from the team’s template by keyboard alone', async ({ team }) => {
   const { page } = await team.signInAs('Fay')
   await writeFromTemplate(team, new KeyboardUser(page), 'keyboard')
+})
+
+test('an admin writes and edits prompts without Markdown', async ({ team }) => {
+  const { page } = await team.signInAs('Ada', 'admin')
+  await page.goto(`/teams/${team.slug}/settings/templates`)
+  await hydrated(page)
+  await page.getByRole('link', { name: 'New template' }).click()
+  await editor(page).getByText('What changes').click()
+  await page.keyboard.press('End')
+  await page.keyboard.type(' Why now?\n')
+  for (const [block, words] of [
+    ['/Heading', 'Risks\n'],
+    ['/Prompt', 'What can fail?'],
+  ] as const) {
+    await typeForMenu(page, block)
+    await page.keyboard.press('Enter')
+    await page.keyboard.type(words)
+  }
+  await expect(editor(page)).not.toContainText('<!--')
+  await expect(page.locator('textarea')).toHaveValue(
+    '# Title\n\n## Summary\n\n<!-- Prompt: What changes, and for whom? Why now? -->\n\n## Risks\n\n<!-- Prompt: What can fail? -->\n',
+  )
+  await audit(page)
 })

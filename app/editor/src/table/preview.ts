@@ -3,6 +3,7 @@ import type { Extension } from "@codemirror/state";
 
 import { missingColumn, showsGrids, typesMarkdown } from "./caret.ts";
 import { cellGuard } from "./guard.ts";
+import { lastRowInput } from "./last-row.ts";
 import { gridLayout } from "./layout.ts";
 import { selectionInCells } from "./selection.ts";
 import { gridStyle } from "./style.ts";
@@ -12,6 +13,7 @@ export const gridPreview: Extension = [
   missingColumn,
   typesMarkdown,
   cellGuard,
+  lastRowInput,
   selectionInCells,
   gridLayout,
   gridStyle,

@@ -108,7 +108,8 @@ export function makePrompt(view: EditorView): void {
   const isParagraph = block?.name === "Paragraph" && block.from <= caretLine.to;
   const { from, to } = isParagraph ? block : { from: caretLine.to, to: caretLine.to };
   // A prompt is a block of its own, also when it is asked for in a list or a heading.
-  const opening = (isParagraph || caretLine.length === 0 ? "" : "\n\n") + PROMPT_MARKS.open;
+  const gap = state.sliceDoc(Math.max(0, from - 2), from);
+  const opening = (from === 0 || gap === "\n\n" ? "" : gap.endsWith("\n") ? "\n" : "\n\n") + PROMPT_MARKS.open;
   const insert = opening + state.sliceDoc(from, to).replaceAll("-->", "-- >") + PROMPT_MARKS.close;
   const selection = { anchor: from + insert.length - PROMPT_MARKS.close.length };
   view.dispatch({ changes: { from, to, insert }, selection, scrollIntoView: true, userEvent: "input.format" });
