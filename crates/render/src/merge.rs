@@ -23,6 +23,7 @@ mod clashes;
 mod columns;
 mod duplicates;
 mod entries;
+mod footnotes;
 mod html_tables;
 mod keys;
 mod labels;
@@ -33,8 +34,10 @@ mod nesting;
 mod order;
 mod pictures;
 mod rewrites;
+mod row_names;
 mod rows;
 mod side;
+mod successors;
 mod ties;
 mod units;
 mod words;
@@ -76,6 +79,8 @@ pub struct TextConflict {
 
 /// Merges the changes from `base` to `theirs` into `mine`. `replaced` are the pictures that the two sides gave to paths.
 pub fn merge([base, mine, theirs]: [&str; 3], replaced: [&PictureMap; 2]) -> MergedText {
+    let renumbered = footnotes::renumber([base, mine, theirs]);
+    let mine = &*renumbered;
     let dropped = [pictures::find_dropped(mine, replaced[0], base, theirs), pictures::find_dropped(theirs, replaced[1], base, mine)];
     if mine == base && dropped[0].is_empty() {
         return MergedText { text: theirs.to_owned(), conflicts: Vec::new() };
@@ -104,6 +109,7 @@ fn merge_units(sources: [&str; 3], dropped: &[Vec<Range<usize>>; 2]) -> Option<M
     entries::pair(texts, &labels, &mut rows);
     duplicates::join_equal(texts, &mut rows);
     duplicates::mark_rivals(texts, &mut rows);
+    successors::bind(texts, &mut rows);
     keys::judge(texts, &mut rows);
     let passages = clashes::find(texts, &sides, &labels, &mut rows)?;
     Some(write::text(texts, &rows, &passages))

@@ -1,6 +1,6 @@
 //! Pairs what both sides gave one name, wherever they put it: a key of the front matter, a table row or a definition.
 
-use std::collections::{BTreeMap, HashMap, HashSet};
+use std::collections::{BTreeMap, HashMap};
 use std::ops::Range;
 
 use model::conflict::ConflictKind;
@@ -8,8 +8,8 @@ use unicode_bidi::{BidiClass, bidi_class};
 
 use super::labels::Labels;
 use super::rows::{self, Row};
-use super::units::{Kind, Unit};
-use super::{BASE, MINE, THEIRS, Texts, cells, keys};
+use super::units::Unit;
+use super::{BASE, MINE, THEIRS, Texts, keys, row_names};
 
 /// Where a name must be unique. The numbers are rows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -34,12 +34,11 @@ type Names = BTreeMap<(Scope, String), Option<(String, Range<usize>)>>;
 /// Equal entries become one, in my place. Different ones become a conflict there.
 pub fn pair(texts: Texts<'_>, labels: &[Labels; 3], rows: &mut Vec<Row>) {
     let row_of = [BASE, MINE, THEIRS].map(|text| rows::index(texts, rows, text));
-    let [base, mine, theirs] = [BASE, MINE, THEIRS].map(|text| find_names(texts[text], &labels[text], &row_of[text]));
-    // A first column with a repeated value does not name its rows.
-    let unnamed: HashSet<Scope> =
-        base.iter().filter(|(id, entry)| matches!(id.0, Scope::Table(_)) && entry.is_none()).map(|(id, _)| id.0).collect();
+    let mut table_rows = row_names::entries(texts, &row_of);
+    let [base, mine, theirs] =
+        [BASE, MINE, THEIRS].map(|text| find_names(texts[text], &labels[text], &row_of[text], std::mem::take(&mut table_rows[text])));
     let (mut spans, mut moved) = (Vec::new(), HashMap::new());
-    for (id, my_entry) in mine.iter().filter(|(id, _)| !unnamed.contains(&id.0)) {
+    for (id, my_entry) in &mine {
         let (Some((my_value, my_units)), Some(Some((their_value, their_units)))) = (my_entry, theirs.get(id)) else { continue };
         let (my_rows, their_rows) = (&row_of[MINE][my_units.clone()], &row_of[THEIRS][their_units.clone()]);
         let old_row = base.get(id).and_then(Option::as_ref).map(|(_, units)| row_of[BASE][units.start]);
@@ -83,10 +82,7 @@ fn join(rows: &mut [Row], mine: &[usize], theirs: &[usize], clash: Option<Confli
     left.map(|units| Row { units, clash, is_bound, is_named: true, ..Row::default() }).collect()
 }
 
-fn find_names(units: &[Unit<'_>], labels: &Labels, row_of: &[usize]) -> Names {
-    let table_rows = units.iter().enumerate().filter_map(|(index, unit)| {
-        Some(Entry { name: row_name(unit)?, scope: Scope::Table(row_of[unit.leaf]), value: unit.key.to_string(), units: index..index + 1 })
-    });
+fn find_names(units: &[Unit<'_>], labels: &Labels, row_of: &[usize], table_rows: Vec<Entry>) -> Names {
     let definitions = labels.definitions.iter().filter(|(_, definition)| definition.is_alone).map(|(label, definition)| Entry {
         scope: Scope::Labels,
         name: label.clone(),
@@ -98,15 +94,6 @@ fn find_names(units: &[Unit<'_>], labels: &Labels, row_of: &[usize]) -> Names {
         names.entry((scope, name)).and_modify(|entry| *entry = None).or_insert(Some((value, units)));
     }
     names
-}
-
-/// Returns a row's first cell without its formatting, unless that is empty or a mere sign.
-fn row_name(unit: &Unit<'_>) -> Option<String> {
-    if !matches!(unit.kind, Kind::TableRow | Kind::HtmlRow) {
-        return None;
-    }
-    let (_, content) = cells::contents(unit).into_iter().next().filter(|(columns, _)| columns.start == 0)?;
-    Some(comparable(content.trim_matches(['*', '_', '`']))).filter(|name| name.contains(char::is_alphanumeric))
 }
 
 /// Returns a name in lower case, and without the characters that take no room.

@@ -11,7 +11,7 @@ use super::words::{Words, hash};
 use crate::diff;
 
 /// The share of common words from which a unit counts as edited, if it is still in its place.
-const SIMILAR_IN_PLACE: f32 = 0.4;
+pub const SIMILAR_IN_PLACE: f32 = 0.4;
 
 /// The same for a unit that has also moved, where chance has far more candidates.
 const SIMILAR_ELSEWHERE: f32 = 0.6;

@@ -116,8 +116,11 @@ pub fn build(texts: Texts<'_>, sides: &[Side; 2]) -> Vec<Row> {
         first_rows.push(rows.len());
         let mut around = insertions.remove(&unit).unwrap_or_default();
         // The deeper continuation comes first, because it would otherwise stand under the other side's new item or key.
-        let depth = |placed: &Placed<'_>| texts[MINE + placed.side][placed.insertion.units.start].depth;
-        around.sort_by_key(|placed| (placed.slot, (placed.slot == Slot::Continuation).then(|| Reverse(depth(placed)))));
+        // After that comes one without a blank line before it, which would otherwise join the other side's next group of items.
+        around.sort_by_key(|placed| {
+            let first = &texts[MINE + placed.side][placed.insertion.units.start];
+            (placed.slot, (placed.slot == Slot::Continuation).then(|| (Reverse(first.depth), first.gap.contains("\n\n"))))
+        });
         let (before, after) = around.split_at(around.partition_point(|placed| placed.slot < Slot::Continuation));
         let units = [Some(unit), sides[0].matching.to_side[unit], sides[1].matching.to_side[unit]];
         rows.extend(before.iter().flat_map(inserted_rows));

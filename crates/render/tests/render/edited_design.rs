@@ -102,8 +102,8 @@ impl Author {
     }
 
     fn words(&mut self, most: usize) -> Words {
-        // A passage or row of very few words that is moved and reworded cannot be told from a new one.
-        let mut words: Words = (0..if most > 2 { 4 } else { 2 }).map(|_| self.word()).collect();
+        // A passage of one or two words that is moved and reworded cannot be told from a new one.
+        let mut words: Words = (0..if most > 2 { 4 } else { 1 }).map(|_| self.word()).collect();
         for _ in 0..self.below(most) {
             words.push(if self.below(4) == 0 { COMMON[self.below(COMMON.len())].into() } else { self.word() });
         }
@@ -122,12 +122,7 @@ impl Author {
     }
 
     fn section(&mut self) -> Section {
-        let mut section = Section { heading: self.words(3), blocks: (0..=self.below(3)).map(|_| self.block()).collect() };
-        // Markdown reads two such lists in a row as one block.
-        section
-            .blocks
-            .dedup_by(|one, next| matches!((one.kind, next.kind), (Kind::Bullets, Kind::Bullets) | (Kind::Numbers, Kind::Numbers)));
-        section
+        Section { heading: self.words(3), blocks: (0..=self.below(3)).map(|_| self.block()).collect() }
     }
 
     fn edit_words(&mut self, words: &mut Words) {

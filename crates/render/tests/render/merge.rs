@@ -220,6 +220,7 @@ fn deletions_of_neighbours_leave_the_rest_in_its_own_paragraph() {
 fn insertions_in_one_place_are_both_kept_each_where_it_belongs() {
     assert_eq!(merge_texts("- a\n", "- a\n- mine\n", "- a\n- theirs\n").text, "- a\n- theirs\n- mine\n");
     assert_eq!(merge_texts("Last.\n", "Mine. Last.\n", "Theirs. Last.\n").text, "Theirs. Mine. Last.\n");
+    merges("- a\n\n- b\n", "- a\n- one\n\n- b\n", "- a\n\n- other\n- b\n", "- a\n- one\n\n- other\n- b\n");
     merges("One.\n", "One. Two.\n", "One.\n\nNew.\n", "One. Two.\n\nNew.\n");
     merges("# A\n\nOne.\n", "# A\n\nOne.\n\nTwo.\n", "# A\n\nOne.\n\n# B\n", "# A\n\nOne.\n\nTwo.\n\n# B\n");
 }

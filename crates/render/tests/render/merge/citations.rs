@@ -19,22 +19,36 @@ fn is_one_choice(base: &str, one: &str, other: &str) {
 
 #[test]
 fn two_definitions_of_one_label_conflict_with_all_that_cites_them() {
-    let (base, mine, theirs) = ("One.\n\nTwo.\n", "One.[^1]\n\nTwo.\n\n[^1]: Mine.\n", "One.\n\nTwo.[^1]\n\n[^1]: Theirs.\n");
-    conflicts(base, mine, theirs, Definition, &["One.[^1]", "Two.", "[^1]: Mine."]);
+    let (base, mine, theirs) = ("One.\n\nTwo.\n", "One.[^a]\n\nTwo.\n\n[^a]: Mine.\n", "One.\n\nTwo.[^a]\n\n[^a]: Theirs.\n");
+    conflicts(base, mine, theirs, Definition, &["One.[^a]", "Two.", "[^a]: Mine."]);
     is_one_choice(base, mine, theirs);
     is_one_choice(base, &format!("{mine}\n    More.\n"), &theirs.replace("Theirs.", "Mine.\n\n    Less."));
     is_one_choice(base, "[One][a  b].\n\nTwo.\n\n[a b]: /mine\n", "One.\n\n![Two][A B].\n\n[A b]: /theirs.png\n");
     conflicts("See [x].\n", "See [x].\n\n[x]: /mine\n", "See [x].\n\n[X]: /theirs\n", Definition, &["[x]: /mine"]);
-    merges(base, mine, &theirs.replace("Theirs", "Mine"), "One.[^1]\n\nTwo.[^1]\n\n[^1]: Mine.\n");
-    let other = merge_texts(base, mine, &theirs.replace("^1", "^2"));
-    assert_eq!((other.text.as_str(), other.conflicts.len()), ("One.[^1]\n\nTwo.[^2]\n\n[^2]: Theirs.\n\n[^1]: Mine.\n", 0));
+    merges(base, mine, &theirs.replace("Theirs", "Mine"), "One.[^a]\n\nTwo.[^a]\n\n[^a]: Mine.\n");
+    let other = merge_texts(base, mine, &theirs.replace("^a", "^b"));
+    assert_eq!((other.text.as_str(), other.conflicts.len()), ("One.[^a]\n\nTwo.[^b]\n\n[^b]: Theirs.\n\n[^a]: Mine.\n", 0));
 }
 
 #[test]
 fn of_a_new_section_only_the_citing_paragraph_conflicts() {
-    let mine = "# T\n\n## New\n\nPlain.\n\nCited.[^1]\n\n## End\n\nTwo.\n\n[^1]: Mine.\n";
-    let merged = merge_texts("# T\n\n## End\n\nTwo.\n", mine, "# T\n\n## End\n\nTwo.[^1]\n\n[^1]: Theirs.\n");
-    assert_eq!(versions(&merged), [["Cited.[^1]", ""], ["Two.", "Two.[^1]"], ["[^1]: Mine.", "[^1]: Theirs."]]);
+    let mine = "# T\n\n## New\n\nPlain.\n\nCited.[^a]\n\n## End\n\nTwo.\n\n[^a]: Mine.\n";
+    let merged = merge_texts("# T\n\n## End\n\nTwo.\n", mine, "# T\n\n## End\n\nTwo.[^a]\n\n[^a]: Theirs.\n");
+    assert_eq!(versions(&merged), [["Cited.[^a]", ""], ["Two.", "Two.[^a]"], ["[^a]: Mine.", "[^a]: Theirs."]]);
+}
+
+#[test]
+fn two_new_footnotes_with_one_number_are_both_kept() {
+    let (base, theirs) = ("One.\n\nTwo.\n", "One.\n\nTwo.[^1]\n\n[^1]: Theirs.\n");
+    let mine = "One[^1] `[^1]`.[^2] More.[^1]\n\nTwo.\n\n[^1]: Mine.\n\n[^2]: Also.\n";
+    let both = "One[^3] `[^1]`.[^2] More.[^3]\n\nTwo.[^1]\n\n[^1]: Theirs.\n\n[^3]: Mine.\n\n[^2]: Also.\n";
+    // A file that was pushed meets the merged text again.
+    for theirs in [theirs, both] {
+        let merged = merge_texts(base, mine, theirs);
+        assert_eq!((merged.text.as_str(), merged.conflicts.len()), (both, 0));
+    }
+    is_one_choice(base, theirs, &theirs.replace("Theirs", "Mine"));
+    merges(base, theirs, "One.[^1]\n\nTwo.\n\n[^1]: Theirs.\n", "One.[^1]\n\nTwo.[^1]\n\n[^1]: Theirs.\n");
 }
 
 #[test]

@@ -106,3 +106,26 @@ fn a_first_column_that_repeats_or_is_empty_names_no_row() {
     let two = |one: &str, other: &str| format!("{TABLE}{one}\n| Job | Owner |\n|---|---|\n| audit | Bo |\n{other}");
     merges(&two("", ""), &two("| sync | 1 |\n", ""), &two("", "| sync | Ada |\n"), &two("| sync | 1 |\n", "| sync | Ada |\n"));
 }
+
+#[test]
+fn where_the_first_column_repeats_the_next_ones_help_to_name_a_row() {
+    let table =
+        |first: &str, last: &str| format!("| Verb | Path | Role |\n|---|---|---|\n{first}| GET | /a | all |\n| GET | /b | all |\n{last}");
+    let (base, my, their) = (table("", ""), "| PUT | /a | admin |\n", "| PUT | /a | editor |\n");
+    let merged = merge_texts(&base, &table(my, ""), &table("", their));
+    assert_eq!((versions(&merged), take_theirs(&merged)), (vec![[my.trim(), their.trim()]], table(their, "")));
+    assert_eq!(merge_texts(&base, &table(my, ""), &table("", my)).text, table(my, ""));
+    let other = "| PUT | /b | editor |\n";
+    merges(&base, &table(my, ""), &table("", other), &table(my, other));
+    // Only one side shows that the first column can repeat.
+    let [base, mine, theirs] = [base, table(&[my, other].concat(), ""), table("", their)].map(|text| text.replace("GET | /b", "HEAD | /b"));
+    assert_eq!(versions(&merge_texts(&base, &mine, &theirs)), [[my.trim(), their.trim()]]);
+}
+
+#[test]
+fn a_table_with_equal_rows_has_no_key() {
+    let table =
+        |first: &str, last: &str| format!("| Step | Result |\n|---|---|\n{first}| try | fail |\n| try | fail |\n| stop | ok |\n{last}");
+    let row = "| wait | ok |\n";
+    merges(&table("", ""), &table(row, ""), &table("", row), &table(row, row));
+}

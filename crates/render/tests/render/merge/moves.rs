@@ -68,3 +68,16 @@ fn a_paragraph_moves_into_or_out_of_a_section_that_the_other_side_moved() {
     merges(&text("AabBcdeCfgh"), &text("BcdeAabCfgh"), &text("AagbBcdeCfh"), &text("BcdeAagbCfh"));
     merges(&text("AabBcdeCfgh"), &text("BcdeAabCfgh"), &text("AabBceCfgdh"), &text("BceAabCfgdh"));
 }
+
+#[test]
+fn a_short_row_that_was_moved_and_edited_is_one_conflict_with_another_change() {
+    let table = |rows: &str| format!("| Job | Days |\n|---|---|\n{rows}");
+    let base = table("| purge | 3 |\n| report | 2 |\n| audit | 7 |\n");
+    for (moved, changed) in [("| sync | 3 |", "| purge | 4 |\n"), ("| purge | 4 |", "| sync | 3 |\n"), ("| purge | 4 |", "")] {
+        let (one, other) = (table(&format!("| report | 2 |\n| audit | 7 |\n{moved}\n")), base.replace("| purge | 3 |\n", changed));
+        for (mine, theirs) in [(&one, &other), (&other, &one)] {
+            let merged = render::merge_texts(&base, mine, theirs);
+            assert_eq!((merged.conflicts.len(), &merged.text, &super::take_theirs(&merged)), (1, mine, theirs));
+        }
+    }
+}
