@@ -19,7 +19,7 @@ pub fn link<'a>(source: &'a str, block: &mut Block<'a>) {
 pub fn link_with<'a>(source: &'a str, block: &mut Block<'a>, needle: &str, mut first: impl FnMut(&str) -> Option<(Range<usize>, String)>) {
     let plain =
         |run: &Run<'_>| matches!(&run.content, Inline::Text(text) if text.exact && text.displayed.contains(needle)) && is_linkable(run);
-    if matches!(block.kind, BlockKind::Code(_) | BlockKind::Raw { .. } | BlockKind::Unseen) || !block.runs.iter().any(plain) {
+    if matches!(block.kind, BlockKind::Code(_) | BlockKind::Raw { .. } | BlockKind::Unseen(_)) || !block.runs.iter().any(plain) {
         return;
     }
     for run in std::mem::take(&mut block.runs) {

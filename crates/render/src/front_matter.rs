@@ -60,7 +60,7 @@ pub fn value(text: &str, wanted_key: &str) -> Option<String> {
 }
 
 /// Returns whether a value is a YAML block scalar indicator: `|`, `>-`, `|2+`.
-fn is_block_scalar(value: &str) -> bool {
+pub fn is_block_scalar(value: &str) -> bool {
     value.strip_prefix(['|', '>']).is_some_and(|how| how.len() <= 2 && how.chars().all(|sign| matches!(sign, '+' | '-' | '1'..='9')))
 }
 

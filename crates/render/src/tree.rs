@@ -18,6 +18,7 @@ mod inline;
 mod marks;
 mod markup;
 mod picture_size;
+mod readings;
 
 pub use headings::SectionStart;
 pub use html::{Element, remove_comments};
@@ -85,8 +86,8 @@ pub enum BlockKind {
         /// It is one comment, and nothing else.
         comment: bool,
     },
-    /// Source that renders to nothing. Only a diff and a text under review have it.
-    Unseen,
+    /// Source that renders to nothing. Only a diff and a text under review have it. Its label says what is hidden.
+    Unseen(&'static str),
 }
 
 /// The role of a table row or cell.
@@ -242,7 +243,7 @@ impl BlockKind {
     /// Returns whether the block holds runs rather than blocks.
     pub fn is_leaf(&self) -> bool {
         use BlockKind::{Cell, Code, Heading, Paragraph, Plain, Raw, Rule, Summary, Unseen};
-        matches!(self, Paragraph | Plain | Heading(_) | Code(_) | Cell(..) | Summary | Raw { .. } | Rule | Unseen)
+        matches!(self, Paragraph | Plain | Heading(_) | Code(_) | Cell(..) | Summary | Raw { .. } | Rule | Unseen(_))
     }
 
     /// Returns whether the page replaces the block with a diagram.

@@ -16,12 +16,22 @@ use crate::tree::{Block, BlockAnchor, BlockKind, Inline, Run, TextSpan, Tree};
 use crate::{diff, embedded, front_matter, links, tree};
 
 mod colours;
-mod maths;
+pub mod maths;
 mod mermaid;
 mod obscured;
+mod toml;
+
+pub const ONLY_IN_SOURCE: &str = "Only in the source";
 
 /// Of a longer piece only this much is shown. It is data, such as an embedded picture that nothing uses.
 const MAX_WORD_BYTES: usize = 500;
+
+/// A place in the source, and what a reviewer is shown of it.
+struct Piece<'a> {
+    span: Range<usize>,
+    label: &'static str,
+    text: Cow<'a, str>,
+}
 
 /// A parsed text whose pieces are not among its blocks yet.
 pub struct Parsed<'a> {
@@ -41,11 +51,11 @@ pub fn parse<'a>(source: &'a str, targets: &'a Targets, mut observe: impl FnMut(
         scan.observe(events, event, span.clone());
     });
     scan.add_definitions(scan.covered..source.len());
-    scan.add_rows(std::mem::take(&mut tree.unused));
-    scan.add_rows(obscured::drawings(&tree.blocks, targets));
-    let shown = scan.pieces.iter().filter(|(span, _)| !scan.used.contains(&span.start));
-    let characters = obscured::characters(source, &tree.blocks, shown.map(|(span, text)| (span, &**text)));
-    scan.add_rows(characters);
+    scan.pieces.extend(tree.unused.drain(..).map(|(span, text)| Piece { span, label: ONLY_IN_SOURCE, text: text.into() }));
+    scan.pieces.extend(obscured::drawings(&tree.blocks, targets));
+    let shown = scan.pieces.iter().filter(|piece| !scan.used.contains(&piece.span.start));
+    let characters = obscured::characters(source, &tree.blocks, shown.map(|piece| (&piece.span, &*piece.text)));
+    scan.pieces.extend(characters);
     Parsed { tree, scan }
 }
 
@@ -58,6 +68,11 @@ pub fn with_all(Parsed { mut tree, scan }: Parsed<'_>) -> Tree<'_> {
 
 /// Returns the top-level blocks of two texts, with the pieces that differ.
 pub fn with_changed<'a>(mut old: Parsed<'a>, mut new: Parsed<'a>) -> (Vec<Block<'a>>, Vec<Block<'a>>) {
+    let spans = toml::respaced(old.scan.source, new.scan.source).into_iter().flatten();
+    for (scan, span) in [&mut old.scan, &mut new.scan].into_iter().zip(spans) {
+        let source = scan.source;
+        scan.pieces.push(Piece { text: source[span.clone()].into(), span, label: "Front matter with its white space" });
+    }
     let hunks = diff::lists(&old.scan.texts(), &new.scan.texts());
     old.scan.insert(hunks.iter().flat_map(|hunk| hunk.old.clone()), &mut old.tree.blocks);
     new.scan.insert(hunks.iter().flat_map(|hunk| hunk.new.clone()), &mut new.tree.blocks);
@@ -68,7 +83,7 @@ pub fn with_changed<'a>(mut old: Parsed<'a>, mut new: Parsed<'a>) -> (Vec<Block<
 struct Scan<'a> {
     source: &'a str,
     targets: &'a Targets,
-    pieces: Vec<(Range<usize>, Cow<'a, str>)>,
+    pieces: Vec<Piece<'a>>,
     /// The start of each definition that a rendered link shows.
     used: HashSet<usize>,
     /// The end of the source that the parser has accounted for.
@@ -124,7 +139,7 @@ impl<'a> Scan<'a> {
         self.covered = self.covered.max(covered);
     }
 
-    /// Besides definitions, which can span lines, a gap holds only the markers of lists, quotations, alerts and footnotes.
+    /// Besides definitions, which can span lines, a gap holds only the markers of lists, tasks, quotations, alerts and footnotes.
     fn add_definitions(&mut self, gap: Range<usize>) {
         let (mut at, mut definition) = (gap.start, None::<Range<usize>>);
         for line in self.source[gap].split_inclusive('\n') {
@@ -133,7 +148,8 @@ impl<'a> Scan<'a> {
             let rest = rest.strip_prefix("[^").and_then(|note| note.split_once("]:")).map_or(rest, |(_, rest)| rest.trim_start());
             at += line.len();
             let is_alert = rest.starts_with("[!") && rest.trim_end().ends_with(']') && !rest.contains(':');
-            if rest.starts_with('[') && !is_alert {
+            let is_task = matches!(rest.trim_end(), "[ ]" | "[x]" | "[X]");
+            if rest.starts_with('[') && !is_alert && !is_task {
                 self.add_source(definition.replace(at - rest.len()..end).unwrap_or_default());
             } else if let Some(definition) =
                 definition.as_mut().filter(|_| line.contains(|sign: char| !sign.is_whitespace() && sign != '>'))
@@ -153,12 +169,8 @@ impl<'a> Scan<'a> {
 
     fn add(&mut self, text: String, span: Range<usize>) {
         if !text.trim().is_empty() {
-            self.pieces.push((span, text.trim().to_owned().into()));
+            self.pieces.push(Piece { span, label: ONLY_IN_SOURCE, text: text.trim().to_owned().into() });
         }
-    }
-
-    fn add_rows(&mut self, rows: Vec<obscured::Row>) {
-        self.pieces.extend(rows.into_iter().map(|(span, text)| (span, text.into())));
     }
 
     fn add_source(&mut self, span: Range<usize>) {
@@ -166,22 +178,22 @@ impl<'a> Scan<'a> {
         let rest = self.source[span.clone()].trim_start_matches(is_filler);
         let (start, text) = (span.end - rest.len(), rest.trim_end_matches(is_filler));
         if !text.is_empty() {
-            self.pieces.push((start..start + text.len(), text.into()));
+            self.pieces.push(Piece { span: start..start + text.len(), label: ONLY_IN_SOURCE, text: text.into() });
         }
     }
 
     fn texts(&self) -> Vec<&str> {
-        self.pieces.iter().map(|(_, text)| &**text).collect()
+        self.pieces.iter().map(|piece| &*piece.text).collect()
     }
 
     fn insert(&self, changed: impl Iterator<Item = usize>, blocks: &mut Vec<Block<'a>>) {
         let known = blocks.len();
-        let pieces = changed.map(|index| &self.pieces[index]).filter(|(span, _)| !self.used.contains(&span.start));
-        blocks.extend(pieces.map(|(span, text)| {
+        let pieces = changed.map(|index| &self.pieces[index]).filter(|piece| !self.used.contains(&piece.span.start));
+        blocks.extend(pieces.map(|Piece { span, label, text }| {
             let displayed = shorten(text.clone());
             let text = TextSpan { exact: displayed == self.source[span.clone()], displayed, span: span.clone() };
             let runs = vec![Run { content: Inline::Text(text), marks: Arc::default() }];
-            Block { kind: BlockKind::Unseen, anchor: BlockAnchor::None, span: span.clone(), blocks: Vec::new(), runs }
+            Block { kind: BlockKind::Unseen(label), anchor: BlockAnchor::None, span: span.clone(), blocks: Vec::new(), runs }
         }));
         if blocks.len() > known {
             blocks.sort_by_key(|block| block.span.start);

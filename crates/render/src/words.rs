@@ -18,7 +18,7 @@ pub fn count(blocks: &[Block<'_>]) -> u32 {
 pub fn count_each(blocks: &[Block<'_>], report: &mut impl FnMut(&Range<usize>, u32)) {
     for block in blocks {
         match block.kind {
-            BlockKind::Code(_) | BlockKind::FrontMatter | BlockKind::Raw { .. } | BlockKind::Unseen => {}
+            BlockKind::Code(_) | BlockKind::FrontMatter | BlockKind::Raw { .. } | BlockKind::Unseen(_) => {}
             _ if block.runs.is_empty() => count_each(&block.blocks, report),
             _ => report(&block.span, block.runs.iter().map(in_run).fold(0, u32::saturating_add)),
         }

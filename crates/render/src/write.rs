@@ -150,9 +150,9 @@ impl<'o, 'a> Writer<'o, 'a> {
             BlockKind::Raw { .. } if self.is_folded_comment(block) => self.open_folded_comment(block),
             BlockKind::Raw { .. } if comment::prompt_words(block).is_some() => self.tag("div", " class=\"raw comment prompt\"", block),
             BlockKind::Raw { comment } => self.tag("div", if *comment { " class=\"raw comment\"" } else { " class=\"raw\"" }, block),
-            BlockKind::Unseen => {
+            BlockKind::Unseen(label) => {
                 self.tag("div", " class=\"raw unseen\"", block);
-                self.out.push_str("<span class=\"diff-note label\">Only in the source</span>");
+                self.out.extend(["<span class=\"diff-note label\">", *label, "</span>"]);
             }
         }
     }
@@ -170,7 +170,7 @@ impl<'o, 'a> Writer<'o, 'a> {
             BlockKind::List(Some(_)) => "</ol>",
             BlockKind::Item => "</li>",
             BlockKind::Raw { .. } if self.is_folded_comment(block) => "</details>",
-            BlockKind::Quote(Some(_)) | BlockKind::Footnote(_) | BlockKind::Raw { .. } | BlockKind::Unseen => "</div>",
+            BlockKind::Quote(Some(_)) | BlockKind::Footnote(_) | BlockKind::Raw { .. } | BlockKind::Unseen(_) => "</div>",
             BlockKind::Table(_) | BlockKind::FrontMatter | BlockKind::Row(_) | BlockKind::Cell(..) => table::close(block),
             BlockKind::Details { .. } => "</details>",
             BlockKind::Element(element) => return self.close_element(*element),

@@ -96,11 +96,22 @@ impl DiffWriter<'_, '_> {
         }
         self.open_on(side, block);
         if block.kind.required_child().is_some() {
+            self.mark_empty_row(side, block);
             block.blocks.iter().for_each(|cell| self.mark_block(side, class, cell));
         } else {
             self.write_marked(side, class, |marker| marker.writer.content(block));
         }
         self.writer.close(block);
+    }
+
+    /// Gives a new or removed row without cells a cell, in which its mark can stand.
+    pub(super) fn mark_empty_row(&mut self, side: DiffSide, row: &Block<'_>) {
+        if row.blocks.is_empty() {
+            self.writer.out.push_str("<td>");
+            self.label(if side == DiffSide::Old { "Removed empty row" } else { "New empty row" });
+            self.write_labels();
+            self.writer.out.push_str("</td>");
+        }
     }
 
     /// Opens a block outside any mark, where offsets and ids refer to the new text, so an old block gets none.

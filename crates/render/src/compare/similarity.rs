@@ -145,7 +145,7 @@ fn is_html_cell(kind: &BlockKind) -> bool {
 
 /// Returns whether a block's words can come from, or go to, a block of another kind.
 pub fn is_prose(kind: &BlockKind) -> bool {
-    !matches!(kind, BlockKind::FrontMatter | BlockKind::Row(_) | BlockKind::Element(_) | BlockKind::Unseen)
+    !matches!(kind, BlockKind::FrontMatter | BlockKind::Row(_) | BlockKind::Element(_) | BlockKind::Unseen(_))
 }
 
 fn collect(block: &Block<'_>, words: &mut Vec<u64>) {

@@ -56,19 +56,23 @@ fn name(kind: &BlockKind) -> Name {
         BlockKind::Summary => "summary line",
         BlockKind::Raw { comment: true } => "HTML comment",
         BlockKind::Raw { comment: false } => "HTML block",
-        BlockKind::Root | BlockKind::FrontMatter | BlockKind::Row(_) | BlockKind::Cell(..) | BlockKind::Unseen => "block",
+        BlockKind::Root | BlockKind::FrontMatter | BlockKind::Row(_) | BlockKind::Cell(..) | BlockKind::Unseen(_) => "block",
     };
     Name(noun, String::new())
 }
 
-fn element_name(Element { name, align, span: (columns, rows), start }: Element) -> Name {
+fn element_name(Element { name, align, span: (columns, rows), start, group }: Element) -> Name {
     let details = [
         (align != Align::None).then(|| format!(", aligned {}", align.class())),
         (columns > 1).then(|| format!(", over {columns} columns")),
         (rows > 1).then(|| format!(", over {rows} rows")),
         (start != 1).then(|| format!(", from {start}")),
     ];
-    Name("HTML element", format!(" <{name}>{}", details.into_iter().flatten().collect::<String>()))
+    let details: String = details.into_iter().flatten().collect();
+    if name == "tr" {
+        return Name("row", format!(" in the table’s {}{details}", group.unwrap_or("body")));
+    }
+    Name("HTML element", format!(" <{name}>{details}"))
 }
 
 /// Returns "2 paragraphs and a table".

@@ -9,7 +9,7 @@ use pulldown_cmark::{BlockQuoteKind, CodeBlockKind, Event, Tag, TagEnd};
 use super::html::OpenTags;
 use super::marks::MarkStack;
 use super::markup::Markup;
-use super::{Align, Block, BlockAnchor, BlockKind, Inline, Picture, SectionStart, TableRole, Tree, headings};
+use super::{Align, Block, BlockAnchor, BlockKind, Element, Inline, Picture, SectionStart, TableRole, Tree, headings};
 use crate::markdown::{Events, heading_name, plain_text};
 use crate::targets::Targets;
 use crate::{autolink, emoji, markdown, references};
@@ -45,6 +45,8 @@ pub(super) struct Builder<'a> {
 pub(super) struct OpenBlock<'a> {
     pub(super) block: Block<'a>,
     by: OpenedBy,
+    /// In an HTML table, the group of the next row.
+    pub(super) row_group: Option<&'static str>,
 }
 
 /// What opened a block, which determines what closes it.
@@ -75,7 +77,7 @@ pub(super) enum Opened {
 
 impl<'a> Builder<'a> {
     pub(super) fn new(source: &'a str, targets: &'a Targets) -> Self {
-        let root = OpenBlock { block: Block::new(BlockKind::Root, 0..source.len()), by: OpenedBy::Event };
+        let root = OpenBlock { block: Block::new(BlockKind::Root, 0..source.len()), by: OpenedBy::Event, row_group: None };
         Self {
             source,
             targets,
@@ -192,9 +194,16 @@ impl<'a> Builder<'a> {
     /// Opens a block, and before it the row and the cell if it would stand directly in an HTML table.
     pub(super) fn push(&mut self, kind: BlockKind, span: Range<usize>, by: OpenedBy) {
         while let Some(child) = self.top().required_child().filter(|_| !kind.fits(self.top())) {
-            self.stack.push(OpenBlock { block: Block::new(BlockKind::Element(child), span.start..span.start), by: OpenedBy::Html });
+            self.push_one(BlockKind::Element(child), span.start..span.start, OpenedBy::Html);
         }
-        self.stack.push(OpenBlock { block: Block::new(kind, span), by });
+        self.push_one(kind, span, by);
+    }
+
+    fn push_one(&mut self, mut kind: BlockKind, span: Range<usize>, by: OpenedBy) {
+        if let BlockKind::Element(Element { name: "tr", group, .. }) = &mut kind {
+            *group = self.frame().row_group;
+        }
+        self.stack.push(OpenBlock { block: Block::new(kind, span), by, row_group: None });
     }
 
     /// Opens a block that may nest.
@@ -262,6 +271,19 @@ impl<'a> Builder<'a> {
         elements.into_iter().position(|open| names.contains(&open.block.kind.tag_name()))
     }
 
+    /// Returns the start of the innermost open cell, footnote or picture, or 0.
+    pub(super) fn scope(&self) -> usize {
+        let is_scope = |kind: &BlockKind| {
+            matches!(kind, BlockKind::Cell(..) | BlockKind::Footnote(_)) || matches!(kind.tag_name(), "td" | "th" | "caption")
+        };
+        let picture = self.opened.iter().rev().take(MAX_DEPTH).find_map(|opened| match opened {
+            Opened::Image(.., span) => Some(span.start),
+            Opened::Picture(_, picture) => Some(picture.span.start),
+            _ => None,
+        });
+        picture.or_else(|| Some(self.stack.iter().rfind(|open| is_scope(&open.block.kind))?.block.span.start)).unwrap_or(0)
+    }
+
     /// Returns whether the current paragraph stands in such an element.
     pub(super) fn is_around_paragraph(&self, name: &str) -> bool {
         let mut around = self.stack.iter().rev().skip(1).take_while(|open| open.by == OpenedBy::Html);
@@ -293,7 +315,7 @@ impl<'a> Builder<'a> {
         if self.stack.len() == 1 {
             return OpenedBy::Event;
         }
-        let Some(OpenBlock { mut block, by }) = self.stack.pop() else { return OpenedBy::Event };
+        let Some(OpenBlock { mut block, by, .. }) = self.stack.pop() else { return OpenedBy::Event };
         if block.kind.is_leaf() {
             self.marks.clear();
             block.runs.pop_if(|run| matches!(run.content, Inline::SoftBreak));

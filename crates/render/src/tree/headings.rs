@@ -2,7 +2,7 @@
 
 use model::section::{Heading, is_legible};
 
-use super::{Block, BlockAnchor, BlockKind, Inline, InlineMark, Run};
+use super::{Block, BlockAnchor, BlockKind, Inline, InlineMark, Run, readings};
 use crate::markdown::heading_name;
 use crate::slugs::Slugs;
 
@@ -13,6 +13,8 @@ pub struct SectionStart {
     pub level: u8,
     /// The heading without markup.
     pub name: String,
+    /// See [`model::section::Section::readings`].
+    pub readings: Vec<String>,
     /// The `id` that the author chose.
     pub id: Option<String>,
     /// The `id` in the rendered text.
@@ -31,10 +33,13 @@ pub fn finish(blocks: &mut [Block<'_>]) -> Vec<Heading> {
 fn collect(blocks: &mut [Block<'_>], slugs: &mut Slugs, outline: &mut Vec<Heading>) {
     for block in blocks {
         let is_html = block.section().is_some() && !matches!(block.kind, BlockKind::Heading(_));
-        let name = if is_html { first_words(block) } else { None };
+        let words = block.section().and_then(|_| first_words(block)).map(|(name, block)| (name, readings::of(&wording(block))));
         if let BlockAnchor::Section(section) = &mut block.anchor {
-            if let Some(name) = name {
-                section.name = name;
+            if let Some((name, readings)) = words {
+                if is_html {
+                    section.name = name;
+                }
+                section.readings = readings.into_iter().filter(|reading| *reading != section.name).collect();
             }
             section.anchor = slugs.next(&section.name, section.id.as_deref());
             outline.push(Heading { level: section.level, text: crate::emoji::in_words(&section.name), anchor: section.anchor.clone() });
@@ -43,15 +48,19 @@ fn collect(blocks: &mut [Block<'_>], slugs: &mut Slugs, outline: &mut Vec<Headin
     }
 }
 
-/// Returns the first words in a block, because a heading without an end tag holds everything after it.
-fn first_words(block: &Block<'_>) -> Option<String> {
+/// Returns the first words in a block and the block that has them, because a heading without an end tag holds everything after it.
+fn first_words<'b, 'a>(block: &'b Block<'a>) -> Option<(String, &'b Block<'a>)> {
     if block.kind == (BlockKind::Raw { comment: true }) {
         return None;
     }
-    let own = heading_name(&block.runs.iter().filter(|run| is_wording(run)).map(Run::plain_text).collect::<String>());
+    let own = heading_name(&wording(block).into_iter().map(Run::plain_text).collect::<String>());
     // Words are preferred, so that a blank block cannot hide the name.
-    let texts = std::iter::once(own).chain(block.blocks.iter().filter_map(first_words));
-    texts.filter(|text| !text.is_empty()).min_by_key(|text| !text.contains(is_legible))
+    let texts = std::iter::once((own, block)).chain(block.blocks.iter().filter_map(first_words));
+    texts.filter(|(text, _)| !text.is_empty()).min_by_key(|(text, _)| !text.contains(is_legible))
+}
+
+fn wording<'b, 'a>(block: &'b Block<'a>) -> Vec<&'b Run<'a>> {
+    block.runs.iter().filter(|run| is_wording(run)).collect()
 }
 
 /// Comments, anchors and the address that stands for a missing picture are no part of a name.

@@ -4,6 +4,7 @@ use std::borrow::Cow;
 use std::fmt::Write as _;
 use std::ops::Range;
 
+use self::open_tags::Place;
 use super::builder::Builder;
 use super::markup::Markup;
 use super::{Block, BlockKind, Inline, InlineMark, TextSpan};
@@ -12,6 +13,7 @@ use crate::raw::{self, Piece, Tag};
 mod blocks;
 mod inline;
 mod open_tags;
+mod row_groups;
 
 pub use blocks::Element;
 pub use open_tags::OpenTags;
@@ -31,7 +33,11 @@ pub fn remove_comments(blocks: &mut Vec<Block<'_>>) {
 impl<'a> Builder<'a> {
     /// Adds an HTML block. Its text and marks end with it, but elements such as a table's cell stay open for the Markdown that follows.
     pub(super) fn html_block(&mut self, html: &Markup) {
-        for (part, piece) in raw::pieces(&html.text) {
+        let pieces = raw::pieces(&html.text);
+        if pieces.iter().any(|(part, piece)| *piece == Piece::Text && html.text[part.clone()].contains('<')) {
+            self.open_tags.broken_block(&html.text);
+        }
+        for (part, piece) in pieces {
             match piece {
                 Piece::Tag(tag) => self.tag(tag, html, part, false),
                 Piece::Comment => self.comment(html, part),
@@ -62,9 +68,11 @@ impl<'a> Builder<'a> {
     fn tag(&mut self, mut tag: Tag<'_>, html: &Markup, part: Range<usize>, is_inline: bool) {
         let span = html.span(&part);
         let is_element = !self.is_type_parameter(&html.text[part.clone()], span.end);
-        if is_element || !is_inline {
-            self.open_tags.tag(&tag, &html.text[part.clone()], is_inline);
+        if is_element || !is_inline || tag.attributes.iter().any(|(_, value)| !value.is_empty()) {
+            let place = Place { start: span.start, is_inline, scope: self.scope() };
+            self.open_tags.tag(&tag, &html.text[part.clone()], place);
         }
+        self.row_group(&tag, &span, is_inline);
         if is_element && (self.inline_tag(&mut tag, &span) || self.block_tag(&mut tag, &span, is_inline)) {
             let is_alone = !is_inline && html.text.trim().len() == part.len();
             if is_alone && matches!(tag.name.as_str(), "del" | "s" | "strike") {

@@ -1,23 +1,36 @@
 //! Whether KaTeX may draw less of a formula than its source says.
 
+use std::collections::HashSet;
 use std::sync::LazyLock;
 
 use regex::Regex;
 
 use super::colours::Shade;
 
+mod limits;
+
 /// A command, a comment with words, a length, or a letter or digit.
 static TOKEN: LazyLock<Regex> =
     LazyLock::new(|| regex(r"\\(?:[a-zA-Z@]+|(?s:.))|%[ \t]*\S|[0-9.]+\s*(?:e[mx]|mu|p[tx]|bp|[mc]m|in)|[[:alnum:]]"));
 
-/// The commands that can hide their argument, print it over its neighbour, drop it, or redefine others. The last line is KaTeX's palette.
-static HIDING: LazyLock<Regex> = LazyLock::new(|| {
-    regex(
-        r"(?x)^(?: [hv]?phantom | (?:math)?[lrc]lap | smash | f?colorbox | tiny | sixptsize | char | tmspace
-        | [gex]?def | (?:future)?let | (?:new|renew|provide)command | mathchoice | TextOrMath | (?:err)?message | show | .*@.*
-        | href | url | includegraphics | html[A-Z].*
-        | (?:blue|teal|green|gold|red|maroon|purple|mint|gray)[A-I] | kaBlue )$",
-    )
+const FAINT: &str = "Part of this formula may be too faint to read";
+const COVERED: &str = "Parts of this formula may cover each other";
+const INCOMPLETE: &str = "This formula may not show all of its source";
+
+/// The commands that can hide something, with what a reviewer is told. The colours with a capital letter are KaTeX's palette.
+static HIDING: LazyLock<[(Regex, &str); 5]> = LazyLock::new(|| {
+    [
+        ("[hv]?phantom", "Part of this formula is invisible"),
+        ("tiny | sixptsize", "Part of this formula is too small to read"),
+        ("(?:math)?[lrc]lap | smash | tmspace", COVERED),
+        ("f?colorbox | (?:blue|teal|green|gold|red|maroon|purple|mint|gray)[A-I] | kaBlue", FAINT),
+        (
+            "char | [gex]?def | (?:future)?let | (?:new|renew|provide)command | mathchoice | TextOrMath | (?:err)?message | show | .*@.*
+            | href | url | includegraphics | html[A-Z].*",
+            INCOMPLETE,
+        ),
+    ]
+    .map(|(names, label)| (regex(&format!("(?x)^(?:{names})$")), label))
 });
 
 static LENGTH: LazyLock<Regex> = LazyLock::new(|| regex(r"^[*\s]*[{\[]?\s*([-+]?)\s*([0-9.]+)\s*([a-z]{2})"));
@@ -29,36 +42,42 @@ const MAX_STEP_BACK: f64 = 0.4;
 /// In em. What is raised further can leave the formula's box, which cuts it off.
 const MAX_RAISE: f64 = 1.0;
 
-pub fn hides(tex: &str) -> bool {
-    let mut back = 0.0;
+/// Returns a label that says what may be hidden.
+pub fn hidden_part(tex: &str) -> Option<&'static str> {
+    let (mut back, mut limits) = (0.0, HashSet::new());
     for token in TOKEN.find_iter(tex) {
         let rest = &tex[token.end()..];
         let Some(command) = token.as_str().strip_prefix('\\') else {
             if token.as_str().starts_with('%') {
-                return true;
+                return Some("This formula has a comment that is not shown");
             }
             if token.len() == 1 {
                 back = 0.0;
             }
             continue;
         };
+        limits.extend(limits::clapped(command, rest));
         match command {
-            "color" | "textcolor" if !is_readable(rest) => return true,
-            "raisebox" if length(rest).is_none_or(|height| height.abs() > MAX_RAISE) => return true,
-            "\\" if rest.starts_with('[') && length(rest).is_none_or(|gap| gap < -MAX_STEP_BACK) => return true,
+            "color" | "textcolor" if !is_readable(rest) => return Some(FAINT),
+            "raisebox" if length(rest).is_none_or(|height| height.abs() > MAX_RAISE) => return Some(INCOMPLETE),
+            "\\" if rest.starts_with('[') && length(rest).is_none_or(|gap| gap < -MAX_STEP_BACK) => return Some(COVERED),
             "kern" | "mkern" | "hskip" | "mskip" | "hspace" => back -= length(rest).unwrap_or(f64::NEG_INFINITY).min(0.0),
             "!" | "negthinspace" => back += 3.0 / 18.0,
             "negmedspace" | "negthickspace" => back += 5.0 / 18.0,
             // Integral signs lean, and are commonly set close together.
             "int" => back = -MAX_STEP_BACK,
-            _ if HIDING.is_match(command) => return true,
-            _ => {}
+            "mathclap" | "clap" if limits.contains(&rest.len()) => {}
+            _ => {
+                if let Some((_, label)) = HIDING.iter().find(|(names, _)| names.is_match(command)) {
+                    return Some(label);
+                }
+            }
         }
         if back > MAX_STEP_BACK {
-            return true;
+            return Some(COVERED);
         }
     }
-    false
+    None
 }
 
 /// Takes what follows a colour command.

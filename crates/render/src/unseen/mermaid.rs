@@ -5,12 +5,17 @@ use std::sync::LazyLock;
 
 use regex::Regex;
 
+use self::cascade::Target;
 use super::colours::Shade;
 use super::maths;
 use crate::invisible::invisible_runs;
 
+mod cascade;
+
 /// A statement that holds CSS, in lower case.
-static STYLE: LazyLock<Regex> = LazyLock::new(|| regex(r"(?m)(?:^|;)[ \t]*(?:style|classdef|linkstyle)[ \t]+(.*)"));
+static STYLE: LazyLock<Regex> = LazyLock::new(|| regex(r"(?m)^[ \t]*(style|classdef|linkstyle)[ \t]+(.*)"));
+/// Such a statement after another on its line.
+static NEXT_STYLE: LazyLock<Regex> = LazyLock::new(|| regex(r";[ \t]*((?:style|classdef|linkstyle)[ \t])"));
 /// A property of CSS, a setting, or an argument of a C4 style.
 static SETTING: LazyLock<Regex> = LazyLock::new(|| regex(r#"([a-z0-9-]+)["']?[ \t]*[:=][ \t]*["']?([^\s,;"'})]*)"#));
 /// Mermaid writes `#8238;` for `&#8238;`, and `#zwj;` for `&zwj;`.
@@ -25,15 +30,15 @@ const MIN_FONT_SIZE: f64 = 8.0;
 const MAX_STROKE_WIDTH: f64 = 10.0;
 const MIN_OPACITY: f64 = 0.3;
 
-/// Returns all of the source if a label may be hidden, or else its comments, if it has any.
-pub fn unseen(source: &str) -> Option<String> {
+/// Returns a label with all of the source if a part may be hidden, or else with its comments, if it has any.
+pub fn unseen(source: &str) -> Option<(&'static str, String)> {
     if hides(source) {
-        return Some(source.trim().to_owned());
+        return Some(("Part of this diagram may be hidden", source.trim().to_owned()));
     }
     let is_comment =
         |line: &&str| line.strip_prefix("%%").is_some_and(|rest| !rest.starts_with('{') && rest.contains(char::is_alphanumeric));
     let comments: Vec<&str> = source.lines().map(str::trim).filter(is_comment).collect();
-    (!comments.is_empty()).then(|| comments.join("\n"))
+    (!comments.is_empty()).then(|| ("This diagram has comments that are not shown", comments.join("\n")))
 }
 
 fn hides(source: &str) -> bool {
@@ -44,18 +49,27 @@ fn hides(source: &str) -> bool {
     // On one line and without backticks, none of it is code to the Markdown parser.
     let labels = ENTITY.replace_all(source, entity).replace(['`', '~', '\n', '\t'], " ");
     !invisible_runs(labels.trim_start_matches(' ')).is_empty()
-        || source.split("$$").skip(1).step_by(2).any(maths::hides)
+        || source.split("$$").skip(1).step_by(2).any(|tex| maths::hidden_part(tex).is_some())
         || has_hiding_style(&source.to_lowercase())
 }
 
 fn has_hiding_style(source: &str) -> bool {
-    let mut groups: Vec<Option<Colours>> = STYLE.captures_iter(source).map(|statement| Colours::of_css(&statement[1])).collect();
-    groups.extend(source.lines().filter(|line| line.contains('$')).map(Colours::of_settings));
-    groups.push(Colours::of_settings(&source.lines().filter(|line| !line.contains('$')).collect::<Vec<_>>().join("\n")));
-    let Some(groups) = groups.into_iter().collect::<Option<Vec<Colours>>>() else { return true };
+    let source = NEXT_STYLE.replace_all(source, "\n$1");
+    let css = STYLE.captures_iter(&source).map(|found| found.extract::<2>());
+    let mut styles: Vec<_> = css.map(|(_, [keyword, rest])| (Target::of_statement(keyword, rest), Colours::of_css(rest))).collect();
+    let (calls, others): (Vec<&str>, Vec<&str>) = source.lines().partition(|line| line.contains('$'));
+    styles.extend(calls.into_iter().map(|line| (Target::of_call(line), Colours::of_settings(line))));
+    styles.push((Target::Classes("default"), Colours::of_settings(&others.join("\n"))));
+    let styles: Option<Vec<_>> = styles.into_iter().map(|(target, colours)| Some((target, colours?))).collect();
+    styles.is_none_or(|styles| {
+        hides_alone(&styles.iter().map(|(_, colours)| colours).collect::<Vec<_>>()) || cascade::hides_together(&source, &styles)
+    })
+}
+
+fn hides_alone(groups: &[&Colours]) -> bool {
     // A label without a fill of its own can be on any.
     let any_fill: BTreeSet<Shade> = groups.iter().flat_map(|group| &group.fills).copied().chain(NODES.map(Shade::of)).collect();
-    groups.iter().any(|Colours { texts, fills }| {
+    groups.iter().any(|Colours { texts, fills, .. }| {
         let is_lost = |text: Shade, fills: &BTreeSet<Shade>| fills.iter().any(|&fill| text.is_lost_on(fill));
         (texts.is_empty() && is_lost(Shade::of(LIGHT_TEXT), fills))
             || texts.iter().any(|&text| is_lost(text, if fills.is_empty() { &any_fill } else { fills }))
@@ -67,6 +81,8 @@ fn has_hiding_style(source: &str) -> bool {
 struct Colours {
     texts: BTreeSet<Shade>,
     fills: BTreeSet<Shade>,
+    /// Whether the page shows through the fill.
+    is_clear: bool,
 }
 
 impl Colours {
@@ -76,7 +92,7 @@ impl Colours {
         for (_, [name, value]) in SETTING.captures_iter(css).map(|found| found.extract()) {
             match name {
                 "color" => _ = colours.texts.insert(Shade::parse(value)?),
-                "fill" if matches!(value, "none" | "transparent") => {}
+                "fill" if matches!(value, "none" | "transparent") => colours.is_clear = true,
                 "fill" => _ = colours.fills.insert(Shade::parse(value)?),
                 "font-size" if is_readable_size(value) => {}
                 "opacity" | "fill-opacity" if value.parse().is_ok_and(|opacity: f64| opacity >= MIN_OPACITY) => {}

@@ -5,7 +5,7 @@ use std::ops::Range;
 
 use model::invisible;
 
-use super::{maths, mermaid};
+use super::{Piece, maths, mermaid};
 use crate::embedded;
 use crate::invisible::{invisible_runs, is_covered};
 use crate::targets::Targets;
@@ -14,23 +14,23 @@ use crate::tree::{Block, Inline, Picture};
 /// How much of its line is shown on each side of a hidden character.
 const CONTEXT_BYTES: usize = 60;
 
-/// A place in the source, and what a reviewer is shown of it.
-pub type Row = (Range<usize>, String);
-
 /// Returns the rows for formulas, diagrams and pictures.
-pub fn drawings(blocks: &[Block<'_>], targets: &Targets) -> Vec<Row> {
+pub(super) fn drawings(blocks: &[Block<'_>], targets: &Targets) -> Vec<Piece<'static>> {
     let mut rows = Vec::new();
+    let row = |span: &Range<usize>, label, text: String| Piece { span: span.clone(), label, text: text.into() };
     visit(blocks, &mut |block| {
         if block.kind.is_diagram() {
             let source: String = block.runs.iter().map(crate::tree::Run::plain_text).collect();
-            rows.extend(mermaid::unseen(&source).map(|text| (block.span.clone(), text)));
+            rows.extend(mermaid::unseen(&source).map(|(label, text)| row(&block.span, label, text)));
         }
         for run in &block.runs {
             match &run.content {
-                Inline::Text(tex) if run.is_formula() && maths::hides(&tex.displayed) => {
-                    rows.push((tex.span.clone(), tex.displayed.trim().to_owned()));
+                Inline::Text(tex) if run.is_formula() => {
+                    rows.extend(maths::hidden_part(&tex.displayed).map(|label| row(&tex.span, label, tex.displayed.trim().to_owned())));
                 }
-                Inline::Picture(picture) => rows.extend(warning(picture, targets).map(|text| (picture.span.clone(), text))),
+                Inline::Picture(picture) => {
+                    rows.extend(warning(picture, targets).map(|text| row(&picture.span, "Check this picture", text)))
+                }
                 _ => {}
             }
         }
@@ -39,7 +39,11 @@ pub fn drawings(blocks: &[Block<'_>], targets: &Targets) -> Vec<Row> {
 }
 
 /// Returns a row for the hidden characters that neither the blocks nor the `shown` rows draw, such as those in an address or a label.
-pub fn characters<'s>(source: &str, blocks: &[Block<'_>], shown: impl Iterator<Item = (&'s Range<usize>, &'s str)>) -> Vec<Row> {
+pub(super) fn characters<'s>(
+    source: &str,
+    blocks: &[Block<'_>],
+    shown: impl Iterator<Item = (&'s Range<usize>, &'s str)>,
+) -> Vec<Piece<'static>> {
     let runs = invisible_runs(source);
     if runs.is_empty() {
         return Vec::new();
@@ -57,7 +61,7 @@ pub fn characters<'s>(source: &str, blocks: &[Block<'_>], shown: impl Iterator<I
         if run.span.end > end && !is_covered(&drawn, run.span.start) {
             let around = context(source, &run.span);
             end = around.end;
-            rows.push((run.span, source[around].to_owned()));
+            rows.push(Piece { span: run.span, label: "Invisible characters in the source", text: source[around].to_owned().into() });
         }
     }
     rows

@@ -7,7 +7,7 @@ use crate::tree::{Block, Element};
 
 impl Writer<'_, '_> {
     pub(super) fn open_element(&mut self, element: Element, block: &Block<'_>) {
-        let Element { name, align, span, start } = element;
+        let Element { name, align, span, start, .. } = element;
         let (columns, rows) = self.cell_span.take().unwrap_or((span.0.into(), span.1.into()));
         let classes = ["html", if name == "p" { "paragraph" } else { "" }, align.class()];
         let mut attributes = format!(" class=\"{}\"", classes.into_iter().filter(|class| !class.is_empty()).collect::<Vec<_>>().join(" "));

@@ -80,6 +80,7 @@ fn source_that_renders_to_nothing_is_shown_beside_other_changes() {
 fn markers_and_used_definitions_are_not_shown_as_source() {
     let text = "> [!NOTE]\n> See [a] and[^1].\n\n- [x] done\n\n1. [a]\n\n[^1]: A note.\n\n[a]: /a\n\n| a | b |\n|---|---|\n| 1 |\n";
     assert_eq!(Marks::between("", text).notes, [""; 0]);
+    assert_eq!(Marks::between("", "- [ ] a\n- [x] b\n\n- [x] c\n  - [ ] d\n").notes, [""; 0]);
     Marks::between("Read it, see [a].\n\n[a]: /a\n", "Read it, see.\n\n[a]: /a\n").assert("a", "", &[]);
 }
 

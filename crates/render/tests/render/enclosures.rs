@@ -66,6 +66,37 @@ fn what_is_opened_before_a_section_and_reaches_it_changes_it() {
 }
 
 #[test]
+fn html_that_a_browser_leaves_open_changes_the_sections_after_it() {
+    let anywhere = ["b", "i", "u", "em", "strong", "code", "tt", "a href=/x", "A href=/x", "template", "select", "object", "noscript"];
+    let tags = anywhere.iter().flat_map(|tag| [format!("<{tag}>"), format!("So <{tag}>")]);
+    let others = ["<kbd>", "<ins>", "<video>", "<bdo dir=rtl>", "So <div hidden>", "So <table>", "So <textarea>", "<div title=\"a>"];
+    let seemingly_closed = [
+        "<sub>\n\nSo x<sub>2</sub>.",
+        "So <s> ![</s>](a.png)",
+        "So <s>\n\n| </s> |\n|---|",
+        "So <s>\n\n<table><td></s></table>",
+        "So <s>[^1]\n\n[^1]: </s>",
+        "So <s><object></s></object>",
+        "So <div hidden>\n\n<div></div>",
+    ];
+    let opened = tags.chain(others.into_iter().chain(seemingly_closed).map(String::from));
+    let missed: Vec<String> =
+        opened.filter(|html| security_hash(&design(&format!("{html}\n\n"), "")) == security_hash(&design("", ""))).collect();
+    assert!(missed.is_empty(), "{missed:#?}");
+    for closed in [
+        "So <b>it\n\nis</b> <a href=/x>here</a> <a id=y>.",
+        "<template>\n\n<b>So</b>\n\n</template>",
+        "| <b>So</b> <ul><li>a</ul> |\n|---|",
+        "<table><td><a href=\"/a=\">1 < 2</a></table>",
+        "Press <kbd>Esc in a Map<A> or a <B extends C>.",
+        "<your name>",
+        "<svg/>",
+    ] {
+        assert_security(false, &design("", ""), &design(&format!("{closed}\n\n"), ""));
+    }
+}
+
+#[test]
 fn text_that_reads_as_part_of_a_section_changes_it() {
     for cut in ["> ## Note", "- ## Note", "<details><h2>Note</h2></details>", "##", "## \u{200b}", "<h2></h2>", "> ## Note\n\n### More"] {
         let text = |words: &str| design("", &format!("{cut}\n\n{words}\n\n"));

@@ -105,9 +105,9 @@ fn an_entity_hides_no_more_than_its_character() {
     for text in ["a&#x202E;b", "a&zwj;b", "<div>a&#8238;b</div>", "| a&ZeroWidthSpace;b |\n|---|"] {
         assert!(for_review(text).contains(DRAWN), "{text}");
     }
-    assert!(for_review("[a](/b&#x202E;c)").contains("Only in the source"));
+    assert!(for_review("[a](/b&#x202E;c)").contains("raw unseen"));
     for text in ["`a&zwj;b`", "a\\&zwj;b", "ب&zwnj;ب", "a&nbsp;b"] {
-        assert!(!for_review(text).contains(DRAWN) && !for_review(text).contains("Only in the source"), "{text}");
+        assert!(!for_review(text).contains(DRAWN) && !for_review(text).contains("raw unseen"), "{text}");
     }
 }
 
@@ -152,7 +152,7 @@ proptest! {
     #[test]
     fn ordinary_writing_and_emoji_are_left_alone(old in multilingual(), new in multilingual()) {
         for html in views(&old, &new) {
-            prop_assert!(!html.contains(DRAWN) && !html.contains("Only in the source"), "{:?}", html);
+            prop_assert!(!html.contains(DRAWN) && !html.contains("raw unseen"), "{:?}", html);
         }
     }
 }

@@ -29,6 +29,7 @@ mod names;
 mod obscured;
 mod one_word;
 mod outline;
+mod owners;
 mod samples;
 mod sections;
 mod structure;

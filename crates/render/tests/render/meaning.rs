@@ -12,6 +12,8 @@ const FRONT_MATTER: &[&[&str]] = &[
     &["limits:\n  soft: 1\n  hard: 2", "limits:\n  soft: 1\n    hard: 2", "limits:\n  soft: 1\n\thard: 2", "limits:\n  soft: 1\nhard: 2"],
     &["owners:\n- name: ann\n  admin: true", "owners:\n- name: ann\n- admin: true", "owners:\n- name: ann\n    admin: true"],
     &["run: |\n  stop\n  go", "run: >\n  stop\n  go", "run: |-\n  stop\n  go", "run: |\n  stop\n\n  go", "run:\n  stop\n  go"],
+    &["say: |\n  a\n\n  b", "say: |\n  a \n\n  b", "say: |\n  a\n\n  b\t", "say: |\n  a\n    \n  b"],
+    &["job:\n  do: >+ # all\n    a", "job:\n  do: >+ # all\n    a ", "job:\n  do: >+ # all\n    a\n"],
     &["status: draft", "state: draft", "status: draft\nstatus: draft", "status: dra\u{200b}ft"],
     &["one: 1\ntwo: 2", "two: 2\none: 1", "one: 2\ntwo: 1"],
 ];
@@ -29,6 +31,7 @@ const BODY: &[&[&str]] = &[
     &["See [s].\n\n[s]: /a\n[s]: /b", "See [s].\n\n[s]: /b\n[s]: /a", "See [s].\n\n[s]: /a 't'\n[s]: /b", "See [s].\n\n[t]: /a"],
     &["Pay 100.", "Pay \u{202e}100.", "Pay 1\u{200b}00.", "Pay 100.\u{e0041}", "Pay\u{a0}100.", "Pay 100\u{ad}."],
     &["Keep it.\n\nUse it.", "<del>\n\nKeep it.\n\n</del>\n\nUse it.", "<del>\n\nKeep it.\n\nUse it.\n\n</del>"],
+    &["<table><caption>None</caption></table>", "<table><caption>None</caption><tr></table>"],
     &["So x<sup>2</sup>.", "So x<sup><sup>2</sup></sup>.", "So x2."],
     &[
         "<table><tr><th>A<th>B<tr><td>1<td>2</table>",
@@ -39,6 +42,12 @@ const BODY: &[&[&str]] = &[
         "<table><tr><th rowspan=2>A<th>B<tr><td>1<td>2</table>",
         "<table><tr><th>A<th>B<tr><td>1<tr><td>2</table>",
         "<table><tr><td>1<td>2<tr><th>A<th>B</table>",
+        "<table><tr><th>A<th>B<tr><tr><td>1<td>2</table>",
+        "<table><tr><th>A<th>B<tr><td>1<td>2<tr></table>",
+        "<table><tr><th>A<th>B<tfoot><tr><td>1<td>2</table>",
+        "<table><tfoot><tr><th>A<th>B<tbody><tr><td>1<td>2</table>",
+        "<table><tr><th>A<th>B<thead><tr><td>1<td>2</table>",
+        "<table><tr><th>A<th>B<tr><td>1<td>2<tfoot></tfoot></table>",
     ],
 ];
 
@@ -56,6 +65,22 @@ fn each_spelling_is_marked_against_each_other() {
         unmarked.extend(pairs.filter(|(from, to)| (Marks::between(&text(from), &text(to)).in_sight > 0) != (from != to)));
     }
     assert!(unmarked.is_empty(), "{unmarked:#?}");
+}
+
+#[test]
+fn white_space_in_toml_front_matter_is_marked() {
+    let text = |value: &str| format!("+++\n# Jobs\nrun = \'\'\'\n{value}\n\'\'\'\n+++\nText.\n");
+    let values = ["if a:\n  b", "if a:\n    b", "if a:\nb", "  if a:\nb", "if a: b", "if a: \n  b", "if a:\n\nb", "if a:\n\n\nb"];
+    for (from, to) in values.into_iter().flat_map(|from| values.map(|to| (from, to))) {
+        assert_eq!(Marks::between(&text(from), &text(to)).in_sight > 0, from != to, "{from:?} {to:?}");
+    }
+    Marks::between(&text("stop\n  b"), &text("go\n  b")).assert("stop", "go", &[]);
+}
+
+#[test]
+fn white_space_and_tags_without_a_meaning_are_not_marked() {
+    Marks::between("---\na:\n  - b\nc: |\n  d\n---\n", "---\na: \n  - b \n\nc: |\n  d\n\n---\n").assert("", "", &[]);
+    assert_eq!(Marks::between("<table><tr><td>1</table>", "<table><tbody><tr><td>1</tbody></table>").places, 0);
 }
 
 #[test]

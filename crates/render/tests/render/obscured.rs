@@ -3,7 +3,9 @@
 use model::diff::DiffMode;
 use render::Targets;
 
-const ROW: &str = "Only in the source";
+use super::marks::Marks;
+
+const ROW: &str = "class=\"raw unseen\"";
 
 fn for_review(text: &str) -> String {
     render::document_for_review(text, &Targets::default()).html
@@ -36,6 +38,10 @@ fn a_formula_that_hides_a_part_shows_its_source() {
         r"\colorbox{black}{x}",
         r"8\llap{3}",
         r"\mathrlap{3}8",
+        r"8\mathclap{3}",
+        r"\sum_{\mathclap{3}8}",
+        r"\sum {}_{\mathclap{3}}{}_{\mathclap{8}}",
+        r"\sum_{\mathclap{1\phantom{0}}}",
         r"\smash{x}",
         r"8\kern-.5em3",
         r"8\hspace{-5pt}3",
@@ -55,9 +61,30 @@ fn a_formula_that_hides_a_part_shows_its_source() {
         r"\int\!\!\!\int f",
         r"a\\[2pt]b \hspace{1cm} c\kern-1pt d \\ [0, 1]",
         r"a\\phantom",
+        r"\sum_{\mathclap{1 \le i \le n}} x_i",
+        r"\prod\limits^n_{ \mathclap{i \in \{1, 2\}} } \lim_\mathclap{n \to 0}",
+        r"\underbrace{a + b}_{\mathclap{\text{all costs}}} \overset{\mathclap{\text{by (1)}}}{=} c",
     ];
     assert_rows(|tex| format!("So $${tex}$$ holds."), &flagged, &quiet);
     assert_rows(|tex| format!("```math\n{tex}\n```"), &flagged[..1], &quiet[..1]);
+}
+
+#[test]
+fn a_row_says_what_is_hidden() {
+    for (text, label) in [
+        (r"$1\phantom{0}$", "Part of this formula is invisible"),
+        ("$x % never$", "This formula has a comment that is not shown"),
+        (r"$\color{white}x$", "Part of this formula may be too faint to read"),
+        (r"$8\llap{3}$", "Parts of this formula may cover each other"),
+        (r"$\tiny x$", "Part of this formula is too small to read"),
+        (r"$\def\a{1}\a$", "This formula may not show all of its source"),
+        ("```mermaid\ngraph LR\nstyle A opacity:0\n```", "Part of this diagram may be hidden"),
+        ("```mermaid\ngraph LR\n%% approve\n```", "This diagram has comments that are not shown"),
+        ("[a](/b&#x202E;c)", "Invisible characters in the source"),
+    ] {
+        assert!(for_review(text).contains(&format!(">{label}<")), "{}", for_review(text));
+        assert_eq!(Marks::between("", text).notes, [label]);
+    }
 }
 
 #[test]
@@ -68,6 +95,12 @@ fn a_diagram_that_hides_a_part_shows_its_source() {
         "style A fill:#1d2230",
         "style A color:rgba(0,0,0,0)",
         "style A fill:#f00\nclassDef b color:#f00",
+        "style A fill:#222,color:#fff\nstyle A fill:#fff",
+        "classDef b fill:#222,color:#fff\nclass B,A b\nstyle A fill:#fff",
+        "classDef b fill:#222,color:#fff\nclassDef c fill:#fff\nA-->B([\"a ] b\"]):::b\nclass B c",
+        "classDef default fill:#222,color:#fff; style A fill:none",
+        "%%{init: {'themeVariables': {'primaryTextColor': '#fff', 'primaryColor': '#222'}}}%%\nstyle A fill:#fff",
+        "UpdateElementStyle(a, $fontColor=\"white\", $bgColor=\"black\")\nUpdateElementStyle(a, $bgColor=\"white\")",
         "classDef b opacity:0",
         "A-->B; style A display:none",
         "style A font-size:1px",
@@ -83,6 +116,10 @@ fn a_diagram_that_hides_a_part_shows_its_source() {
     let quiet = [
         "style A fill:#f9f,stroke:#333,stroke-width:4px",
         "style A fill:#222,color:#fff,stroke-dasharray: 5 5",
+        "style A fill:#222,color:#fff\nstyle B fill:#fff",
+        "classDef b fill:#222,color:#fff\nclassDef c fill:#fff\nA:::b --> B[Bill]:::c",
+        "classDef default fill:#fff\nstyle A fill:#222,color:#fff",
+        "classDef default fill:#fff,color:#222\nclassDef b fill:#222,color:#fff\nclass A b",
         "classDef b font-size:12pt,font-weight:bold,fill:none;",
         "linkStyle 0 stroke:#ff3,color:red;",
         "UpdateElementStyle(a, $fontColor=\"red\", $bgColor=\"grey\")",
@@ -118,4 +155,10 @@ fn an_embedded_animation_gets_a_row() {
 fn html_cannot_turn_text_around() {
     let html = for_review("<bdo dir=rtl>001</bdo> <span dir=rtl>1 2</span>");
     assert!(html.contains("&lt;bdo dir=rtl&gt;") && html.contains(ROW) && !html.contains("<span dir"), "{html}");
+}
+
+#[test]
+fn a_task_in_a_loose_list_is_no_link_definition() {
+    let quiet = ["- [ ] one\n\n- [x] two\n", "> 1. [X] one\n>\n> 2. [ ] two\n"];
+    assert_rows(str::to_owned, &["- [ ] one\n\n- [x]: https://example.org\n"], &quiet);
 }

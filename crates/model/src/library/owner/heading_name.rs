@@ -1,4 +1,8 @@
 //! Whether a heading reads as the one that somebody owns, however it is spelled.
+//!
+//! A needless review costs little and a missed one breaks a promise, so in doubt two headings are the same.
+
+use std::collections::HashMap;
 
 use unicode_normalization::UnicodeNormalization;
 use unicode_normalization::char::canonical_combining_class;
@@ -9,16 +13,35 @@ use crate::section::is_legible;
 /// With this control, a browser shows letters in another order than they are stored in.
 const RIGHT_TO_LEFT_OVERRIDE: char = '\u{202e}';
 
+/// The signs that point to the right, and those that point to the left.
+const DIRECTIONS: [[&str; 9]; 2] = [[">", "->", "-->", "=>", ">=", "→", "⟶", "⇒", "≥"], ["<", "<-", "<--", "=<", "<=", "←", "⟵", "⇐", "≤"]];
+
 /// A heading, reduced to what a reader tells headings apart by.
 pub struct HeadingName {
-    whole: Letters,
+    whole: Spellings,
     /// Without a number such as "3." or "2.1" before it.
-    unnumbered: Option<Letters>,
+    unnumbered: Option<Spellings>,
     is_reordered: bool,
 }
 
-/// Look-alikes depend on case, as Cyrillic "Т" and "т" show, so there is one form for each order of the two steps.
-struct Letters([Vec<char>; 2]);
+/// Look-alikes depend on case, as Cyrillic "Т" and "т" show, so there is one spelling for each order of the two steps.
+type Spellings = [Spelling; 2];
+
+#[derive(Default)]
+struct Spelling {
+    /// The skeleton of Unicode's UTS #39 without punctuation and symbols, unless there is nothing else.
+    letters: Vec<char>,
+    /// The signs with a meaning, by their kind and the number of letters before them.
+    signs: HashMap<(SignKind, usize), &'static str>,
+}
+
+/// "1.1" is not "11", "C++" is not "C#", and "A → B" is not "A ← B".
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+enum SignKind {
+    BetweenDigits,
+    AfterInitial,
+    Direction,
+}
 
 impl HeadingName {
     pub fn new(heading: &str) -> Self {
@@ -28,57 +51,82 @@ impl HeadingName {
         let is_word = |word: &&str| word.contains(is_legible) && !is_emoji_code(word);
         let all: Vec<&str> = plain.split_whitespace().collect();
         // Symbols before and after the words are decoration, unless they are all there is.
-        let words: Vec<&str> = match (all.iter().position(is_word), all.iter().rposition(is_word)) {
-            (Some(first), Some(last)) => all[first..=last].iter().copied().filter(|word| !is_emoji_code(word)).collect(),
-            _ => all,
+        let (words, has_ending): (Vec<&str>, _) = match (all.iter().position(is_word), all.iter().rposition(is_word)) {
+            (Some(first), Some(last)) => {
+                (all[first..=last].iter().copied().filter(|word| !is_emoji_code(word)).collect(), last + 1 < all.len())
+            }
+            _ => (all, false),
         };
         let is_number = |word: &str| word.contains(['.', ')']) && word.chars().all(|sign| sign.is_ascii_digit() || ".()".contains(sign));
-        let unnumbered = words.split_first().filter(|(first, _)| is_number(first)).map(|(_, rest)| Letters::new(&rest.concat()));
-        Self { whole: Letters::new(&words.concat()), unnumbered, is_reordered: heading.contains(RIGHT_TO_LEFT_OVERRIDE) }
+        let unnumbered = words.split_first().filter(|(first, _)| is_number(first)).map(|(_, rest)| spell(rest, has_ending));
+        Self { whole: spell(&words, has_ending), unnumbered, is_reordered: heading.contains(RIGHT_TO_LEFT_OVERRIDE) }
     }
 
     /// Returns whether a reader could take this heading for the owned one.
     pub fn reads_as(&self, owned: &Self) -> bool {
-        let mut forms = std::iter::once(&self.whole).chain(&self.unnumbered).flat_map(|letters| letters.0.iter().zip(&owned.whole.0));
-        forms.any(|(own, other)| own == other || (self.is_reordered && is_anagram(own, other)))
+        let mut pairs = std::iter::once(&self.whole).chain(&self.unnumbered).flat_map(|spellings| spellings.iter().zip(&owned.whole));
+        pairs.any(|(own, other)| if self.is_reordered { is_anagram(&own.letters, &other.letters) } else { own.agrees_with(other) })
     }
 }
 
-impl Letters {
+fn spell(words: &[&str], has_ending: bool) -> Spellings {
+    let words = words.join(" ");
+    // Digits stay digits for now, so that a point between them keeps its meaning.
+    let unify = |sign: char| if sign.is_ascii_digit() { sign.to_string() } else { skeleton(&sign.to_string()).collect() };
+    [words.clone(), words.chars().map(unify).collect()].map(|form| {
+        let mut spelling = Spelling::new(&form.to_lowercase());
+        // What was cut off as decoration can be the "++" of "C ++".
+        if has_ending {
+            spelling.signs.remove(&(SignKind::AfterInitial, spelling.letters.len()));
+        }
+        spelling
+    })
+}
+
+impl Spelling {
     fn new(words: &str) -> Self {
-        // Digits stay digits for now, so that a point between them keeps its meaning.
-        let unify = |sign: char| if sign.is_ascii_digit() { sign.to_string() } else { skeleton(&sign.to_string()).collect() };
-        Self([words.to_owned(), words.chars().map(unify).collect()].map(|form| look_alikes(&form.to_lowercase())))
+        if !words.contains(is_legible) {
+            return Self { letters: words.chars().filter(|sign| *sign != ' ').collect(), ..Self::default() };
+        }
+        let mut spelling = Self::default();
+        for (at, letter) in words.char_indices().filter(|(_, sign)| is_legible(*sign) || is_mark(*sign)) {
+            spelling.add_letter(letter);
+            if is_legible(letter) {
+                spelling.add_signs(&words[..at], letter, &words[at + letter.len_utf8()..]);
+            }
+        }
+        spelling
     }
-}
 
-/// Returns the skeleton of Unicode's UTS #39 without punctuation and symbols, unless there is nothing else.
-fn look_alikes(words: &str) -> Vec<char> {
-    let signs: Vec<char> = words.chars().collect();
-    if !words.contains(|sign| is_legible(sign) || matches!(sign, '+' | '#')) {
-        return signs;
-    }
-    // The skeleton of a symbol can be a letter, so symbols go first.
-    let kept: String = (0..signs.len()).filter(|&at| has_meaning(&signs, at)).map(|at| signs[at]).collect();
-    let mut letters: Vec<char> = Vec::new();
-    for sign in skeleton(&kept) {
-        // "Securíty" still reads as "Security", but in Thai or Russian a mark makes another word.
-        if !is_mark(sign) || letters.last().is_some_and(|base| !base.is_ascii()) {
-            // Capital "I" looks like "l", so its small form must count as that too.
-            letters.push(if sign == 'i' { 'l' } else { sign.to_ascii_lowercase() });
+    fn add_letter(&mut self, letter: char) {
+        for sign in skeleton(&letter.to_string()) {
+            // "Securíty" still reads as "Security", but in Thai or Russian a mark makes another word.
+            if !is_mark(sign) || self.letters.last().is_some_and(|base| !base.is_ascii()) {
+                // Capital "I" looks like "l", so its small form must count as that too.
+                self.letters.push(if sign == 'i' { 'l' } else { sign.to_ascii_lowercase() });
+            }
         }
     }
-    letters
-}
 
-/// "C++" is not "C#", "1.1" is not "11", and "A → B" is not "A ← B".
-fn has_meaning(signs: &[char], at: usize) -> bool {
-    let is_between = |is_kind: fn(char) -> bool| at > 0 && is_kind(signs[at - 1]) && signs.get(at + 1).copied().is_some_and(is_kind);
-    match signs[at] {
-        '+' | '#' => true,
-        '.' => is_between(char::is_numeric),
-        '<' | '>' | '←' | '→' => is_between(is_legible),
-        sign => is_legible(sign) || is_mark(sign),
+    /// Notes what stands between a letter and the next, if its meaning is beyond doubt.
+    fn add_signs(&mut self, before: &str, letter: char, after: &str) {
+        let (gap, next) = after.split_at(after.find(is_legible).unwrap_or(after.len()));
+        let one_of = |known: &[&'static str], signs: &str| known.iter().copied().find(|known| *known == signs);
+        let is_number = letter.is_numeric() && next.starts_with(char::is_numeric);
+        let is_initial = letter.is_alphabetic() && (before.is_empty() || before.ends_with(' ')) && (next.is_empty() || gap.ends_with(' '));
+        let direction = DIRECTIONS.into_iter().find(|arrows| arrows.contains(&gap.trim())).map(|arrows| arrows[0]);
+        let signs = [
+            (SignKind::BetweenDigits, one_of(&["", "."], gap).filter(|_| is_number)),
+            (SignKind::AfterInitial, one_of(&["", "+", "++", "#"], gap.trim_end()).filter(|_| is_initial)),
+            (SignKind::Direction, direction),
+        ];
+        let at = self.letters.len();
+        self.signs.extend(signs.into_iter().filter_map(|(kind, sign)| Some(((kind, at), sign?))));
+    }
+
+    /// A sign counts only against another of its kind in the same place, so that adding or disguising one gets past no owner.
+    fn agrees_with(&self, other: &Self) -> bool {
+        self.letters == other.letters && self.signs.iter().all(|(place, sign)| other.signs.get(place).is_none_or(|other| other == sign))
     }
 }
 

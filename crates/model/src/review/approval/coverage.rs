@@ -55,6 +55,8 @@ enum PartContent<'a> {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Coverage<'a> {
     pub location: ChangeLocation<'a>,
+    /// The section's [`Section::readings`] before and after the change.
+    pub readings: Vec<&'a str>,
     /// Whether the change removes a section of the accepted text.
     pub removed: bool,
     /// The approvals that cover it, as indexes into the list of all verdicts.
@@ -74,7 +76,7 @@ impl<'a> Coverage<'a> {
     /// `covers` says whether a revision made this change, or `None` if it did not have the part.
     fn new(location: ChangeLocation<'a>, removed: bool, approvals: &[Approval], covers: impl Fn(i32) -> Option<bool>) -> Self {
         let with = |answer: bool| approvals.iter().filter(|one| covers(one.revision) == Some(answer)).map(|one| one.index).collect();
-        Self { location, removed, by: with(true), outdated: with(false) }
+        Self { location, readings: Vec::new(), removed, by: with(true), outdated: with(false) }
     }
 }
 
@@ -121,6 +123,11 @@ fn section_coverage<'a>(approvals: &[Approval], newest: &'a RevisionSnapshot, in
             (revision.number, [parts_of(revision.base), visible_parts(revision, accepted(revision.base)).into_iter().collect()])
         })
         .collect();
+    let mut readings: HashMap<ChangeLocation<'_>, Vec<&str>> = HashMap::new();
+    let sections = newest.sections.iter().chain(accepted(input.base).into_iter().flat_map(|accepted| &accepted.sections));
+    for section in sections.filter(|section| !section.readings.is_empty()) {
+        readings.entry(section_location(section)).or_default().extend(section.readings.iter().map(String::as_str));
+    }
     let changed =
         visible_parts(newest, accepted(input.base)).into_iter().filter(|(location, content)| replaced.get(location) != Some(content));
     changed
@@ -130,7 +137,8 @@ fn section_coverage<'a>(approvals: &[Approval], newest: &'a RevisionSnapshot, in
                 let [before, after] = seen.get(&revision)?;
                 Some(*after.get(&location)? == content && before.get(&location) == replaced.get(&location))
             };
-            Coverage::new(location, matches!(content, PartContent::Removed(_)), approvals, is_same_change)
+            let coverage = Coverage::new(location, matches!(content, PartContent::Removed(_)), approvals, is_same_change);
+            Coverage { readings: readings.remove(&location).unwrap_or_default(), ..coverage }
         })
         .collect()
 }

@@ -8,6 +8,7 @@ use crate::compare::fingerprint;
 use crate::compare::similarity::WordHashes;
 use crate::diff::{Hunk, trimmed};
 use crate::tree::{Block, BlockAnchor, BlockKind, Marks};
+use crate::unseen::ONLY_IN_SOURCE;
 
 /// Of a passage over more blocks only this many are compared, which is more than an excerpt has room for.
 const MAX_UNITS: usize = 24;
@@ -56,7 +57,7 @@ impl<'t> Units<'t> {
         let start = self.text[..passage.start].rfind('\n').map_or(0, |at| at + 1);
         let span = start..self.text[passage.end..].find('\n').map_or(self.text.len(), |at| passage.end + at);
         let runs = vec![Block::exact(self.text, span.clone(), Marks::default())];
-        Some(Block { kind: BlockKind::Unseen, anchor: BlockAnchor::None, span, blocks: Vec::new(), runs })
+        Some(Block { kind: BlockKind::Unseen(ONLY_IN_SOURCE), anchor: BlockAnchor::None, span, blocks: Vec::new(), runs })
     }
 
     /// Returns the units that a range overlaps. An empty range touches a unit only from inside.

@@ -15,6 +15,9 @@ impl DiffWriter<'_, '_> {
         for row in &grid.rows {
             self.label_row(row);
             self.open_on(row.side, row.block);
+            if row.cells.is_empty() && (row.is_moved || row.was.is_none_or(|was| was.kind != row.block.kind)) {
+                self.mark_empty_row(row.side, row.block);
+            }
             for slot in &row.cells {
                 if slot.gap > 0 {
                     let _ = write!(self.writer.out, "<td colspan=\"{}\"></td>", slot.gap);

@@ -22,11 +22,13 @@ pub struct Element {
     pub span: (u16, u16),
     /// The first number of a list.
     pub start: u32,
+    /// For a row, the table's "header" or "footer".
+    pub group: Option<&'static str>,
 }
 
 impl Element {
     fn new(name: &'static str) -> Self {
-        Self { name, align: Align::None, span: (1, 1), start: 1 }
+        Self { name, align: Align::None, span: (1, 1), start: 1, group: None }
     }
 
     /// Returns the elements that it must be directly in, if there is such a rule.
