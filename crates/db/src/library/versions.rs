@@ -48,7 +48,7 @@ pub async fn find_by_number(db: impl PgExecutor<'_>, design: DesignId, number: i
 pub async fn load_outlines(db: impl PgExecutor<'_>, design: DesignId, numbers: &[i32]) -> sqlx::Result<Vec<Stored<AcceptedSnapshot>>> {
     let rows = sqlx::query!(
         r#"
-        select number, title, sections as "sections: Json<Vec<Section>>", sections -> 0 -> 'rules' is null as "is_outdated!"
+        select number, title, sections as "sections: Json<Vec<Section>>", coalesce((sections -> 0 -> 'rules')::int, 1) as "rules!"
         from versions
         where design = $1 and number = any($2)
         "#,
@@ -59,7 +59,7 @@ pub async fn load_outlines(db: impl PgExecutor<'_>, design: DesignId, numbers: &
     .await?;
     let stored = rows.into_iter().map(|row| Stored {
         snapshot: AcceptedSnapshot { version: row.number, title: row.title, sections: row.sections.0 },
-        is_outdated: row.is_outdated,
+        rules: row.rules,
     });
     Ok(stored.collect())
 }

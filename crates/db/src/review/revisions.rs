@@ -12,13 +12,15 @@ use time::OffsetDateTime;
 use crate::Writer;
 use crate::decode::person;
 
+/// The rules by which sections are found and hashed, which the first stored section names. Rules 2 added HTML headings and enclosures,
+/// and rules 3 more open tags and the readings of headings.
+pub const SECTION_RULES: i32 = 3;
+
 /// A revision or a version with the sections that were stored for it.
-///
-/// The first stored section has `"rules": 2`, unless a release stored it that knew neither HTML headings nor what encloses a section.
 pub struct Stored<T> {
     pub snapshot: T,
-    /// Whether the sections follow those earlier rules.
-    pub is_outdated: bool,
+    /// The [`SECTION_RULES`] of the release that stored them.
+    pub rules: i32,
 }
 
 pub struct NewRevision<'a> {
@@ -54,7 +56,7 @@ pub async fn insert(db: &mut Writer, new: NewRevision<'_>) -> sqlx::Result<()> {
             proposal, number, title, text, content_hash, sections, state, seq, base, editorial, architecture_errors, created_by, created_at,
             pictures, pictures_hash
         )
-        values ($1, $2, $3, $4, $5, jsonb_set($6, '{0,rules}', '2'), $7, $8, $9, $10, $11, $12, $13, $14, $15)
+        values ($1, $2, $3, $4, $5, jsonb_set($6, '{0,rules}', to_jsonb($16::int)), $7, $8, $9, $10, $11, $12, $13, $14, $15)
         ",
         new.proposal.0,
         new.number,
@@ -71,6 +73,7 @@ pub async fn insert(db: &mut Writer, new: NewRevision<'_>) -> sqlx::Result<()> {
         new.at,
         Json(new.pictures.0) as _,
         new.pictures.1,
+        SECTION_RULES,
     )
     .execute(&mut **db)
     .await?;
@@ -121,7 +124,7 @@ pub async fn list_for_approvals(
     let rows = sqlx::query!(
         r#"
         select number, base, title, encode(content_hash, 'hex') as "content_hash!", sections as "sections: Json<Vec<Section>>",
-            sections -> 0 -> 'rules' is null as "is_outdated!"
+            coalesce((sections -> 0 -> 'rules')::int, 1) as "rules!"
         from revisions
         where proposal = $1
             and (
@@ -145,7 +148,7 @@ pub async fn list_for_approvals(
                 content_hash: row.content_hash,
                 sections: row.sections.0,
             },
-            is_outdated: row.is_outdated,
+            rules: row.rules,
         })
         .collect())
 }

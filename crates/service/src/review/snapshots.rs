@@ -2,10 +2,11 @@
 //!
 //! Sections that an earlier release stored are found again from their text. What is stored never changes.
 
+use std::collections::HashSet;
 use std::sync::LazyLock;
 
 use db::context::ProposalContext;
-use db::revisions::Stored;
+use db::revisions::{SECTION_RULES, Stored};
 use db::versions::VersionText;
 use model::approval::{AcceptedSnapshot, RevisionSnapshot};
 use model::proposal::ProposalState;
@@ -48,13 +49,13 @@ pub(super) async fn load(
     let bases: Vec<i32> = revisions.iter().map(|revision| revision.snapshot.base).chain([context.base]).collect();
     let mut versions = if with_bases { db::versions::load_outlines(&mut *db, context.design, &bases).await? } else { Vec::new() };
     // A merge under the earlier rules stays what it was.
-    let is_all_outdated = revisions.iter().all(|one| one.is_outdated) && versions.iter().all(|one| one.is_outdated);
-    if !(is_all_outdated && context.state == ProposalState::Merged) {
-        for Stored { snapshot, .. } in revisions.iter_mut().filter(|one| one.is_outdated) {
+    let rules: HashSet<i32> = revisions.iter().map(|one| one.rules).chain(versions.iter().map(|one| one.rules)).collect();
+    if !(rules.len() == 1 && context.state == ProposalState::Merged) {
+        for Stored { snapshot, .. } in revisions.iter_mut().filter(|one| one.rules != SECTION_RULES) {
             let text = db::versions::find_revision(&mut *db, context.proposal, snapshot.number);
             find_again(&mut snapshot.sections, async { Ok(text.await?.map(|(text, _)| text)) }).await?;
         }
-        for Stored { snapshot, .. } in versions.iter_mut().filter(|one| one.is_outdated) {
+        for Stored { snapshot, .. } in versions.iter_mut().filter(|one| one.rules != SECTION_RULES) {
             find_again(&mut snapshot.sections, db::versions::find_by_number(&mut *db, context.design, snapshot.version)).await?;
         }
     }

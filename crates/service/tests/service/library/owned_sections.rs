@@ -109,3 +109,14 @@ async fn an_approval_from_before_an_upgrade_covers_what_its_giver_saw_and_no_mor
     store_as_released(&world.db).await;
     assert_eq!(world.unmet_requirements(proposal).await, [Approved, OwnersApproved], "also if it was sent before the upgrade");
 }
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn a_heading_that_was_stored_without_its_readings_is_read_again(db: PgPool) {
+    let world = World::new(db).await;
+    let proposal = propose_on(&world, &design("", "")).await;
+    send(&world, proposal, &design("", "## ![A lock](lock.png) Security\n\nKeys are kept.\n")).await;
+    assert_eq!(world.unmet_requirements(proposal).await, [Approved, OwnersApproved]);
+    let earlier = "update revisions set sections = jsonb_set(sections #- '{-1,readings}', '{0,rules}', '2')";
+    sqlx::query(earlier).execute(&world.db).await.unwrap();
+    assert_eq!(world.unmet_requirements(proposal).await, [Approved, OwnersApproved]);
+}

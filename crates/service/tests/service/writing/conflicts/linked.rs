@@ -7,7 +7,7 @@ use sqlx::PgPool;
 use super::{accept, conflicts, merge, propose, resolve};
 use crate::fixture::{World, conflict_code};
 
-const FOOTNOTES: [&str; 3] = ["One.\n\nTwo.\n", "One.[^1]\n\nTwo.\n\n[^1]: Mine.\n", "One.\n\nTwo.[^1]\n\n[^1]: Theirs.\n"];
+const FOOTNOTES: [&str; 3] = ["One.\n\nTwo.\n", "One.[^a]\n\nTwo.\n\n[^a]: Mine.\n", "One.\n\nTwo.[^a]\n\n[^a]: Theirs.\n"];
 const LINK: [&str; 3] = ["Read it.\n\nEnd.\n\n[a]: /a\n", "Read it.\n\nEnd.\n", "Read [a].\n\nEnd.\n\n[a]: /a\n"];
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
@@ -41,9 +41,9 @@ async fn passages_that_were_rewritten_by_hand_are_resolved_alone(db: PgPool) {
     accept(&world, base).await;
     let proposal = propose(&world, &world.ada, 1, mine).await;
     merge(&world, propose(&world, &world.cy, 1, theirs).await).await;
-    world.write(&world.ada, proposal, &mine.replace("^1", "^2")).await;
-    for resolution in [Resolution::Mine, Resolution::Theirs, Resolution::New("[^1]: Theirs.\n\n[^2]: Mine.".into())] {
+    world.write(&world.ada, proposal, &mine.replace("^a", "^b")).await;
+    for resolution in [Resolution::Mine, Resolution::Theirs, Resolution::New("[^a]: Theirs.\n\n[^b]: Mine.".into())] {
         resolve(&world, &world.ada, proposal, resolution).await.unwrap();
     }
-    assert_eq!(world.text(proposal).await, "One.[^2]\n\nTwo.[^1]\n\n[^1]: Theirs.\n\n[^2]: Mine.\n");
+    assert_eq!(world.text(proposal).await, "One.[^b]\n\nTwo.[^a]\n\n[^a]: Theirs.\n\n[^b]: Mine.\n");
 }
