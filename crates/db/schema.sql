@@ -1,4 +1,4 @@
--- The schema after migrations/0064_surroundings.sql. `make queries` writes this file; only a new migration changes the schema.
+-- The schema after migrations/0067_templates.sql. `make queries` writes this file; only a new migration changes the schema.
 -- In the spelling of PostgreSQL 15.
 
 CREATE FUNCTION accepted_pictures(of_design uuid, up_to integer) RETURNS jsonb
@@ -97,6 +97,8 @@ CREATE TABLE designs (
     title_words tsvector GENERATED ALWAYS AS (search_words(title)) STORED NOT NULL,
     passes boolean DEFAULT false NOT NULL,
     moved_to uuid,
+    title_follows boolean DEFAULT false NOT NULL,
+    checklist uuid,
     CONSTRAINT designs_check CHECK (((successor IS NULL) OR ((state = 'superseded'::text) AND (successor <> id)))),
     CONSTRAINT designs_check1 CHECK (((review_by IS NULL) OR (state = ANY (ARRAY['accepted'::text, 'implemented'::text])))),
     CONSTRAINT designs_kind_check CHECK ((kind = ANY (ARRAY['new_service'::text, 'data_migration'::text, 'api_change'::text, 'incident_follow_up'::text]))),
@@ -469,7 +471,10 @@ $$;
 CREATE FUNCTION is_restricted_picture(team uuid, hash bytea) RETURNS boolean
     LANGUAGE sql STABLE
     AS $$
-    select coalesce(bool_and(designs.restricted is not false), false)
+    select coalesce(bool_and(designs.restricted is not false), false) and not exists (
+        select from pictures
+        where pictures.team = is_restricted_picture.team and pictures.hash = is_restricted_picture.hash and pictures.in_template
+    )
     from picture_holders
     left join designs on designs.id = picture_holders.design
     where picture_holders.team = is_restricted_picture.team and picture_holders.hash = is_restricted_picture.hash
@@ -522,6 +527,12 @@ begin
     perform thread_event(new.id, null, 'reclassified', null);
     return null;
 end
+$$;
+
+CREATE FUNCTION main_proposal(of_design uuid) RETURNS uuid
+    LANGUAGE sql STABLE
+    AS $$
+    select id from proposals where design = of_design order by merged_version nulls last, state = 'closed', number limit 1
 $$;
 
 CREATE FUNCTION note_written() RETURNS trigger
@@ -816,6 +827,7 @@ CREATE TABLE teams (
     prefix text,
     archived_at timestamp with time zone,
     deleted_at timestamp with time zone,
+    own_checklists jsonb DEFAULT '[]'::jsonb NOT NULL,
     CONSTRAINT teams_deleted_check CHECK (((deleted_at IS NULL) OR (archived_at IS NOT NULL))),
     CONSTRAINT teams_name_check CHECK (((length(name) >= 1) AND (length(name) <= 100))),
     CONSTRAINT teams_policy_check CHECK (((((policy ->> 'approvals'::text))::integer >= 1) AND (((policy ->> 'approvals'::text))::integer <= 10))),
@@ -1552,6 +1564,18 @@ CREATE VIEW logs AS
          LIMIT 1), (0)::bigint) AS head
    FROM documents;
 
+CREATE TABLE looks (
+    id uuid NOT NULL,
+    team uuid NOT NULL,
+    proposal uuid NOT NULL,
+    account uuid,
+    invitation uuid,
+    asked_by uuid,
+    asked_at timestamp with time zone NOT NULL,
+    looked_at timestamp with time zone,
+    CONSTRAINT looks_check CHECK ((num_nonnulls(account, invitation) = 1))
+);
+
 CREATE TABLE named_designs (
     pull_request uuid NOT NULL,
     nth integer NOT NULL,
@@ -1673,6 +1697,7 @@ CREATE TABLE pictures (
     brought_at timestamp with time zone NOT NULL,
     removed boolean DEFAULT false NOT NULL,
     lost_at timestamp with time zone,
+    in_template boolean DEFAULT false NOT NULL,
     CONSTRAINT pictures_hash_check CHECK ((length(hash) = 32)),
     CONSTRAINT pictures_height_check CHECK (((height >= 1) AND (height <= 65535))),
     CONSTRAINT pictures_media_type_check CHECK ((media_type = ANY (ARRAY['image/png'::text, 'image/jpeg'::text, 'image/gif'::text, 'image/svg+xml'::text]))),
@@ -1907,6 +1932,15 @@ CREATE TABLE team_slugs (
     team uuid
 );
 
+CREATE TABLE templates (
+    team uuid NOT NULL,
+    id uuid NOT NULL,
+    name text NOT NULL,
+    text text NOT NULL,
+    checklist text,
+    deleted boolean DEFAULT false NOT NULL
+);
+
 CREATE TABLE tokens (
     id uuid NOT NULL,
     account uuid NOT NULL,
@@ -2095,6 +2129,12 @@ ALTER TABLE ONLY labels
 ALTER TABLE ONLY landed
     ADD CONSTRAINT landed_pkey PRIMARY KEY (document, cause);
 
+ALTER TABLE ONLY looks
+    ADD CONSTRAINT looks_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY looks
+    ADD CONSTRAINT looks_proposal_account_invitation_key UNIQUE NULLS NOT DISTINCT (proposal, account, invitation);
+
 ALTER TABLE ONLY members
     ADD CONSTRAINT members_pkey PRIMARY KEY (team, account);
 
@@ -2221,6 +2261,9 @@ ALTER TABLE ONLY teams
 ALTER TABLE ONLY teams
     ADD CONSTRAINT teams_slug_key UNIQUE (slug);
 
+ALTER TABLE ONLY templates
+    ADD CONSTRAINT templates_pkey PRIMARY KEY (team, id);
+
 ALTER TABLE ONLY threads
     ADD CONSTRAINT threads_pkey PRIMARY KEY (id);
 
@@ -2340,6 +2383,10 @@ CREATE INDEX jobs_due ON jobs USING btree (run_at) WHERE (done_at IS NULL);
 CREATE INDEX kept_files_design ON kept_files USING btree (design);
 
 CREATE INDEX landed_at ON landed USING btree (document, at DESC, seq DESC) WHERE (at IS NOT NULL);
+
+CREATE INDEX looks_invitation ON looks USING btree (invitation) WHERE (invitation IS NOT NULL);
+
+CREATE INDEX looks_member ON looks USING btree (team, account);
 
 CREATE INDEX members_account ON members USING btree (account);
 
@@ -2755,6 +2802,18 @@ ALTER TABLE ONLY labels
 ALTER TABLE ONLY landed
     ADD CONSTRAINT landed_document_fkey FOREIGN KEY (document) REFERENCES documents(id) ON DELETE CASCADE;
 
+ALTER TABLE ONLY looks
+    ADD CONSTRAINT looks_asked_by_fkey FOREIGN KEY (asked_by) REFERENCES accounts(id) ON DELETE SET NULL;
+
+ALTER TABLE ONLY looks
+    ADD CONSTRAINT looks_invitation_fkey FOREIGN KEY (invitation) REFERENCES invitations(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY looks
+    ADD CONSTRAINT looks_proposal_fkey FOREIGN KEY (proposal) REFERENCES proposals(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY looks
+    ADD CONSTRAINT looks_team_account_fkey FOREIGN KEY (team, account) REFERENCES members(team, account) ON DELETE CASCADE;
+
 ALTER TABLE ONLY members
     ADD CONSTRAINT members_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
 
@@ -2955,6 +3014,9 @@ ALTER TABLE ONLY suggestions
 
 ALTER TABLE ONLY team_slugs
     ADD CONSTRAINT team_slugs_team_fkey FOREIGN KEY (team) REFERENCES teams(id) ON DELETE SET NULL;
+
+ALTER TABLE ONLY templates
+    ADD CONSTRAINT templates_team_fkey FOREIGN KEY (team) REFERENCES teams(id) ON DELETE CASCADE;
 
 ALTER TABLE ONLY threads
     ADD CONSTRAINT threads_answered_by_fkey FOREIGN KEY (answered_by) REFERENCES accounts(id) ON DELETE SET NULL;

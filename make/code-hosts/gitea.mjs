@@ -44,13 +44,13 @@ await step('the test tells a wrong token and one without the permission from a r
 })
 
 await step('a pull request that names a proposal is held, also after a push', async () => {
-  const [address, held] = [`${server.url}${DESIGN}`, 'Held by D-1/P-1. P-1 is not merged yet.']
+  const [address, held] = [`${server.url}${DESIGN}/proposals/1`, 'Held by D-1/P-1. P-1 is not merged yet.']
   head = await commit('a.txt', { branch: 'main', new_branch: 'twice' })
   await call('POST', `${repository}/pulls`, {
     base: 'main',
     head: 'twice',
     title: 'Write <twice>',
-    body: `<!-- ledger/D-9 -->\r\n${address}/proposals/1`,
+    body: `<!-- ledger/D-9 -->\r\n${address}`,
   })
   assert.equal((await awaitStatus(head, 'failure', held)).target_url, address)
   head = await commit('b.txt', { branch: 'twice' })

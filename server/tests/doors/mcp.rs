@@ -83,8 +83,7 @@ async fn only_its_readers_reach_a_restricted_design_by_a_tool_or_as_markdown(db:
         for (tool, arguments) in [("find", json!({})), ("find", json!({ "query": "kestr" })), ("turn", json!({}))] {
             assert_eq!(tells_secret(&fixture, &call(&fixture.server, token, tool, arguments).await.unwrap()), is_reader, "{tool}");
         }
-        for page in ["designs/2", "designs/1", "designs/1/write", "designs/1/review", "designs/1/proposals/1", "designs/1/proposals/1/read"]
-        {
+        for page in ["designs/2", "designs/1/write", "designs/1/review", "designs/1/proposals/1", "designs/1/proposals/1/read"] {
             let request = fixture.server.browser().request_without_origin(Method::GET, &format!("/teams/{SLUG}/{page}"));
             let answer = TestResponse::send(request.bearer_auth(token).header("accept", "text/markdown")).await;
             assert_eq!((answer.status, answer.text.starts_with("# Kestrel")), (if is_reader { 200 } else { 404 }, is_reader), "{page}");

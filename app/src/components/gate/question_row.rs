@@ -1,6 +1,7 @@
 //! A practice question with its state and answers, as a row in a `gate` list.
 
 use leptos::prelude::*;
+use model::invisible::spell_out;
 use model::practice::{Answer, AnswerChoice, Question, QuestionStatus};
 
 use crate::components::{Icon, Timestamp};
@@ -62,7 +63,7 @@ fn answer_view(Answer { by, at, choice, reason, evidence, link, taken_over }: An
     view! {
         <p>
             <strong>{choice.title()}</strong> " according to " {by.name} ", " <Timestamp at record=past/> {taken_over.then_some(", before the last merge")} ": "
-            <q>{reason}</q> {shown}
+            <q>{spell_out(&reason)}</q> {shown}
         </p>
     }
     .into_any()

@@ -1,5 +1,6 @@
 //! The field that asks a member or a group to take a look, or invites somebody to.
 
+use api::readers::AddReader;
 use api::sharing::{AskToLook, InviteToLook};
 use leptos::ev::SubmitEvent;
 use leptos::prelude::*;
@@ -45,9 +46,15 @@ pub(super) fn AskForm(panel: Panel) -> impl IntoView {
         typed.set(String::new());
         focus_first("#share .share-field input");
     };
+    let (is_archived, add) = (panel.part(|data| data.archived), Call::<AddReader>::new());
+    panel.refetch_after(move || add.version().get());
     let choose = Callback::new(move |who: String| {
+        // Nobody is asked about an archived design, but people can still be let in.
+        if is_archived.get_untracked() {
+            add.send(&AddReader { team: team.get_value(), number, who });
+            typed.set(String::new());
         // A second call would be dropped, so its words stay in the field.
-        if !requests.ask.pending().get_untracked() {
+        } else if !requests.ask.pending().get_untracked() {
             requests.ask.send(&AskToLook { team: team.get_value(), number, proposal, who });
             sent(Request::Ask);
         }
@@ -64,7 +71,7 @@ pub(super) fn AskForm(panel: Panel) -> impl IntoView {
     view! {
         <form class="share-field" on:submit=submit>
             <ContactField completion typed last=requests.last/>
-            <button class="button">{move || if invites.get() { "Invite" } else { "Ask" }}</button>
+            <button class="button">{move || if invites.get() { "Invite" } else if is_archived.get() { "Add" } else { "Ask" }}</button>
             <ContactList panel completion choose/>
         </form>
         <div class="share-note" role="status">
@@ -72,6 +79,7 @@ pub(super) fn AskForm(panel: Panel) -> impl IntoView {
             {move || completion.found_nothing().then(|| view! { <p>"Nobody else in this team has that name or address."</p> })}
             {move || completion.error().map(|error| view! { <p>{error.to_string()}</p> })}
             {move || outcome(requests)}
+            <CallError of=add.value()/>
         </div>
     }
     .into_any()

@@ -73,7 +73,11 @@ pub fn SharePanel() -> impl IntoView {
 #[component]
 fn LoadedPanel(panel: Panel) -> impl IntoView {
     Effect::new(move || panel.ctx.is_loaded.set(true));
-    let (may_ask, path) = (panel.part(|data| data.role.may(Permission::Discuss) && !data.archived), panel.part(|data| data.link.clone()));
+    let may_ask = panel.part(|data| match data.visibility {
+        Visibility::Restricted if data.archived => data.role.may(Permission::Write),
+        _ => data.role.may(Permission::Discuss) && !data.archived,
+    });
+    let path = panel.part(|data| data.link.clone());
     let link = Signal::derive(move || format!("{}{}", window().location().origin().unwrap_or_default(), path.get()));
     view! {
         <div class="share-people">

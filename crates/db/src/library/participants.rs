@@ -60,13 +60,15 @@ pub async fn find_audience(db: impl PgExecutor<'_>, design: DesignId) -> sqlx::R
 }
 
 /// Finds the people of a design's team, but for `caller`, whose name contains the folded `search` or whose address begins with it.
+/// A machine is found only by its whole address.
 pub async fn search(db: impl PgExecutor<'_>, design: DesignId, caller: AccountId, search: &str, limit: i64) -> sqlx::Result<Vec<Contact>> {
     let query = sqlx::query!(
         r#"
         select accounts.id, accounts.name, accounts.email, readable(designs, accounts.id) as "has_access!"
         from designs
         join members on members.team = designs.team and members.account <> $2
-        join accounts on accounts.id = members.account and accounts.suspended_at is null and accounts.kind = 'person'
+        join accounts on accounts.id = members.account and accounts.suspended_at is null
+            and (accounts.kind = 'person' or fold(accounts.email) = $3)
         where designs.id = $1 and (position($3 in fold(accounts.name)) > 0 or position($3 in fold(accounts.email)) = 1)
         order by $3 in (fold(accounts.email), fold(accounts.name)) desc, position($3 in fold(accounts.name)) = 1 desc,
             position(' ' || $3 in fold(accounts.name)) > 0 desc, lower(accounts.name), accounts.id

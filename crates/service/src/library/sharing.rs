@@ -33,8 +33,8 @@ impl Handle<GetSharing> for Service {
         };
         let mut people = db::participants::list(&self.db, design).await?;
         people.sort_by_key(|one| (one.person.id != Some(caller.account), one.involvement));
-        let groups: Vec<Participant> = readers.into_iter().flatten().filter_map(|reader| as_group(reader, &people)).collect();
-        people.extend(groups);
+        let others: Vec<Participant> = readers.into_iter().flatten().filter_map(|reader| as_unlisted(reader, &people)).collect();
+        people.extend(others);
         let hide_address = |one: Invitee| Invitee { email: one.email.filter(|_| grant.role.may(Permission::Administer)), ..one };
         let with_guests = audience.merged.filter(|_| proposal.is_none()).unwrap_or(subject.proposal);
         let below = if subject.is_main { String::new() } else { format!("/proposals/{}", subject.number) };
@@ -84,10 +84,10 @@ impl Handle<FindContacts> for Service {
     }
 }
 
-/// Returns a reader who is none of these people.
-fn as_group(Reader { id, name }: Reader, people: &[Participant]) -> Option<Participant> {
-    let is_group = name.starts_with('@') && people.iter().all(|one| one.reader != Some(id));
-    is_group.then(|| Participant { person: Person { id: None, name, via: None }, involvement: Involvement::Reader, reader: Some(id) })
+/// Returns a reader who is none of these people: a group, or somebody who is suspended.
+fn as_unlisted(Reader { id, name }: Reader, people: &[Participant]) -> Option<Participant> {
+    let is_unlisted = people.iter().all(|one| one.reader != Some(id));
+    is_unlisted.then(|| Participant { person: Person { id: None, name, via: None }, involvement: Involvement::Reader, reader: Some(id) })
 }
 
 /// Returns the address in `Sam Okafor <sam@example.com>`, as mail programs copy it, and any other text as it is.

@@ -44,9 +44,10 @@ impl Links {
         self.with_secret("mail/stop", &key.to_string())
     }
 
-    /// Returns the page of a design, or of one of its proposals.
+    /// Returns the page of a design, or of one of its proposals. Programs keep the result, so it names a first proposal too.
     pub fn design(&self, team: &str, design: i32, proposal: Option<i32>) -> String {
-        self.page(&proposal_address(&format!("/teams/{team}/designs/{design}"), proposal.unwrap_or(FIRST_PROPOSAL)))
+        let proposal = proposal.map(|number| format!("/proposals/{number}")).unwrap_or_default();
+        self.page(&format!("/teams/{team}/designs/{design}{proposal}"))
     }
 
     /// Returns the absolute URL of a path.

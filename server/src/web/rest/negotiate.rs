@@ -21,7 +21,10 @@ pub async fn markdown(State(service): State<Service>, request: Request, next: Ne
     let Some((secret, (team, design, proposal))) = secret.zip(parse_path(request.uri().path())) else { return Ok(next.run(request).await) };
     let caller = token_caller(&service, &secret).await?;
     let _turn = service.admit_request(caller.account).await?;
-    let is_unmerged = proposal.is_none() && service.call(&caller, GetDesign { team: team.clone(), number: design }).await?.version == 0;
+    // The design's bare address never answers with a text that nobody has approved.
+    let is_view = matches!(request.uri().path().rsplit('/').next(), Some("write" | "read"));
+    let is_unmerged =
+        proposal.is_none() && is_view && service.call(&caller, GetDesign { team: team.clone(), number: design }).await?.version == 0;
     Ok(match proposal.or(is_unmerged.then_some(FIRST_PROPOSAL)) {
         Some(number) => read_live(&service, &caller, team, design, number).await?,
         None => read_accepted(&service, &caller, team, design).await?,

@@ -30,7 +30,7 @@ fn entry(team: &str, design: i32, line: ProposalSummary) -> AnyView {
         <li>
             <div class="line"><StatusBadge status/></div>
             <a href=links::proposal(team, design, number, "")>{spell_out(&title)}</a>
-            {(!why.is_empty()).then(|| view! { <p class="small clamp">{why}</p> })}
+            {(!why.is_empty()).then(|| view! { <p class="small clamp">{spell_out(&why)}</p> })}
             <p class="muted small">{by.name} " · " <Timestamp at=created/></p>
             {state.is_open().then(|| view! { <WatchButton proposal=id/> })}
         </li>

@@ -1,6 +1,7 @@
 //! The notices above a proposal's text.
 
 use leptos::prelude::*;
+use model::invisible::spell_out;
 use model::proposal::{ClosedAs, ProposalPage, ProposalState};
 
 use super::conflict_notice::ConflictNotice;
@@ -14,7 +15,7 @@ const ARCHIVED: &str = "The design is archived and read-only.";
 #[component]
 pub(super) fn Notices() -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
-    let why = Memo::new(move |_| ctx.page.with(|page| page.why.clone()));
+    let why = Memo::new(move |_| ctx.page.with(|page| spell_out(&page.why)));
     view! {
         <div class="notices">
             <NewerRevisionNotice/>

@@ -62,9 +62,7 @@ impl Handle<DescribeProposal> for Service {
         self.authorize_proposal(caller, proposal, Permission::Read).await?;
         let (team, design, number) = db::proposals::find_address(&self.db, proposal).await?.ok_or_else(|| Error::not_found("proposal"))?;
         let page = self.handle(caller, GetProposal { team: team.clone(), design, number }).await?;
-        // The design's own address shows the accepted text once the first proposal is merged.
-        let own = if page.is_design() { String::new() } else { format!("/proposals/{number}") };
-        let url = self.config.links.design(&team, design, None) + &own;
+        let url = self.config.links.design(&team, design, Some(number));
         let invisible = self.list_invisible(proposal, page.title.clone()).await?;
         Ok(ProposalDetails::new(page, team, url, invisible))
     }

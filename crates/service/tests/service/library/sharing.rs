@@ -113,6 +113,23 @@ async fn the_field_finds_members_and_groups_and_tells_an_outsider(db: PgPool) {
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn a_machine_is_found_by_its_address_and_a_suspended_reader_stays_listed(db: PgPool) {
+    let world = World::new(db).await;
+    world.draft_proposal().await;
+    ask(&world, &world.ada, &world.bo.email).await.unwrap();
+    restrict(&world, &world.ada).await;
+    for (change, who) in [("suspended_at = now()", &world.bo), ("kind = 'machine'", &world.cy)] {
+        let statement = sqlx::AssertSqlSafe(format!("update accounts set {change} where id = $1"));
+        sqlx::query(statement).bind(who.account.0).execute(&world.db).await.unwrap();
+    }
+    assert!(sharing(&world, &world.ada).await.unwrap().people.iter().any(|one| one.person.name == "Bo" && one.reader.is_some()));
+    for (like, count) in [("Cy", 0), (world.cy.email.as_str(), 1)] {
+        let contacts = world.service.call(&world.ada, FindContacts { team: SLUG.into(), number: 1, like: like.into() }).await.unwrap();
+        assert_eq!(contacts.found.len(), count, "{like}");
+    }
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
 async fn a_restricted_design_keeps_those_listed_and_only_an_editor_lets_others_in(db: PgPool) {
     let world = World::new(db).await;
     world.approved_proposal().await;

@@ -4,11 +4,11 @@ use api::proposals::HoldProposal;
 use leptos::prelude::*;
 use model::next_step::MainAction;
 use model::proposal::ProposalState;
+use model::role::Permission;
 
 use super::main_button::FinishButton;
 use super::modes::{ModeLink, use_modes};
 use super::text_menu::{TextItems, has_text_menu};
-use super::title::may_rename;
 use crate::components::{Call, CallForm, Icon, ShareItem, Toasts};
 use crate::pages::links;
 use crate::pages::writing::proposal::context::ProposalPageContext;
@@ -62,7 +62,7 @@ pub fn ActionItems() -> impl IntoView {
         <Show when=move || ctx.is_design.get()>
             <button type="button" on:click=move |_| dialogs.details.set(true)><Icon name="info"/>"Details"</button>
         </Show>
-        <Show when=move || ctx.page.with(may_rename)>
+        <Show when=move || ctx.page.with(|page| page.is_design() && page.may(Permission::Write))>
             <button type="button" on:click=move |_| dialogs.renaming.set(true)><Icon name="pencil"/>"Rename"</button>
         </Show>
         <a href=export(false) rel="external" download=""><Icon name="download"/>"Export as Markdown"</a>

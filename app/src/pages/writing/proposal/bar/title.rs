@@ -14,8 +14,8 @@ use crate::pages::writing::proposal::context::ProposalPageContext;
 use crate::pages::writing::proposal::dialogs::Dialogs;
 use crate::pages::writing::proposal::view::PageView;
 
-/// Returns whether the title is edited in the bar. While it follows the first heading, it is typed there.
-pub(super) fn may_rename(page: &ProposalPage) -> bool {
+/// Returns whether the title is edited by a click in the bar. While it follows the first heading, it is typed there.
+fn may_rename(page: &ProposalPage) -> bool {
     page.is_design() && page.may(Permission::Write) && !(page.title_follows && page.can_write())
 }
 
@@ -36,6 +36,12 @@ pub(super) fn PageTitle() -> impl IntoView {
         }
     };
     Effect::watch(move || ctx.margin.paused.track(), move |(), _, _| follow(), false);
+    // A draft from an earlier release starts to follow before its heading is first changed.
+    Effect::new(move || {
+        if ctx.view.get() == PageView::Edit && !page.with_untracked(|page| page.title_follows) {
+            follow();
+        }
+    });
     let on_renamed = Callback::new(move |title: String| {
         page.update(|page| page.design_title = title);
         ctx.refresh();
