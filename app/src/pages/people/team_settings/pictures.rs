@@ -60,7 +60,7 @@ fn row(team: String, StoredPicture { key, size, designs, details }: StoredPictur
     let name = |number: &i32| format!("D-{number}");
     let users: Vec<AnyView> = match &details {
         Some(details) if designs.is_empty() => {
-            vec![muted(if details.is_in_file { "Used by an imported file" } else { "Used by no design that you can read" })]
+            vec![muted(if details.is_in_file { "Used by a template or an imported file" } else { "Used by no design that you can read" })]
         }
         Some(_) => designs.iter().map(|number| view! { <a href=links::design(&team, *number)>{name(number)}</a> }.into_any()).collect(),
         None => designs.iter().map(|number| muted(&name(number))).collect(),

@@ -65,7 +65,8 @@ fn read_only(text: String) -> AnyView {
 #[component]
 fn TemplateForm(team: String, stored: TemplateText, checklists: Vec<ChecklistSummary>) -> impl IntoView {
     let (is_built_in, own_key) = (stored.built_in, Some(stored.key.clone()).filter(|key| !stored.built_in && !key.is_empty()));
-    let (draft, save, team) = (TemplateDraft::new(stored), Call::<SaveTemplate>::new(), StoredValue::new(team));
+    let known = checklists.iter().map(|checklist| checklist.id).collect();
+    let (draft, save, team) = (TemplateDraft::new(stored, known), Call::<SaveTemplate>::new(), StoredValue::new(team));
     let (navigate, toasts) = (use_navigate(), expect_context::<Toasts>());
     let leave = Callback::new(move |message: &'static str| {
         draft.forget();
@@ -91,7 +92,7 @@ fn TemplateForm(team: String, stored: TemplateText, checklists: Vec<ChecklistSum
                 {name}
                 <label class="field"><span class="label">"Checklist"</span><ChecklistSelect checklists chosen=draft.checklist/></label>
             </div>
-            <TextField text=draft.text/>
+            <TextField text=draft.text is_saving=Signal::derive(move || save.pending().get())/>
             <footer class="stack tight">
                 <FormError problem=other_problem/>
                 <div class="line">
@@ -111,12 +112,12 @@ fn TemplateForm(team: String, stored: TemplateText, checklists: Vec<ChecklistSum
 
 /// `app/editor` turns the text area into the editor.
 #[component]
-fn TextField(text: RwSignal<String>) -> impl IntoView {
+fn TextField(text: RwSignal<String>, is_saving: Signal<bool>) -> impl IntoView {
     view! {
         <div class="field">
             <label for="text">"Text"</label>
             <p class="hint">"A design’s title replaces the title here. Type / and choose Prompt for a hint that vanishes when the author writes."</p>
-            <textarea class="input" id="text" data-editor="template" rows="20" prop:value=text on:input=move |event| text.set(event_target_value(&event))></textarea>
+            <textarea class="input" id="text" data-editor="template" rows="20" readonly=move || is_saving.get() prop:value=text on:input=move |event| text.set(event_target_value(&event))></textarea>
         </div>
     }
 }

@@ -20,6 +20,7 @@ pub(super) fn reword_stored(requirement: &mut Requirement) {
         }
         RequirementName::BaseCurrent if why.starts_with("It is based on") => *why = UP_TO_DATE.into(),
         RequirementName::BaseCurrent if why.starts_with("The design has no") => *why = NOTHING_ACCEPTED.into(),
+        RequirementName::PracticesMet if why.starts_with("No questions are asked") => *why = "This design has no checklist.".into(),
         _ => {}
     }
 }

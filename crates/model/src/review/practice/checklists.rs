@@ -120,7 +120,12 @@ impl Checklists {
     pub fn remove(&mut self, id: &str) -> bool {
         let before = self.own.len();
         self.own.retain(|question| question.id != id);
-        self.own.len() < before
+        let was_own = self.own.len() < before;
+        // A moved design can bring the same id again.
+        for selection in self.chosen.values_mut().chain(self.named.iter_mut().map(|own| &mut own.questions)).filter(|_| was_own) {
+            selection.retain(|other| other != id);
+        }
+        was_own
     }
 
     /// Renames one of the team's own checklists, or adds an empty one. Returns false if the team has reached the limit.

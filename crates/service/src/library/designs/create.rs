@@ -41,6 +41,8 @@ struct DesignDraft {
     format: Option<FileFormat>,
     kind: Option<DesignKind>,
     restricted: bool,
+    /// The text of the template that a restricted design starts from.
+    template_text: Option<String>,
     event: Event,
 }
 
@@ -112,16 +114,18 @@ impl Service {
             }
             None => template.as_ref().and_then(|template| template.checklist),
         };
+        let template_text = template.as_ref().filter(|_| restricted).map(|template| template.text.clone());
         let draft = match (markdown, template) {
             (Some(markdown), _) => {
                 let (title, imported) = run_cpu(markdown.len(), move || read_import(&title, &markdown)).await??;
                 let format = (!imported.form.is_plain()).then_some(imported.form);
-                DesignDraft { event: Event::Imported { title: title.clone() }, title, text: imported.text, format, kind, restricted }
+                let event = Event::Imported { title: title.clone() };
+                DesignDraft { title, text: imported.text, format, kind, restricted, template_text, event }
             }
             (None, Some(TemplateText { name, text, .. })) => {
                 let title = text_fields::title(&title)?.to_owned();
                 let (text, title) = run_cpu(text.len(), move || (templates::with_title(&text, &title), title)).await?;
-                DesignDraft { title, text, format: None, kind, restricted, event: Event::Created { template: name } }
+                DesignDraft { title, text, format: None, kind, restricted, template_text, event: Event::Created { template: name } }
             }
             (None, None) => return Err(Error::invalid("markdown", "The body is invalid: missing field `markdown` or `template`.")),
         };
@@ -129,7 +133,7 @@ impl Service {
     }
 
     async fn insert_design(&self, grant: Grant, draft: DesignDraft) -> Result<NewDesignIds> {
-        let DesignDraft { title, text, format, kind, restricted, event } = draft;
+        let DesignDraft { title, text, format, kind, restricted, template_text, event } = draft;
         let (state, text) = run_cpu(text.len(), move || (seed(&text), text)).await?;
         let (state, imported) = (state?, format.map(serde_json::to_value).transpose()?);
         let (design, proposal) = (DesignId(fresh_id()), ProposalId(fresh_id()));
@@ -142,9 +146,9 @@ impl Service {
             // Again under the lock, because a checklist that no design has can be deleted.
             checklist_name(&db::practices::find_by_team(&mut *change.tx, team).await?, kind)?;
         }
-        if restricted && matches!(event, Event::Created { .. }) {
+        if let Some(template_text) = template_text {
             // The pictures of an imported template must not become this design's alone.
-            db::templates::share_pictures(&mut change.tx, team, &text).await?;
+            db::templates::share_pictures(&mut change.tx, team, &template_text).await?;
         }
         let number = db::designs::next_number(&mut change.tx, team).await?;
         let new = db::designs::NewDesign { id: design, team, number, title: &title, owner, imported: imported.as_ref(), kind, at };

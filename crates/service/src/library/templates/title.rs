@@ -24,7 +24,9 @@ pub(crate) fn with_title(text: &str, title: &str) -> String {
 pub(super) fn is_title(first: &SectionText<'_>, others: &[SectionText<'_>]) -> bool {
     let source = heading_source(first.text);
     let is_stand_in = first.heading.is_empty() || PLACEHOLDERS.iter().any(|word| source.to_lowercase().contains(word));
-    is_top(source) && (is_stand_in || first.text.trim() == source.trim() || !others.iter().any(|other| is_top(heading_source(other.text))))
+    let is_bare = |section: &SectionText<'_>| section.text.trim() == heading_source(section.text).trim();
+    let stands_alone = is_bare(first) && !others.first().is_some_and(is_bare);
+    is_top(source) && (is_stand_in || stands_alone || !others.iter().any(|other| is_top(heading_source(other.text))))
 }
 
 /// Returns a section's heading as it is written, with any underline and its line end.

@@ -73,6 +73,7 @@ async fn a_designs_first_heading_is_its_title_whatever_the_template_begins_with(
         ("<!--\n# Not this\n-->\n# KEP-NNNN: Yours\n\nText\n", "Plan", "<!--\n# Not this\n-->\n# Plan\n\nText\n"),
         ("- Date: today\n\n## Summary\n", "Plan", "# Plan\n\n- Date: today\n\n## Summary\n"),
         ("# Summary\n\nOne line.\n\n# Motivation\n", "Plan", "# Plan\n\n# Summary\n\nOne line.\n\n# Motivation\n"),
+        ("# Summary\n\n# Motivation\n", "Plan", "# Plan\n\n# Summary\n\n# Motivation\n"),
         ("# [Name]\n\nBy you.\n\n# Motivation\n", "Plan", "# Plan\n\nBy you.\n\n# Motivation\n"),
         ("Our form\n===\n\n## Why\n", "Plan", "# Plan\n\n## Why\n"),
         ("---\ntitle: Fill in\nstatus: draft\n---\n\n# Form\n", "A: b", "---\ntitle: \"A: b\"\nstatus: draft\n---\n\n# A: b\n"),

@@ -23,7 +23,8 @@ pub(super) struct TemplateDraft {
 }
 
 impl TemplateDraft {
-    pub fn new(stored: TemplateText) -> Self {
+    /// A stored draft loses its checklist if that is no longer among the `checklists`.
+    pub fn new(stored: TemplateText, checklists: Vec<DesignKind>) -> Self {
         let field = format!("template {}", stored.key);
         let draft = Self {
             name: RwSignal::new(stored.name.clone()),
@@ -36,11 +37,11 @@ impl TemplateDraft {
         };
         let restore = move |json: String| {
             // What was typed in the meantime wins, and the page may have been left.
-            if let Ok(kept) = serde_json::from_slice(json.as_bytes())
+            if let Ok(kept) = serde_json::from_slice::<TemplateText>(json.as_bytes())
                 && draft.field.try_get_value().is_some()
                 && !untrack(|| draft.is_changed())
             {
-                draft.replace(kept);
+                draft.replace(TemplateText { checklist: kept.checklist.filter(|one| checklists.contains(one)), ..kept });
             }
         };
         on_stored_draft(field, Box::new(restore));
