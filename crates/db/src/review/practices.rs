@@ -36,9 +36,12 @@ pub async fn update_for_team(db: &mut Writer, team: TeamId, checklists: &Checkli
 
 /// Returns whether any of a team's designs, restricted or not, has this checklist.
 pub async fn is_in_use(db: impl PgExecutor<'_>, team: TeamId, checklist: ChecklistId) -> sqlx::Result<bool> {
-    sqlx::query_scalar!(r#"select exists (select from designs where team = $1 and checklist = $2) as "used!""#, team.0, checklist.0)
-        .fetch_one(db)
-        .await
+    let query = sqlx::query_scalar!(
+        r#"select exists (select from designs where team = $1 and checklist = $2 and moved_to is null) as "used!""#,
+        team.0,
+        checklist.0,
+    );
+    query.fetch_one(db).await
 }
 
 /// Lists a proposal's answers with their question ids, newest first.
