@@ -1,7 +1,8 @@
 /** Pastes cells into an existing table. */
 import { ChangeSet, type EditorState, type TransactionSpec } from "@codemirror/state";
 
-import { editRows, gridAfter } from "../table/actions.ts";
+import { gridAfter } from "../table/actions.ts";
+import { editRows } from "../table/columns.ts";
 import { caretCell, extendRow } from "../table/caret.ts";
 import { type Change, columnAt } from "../table/cells.ts";
 import { type Grid, RULE } from "../table/grid.ts";

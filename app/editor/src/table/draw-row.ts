@@ -22,6 +22,8 @@ export interface RowContext {
   /** The table's `grid-template-columns`. */
   widths: string;
   caret: CellPosition | null;
+  /** Where suggestions begin and end, in order. */
+  suggested: readonly number[];
 }
 
 const hidden = Decoration.replace({ widget: new HiddenWidget() });
@@ -68,7 +70,7 @@ export function drawRow(context: RowContext, number: number, into: Drawing): voi
 }
 
 /** `box` includes the cell's pipes. */
-function drawCell({ state, grid }: RowContext, cell: Cell, box: TextRange, into: Drawing): void {
+function drawCell({ state, grid, suggested }: RowContext, cell: Cell, box: TextRange, into: Drawing): void {
   const { from, to } = shownRange(state, cell);
   // A colleague's caret would vanish inside a hidden range, and after a typed space it is one step into the padding.
   const split = to + 1 < cell.outer.to ? to + 1 : to;
@@ -77,7 +79,12 @@ function drawCell({ state, grid }: RowContext, cell: Cell, box: TextRange, into:
     [to, split],
     [split, box.to],
   ] as const) {
-    if (start < end) into.inner.push(hidden.range(start, end));
+    // So would a suggested row or column.
+    let at = start;
+    for (const stop of [...suggested.filter((each) => start < each && each < end), end]) {
+      if (at < stop) into.inner.push(hidden.range(at, stop));
+      at = stop;
+    }
   }
   for (const sign of signsIn(grid.text(cell), cell.from)) {
     const isPipe = sign.to - sign.from === 2;

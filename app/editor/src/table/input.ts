@@ -2,7 +2,8 @@
 import type { EditorState, Extension, TransactionSpec } from "@codemirror/state";
 import { EditorView } from "@codemirror/view";
 
-import { deleteRow, tableCommand } from "./actions.ts";
+import { tableCommand } from "./actions.ts";
+import { deleteRow } from "./rows.ts";
 import { caretCell, drawnGridAt, enterCell, extendRow } from "./caret.ts";
 import { clamp, columnAt } from "./cells.ts";
 import { cellOfEvent } from "./elements.ts";

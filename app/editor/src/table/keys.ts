@@ -3,7 +3,8 @@ import type { EditorState, StateCommand } from "@codemirror/state";
 import type { KeyBinding } from "@codemirror/view";
 
 import { SHORTCUTS } from "../shortcuts/registry.ts";
-import { deleteRow, insertRow, type TableAction, tableCommand } from "./actions.ts";
+import { type TableAction, tableCommand } from "./actions.ts";
+import { deleteRow, insertRow } from "./rows.ts";
 import { caretCell, drawnGridAt } from "./caret.ts";
 import { type Grid, selectedGrid } from "./grid.ts";
 import { moveRow } from "./moves.ts";

@@ -4,6 +4,7 @@ import { type Extension, Prec, type Range, RangeSet, type Transaction } from "@c
 import { BlockWrapper, Decoration, type DecorationSet, EditorView, ViewPlugin, type ViewUpdate } from "@codemirror/view";
 
 import { hasFocus } from "../preview/focus.ts";
+import { suggestedEdits } from "../preview/marked.ts";
 import { isRtl } from "../preview/scan-direction.ts";
 import { caretCell } from "./caret.ts";
 import { type Drawing, drawRow } from "./draw-row.ts";
@@ -29,6 +30,7 @@ class GridLayout {
   boxes: RangeSet<BlockWrapper> = RangeSet.empty;
   #shapes: Shape[] = [];
   #lastId = 0;
+  #suggested: number[] = [];
 
   constructor(view: EditorView) {
     this.#build(view);
@@ -38,7 +40,12 @@ class GridLayout {
     for (const tr of update.transactions) if (tr.docChanged) this.#follow(tr);
     const { state, startState } = update;
     const isRedrawn = update.docChanged || update.viewportChanged || syntaxTree(state) !== syntaxTree(startState);
-    if (isRedrawn || (this.boxes.size > 0 && (update.selectionSet || hasFocus(state) !== hasFocus(startState)))) this.#build(update.view);
+    if (isRedrawn || (this.boxes.size > 0 && this.#isOutdated(update))) this.#build(update.view);
+  }
+
+  #isOutdated({ state, startState, selectionSet, transactions, view }: ViewUpdate): boolean {
+    if (selectionSet || hasFocus(state) !== hasFocus(startState)) return true;
+    return transactions.some((tr) => tr.effects.length > 0) && suggestedNearWindow(view).join() !== this.#suggested.join();
   }
 
   /** Widths are estimated again only when the columns change or cells are pasted. */
@@ -70,7 +77,9 @@ class GridLayout {
     const { head } = state.selection.main;
     const drawing: Drawing = { cells: [], inner: [], atoms: [] };
     const boxes: Range<BlockWrapper>[] = [];
-    for (const grid of gridsNearWindow(view, this.boxes.size > 0)) {
+    const grids = gridsNearWindow(view, this.boxes.size > 0);
+    this.#suggested = grids.length > 0 ? suggestedNearWindow(view) : [];
+    for (const grid of grids) {
       const { id, widths } = this.#shapeOf(grid);
       const caret = hasFocus(state) && !state.readOnly && grid.from <= head && head <= grid.to ? caretCell(state, grid) : null;
       const [first, last] = [
@@ -78,7 +87,7 @@ class GridLayout {
         state.doc.lineAt(Math.min(grid.to, view.viewport.to)),
       ];
       for (let line = first.number; line <= last.number; line++) {
-        drawRow({ state, grid, widths, caret }, grid.rowAt(state.doc.line(line).from), drawing);
+        drawRow({ state, grid, widths, caret, suggested: this.#suggested }, grid.rowAt(state.doc.line(line).from), drawing);
       }
       const attributes = { class: "cm-grid", role: "table", "data-table": String(id), dir: isRtl(grid.line(0).text) ? "rtl" : "ltr" };
       boxes.push(BlockWrapper.create({ tagName: "div", attributes }).range(first.from, last.to));
@@ -88,6 +97,11 @@ class GridLayout {
     this.atoms = Decoration.set(drawing.atoms, true);
     this.boxes = BlockWrapper.set(boxes);
   }
+}
+
+function suggestedNearWindow({ state, viewport }: EditorView): number[] {
+  const ends = suggestedEdits(state).flatMap(({ from, to }) => [from, to]);
+  return ends.filter((at) => viewport.from <= at && at <= viewport.to).sort((a, b) => a - b);
 }
 
 function gridsNearWindow({ state, viewport }: EditorView, hadGrids: boolean): Grid[] {

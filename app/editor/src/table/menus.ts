@@ -2,7 +2,9 @@
 import type { EditorView } from "@codemirror/view";
 
 import { createEl, createIcon, setAttrs } from "../ui/dom.ts";
-import { alignColumn, deleteColumn, deleteRow, deleteTable, insertColumn, insertRow, type TableAction, tableCommand } from "./actions.ts";
+import { deleteTable, type TableAction, tableCommand } from "./actions.ts";
+import { alignColumn, deleteColumn, insertColumn } from "./columns.ts";
+import { deleteRow, insertRow } from "./rows.ts";
 import { caretCell } from "./caret.ts";
 import { cellElement } from "./elements.ts";
 import type { CellPosition, Grid } from "./grid.ts";

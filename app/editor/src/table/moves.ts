@@ -4,15 +4,15 @@
  */
 import type { ChangeSpec, EditorState } from "@codemirror/state";
 
-import { colleagueCarets } from "../presence/carets.ts";
 import { anchorsOf } from "../preview/marked.ts";
-import { editRows, type TableAction } from "./actions.ts";
+import { otherCarets, type TableAction } from "./actions.ts";
+import { editRows } from "./columns.ts";
 import type { TextRange } from "./cells.ts";
 import { RULE } from "./grid.ts";
 
 /** Returns a test of whether the first of two ranges is the better one to keep. */
 function keeper(state: EditorState): (first: TextRange, second: TextRange) => boolean {
-  const [carets, anchors] = [state.facet(colleagueCarets).flatMap((read) => read()), anchorsOf(state)];
+  const [carets, anchors] = [otherCarets(state), anchorsOf(state)];
   const weights = ({ from, to }: TextRange): number[] => [
     carets.filter((at) => from <= at && at <= to).length,
     anchors.filter((anchor) => anchor.from <= to && anchor.to >= from).length,

@@ -26,7 +26,12 @@ export function repairCell(grid: Grid, range: TextRange, { changes, doc }: Edit)
   const repairs: Change[] = [];
   // Without its outer pipe an empty cell vanishes, and a first cell such as `- 1` begins a list.
   if (column === 0 && !row.isOpened && !/^\p{L}/u.test(text)) repairs.push(insertion(from, "| "));
-  for (const { 0: sign, index } of text.matchAll(/\\.|\||\n/g)) {
+  // A space keeps a typed backslash from escaping the `\|` or `<br>` after it.
+  const end = changes.mapPos(range.to, 1) - from;
+  const isEscaping = /^(\\\||<br)/i.test(text.slice(end)) && /(?<!\\)(\\\\)*\\$/.test(text.slice(0, end));
+  if (isEscaping) repairs.push(insertion(from + end, " "));
+  const spaced = isEscaping ? `${text.slice(0, end - 1)} ${text.slice(end)}` : text;
+  for (const { 0: sign, index } of spaced.matchAll(/\\.|\||\n/g)) {
     if (sign === "|") repairs.push(insertion(from + index, "\\"));
     if (sign === "\n") repairs.push({ from: from + index, to: from + index + 1, insert: "<br>" });
   }

@@ -22,6 +22,9 @@ export const gridStyle = EditorView.theme({
   },
   ".cm-grid > .cm-line.cm-row-rule": { blockSize: "0", paddingBlock: "0", overflow: "hidden" },
   ".cm-row > :not(.cm-cell, .cm-row-marker), .cm-pipe": { display: "none" },
+  // A row that the user suggests deleting is gone from their text, and shows above the next row.
+  ".cm-line.cm-row > .cm-suggest-del": { display: "block", gridArea: "1 / 1 / auto / -1", padding: "6px 12px", borderBlockEnd: LINE },
+  ".cm-row > .cm-suggest-del ~ .cm-cell": { gridRow: "2" },
   ".cm-row-marker": { position: "absolute", insetBlockStart: "6px", insetInlineStart: "0", whiteSpace: "pre" },
   ".cm-cell": {
     minInlineSize: "0",

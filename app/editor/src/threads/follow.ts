@@ -23,6 +23,15 @@ interface Deleted {
 interface Insertion {
   from: number;
   text: string;
+  /** Its position in the text before the edit. */
+  before: number;
+}
+
+/** Returns where a text is inserted, if that happens exactly once. */
+function findOnce(insertions: readonly Insertion[], wanted: string): number | null {
+  const holders = insertions.filter(({ text }) => text.includes(wanted));
+  const index = holders[0]?.text.indexOf(wanted) ?? -1;
+  return holders.length === 1 && index === holders[0]!.text.lastIndexOf(wanted) ? holders[0]!.from + index : null;
 }
 
 /** An edit, with the text before it. */
@@ -43,7 +52,7 @@ export class Edit {
     // An input method replaces all that it has written with each key.
     if (rewritten && replacement?.lines === 1 && replacement.length > 0) return this.#grow(from, to, rewritten);
     const deleted = from < to ? this.#describe(from, to) : rewritten;
-    const found = deleted ? this.#find(deleted, from < to) : null;
+    const found = deleted ? (this.#find(deleted, from < to) ?? this.#findCells(from, to)) : null;
     if (deleted && found !== null) return { from: found, to: found + deleted.quote.length };
     return this.#grow(from, to, deleted ?? { quote: "", lines: "", at: 0 });
   }
@@ -77,20 +86,32 @@ export class Edit {
 
   /** Returns where the edit inserts a deleted passage, if it does so exactly once. */
   #find({ quote, lines, at }: Deleted, isSameEdit: boolean): number | null {
-    const only = (wanted: string): number | null => {
-      if (wanted.length < (isSameEdit ? 1 : MIN_PASTED_LENGTH)) return null;
-      const holders = this.#inserted.filter(({ text }) => text.includes(wanted));
-      const index = holders[0]?.text.indexOf(wanted) ?? -1;
-      return holders.length === 1 && index === holders[0]!.text.lastIndexOf(wanted) ? holders[0]!.from + index : null;
-    };
+    const only = (wanted: string): number | null =>
+      wanted.length < (isSameEdit ? 1 : MIN_PASTED_LENGTH) ? null : findOnce(this.#inserted, wanted);
     const whole = only(lines);
     return whole === null ? only(quote) : whole + at;
+  }
+
+  /** Returns where a passage goes with its table's row or column, whose other cells often hold the same words. */
+  #findCells(from: number, to: number): number | null {
+    const line = this.before.lineAt(from);
+    if (from === to || to > line.to || !line.text.includes("|")) return null;
+    let [start, end] = [from, to];
+    this.changes.iterChangedRanges((fromA, toA) => {
+      if (fromA <= from && to <= toA) [start, end] = [Math.max(fromA, line.from), Math.min(toA, line.to)];
+    });
+    const [, pipe = "", cells = ""] = /^([\s>]*\|)?(.*?)\|?\s*$/.exec(this.before.sliceString(start, end)) ?? [];
+    const offset = from - start - pipe.length;
+    if (offset < 0 || offset + to - from > cells.length) return null;
+    const inRow = this.#inserted.filter(({ before, text }) => text !== "" && line.from <= before && before <= line.to);
+    const found = findOnce(inRow, cells) ?? findOnce(this.#inserted, cells);
+    return found === null ? null : found + offset;
   }
 
   get #inserted(): Insertion[] {
     if (this.#insertions) return this.#insertions;
     const insertions: Insertion[] = [];
-    this.changes.iterChanges((_fromA, _toA, from, _toB, text) => insertions.push({ from, text: text.toString() }));
+    this.changes.iterChanges((before, _toA, from, _toB, text) => insertions.push({ from, text: text.toString(), before }));
     this.#insertions = insertions;
     return insertions;
   }

@@ -1,15 +1,18 @@
 // Keys and menus in a table, in the grid and in Source.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { StateCommand } from "@codemirror/state";
+import { EditorState, type StateCommand } from "@codemirror/state";
 
 import { cellsOverCells, overwriteCells } from "../../src/plugins/paste-cells.ts";
 import { transferRows } from "../../src/plugins/paste-rows.ts";
-import { alignColumn, appendColumn, deleteColumn, deleteRow, insertColumn, insertRow, tableCommand } from "../../src/table/actions.ts";
+import { gridAfter, tableCommand } from "../../src/table/actions.ts";
+import { alignColumn, appendColumn, deleteColumn, insertColumn } from "../../src/table/columns.ts";
+import { deleteRow, insertRow } from "../../src/table/rows.ts";
 import { gridAt, selectedGrid } from "../../src/table/grid.ts";
 import { selectedCells } from "../../src/table/input.ts";
 import { moveColumn, moveRow } from "../../src/table/moves.ts";
 import { NEW_TABLE } from "../../src/table/new-table.ts";
+import { Edit } from "../../src/threads/follow.ts";
 import { marked, run, select, stateOf, type } from "../support/grid.ts";
 
 const HEAD = "| a | b |\n| --- | --- |\n";
@@ -21,7 +24,8 @@ test("a key changes only the characters of its cell", () => {
     ["| 1^ | 2 |", "\\|", "| 1\\|^ | 2 |"],
     ["| `1^` | 2 |", "|", "| `1\\|^` | 2 |"],
     ["|1^|2|", "\\", "|1\\^ |2|"],
-    ["| ^\\| | 2 |", "\\", "| \\^\\\\| | 2 |"],
+    ["| ^\\| | 2 |", "\\", "| \\^ \\| | 2 |"],
+    ["| 1^<br>2 | 3 |", "\\", "| 1\\^ <br>2 | 3 |"],
     ["| 1^ | 2 |", " x", "| 1 x^ | 2 |"],
     ["| 1^ | 2 |", " ⌫⌫⌫⌫⌦⌦", "| ^ | 2 |"],
     ["| 1 | ^2 |", "⌫⌫", "| 1 | ^2 |"],
@@ -56,6 +60,8 @@ test("text beside a table stays out of the table", () => {
     [`${HEAD}| 1 | «2 |\n\nEn»d`, "⌫", `${HEAD}| 1 | ^ |\n\nd`],
     [`T«op\n\n${table}\n\nEn»d`, "x", "Tx^d"],
     [`«${table}»`, "x", "x^"],
+    [`«Top\n\n${table}»`, "⌫", "^"],
+    [`«> | a |\n> | - |\n> | 1 |»`, "x", "x^"],
     [`«${table}\n\nEn»d`, "x", "x^d"],
   ];
   for (const [before, keys, expected] of cases) assert.equal(after(before, keys), expected, before);
@@ -140,6 +146,29 @@ test("no words are ever lost, whatever the table is like", () => {
       }
     }
   }
+});
+
+test("a comment moves with its cell, also where other cells hold the same word", () => {
+  const rows = ["| Yes | Yes | No |", "| Yes | Yes | Yes |", "| Yes | Yes | Later |"];
+  const state = stateOf(`| a | b | c |\n| - | - | - |\n${rows.join("\n").replace("Yes", "^Yes")}`);
+  const grid = selectedGrid(state)!;
+  for (const [action, rowOrder, columnOrder] of [
+    [moveRow(1), [0, 2, 1, 3], [0, 1, 2]],
+    [moveColumn(1), [0, 1, 2, 3], [1, 0, 2]],
+  ] as const) {
+    const changes = state.changes(action(grid, { row: 1, column: 0 }, state)!.changes);
+    for (const [row, column] of [1, 2, 3].flatMap((row) => [0, 1, 2].map((column) => [row, column] as const))) {
+      const { from, to } = new Edit(changes, state.doc).follow(grid.row(row).cells[column]!);
+      const cell = gridAfter(grid, changes).row(rowOrder[row]!).cells[columnOrder[column]!]!;
+      assert.deepEqual([from, to], [cell.from, cell.to], `row ${row}, column ${column}`);
+    }
+  }
+});
+
+test("a read-only table takes no action", () => {
+  const text = `${HEAD}| 1^ | 2 |`;
+  const actions = [insertRow(1), deleteRow, deleteColumn, moveColumn(1)].map((action) => tableCommand(action));
+  assert.equal(marked(run(stateOf(text, "grid", EditorState.readOnly.of(true)), "⇥↵", ...actions)), text);
 });
 
 test("two cells pasted over two cells stay two", () => {

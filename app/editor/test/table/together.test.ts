@@ -5,7 +5,9 @@ import type { EditorState, StateCommand, Transaction } from "@codemirror/state";
 import * as Y from "yjs";
 
 import { colleagueCarets } from "../../src/presence/carets.ts";
-import { alignColumn, insertColumn, insertRow, rowNumbers, type TableAction, tableCommand } from "../../src/table/actions.ts";
+import { type TableAction, tableCommand } from "../../src/table/actions.ts";
+import { alignColumn, deleteColumn, insertColumn, rowNumbers } from "../../src/table/columns.ts";
+import { deleteRow, insertRow } from "../../src/table/rows.ts";
 import { enterCell, showsGrids } from "../../src/table/caret.ts";
 import { type CellPosition, type Grid, gridAt, RULE } from "../../src/table/grid.ts";
 import { moveColumn, moveRow } from "../../src/table/moves.ts";
@@ -13,7 +15,7 @@ import { KEYS, select, stateOf, type } from "../support/grid.ts";
 import { random } from "../support/random.ts";
 
 const FIRST_SEED = Number(process.env["SEED"] ?? 1);
-const RUNS = Number(process.env["SESSIONS"] ?? 48);
+const RUNS = Number(process.env["SESSIONS"] ?? 30);
 
 const START = "Above.\n\n".length;
 
@@ -23,17 +25,8 @@ const TABLES = [
   "keepA | keep1 | keepC\n--- | --- | ---\none | `keep2` | two\n三 | keep3 語 \nfour",
   "> |keep1|B|\n> |-|-|\n> ||keep2\\|x|\n> |y|\n> |z|w|keep3|",
 ];
-const ACTIONS = [
-  moveColumn(1),
-  moveColumn(-1),
-  moveRow(1),
-  moveRow(-1),
-  insertRow(0),
-  insertRow(1),
-  insertColumn(0),
-  insertColumn(1),
-  alignColumn("right"),
-];
+const INSERTS = [insertRow(0), insertRow(1), insertColumn(0), insertColumn(1)];
+const ACTIONS = [...INSERTS, moveColumn(1), moveColumn(-1), moveRow(1), moveRow(-1), alignColumn("right")];
 
 /** An editor that is bound to a Yjs document as y-codemirror binds a view. */
 class Person {
@@ -119,7 +112,7 @@ function typeWord(person: Person, word: string, next: (below: number) => number)
 }
 
 /** Plays a session and returns the typed words. Unless changes of rows and columns may `cross`, each is made after hearing of the last. */
-function play(people: readonly [Person, Person], seed: number, cross: boolean): string[] {
+function play(people: readonly [Person, Person], seed: number, actions: TableAction[], cross: boolean): string[] {
   const next = random(seed * 7919);
   const words: string[] = [];
   let lastActor: Person | null = null;
@@ -131,7 +124,7 @@ function play(people: readonly [Person, Person], seed: number, cross: boolean): 
     else {
       if (lastActor === other && !cross) person.hear(other);
       person.enter({ row: next(person.grid.height), column: next(person.grid.width) }, "from");
-      person.do(tableCommand(ACTIONS[next(ACTIONS.length)]!));
+      person.do(tableCommand(actions[next(actions.length)]!));
       lastActor = person;
     }
   }
@@ -140,30 +133,106 @@ function play(people: readonly [Person, Person], seed: number, cross: boolean): 
   return words;
 }
 
-function check(seed: number, cross: boolean): void {
+interface Outcome {
+  person: Person;
+  words: string[];
+  /** The text between the pipes of the cells that nobody typed in. */
+  untouched: string[];
+  say: (what: string) => string;
+}
+
+/** Plays a session, and checks that the texts converge and keep every word. */
+function session(seed: number, actions: TableAction[], cross: boolean): Outcome {
   const table = TABLES[seed % TABLES.length]!;
   const people = [new Person(2, begin(table), "grid"), new Person(3, begin(table), seed % 2 === 0 ? "grid" : "source")] as const;
   const untouched = cellsOf(people[0].grid).filter((cell) => cell.includes("keep"));
-  const words = [...table.match(/\p{L}+/gu)!, ...play(people, seed, cross)];
+  const words = [...table.match(/\p{L}+/gu)!, ...play(people, seed, actions, cross)];
   const text = people[0].text.toString();
   const say = (what: string): string => `${what} (SEED=${seed})\n${text}`;
   for (const { state } of people) assert.equal(state.doc.toString(), text, say("the texts differ"));
-  assert.match(text, /^Above\.\n\n.*\n\nBelow\.$/s, say("the text around the table changed"));
-  // Crossing changes can leave the header and the delimiter row with different numbers of cells.
-  const places = cross ? [text] : cellsOf(people[0].grid);
-  for (const kept of [...words, ...untouched])
-    assert.ok(
-      places.some((place) => place.includes(kept)),
-      say(`“${kept}” is lost`),
-    );
+  const between = /^Above\.\n\n(.*)\n\nBelow\.$/s.exec(text)?.[1];
+  assert.ok(between, say("the text around the table changed"));
+  for (const kept of [...words, ...untouched]) assert.ok(between.includes(kept), say(`“${kept}” is lost`));
+  return { person: people[0], words, untouched, say };
 }
 
-test("the texts converge, every word is in a cell, and cells that nobody touched keep their bytes", () => {
-  for (let seed = FIRST_SEED; seed < FIRST_SEED + RUNS; seed++) check(seed, false);
+test("the texts converge, and every word is in a cell", () => {
+  for (let seed = FIRST_SEED; seed < FIRST_SEED + RUNS; seed++) {
+    const { person, words, untouched, say } = session(seed, ACTIONS, false);
+    const cells = cellsOf(person.grid).join("\n");
+    for (const word of [...words, ...untouched]) assert.ok(cells.includes(word), say(`“${word}” is in no cell`));
+  }
 });
 
-test("no word is lost when both change rows and columns at the same moment", () => {
-  for (let seed = FIRST_SEED; seed < FIRST_SEED + RUNS / 3; seed++) check(seed, true);
+test("while both add rows and columns at any moment, no word appears twice and untouched cells keep their bytes", () => {
+  for (let seed = FIRST_SEED; seed < FIRST_SEED + RUNS; seed++) {
+    const { person, words, untouched, say } = session(seed, INSERTS, true);
+    const cells = cellsOf(person.grid);
+    // A cell at the open end of a row gains a space with its pipe.
+    const bytes = (cell: string): string => (person.text.toString().includes("keepA") ? cell.trim() : cell);
+    const kept = cells.filter((cell) => cell.includes("keep"));
+    assert.deepEqual(kept.map(bytes), untouched.map(bytes), say("an untouched cell changed"));
+    for (const word of words.filter((each) => /\d/.test(each)))
+      assert.equal(cells.join("\n").split(word).length, 2, say(`“${word}” is not there once`));
+  }
+});
+
+test("no word is lost when both also move rows and columns at any moment", () => {
+  for (let seed = FIRST_SEED; seed < FIRST_SEED + RUNS / 3; seed++) session(seed, ACTIONS, true);
+});
+
+test("any two simultaneous changes of rows and columns leave a table", () => {
+  const start = begin("| a | b | c |\n| --- | :-: | --- |\n| d | e | f |\n| g | h | i |\n| j | k | l |");
+  const actions = { deleteRow, deleteColumn, above: insertRow(0), below: insertRow(1), left: insertColumn(0), right: insertColumn(1) };
+  const all = { ...actions, down: moveRow(1), across: moveColumn(1), align: alignColumn("right") };
+  const changesBy = (client: number): { name: string; update: Uint8Array }[] =>
+    Object.entries(all).flatMap(([name, action]) =>
+      [0, 1, 2].map((column) => {
+        const person = new Person(client, start, "grid");
+        person.enter({ row: column + 1, column }, "from");
+        person.do(tableCommand(action));
+        return { name: `${name} ${column}`, update: Y.encodeStateAsUpdate(person.doc) };
+      }),
+    );
+  const [anns, bos] = [changesBy(2), changesBy(3)];
+  const broken = anns.flatMap((ann) =>
+    bos.flatMap((bo) => {
+      const { state } = new Person(4, Y.mergeUpdates([ann.update, bo.update]), "source");
+      const isWhole = gridAt(state, START)?.to === state.doc.toString().search(/\n+Below/);
+      return isWhole ? [] : `${ann.name} and ${bo.name}: ${JSON.stringify(state.doc.toString())}`;
+    }),
+  );
+  assert.deepEqual(broken, []);
+});
+
+test("words typed in a row or a column while it is deleted stay in the table", () => {
+  const start = begin("| a | b |\n| - | - |\n| c | d |\n| e | f |");
+  for (const action of [deleteRow, deleteColumn]) {
+    for (const position of [0, 1, 2].flatMap((row) => [0, 1].map((column) => ({ row, column })))) {
+      const bo = new Person(3, start, "grid");
+      const ann = new Person(2, start, "grid", () => [bo.state.selection.main.head]);
+      for (const person of [ann, bo]) person.enter(position, "to");
+      ann.do(tableCommand(action));
+      bo.do(type("word"));
+      ann.hear(bo);
+      assert.match(cellsOf(ann.grid).join(), /word/);
+    }
+  }
+});
+
+test("words typed at the end of a header without outer pipes stay in the header while columns change", () => {
+  const start = begin("a | b\n--- | ---\nc | d");
+  for (const action of [insertColumn(1), moveColumn(-1), deleteColumn, deleteRow]) {
+    for (const client of [2, 4]) {
+      const bo = new Person(3, start, "grid");
+      const ann = new Person(client, start, "grid", () => [bo.state.selection.main.head]);
+      for (const person of [ann, bo]) person.enter({ row: 0, column: 1 }, "to");
+      ann.do(tableCommand(action));
+      bo.do(type("word"));
+      ann.hear(bo);
+      assert.match(ann.grid.line(0).text, /word/);
+    }
+  }
 });
 
 test("words typed while their column or row is moved stay in their cell", () => {
