@@ -76,5 +76,7 @@ test('a design leads with its rejection', async ({ team }) => {
   await expect(page.getByText('Rejected: The bank keeps the ledger.', { exact: true })).toBeVisible()
   await expect(page.locator('.bar-status')).toHaveText('Rejected')
   await expect(page.getByRole('article', { name: 'Text' })).toContainText('Ledger')
-  await expect((await openDetails(page)).getByRole('region', { name: 'Decision' })).toContainText(/Rejected.*by Ann.*The bank keeps the ledger\./)
+  await expect((await openDetails(page)).getByRole('region', { name: 'Decision' })).toContainText(
+    /Rejected.*by Ann.*The bank keeps the ledger\./,
+  )
 })

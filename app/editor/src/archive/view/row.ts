@@ -90,5 +90,9 @@ function cellContent(row: Row, name: keyof Fields, { team, plan, isLocked, onCha
   if (name === "number") return `${number ?? fields.number}`;
   if (name === "state") return stateLabel(fields.state);
   if (name !== "title" || number === null) return fields[name];
-  return link("", fields.title || row.file, designUrl(team, number) + ((outcome?.proposal ?? 1) > 1 ? `/proposals/${outcome?.proposal}` : ""));
+  return link(
+    "",
+    fields.title || row.file,
+    designUrl(team, number) + ((outcome?.proposal ?? 1) > 1 ? `/proposals/${outcome?.proposal}` : ""),
+  );
 }

@@ -1,7 +1,7 @@
 //! Every vote on every revision, newest revision first, dissent included.
 
-use std::collections::BTreeMap;
 use model::invisible::spell_out;
+use std::collections::BTreeMap;
 
 use leptos::prelude::*;
 use model::decision::Vote;
