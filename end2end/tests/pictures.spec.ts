@@ -50,7 +50,7 @@ test('pictures are pasted, dropped and chosen', async ({ team }) => {
     await page.keyboard.type('First.\n\nLast.')
     const line = (await editor(page).locator('.cm-line').nth(1).boundingBox())!
     await insertFiles(page, [{ name: 'a.png', width: 90, height: 40 }, { name: 'b.png', width: 80, height: 30 }], { x: line.x + 1, y: line.y + line.height / 2 })
-    await expect.poll(() => savedText(page)).toMatch(/^First\.\n\n!\[a\]\(.*-90x40\.png\)\n\n!\[b\]\(.*-80x30\.png\)\n\n\n?Last\.$/)
+    await expect.poll(() => savedText(page)).toMatch(/^First\.\n\n!\[a\]\(.*-90x40\.png\)\n\n!\[b\]\(.*-80x30\.png\)\n\nLast\.$/)
   })
 
   await test.step('the / menu opens a file chooser for a picture', async () => {

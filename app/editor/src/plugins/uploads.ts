@@ -49,7 +49,7 @@ export function padPicture(state: EditorState, at: number, markdown: string): st
   if (line.text.trim() === "") {
     const roomBelow = line.number < state.doc.lines && state.doc.line(line.number + 1).text.trim() === "";
     const isBelowText = line.length === 0 && line.number > 1 && state.doc.line(line.number - 1).text.trim() !== "";
-    return (isBelowText ? "\n" : "") + markdown + (roomBelow ? "" : "\n\n");
+    return (isBelowText ? "\n" : "") + markdown + (roomBelow ? "" : line.number < state.doc.lines ? "\n" : "\n\n");
   }
   const isBlock = after === "" && /^!\[[^\]]*\]\([^()]*\)$/.test(before);
   const isFirst = before.trim() === "";

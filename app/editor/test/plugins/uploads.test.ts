@@ -45,8 +45,10 @@ test("pictures at one position keep their order, whichever finishes first", () =
     const inLine = order.reduce(arrive, waiting("see |.", ...all));
     assert.equal(inLine.doc.toString(), "see ![a](/p) ![b](/p) ![c](/p).", order.join());
     const apart = order.reduce(arrive, waiting("x\n\n|", ...all));
-    const between = order.reduce(arrive, waiting("x\n\n|\n\ny", ...all));
-    assert.equal(between.doc.toString(), "x\n\n![a](/p)\n\n![b](/p)\n\n![c](/p)\n\ny", order.join());
+    for (const marked of ["x\n\n|\n\ny", "x\n|\ny", "x\n|\n\ny"]) {
+      const between = order.reduce(arrive, waiting(marked, ...all));
+      assert.equal(between.doc.toString(), "x\n\n![a](/p)\n\n![b](/p)\n\n![c](/p)\n\ny", `${marked} ${order.join()}`);
+    }
     assert.equal(apart.doc.toString(), "x\n\n![a](/p)\n\n![b](/p)\n\n![c](/p)\n\n", order.join());
   }
 });
