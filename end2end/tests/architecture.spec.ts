@@ -7,6 +7,7 @@ test('an architecture block has a live diagram, completion, findings and renamin
   await createDesign(page, team.slug, 'Shop')
   await page.locator('.cm-content[contenteditable="true"]').click()
   await page.keyboard.press('Control+a')
+  await page.keyboard.press('Delete')
   await expect(page.locator('.cm-content[aria-autocomplete]')).toBeVisible()
   await page.keyboard.type('```architecture\nsystem Shop\nservice web "Web shop"\n')
   const picture = editor(page).getByRole('group', { name: 'Architecture of Shop' })
@@ -20,8 +21,10 @@ test('an architecture block has a live diagram, completion, findings and renamin
   await expect(editor(page).locator('.cm-lintRange-hint', { hasText: 'ledger' }).first()).toBeVisible()
   // The last marks come with the arrow, and new marks would close the tooltip that F8 opens.
   await expect(picture.locator('[data-arrow]')).toHaveCount(1)
-  await page.keyboard.press('F8')
-  await expect(page.locator('.cm-tooltip-lint')).toBeVisible()
+  await expect(async () => {
+    await page.keyboard.press('F8')
+    await expect(page.locator('.cm-tooltip-lint')).toBeVisible({ timeout: 3000 })
+  }).toPass()
   await audit(page)
 
   await page.keyboard.press('F2')

@@ -35,6 +35,7 @@ test('the shortcut list shows how to leave the editor, and that shortcut works',
   await saved(page)
   await keyboard.tabTo(editor(page))
   await expect(editor(page)).toHaveAccessibleDescription(/press Escape, then Tab/)
+  await expect(editor(page)).toHaveAttribute('aria-autocomplete')
   await keyboard.keys('Control+End')
   await keyboard.type('\n\n- one')
   // In a list, Tab indents the item.

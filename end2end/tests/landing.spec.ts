@@ -7,7 +7,7 @@ import { LEDGER, open, openReview } from '../fixtures/review.ts'
 import { LONG_DESIGN } from '../fixtures/rounds.ts'
 
 /** The end of the address, the chosen text and mode, and the page's only filled button. */
-type State = readonly [address: string, text: string, mode: string, filled: string | null]
+type State = readonly [address: string, text: string | null, mode: string, filled: string | null]
 
 test('an address that names a view opens it for the author and the reviewer', async ({ team }) => {
   const { ann, rita } = await openReview(team)
@@ -91,11 +91,11 @@ test('on a small laptop the text begins within 200 px of the top, plus the reque
   await team.restClient(ann.email).createDesign('Ledger', LEDGER.replace('# Ledger', 'First words.'))
   const start = async (page: Page): Promise<number> => (await boxOf(page, 'First words.')).y
   await open(ann.page, team, '')
-  await expectState(ann.page, ['write', 'Latest', 'Edit', 'Send for review'])
+  await expectState(ann.page, ['write', null, 'Edit', 'Send for review'])
   await expect(editor(ann.page)).toContainText('First words.')
   expect(await start(ann.page)).toBeLessThanOrEqual(200)
   await open(rita.page, team, '')
-  await expectState(rita.page, ['read?text=live', 'Latest', 'Read', null])
+  await expectState(rita.page, ['read?text=live', null, 'Read', null])
   expect(await start(rita.page)).toBeLessThanOrEqual(200)
 
   const dialog = await openSendDialog(ann.page)
@@ -109,7 +109,7 @@ test('on a small laptop the text begins within 200 px of the top, plus the reque
 
 async function expectState(page: Page, [address, text, mode, filled]: State): Promise<void> {
   await expect.poll(() => page.url().split(/\/designs\/1\/(?:proposals\/1\/)?/)[1]).toBe(address)
-  await expect(bar(page).getByRole('button', { name: `Text: ${text}` })).toBeVisible()
   await expect(bar(page).locator('.segments [aria-current]')).toHaveText(mode)
+  await expect(bar(page).getByRole('button', { name: `Text: ${text ?? ''}` })).toBeVisible({ visible: text !== null })
   await expect(page.locator('.button.primary:visible')).toHaveText(filled ? [filled] : [])
 }

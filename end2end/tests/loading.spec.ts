@@ -48,7 +48,7 @@ test('a review submitted while the checks load is shown', async ({ team }) => {
   const { page, address, approve } = await setUpReview(team)
   const told = await openAndListen(page, `/teams/${team.slug}`)
   await beforeResponse(page, '**/rpc/reviews/board', async () => await Promise.all([told('proposal'), approve()]))
-  await page.locator(`main a[href="${address}"]`).first().click()
+  await page.locator(`main a[href="${address.replace('/proposals/1', '')}"]`).first().click()
   await expect((await openChecks(page)).getByRole('region', { name: 'Things left' })).toContainText('Nothing left to do')
 })
 

@@ -26,7 +26,7 @@ pub(super) fn PeopleList(panel: Panel) -> impl IntoView {
             reader.map(|reader| Callback::new(move |()| remove.send(&RemoveReader { team: team.get_value(), number, reader }))),
         )
     };
-    let invitee = move |Invitee { invitation, email }| {
+    let invitation_row = move |Invitee { invitation, email }| {
         let person = Person { id: None, name: email.unwrap_or_else(|| "Somebody new".into()), via: None };
         let remove = Callback::new(move |()| uninvite.send(&RemoveInvitee { team: team.get_value(), number, invitation }));
         row(person, "Invited to the team".into(), (is_editor.get() && is_restricted.get()).then_some(remove))
@@ -35,7 +35,7 @@ pub(super) fn PeopleList(panel: Panel) -> impl IntoView {
         // It can scroll, so the keyboard must reach it.
         <ul class="plain participants" aria-label="People who take part" tabindex="0">
             {move || people.get().into_iter().map(participant).collect_view()}
-            {move || invited.get().into_iter().map(invitee).collect_view()}
+            {move || invited.get().into_iter().map(invitation_row).collect_view()}
         </ul>
         <CallError of=remove.value()/>
         <CallError of=uninvite.value()/>

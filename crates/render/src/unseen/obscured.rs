@@ -29,7 +29,7 @@ pub(super) fn drawings(blocks: &[Block<'_>], targets: &Targets) -> Vec<Piece<'st
                     rows.extend(maths::hidden_part(&tex.displayed).map(|label| row(&tex.span, label, tex.displayed.trim().to_owned())));
                 }
                 Inline::Picture(picture) => {
-                    rows.extend(warning(picture, targets).map(|text| row(&picture.span, "Check this picture", text)))
+                    rows.extend(warning(picture, targets).map(|text| row(&picture.span, "Check this picture", text)));
                 }
                 _ => {}
             }

@@ -87,7 +87,7 @@ impl Handle<FindContacts> for Service {
 /// Returns a reader who is none of these people: a group, or somebody who is suspended.
 fn as_unlisted(Reader { id, name }: Reader, people: &[Participant]) -> Option<Participant> {
     let is_unlisted = people.iter().all(|one| one.reader != Some(id));
-    is_unlisted.then(|| Participant { person: Person { id: None, name, via: None }, involvement: Involvement::Reader, reader: Some(id) })
+    is_unlisted.then_some(Participant { person: Person { id: None, name, via: None }, involvement: Involvement::Reader, reader: Some(id) })
 }
 
 /// Returns the address in `Sam Okafor <sam@example.com>`, as mail programs copy it, and any other text as it is.

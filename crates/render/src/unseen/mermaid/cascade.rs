@@ -91,7 +91,9 @@ pub(super) fn hides_together(source: &str, styles: &[(Target<'_>, Colours)]) -> 
     // A class that is given in a way not understood here can be on any node.
     if source.contains("cssclass") || INLINE_CLASS.find_iter(&source).count() != source.matches(":::").count() {
         let all = Layer::union(classes.values());
-        nodes.values_mut().for_each(|[_, of_classes]| of_classes.add(&all));
+        for [_, of_classes] in nodes.values_mut() {
+            of_classes.add(&all);
+        }
     }
     nodes.values().any(|[own, of_classes]| is_lost([own, of_classes, &default]))
 }
