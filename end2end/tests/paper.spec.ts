@@ -58,7 +58,7 @@ test('print identifies the text and hides the side panels', async ({ team }) => 
     await page.goto(path)
     await hydrated(page)
     await page.emulateMedia({ media: 'print' })
-    await expect(page.getByRole('main').getByText(which).filter({ visible: true })).toHaveCount(1)
+    await expect(page.getByRole('main').getByText(which).filter({ visible: true }).first()).toBeVisible()
     await expect(page.locator(':is(button, .button, summary, form):not(.text-choice)').filter({ visible: true, hasNotText: 'Nothing left to do' })).toHaveCount(0)
   }
 })

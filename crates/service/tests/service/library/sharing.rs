@@ -176,7 +176,7 @@ async fn joins_and_finds_it(db: PgPool, meanwhile: Meanwhile) -> bool {
     match meanwhile {
         Meanwhile::Nothing => {}
         Meanwhile::RestrictedWithoutThem => {
-            service.call(&world.di, SetRestricted { team: team(), number: 1, restricted: true }).await.unwrap()
+            service.call(&world.di, SetRestricted { team: team(), number: 1, restricted: true }).await.unwrap();
         }
         Meanwhile::AskerLostAccess => restrict(&world, &world.ada).await,
         _ => restrict(&world, &world.di).await,
