@@ -20,7 +20,7 @@ test('"Not yet" reopens a point when the review is submitted', async ({ team }) 
   await expect(point).toContainText('Only you see this. It is sent with your review.')
   await open(ann, team, 'read')
   await expect(button(ann, 'Comment on the whole text')).toBeVisible()
-  await expect(ann.locator('.rail-filter')).toHaveCount(0)
+  await expect(ann.locator('.rail-filter')).toContainText('All resolved')
 
   await submitReview(rita, 'Request changes', '')
   await expect(rita.locator('.toast', { hasText: 'You requested changes on revision 1.' })).toBeVisible()
