@@ -43,7 +43,7 @@ export function openEditor(root: HTMLElement, options: EditorOptions, emit: Emit
 export const loadBackgroundSync = () => whenLoaded(() => import("./offline/background-sync.ts"));
 
 /** The editor of a template is loaded through this module for the same reason. */
-export const loadTemplateEditor = () => whenLoaded(() => import("./template/editor.ts"));
+export const loadTemplateEditor = () => whenLoaded(() => import("./template/mount.ts"));
 
 class Editor implements EditorHandle {
   readonly #emit: Emit;

@@ -224,7 +224,8 @@ async fn assert_comes_back(beside: &PgPool, url: &str, file: &Path, facts: &Fact
 #[sqlx::test(migrations = false)]
 async fn every_kept_database_is_opened_backed_up_restored_and_erased_from(db: PgPool) {
     let formats = released_formats().into_iter().filter(|format| kept(&format!("{format:04}.sql.gz")).exists());
-    futures::future::join_all(formats.map(async |format| {
+    // Each format runs a server with its own pool, and the tests share 200 connections.
+    futures::StreamExt::for_each_concurrent(futures::stream::iter(formats), 4, async |format| {
         let folder = tempfile::tempdir().expect("a folder");
         let (url, facts) = load(&db, format, folder.path()).await;
         let titles = list_titles(&url).await;
@@ -235,7 +236,7 @@ async fn every_kept_database_is_opened_backed_up_restored_and_erased_from(db: Pg
         assert_eq!(list_titles(&url).await, titles, "format {format}");
         assert_comes_back(&db, &url, &folder.path().join("after.tar"), &facts).await;
         assert_erases(&url, &facts, format).await;
-    }))
+    })
     .await;
 }
 
