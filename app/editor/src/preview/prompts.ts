@@ -24,9 +24,25 @@ export const isTemplate = Facet.define<true, boolean>({ combine: (given) => give
 /** How far blank lines are followed from the caret to a prompt, in UTF-16 units. */
 const REACH = 50;
 
+/** Where the comments end that the writer has typed or pasted since the editor opened. Such a comment is a note, and must not vanish. */
+const noteEnds = StateField.define<readonly number[]>({
+  create: () => [],
+  update(before, tr): readonly number[] {
+    const ends = before.map((at) => tr.changes.mapPos(at));
+    if (!tr.isUserEvent("input")) return ends;
+    tr.changes.iterChangedRanges((_fromA, _toA, from, to) => {
+      const start = Math.max(0, from - "--".length);
+      for (const { index } of tr.newDoc.sliceString(start, to).matchAll(/-->/g)) ends.push(start + index + "-->".length);
+    });
+    return ends;
+  },
+});
+
 /** A match of Find and a suggestion show the source. */
 function drawnPrompts(state: EditorState, start?: number, end?: number): PlacedComment[] {
-  const prompts = state.facet(isTemplate) ? [] : commentsIn(state, start, end).filter(({ isPrompt }) => isPrompt);
+  const isNote = ({ from, to, isMarked }: PlacedComment): boolean =>
+    !isMarked && (state.field(noteEnds, false) ?? []).some((at) => from < at && at <= to);
+  const prompts = state.facet(isTemplate) ? [] : commentsIn(state, start, end).filter((one) => one.isPrompt && !isNote(one));
   if (prompts.length === 0) return prompts;
   const [head, edits] = [revealedSelection(state)?.main.head ?? -1, suggestedEdits(state)];
   return prompts.filter(({ from, to }) => !(from < head && head < to) && !edits.some((edit) => edit.from < to && edit.to > from));
@@ -162,4 +178,4 @@ const leavePrompt: Command = (view) => {
 const arrows = keymap.of(["ArrowRight", "ArrowDown"].map((key) => ({ key, run: leavePrompt })));
 
 /** The prompts in a design's text. */
-export const prompts: Extension = [drawn, answered, vanish, vanishBeforeComposing, caretAtStart, Prec.highest(arrows)];
+export const prompts: Extension = [noteEnds, drawn, answered, vanish, vanishBeforeComposing, caretAtStart, Prec.highest(arrows)];

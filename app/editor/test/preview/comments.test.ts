@@ -81,6 +81,12 @@ test("a prompt leaves the text with the first key in its place", () => {
   assert.equal(formerPrompt(erase(type(writing("## A\n\n^<!-- Why? -->"), "x"), 6, 7), 6), "Why?");
 });
 
+test("a comment that the writer types in an empty section is no prompt, and stays", () => {
+  const note = "<!-- ask Ben -->\n\nx";
+  for (const keys of [[...note], ["<!-- ask Ben -->", "\n\n", "x"]])
+    assert.equal(keys.reduce(type, writing("## A\n\n^")).doc.toString(), `## A\n\n${note}`);
+});
+
 test("a long comment is folded until the caret enters it, and then stays open", () => {
   const state = writing(`${LONG}\n# A^\n\n- item\n  ${LONG.replaceAll("\n", "\n  ")}\n\n<!--\nshort\n-->\nWords.`);
   assert.equal(hiddenIn(state).length, 2);
