@@ -9,9 +9,10 @@ use super::{Inline, InlineMark, Run};
 use crate::markdown::heading_name;
 use crate::unseen::maths;
 
-/// A command, with its argument if that is a colour, a length or an environment.
+/// A command, with each argument that is a colour, a length or an environment.
 static COMMAND: LazyLock<Regex> = LazyLock::new(|| {
-    let pattern = r"(?x)\\(?: (?:(?:text)?color | hspace\*? | raisebox | end) \s*\{[^}]*\} | begin \s*\{[^}]*\} (?:\s*\{[lcr|:\s]+\})?
+    let pattern = r"(?x)\\(?: (?:(?:text)?color | colorbox | hspace\*? | raisebox | end) \s*\{[^}]*\} | begin \s*\{[^}]*\} (?:\s*\{[lcr|:\s]+\})?
+        | (?:rule (?:\s*\[[^\]]*\])? | fcolorbox) (?:\s*\{[^}]*\}){2}
         | (?:m?kern | [hm]skip) [-+{\s0-9.]+ [a-z]{2} | ([a-zA-Z]+) | . ) | [{}]";
     Regex::new(pattern).expect("the pattern is valid")
 });

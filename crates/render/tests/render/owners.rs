@@ -49,6 +49,9 @@ fn a_heading_is_read_as_its_formulas_and_pictures_are_drawn() {
         r"$\textcolor{red}{\text{Security}}$",
         r"$\sec\hspace{0.1pt}\kern0.1pt\text{ur}\imath\text{ty}$",
         r"$\text{Security}\phantom{\text{ of jobs}}$",
+        r"Secu$\rule[1pt]{0pt}{0pt}$rity",
+        r"$\colorbox{yellow}{Security}$",
+        r"$\fcolorbox{red}{yellow}{Security}$",
         r"$\char83\text{ecurity}$",
     ];
     let pictures = [
