@@ -51,15 +51,15 @@ impl HeadingName {
         let is_word = |word: &&str| word.contains(is_legible) && !is_emoji_code(word);
         let all: Vec<&str> = plain.split_whitespace().collect();
         // Symbols before and after the words are decoration, unless they are all there is.
-        let (words, has_ending): (Vec<&str>, _) = match (all.iter().position(is_word), all.iter().rposition(is_word)) {
+        let (words, has_trailing_symbols): (Vec<&str>, _) = match (all.iter().position(is_word), all.iter().rposition(is_word)) {
             (Some(first), Some(last)) => {
                 (all[first..=last].iter().copied().filter(|word| !is_emoji_code(word)).collect(), last + 1 < all.len())
             }
             _ => (all, false),
         };
         let is_number = |word: &str| word.contains(['.', ')']) && word.chars().all(|sign| sign.is_ascii_digit() || ".()".contains(sign));
-        let unnumbered = words.split_first().filter(|(first, _)| is_number(first)).map(|(_, rest)| spell(rest, has_ending));
-        Self { whole: spell(&words, has_ending), unnumbered, is_reordered: heading.contains(RIGHT_TO_LEFT_OVERRIDE) }
+        let unnumbered = words.split_first().filter(|(first, _)| is_number(first)).map(|(_, rest)| spell(rest, has_trailing_symbols));
+        Self { whole: spell(&words, has_trailing_symbols), unnumbered, is_reordered: heading.contains(RIGHT_TO_LEFT_OVERRIDE) }
     }
 
     /// Returns whether a reader could take this heading for the owned one.
@@ -69,14 +69,14 @@ impl HeadingName {
     }
 }
 
-fn spell(words: &[&str], has_ending: bool) -> Spellings {
+fn spell(words: &[&str], has_trailing_symbols: bool) -> Spellings {
     let words = words.join(" ");
     // Digits stay digits for now, so that a point between them keeps its meaning.
     let unify = |sign: char| if sign.is_ascii_digit() { sign.to_string() } else { skeleton(&sign.to_string()).collect() };
     [words.clone(), words.chars().map(unify).collect()].map(|form| {
         let mut spelling = Spelling::new(&form.to_lowercase());
         // What was cut off as decoration can be the "++" of "C ++".
-        if has_ending {
+        if has_trailing_symbols {
             spelling.signs.remove(&(SignKind::AfterInitial, spelling.letters.len()));
         }
         spelling

@@ -10,6 +10,7 @@ use model::account::Caller;
 use model::design::NewDesignIds;
 use model::ids::{DesignId, ProposalId};
 use model::practice::DesignKind;
+use model::proposal::FIRST_PROPOSAL;
 use model::role::Permission;
 use model::source;
 use model::source::{FileFormat, ImportError, ImportedFile};
@@ -26,9 +27,6 @@ use crate::library::history::Event;
 use crate::library::{readers, templates};
 use crate::review::practices::checklist_name;
 use crate::{Error, Handle, Result, Service};
-
-/// The number of a design's first proposal.
-const FIRST_PROPOSAL: i32 = 1;
 
 /// The seq of a document's first update, which is its whole text.
 pub(crate) const FIRST_SEQ: i64 = 1;
