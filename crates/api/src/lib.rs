@@ -23,7 +23,7 @@ mod writing;
 
 pub use discussion::{debates, suggestions, threads};
 pub use integrations::pull_requests;
-pub use library::{architectures, archives, designs, help, labels, maps, pictures, readers, sharing, templates};
+pub use library::{architectures, archives, designs, help, labels, maps, pictures, readers, search, sharing, templates};
 pub use notifications::{feed, home, inboxes};
 pub use operating::operator;
 pub use operation::Operation;

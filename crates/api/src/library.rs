@@ -8,5 +8,6 @@ pub mod labels;
 pub mod maps;
 pub mod pictures;
 pub mod readers;
+pub mod search;
 pub mod sharing;
 pub mod templates;

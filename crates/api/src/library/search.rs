@@ -1,0 +1,89 @@
+//! Ranked search, and the earlier decisions that resemble a proposal.
+
+use model::design::DesignFilter;
+use model::ids::ProposalId;
+use model::proposal::ClosedAs;
+use model::search::{EarlierDecision, SearchResults};
+use serde::Serialize;
+use time::OffsetDateTime;
+use utoipa::ToSchema;
+use uuid::Uuid;
+
+use crate::rest::Route::Get;
+use crate::rest::{Answer, all, enums};
+
+operations! {
+    /// Ranks a team's designs and comments by the words in `filter.search`, 20 per page. Any word is enough, but a phrase in quotation
+    /// marks is required. Without words, nothing is found.
+    SearchDesigns {
+        team: String,
+        filter: DesignFilter,
+        /// Whether to leave mistyped words as they are.
+        #[serde(default)]
+        exact: bool,
+    } -> SearchResults, rpc: "/rpc/search/designs";
+
+    /// Returns the six best results of up to 50 teams, ranked as one library. Skips a team that the caller cannot read.
+    SearchTeams {
+        /// Their slugs. Of equal results, that of the earlier team comes first.
+        teams: Vec<String>,
+        query: String,
+        /// Whether to leave mistyped words as they are.
+        #[serde(default)]
+        exact: bool,
+    } -> SearchResults, rpc: "/rpc/search/teams";
+
+    /// Lists up to five other decided designs of the team that resemble a proposal's title and the first 300 words of its latest text,
+    /// most alike first. Empty without a good match.
+    #[derive(ToSchema)]
+    ListRelatedDesigns {
+        /// The proposal's id
+        #[schema(value_type = Uuid)]
+        proposal: ProposalId,
+    } -> Vec<EarlierDecision>, rpc: "/rpc/search/related", rest: {
+        route: Get("/proposals/{id}/related"), id: "list_related_designs", tag: "proposals",
+        summary: "List up to five decided designs that resemble a proposal, rejected ones too.",
+        answer: Answer::json::<Self, RelatedList>(200, "The designs, each with its decision"),
+    };
+}
+
+/// The decided designs that resemble a proposal.
+#[derive(Serialize, ToSchema)]
+pub struct RelatedList {
+    /// Most alike first. Empty without a good match.
+    items: Vec<RelatedItem>,
+}
+
+impl From<Vec<EarlierDecision>> for RelatedList {
+    fn from(designs: Vec<EarlierDecision>) -> Self {
+        Self { items: all(designs) }
+    }
+}
+
+/// A decided design that resembles a proposal.
+#[derive(Serialize, ToSchema)]
+pub struct RelatedItem {
+    /// The design's number: 12 for D-12.
+    number: i32,
+    /// The design's title.
+    title: String,
+    #[schema(value_type = enums::DesignStates, inline)]
+    state: &'static str,
+    /// `rejected` or `deferred` if it was closed that way, otherwise null.
+    closed_as: Option<&'static str>,
+    /// Its founding decision, or why it was rejected or deferred. Where none was written, the start of its text.
+    decision: String,
+    /// When it was decided.
+    #[serde(with = "time::serde::rfc3339")]
+    decided: OffsetDateTime,
+    /// The path of its page.
+    link: String,
+    /// How alike the two texts are, from 0 to 1.
+    score: f32,
+}
+
+impl From<EarlierDecision> for RelatedItem {
+    fn from(EarlierDecision { number, title, state, closed_as, decision, at, link, score }: EarlierDecision) -> Self {
+        Self { number, title, state: state.as_str(), closed_as: closed_as.map(ClosedAs::as_str), decision, decided: at, link, score }
+    }
+}
