@@ -4,8 +4,7 @@ source "$(dirname "$0")/lib.sh"
 
 bash make/tools.sh
 node make/site/build.mjs
-# A heavy page is no reason to refuse an operator a binary; `make prove ONLY=released` fails on it.
-node make/site/budget.mjs || true
+node make/site/budget.mjs
 say "building the server"
 # The allocator's page size is fixed when it is built, and some arm64 kernels have pages of 64 KB.
 [ "$(uname -m)" != aarch64 ] || export JEMALLOC_SYS_WITH_LG_PAGE=16

@@ -65,13 +65,14 @@ test('code that the network cut off is loaded when the network is back', async (
   const releaseGrammars = await delayRequests(page, '**/pkg/grammars-*.js')
   const grammarsAsked = page.waitForRequest('**/pkg/grammars-*.js', { timeout: 0 })
   await test.step('a part of the WebAssembly, and a script that the editor’s script imports', async () => {
-    const [part, shared] = [/\.proposal\.bin$/, /\/pkg\/chunk-/]
+    const [part, shared] = [/\.review\.bin$/, /\/pkg\/chunk-/]
     const [reconnectPart, reconnectShared] = [await cutRequests(page, part), await cutRequests(page, shared)]
     await page.getByRole('main').getByRole('link', { name: 'Ledger' }).click()
     await expect(page.getByText('will appear when the connection is back')).toBeVisible()
-    await Promise.all([failure(shared), reconnectPart()])
-    await reconnectShared()
+    await Promise.all([failure(shared), failure(part)])
+    await Promise.all([reconnectPart(), reconnectShared()])
     await expect(editor(page)).toContainText('Words.')
+    await expect(page.locator('.rail')).toBeAttached()
   })
 
   await test.step('a grammar that is under way when the browser goes offline', async () => {

@@ -54,12 +54,12 @@ test('a proposal’s mode keeps the focus when it is chosen', async ({ team }) =
 })
 
 test('a loading indicator shows while a page’s code loads', async ({ team }) => {
-  const { page } = await openAsAnn(team, '')
-  const release = await delayRequests(page, '**/pkg/*.proposal.bin')
-  await page.getByRole('main').getByRole('link', { name: 'Ledger' }).click()
+  const { page } = await openAsAnn(team, '/designs/1')
+  const release = await delayRequests(page, '**/pkg/*.library.bin')
+  await page.getByRole('navigation', { name: 'Breadcrumb' }).getByRole('link').first().click()
   await expect(page.locator('#content')).toHaveAttribute('aria-busy', 'true')
   release()
-  await expect(page.getByRole('heading', { name: 'Ledger', level: 1 })).toBeVisible()
+  await expect(page.getByRole('main').getByRole('link', { name: 'Ledger' })).toBeVisible()
   await expect(page.locator('#content')).toHaveAttribute('aria-busy', 'false')
 })
 

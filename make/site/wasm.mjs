@@ -57,8 +57,6 @@ export function pack (wasm, pkg, mode) {
   const all = files(out).filter((file) => file.endsWith('.wasm'))
   shrink(all, mode)
 
-  // These parts only appear inside the proposal page, whose modules are already loaded.
-  for (const part of ['review', 'architecture', 'history']) needs[part] = needs[part].filter((name) => !needs.proposal.includes(name))
   const bundles = Object.entries(needs).sort()
     .map(([part, modules]) => ({ part, modules, bytes: bundle(modules.map((name) => fs.readFileSync(`${out}/${name}.wasm`))) }))
   const main = fs.readFileSync(`${out}/app_bg.wasm`)

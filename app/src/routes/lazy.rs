@@ -22,14 +22,16 @@ type LocalFuture<T> = Pin<Box<dyn Future<Output = T>>>;
 /// A lazily loaded page. All pages share this type, so that the router is compiled once and not once per page.
 #[derive(Clone, Copy)]
 pub struct LazyPage {
-    part: &'static str,
+    part: Option<&'static str>,
     load: fn() -> LocalFuture<Loaded<AnyView>>,
     preload: fn() -> LocalFuture<()>,
 }
 
 impl ChooseView for LazyPage {
     async fn choose(self) -> AnyView {
-        add_preload_headers(self.part);
+        if let Some(part) = self.part {
+            add_preload_headers(part);
+        }
         let loaded = (self.load)().await;
         mark_hydrated();
         or_error(loaded)
@@ -44,7 +46,7 @@ impl ChooseView for LazyPage {
 macro_rules! parts {
     ($($part:ident { $($name:ident: $load:ident, $preload:ident => $page:path),+ $(,)? })+) => {$($(
         pub const $name: LazyPage = LazyPage {
-            part: stringify!($part),
+            part: Some(stringify!($part)),
             load: || Box::pin($load()),
             // A failure is reported when the page is shown.
             preload: || Box::pin(async { drop($preload().await) }),
@@ -101,11 +103,14 @@ parts! {
     }
 }
 
-/// Declared separately because the accepted text, reading, the architecture and the history have their own chunks.
-pub const DOCUMENT: LazyPage = LazyPage { part: "proposal", load: || Box::pin(proposal()), preload: || Box::pin(preload_document()) };
+/// A design's bar and editor are in the main module: nearly every visit needs them, and one module is smaller than two.
+pub const DOCUMENT: LazyPage = LazyPage {
+    part: None,
+    load: || Box::pin(async { Ok(pages::writing::proposal::route::DocumentRoute().into_any()) }),
+    preload: || Box::pin(preload_document()),
+};
 
 async fn preload_document() {
-    drop(preload_proposal().await);
     // Hydration cannot wait for a chunk, so the chunks of what the server has rendered must be loaded first.
     for chunk in rendered_chunks().unwrap_or_default().split(' ') {
         match chunk {
@@ -122,11 +127,6 @@ async fn preload_document() {
 fn rendered_chunks() -> Option<String> {
     let page = cfg!(target_arch = "wasm32").then(document)?;
     page.query_selector("main[data-chunks]").ok()??.get_attribute("data-chunks")
-}
-
-#[wasm_split(proposal, wasm_split_path = leptos::wasm_split, preload(preload_proposal), fallible)]
-fn proposal() -> Loaded<AnyView> {
-    Ok(pages::writing::proposal::route::DocumentRoute().into_any())
 }
 
 /// On the server, adds preload headers for a chunk.
