@@ -12,6 +12,7 @@ pub mod owners;
 pub mod participants;
 pub mod pictures;
 pub mod policies;
+pub mod ranking;
 pub mod readers;
 pub mod search;
 pub mod sources;

@@ -1,13 +1,15 @@
 //! Latency benchmark for lists, filters and searches in a team of 10,000 designs, and for Home and an inbox with 2,000 entries per list (100 ms at
 //! the 95th percentile each), and for the gate of a proposal with 50 reviewers and 500 threads (20 ms).
 //!
-//! `DATABASE_URL=postgres://… cargo bench -p service --bench designs` creates a temporary database on that server, fills it (about two
+//! `DATABASE_URL=postgres://… cargo bench -p service --bench designs` creates a temporary database on that server, fills it (about five
 //! minutes), measures through the service and drops it. It does not use criterion, because the targets are percentiles, not means.
 
 #[path = "designs/crowded.rs"]
 mod crowded;
 #[path = "designs/fill.rs"]
 mod fill;
+#[path = "designs/ranked.rs"]
+mod ranked;
 
 use std::time::{Duration, Instant};
 
@@ -62,19 +64,13 @@ async fn measure(db: &PgPool) -> bool {
     let began = Instant::now();
     let caller = fill::fill(db).await;
     println!("{} designs and {} comments filled in {:.0?}", fill::DESIGNS, fill::COMMENTS, began.elapsed());
-    let config = || ServiceConfig {
-        links: Links::new("http://127.0.0.1:3000".parse().expect("an address")),
-        mail: None,
-        set_up_code: None,
-        passwords: Passwords::default(),
-        tasks: TaskTracker::default(),
-    };
-    let service = Service::new(db.clone(), Clock::system(), config());
+    let service = new_service(db);
+    ranked::build_index(db, &service).await;
     let mut within_target = true;
     println!("{:<42} {:>9} {:>9} {:>9} {:>6}", "question", "p50", "p95", "max", "lines");
     for (question, filter) in list_queries() {
         // A new service each time, because all rounds together exceed one account's limit on searches.
-        let service = Service::new(db.clone(), Clock::system(), config());
+        let service = new_service(db);
         let list = async || {
             service.call(&caller, ListDesigns { team: fill::SLUG.into(), filter: filter.clone() }).await.expect("an answer").items.len()
         };
@@ -86,7 +82,7 @@ async fn measure(db: &PgPool) -> bool {
     }
     // A new service remembers no gate.
     let first_visit = async || {
-        let service = Service::new(db.clone(), Clock::system(), config());
+        let service = new_service(db);
         service.call(&caller, GetHome { all_teams: false, rows: 0 }).await.expect("an answer").rows.len()
     };
     within_target &= time_query("home: first visit in a minute", LIST_TARGET, first_visit).await;
@@ -100,9 +96,21 @@ async fn measure(db: &PgPool) -> bool {
     within_target &=
         time_query("what every page says waits", LIST_TARGET, async || service.get_me(&caller).await.expect("an answer").waiting as usize)
             .await;
+    within_target &= ranked::measure(db, &caller).await;
     let (author, proposal) = crowded::create(db, &service).await;
     let gate = async || service.call(&author, GetGate { proposal }).await.expect("a gate").requirements.len();
     within_target & time_query("gate, 50 reviewers and 500 threads", GATE_TARGET, gate).await
+}
+
+fn new_service(db: &PgPool) -> Service {
+    let config = ServiceConfig {
+        links: Links::new("http://127.0.0.1:3000".parse().expect("an address")),
+        mail: None,
+        set_up_code: None,
+        passwords: Passwords::default(),
+        tasks: TaskTracker::default(),
+    };
+    Service::new(db.clone(), Clock::system(), config)
 }
 
 /// Runs a query repeatedly, prints its timings and returns whether it met the target.

@@ -1,6 +1,6 @@
 //! Jobs: work that a change queues and that runs after its commit. A job survives a restart and is retried until it succeeds.
 
-use futures::future::{join, join_all};
+use futures::future::{join_all, join3};
 use model::ids::{AccountId, DesignId, ProposalId, TeamId, ThreadId};
 use model::inbox::Reminder;
 use serde::{Deserialize, Serialize};
@@ -31,6 +31,9 @@ const POLL: std::time::Duration = std::time::Duration::from_millis(500);
 
 /// How often edited texts are indexed; finding them reads every document's row.
 const INDEX_POLL: std::time::Duration = std::time::Duration::from_secs(2);
+
+/// The pause between two rounds of indexing while more may be due, which leaves the database to others.
+const BACKLOG_PAUSE: std::time::Duration = std::time::Duration::from_millis(100);
 
 /// How long finished jobs are kept, for troubleshooting.
 pub(super) const RETENTION: Duration = Duration::days(7);
@@ -106,7 +109,15 @@ impl Service {
             }
             self.feed.close();
         };
-        join(join_all(queues), indexer).await;
+        // By itself, because after an upgrade it has minutes of work.
+        let ranking = async {
+            let mut pause = INDEX_POLL;
+            while stop.run_until_cancelled(tokio::time::sleep(pause)).await.is_some() {
+                let done = self.rank_due_designs().await.inspect_err(|error| tracing::warn!(%error, "ranked search is delayed"));
+                pause = if done.is_ok_and(|done| done > 0) { BACKLOG_PAUSE } else { INDEX_POLL };
+            }
+        };
+        join3(join_all(queues), indexer, ranking).await;
     }
 
     /// Runs all jobs that are due, one queue after the other.

@@ -9,6 +9,7 @@ pub(crate) mod history;
 pub(crate) mod labels;
 pub(crate) mod maps;
 pub(crate) mod pictures;
+mod ranking;
 pub(crate) mod readers;
 pub(crate) mod references;
 pub(crate) mod search;

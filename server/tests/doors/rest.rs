@@ -38,6 +38,7 @@ fn main_rows() -> Vec<Row> {
         get("/pictures/{name}", Read, "done", |ids| ids.picture.clone()),
         get("/proposals/{id}/text", Read, "shows written twice", |ids| ids.proposal.clone()),
         get("/proposals/{id}/gate", Read, "shows approved", |ids| ids.proposal.clone()),
+        get("/proposals/{id}/related", Read, "shows items", |ids| ids.proposal.clone()),
         get("/proposals/{id}/conflicts", Read, "shows items", |ids| ids.proposal.clone()),
         post("/proposals/{id}/conflicts/{conflict}/resolve", Write, "invalid text", |ids| {
             (ids.proposal.clone(), json!({ "resolution": "new", "text": "\0" }))
@@ -74,6 +75,11 @@ fn team_rows() -> Vec<Row> {
         of_team("/teams/{slug}/designs/1/history", "shows items"),
         of_team("/teams/{slug}/designs/2/decisions", "shows Kestrel cache"),
         of_team("/teams/{slug}/designs/2/decisions/1", "shows Kestrels may forget."),
+        of_team("/teams/{slug}/designs/2/standing", "shows Kestrels may forget."),
+        post("/teams/{slug}/designs/2/risks/00000000-0000-0000-0000-000000000001/retire", Write, "invalid reason", |ids| {
+            (ids.slug.clone(), json!({ "reason": "" }))
+        }),
+        of_team("/teams/{slug}/designs/2/why", "shows items"),
         of_team("/teams/{slug}/designs/2/follow-ups", "shows items"),
         post("/teams/{slug}/gate", Read, "shows passes", |ids| (ids.slug.clone(), json!({ "texts": { "title": "Fix a typo" } }))),
         post("/teams/{slug}/findings", Read, "shows report", |ids| (ids.slug.clone(), json!({ "markdown": "" }))),
@@ -239,6 +245,7 @@ fn route(path: &str) -> String {
     path.replace("/designs/1", "/designs/{number}")
         .replace("/designs/2", "/designs/{number}")
         .replace("/templates/rfc", "/templates/{template}")
+        .replace("/risks/00000000-0000-0000-0000-000000000001", "/risks/{risk}")
         .replace("/decisions/1", "/decisions/{version}")
 }
 

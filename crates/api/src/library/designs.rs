@@ -11,7 +11,7 @@ use model::proposal::{ProposalState, ProposalSummary, RenderedText};
 use time::Date;
 use utoipa::ToSchema;
 
-use self::answers::{DesignGate, DesignList, ProposalList, ProposalRef};
+use self::answers::{DesignGate, DesignList, DesignListing, ProposalList, ProposalRef};
 use self::record::{DecisionList, DecisionRecord, DesignDetails, FollowUpList, HistoryList};
 use crate::input;
 use crate::rest::Route::{Get, Post};
@@ -22,7 +22,7 @@ pub mod answers;
 pub mod record;
 
 operations! {
-    /// Lists a team's designs, 50 per page: most recently changed first, or best match first when searching.
+    /// Lists a team's designs, 50 per page: most recently changed first, or those that have every word of `filter.search`.
     ListDesigns { team: String, filter: DesignFilter } -> Page<DesignSummary>, rpc: "/rpc/designs/list";
 
     /// Lists the built-in templates.
@@ -297,14 +297,21 @@ operations! {
         answer: Answer::json::<Self, DesignGate>(200, "The result is in `passes`; the other fields explain it"),
     };
 
-    /// [`ListDesigns`], with its filter as a query string.
+    /// [`ListDesigns`] or a ranked search, with the filter as a query string.
     #[derive(ToSchema)]
     QueryDesigns {
         /// The team's slug
         team: String,
-        /// Words to find in titles, texts, decisions and threads. The last word may be a prefix.
+        /// Words that must all be in one title, section, decision or comment. Each may be a prefix.
         #[serde(default)]
         search: String,
+        /// In place of `search`: a question or words to rank the designs by, 20 per page. Any word is enough, but a phrase in quotation
+        /// marks is required.
+        #[serde(default)]
+        query: String,
+        /// Leave mistyped words of `query` as they are.
+        #[serde(default)]
+        exact: bool,
         /// Only designs in this state.
         #[serde(default, deserialize_with = "input::design_state")]
         #[schema(value_type = enums::DesignStates, inline)]
@@ -326,7 +333,7 @@ operations! {
         archived: bool,
         /// The `next` value of the previous page.
         after: Option<String>,
-    } -> Page<DesignSummary>, rest: {
+    } -> DesignListing, rest: {
         route: Get("/teams/{slug}/designs"), id: "list_designs", tag: "designs",
         summary: "List a team's designs, 50 per page.",
         answer: Answer::json::<Self, DesignList>(200, "One page"),

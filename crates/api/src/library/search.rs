@@ -7,7 +7,6 @@ use model::search::{EarlierDecision, SearchResults};
 use serde::Serialize;
 use time::OffsetDateTime;
 use utoipa::ToSchema;
-use uuid::Uuid;
 
 use crate::rest::Route::Get;
 use crate::rest::{Answer, all, enums};
@@ -79,7 +78,7 @@ pub struct RelatedItem {
     /// The path of its page.
     link: String,
     /// How alike the two texts are, from 0 to 1.
-    score: f32,
+    score: f64,
 }
 
 impl From<EarlierDecision> for RelatedItem {

@@ -106,7 +106,7 @@ pub struct SearchResult {
     #[serde(with = "time::serde::rfc3339")]
     pub at: OffsetDateTime,
     /// Higher is better. Comparable only within one search.
-    pub score: f32,
+    pub score: f64,
 }
 
 /// What a comment's row has that a design's row lacks.
@@ -135,5 +135,5 @@ pub struct EarlierDecision {
     /// An in-app link to the design.
     pub link: String,
     /// How alike the two texts are, from 0 to 1.
-    pub score: f32,
+    pub score: f64,
 }

@@ -147,8 +147,13 @@ async fn insert_outcomes(db: &PgPool) {
          where proposals.state = 'in_review' and designs.number % 20 = 1",
         "insert into revisions (proposal, number, title, text, content_hash, sections, state, seq, base, created_by, created_at)
          select id, 1, title, '', '', '[]', '', 0, 0, created_by, now() from proposals where state = 'merged'",
+        // Ranked search reads each design's text from here.
         "insert into versions (design, number, title, text, content_hash, sections, update, state, created_at)
-         select design, 1, title, '', '', '[]', '', '', now() from proposals where state = 'merged'",
+         select id, 1, title, (
+             select string_agg('## ' || heading || repeat(chr(10), 2) || body, repeat(chr(10), 2) order by ordinal)
+             from search_sections where design = designs.id and ordinal > 0
+         ), '', '[]', '', '', now()
+         from designs",
         "insert into decisions (design, version, proposal, revision, why, votes, gate, risks, merged_at)
          select design, 1, id, 1, '', '[]', '[]', '[]', now() - (hashtext(id::text) & 8388607) * interval '1 second'
          from proposals where state = 'merged'",
@@ -180,6 +185,11 @@ async fn insert_comments(db: &PgPool, people: &[Uuid], random: &mut StdRng) {
         join (select id, row_number() over (order by id) - 1 as place from threads) as threads
             on threads.place = made.place % (select count(*) from threads)";
     sqlx::query(insert).bind(people[1]).bind(&bodies).execute(db).await.expect("comments");
+}
+
+/// Returns the start of a new design, which resembles many others a little.
+pub fn draft() -> String {
+    random_text(&mut StdRng::seed_from_u64(13), 3 * WORDS)
 }
 
 /// Returns random words, with common words more frequent.

@@ -1,4 +1,4 @@
-//! Full-text search: finds designs, each with the places that have the words.
+//! The search for every word, which `?search=` promises: finds designs, each with the places that have the words.
 
 use db::search::{RankedDesign, SearchQuery, SearchTier};
 use model::account::Caller;
@@ -12,9 +12,9 @@ use crate::{Result, Service};
 
 mod hit;
 mod indexer;
-mod snippet;
+pub(super) mod snippet;
 mod terms;
-mod words;
+pub(super) mod words;
 
 pub(crate) use terms::SearchTerms;
 
@@ -53,7 +53,7 @@ impl Service {
     }
 
     /// Returns the best designs after the cursor. It reads tiers until it has `wanted` of them.
-    async fn rank_designs(&self, query: &SearchQuery<'_>, after: Option<(f32, Uuid)>, wanted: i64) -> Result<Vec<RankedDesign>> {
+    pub(super) async fn rank_designs(&self, query: &SearchQuery<'_>, after: Option<(f32, Uuid)>, wanted: i64) -> Result<Vec<RankedDesign>> {
         let (mut found, mut seen) = (Vec::new(), Vec::new());
         for tier in SearchTier::ALL {
             let missing = wanted - i64::try_from(found.len()).unwrap_or(wanted);

@@ -10,6 +10,7 @@ mod map;
 mod moves;
 mod owned_sections;
 mod owners;
+mod ranking;
 mod references;
 mod removed_pictures;
 pub mod search;

@@ -46,6 +46,12 @@ fn proposal(ids: &FixtureIds) -> Body {
 fn designs_read() -> Vec<Row> {
     vec![
         function("designs/list", Read, "shows Kestrel ledger", |ids| Body::Json(json!({ "team": ids.slug, "filter": {} }))),
+        function("search/designs", Read, "shows Kestrel ledger", |ids| {
+            Body::Json(json!({ "team": ids.slug, "filter": { "search": "ledger" } }))
+        }),
+        // It skips the teams that the caller cannot read.
+        function("search/teams", Account, "done", |ids| Body::Json(json!({ "teams": [ids.slug], "query": "ledger" }))),
+        function("search/related", Read, "done", proposal),
         // The same for everyone, with no private data.
         function("designs/templates", Account, "done", empty_form),
         function("designs/cards", Read, "shows Kestrel ledger", |ids| Body::Json(json!({ "team": ids.slug, "numbers": [1] }))),
@@ -56,6 +62,10 @@ fn designs_read() -> Vec<Row> {
         function("designs/history", Read, "shows ada", ledger),
         function("designs/read", Read, "shows It forgets.", cache),
         function("designs/decisions", Read, "shows ada", cache),
+        function("designs/standing", Read, "shows Kestrels may forget.", cache),
+        function("designs/retire_risk", Write, "invalid reason", |ids| {
+            form(&[("team", &ids.slug), ("number", "2"), ("risk", &ids.unknown), ("reason", "")])
+        }),
         function("designs/leading_decision", Read, "shows Kestrels may forget.", cache),
         function("designs/decision", Read, "shows It forgets.", |ids| form(&[("team", &ids.slug), ("number", "2"), ("version", "1")])),
         function("maps/get", Read, "done", |ids| form(&[("team", &ids.slug), ("component", "")])),
@@ -288,6 +298,12 @@ fn debates() -> Vec<Row> {
         function("debates/changes", Read, "done", accepted),
         function("debates/get", Read, "conflict not-merged", |ids| {
             form(&[("team", &ids.slug), ("number", "2"), ("version", "1"), ("thread", &ids.thread)])
+        }),
+        function("why/list", Read, "done", |ids| {
+            Body::Json(json!({ "text": { "proposed": { "proposal": ids.proposal, "side": "live" } } }))
+        }),
+        function("why/get", Read, "conflict not-merged", |ids| {
+            Body::Json(json!({ "text": { "accepted": { "team": ids.slug, "number": 2, "version": 1 } }, "id": ids.thread }))
         }),
         function("debates/ask", Discuss, "conflict not-accepted-yet", |ids| {
             form(&[("team", &ids.slug), ("number", "1"), ("version", "1"), ("from", "2"), ("to", "5"), ("body", "Why?")])

@@ -5,14 +5,22 @@ use model::ids::ProposalId;
 use model::lifecycle::{Clearance, PendingProposal};
 use model::page::Page;
 use model::proposal::{ClosedAs, ProposalSummary};
-use model::search::SearchHit;
-use serde::Serialize;
+use model::search::{Correction, SearchHit, SearchResult, SearchResults};
+use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 use utoipa::ToSchema;
 use uuid::Uuid;
 
-use crate::rest::enums;
+use crate::rest::{all, enums};
 use crate::reviews::answers::GateState;
+
+/// What listing a team's designs in REST comes to.
+#[derive(Clone, Serialize, Deserialize)]
+pub enum DesignListing {
+    Listed(Page<DesignSummary>),
+    /// One row for each design.
+    Ranked(SearchResults),
+}
 
 /// One page of designs.
 #[derive(Serialize, ToSchema)]
@@ -21,15 +29,46 @@ pub struct DesignList {
     items: Vec<DesignItem>,
     /// Pass it as `after` to get the next page. Null on the last page.
     next: Option<String>,
+    /// With `query`: the number of designs on all pages.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    total: Option<u32>,
+    /// With `query`: the words that were replaced, because nothing that you can read has them.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    corrections: Option<Vec<CorrectedWord>>,
 }
 
-impl From<Page<DesignSummary>> for DesignList {
-    fn from(page: Page<DesignSummary>) -> Self {
-        let items = page.items.into_iter().map(|summary| DesignItem {
+impl From<DesignListing> for DesignList {
+    fn from(listing: DesignListing) -> Self {
+        match listing {
+            DesignListing::Listed(Page { items, next }) => Self { items: all(items), next, total: None, corrections: None },
+            DesignListing::Ranked(SearchResults { items, total, corrections, next, .. }) => {
+                let item =
+                    |SearchResult { design, decision, missing, .. }| DesignItem { decision, missing: Some(missing), ..design.into() };
+                let correction = |Correction { typed, used }| CorrectedWord { typed, used };
+                let corrections = Some(corrections.into_iter().map(correction).collect());
+                Self { items: items.into_iter().map(item).collect(), next, total: Some(total), corrections }
+            }
+        }
+    }
+}
+
+/// A mistyped word of a query.
+#[derive(Serialize, ToSchema)]
+pub struct CorrectedWord {
+    /// The word as it was typed.
+    typed: String,
+    /// The word that was searched for in its place.
+    used: String,
+}
+
+impl From<DesignSummary> for DesignItem {
+    fn from(summary: DesignSummary) -> Self {
+        Self {
             number: summary.number,
             title: summary.title,
             state: summary.state.as_str(),
             closed_as: summary.closed_as.map(ClosedAs::as_str),
+            closed: summary.state == model::design::DesignState::Proposed && summary.proposal.is_none(),
             owner: summary.owner.name,
             open_threads: summary.open_threads,
             labels: summary.labels,
@@ -37,8 +76,9 @@ impl From<Page<DesignSummary>> for DesignList {
             overdue: summary.overdue,
             changed: summary.changed,
             hits: summary.hits.into_iter().map(DesignHit::from).collect(),
-        });
-        Self { items: items.collect(), next: page.next }
+            decision: None,
+            missing: None,
+        }
     }
 }
 
@@ -53,6 +93,8 @@ pub struct DesignItem {
     state: &'static str,
     /// `rejected` or `deferred` if nothing is accepted or open and a proposal was closed that way, otherwise null.
     closed_as: Option<&'static str>,
+    /// Whether it is still `proposed` but has no open proposal, as after a rejection.
+    closed: bool,
     /// The owner's name.
     owner: String,
     /// The number of open threads.
@@ -68,6 +110,12 @@ pub struct DesignItem {
     changed: OffsetDateTime,
     /// When searching, the places that have the words: its title or else its text, a decision, and a thread. Otherwise empty.
     hits: Vec<DesignHit>,
+    /// With `query`: its founding decision, or why it was rejected or deferred, if somebody wrote that.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    decision: Option<String>,
+    /// With `query`: the words that it lacks.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    missing: Option<Vec<String>>,
 }
 
 /// A place in a design that has the words of a search.

@@ -1,5 +1,6 @@
 //! Lists or searches a team's designs.
 
+use api::designs::answers::DesignListing;
 use api::designs::{ListDesigns, QueryDesigns};
 use async_trait::async_trait;
 use model::account::Caller;
@@ -12,16 +13,22 @@ use uuid::Uuid;
 use crate::input::keyset;
 use crate::library::search::SearchTerms;
 use crate::people::account_limits::Cost;
-use crate::{Handle, Result, Service};
+use crate::{Error, Handle, Result, Service};
 
 const PAGE_SIZE: i64 = 50;
 
 #[async_trait]
 impl Handle<QueryDesigns> for Service {
-    async fn handle(&self, caller: &Caller, query: QueryDesigns) -> Result<Page<DesignSummary>> {
-        let QueryDesigns { team, search, state, proposal, label, mine, overdue, archived, after } = query;
+    async fn handle(&self, caller: &Caller, query: QueryDesigns) -> Result<DesignListing> {
+        let QueryDesigns { team, search, query, exact, state, proposal, label, mine, overdue, archived, after } = query;
         let filter = DesignFilter { search, state, proposal, label, mine, overdue, archived, after };
-        self.list_designs(caller, &team, &filter).await
+        if query.trim().is_empty() {
+            return self.list_designs(caller, &team, &filter).await.map(DesignListing::Listed);
+        }
+        if !filter.search.trim().is_empty() {
+            return Err(Error::invalid("query", "Use “query” or “search”, not both."));
+        }
+        self.search_team(caller, team, &DesignFilter { search: query, ..filter }, exact, true).await.map(DesignListing::Ranked)
     }
 }
 

@@ -9,11 +9,13 @@ use super::{SearchTerms, words};
 
 /// Characters shown before the first match. Letters of scripts without spaces count more, because most are wider.
 const CHARS_BEFORE: usize = 60;
+/// The same in a row of ranked results, which has one line.
+const CHARS_BEFORE_IN_ROW: usize = 36;
 /// Characters shown in total.
 const MAX_CHARS: usize = 220;
 
 /// The first match in a text, with its context.
-pub(super) struct Excerpt<'a> {
+pub(crate) struct Excerpt<'a> {
     body: &'a str,
     shown: Range<usize>,
     /// In order, apart from each other, and within `shown`.
@@ -25,9 +27,22 @@ impl<'a> Excerpt<'a> {
         let mut marks = words::split(body)
             .flat_map(|word| terms.find_in(&body[word.clone()]).into_iter().map(move |mark| word.start + mark.start..word.start + mark.end))
             .peekable();
-        let shown = window(body, marks.peek().map_or(0, |mark| mark.start));
+        let shown = window(body, marks.peek().map_or(0, |mark| mark.start), CHARS_BEFORE);
         let marks = marks.take_while(|mark| mark.end <= shown.end).collect();
         Self { body, shown, marks }
+    }
+
+    /// Shows what is around an offset. The marks must be in order and apart from each other.
+    pub fn near(body: &'a str, marks: Vec<Range<usize>>, offset: usize) -> Self {
+        // Cutting off the first few words would save nothing.
+        let shown = window(body, offset, if offset <= CHARS_BEFORE { CHARS_BEFORE } else { CHARS_BEFORE_IN_ROW });
+        let marks =
+            marks.into_iter().map(|mark| mark.start.max(shown.start)..mark.end.min(shown.end)).filter(|mark| !mark.is_empty()).collect();
+        Self { body, shown, marks }
+    }
+
+    pub fn whole(body: &'a str, marks: Vec<Range<usize>>) -> Self {
+        Self { body, shown: 0..body.len(), marks }
     }
 
     pub fn marked(&self) -> impl Iterator<Item = &'a str> {
@@ -64,11 +79,11 @@ impl<'a> Excerpt<'a> {
 }
 
 /// Returns the range to show around an offset. It starts at a word boundary if there are spaces.
-fn window(text: &str, offset: usize) -> Range<usize> {
+fn window(text: &str, offset: usize, chars_before: usize) -> Range<usize> {
     let mut width = 0;
     let before = text[..offset].char_indices().rev().take_while(|&(_, char)| {
         width += if words::is_unspaced(char) { 3 } else { 1 };
-        width <= CHARS_BEFORE
+        width <= chars_before
     });
     let back = before.last().map_or(0, |(at, _)| at);
     let start = if back == 0 { 0 } else { text[back..offset].find(char::is_whitespace).map_or(back, |space| back + space + 1).min(offset) };

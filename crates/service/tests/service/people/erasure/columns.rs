@@ -63,6 +63,7 @@ const LISTED: &str = "
     overrides: reason
     proposals: close_reason title why
     pull_requests: name title url
+    retired_risks: reason
     reviews: dismiss_reason summary
     revisions: note text
     search_sections: body heading
@@ -89,7 +90,10 @@ const COPIES: &str = "
     review_requests: components
     revisions: architecture_errors pictures sections state title
     search_passages: heading
+    search_postings: stem
+    search_remarks: stems
     search_sections: words
+    search_texts: opening stems texts
     snapshots: state
     sources: pictures text
     suggested_edits: original original_after original_before surroundings surroundings

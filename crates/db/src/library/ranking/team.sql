@@ -1,0 +1,30 @@
+-- The designs of team $1 as account $2 sees them through a list's filter. One statement, so that all lists are of the same moment.
+select listed.count as "count!", coalesce(listed.hidden, '{}') as "hidden!", coalesce(listed.unwanted, '{}') as "unwanted!",
+    coalesce(indexed.numbers, '{}') as "indexed!", coalesce(indexed.lengths, '{}') as "lengths!", coalesce(indexed.norms, '{}') as "norms!",
+    array(
+        select design
+        from (select distinct design from search_queue offset 0) as queued
+        where exists (select from designs where id = queued.design and team = $1 and readable(designs, $2) offset 0)
+        limit $10
+    ) as "queued!"
+from (
+    select count(*), array_agg(number) filter (where not readable(designs, $2)) as hidden,
+        array_agg(number) filter (where (
+            (archived_at is not null) = $3
+            and ($4::text is null or state = $4)
+            and (not $5 or owner = $2)
+            and (not $6 or review_by < (select ($7::timestamptz at time zone time_zone)::date from teams where id = $1))
+            and ($8::text is null or $8 = any(labels))
+            and ($9::text is null or id in (
+                select design
+                from (
+                    select distinct on (design) design, state from proposals where state in ('draft', 'in_review') order by design, number desc
+                ) as newest
+                where state = $9
+            ))
+        ) is not true) as unwanted
+    from designs
+    where team = $1
+) as listed, (
+    select array_agg(number) as numbers, array_agg(length) as lengths, array_agg(norm) as norms from search_texts where team = $1
+) as indexed

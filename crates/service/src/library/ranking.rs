@@ -1,0 +1,129 @@
+//! Ranked search, and the earlier decisions that resemble a proposal. `docs/internals.md` describes the method.
+
+use api::search::{SearchDesigns, SearchTeams};
+use async_trait::async_trait;
+use model::account::Caller;
+use model::design::DesignFilter;
+use model::error::AppError;
+use model::ids::TeamId;
+use model::role::Permission;
+use model::search::SearchResults;
+
+use self::matches::Key;
+use self::page::Ranking;
+use self::query::Query;
+use crate::input::keyset;
+use crate::people::account_limits::Cost;
+use crate::{Error, Handle, Result, Service};
+
+mod corrections;
+mod english;
+mod entry;
+mod indexer;
+mod marks;
+mod matches;
+mod page;
+mod query;
+mod reading;
+mod related;
+mod row;
+mod score;
+mod shelf;
+mod tokens;
+
+/// Each row's whole text is read for its passage, so a page is shorter than a list's.
+const PAGE_SIZE: usize = 20;
+
+/// As many as the palette shows.
+const PALETTE_SIZE: usize = 6;
+
+/// Each team costs a few queries.
+const MAX_TEAMS: usize = 50;
+
+/// Nobody reads further, and a later page of a phrase reads all texts before it.
+const MAX_RESULTS: usize = 1_000;
+
+/// What to search, and how to present it.
+struct Search<'a> {
+    /// Each with its slug.
+    teams: Vec<(TeamId, String)>,
+    filter: &'a DesignFilter,
+    is_exact: bool,
+    is_by_design: bool,
+    page_size: usize,
+}
+
+#[async_trait]
+impl Handle<SearchDesigns> for Service {
+    async fn handle(&self, caller: &Caller, SearchDesigns { team, filter, exact }: SearchDesigns) -> Result<SearchResults> {
+        self.search_team(caller, team, &filter, exact, false).await
+    }
+}
+
+#[async_trait]
+impl Handle<SearchTeams> for Service {
+    async fn handle(&self, caller: &Caller, SearchTeams { teams: slugs, query, exact }: SearchTeams) -> Result<SearchResults> {
+        let mut teams: Vec<(TeamId, String)> = Vec::new();
+        for slug in slugs.into_iter().take(MAX_TEAMS) {
+            match self.authorize_team(caller, &slug, Permission::Read).await {
+                Ok(grant) if teams.iter().all(|(team, _)| *team != grant.team) => teams.push((grant.team, slug)),
+                Ok(_) | Err(Error(AppError::NotFound(_))) => {}
+                Err(error) => return Err(error),
+            }
+        }
+        let filter = &DesignFilter { search: query, ..DesignFilter::default() };
+        let results = self.search(caller, Search { teams, filter, is_exact: exact, is_by_design: false, page_size: PALETTE_SIZE }).await?;
+        Ok(SearchResults { next: None, ..results })
+    }
+}
+
+impl Service {
+    /// With `is_by_design`, a design and its comments share one row.
+    pub(crate) async fn search_team(
+        &self,
+        caller: &Caller,
+        slug: String,
+        filter: &DesignFilter,
+        is_exact: bool,
+        is_by_design: bool,
+    ) -> Result<SearchResults> {
+        let teams = vec![(self.authorize_team(caller, &slug, Permission::Read).await?.team, slug)];
+        self.search(caller, Search { teams, filter, is_exact, is_by_design, page_size: PAGE_SIZE }).await
+    }
+
+    async fn search(&self, caller: &Caller, search: Search<'_>) -> Result<SearchResults> {
+        let Search { teams, filter, is_exact, is_by_design, page_size } = search;
+        let skipped = filter.after.as_deref().map(keyset::parse_number).transpose()?;
+        let start = usize::try_from(skipped.unwrap_or_default()).unwrap_or_default().min(MAX_RESULTS);
+        let end = (start + page_size).min(MAX_RESULTS);
+        let (mut typed, mut query) = (filter.search.clone(), Query::parse(&filter.search));
+        if query.words.is_empty() {
+            return Ok(SearchResults::default());
+        }
+        self.charge(caller, Cost::Search)?;
+        let (mut shelves, mut named, mut corrections) = (Vec::new(), Vec::new(), Vec::new());
+        for (place, (team, slug)) in teams.into_iter().enumerate() {
+            let (shelf, number) =
+                (self.load_shelf(caller, team, &slug, filter).await?, self.find_design_by_name(caller, team, &typed).await?);
+            let number = number.filter(|number| shelf.designs.get(number).is_some_and(|design| design.is_wanted));
+            named.extend(number.map(|number| Key { shelf: place, number, remark: 0 }));
+            shelves.push(shelf);
+        }
+        let mut matches = self.look_up(&shelves, &mut query).await?;
+        // A word that the index lacks while it is being built may well be right.
+        if !is_exact && shelves.iter().all(|shelf| shelf.is_complete) {
+            (typed, corrections) = self.correct(&shelves, &filter.search, &query, &matches).await?;
+        }
+        if !corrections.is_empty() {
+            query = Query::parse(&typed);
+            matches = self.look_up(&shelves, &mut query).await?;
+        }
+        let (candidates, weights) = score::rank(&shelves, &query, &matches);
+        let mut ranking = Ranking { shelves, typed, query, weights, candidates, named, is_by_design };
+        let readings = self.confirm_phrases(&mut ranking, end).await?;
+        let rows = ranking.rows();
+        let items = self.load_rows(&ranking, &rows[start.min(rows.len())..end.min(rows.len())], readings).await?;
+        let (teams, next) = (ranking.totals(&rows), (end < rows.len().min(MAX_RESULTS)).then(|| end.to_string()));
+        Ok(SearchResults { items, total: teams.iter().map(|team| team.total).sum(), teams, corrections, next })
+    }
+}

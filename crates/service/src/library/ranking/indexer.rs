@@ -1,0 +1,84 @@
+//! Keeps the index up to date. It reads a draft from its log and locks no document, so no key press waits for it.
+
+use db::ranking::{Claim, DesignSource, TextPlace};
+use model::erasure::FORMER_MEMBER;
+use model::ids::DesignId;
+use model::proposal::FIRST_PROPOSAL;
+use rooms::log::{self, LogError};
+use sqlx::PgConnection;
+
+use super::entry;
+use crate::blocking::run_cpu;
+use crate::{Result, Service};
+
+/// Designs per round: about a second of work, so that neither shutdown nor a new edit waits for a backlog.
+const BATCH_SIZE: i64 = 25;
+
+/// Each of a design's proposals is read again whenever one of them changes.
+const MAX_PROPOSALS: i64 = 20;
+
+impl Service {
+    /// Indexes some of the designs that have changed or never were indexed, and returns how many.
+    pub async fn rank_due_designs(&self) -> Result<usize> {
+        Ok(self.rank_each(db::ranking::list_due(&self.db, BATCH_SIZE).await?).await)
+    }
+
+    /// A design that fails stays due, and holds up no other.
+    pub(super) async fn rank_each(&self, designs: Vec<DesignId>) -> usize {
+        let mut done = 0;
+        for design in designs {
+            match self.rank_design(design).await {
+                Ok(()) => done += 1,
+                Err(error) => tracing::warn!(%design, %error, "a design is not indexed yet"),
+            }
+        }
+        done
+    }
+
+    async fn rank_design(&self, design: DesignId) -> Result<()> {
+        let mut change = self.change_without_role().await?;
+        if db::ranking::find_design(&mut *change.tx, design).await?.is_none() {
+            return Ok(());
+        }
+        let claim = db::ranking::claim(&mut change.tx, design).await?;
+        // Read again, because only what is read after the claim is sure to be as new as the claim.
+        let source = db::ranking::find_design(&mut *change.tx, design).await?;
+        let Some(source) = source.filter(|_| claim != Claim::Nothing) else { return Ok(()) };
+        if claim == Claim::Everything {
+            let (title, texts) = (source.title.clone(), read_texts(&mut change.tx, &source).await?);
+            let entry = run_cpu(texts.iter().map(|(_, text)| text.len()).sum(), move || entry::of_design(&title, &texts)).await?;
+            db::ranking::upsert_design(&mut change.tx, &source, &entry).await?;
+        }
+        db::ranking::delete_changed_remarks(&mut change.tx, design).await?;
+        let remarks = db::ranking::list_new_remarks(&mut *change.tx, design).await?;
+        let length = remarks.iter().map(|remark| remark.body.len()).sum();
+        let count = move || remarks.into_iter().map(|remark| (entry::of_remark(&remark.body, &remark.quote), remark)).collect::<Vec<_>>();
+        for (terms, remark) in run_cpu(length, count).await? {
+            db::ranking::insert_remark(&mut change.tx, &source, &remark, &terms).await?;
+        }
+        change.commit().await
+    }
+}
+
+/// Returns a design's accepted text, its proposals' texts and its decisions, as Markdown.
+async fn read_texts(db: &mut PgConnection, design: &DesignSource) -> Result<Vec<(TextPlace, String)>> {
+    let accepted = db::versions::find_latest(&mut *db, design.id).await?;
+    let mut texts: Vec<_> = accepted.map(|version| (TextPlace::Accepted, version.text)).into_iter().collect();
+    for proposal in db::ranking::list_proposals(&mut *db, design.id, MAX_PROPOSALS).await? {
+        let place = if proposal.is_closed { TextPlace::ClosedProposal(proposal.number) } else { TextPlace::Proposal(proposal.number) };
+        match log::text_at_head(db, proposal.id).await {
+            Ok((text, _)) => texts.push((place, text)),
+            // Its room reports the damage to whoever opens it.
+            Err(LogError::Damaged | LogError::Missing) => {}
+            Err(error) => return Err(error.into()),
+        }
+        if proposal.number != FIRST_PROPOSAL {
+            texts.push((place, proposal.title));
+        }
+    }
+    for decision in db::ranking::list_decisions(db, design.id).await? {
+        let words = decision.erased_names.iter().fold(decision.words, |words, name| words.replace(name, FORMER_MEMBER));
+        texts.push((decision.version.map_or(TextPlace::Refusal(decision.proposal), TextPlace::Decision), words));
+    }
+    Ok(texts)
+}

@@ -1,0 +1,132 @@
+//! Chooses one page of the ranked candidates, and loads what its rows show.
+
+use std::collections::{HashMap, HashSet};
+
+use model::search::{SearchResult, TeamTotal};
+use uuid::Uuid;
+
+use super::matches::Key;
+use super::query::Query;
+use super::reading::Reading;
+use super::row::RowWriter;
+use super::score::{Candidate, Weights, has_required};
+use super::shelf::Shelf;
+use crate::{Result, Service};
+
+/// The most texts that one search reads for a phrase that they turn out to lack.
+const MAX_MISSES: usize = 200;
+
+/// Up to so many candidates are all read, so that the number of results of a phrase is exact.
+const MAX_COUNTED: usize = 40;
+
+/// A search whose candidates are ranked.
+pub(super) struct Ranking {
+    pub shelves: Vec<Shelf>,
+    /// The query, after its corrections.
+    pub typed: String,
+    pub query: Query,
+    pub weights: Weights,
+    pub candidates: Vec<Candidate>,
+    /// The designs that the query names. They come first, whatever their words.
+    pub named: Vec<Key>,
+    /// Whether a design and its remarks share one row.
+    pub is_by_design: bool,
+}
+
+impl Ranking {
+    /// Returns the rows of all pages, each as its best candidate.
+    pub fn rows(&self) -> Vec<Candidate> {
+        let best = self.candidates.first().map_or(0.0, |best| self.weights.score(best));
+        let named = self.named.iter().map(|&key| Candidate { key, words: best + 1.0, phrases: 0 });
+        let all = named.chain(self.candidates.iter().copied().filter(|candidate| !self.named.contains(&candidate.key)));
+        let mut seen = HashSet::new();
+        all.filter(|candidate| !self.is_by_design || seen.insert((candidate.key.shelf, candidate.key.number))).collect()
+    }
+
+    pub fn totals(&self, rows: &[Candidate]) -> Vec<TeamTotal> {
+        let mut totals: Vec<(usize, u32)> = Vec::new();
+        for row in rows {
+            match totals.iter_mut().find(|(shelf, _)| *shelf == row.key.shelf) {
+                Some((_, total)) => *total += 1,
+                None => totals.push((row.key.shelf, 1)),
+            }
+        }
+        totals.into_iter().map(|(shelf, total)| TeamTotal { team: self.shelves[shelf].slug.clone(), total }).collect()
+    }
+
+    /// Returns a row's own candidate or, where it stands for a whole design, the design's and its best remark's, the better first.
+    fn parts_of(&self, row: Key) -> Vec<Key> {
+        let is_other = |key: &Key| (key.shelf, key.number) == (row.shelf, row.number) && key.is_design() != row.is_design();
+        let other = self.is_by_design.then(|| self.candidates.iter().map(|candidate| candidate.key).find(is_other));
+        std::iter::once(row).chain(other.flatten()).collect()
+    }
+}
+
+impl Service {
+    /// Reads the candidates that may have a phrase, until those in the first `wanted` rows are certain.
+    pub(super) async fn confirm_phrases(&self, ranking: &mut Ranking, wanted: usize) -> Result<HashMap<Key, Reading>> {
+        let (mut readings, mut misses) = (HashMap::<Key, Reading>::new(), 0);
+        while !ranking.query.phrases.is_empty() {
+            let rows = ranking.rows();
+            let rows = if rows.len() <= MAX_COUNTED { &rows[..] } else { &rows[..wanted.min(rows.len())] };
+            let is_open = |row: &&Candidate| row.phrases != 0 && !readings.contains_key(&row.key);
+            let keys: Vec<Key> = rows.iter().filter(is_open).map(|row| row.key).take(MAX_COUNTED).collect();
+            if keys.is_empty() {
+                break;
+            }
+            let is_given_up = misses >= MAX_MISSES;
+            if !is_given_up {
+                readings.extend(self.read_matches(&ranking.shelves, &keys, &ranking.query, &ranking.weights.words).await?);
+            }
+            for candidate in ranking.candidates.iter_mut().filter(|candidate| is_given_up || keys.contains(&candidate.key)) {
+                let certain = readings.get(&candidate.key).map_or(0, |reading| reading.found.phrases & candidate.phrases);
+                misses += usize::from(certain != candidate.phrases);
+                candidate.phrases = certain;
+            }
+            ranking.candidates.retain(|candidate| has_required(&ranking.query, candidate.phrases));
+            ranking.weights.sort(&mut ranking.candidates);
+        }
+        Ok(readings)
+    }
+
+    pub(super) async fn load_rows(
+        &self,
+        ranking: &Ranking,
+        rows: &[Candidate],
+        mut readings: HashMap<Key, Reading>,
+    ) -> Result<Vec<SearchResult>> {
+        let Ranking { shelves, typed, query, weights, .. } = ranking;
+        let parts: Vec<Vec<Key>> = rows.iter().map(|row| ranking.parts_of(row.key)).collect();
+        let unread: Vec<Key> = parts.iter().flatten().copied().filter(|key| !readings.contains_key(key)).collect();
+        readings.extend(self.read_matches(shelves, &unread, query, &weights.words).await?);
+        let mut lines = HashMap::new();
+        for (place, shelf) in shelves.iter().enumerate() {
+            let numbers: Vec<i32> = rows.iter().filter(|row| row.key.shelf == place).map(|row| row.key.number).collect();
+            if !numbers.is_empty() {
+                let found = db::ranking::list_decision_lines(&self.db, shelf.team, &numbers).await?;
+                lines.extend(found.into_iter().map(|line| ((place, line.number), line)));
+            }
+        }
+        let ids: Vec<Uuid> = lines.values().map(|line| line.design).collect();
+        let mut designs = db::designs::load_summaries(&self.db, &ids, self.clock.now()).await?;
+        self.add_statuses(&mut designs).await?;
+
+        let writer = RowWriter { typed, query, weights: &weights.words };
+        let write = |(row, parts): (&Candidate, &Vec<Key>)| {
+            let (team, line) = (&shelves[row.key.shelf].slug, lines.get(&(row.key.shelf, row.key.number))?);
+            let design = designs.iter().find(|design| design.id.0 == line.design)?;
+            let write = |reading: &Reading| writer.write(team, design.clone(), line, reading, weights.score(row));
+            let mut result = write(readings.get(&row.key)?);
+            for other in parts[1..].iter().filter_map(|key| readings.get(key)).filter(|other| has_required(query, other.found.phrases)) {
+                let other = write(other);
+                result.missing.retain(|word| other.missing.contains(word));
+                result.design.hits.extend(other.design.hits);
+            }
+            if ranking.named.contains(&row.key) {
+                result.missing.clear();
+            }
+            Some(result)
+        };
+        Ok(rows.iter().zip(&parts).filter_map(write).collect())
+    }
+}

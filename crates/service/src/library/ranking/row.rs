@@ -1,0 +1,161 @@
+//! Turns what was read of a design or a remark into a row of results. Pure.
+
+use std::ops::Range;
+
+use db::ranking::{DecisionLine, IndexedRemark, TextPlace};
+use model::design::DesignSummary;
+use model::search::{FoundComment, HitKind, SearchHit, SearchResult};
+use model::sentence::truncate_quote;
+use render::LineKind;
+use time::{Date, Month, OffsetDateTime};
+use url::form_urlencoded::Serializer;
+
+use super::entry::MAX_LINE_CHARS;
+use super::marks::{Found, Marked, Marker};
+use super::query::Query;
+use super::reading::{Passage, Reading, Subject};
+use crate::library::search::words;
+use crate::notifications::links::proposal_address;
+
+/// Enough words to tell a passage from others that have the same found words.
+const NEAR_WORDS: usize = 12;
+
+/// A longer heading would push the match out of the row.
+const MAX_HEADING_CHARS: usize = 40;
+
+/// What the rows of one search share.
+pub(super) struct RowWriter<'a> {
+    /// The query, after its corrections.
+    pub typed: &'a str,
+    pub query: &'a Query,
+    pub weights: &'a [f64],
+}
+
+impl RowWriter<'_> {
+    pub fn write(&self, team: &str, design: DesignSummary, line: &DecisionLine, reading: &Reading, score: f64) -> SearchResult {
+        let mut row = SearchResult {
+            team: team.to_owned(),
+            link: design_address(team, design.number),
+            at: decided_at(line).unwrap_or(design.changed),
+            design,
+            comment: None,
+            title_html: String::new(),
+            detail_html: String::new(),
+            decision: decision_words(line),
+            missing: self.missing(reading.found),
+            score,
+        };
+        match &reading.subject {
+            Subject::Design { title, passage } => self.describe_design(&mut row, title, passage.as_ref(), &line.opening),
+            Subject::Remark { remark, body, quote } => {
+                let hit = self.remark_hit(&row.link, remark, body);
+                (row.title_html, row.link, row.at) = (hit.snippet.clone(), hit.link.clone(), remark.at);
+                row.detail_html = quote.excerpt(self.weights).to_html();
+                row.comment = Some(FoundComment { by: remark.by.clone(), is_review: remark.thread.is_none() });
+                row.design.hits.push(hit);
+            }
+        }
+        row
+    }
+
+    /// Shows the decision, unless the passage has far more of the words, so that a row never hides why it was found.
+    fn describe_design(&self, row: &mut SearchResult, title: &Marked, passage: Option<&Passage>, opening: &str) {
+        let mut marker = Marker::new(self.query);
+        let decision = row.decision.as_deref().map(|words| marker.mark(words));
+        let gain = |line: &Marked| title.found.and(line.found).weight(self.weights) - title.found.weight(self.weights);
+        let (by_decision, by_passage) = (decision.as_ref().map_or(0.0, gain), passage.map_or(0.0, |passage| gain(&passage.line)));
+        let hit = passage.map(|passage| self.passage_hit(&row.link, passage));
+        row.title_html = title.to_html();
+        row.detail_html = match (&decision, passage) {
+            (Some(decision), _) if 2.0 * by_decision >= by_passage => decision.excerpt(self.weights).to_html(),
+            (_, Some(passage)) if by_passage > 0.0 || passage.kind == LineKind::Prose => self.passage_html(&mut marker, passage),
+            _ => marker.mark(opening).excerpt(self.weights).to_html(),
+        };
+        let by_title = SearchHit { kind: HitKind::Title, snippet: row.title_html.clone(), link: row.link.clone() };
+        row.design.hits.extend((title.found.words != 0 || hit.is_none()).then_some(by_title));
+        match hit {
+            Some(hit) if by_passage > by_decision => {
+                row.link.clone_from(&hit.link);
+                row.design.hits.insert(0, hit);
+            }
+            hit => row.design.hits.extend(hit),
+        }
+    }
+
+    fn passage_html(&self, marker: &mut Marker<'_>, passage: &Passage) -> String {
+        let heading = match passage.place {
+            TextPlace::Decision(2..) => Some("Amendment".to_owned()),
+            // Its words are not what the design's status stands for.
+            TextPlace::Proposal(2..) => Some("In a proposal".to_owned()),
+            TextPlace::ClosedProposal(2..) => Some("In a closed proposal".to_owned()),
+            _ => passage.heading.as_ref().map(|heading| marker.mark(&truncate_quote(&heading.text, MAX_HEADING_CHARS)).to_html()),
+        };
+        heading.map(|heading| heading + ": ").unwrap_or_default() + &passage.line.excerpt(self.weights).to_html()
+    }
+
+    fn passage_hit(&self, design: &str, Passage { place, line, .. }: &Passage) -> SearchHit {
+        let (kind, link) = match *place {
+            TextPlace::Accepted => (HitKind::Text, format!("{design}{}", self.fragment(line))),
+            TextPlace::Proposal(number) | TextPlace::ClosedProposal(number) => {
+                (HitKind::Text, format!("{design}/proposals/{number}/read?text=live{}", self.fragment(line)))
+            }
+            // The design's page leads with its decisions and its standing risks.
+            TextPlace::Decision(_) => (HitKind::Decision, design.to_owned()),
+            TextPlace::Refusal(number) => (HitKind::Decision, proposal_address(design, number)),
+        };
+        SearchHit { kind, snippet: line.excerpt(self.weights).to_html(), link }
+    }
+
+    /// Returns the fragment from which `app/editor/src/reader/search-hits.ts` finds the passage.
+    fn fragment(&self, line: &Marked) -> String {
+        let (excerpt, mut found) = (line.excerpt(self.weights), Vec::new());
+        for word in excerpt.marked() {
+            if !found.contains(&word) {
+                found.push(word);
+            }
+        }
+        let shown = excerpt.first_line();
+        let near: Vec<&str> = words::split(shown).take(NEAR_WORDS).map(|word| &shown[word]).collect();
+        format!("#{}", Serializer::new(String::new()).append_pair("found", &found.join(" ")).append_pair("near", &near.join(" ")).finish())
+    }
+
+    fn remark_hit(&self, design: &str, remark: &IndexedRemark, body: &Marked) -> SearchHit {
+        let link = match (remark.thread, remark.proposal) {
+            (Some(thread), Some((number, false))) => format!("{}?thread={thread}", proposal_address(design, number)),
+            (Some(thread), _) => format!("{design}#thread-{thread}"),
+            (None, Some((number, _))) => format!("{design}/proposals/{number}#review-{}", remark.source),
+            (None, None) => design.to_owned(),
+        };
+        SearchHit { kind: HitKind::Thread, snippet: body.excerpt(self.weights).to_html(), link }
+    }
+
+    /// A run without spaces is missing only if all of its pairs are.
+    fn missing(&self, found: Found) -> Vec<String> {
+        let words = || self.query.words.iter().enumerate();
+        let is_found = |typed: &Range<usize>| words().any(|(place, word)| word.typed == *typed && found.words >> place & 1 == 1);
+        let mut missing: Vec<String> =
+            words().filter(|(_, word)| !is_found(&word.typed)).map(|(_, word)| self.typed[word.typed.clone()].to_owned()).collect();
+        missing.dedup();
+        missing
+    }
+}
+
+pub(super) fn design_address(team: &str, number: i32) -> String {
+    format!("/teams/{team}/designs/{number}")
+}
+
+pub(super) fn decision_words(line: &DecisionLine) -> Option<String> {
+    line.words.as_deref().map(|words| truncate_quote(&render::strip_markup(words), 2 * MAX_LINE_CHARS))
+}
+
+/// An imported design was decided when its file says, not when it was imported.
+pub(super) fn decided_at(line: &DecisionLine) -> Option<OffsetDateTime> {
+    let dated = || {
+        let mut parts = line.dated.as_deref()?.split('-');
+        let year = parts.next()?.parse().ok()?;
+        let [month, day] = [(); 2].map(|()| parts.next().and_then(|part| part.parse::<u8>().ok()).unwrap_or(1));
+        // Noon is the same day in nearly every time zone.
+        Some(Date::from_calendar_date(year, Month::try_from(month).ok()?, day).ok()?.with_hms(12, 0, 0).ok()?.assume_utc())
+    };
+    line.decided.map(|at| dated().filter(|_| line.words.is_none()).unwrap_or(at))
+}

@@ -1,0 +1,101 @@
+//! A team's designs as one person may read them. Every figure of a ranking comes from here, so none can give a restricted design away.
+
+use std::collections::HashMap;
+
+use db::ranking::{Posting, StemRange, TeamIndex};
+use db::search::SearchQuery;
+use model::account::Caller;
+use model::design::DesignFilter;
+use model::ids::{DesignId, TeamId};
+use uuid::Uuid;
+
+use super::english;
+use crate::input::fold::fold;
+use crate::library::search::{SearchTerms, words};
+use crate::{Result, Service};
+
+/// A search first indexes so many changed designs itself, so that it finds what was just written. It leaves more to the background.
+const MAX_CAUGHT_UP: i64 = 20;
+
+pub(super) struct Shelf {
+    pub team: TeamId,
+    pub slug: String,
+    /// The readable designs in the index, by number.
+    pub designs: HashMap<i32, Shelved>,
+    hidden: Vec<i32>,
+    /// False while some readable design has never been indexed.
+    pub is_complete: bool,
+}
+
+#[derive(Clone, Copy)]
+pub(super) struct Shelved {
+    pub length: i32,
+    pub norm: f64,
+    /// Whether it passes the filter.
+    pub is_wanted: bool,
+}
+
+impl Shelf {
+    fn new(team: TeamId, slug: &str, index: TeamIndex) -> Self {
+        let facts = index.lengths.into_iter().zip(index.norms).map(|(length, norm)| Shelved { length, norm, is_wanted: true });
+        let mut designs: HashMap<i32, Shelved> = index.indexed.into_iter().zip(facts).collect();
+        for number in &index.hidden {
+            designs.remove(number);
+        }
+        for number in index.unwanted {
+            designs.entry(number).and_modify(|design| design.is_wanted = false);
+        }
+        let is_complete = i64::try_from(designs.len() + index.hidden.len()) == Ok(index.count);
+        Self { team, slug: slug.to_owned(), designs, hidden: index.hidden, is_complete }
+    }
+
+    /// Leaves a design out of all results and figures.
+    pub fn hide(&mut self, number: i32) {
+        self.designs.remove(&number);
+        self.hidden.push(number);
+    }
+}
+
+impl Service {
+    /// Takes the words of the search from `filter.search`.
+    pub(super) async fn load_shelf(&self, caller: &Caller, team: TeamId, slug: &str, filter: &DesignFilter) -> Result<Shelf> {
+        let load = || db::ranking::find_team_index(&self.db, team, caller.account, filter, MAX_CAUGHT_UP, self.clock.now());
+        let index = load().await?;
+        let mut due: Vec<DesignId> = index.queued.iter().copied().map(DesignId).collect();
+        let shelf = Shelf::new(team, slug, index);
+        if !shelf.is_complete {
+            due.extend(self.find_unindexed(caller, team, filter).await?);
+        }
+        if self.rank_each(due).await == 0 { Ok(shelf) } else { Ok(Shelf::new(team, slug, load().await?)) }
+    }
+
+    /// While the index is being built, the search for every word tells which designs are needed now.
+    async fn find_unindexed(&self, caller: &Caller, team: TeamId, filter: &DesignFilter) -> Result<Vec<DesignId>> {
+        let typed = fold(&filter.search);
+        let subject: Vec<&str> = words::split(&typed).map(|word| &typed[word]).filter(|word| !english::is_question_word(word)).collect();
+        let Some(terms) = SearchTerms::parse(&subject.join(" ")).or_else(|| SearchTerms::parse(&typed)) else { return Ok(Vec::new()) };
+        let (titles, texts, pairs, at) = (terms.for_titles(), terms.for_texts(), terms.pairs(), self.clock.now());
+        let number = self.find_design_by_name(caller, team, &filter.search).await?;
+        let query = SearchQuery { team, viewer: caller.account, filter, titles: &titles, texts: &texts, pairs: &pairs, number, at };
+        let found: Vec<Uuid> = self.rank_designs(&query, None, MAX_CAUGHT_UP).await?.iter().map(|found| found.design).collect();
+        Ok(db::ranking::list_unindexed_among(&self.db, &found).await?)
+    }
+
+    /// Returns the number of the design that a query names, as `D-12` anywhere in it, or as `12` or `RFC 2394` alone.
+    pub(super) async fn find_design_by_name(&self, caller: &Caller, team: TeamId, typed: &str) -> Result<Option<i32>> {
+        let referenced = model::references::design_references(&typed.to_uppercase()).next().map(|(_, number)| number);
+        match referenced.or_else(|| SearchTerms::parse(typed)?.number()) {
+            None => self.find_named(team, caller, typed.trim()).await,
+            number => Ok(number),
+        }
+    }
+
+    pub(super) async fn read_postings(&self, shelf: &Shelf, ranges: &[StemRange]) -> Result<Vec<Vec<Posting>>> {
+        let mut lists = db::ranking::list_postings(&self.db, shelf.team, &shelf.hidden, ranges).await?;
+        for postings in &mut lists {
+            // A design that was created since the shelf was loaded may be restricted.
+            postings.retain(|posting| shelf.designs.contains_key(&posting.number));
+        }
+        Ok(lists)
+    }
+}

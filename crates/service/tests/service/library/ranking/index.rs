@@ -1,0 +1,134 @@
+//! What is in the index, and that it follows every change.
+
+use api::designs::answers::DesignListing;
+use api::designs::{CreateProposal, DeleteDesign, QueryDesigns, RenameDesign};
+use api::proposals::CloseProposal;
+use api::reviews::SubmitReview;
+use api::threads::{DraftReply, EditComment, Reply};
+use model::review::Verdict;
+use model::search::HitKind;
+use model::thread::Kind;
+use serde_json::json;
+use sqlx::PgPool;
+use time::Duration;
+
+use super::{accept, draft, first, library, numbers, reject, search};
+use crate::fixture::{SLUG, TEXT, World, read};
+
+async fn count_postings(world: &World) -> i64 {
+    sqlx::query_scalar("select count(*) from search_postings").fetch_one(&world.db).await.unwrap()
+}
+
+/// Lets the pause pass after which an edit is indexed.
+async fn pause(world: &World) {
+    world.at(world.service.clock().now() + Duration::MINUTE).service.index_due_texts().await.unwrap();
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn accepted_open_and_rejected_texts_and_their_decisions_are_found(db: PgPool) {
+    let world = World::new(db).await;
+    accept(&world, world.draft_proposal().await, "For simplicity.").await;
+    for word in ["shards", "replicas"] {
+        let change = CreateProposal { team: SLUG.into(), number: 1, title: "A change".into(), why: String::new() };
+        let (proposal, _) = world.service.call(&world.ada, change).await.unwrap();
+        world.write(&world.ada, proposal, &TEXT.replace("entries", word)).await;
+        if word == "replicas" {
+            world.service.call(&world.ada, CloseProposal::new(proposal, "Not now.")).await.unwrap();
+        }
+    }
+    reject(&world, draft(&world, "Blockchain", "Miners agree on each transfer.").await, "Too expensive.").await;
+    pause(&world).await;
+    let places = [
+        ("entries", "1#found=entries"),
+        ("payment", "1#found=payment"),
+        ("shards", "1/proposals/2/read?text=live#found=shards"),
+        ("replicas", "1/proposals/3/read?text=live#found=replicas"),
+        ("simplicity", "1"),
+        ("miners", "2/proposals/1/read?text=live#found=Miners"),
+        ("expensive", "2"),
+    ];
+    for (word, place) in places {
+        let link = first(&world, word).await.link;
+        assert_eq!(link.split('&').next(), Some(&*format!("/teams/payments/designs/{place}")));
+    }
+    assert_eq!(first(&world, "shards").await.detail_html, "In a proposal: One table holds the <mark>shards</mark>.");
+    assert!(first(&world, "replicas").await.detail_html.starts_with("In a closed proposal: "));
+    assert_eq!(first(&world, "blockchain").await.detail_html, "Too expensive.");
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn a_published_comment_or_summary_is_a_row_of_its_own(db: PgPool) {
+    let world = World::new(db).await;
+    let proposal = world.sent_proposal().await;
+    let thread = world.start_thread(&world.bo, proposal, "One table", Kind::Question).await;
+    let comment = world.service.call(&world.cy, Reply { thread, body: "It needs *sharding*, @Bo.".into() }).await.unwrap();
+    world.service.call(&world.bo, DraftReply { thread, body: "Or partitions.".into() }).await.unwrap();
+    let summary = "The rollback worries me.".into();
+    let review = SubmitReview { proposal, revision: 1, verdict: Verdict::Comment, summary, sent: None, resolve_own: false };
+    let review = world.service.call(&world.cy, review).await.unwrap();
+
+    let row = first(&world, "shard the table").await;
+    assert_eq!((&*row.title_html, &*row.detail_html), ("It needs <mark>sharding</mark>, @Bo.", "One <mark>table</mark>"));
+    assert_eq!((row.comment.unwrap().by.name, row.link), ("Cy".to_owned(), format!("/teams/payments/designs/1?thread={thread}")));
+    assert_eq!(numbers(&world, "table").await, [1], "the words that a comment is on make no row");
+    let row = first(&world, "rollback").await;
+    assert_eq!((row.comment.unwrap().is_review, row.link), (true, format!("/teams/payments/designs/1/proposals/1#review-{review}")));
+    assert_eq!(numbers(&world, "partitions people").await, [0_i32; 0]);
+
+    let rest = read::<QueryDesigns>(json!({ "team": SLUG, "query": "sharding entries" })).unwrap();
+    let Ok(DesignListing::Ranked(results)) = world.service.call(&world.vi, rest).await else { panic!("it is not ranked") };
+    let kinds: Vec<HitKind> = results.items.iter().flat_map(|row| &row.design.hits).map(|hit| hit.kind).collect();
+    assert_eq!((results.total, results.items[0].missing.len(), kinds), (1, 0, vec![HitKind::Thread, HitKind::Text]));
+
+    world.service.call(&world.cy, EditComment { comment, body: "It needs replicas.".into() }).await.unwrap();
+    assert_eq!((numbers(&world, "sharding").await, numbers(&world, "replicas").await), (vec![], vec![1]));
+    sqlx::query("delete from comments where id = $1").bind(comment.0).execute(&world.db).await.unwrap();
+    assert_eq!(search(&world, "replicas").await.total, 0);
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn edits_leave_the_postings_that_a_new_index_has_and_deleting_leaves_none(db: PgPool) {
+    let world = World::new(db).await;
+    let proposal = world.draft_proposal().await;
+    world.start_thread(&world.bo, proposal, "One table", Kind::Question).await;
+    assert_eq!(numbers(&world, "twice").await, [1]);
+    world.write(&world.ada, proposal, &TEXT.replace("twice", "once, in one table")).await;
+    world.service.call(&world.ada, RenameDesign { team: SLUG.into(), number: 1, title: "Storage".into() }).await.unwrap();
+    pause(&world).await;
+    assert_eq!((numbers(&world, "twice").await, numbers(&world, "once").await), (vec![], vec![1]));
+
+    let all = "select string_agg(concat_ws(' ', part, stem, count, neighbours), ', ' order by part, stem) from search_postings";
+    let postings = async || sqlx::query_scalar::<_, String>(all).fetch_one(&world.db).await.unwrap();
+    let edited = postings().await;
+    sqlx::raw_sql("delete from search_texts; delete from search_remarks").execute(&world.db).await.unwrap();
+    assert_eq!((count_postings(&world).await, world.service.rank_due_designs().await), (0, Ok(1)));
+    assert_eq!(postings().await, edited);
+    world.service.call(&world.di, DeleteDesign { team: SLUG.into(), number: 1, title: "Storage".into() }).await.unwrap();
+    assert_eq!(count_postings(&world).await, 0);
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn after_an_upgrade_or_a_restore_search_answers_while_the_index_is_built(db: PgPool) {
+    let world = library(db).await;
+    let before = search(&world, "queue of letters").await;
+    sqlx::raw_sql("truncate search_texts, search_remarks, search_postings, search_queue").execute(&world.db).await.unwrap();
+    assert_eq!(numbers(&world, "where is the gateway?").await, [1]);
+    assert_eq!(search(&world, "gatewy ").await.corrections, [], "a design that is not indexed yet may have the word");
+    assert_eq!((world.service.rank_due_designs().await, world.service.rank_due_designs().await), (Ok(9), Ok(0)));
+    assert_eq!(search(&world, "queue of letters").await, before);
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn an_edit_is_stored_while_its_design_is_being_indexed(db: PgPool) {
+    let world = World::new(db).await;
+    let proposal = world.draft_proposal().await;
+    let blocker = crate::fixture::block_writes(&world, "search_postings").await;
+    let edit = async {
+        crate::fixture::wait_for_blocked_queries(&world.db, 1).await;
+        world.write(&world.ada, proposal, "Typed meanwhile.").await;
+        blocker.rollback().await.unwrap();
+    };
+    tokio::join!(world.service.rank_due_designs(), edit).0.unwrap();
+    pause(&world).await;
+    assert_eq!(numbers(&world, "meanwhile").await, [1]);
+}
