@@ -76,6 +76,26 @@ test('a question, a proposal and its conflict each land at their passage, also a
   await hands.screen.expectSeen(page.getByRole('article', { name: /^Conflict/ }))
 })
 
+test('the wheel moves the editor’s text by just its turn, also beside the text and without the focus', async ({ team }) => {
+  const { page, email } = await team.signInAs('Ann')
+  const hands = new Hands(page)
+  // Hard-wrapped paragraphs and short lines of code are what the editor estimates worst.
+  const code = `\`\`\`\n${Array.from({ length: 90 }, (_, line) => `call(${line})\n`).join('')}\`\`\``
+  const design = longDesign((part) => (part === 14 ? code : undefined), false).replaceAll('twice. ', 'twice.\n')
+  await team.restClient(email).createDesign('Payments', design)
+  await open(page, team, 'write')
+  await editor(page).waitFor()
+  await hands.click(page.locator('.outline-list').getByRole('link', { name: 'Part 15', exact: true }), { moves: true })
+  const pageHeight = (): Promise<number> => page.evaluate(() => document.body.scrollHeight)
+  for (let turn = 0; turn < 12; turn++) {
+    const [{ words, y }, height] = [(await hands.screen.marks())[0]!, await pageHeight()]
+    await hands.wheel(-300, page.locator('#threads'))
+    const after = (await hands.screen.marks()).find((mark) => mark.words === words)
+    expect(Math.abs(after!.y - y - 300), `px that “${words}” is off`).toBeLessThan(3)
+    expect(Math.abs((await pageHeight()) / height - 1), 'the change of the estimates').toBeLessThan(0.04)
+  }
+})
+
 test('a second round opens at its first point, and a key settles only a passage on the screen', async ({ team }) => {
   const [author, { page, email }] = [await team.signInAs('Ann'), await team.signInAs('Rita', 'commenter')]
   const [ann, rita, hands] = [team.restClient(author.email), team.restClient(email), new Hands(page)]

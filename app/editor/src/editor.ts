@@ -20,6 +20,7 @@ import { goToLine } from "./preview/open-link.ts";
 import { selectionEvents } from "./threads/selection.ts";
 import { SharedText } from "./document/shared-text.ts";
 import { anchoredDispatch } from "./viewport/edit-anchor.ts";
+import { wheelAnchor } from "./viewport/wheel-anchor.ts";
 import { SuggestionMarks } from "./suggestions/marks.ts";
 import { baseText } from "./document/base-text.ts";
 import { EditorPlace } from "./document/editor-place.ts";
@@ -185,6 +186,7 @@ class Editor implements EditorHandle {
       this.#plugins.of([]),
       textEditing(),
       this.#preview.extension,
+      wheelAnchor,
       this.#binding.extension,
       localCaret(text, awareness),
       remoteCarets(text, awareness),

@@ -1,6 +1,6 @@
 /** The inline preview: decorations for the visible text, rebuilt when the text, tree, viewport, selection or marks change. */
 import { syntaxTree } from "@codemirror/language";
-import { RangeSet, type Range } from "@codemirror/state";
+import { RangeSet, type Line, type Range } from "@codemirror/state";
 import { Decoration, EditorView, ViewPlugin, type DecorationSet, type ViewUpdate } from "@codemirror/view";
 
 import { isRevealed, revealedSelection } from "./focus.ts";
@@ -42,6 +42,7 @@ class InlinePreview {
         if (!range) continue;
         ranges.push(range);
         if (piece.kind === "hide" && piece.atomic) atomic.push(range);
+        if (piece.kind === "line" && CODE.test(piece.class)) ranges.push(...notASample(state.doc.lineAt(piece.from)));
       }
     }
     this.decorations = Decoration.set(ranges, true);
@@ -62,10 +63,20 @@ function isStale(update: ViewUpdate): boolean {
 }
 
 const hidden = Decoration.replace({});
+const CODE = /\bcm-(code|inline-code|maths-source|html|front-matter)\b/;
+
+/** CodeMirror estimates all unseen heights from any line of bare text that is no longer than this. */
+const MAX_SAMPLE_LENGTH = 20;
+const wrapper = Decoration.mark({});
+
+/** Wraps a short line of code, which is lower than a line of text. A `}` as the sample would shift a long text by thousands of pixels. */
+function notASample({ from, to, length }: Line): Range<Decoration>[] {
+  return length > 0 && length <= MAX_SAMPLE_LENGTH ? [wrapper.range(from, to)] : [];
+}
 
 /** Turns off spellcheck for code, all of which Firefox would underline. */
 function spellcheckAttributes(className: string): Record<string, string> {
-  return /\bcm-(code|inline-code|maths-source|html|front-matter)\b/.test(className) ? { spellcheck: "false" } : {};
+  return CODE.test(className) ? { spellcheck: "false" } : {};
 }
 
 function decorate(piece: Piece, view: EditorView): Range<Decoration> | null {

@@ -1,7 +1,7 @@
 /** Keeps the visible text in place while others edit above it, or previews appear. CodeMirror does this only while focused, and not for the caret's line. */
 import { syntaxTree } from "@codemirror/language";
 import { Transaction } from "@codemirror/state";
-import type { EditorView } from "@codemirror/view";
+import type { BlockInfo, EditorView } from "@codemirror/view";
 import { ySyncAnnotation } from "y-codemirror.next";
 
 /** A line start and its distance from the window's top, in px. */
@@ -14,7 +14,7 @@ interface Anchor {
 export function anchoredDispatch(covered: number): (transactions: readonly Transaction[], view: EditorView) => void {
   let anchor: Anchor | null = null;
   return (transactions, view) => {
-    if (!anchor && transactions.every((tr) => isRemote(tr) || (view.hasFocus && isLateParse(tr)))) {
+    if (!anchor && transactions.every((tr) => isRemote(tr) || isLateParse(tr))) {
       anchor = anchorAbove(view, transactions[0]!, covered);
       // A microtask runs before any user scrolling, and once for all updates that arrived together.
       if (anchor) queueMicrotask(restore);
@@ -29,13 +29,22 @@ export function anchoredDispatch(covered: number): (transactions: readonly Trans
     function restore(): void {
       const saved = anchor;
       anchor = null;
-      if (!saved || !view.dom.isConnected) return;
-      // Forces a measurement, which may itself scroll.
-      view.lineBlockAtHeight(0);
-      const shift = view.documentTop + view.lineBlockAt(saved.at).top - saved.y;
-      if (Math.abs(shift) >= 1) scrollBy({ top: shift, behavior: "instant" });
+      if (saved && view.dom.isConnected) keepLine(view, saved);
     }
   };
+}
+
+/** Scrolls a line back to where it stood. */
+export function keepLine(view: EditorView, { at, y }: Anchor): void {
+  // Forces a measurement, which may itself scroll.
+  view.lineBlockAtHeight(0);
+  const shift = view.documentTop + view.lineBlockAt(at).top - y;
+  if (Math.abs(shift) >= 1) scrollBy({ top: shift, behavior: "instant" });
+}
+
+/** Returns the lines that are laid out and in the window, below its first `covered` px. */
+export function visibleLines({ documentTop: top, viewportLineBlocks }: EditorView, covered: number): BlockInfo[] {
+  return viewportLineBlocks.filter((line) => top + line.bottom > covered && top + line.top < innerHeight);
 }
 
 function isRemote(tr: Transaction): boolean {
@@ -52,7 +61,7 @@ function anchorAbove(view: EditorView, { changes }: Transaction, covered: number
   const top = view.documentTop;
   // An empty text has no line to keep in place, and at the top of the page the text starts close under the bar.
   if (top >= covered || scrollY < 1 || changes.length === 0) return null;
-  const visible = view.viewportLineBlocks.filter((line) => top + line.bottom > covered && top + line.top < innerHeight);
+  const visible = visibleLines(view, covered);
   const { head } = view.state.selection.main;
   const line = (view.hasFocus && visible.find(({ from, to }) => from <= head && head <= to)) || visible[0];
   return line && (changes.empty || changes.touchesRange(0, line.from)) ? { at: line.from, y: top + line.top } : null;
