@@ -24,6 +24,8 @@ export interface HtmlComment {
   /** Whether its section has nothing but comments. */
   isAlone: boolean;
   isPrompt: boolean;
+  /** Whether it speaks to a program, as the marks around a table of contents do. */
+  isDirective: boolean;
 }
 
 /** Returns null for a comment that is not closed, or has text after it. */
@@ -34,8 +36,9 @@ export function readComment(doc: Text, node: SyntaxNode): HtmlComment | null {
   const closing = CLOSING.exec(rest);
   if (opening === undefined || !closing || source.indexOf("-->") !== source.lastIndexOf("-->")) return null;
   const [words, isMarked, isAlone] = [rest.slice(0, closing.index), mark !== undefined, isAloneInSection(node)];
-  const isPrompt = isMarked || (isAlone && words.length <= MAX_PLAIN_PROMPT && !DIRECTIVE.test(words.trim()));
-  return { words, opening: opening.length, closing: closing[0].length, isMarked, isAlone, isPrompt };
+  const isDirective = !isMarked && DIRECTIVE.test(words.trim());
+  const isPrompt = isMarked || (isAlone && words.length <= MAX_PLAIN_PROMPT && !isDirective);
+  return { words, opening: opening.length, closing: closing[0].length, isMarked, isAlone, isPrompt, isDirective };
 }
 
 /** Returns the nearest block on one side that a reader would see. */

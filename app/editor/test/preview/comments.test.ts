@@ -6,7 +6,7 @@ import { EditorView } from "@codemirror/view";
 
 import { promptText } from "../../src/markdown/comments.ts";
 import { markdownLanguage } from "../../src/markdown/language.ts";
-import { commentsIn } from "../../src/preview/comments.ts";
+import { commentsIn, definitionRuns } from "../../src/preview/comments.ts";
 import { setFocused } from "../../src/preview/focus.ts";
 import { PreviewSwitch } from "../../src/preview/index.ts";
 import { formerPrompt } from "../../src/preview/prompts.ts";
@@ -38,7 +38,7 @@ function hiddenIn(state: EditorState): string[] {
   for (const set of state.facet(EditorView.decorations)) {
     if (typeof set !== "function") set.between(0, state.doc.length, (from, to) => void (from < to && found.push(state.sliceDoc(from, to))));
   }
-  return found.filter((source) => source.includes("<!--"));
+  return found.filter((source) => /<!--|\]: /.test(source));
 }
 
 const LONG = "<!--\none\ntwo\n-->";
@@ -94,6 +94,15 @@ test("a long comment is folded until the caret enters it, and then stays open", 
   assert.equal(hiddenIn(type(left, "x")).length, 1);
 });
 
+test("the marks of a table of contents and link definitions show only where the caret is", () => {
+  const definitions = "[a]: https://a.example\n\n[b]: /b";
+  const text = `<!-- toc -->\n- A\n<!-- /toc -->\n\n<!-- a note -->\n\n${definitions}\n\nWords.\n\n[c]: /c\u202e\n\n    [d]: /d\n`;
+  const hiddenAt = (words: string): string[] => hiddenIn(apply(writing(text), { selection: { anchor: text.indexOf(words) } }));
+  assert.deepEqual(hiddenAt("Words"), ["<!-- toc -->", "<!-- /toc -->", definitions]);
+  assert.deepEqual(hiddenAt("<!-- /toc"), ["<!-- toc -->", definitions]);
+  assert.deepEqual(hiddenAt("/b"), ["<!-- toc -->", "<!-- /toc -->"]);
+});
+
 test("after any edits, the comments are those of a new editor", () => {
   const next = random(62);
   const pieces = ["## A\n", "\n", "\n\n", "word", "<!-- Why? -->\n", `${LONG}\n`, "<!--", "-->", "[a]: #a\n", "- ", "```\n"];
@@ -102,7 +111,12 @@ test("after any edits, the comments are those of a new editor", () => {
     const from = next(state.doc.length + 1);
     const to = Math.min(state.doc.length, from + (state.doc.length > 300 ? next(60) : next(3)));
     state = apply(state, { changes: { from, to, insert: pieces[next(pieces.length)]! } });
-    assert.deepEqual(commentsIn(state), commentsIn(writing(state.doc.toString())), JSON.stringify(state.doc.toString()));
+    const fresh = writing(state.doc.toString());
+    assert.deepEqual(
+      [commentsIn(state), definitionRuns(state)],
+      [commentsIn(fresh), definitionRuns(fresh)],
+      JSON.stringify(state.doc.toString()),
+    );
   }
 });
 
