@@ -1,5 +1,6 @@
 /** Finds where a link to `#fragment` leads in a text, by the rules of `crates/render/src/slugs.rs` and `page/link-targets.ts`. */
 import { findHeadings } from "../palette/headings.ts";
+import { decode, slug } from "./fragments.ts";
 import { HEADING_ID } from "./heading-id.ts";
 import { decodeEntities } from "./html-tags.ts";
 
@@ -17,7 +18,7 @@ export function anchorsIn(text: string): Anchors {
       HEADING_ID.exec(text.slice(at, end < 0 ? undefined : end))?.[0]
         .trim()
         .slice(2, -1)
-        .replaceAll("\\", "") ?? slug(words);
+        .replaceAll("\\", "") ?? slug(decodeEntities(words));
     let number = repeats.get(plain) ?? 0;
     const numbered = (): string => (number === 0 ? plain : `${plain}-${number}`);
     while (anchors.has(numbered())) number++;
@@ -34,20 +35,4 @@ export function findAnchor(anchors: Anchors, fragment: string): number | undefin
   const found = [name, name.toLowerCase(), name.replace(/^s-/, "")].map((each) => anchors.get(each)).find((at) => at !== undefined);
   // Browsers take both of these for the top of the page.
   return found ?? (/^(top)?$/i.test(name) ? 0 : undefined);
-}
-
-function slug(words: string): string {
-  return decodeEntities(words)
-    .replace(/[^\p{Alphabetic}\p{N} _-]/gu, "")
-    .toLowerCase()
-    .replaceAll(" ", "-");
-}
-
-function decode(fragment: string): string {
-  try {
-    return decodeURIComponent(fragment);
-  } catch {
-    // A stray `%` stands for itself.
-    return fragment;
-  }
 }

@@ -1,6 +1,7 @@
 /**
  * Finds a link's target as GitHub would, and opens the `<details>` around it. Not every browser does, and none does when the router follows the link.
  */
+import { decode } from "../markdown/fragments.ts";
 import { expandAncestors } from "../ui/dom.ts";
 import { reveal } from "../viewport/scroll.ts";
 
@@ -46,13 +47,4 @@ function openTarget(hash: string): Element | null {
   if (!target?.closest("details:not([open])")) return null;
   expandAncestors(target);
   return target;
-}
-
-function decode(fragment: string): string {
-  try {
-    return decodeURIComponent(fragment);
-  } catch {
-    // A stray `%` stands for itself.
-    return fragment;
-  }
 }

@@ -1,4 +1,5 @@
 /** Points the links between converted pages at their Markdown files and at the anchors that their headings will have. */
+import { decode, slug } from "../../markdown/fragments.ts";
 import { all, HEADINGS, wordsOf } from "./page.ts";
 import { toAddress } from "./pictures.ts";
 
@@ -20,17 +21,13 @@ export function headingAnchors(body: HTMLElement): Map<string, string> {
   const anchors = new Map<string, string>();
   const counts = new Map<string, number>();
   for (const heading of all(body, HEADINGS).filter(wordsOf)) {
-    // The same as `crates/render/src/slugs.rs`.
-    const slug = wordsOf(heading)
-      .replace(/[^\p{Alphabetic}\p{N} _-]/gu, "")
-      .toLowerCase()
-      .replaceAll(" ", "-");
-    const count = counts.get(slug) ?? 0;
-    counts.set(slug, count + 1);
+    const plain = slug(wordsOf(heading));
+    const count = counts.get(plain) ?? 0;
+    counts.set(plain, count + 1);
     const marks: Element[] = [heading, ...all(heading, "[id], a[name]")];
     for (let mark = heading.previousElementSibling; mark?.nodeName === "A" && !wordsOf(mark); mark = mark.previousElementSibling)
       marks.push(mark);
-    for (const id of marks.map(idOf)) if (id) anchors.set(id, count === 0 ? slug : `${slug}-${count}`);
+    for (const id of marks.map(idOf)) if (id) anchors.set(id, count === 0 ? plain : `${plain}-${count}`);
   }
   return anchors;
 }
@@ -41,7 +38,7 @@ export function localLinks(body: HTMLElement, from: string): { link: HTMLElement
     const address = link.getAttribute("href")!.trim();
     if (/^([a-z][a-z\d+.-]*:|\/)/i.test(address)) return [];
     const [, file = "", id = ""] = /^([^?#]*)[^#]*#?(.*)/.exec(address)!;
-    return [{ link, path: file === "" ? from : resolve(from, decode(file)), id: decode(id) }];
+    return [{ link, path: file === "" ? from : resolve(from, decode(file).normalize("NFC")), id: decode(id).normalize("NFC") }];
   });
 }
 
@@ -72,14 +69,6 @@ function idOf(element: Element): string {
 /** The name is written into an attribute, so it keeps only harmless characters. */
 function anchorName(id: string): string {
   return id.replace(/[^\p{L}\p{N}_.-]/gu, "-");
-}
-
-function decode(text: string): string {
-  try {
-    return decodeURIComponent(text).normalize("NFC");
-  } catch {
-    return text;
-  }
 }
 
 function resolve(from: string, address: string): string {
