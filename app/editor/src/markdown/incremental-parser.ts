@@ -2,7 +2,7 @@
  * Reparses a long Markdown document only from the last block before a change to the first heading after it. Lezer would visit every other block on each
  * key; here they are reused as whole subtrees.
  */
-import { NodeProp, NodeType, Parser, Tree, type Input, type PartialParse, type TreeFragment } from "@lezer/common";
+import { NodeProp, NodeType, Parser, Tree, TreeFragment, type Input, type PartialParse } from "@lezer/common";
 import type { MarkdownParser } from "@lezer/markdown";
 
 /** Shorter documents are parsed whole. In UTF-16 units. */
@@ -49,10 +49,19 @@ export class IncrementalParser extends Parser {
 
   createParse(input: Input, fragments: readonly TreeFragment[], ranges: readonly { from: number; to: number }[]): PartialParse {
     const [range] = ranges;
-    const parse = (from: number, to: number) => this.markdown.createParse(input, fragments, [{ from, to }]);
     if (ranges.length !== 1 || range!.from !== 0 || range!.to < MIN_LENGTH) return this.markdown.createParse(input, fragments, ranges);
+    const usable = fragments.flatMap(beforeChangedBlock);
+    const parse = (from: number, to: number) => this.markdown.createParse(input, usable, [{ from, to }]);
     return new IncrementalParse(input, findReusable(fragments, range!.to, input), range!.to, parse);
   }
+}
+
+/** Ends a fragment where the long paragraph or table starts in which it ends. Lezer would read that block backwards in search of a blank line. */
+function beforeChangedBlock(fragment: TreeFragment): TreeFragment[] {
+  const { from, to, tree, offset, openStart, openEnd } = fragment;
+  const block = openEnd ? tree.topNode.childBefore(to + offset) : null;
+  if (!block || !/^(Paragraph|Table)$/.test(block.name) || block.to < to + offset || block.to - block.from < MIN_LENGTH) return [fragment];
+  return block.from - offset > from ? [new TreeFragment(from, block.from - offset, tree, offset, openStart, true)] : [];
 }
 
 class IncrementalParse implements PartialParse {

@@ -16,6 +16,8 @@ const MAX_CACHE_SIZE = 4_000_000;
 
 /** Rows are grouped, because every walk of the tree would otherwise step past each row above the window. */
 const ROW_GROUP = /[^\n]+(?:\n[^\n]+){0,49}/g;
+/** Sentences are grouped for the same reason. */
+const SENTENCE_GROUP = 50;
 /** Excludes hard line breaks, which need the following line. */
 const BETWEEN_SENTENCES = /(?<![ \\])\n|(?<=[.?]) (?=\S)/g;
 /** A sentence without any of these is plain text. */
@@ -81,7 +83,14 @@ class LargeBlock implements LeafBlockParser {
       }
       runs.push(run);
     }
-    return runs.map(({ from, to }) => cx.elt(this.pieces.sentences(content.slice(from, to)).tree, start + from));
+    const groups: Element[] = [];
+    for (let index = 0; index < runs.length; index += SENTENCE_GROUP) {
+      const group = runs.slice(index, index + SENTENCE_GROUP);
+      const [first, last] = [group[0]!.from, group.at(-1)!.to];
+      const trees = group.map(({ from, to }) => this.pieces.sentences(content.slice(from, to)).tree);
+      groups.push(cx.elt(new Tree(NodeType.none, trees, group.map(({ from }) => from - first), last - first), start + first));
+    }
+    return groups;
   }
 }
 
