@@ -12,6 +12,7 @@ import {
 } from "@codemirror/state";
 import { type Command, Decoration, type DecorationSet, EditorView, keymap } from "@codemirror/view";
 
+import { toBase } from "../document/base-text.ts";
 import { promptText } from "../markdown/comments.ts";
 import { affectsComments, commentsIn, type PlacedComment } from "./comments.ts";
 import { revealedSelection } from "./focus.ts";
@@ -38,24 +39,26 @@ const noteEnds = StateField.define<readonly number[]>({
   },
 });
 
-/** A match of Find and a suggestion show the source. */
+/** A match of Find shows the source, and so does a suggestion that adds the prompt or changes a part of it. */
 function drawnPrompts(state: EditorState, start?: number, end?: number): PlacedComment[] {
   const isNote = ({ from, to, isMarked }: PlacedComment): boolean =>
     !isMarked && (state.field(noteEnds, false) ?? []).some((at) => from < at && at <= to);
   const prompts = state.facet(isTemplate) ? [] : commentsIn(state, start, end).filter((one) => one.isPrompt && !isNote(one));
   if (prompts.length === 0) return prompts;
   const [head, edits] = [revealedSelection(state)?.main.head ?? -1, suggestedEdits(state)];
-  return prompts.filter(({ from, to }) => !(from < head && head < to) && !edits.some((edit) => edit.from < to && edit.to > from));
+  const inside = [head, ...edits.flatMap(({ from, to }) => [from, to])];
+  return prompts.filter(({ from, to }) => !inside.some((at) => from < at && at < to) && toBase(state, from, 1) < toBase(state, to, -1));
 }
 
 const hidden = Decoration.replace({});
 
 /** The words come after the hidden source, so that the caret stands before them at either end of the source. */
 function draw(state: EditorState): DecorationSet {
-  const ranges = drawnPrompts(state).flatMap(({ from, to, words }) => [
-    hidden.range(from, to),
-    Decoration.widget({ widget: new LabelWidget(promptText(words), "cm-prompt"), side: 1 }).range(to),
-  ]);
+  const ranges = drawnPrompts(state).flatMap(({ from, to, words }) => {
+    const isAnswered = suggestedEdits(state).some((edit) => edit.from <= from && to <= edit.to);
+    const widget = new LabelWidget(promptText(words), isAnswered ? "cm-prompt cm-suggest-del" : "cm-prompt");
+    return [hidden.range(from, to), Decoration.widget({ widget, side: 1 }).range(to)];
+  });
   return Decoration.set(ranges, true);
 }
 

@@ -10,7 +10,7 @@ import { viewOverlay, baseText, toView } from "../document/base-text.ts";
 import { decodePosition } from "../document/relative-position.ts";
 import { activeThread, threadAnchors, type ThreadAnchor } from "../threads/anchors.ts";
 import { resolveEdits, isOriginalIntact, type ResolvedEdit } from "./resolved-edits.ts";
-import { suggestionTheme, SuggestedTextWidget } from "./widget.ts";
+import { suggestionFormat, suggestionTheme, SuggestedTextWidget, type SuggestionFormat } from "./widget.ts";
 
 /** Throttles rechecking suggestions while the text changes. */
 const RESOLVE_MS = 300;
@@ -57,16 +57,16 @@ function withActive(set: DecorationSet, active: string): DecorationSet {
   const add: Range<Decoration>[] = [];
   for (const cursor = set.iter(); cursor.value; cursor.next()) {
     if (cursor.value.spec["thread"] !== active) continue;
-    const { tag, text } = (cursor.value.spec["widget"] as SuggestedTextWidget | undefined) ?? {};
-    if (tag && text) add.push(insertionWidget(cursor.from, text, active, true));
+    const { tag, text, format = null } = (cursor.value.spec["widget"] as SuggestedTextWidget | undefined) ?? {};
+    if (tag && text) add.push(insertionWidget(cursor.from, text, active, true, format));
     else if (cursor.from < cursor.to) add.push(Decoration.mark({ class: "cm-suggest-active" }).range(cursor.from, cursor.to));
   }
   const isPlain = (_from: number, _to: number, { spec }: Decoration) => spec["thread"] !== active || !spec["widget"];
   return set.update({ filter: isPlain, add, sort: true });
 }
 
-function insertionWidget(at: number, text: string, thread: string, active: boolean): Range<Decoration> {
-  return Decoration.widget({ widget: new SuggestedTextWidget("ins", text, thread, active), thread, side: 1 }).range(at);
+function insertionWidget(at: number, text: string, thread: string, active: boolean, format: SuggestionFormat | null): Range<Decoration> {
+  return Decoration.widget({ widget: new SuggestedTextWidget("ins", text, thread, active, format), thread, side: 1 }).range(at);
 }
 
 /** Returns a suggestion's decorations. It is outdated if any edit is, because it can only be accepted whole. */
@@ -75,11 +75,15 @@ function decorationsFor(state: EditorState, { id, outdated }: OpenSuggestion, ed
   const fits = edits.every((edit) => isOriginalIntact(base, edit));
   // The same words in a place where they do not apply are a twin.
   if (fits && outdated) return [];
-  return edits.flatMap(({ from, to, original, replacement }) => {
+  const format = state.facet(suggestionFormat);
+  const differences = edits.map(({ from, to, original, replacement }) => {
+    if (!fits) return { from: Math.min(from, base.length), to: Math.min(to, base.length), insert: "" };
     const differs = wordDifference(original, replacement);
-    const [first, last] = fits ? [from + differs.from, from + differs.to] : [Math.min(from, base.length), Math.min(to, base.length)];
-    const start = toView(state, first, 1);
-    const end = Math.max(start, toView(state, last, -1));
+    return { from: from + differs.from, to: from + differs.to, insert: differs.insert };
+  });
+  return (fits && format ? format.widen(base, differences) : differences).flatMap(({ from, to, insert }) => {
+    const start = toView(state, from, 1);
+    const end = Math.max(start, toView(state, to, -1));
     const mark = Decoration.mark({
       thread: id,
       class: fits ? "cm-suggest-del" : "cm-suggest-outdated",
@@ -87,7 +91,7 @@ function decorationsFor(state: EditorState, { id, outdated }: OpenSuggestion, ed
     });
     return [
       ...(start < end ? [mark.range(start, end)] : []),
-      ...(fits && differs.insert !== "" ? [insertionWidget(end, differs.insert, id, false)] : []),
+      ...(insert !== "" ? [insertionWidget(end, insert, id, false, format)] : []),
     ];
   });
 }
@@ -158,6 +162,7 @@ export class SuggestionMarks {
 
   #onUpdate(update: ViewUpdate): void {
     const { state, startState } = update;
+    if (state.facet(suggestionFormat) !== startState.facet(suggestionFormat)) queueMicrotask(() => update.view.dom.isConnected && this.resolve(update.view));
     if (!update.docChanged || (this.#threads.length === 0 && this.#sender.latest.size === 0)) return;
     const schedule = () => setTimeout(() => this.resolve(update.view), RESOLVE_MS);
     if (baseText(startState) !== baseText(state)) {

@@ -1,6 +1,8 @@
 /** The widget for text that a suggestion adds or removes, and the styles for suggestions. */
+import { Facet, type Text } from "@codemirror/state";
 import { EditorView, WidgetType } from "@codemirror/view";
 
+import type { Difference } from "../document/difference.ts";
 import { spellOut } from "../invisible/find.ts";
 
 /** In UTF-16 units. The card in the margin shows the full text. */
@@ -12,6 +14,15 @@ export function clipToLine(text: string): string {
   return (text.length > MAX_LENGTH ? `${text.slice(0, whole)}…` : text).replace(/\n/g, "⏎");
 }
 
+export interface SuggestionFormat {
+  /** Returns the differences to show for those of one suggestion. */
+  widen(before: Text, differences: readonly Difference[]): Difference[];
+  draw(text: string, tag: "ins" | "del"): HTMLElement[];
+}
+
+/** Hides the Markdown in suggestions. `formatted.ts` provides it once the plugins have loaded. */
+export const suggestionFormat = Facet.define<SuggestionFormat | null, SuggestionFormat | null>({ combine: (given) => given[0] ?? null });
+
 /** Renders as plain text, because it is untrusted input. */
 export class SuggestedTextWidget extends WidgetType {
   constructor(
@@ -19,19 +30,20 @@ export class SuggestedTextWidget extends WidgetType {
     readonly text: string,
     readonly thread: string,
     readonly active: boolean,
+    readonly format: SuggestionFormat | null,
   ) {
     super();
   }
 
   override eq(other: SuggestedTextWidget): boolean {
-    return other.tag === this.tag && other.text === this.text && other.thread === this.thread && other.active === this.active;
+    return other.tag === this.tag && other.text === this.text && other.thread === this.thread && other.active === this.active && other.format === this.format;
   }
 
   override toDOM(): HTMLElement {
     const element = document.createElement(this.tag);
     element.className = `cm-suggest-${this.tag}${this.active ? " cm-suggest-active" : ""}`;
     element.dataset["thread"] = this.thread;
-    element.textContent = spellOut(clipToLine(this.text));
+    element.append(...(this.format?.draw(this.text, this.tag) ?? [spellOut(clipToLine(this.text))]));
     return element;
   }
 

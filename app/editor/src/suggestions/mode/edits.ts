@@ -15,6 +15,9 @@ export interface Edit {
 /** Changes on one line that are closer than this, in UTF-16 units, merge into one edit. */
 export const MERGE_DISTANCE = 16;
 
+/** The words of a longer format stay out of its edits, so that a suggestion stays small. In UTF-16 units. */
+const MAX_PAIR_DISTANCE = 2_000;
+
 /** A change in the text before (A) and after (B). */
 interface Span {
   fromA: number;
@@ -50,7 +53,7 @@ function classifySpans(base: Text, changes: ChangeSet, view: Text): { effective:
     return !same;
   };
   const joined: Span[] = [];
-  for (const span of spansOf(base, changes).filter(isEffective)) {
+  for (const span of spansOf(base, changes, view).filter(isEffective)) {
     const wide = span.fromA === span.toA ? widenInsertion(base, span) : span;
     const last = joined.at(-1);
     if (last && last.toA >= wide.fromA) join(last, wide);
@@ -60,15 +63,24 @@ function classifySpans(base: Text, changes: ChangeSet, view: Text): { effective:
   return { effective: joined.filter(isEffective), noOps };
 }
 
-function spansOf(base: Text, changes: ChangeSet): Span[] {
+function spansOf(base: Text, changes: ChangeSet, view: Text): Span[] {
   const spans: Span[] = [];
   changes.iterChanges((fromA, toA, fromB, toB) => {
     const span = wholeCharacters(base, { fromA, toA, fromB, toB });
     const last = spans.at(-1);
-    if (last && isNear(base, last.toA, span.fromA)) join(last, span);
+    if (last && (isNear(base, last.toA, span.fromA) || isPair(base, view, last, span))) join(last, span);
     else spans.push(span);
   });
   return spans;
+}
+
+/** Whether two changes on one line add or remove the two markers of a format or link. As one edit they include the words between them. */
+function isPair(base: Text, view: Text, open: Span, close: Span): boolean {
+  const textOf = ({ fromA, toA, fromB, toB }: Span) => base.sliceString(fromA, toA) + view.sliceString(fromB, toB);
+  if (open.toA - open.fromA + open.toB - open.fromB > "**".length || close.fromA - open.toA > MAX_PAIR_DISTANCE) return false;
+  const marker = textOf(open);
+  const isClosed = marker === "[" ? textOf(close).startsWith("](") : /^[*_~`]+$/.test(marker) && textOf(close) === marker;
+  return isClosed && base.lineAt(open.toA).to >= close.fromA;
 }
 
 /** Whether two changes are close enough to be one edit. */

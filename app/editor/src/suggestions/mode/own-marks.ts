@@ -2,10 +2,11 @@
 import type { EditorState, Extension, Range } from "@codemirror/state";
 import { Decoration, EditorView, type DecorationSet } from "@codemirror/view";
 
-import { wordDifference } from "../../document/difference.ts";
+import { wordDifference, type Difference } from "../../document/difference.ts";
 import { activeThread, threadAnchors, type ThreadAnchor } from "../../threads/anchors.ts";
-import { SuggestedTextWidget } from "../widget.ts";
+import { SuggestedTextWidget, suggestionFormat } from "../widget.ts";
 import { overlayField } from "./field.ts";
+import type { Overlay } from "./overlay.ts";
 
 interface Change {
   thread: string;
@@ -15,19 +16,29 @@ interface Change {
   to: number;
 }
 
+/** The decorations and the anchors ask for the same changes several times on each key. */
+const known = new WeakMap<Overlay, { format: unknown; changes: Change[] }>();
+
 function changesIn(state: EditorState): Change[] {
-  const { base, changes, drafts } = state.field(overlayField);
-  const edits = drafts.flatMap(({ id, edits }) => edits.map(({ from, to }) => ({ id, from, to }))).sort((a, b) => a.from - b.from);
-  const found: Change[] = [];
-  let next = 0;
-  changes.iterChanges((fromA, toA, fromB, toB, inserted) => {
-    while (next < edits.length && edits[next]!.to < toA) next += 1;
-    const thread = edits[next]?.id ?? "";
-    const original = base.sliceString(fromA, toA);
-    const differs = wordDifference(original, inserted.toString());
-    const from = fromB + differs.from;
-    found.push({ thread, deleted: original.slice(differs.from, differs.to), from, to: Math.min(toB, from + differs.insert.length) });
+  const [overlay, format] = [state.field(overlayField), state.facet(suggestionFormat)];
+  const cached = known.get(overlay);
+  if (cached?.format === format) return cached.changes;
+  const { base, changes, drafts } = overlay;
+  const differences: Difference[] = [];
+  changes.iterChanges((from, to, _fromB, _toB, inserted) => {
+    const differs = wordDifference(base.sliceString(from, to), inserted.toString());
+    differences.push({ from: from + differs.from, to: from + differs.to, insert: differs.insert });
   });
+  const edits = drafts.flatMap(({ id, edits }) => edits.map(({ from, to }) => ({ id, from, to }))).sort((a, b) => a.from - b.from);
+  let [next, shift] = [0, 0];
+  const found = (format?.widen(base, differences) ?? differences).map(({ from, to, insert }): Change => {
+    // The last edit that the difference reaches, because a widened one may end beyond it.
+    while (next + 1 < edits.length && edits[next + 1]!.from <= to && edits[next]!.to < to) next += 1;
+    const start = from + shift;
+    shift += insert.length - (to - from);
+    return { thread: edits[next]?.id ?? "", deleted: base.sliceString(from, to), from: start, to: start + insert.length };
+  });
+  known.set(overlay, { format, changes: found });
   return found;
 }
 
@@ -35,7 +46,7 @@ function buildDecorations(state: EditorState): DecorationSet {
   const active = state.field(activeThread);
   const ranges = changesIn(state).flatMap(({ thread, deleted, from, to }): Range<Decoration>[] => {
     const isActive = thread !== "" && thread === active;
-    const removed = new SuggestedTextWidget("del", deleted, thread, isActive);
+    const removed = new SuggestedTextWidget("del", deleted, thread, isActive, state.facet(suggestionFormat));
     const mark = Decoration.mark({
       class: isActive ? "cm-suggest-added cm-suggest-active" : "cm-suggest-added",
       attributes: { "data-thread": thread },
@@ -52,4 +63,4 @@ function anchorsIn(state: EditorState): ThreadAnchor[] {
   return changesIn(state).filter(({ thread }) => thread !== "");
 }
 
-export const ownMarks: Extension = [EditorView.decorations.compute([overlayField, activeThread], buildDecorations), threadAnchors.of(anchorsIn)];
+export const ownMarks: Extension = [EditorView.decorations.compute([overlayField, activeThread, suggestionFormat], buildDecorations), threadAnchors.of(anchorsIn)];
