@@ -39,7 +39,7 @@ test.describe('with copies on the device', () => {
     await context.setOffline(true)
     // The restart closes the sockets, which going offline leaves open.
     await servers.interrupt(quorum)
-    await typeAtEnd(page, 'Overnight.')
+    await typeAtEnd(page, '\nOvernight')
     await expect.poll(() => storedCopies(page)).toEqual(['Ledger: 10'])
     await endSession(context, () => passTwelveHours(quorum, email))
     await quorum.start()
@@ -48,7 +48,7 @@ test.describe('with copies on the device', () => {
     await renewed
 
     await expect(page).toHaveURL(`/teams/${team.slug}/designs/${design.number}/write`)
-    await expect.poll(() => exportedText(page)).toBe(`${TEXT}Overnight.`)
+    await expect.poll(() => exportedText(page)).toBe(`${TEXT}\nOvernight`)
     await saved(page)
     expect(provider.formsShown).toBe(1)
   })

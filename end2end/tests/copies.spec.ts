@@ -16,7 +16,7 @@ test('a proposal that was only read opens offline, and its edits are sent withou
   await context.setOffline(true)
   await page.reload()
   await expect(editor(page)).toContainText('written twice')
-  await typeAtEnd(page, 'In the train.\n')
+  await typeAtEnd(page, '\nIn the train.')
   await expect(status(page)).toContainText('Offline, 14 changes kept on this device')
   await page.close()
 
@@ -26,7 +26,7 @@ test('a proposal that was only read opens offline, and its edits are sent withou
   await context.setOffline(false)
   await waitForServerPage(home)
   await expect.poll(() => storedCopies(home)).toEqual(['Ledger: 0'])
-  expect(await (await home.request.get(writeUrl(team, design).replace(/write$/, 'export'))).text()).toBe(`${TEXT}In the train.\n`)
+  expect(await (await home.request.get(writeUrl(team, design).replace(/write$/, 'export'))).text()).toBe(`${TEXT}\nIn the train.`)
 })
 
 test('ending a session elsewhere removes all copies except unsent changes', async ({ team }) => {

@@ -8,10 +8,10 @@ test('two people write, view the history, compare, restore and undo the restore'
   team.addMember('Rita')
   const { ann, bo } = await openForTwo(team, TEXT, 'editor')
   await sendForReview(ann.page, 'Rita')
-  await typeAtEnd(ann.page, '\nAnn was here.\n')
+  await typeAtEnd(ann.page, '\nAnn was here.')
   await saved(ann.page)
   await expect(editor(bo.page)).toContainText('Ann was here.')
-  await typeAtEnd(bo.page, '\nBo was here.\n')
+  await typeAtEnd(bo.page, '\n\nBo was here.')
   await saved(bo.page)
 
   await chooseText(ann.page, 'History')
@@ -49,7 +49,7 @@ test('two people write, view the history, compare, restore and undo the restore'
   await ann.page.getByRole('button', { name: 'Undo restore' }).click()
   await expect(editor(bo.page)).toContainText('Ann was here.')
   await expect(editor(bo.page)).toContainText('Bo was here.')
-  expect(await exportedText(bo.page)).toBe(`${TEXT}\nAnn was here.\n\nBo was here.\n`)
+  expect(await exportedText(bo.page)).toBe(`${TEXT}\nAnn was here.\n\nBo was here.`)
   await expect(lines.nth(1)).toContainText('Ann restored the text to how it was on')
 
   // The design's history links here too.

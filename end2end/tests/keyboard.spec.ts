@@ -37,6 +37,16 @@ test('the shortcut list shows how to leave the editor, and that shortcut works',
   await expect(editor(page)).toHaveAccessibleDescription(/press Escape, then Tab/)
   await expect(editor(page)).toHaveAttribute('aria-autocomplete')
   await keyboard.keys('Control+End')
+  // Until Tab, the device is busy: the parser's 20 ms for an edit are over after its first step, and no idle time comes to finish it.
+  await page.evaluate(() => {
+    const [now, requestIdle] = [Date.now, requestIdleCallback]
+    let late = 0
+    Date.now = () => now() + (late += 25)
+    window.requestIdleCallback = () => 0
+    addEventListener('keyup', ({ key }) => {
+      if (key === 'Tab') [Date.now, window.requestIdleCallback] = [now, requestIdle]
+    })
+  })
   await keyboard.type('\n\n- one')
   // In a list, Tab indents the item.
   await keyboard.keys('Enter', 'Tab')

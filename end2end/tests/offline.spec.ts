@@ -15,7 +15,7 @@ test('offline edits survive a failed reload, and signing out warns about them', 
 
   await test.step('offline edits survive a failed reload and are sent on reconnecting', async () => {
     await context.setOffline(true)
-    await typeAtEnd(page, 'In the train.\n')
+    await typeAtEnd(page, '\nIn the train.')
     // Wait for all of them: an edit that is not stored yet is not counted, and would be lost with the page.
     await expect(status(page)).toContainText('Offline, 14 changes kept on this device')
     const address = page.url()
@@ -24,12 +24,12 @@ test('offline edits survive a failed reload, and signing out warns about them', 
     await page.goto(address)
     await saved(page)
     await expect(editor(page)).toContainText('In the train.')
-    expect(await exportedText(page)).toBe(`${TEXT}In the train.\n`)
+    expect(await exportedText(page)).toBe(`${TEXT}\nIn the train.`)
   })
 
   await test.step('signing out warns about unsent changes first', async () => {
     await context.setOffline(true)
-    await typeAtEnd(page, 'Kept.\n')
+    await typeAtEnd(page, '\n\nKept.')
     await expect(status(page)).toContainText(STORED_OFFLINE)
     const dialog = page.getByRole('dialog', { name: 'Sign out and lose changes?' })
     const signOut = async (): Promise<void> => {
@@ -40,11 +40,11 @@ test('offline edits survive a failed reload, and signing out warns about them', 
     await signOut()
     await expect(dialog).toContainText(/\d+ changes are only on this device/)
     const [file] = await Promise.all([page.waitForEvent('download'), dialog.getByRole('button', { name: 'Download the texts' }).click()])
-    expect(await readStream(file.createReadStream())).toBe(`${TEXT}In the train.\nKept.\n`)
+    expect(await readStream(file.createReadStream())).toBe(`${TEXT}\nIn the train.\n\nKept.`)
     await dialog.getByRole('button', { name: 'Stay signed in' }).click()
     await context.setOffline(false)
     await saved(page)
-    expect(await exportedText(page)).toBe(`${TEXT}In the train.\nKept.\n`)
+    expect(await exportedText(page)).toBe(`${TEXT}\nIn the train.\n\nKept.`)
     await signOut()
     await page.waitForURL(/\/sign-in$/)
   })
@@ -59,7 +59,7 @@ test('edits survive a tab crash and are sent by the next tab', async ({ team }) 
   })
   await openSaved(page, team, await team.restClient(email).createDesign('Ledger', TEXT))
   await context.setOffline(true)
-  await typeAtEnd(page, 'Lost with the tab?\n')
+  await typeAtEnd(page, '\nLost with the tab?')
   await expect(status(page)).toContainText('Offline, 19 changes kept on this device')
   const address = page.url()
   await crash(page)
@@ -74,7 +74,7 @@ test('edits survive a tab crash and are sent by the next tab', async ({ team }) 
   await expect(status(next)).toContainText(STORED_OFFLINE)
   away = false
   await saved(next)
-  expect(await exportedText(next)).toBe(`${TEXT}Lost with the tab?\n`)
+  expect(await exportedText(next)).toBe(`${TEXT}\nLost with the tab?`)
 })
 
 test('offline edits are not reported as stored when browser storage is unavailable', async ({ team }) => {
@@ -84,30 +84,30 @@ test('offline edits are not reported as stored when browser storage is unavailab
   })
   await openSaved(page, team, await team.restClient(email).createDesign('Ledger', TEXT))
   await context.setOffline(true)
-  await typeAtEnd(page, 'In the train.\n')
+  await typeAtEnd(page, '\nIn the train.')
   await expect(status(page)).toContainText('Offline, 14 changes only in this page')
   await context.setOffline(false)
   await saved(page)
-  expect(await exportedText(page)).toBe(`${TEXT}In the train.\n`)
+  expect(await exportedText(page)).toBe(`${TEXT}\nIn the train.`)
 })
 
 test('the offline edits of two tabs on one document both arrive', async ({ team }) => {
   const { page: one, context } = await team.signInAs('Ann')
-  await createWithLine(one, team, 'Middle.\n')
+  await createWithLine(one, team, 'Middle.')
   const two = await context.newPage()
   await two.goto(one.url())
   await expect(editor(two)).toContainText('Middle.')
   await saved(two)
   await context.setOffline(true)
-  await typeAtEnd(one, 'End.\n')
-  await typeAtStart(two, 'Start.\n')
+  await typeAtEnd(one, '\n\nEnd.')
+  await typeAtStart(two, 'Start.')
   for (const tab of [one, two]) await expect(status(tab)).toContainText(STORED_OFFLINE)
   await context.setOffline(false)
   for (const tab of [one, two]) {
     await saved(tab)
     await expect(editor(tab)).toContainText(/Start\..*Middle\..*End\./)
   }
-  expect(await exportedText(one)).toBe('Start.\nMiddle.\nEnd.\n')
+  expect(await exportedText(one)).toBe('Start.\n\nMiddle.\n\nEnd.')
   await expect.poll(() => countUnsent(one)).toBe(0)
 })
 
@@ -115,7 +115,7 @@ test('offline edits to a merged proposal become a new proposal', async ({ team }
   const [ann, rita] = [await team.signInAs('Ann'), team.addMember('Rita', 'commenter')]
   const { page, context } = ann
   const design = await team.restClient(ann.email).createDesign('Ledger', TEXT)
-  await openOffline(ann, team, design, 1, 'Mine.\n')
+  await openOffline(ann, team, design, 1, '\nMine.')
   await merge(team, ann, rita, design)
   await context.setOffline(false)
 
@@ -135,8 +135,8 @@ test('offline edits to a merged proposal become a new proposal', async ({ team }
   await expect(editor(page)).toContainText('Mine.')
   await saved(page)
   await expect.poll(() => countUnsent(page)).toBe(0)
-  expect(await exportedText(page)).toBe(`${TEXT}Mine.\n`)
-  await typeAtEnd(page, 'And on.\n')
+  expect(await exportedText(page)).toBe(`${TEXT}\nMine.`)
+  await typeAtEnd(page, '\n\nAnd on.')
   await saved(page)
   await page.goto(writeUrl(team, design, 1))
   await expect(editor(page)).toContainText('written twice')
@@ -151,7 +151,7 @@ test('offline edits to a closed proposal become a new proposal without its text,
   const design = await api.createDesign('Ledger', TEXT)
   await merge(team, ann, rita, design)
   const second = await api.propose(design.number, 'Width')
-  await openOffline(ann, team, design, second.number, 'Mine.\n')
+  await openOffline(ann, team, design, second.number, '\nMine.')
   await api.close(second, 'Overtaken.')
   await context.setOffline(false)
   const panel = unsavedPanel(page)
@@ -159,10 +159,10 @@ test('offline edits to a closed proposal become a new proposal without its text,
   await page.getByRole('button', { name: 'Reopen' }).click()
   await saved(page)
   await expect(panel).toHaveCount(0)
-  expect(await exportedText(page)).toBe(`${TEXT}Mine.\n`)
+  expect(await exportedText(page)).toBe(`${TEXT}\nMine.`)
 
   await context.setOffline(true)
-  await typeAtStart(page, 'Later.\n')
+  await typeAtStart(page, 'Later.')
   await expect(status(page)).toContainText(STORED_OFFLINE)
   await api.close(second, 'For good.')
   await context.setOffline(false)
@@ -170,7 +170,7 @@ test('offline edits to a closed proposal become a new proposal without its text,
   await page.waitForURL(/\/proposals\/3\/write$/)
   await saved(page)
   // "Mine." was dropped with the closed proposal.
-  expect(await exportedText(page)).toBe(`Later.\n${TEXT}`)
+  expect(await exportedText(page)).toBe(`Later.\n\n${TEXT}`)
   await expect.poll(() => countUnsent(page)).toBe(0)
 })
 
@@ -235,7 +235,7 @@ test('offline edits become suggestions after write access is lost', async ({ tea
   const ann = await team.signInAs('Ann')
   const { page, context } = ann
   const design = await team.restClient(ann.email).createDesign('Ledger', TEXT)
-  await openOffline(ann, team, design, 1, 'Mine.\n')
+  await openOffline(ann, team, design, 1, '\nMine.')
   await takeAccess(context, () => setRole(admin.page, team, 'Ann', 'Commenter'))
   await context.setOffline(false)
 
@@ -260,7 +260,7 @@ test('rejected edits can be downloaded, and are discarded only after confirmatio
   const ann = await team.signInAs('Ann')
   const { page, context } = ann
   const design = await team.restClient(ann.email).createDesign('Ledger', TEXT)
-  await openOffline(ann, team, design, 1, 'Mine.\n')
+  await openOffline(ann, team, design, 1, '\nMine.')
   await takeAccess(context, () => setRole(admin.page, team, 'Ann', 'Viewer'))
   await context.setOffline(false)
 
@@ -269,7 +269,7 @@ test('rejected edits can be downloaded, and are discarded only after confirmatio
   await expect(panel.getByRole('button', { name: /new proposal|suggestions/ })).toHaveCount(0)
   const [file] = await Promise.all([page.waitForEvent('download'), panel.getByRole('button', { name: 'Download the text' }).click()])
   expect(file.suggestedFilename()).toBe('D-1.md')
-  expect(await readStream(file.createReadStream())).toBe(`${TEXT}Mine.\n`)
+  expect(await readStream(file.createReadStream())).toBe(`${TEXT}\nMine.`)
 
   const ask = panel.getByRole('button', { name: 'Discard my changes…' })
   const dialog = page.getByRole('dialog', { name: 'Discard your last changes?' })
@@ -301,9 +301,9 @@ async function createWithLine (page: Page, team: TestTeam, line: string): Promis
 
 async function typeAtStart (page: Page, text: string): Promise<void> {
   await page.locator('.cm-content[contenteditable="true"]').click()
-  // A new line above the title.
-  for (const key of ['Control+Home', 'Enter', 'Control+Home']) await page.keyboard.press(key)
-  await page.keyboard.type(text.trimEnd())
+  // A new paragraph above the title.
+  for (const key of ['Control+Home', 'Enter', 'Enter', 'Control+Home']) await page.keyboard.press(key)
+  await page.keyboard.type(text)
 }
 
 const writeUrl = (team: TestTeam, design: Design, proposal: number): string => `/teams/${team.slug}/designs/${design.number}/proposals/${proposal}/write`

@@ -3,7 +3,7 @@ import { chooseMode, chooseText, editor, exportedText, openForTwo, saved, typeAt
 import { storedCopies } from '../fixtures/device.ts'
 import { expect, test } from '../fixtures/quorum.ts'
 
-const TEXT = '# Ledger\n\nEvery payment is written twice.\n'
+const TEXT = '# Ledger\n\nEvery payment is written twice.\n\n'
 const SENTENCE = 'Refunds are entries too.'
 
 test('History has the text from before a colleague wiped it', async ({ team }) => {

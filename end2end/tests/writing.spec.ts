@@ -189,6 +189,34 @@ test('text is formatted by shortcuts, the toolbar and typed markers', async ({ t
     expect(await savedText(page)).toBe('## Fraud\n\n- New devices\n\nSee the handbook now')
   })
 
+  await test.step('the + beside an item adds an item below it, or a block that belongs to it', async () => {
+    await clear(page)
+    await page.keyboard.type('1. Stop\nStart')
+    const addBelow = async (words: string): Promise<void> => {
+      await editor(page).getByText(words).hover()
+      await page.getByRole('button', { name: 'Add a block' }).click()
+    }
+    await addBelow('Stop')
+    await page.keyboard.type('Back up')
+    await addBelow('Back up')
+    await typeForMenu(page, 'code')
+    await page.keyboard.type('\ndump')
+    expect(await savedText(page)).toBe('1. Stop\n2. Back up\n\n   ```\n   dump\n   ```\n\n3. Start')
+  })
+
+  await test.step('Enter starts a paragraph and Shift Enter a line, as Read shows them', async () => {
+    await clear(page)
+    await page.keyboard.type('One.\nTwo.\n\nThree.\n')
+    for (const key of ['Backspace', 'Shift+Enter']) await page.keyboard.press(key)
+    await page.keyboard.type('Four.')
+    expect(await savedText(page)).toBe('One.\n\nTwo.\n\nThree.  \nFour.')
+    await chooseMode(page, 'Read')
+    await expect(page.locator('.prose p')).toHaveText(['One.', 'Two.', /^Three\.\s*Four\.$/])
+    await expect(page.locator('.prose p br')).toHaveCount(1)
+    await chooseMode(page, 'Edit')
+    await expect(page.locator('.cm-content[aria-autocomplete][contenteditable="true"]')).toBeVisible()
+  })
+
   await test.step('a suggestion on a plain sentence shows no Markdown, from Edit and from Read', async () => {
     await clear(page)
     await page.keyboard.type('- **Now** it is plain\nnext\\_day')
@@ -277,7 +305,7 @@ test('pasted text becomes Markdown', async ({ team }) => {
     await page.keyboard.type('\n```\n')
     await paste(page, { 'text/plain': 'let a;\nlet b;', 'text/html': '<div>let a;</div>', 'vscode-editor-data': '{"version":1,"mode":"rust"}' })
     await paste(page, { 'text/plain': '# A\n- b', 'text/html': '<div># A</div>', 'vscode-editor-data': '{"version":1,"mode":"markdown"}' })
-    expect(await savedText(page)).toBe('let a = 1;\n```\na\tb\nc\td\n```\n```rust\nlet a;\nlet b;\n```\n# A\n- b')
+    expect(await savedText(page)).toBe('let a = 1;\n\n```\na\tb\nc\td\n```\n```rust\nlet a;\nlet b;\n```\n# A\n- b')
   })
 
   await test.step('a picture in pasted text keeps its position', async () => {

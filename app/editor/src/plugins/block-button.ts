@@ -1,11 +1,14 @@
-/** The "+" beside the hovered line or the caret's. It opens the block menu on an empty line, without a slash. */
+/** The "+" beside the hovered line or the caret's. It opens the block menu on an empty line or in a new list item, without a slash. */
 import { startCompletion } from "@codemirror/autocomplete";
 import { type EditorState, type Extension, Prec, StateEffect, StateField, type TransactionSpec } from "@codemirror/state";
 import { Decoration, EditorView, keymap, type PluginValue, ViewPlugin, type ViewUpdate } from "@codemirror/view";
 
+import { itemAfter } from "../lists/new-item.ts";
 import { parseUpTo } from "../markdown/text-ranges.ts";
+import { isBlank } from "../paragraphs/lines.ts";
 import { hasFocus } from "../preview/focus.ts";
 import { clearPrompt } from "../preview/prompts.ts";
+import { LabelWidget } from "../preview/widgets.ts";
 import { tableAt } from "../table/grid.ts";
 import { createEl, createIcon, setAttrs } from "../ui/dom.ts";
 import { isVerbatim } from "./verbatim.ts";
@@ -15,6 +18,7 @@ const [SIZE, DISTANCE] = [24, 34];
 
 const setSearch = StateEffect.define<number | null>();
 const hint = Decoration.line({ attributes: { "data-search-hint": "Type to find a block" } });
+const itemHint = Decoration.widget({ widget: new LabelWidget("Type on, or choose a block", "cm-search-hint"), side: 1 });
 
 /** Where the words that filter the menu start, after "+" has opened it. */
 export const blockSearch = StateField.define<number | null>({
@@ -30,21 +34,30 @@ export const blockSearch = StateField.define<number | null>({
     )
       return null;
     const at = tr.changes.mapPos(before);
-    return tr.newDoc.lineAt(tr.newSelection.main.head).from === at ? at : null;
+    const { head } = tr.newSelection.main;
+    return tr.newDoc.lineAt(head).from <= at && at <= head ? at : null;
   },
   provide: (field) =>
     EditorView.decorations.compute([field, "doc"], (state) => {
       const at = state.field(field);
-      return at !== null && state.doc.lineAt(at).length === 0 ? Decoration.set(hint.range(at)) : Decoration.none;
+      if (at === null || state.doc.lineAt(at).to > at) return Decoration.none;
+      return Decoration.set((state.doc.lineAt(at).length === 0 ? hint : itemHint).range(at));
     }),
 });
 
-/** Returns the edit that puts the caret on an empty line: the one at a position, or a new one after the block there. */
+/** Returns the edit that puts the caret on an empty line: the one at a position, or a new one after the block or list item there. */
 export function emptyLineAt(state: EditorState, at: number): TransactionSpec & { selection: { anchor: number } } {
   const line = state.doc.lineAt(at);
   if (line.length === 0 && !isVerbatim(state, at)) return { selection: { anchor: at } };
   let block = parseUpTo(state, line.to).resolveInner(line.to, -1);
-  while (block.parent?.parent) block = block.parent;
+  while (block.parent?.parent && block.name !== "ListItem") block = block.parent;
+  if (block.name === "ListItem") {
+    // In a quotation, an item includes the empty lines after it.
+    let { to } = state.doc.lineAt(block.to);
+    while (to > line.to && isBlank(state.doc.lineAt(to).text)) to = state.doc.lineAt(to).from - 1;
+    const isEmpty = /^\S+ +(\[ \] )?$/.test(state.sliceDoc(block.from, to).trimStart());
+    return isEmpty ? { selection: { anchor: to } } : itemAfter(state, block, { from: to, to });
+  }
   const end = block.parent ? state.doc.lineAt(block.to).to : line.to;
   const hasRoom = /^\n\n(\n\n|\n?$)/.test(state.sliceDoc(end, end + 4));
   return { changes: hasRoom ? [] : { from: end, insert: "\n\n" }, selection: { anchor: end + 2 } };
@@ -161,6 +174,7 @@ const style = EditorView.theme({
     pointerEvents: "none",
   },
   "[data-search-hint] > :not(br)": { visibility: "hidden" },
+  ".cm-search-hint": { color: "var(--text-muted)", pointerEvents: "none", userSelect: "none" },
   "@media print": { ".cm-add-block": { display: "none" } },
 });
 

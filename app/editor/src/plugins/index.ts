@@ -5,8 +5,11 @@ import { keymap } from "@codemirror/view";
 import { levelKeys } from "../lists/levels.ts";
 import { renumberLists } from "../lists/numbers.ts";
 import { markerOvertype } from "../lists/overtype.ts";
+import { parseForKeys } from "../markdown/parse-for-keys.ts";
 import { hiddenMarkers } from "../markers/hidden-markers.ts";
+import { paragraphEditing } from "../paragraphs/editing.ts";
 import { lineEdgeKeys } from "../preview/line-edge.ts";
+import { formattedSuggestions } from "../suggestions/formatted.ts";
 import { tableEditing } from "../table/editing.ts";
 import { moveLineKeys } from "../threads/move-line.ts";
 import { analyseButtons } from "./analyse-sequence.ts";
@@ -25,10 +28,13 @@ import { pictureReplacing } from "./replace-picture.ts";
 import { selectionBar } from "./selection-bar.ts";
 import { whoWroteButton, type AuthorshipSource } from "./who-wrote.ts";
 
-/** Returns the `/`, `@` and `D-` menus, smart paste, uploading and replacing pictures, lookups, table and list editing, toolbars, authorship, design links, template hints, "Analyse this", marks in drawn blocks and printing. A template has no `source`. */
+/** Returns the `/`, `@` and `D-` menus, smart paste, uploading and replacing pictures, lookups, paragraph, table and list editing, toolbars, authorship, design links, template hints, "Analyse this", marks in drawn blocks and printing. A template has no `source`. */
 export function plugins(source: AuthorshipSource | null): Extension {
   const whoWrote = source ? [whoWroteButton(source)] : [];
   return [
+    parseForKeys,
+    // Its filter sees an edit after the markers' filter has.
+    paragraphEditing,
     // Its keys prepare the steps that other keys take.
     hiddenMarkers,
     menus,
@@ -40,6 +46,7 @@ export function plugins(source: AuthorshipSource | null): Extension {
     smartPaste,
     selectionBar(whoWrote),
     drawnMarks,
+    formattedSuggestions,
     printWhole,
     designLinks,
     brokenLinks,

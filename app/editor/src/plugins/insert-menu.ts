@@ -1,5 +1,6 @@
 /** The menu that `/` and "+" open. It offers everything at the start of a line and only inline items elsewhere. */
 import { pickedCompletion, type Completion, type CompletionContext, type CompletionResult, type CompletionSection } from "@codemirror/autocomplete";
+import { syntaxTree } from "@codemirror/language";
 import type { EditorState } from "@codemirror/state";
 import type { EditorView } from "@codemirror/view";
 
@@ -56,15 +57,30 @@ function spaced(state: EditorState, from: number, to: number, text: string): str
   return (hasText(line.number - 1) && !isInItem ? "\n" : "") + (hasRoom ? text.replace(/\n$/, "") : text) + (isFollowed ? "\n" : "");
 }
 
-function apply(view: EditorView, chosen: Completion, insert: InsertEntry, from: number, to: number): void {
+/** A block of several lines takes the place of the item that "+" made, and belongs to the item above. Returns the new start of the search. */
+function leaveItem(view: EditorView, from: number): number {
+  const line = view.state.doc.lineAt(from);
+  const [, margin = "", marker] = /^([\s>]*)((?:[-+*]|\d+[.)]) )(?:\[ \] )?$/.exec(view.state.sliceDoc(line.from, from)) ?? [];
+  const item = syntaxTree(view.state).resolveInner(line.from + margin.length, 1).parent;
+  if (!marker || view.state.field(blockSearch, false) !== from || item?.prevSibling?.name !== "ListItem") return from;
+  view.dispatch({ changes: { from: line.from + margin.length, to: from, insert: " ".repeat(marker.length) }, userEvent: "input.format" });
+  return view.state.doc.line(line.number).from + margin.length + marker.length;
+}
+
+function apply(view: EditorView, chosen: Completion, insert: InsertEntry, searchFrom: number, searchTo: number): void {
+  const from = insert.text.includes("\n") ? leaveItem(view, searchFrom) : searchFrom;
+  const to = from + searchTo - searchFrom;
   const { text, from: start, to: end } = expandEntry(insert.text.includes("\n") ? { ...insert, text: spaced(view.state, from, to, insert.text) } : insert);
   // Later lines repeat the first line's quote marks and list indentation.
   const line = view.state.doc.lineAt(from);
   const lead = view.state.sliceDoc(line.from, from).replace(/[^>\s]/g, " ");
   const indented = (part: string) => part.replace(/\n/g, `\n${lead}`);
+  // The blank lines around a block in a list item need no indentation.
+  const at = text.startsWith("\n") && view.state.sliceDoc(line.from, from).trim() === "" ? line.from : from;
+  const inserted = end < text.length && to === line.to ? indented(text).replace(/\n +$/, "\n") : indented(text);
   view.dispatch({
-    changes: { from, to, insert: indented(text) },
-    selection: { anchor: from + indented(text.slice(0, start)).length, head: from + indented(text.slice(0, end)).length },
+    changes: { from: at, to, insert: inserted },
+    selection: { anchor: at + indented(text.slice(0, start)).length, head: at + indented(text.slice(0, end)).length },
     annotations: pickedCompletion.of(chosen),
     scrollIntoView: true,
     userEvent: "input.complete",

@@ -44,12 +44,16 @@ test("lines change their kind, and stay apart from their neighbours", () => {
   for (const text of ["```\n«a»\n```", "| a |\n| - |\n| «b» |"]) assert.equal(blockKind(new Typist(text).state), null);
 });
 
-test("the + finds an empty line, or adds one after the block", () => {
+test("the + finds an empty line, or adds one after the block, or an item after the item", () => {
   for (const [before, after] of [
     ["a\n^\nb", "a\n^\nb"],
     ["^a\nb\n\nc", "a\nb\n\n^\n\nc"],
     ["^# A\n\n\n\nb", "# A\n\n^\n\nb"],
     ["```\n^\n```", "```\n\n```\n\n^"],
+    ["1. ^a\n   - b\n2. c", "1. a\n   - b\n2. ^\n3. c"],
+    ["- a\n  - ^b\n- c", "- a\n  - b\n  - ^\n- c"],
+    ["> - [x] ^a\n>\n> - [ ] b", "> - [x] a\n>\n> - [ ] ^\n>\n> - [ ] b"],
+    ["- a\n^- \n- b", "- a\n- ^\n- b"],
   ] as const) {
     const typist = new Typist(before);
     assert.equal(typist.dispatch(emptyLineAt(typist.state, typist.state.selection.main.head)).marked, after);

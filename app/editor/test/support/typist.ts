@@ -17,13 +17,13 @@ import "./stopped-clock.ts";
 export class Typist {
   state: EditorState;
 
-  constructor(marked: string, extensions: Extension = isLive.of(true)) {
+  constructor(marked: string, extensions: Extension = isLive.of(true), beforeMarkers: Extension = []) {
     const [from, to] = [Math.max(0, marked.search(/[«^]/)), marked.indexOf("»") - 1];
     const selection = EditorSelection.single(from, Math.max(from, to));
     this.state = EditorState.create({
       doc: marked.replace(/[«»^]/g, ""),
       selection,
-      extensions: [markdownLanguage(), hiddenMarkers, extensions],
+      extensions: [markdownLanguage(), beforeMarkers, hiddenMarkers, extensions],
     });
   }
 

@@ -1,0 +1,23 @@
+/** Paragraphs as in a word processor, while the text is shown formatted. In Source every key types just its character. */
+import type { Extension } from "@codemirror/state";
+import { type KeyBinding, keymap } from "@codemirror/view";
+
+import { isLive } from "../preview/preview.ts";
+import { paragraphStarts, startParagraph } from "./enter.ts";
+import { paragraphGaps } from "./gaps.ts";
+import { joinLines } from "./join.ts";
+import { breakLineVisibly, caretBeforeBreak } from "./line-break.ts";
+
+const keys: KeyBinding[] = [
+  { key: "Enter", run: startParagraph, shift: breakLineVisibly },
+  { key: "Backspace", run: joinLines(-1) },
+  { key: "Delete", run: joinLines(1) },
+];
+
+/** Its keys come after those of menus, tables and prompts. */
+export const paragraphEditing: Extension = [
+  paragraphStarts,
+  paragraphGaps,
+  caretBeforeBreak,
+  keymap.compute([isLive], (state) => (state.facet(isLive) ? keys : [])),
+];
