@@ -1,6 +1,5 @@
 //! The components that pages are built from, by feature. They use native dialogs and popovers, and work without scripts where they can.
 
-mod decision_card;
 mod document;
 mod forms;
 mod gate;
@@ -9,8 +8,8 @@ mod reviews;
 mod share;
 mod threads;
 mod ui;
+mod why;
 
-pub use decision_card::DecisionCard;
 pub use document::diff_view::{DiffBody, DiffView};
 pub use document::mount_point::MountPoint;
 pub use document::outline::{Outline, OutlineRowState, OutlineState};
@@ -45,7 +44,7 @@ pub use reviews::watch_button::WatchButton;
 pub use share::{ShareButton, ShareItem, SharePanel, SharePopover};
 pub use threads::card::{KindTag, first_words, kind_choice, kind_name};
 pub use threads::margin::{MarginState, Permissions, ReadingAt, Selection, ThreadFilter, ThreadRail, ThreadedText};
-pub use threads::suggested_edit::suggested_edit;
+pub use threads::suggested_edit::suggested_edits;
 pub use ui::avatar::{Avatar, Avatars, ReviewerAvatars, via_token};
 pub use ui::badge::{Badge, DesignBadge, StatusBadge, Tone};
 pub use ui::button::{SubmitButton, use_hydrated};
@@ -62,3 +61,5 @@ pub use ui::spinner::{Skeleton, Spinner};
 pub use ui::tabs::{Tab, Tabs};
 pub use ui::timestamp::{TimeRange, Timestamp, format_utc};
 pub use ui::toast::{Toaster, Toasts};
+pub use why::rail::PassageCards;
+pub use why::{LoadedHistory, PassageTimeline, loaded_history, loaded_marks, mark_label};

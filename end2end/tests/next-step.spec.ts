@@ -104,5 +104,5 @@ test('a review that a merge overtakes can be asked about the accepted text', asy
   await expect(offer).toHaveCount(0)
   await ann.page.goto(`/teams/${team.slug}/designs/1`)
   await expect(ann.page.locator('.design-margin')).toContainText('Why twice?')
-  await expect(ann.page.getByRole('region', { name: 'Other debates' })).toContainText('The rollout is missing.')
+  await expect(ann.page.getByRole('region', { name: 'Other comments' })).toContainText('The rollout is missing.')
 })

@@ -10,7 +10,7 @@ use leptos::wasm_split::wasm_split;
 use leptos_router::params::ParamsMap;
 use model::ids::ProposalId;
 
-use crate::components::{Loaded, SharePanel};
+use crate::components::{Loaded, PassageCards, SharePanel};
 use crate::pages::library::design::{self, DraftDetails, PackedDesign};
 use crate::pages::writing::proposal::architecture::ArchitectureView;
 use crate::pages::writing::proposal::author_notice::AuthorNotice;
@@ -107,4 +107,10 @@ pub fn accepted_data(team: String, number: i32) -> Loaded<DesignFuture> {
 #[wasm_split(library, wasm_split_path = leptos::wasm_split, fallible)]
 pub fn draft_details(team: String, number: i32, open: RwSignal<bool>, changed: Callback<()>) -> Loaded<AnyView> {
     Ok(view! { <DraftDetails team number open changed/> }.into_any())
+}
+
+/// In the accepted page's chunk, which has the same cards.
+#[wasm_split(library, wasm_split_path = leptos::wasm_split, fallible)]
+pub fn passage_cards(team: String, number: i32) -> Loaded<AnyView> {
+    Ok(view! { <PassageCards team number/> }.into_any())
 }

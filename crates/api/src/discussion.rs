@@ -3,3 +3,4 @@
 pub mod debates;
 pub mod suggestions;
 pub mod threads;
+pub mod why;

@@ -21,13 +21,13 @@ mod review;
 mod signing_in;
 mod writing;
 
-pub use discussion::{debates, suggestions, threads};
+pub use discussion::{debates, suggestions, threads, why};
 pub use integrations::pull_requests;
 pub use library::{architectures, archives, designs, help, labels, maps, pictures, readers, search, sharing, templates};
 pub use notifications::{feed, home, inboxes};
 pub use operating::operator;
 pub use operation::Operation;
 pub use people::{accounts, credentials, groups, hand_over, invitations, rules, team_life, teams, time_zones, tokens};
-pub use review::{decision_log, practices, reviews, shares};
+pub use review::{decision_log, practices, reviews, shares, standing};
 pub use signing_in::{identities, sign_ins};
 pub use writing::{conflicts, fields, proposals, texts, timelines, unsent};

@@ -8,3 +8,4 @@ pub mod mentions;
 pub mod reactions;
 pub mod suggestions;
 pub mod threads;
+pub mod why;

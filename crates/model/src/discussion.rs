@@ -5,3 +5,4 @@ pub mod debate;
 pub mod reaction;
 pub mod suggestion;
 pub mod thread;
+pub mod why;

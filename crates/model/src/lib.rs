@@ -17,7 +17,7 @@ pub mod sentence;
 mod signing_in;
 mod writing;
 
-pub use discussion::{anchor, debate, reaction, suggestion, thread};
+pub use discussion::{anchor, debate, reaction, suggestion, thread, why};
 pub use integrations::{integration, pull_request};
 pub use library::{
     architecture, architecture_edit, design, file_path, label, lifecycle, map, name_list, origin, owner, picture, policy, references,

@@ -31,7 +31,7 @@ mod source;
 pub mod strands;
 mod structure;
 mod table;
-mod tokens;
+pub mod tokens;
 mod word_diff;
 
 /// Renders one view of the diff, and works out which sections changed.

@@ -69,7 +69,7 @@ export class ThreadHighlights {
     return tops;
   }
 
-  /** Returns the thread at a viewport point, preferring the shortest passage. */
+  /** Returns the thread at a viewport point, preferring the shortest passage, and a comment to a history. */
   threadAt(x: number, y: number): string | null {
     const isHit = (box: DOMRect) => x >= box.left && x <= box.right && y >= box.top && y <= box.bottom;
     const hit = [...this.#passages.values()]
@@ -77,6 +77,6 @@ export class ThreadHighlights {
       .filter(({ range }) => !foldOver(startOf(range)))
       .filter(({ painted, drawing }) => (drawing ? [drawing] : painted).some((part) => [...part.getClientRects()].some(isHit)))
       .sort((a, b) => a.thread.to - a.thread.from - (b.thread.to - b.thread.from));
-    return hit[0]?.thread.id ?? null;
+    return (hit.find(({ thread }) => thread.kind !== "history") ?? hit[0])?.thread.id ?? null;
   }
 }

@@ -54,8 +54,10 @@ export function threadEvents(root: HTMLElement, emit: Emit): Extension {
   ];
 }
 
+/** A comment comes before the history of the same words. */
 function threadAt({ target }: Event): string | null {
-  return (target instanceof Element && target.closest("[data-thread]")?.getAttribute("data-thread")) || null;
+  if (!(target instanceof Element)) return null;
+  return (target.closest("[data-thread]:not(.cm-thread-history)") ?? target.closest("[data-thread]"))?.getAttribute("data-thread") || null;
 }
 
 function threadInTable(event: MouseEvent, view: EditorView): string | null {

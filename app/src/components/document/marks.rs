@@ -102,7 +102,9 @@ pub fn marks_json(margin: &MarginState, shown: ThreadedText) -> String {
     };
     let threads: Vec<PlacedThread> = margin.threads.with(|threads| threads.iter().filter_map(placed).collect());
     let mut marks: Vec<ThreadMark<'_>> = threads.iter().filter_map(to_mark).collect();
-    for (id, anchor) in &conflicts {
+    let histories = margin.history_marks.get();
+    for (index, (id, anchor)) in conflicts.iter().chain(&histories).enumerate() {
+        let is_history = index >= conflicts.len();
         if let Anchor::At { from, to, start, end, .. } = anchor {
             marks.push(ThreadMark {
                 id: *id,
@@ -111,8 +113,8 @@ pub fn marks_json(margin: &MarginState, shown: ThreadedText) -> String {
                 old: None,
                 start,
                 end,
-                kind: Kind::Blocking.as_str(),
-                resolved: false,
+                kind: if is_history { "history" } else { Kind::Blocking.as_str() },
+                resolved: is_history,
                 listed: false,
                 suggestion: None,
             });

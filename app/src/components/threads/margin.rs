@@ -46,6 +46,12 @@ const INITIAL_CARDS: usize = 100;
 /// Expects a [`MarginState`] in the context.
 #[component]
 pub fn ThreadRail(
+    /// Stays in view below the threads.
+    #[prop(into)]
+    foot: ViewFnOnce,
+    /// The cards of the passages that have a history.
+    #[prop(into)]
+    histories: ViewFnOnce,
     /// Shown above the threads.
     children: Children,
 ) -> impl IntoView {
@@ -90,10 +96,11 @@ pub fn ThreadRail(
                     <Composer/>
                     <Show when=move || margin.conflicts.get() != 0><ConflictCards/></Show>
                     <ThreadCards group=Group::Passage/>
+                    {histories.run()}
                 </div>
                 <EmptyRail/>
             </div>
-            <RailFooter/>
+            <RailFooter>{foot.run()}</RailFooter>
         </section>
     }
     .into_any()

@@ -1,4 +1,6 @@
 //! What stands beside an accepted text. `version` is the accepted version on the caller's screen, to which all offsets refer.
+//!
+//! Today's pages only ask here, and read through [`crate::why`]. The other operations stay for pages of earlier releases.
 
 use model::debate::{Debate, DebateMark, ProposedChange};
 use model::ids::ThreadId;

@@ -3,14 +3,19 @@
 use model::debate::Standing;
 use model::ids::{DesignId, ProposalId, ThreadId};
 use sqlx::PgExecutor;
+use time::OffsetDateTime;
 
 /// A thread with its relation to the merge.
 pub struct DebateRow {
     pub thread: ThreadId,
     /// The merged proposal that it belongs to.
     pub proposal: ProposalId,
-    /// The version that the proposal became.
+    /// That proposal's number and title.
+    pub number: i32,
+    pub title: String,
+    /// The version that the proposal became, and when.
     pub version: i32,
+    pub merged: OffsetDateTime,
     pub standing: Standing,
     /// The start of its first comment. Empty for a suggestion without one.
     pub words: String,
@@ -20,7 +25,7 @@ pub struct DebateRow {
 pub async fn list(db: impl PgExecutor<'_>, design: DesignId, only: Option<ThreadId>, limit: i64) -> sqlx::Result<Vec<DebateRow>> {
     let rows = sqlx::query!(
         r#"
-        select threads.id, proposals.id as proposal, versions.number as version,
+        select threads.id, proposals.id as proposal, proposals.number, proposals.title, versions.number as version, versions.created_at,
             threads.proposal is not null as "settled!", threads.created_at > versions.created_at as "asked!",
             coalesce((select left(body, 500) from comments where thread = threads.id order by created_at, id limit 1), '') as "words!"
         from threads
@@ -47,7 +52,10 @@ pub async fn list(db: impl PgExecutor<'_>, design: DesignId, only: Option<Thread
     let debates = rows.into_iter().map(|row| DebateRow {
         thread: ThreadId(row.id),
         proposal: ProposalId(row.proposal),
+        number: row.number,
+        title: row.title,
         version: row.version,
+        merged: row.created_at,
         standing: match (row.settled, row.asked) {
             (true, _) => Standing::Settled,
             (false, true) => Standing::Asked,

@@ -12,6 +12,8 @@
 //! | a thread is started, or changes are suggested | the authors | |
 //! | a comment, summary or reason mentions someone for the first time | that person | |
 //! | a reply | everyone in the thread, and the proposal's opener | the person who replied, in that thread |
+//! | a question about the accepted text | the design's owner and that version's authors | |
+//! | somebody else replies to it, or it is resolved | after a reply, the person who asked | everyone who was asked |
 //! | answers are sent, with a revision or without | everyone in those threads, with one entry each | those whose turn it was in those threads |
 //! | a thread is assigned, marked as answered, or marked as unanswered | see `thread/turn.rs` | everyone else, in that thread |
 //! | a thread is resolved or reopened, or a suggestion is decided | | the person who did it, in that thread |
@@ -213,6 +215,13 @@ pub enum MentionContext {
     State,
 }
 
+/// What was just written in a question about the accepted text.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum QuestionTurn {
+    Asked,
+    Answered,
+}
+
 /// The data that an entry's sentence needs besides its reason. Stored with the entry.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[expect(clippy::struct_excessive_bools, reason = "each is stored by name, and belongs to another reason")]
@@ -264,6 +273,9 @@ pub struct InboxDetail {
     /// Whether the event is a new thread rather than a reply.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub started: bool,
+    /// Never stored, but found when the entry is loaded, so that the entries of earlier releases have it too.
+    #[serde(skip)]
+    pub question: Option<QuestionTurn>,
     /// Set if the event is a handover rather than a reply.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub handed: Option<ThreadHandover>,

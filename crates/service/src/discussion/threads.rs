@@ -23,12 +23,14 @@ pub(crate) mod locate;
 pub(crate) mod mentions;
 mod places;
 pub(crate) mod publish;
+mod questions;
 mod quotes;
 mod react;
 mod recall;
 pub(crate) mod replies;
 pub(crate) mod resolve;
 pub(crate) mod start;
+mod why;
 
 /// Per proposal. No one could read more, and an unbounded list could be used to overload a page.
 pub(crate) const MAX_OPEN_THREADS: i64 = 500;

@@ -149,6 +149,7 @@ pub(crate) fn inbox_item(entry: InboxRow) -> InboxItem {
         (InboxReason::AccessAsked | InboxReason::AccessGiven, _) => design,
         _ if entry.detail.look && entry.detail.within == Some(MentionContext::State) => design,
         _ if entry.detail.look => format!("{design}/proposals/{}", entry.proposal),
+        (_, Some(thread)) if entry.detail.question.is_some() => format!("{design}#thread-{thread}"),
         (_, Some(thread)) => format!("{page}?thread={thread}"),
         (_, None) => page,
     };

@@ -13,11 +13,13 @@ use serde_json::Value;
 
 use self::maps::MapCache;
 use self::outlines::OutlineCache;
+use self::rewordings::HistoryCache;
 use crate::blocking::run_cpu;
 use crate::{Error, Result};
 
 mod maps;
 mod outlines;
+mod rewordings;
 
 pub(crate) use maps::HashedText;
 
@@ -98,13 +100,15 @@ pub(crate) struct RenderCache {
     compared: Cache<ComparisonKey, Arc<Comparison>, ByteWeighter>,
     outlines: OutlineCache,
     maps: MapCache,
+    history: HistoryCache,
 }
 
 impl Default for RenderCache {
     fn default() -> Self {
         // These two are far smaller than the HTML of the same texts.
         let (outlines, maps) = (cache_of(CACHE_BYTES / 4), cache_of(CACHE_BYTES / 4));
-        Self { keys: Default::default(), rendered: cache_of(CACHE_BYTES), compared: cache_of(CACHE_BYTES), outlines, maps }
+        let (rendered, compared) = (cache_of(CACHE_BYTES), cache_of(CACHE_BYTES));
+        Self { keys: Default::default(), rendered, compared, outlines, maps, history: HistoryCache::default() }
     }
 }
 

@@ -14,3 +14,4 @@ mod respacing;
 mod suggestions;
 mod threads;
 mod twins;
+mod why;

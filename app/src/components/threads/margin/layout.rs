@@ -95,7 +95,12 @@ fn is_under_pointer(thread: ThreadId) -> bool {
 /// Measures the cards on the page, in the order of their passages.
 fn measure_cards(margin: &MarginState, above: i32) -> Vec<MeasuredCard> {
     let (tops, listed, conflicts) = (margin.tops.get_untracked(), margin.listed.get_untracked(), margin.conflict_marks.get_untracked());
-    let ids = conflicts.iter().map(|(id, _)| *id).chain(listed.iter().filter(|one| one.group == Group::Passage).map(|one| one.id));
+    let histories = margin.history_marks.get_untracked();
+    let ids = conflicts
+        .iter()
+        .chain(&histories)
+        .map(|(id, _)| *id)
+        .chain(listed.iter().filter(|one| one.group == Group::Passage).map(|one| one.id));
     let preferred_tops = ids.filter_map(|id| Some((Some(id), *tops.get(&id)?)));
     let draft = margin.draft.with_untracked(Option::is_some).then(|| margin.draft_top.get_untracked().unwrap_or(-above));
     let mut measured: Vec<MeasuredCard> = preferred_tops

@@ -108,6 +108,8 @@ pub struct MarginState {
     pub conflicts: Signal<u32>,
     /// Their passages, once their cards are loaded. The text and the margin place them like threads.
     pub conflict_marks: RwSignal<Vec<(ThreadId, Anchor)>>,
+    /// The passages of the shown text that have a history, which are placed in the same way.
+    pub history_marks: RwSignal<Vec<(ThreadId, Anchor)>>,
     /// The position of each thread's passage, in px from the top of the text.
     pub tops: RwSignal<BTreeMap<ThreadId, i32>>,
     pub selection: RwSignal<Option<Selection>>,
@@ -182,6 +184,7 @@ impl MarginState {
             paused: Trigger::new(),
             conflicts,
             conflict_marks: RwSignal::default(),
+            history_marks: RwSignal::default(),
             tops: RwSignal::default(),
             selection: RwSignal::default(),
             draft: RwSignal::default(),

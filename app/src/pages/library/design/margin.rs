@@ -8,12 +8,12 @@ mod state;
 use leptos::prelude::*;
 use leptos_router::hooks::use_location;
 use leptos_router::location::Location;
-use model::debate::DebateMark;
 use model::ids::ThreadId;
+use model::why::{PassageHistory, PassageMark};
 use serde::Serialize;
 
-use self::card::DebateCard;
-use self::lines::{ChangeLine, DebateLine, change_id, stack_lines};
+use self::card::PassageCard;
+use self::lines::{PassageLines, stack_lines};
 use self::question::QuestionForm;
 pub(super) use self::state::Margin;
 use crate::components::{MountPoint, Toasts};
@@ -28,47 +28,45 @@ const ABOVE_SHEET: i32 = 96;
 
 #[component]
 pub(super) fn DesignMargin(margin: Margin, mount_point: MountPoint) -> impl IntoView {
-    let shown = Memo::new(move |_| margin.debate.get().filter(|debate| Some(debate.mark.thread) == margin.opened.get()));
+    // A card stays until the next has loaded.
+    let shown = Memo::new(move |before: Option<&Option<PassageHistory>>| {
+        let opened = margin.opened.get()?;
+        margin.history.get().filter(|(id, _)| *id == opened).map(|(_, history)| history).or_else(|| before.cloned().flatten())
+    });
     let marks = Memo::new(move |_| {
         let mut marks = margin.marks.get();
-        // An old debate is listed without its place, which comes with its card.
-        if let Some(loaded) = margin.debate.with(|debate| debate.as_ref().map(|debate| debate.mark.clone()))
-            && let Some(listed) = marks.iter_mut().find(|mark| mark.thread == loaded.thread)
-        {
-            listed.place = loaded.place;
-        }
         // A link can open a thread that is not marked.
-        let linked = shown.get().map(|debate| debate.mark).filter(|linked| marks.iter().all(|mark| mark.thread != linked.thread));
-        marks.extend(linked);
+        let linked = shown.with(|shown| shown.as_ref().map(|history| history.mark.clone()));
+        let linked =
+            linked.filter(|linked| marks.iter().all(|mark| mark.id != linked.id || mark.words.is_none() != linked.words.is_none()));
+        if let Some(linked) = linked {
+            marks.retain(|mark| mark.id != linked.id);
+            marks.push(linked);
+        }
         marks
     });
-    let rows = Memo::new(move |_| margin.changes.with(|changes| margin.tops.with(|tops| stack_lines(tops, changes))));
+    let open = Memo::new(move |_| shown.with(|shown| shown.as_ref().map(|history| history.mark.id)));
+    let rows = Memo::new(move |_| marks.with(|marks| margin.tops.with(|tops| stack_lines(tops, marks))));
     load(margin);
     follow_links(margin);
-    sync_text(margin, marks, mount_point);
-    let debates = move |placed: bool| {
-        let line = |mark| view! { <DebateLine margin mark rows/> };
-        marks.get().into_iter().filter(|mark| mark.place.is_some() == placed).map(line).collect_view()
+    sync_text(margin, marks, open, mount_point);
+    let lines = move |placed: bool| {
+        let lines = |mark| view! { <PassageLines margin mark rows open/> };
+        marks.get().into_iter().filter(|mark| mark.place.is_some() == placed).map(lines).collect_view()
     };
-    let changes = move || {
-        let line = |(index, change)| view! { <ChangeLine margin id=change_id(index) change rows/> };
-        margin.changes.get().into_iter().enumerate().map(line).collect_view()
-    };
-    let card = Memo::new(move |_| shown.with(|shown| shown.as_ref().map(|debate| debate.mark.thread)));
     view! {
         <div class="design-margin">
-            {move || debates(true)}
-            {changes}
-            {move || card.get().and_then(|_| shown.get_untracked()).map(|first| view! { <DebateCard margin first shown rows/> })}
+            {move || lines(true)}
+            {move || open.get().and_then(|_| shown.get_untracked()).map(|first| view! { <PassageCard margin first shown/> })}
             {move || margin.asking.get().map(|passage| view! { <QuestionForm margin passage/> })}
         </div>
         <Show when=move || margin.marks.error().is_some() && marks.with(Vec::is_empty)>
-            <p class="small muted">"The debates about this text could not be loaded. Reload the page to try again."</p>
+            <p class="small muted">"The history of this text could not be loaded. Reload the page to try again."</p>
         </Show>
         <Show when=move || marks.with(|marks| marks.iter().any(|mark| mark.place.is_none()))>
-            <section class="other-debates" aria-label="Other debates">
-                <h2>"Other debates"</h2>
-                {move || debates(false)}
+            <section class="other-debates" aria-label="Other comments">
+                <h2>"Other comments"</h2>
+                {move || lines(false)}
             </section>
         </Show>
     }
@@ -76,18 +74,14 @@ pub(super) fn DesignMargin(margin: Margin, mount_point: MountPoint) -> impl Into
 }
 
 fn load(margin: Margin) {
-    Effect::new(move || {
-        margin.marks.refetch();
-        margin.changes.refetch();
-    });
+    Effect::new(move || margin.marks.refetch());
     Effect::new(move || {
         if margin.opened.get().is_some() {
-            margin.debate.refetch();
+            margin.history.refetch();
         }
     });
     on_hint(move |hint| match hint {
-        PageHint::Threads { id } if margin.has_proposal(id) => margin.refetch(),
-        PageHint::Proposal { id } if margin.has_proposal(id) => margin.changes.refetch(),
+        PageHint::Threads { id } | PageHint::Proposal { id } if margin.has_proposal(id) => margin.refetch(),
         PageHint::All => margin.refetch(),
         _ => {}
     });
@@ -105,9 +99,9 @@ fn follow_links(margin: Margin) {
         }
     });
     Effect::new(move || {
-        let Some(error) = margin.debate.error() else { return };
+        let Some(error) = margin.history.error() else { return };
         // A card that is already open stays, because it may hold typed text.
-        if margin.debate.with_untracked(|debate| debate.as_ref().map(|debate| debate.mark.thread)) != margin.opened.get_untracked() {
+        if margin.history.with_untracked(|loaded| loaded.as_ref().map(|(id, _)| *id)) != margin.opened.get_untracked() {
             margin.opened.set(None);
             if let Some(toasts) = toasts {
                 toasts.show(error.to_string());
@@ -127,18 +121,19 @@ struct Passage {
 }
 
 /// Keeps the marked passages and the scroll position in step with the margin.
-fn sync_text(margin: Margin, marks: Memo<Vec<DebateMark>>, mount_point: MountPoint) {
+fn sync_text(margin: Margin, marks: Memo<Vec<PassageMark>>, open: Memo<Option<ThreadId>>, mount_point: MountPoint) {
     Effect::new(move || {
-        let passage = |id, (from, to): (u32, u32), resolved| Passage { id, from, to, kind: "question", resolved };
-        let debates = marks.get().into_iter().filter_map(|mark| Some(passage(mark.thread, mark.place?, mark.resolved)));
-        // An empty passage is measured but not painted.
-        let changes =
-            margin.changes.get().into_iter().enumerate().map(|(index, change)| passage(change_id(index), (change.at, change.at), true));
-        let json = serde_json::to_string(&debates.chain(changes).collect::<Vec<_>>()).unwrap_or_else(|_| "[]".into());
+        let passage = |mark: PassageMark| {
+            let (from, to) = mark.place?;
+            // A passage that only open proposals change is measured but, being empty, not painted.
+            let to = if mark.words.is_some() { to } else { from };
+            Some(Passage { id: mark.id, from, to, kind: "question", resolved: !mark.has_open_question })
+        };
+        let json = serde_json::to_string(&marks.get().into_iter().filter_map(passage).collect::<Vec<_>>()).unwrap_or_else(|_| "[]".into());
         mount_point.with_mounted(|text| text.set_threads(&json));
     });
     Effect::new(move || {
-        let id = margin.opened.get().map(|id| id.to_string()).unwrap_or_default();
+        let id = open.get().map(|id| id.to_string()).unwrap_or_default();
         mount_point.with_mounted(|text| {
             text.set_active_thread(&id);
             if !id.is_empty() {

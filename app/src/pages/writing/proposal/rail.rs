@@ -6,7 +6,9 @@ use model::review::{Review, ReviewStatus};
 
 use super::board::Board;
 use super::context::ProposalPageContext;
-use crate::components::{Avatar, ThreadRail, VerdictBadge, via_token};
+use super::decided_before::DecidedBefore;
+use crate::components::{Avatar, LazyView, ThreadRail, VerdictBadge, use_hydrated, via_token};
+use crate::routes::proposal_parts;
 
 /// Authors read the summaries with the points that they sum up. Everyone finds all reviews in the checks.
 pub(super) fn share_summaries(board: Board) {
@@ -40,5 +42,18 @@ pub(crate) fn Rail() -> impl IntoView {
         };
         summaries.get().into_iter().map(summary).collect_view()
     };
-    view! { <ThreadRail>{list}</ThreadRail> }.into_any()
+    let foot = || view! { <DecidedBefore/> }.into_any();
+    view! { <ThreadRail histories foot>{list}</ThreadRail> }.into_any()
+}
+
+/// Only a change to an accepted text has them. They wait for hydration, which cannot wait for their chunk.
+fn histories() -> AnyView {
+    let (ctx, hydrated) = (expect_context::<ProposalPageContext>(), use_hydrated());
+    let (team, page) = (ctx.team, ctx.page);
+    let design = Memo::new(move |_| page.with(|page| (page.base > 0 && hydrated.get()).then_some(page.design_number)));
+    let cards = move |number: i32| {
+        let team = team.get_value();
+        view! { <LazyView view=move || proposal_parts::passage_cards(team.clone(), number)/> }
+    };
+    (move || design.get().map(cards)).into_any()
 }

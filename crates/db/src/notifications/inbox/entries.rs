@@ -2,7 +2,7 @@
 
 use model::account::Person;
 use model::ids::{InboxId, ProposalId, ThreadId};
-use model::inbox::{InboxDetail, InboxReason};
+use model::inbox::{InboxDetail, InboxReason, QuestionTurn};
 use sqlx::PgExecutor;
 use sqlx::types::Json;
 use time::OffsetDateTime;
@@ -20,14 +20,14 @@ pub struct InboxRow {
     /// The values for the entry's sentence.
     pub detail: InboxDetail,
     pub thread: Option<ThreadId>,
-    /// For a request for review, the start of its revision's note.
+    /// For a request for review, the start of its revision's note. For a question about the accepted text, of the actor's comment.
     pub note: Option<String>,
     pub proposal_id: ProposalId,
     /// The proposal's number.
     pub proposal: i32,
     /// The design's number, as in D-12.
     pub design: i32,
-    /// A change's own title, or else the design's.
+    /// A change's own title, or else the design's. A question about the accepted text is about the design.
     pub title: String,
     pub restricted: bool,
     /// The team's slug.
@@ -44,9 +44,11 @@ pub async fn load_entries(db: impl PgExecutor<'_>, positions: &[InboxPosition]) 
     let rows = sqlx::query!(
         r#"
         select inbox.id, inbox.proposal as proposal_id, inbox.reason, inbox.thread, inbox.detail as "detail: Json<InboxDetail>", asked.at as "at!",
-            actors.id as "actor?", actors.name as "actor_name?", left(revisions.note, 2000) as "note?",
+            actors.id as "actor?", actors.name as "actor_name?", left(coalesce(revisions.note, question.words), 2000) as "note?",
+            question.is_asked as "is_asked?", question.is_settled as "is_settled?",
             proposals.number as proposal, designs.number as design, designs.restricted, teams.slug, teams.name as team,
-            case when proposals.base > 0 and inbox.detail ->> 'within' is distinct from 'state' then proposals.title else designs.title end as "title!"
+            case when proposals.base > 0 and inbox.detail ->> 'within' is distinct from 'state' and question.is_asked is null
+                then proposals.title else designs.title end as "title!"
         from unnest($1::uuid[], $2::timestamptz[]) with ordinality as asked (id, at, place)
         join inbox on inbox.id = asked.id
         join teams on teams.id = inbox.team
@@ -55,6 +57,18 @@ pub async fn load_entries(db: impl PgExecutor<'_>, positions: &[InboxPosition]) 
         left join accounts as actors on actors.id = inbox.actor
         left join revisions on inbox.reason = 'review_requested' and revisions.proposal = inbox.proposal
             and revisions.number = (inbox.detail ->> 'revision')::integer and not inbox.detail ? 'nudged'
+        -- what is written after the merge is a question and its answers, except in a point that the merge left open
+        left join lateral (
+            select first.author is not distinct from inbox.actor as is_asked, threads.created_at <= versions.created_at as is_settled,
+                (select body from comments where thread = threads.id and author = inbox.actor order by created_at desc limit 1) as words
+            from threads
+            join versions on versions.design = proposals.design and versions.number = proposals.merged_version
+            join lateral (
+                select author from comments where thread = threads.id and created_at > versions.created_at order by created_at, id limit 1
+            ) as first on true
+            where threads.id = inbox.thread and inbox.reason in ('reply', 'mentioned', 'watched') and inbox.at > versions.created_at
+                and (threads.proposal is not null or threads.created_at > versions.created_at)
+        ) as question on true
         order by asked.place
         "#,
         &ids,
@@ -64,11 +78,14 @@ pub async fn load_entries(db: impl PgExecutor<'_>, positions: &[InboxPosition]) 
     .await?;
     rows.into_iter()
         .map(|row| {
+            let question = row.is_asked.map(|is_asked| if is_asked { QuestionTurn::Asked } else { QuestionTurn::Answered });
+            // A settled thread quotes words that its own review may have replaced.
+            let quote = row.detail.0.quote.clone().filter(|_| row.is_settled != Some(true));
             Ok(InboxRow {
                 id: InboxId(row.id),
                 reason: parse_enum(&row.reason)?,
                 actor: person(row.actor, row.actor_name),
-                detail: row.detail.0,
+                detail: InboxDetail { quote, question, ..row.detail.0 },
                 thread: row.thread.map(ThreadId),
                 note: row.note,
                 proposal_id: ProposalId(row.proposal_id),

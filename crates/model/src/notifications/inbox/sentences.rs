@@ -1,6 +1,6 @@
 //! The sentence of each inbox entry.
 
-use super::{Arrival, InboxDetail, InboxReason, MentionContext, Reminder, ThreadHandover, WatchEvent};
+use super::{Arrival, InboxDetail, InboxReason, MentionContext, QuestionTurn, Reminder, ThreadHandover, WatchEvent};
 use crate::account::Person;
 use crate::review::Verdict;
 use crate::sentence::{describe_draft_counts, say_stored_date, truncate_quote};
@@ -90,6 +90,13 @@ impl InboxDetail {
         }
         if let Some(count) = self.answers {
             return describe_answers(count, "your");
+        }
+        if let Some(turn) = self.question.filter(|_| self.handed.is_none()) {
+            let action = if turn == QuestionTurn::Asked { "asked" } else { "answered the question" };
+            return match self.quote.as_deref().filter(|quote| !quote.trim().is_empty()) {
+                Some(quote) => format!("{action} about “{}”", truncate_quote(quote, MAX_QUOTE_CHARS)),
+                None => format!("{action} about the design"),
+            };
         }
         let action = match self.handed {
             Some(ThreadHandover::Assigned) => "asked for a follow-up",

@@ -1,4 +1,4 @@
-//! "Why?": the threads of merged proposals, placed in the accepted text. Nothing is stored for this.
+//! The threads of merged proposals, placed in the accepted text. Nothing is stored for this.
 
 use std::collections::{BTreeMap, HashMap};
 
@@ -21,13 +21,13 @@ use crate::people::account_limits::Cost;
 use crate::{Error, Handle, Result, Service};
 
 /// More marks than this would bury the text.
-const MAX_DEBATES: i64 = 500;
+pub(super) const MAX_DEBATES: i64 = 500;
 
 /// Each costs loading several texts. The debates of older ones are listed, and placed when they are opened.
 const MAX_PLACED_PROPOSALS: usize = 20;
 
 /// About two lines of the margin, which cuts off the rest.
-const MARK_CHARS: usize = 100;
+pub(super) const MARK_CHARS: usize = 100;
 
 #[async_trait]
 impl Handle<ListDebates> for Service {
@@ -75,7 +75,7 @@ impl Handle<GetDebate> for Service {
 
 impl Service {
     /// Compares a settled thread's passage with the merged revision, because what later versions did to it is not this debate's outcome.
-    async fn settled_change(&self, caller: &Caller, debate: &DebateRow) -> Result<Option<String>> {
+    pub(super) async fn settled_change(&self, caller: &Caller, debate: &DebateRow) -> Result<Option<String>> {
         let merged = db::revisions::list_times(&self.db, debate.proposal).await?.pop();
         let Some((merged, _)) = merged.filter(|_| debate.standing == Standing::Settled) else { return Ok(None) };
         let diff = DiffPoints { proposal: debate.proposal, to: ComparisonSide::Revision(merged), threads: vec![debate.thread] };

@@ -18,6 +18,7 @@ use sqlx::PgExecutor;
 use super::MAX_COMMENTS;
 use super::ask::find_owner;
 use super::mentions::notify_new_mentions;
+use super::questions::pass_question;
 use super::resolve::reopen;
 use crate::change::Change;
 use crate::jobs::Job;
@@ -85,16 +86,37 @@ pub(super) async fn apply_reply(
     outcome: Option<Outcome>,
 ) -> Result<PostedReply> {
     let row = db::threads::find(&mut *change.tx, thread).await?.ok_or_else(|| Error::not_found("thread"))?;
-    let (me, authors, before) = (change.by.account, authors(&mut *change.tx, context, i64::MAX).await?, row.turn_state());
+    let authors = authors(&mut *change.tx, context, i64::MAX).await?;
+    let mut concerned = match pass_question(change, context, &row, &authors).await? {
+        Some(concerned) => concerned,
+        None => pass_point(change, context, &row, &authors, outcome).await?,
+    };
+    concerned.retain(|account| *account != change.by.account);
+    concerned.sort_unstable();
+    concerned.dedup();
+    end_turn(change, thread).await?;
+    mail_to_guest(change, thread).await?;
+    Ok(PostedReply { thread: row, outcome, concerned })
+}
+
+/// Passes the turn in a point of a review, and returns whom to notify.
+async fn pass_point(
+    change: &mut Change,
+    context: &ProposalContext,
+    row: &ThreadRow,
+    authors: &[AccountId],
+    outcome: Option<Outcome>,
+) -> Result<Vec<AccountId>> {
+    let (me, thread, before) = (change.by.account, row.id, row.turn_state());
     let after = match outcome {
         Some(Outcome::NotYet) => TurnState { resolved: false, answered: false, ..before },
         Some(Outcome::Done | Outcome::WontDo) => TurnState { answered: before.answered || !before.resolved, ..before },
         Some(Outcome::Agreed | Outcome::FollowUp) => TurnState { answered: false, ..before },
-        Some(Outcome::Parked) => before,
-        None => TurnState { answered: before.is_answered_after_reply(me, &authors), ..before },
+        Some(Outcome::Risk | Outcome::Parked) => before,
+        None => TurnState { answered: before.is_answered_after_reply(me, authors), ..before },
     };
     if outcome == Some(Outcome::NotYet) {
-        reopen(change, &row).await?;
+        reopen(change, row).await?;
     } else if after.answered && !after.resolved && (matches!(outcome, Some(Outcome::Done | Outcome::WontDo)) || !before.answered) {
         db::threads::mark_answered(&mut change.tx, thread, me, change.at).await?;
     } else if before.answered && !after.answered {
@@ -106,19 +128,14 @@ pub(super) async fn apply_reply(
         concerned.extend(find_owner(&mut *change.tx, context.design).await?);
     }
     if after != before {
-        concerned.extend(after.whose_turn(&authors));
-        for account in before.whose_turn(&authors).into_iter().filter(|account| !concerned.contains(account)) {
+        concerned.extend(after.whose_turn(authors));
+        for account in before.whose_turn(authors).into_iter().filter(|account| !concerned.contains(account)) {
             let turn =
                 DoneFilter { account: Some(account), reason: Some(InboxReason::Reply), thread: Some(thread), ..DoneFilter::default() };
             change.clear_notifications(turn).await?;
         }
     }
-    concerned.retain(|account| *account != me);
-    concerned.sort_unstable();
-    concerned.dedup();
-    end_turn(change, thread).await?;
-    mail_to_guest(change, thread).await?;
-    Ok(PostedReply { thread: row, outcome, concerned })
+    Ok(concerned)
 }
 
 async fn mail_to_guest(change: &mut Change, thread: ThreadId) -> Result<()> {

@@ -14,6 +14,7 @@ use model::role::Permission;
 use model::suggestion::SuggestionState;
 use model::thread::{Kind, Outcome};
 
+use super::questions::end_question;
 use super::replies::end_turn;
 use crate::change::Change;
 use crate::{Error, Handle, Result, Service};
@@ -55,6 +56,9 @@ impl Handle<ResolveThread> for Service {
                 }
                 require_decided(&mut change, thread).await?;
                 resolve(&mut change, &row).await?;
+                if row.proposal.is_none() {
+                    end_question(&mut change, thread).await?;
+                }
             }
             (true, Some((by, _))) if row.by.id == Some(caller.account) && by.id != row.by.id => {
                 db::threads::confirm_resolved(&mut change.tx, thread, change.at).await?;
@@ -76,7 +80,7 @@ impl Handle<ResolveThread> for Service {
 
 /// Resolves the caller's open points with their approval. Call it before their drafts are published, which stay open.
 ///
-/// Follow-ups and parked points stay open too, because the merge sorts only open points. They stop blocking it.
+/// Risks, follow-ups and parked points stay open too, for the merge to sort. They stop blocking it.
 pub(crate) async fn resolve_own_points(change: &mut Change, proposal: ProposalId) -> Result<()> {
     for (thread, is_left_for_decision) in db::threads::list_own_points(&mut *change.tx, proposal, change.by.account).await? {
         let row = db::threads::find(&mut *change.tx, thread).await?.ok_or_else(|| Error::not_found("thread"))?;
@@ -97,6 +101,17 @@ pub(crate) async fn resolve_unless_follow_up(change: &mut Change, thread: Thread
         return Ok(());
     }
     db::threads::resolve(&mut change.tx, thread, change.by.account, change.at).await
+}
+
+/// Resolves the thread of a risk that no longer applies, if it is still open.
+pub(crate) async fn resolve_retired_risk(change: &mut Change, thread: ThreadId) -> Result<()> {
+    let Some(row) = db::threads::find(&mut *change.tx, thread).await?.filter(|row| row.resolved.is_none()) else { return Ok(()) };
+    reject_open_suggestion(change, thread).await?;
+    resolve(change, &row).await?;
+    if let Some(id) = row.page_proposal() {
+        change.broadcast(Hint::Threads { team: change.by.team, id });
+    }
+    end_turn(change, thread).await
 }
 
 /// Refuses an open suggestion.

@@ -5,7 +5,7 @@ use db::inbox::InboxRow;
 use model::account::Membership;
 use model::home::{HomeRow, RowAction, Section, Urgency};
 use model::ids::ProposalId;
-use model::inbox::InboxReason;
+use model::inbox::{InboxItem, InboxReason};
 use model::next_step::{NextStep, Step, StepFacts};
 use model::role::Permission;
 use model::sentence::{say_day, truncate_quote};
@@ -90,6 +90,9 @@ impl Listed<'_> {
     }
 
     fn add_turn(&self, row: &mut HomeRow, turn: InboxRow) {
+        if turn.detail.question.is_some() {
+            return self.add_question(row, turn);
+        }
         let (reason, note) = (turn.reason, turn.note.as_deref().map(|note| format!(": “{}” ·", quote(note))).unwrap_or_default());
         let reviews = news::sum_up(&turn, self.facts.as_ref());
         if turn.detail.look {
@@ -114,6 +117,15 @@ impl Listed<'_> {
             row.action = Some(RowAction::Review);
             row.deadline = self.row.due.map(|due| self.deadline(due));
         }
+    }
+
+    /// The row is about the design, although the question is kept with one of its merged proposals.
+    fn add_question(&self, row: &mut HomeRow, turn: InboxRow) {
+        let words = turn.note.as_deref().map(|words| format!(": “{}”", quote(words))).unwrap_or_default();
+        let InboxItem { who, what, title, link, at, .. } = inbox_item(turn);
+        row.sentence = format!("{} {what}{words}{}", who.name, and_more(usize::try_from(self.row.turns).unwrap_or_default()));
+        (row.turn, row.at, row.by, row.title, row.link) = (true, at, who, title, link);
+        row.place.clone_from(&self.team.name);
     }
 
     fn add_follow_up(&self, row: &mut HomeRow) {

@@ -23,7 +23,7 @@ impl<K> Weighter<K, Arc<TextMap>> for ByteWeighter {
 #[derive(Clone)]
 pub(crate) struct HashedText {
     pub markdown: Arc<String>,
-    hash: TextHash,
+    pub(super) hash: TextHash,
 }
 
 /// Carries ranges in one direction.

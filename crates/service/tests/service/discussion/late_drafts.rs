@@ -63,7 +63,7 @@ async fn comments_suggestions_and_a_summary_become_questions(db: PgPool) {
     ];
     assert_eq!(questions(&world).await, expected.map(|(quote, body)| (quote.to_owned(), body.to_owned())));
     assert!(world.your_turn(&world.bo).await.is_empty());
-    assert_eq!(world.your_turn(&world.ada).await, ["Bo commented on the whole text (and 3 more)"]);
+    assert_eq!(world.your_turn(&world.ada).await, ["Bo asked about the design: “Too soon.” (and 3 more)"]);
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]

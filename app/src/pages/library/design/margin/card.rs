@@ -1,124 +1,132 @@
-//! A debate's card: the objection, the answers and what they changed.
+//! A passage's card beside the accepted text: its history, and what a reader can do there.
 
 use api::threads::{Reply, ResolveThread};
 use leptos::ev::KeyboardEvent;
 use leptos::prelude::*;
-use model::debate::{Debate, Standing};
 use model::ids::ThreadId;
-use model::thread::{Comment, Kind};
+use model::why::{EntryKind, HistoryEntry, PassageHistory};
 
 use super::Margin;
-use super::lines::{Rows, heading, top_of};
-use super::question::QuestionField;
-use crate::components::{Avatar, Call, CallError, CallForm, FieldDraft, Icon, KindTag, SubmitButton, Timestamp, via_token};
+use super::question::{AskForm, QuestionField};
+use crate::components::{Call, CallError, CallForm, FieldDraft, PassageTimeline, SubmitButton};
 use crate::editor;
-use crate::pages::links;
 use crate::pages::signing_in::auth::on_success;
 
+/// The card's open form. It has one at most.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Form {
+    Question,
+    Reply(ThreadId),
+}
+
+/// What the parts of a card share.
+#[derive(Clone, Copy)]
+struct Card {
+    margin: Margin,
+    id: ThreadId,
+    form: RwSignal<Option<Form>>,
+}
+
+impl Card {
+    fn close_form(self) {
+        editor::focus_in_place(&format!("thread-{}", self.id));
+        self.form.set(None);
+    }
+}
+
 #[component]
-pub(super) fn DebateCard(margin: Margin, first: Debate, shown: Memo<Option<Debate>>, rows: Rows) -> impl IntoView {
-    let Debate { mark, kind, version, quote, change, .. } = first.clone();
-    let (id, place) = (mark.thread, mark.place);
-    let debate = Memo::new(move |_| shown.get().filter(|debate| debate.mark.thread == id).unwrap_or_else(|| first.clone()));
-    let title = move || debate.with(|debate| heading(&debate.mark));
-    let review = if version == 1 { "the first review".to_owned() } else { format!("amendment v{version}") };
-    let standing = match mark.standing {
-        Standing::Settled => format!("Settled in {review}"),
-        Standing::LeftOpen => format!("Not settled in {review}"),
-        Standing::Asked => format!("Asked after {review}"),
-    };
-    let record = margin.team.with_value(|team| links::decision(team, margin.number, version));
+pub(super) fn PassageCard(margin: Margin, first: PassageHistory, shown: Memo<Option<PassageHistory>>) -> impl IntoView {
+    let (id, is_placed) = (first.mark.id, first.mark.place.is_some());
+    let history = Memo::new(move |_| shown.get().filter(|history| history.mark.id == id).unwrap_or_else(|| first.clone()));
+    let (card, design) = (Card { margin, id, form: RwSignal::new(None) }, StoredValue::new((margin.team.get_value(), margin.number)));
     Effect::new(move || editor::focus_in_place(&format!("thread-{id}")));
-    let close = move || {
+    let close = Callback::new(move |()| {
         editor::focus_in_place(&format!("why-{id}"));
         margin.opened.set(None);
-    };
-    let comments = move || {
-        let comments = debate.get().comments.into_iter().enumerate();
-        comments.map(|(index, comment)| comment_view(comment, (index == 0).then_some(kind))).collect_view()
-    };
-    let is_gone = place.is_none_or(|(from, to)| from == to);
-    let quote = (is_gone && change.is_none() && !quote.is_empty()).then(|| view! { <p class="excerpt point-diff"><del>{quote}</del></p> });
-    let change = change.map(|html| view! { <div class="excerpt point-diff" role="group" aria-label="What changed" inner_html=html></div> });
+    });
+    let actions = Callback::new(move |entry: Memo<HistoryEntry>| thread_actions(card, entry));
     view! {
         <section
             class="debate"
-            class:unplaced=place.is_none()
+            class:unplaced=!is_placed
             id=format!("thread-{id}")
-            aria-label=title
+            aria-label="Why?"
             tabindex="-1"
-            style=("--top", move || top_of(rows, id))
-            on:keydown=move |event: KeyboardEvent| if event.key() == "Escape" { close(); }
+            style=("--top", move || format!("{}px", margin.tops.with(|tops| tops.get(&id).copied().unwrap_or_default())))
+            on:keydown=move |event: KeyboardEvent| if event.key() == "Escape" { close.run(()); }
         >
-            <header>
-                <h2>{title}</h2>
-                <a href=record>{standing}</a>
-                <button type="button" class="button quiet square compact" aria-label="Close" on:click=move |_| close()><Icon name="x"/></button>
-            </header>
-            <ol class="plain">{comments}</ol>
-            {quote}
-            {change}
-            {margin.may_ask.then(|| view! { <CardActions margin debate/> })}
+            <PassageTimeline history design close actions/>
+            {margin.may_ask.then(|| passage_actions(card, history, is_placed))}
         </section>
     }
     .into_any()
 }
 
-fn comment_view(Comment { by, html, at, outcome, .. }: Comment, kind: Option<Kind>) -> AnyView {
-    let (name, via) = (by.name.clone(), via_token(by.via.clone()));
-    view! {
-        <li class="comment">
-            <div class="comment-head">
-                <Avatar person=by size="small"/>
-                <strong>{name}</strong>
-                {via}
-                {kind.map(|kind| view! { <KindTag kind/> })}
-                {outcome.map(|outcome| view! { <span class="badge tag outcome" data-outcome=outcome.as_str()>{outcome.label()}</span> })}
-                <span class="comment-when"><Timestamp at/></span>
-            </div>
-            <div class="prose comment" inner_html=html></div>
-        </li>
-    }
-    .into_any()
-}
-
-#[component]
-fn CardActions(margin: Margin, debate: Memo<Debate>) -> impl IntoView {
-    let mark = debate.with_untracked(|debate| debate.mark.clone());
-    let (thread, at, is_question) = (mark.thread, mark.place.map(|(from, _)| from), mark.standing == Standing::Asked);
-    let (writing, resolve) = (RwSignal::new(false), Call::<ResolveThread>::new());
-    on_success(resolve.value().into(), move |()| margin.refetch());
+/// A question is a new thread on today's words, because an old one may be about words that are gone.
+fn passage_actions(card: Card, history: Memo<PassageHistory>, is_placed: bool) -> AnyView {
+    let margin = card.margin;
+    let place = move || history.with_untracked(|history| history.mark.place.unwrap_or_default());
     let buttons = move || {
-        let may_resolve = is_question && debate.with(|debate| !debate.mark.resolved);
         view! {
             <div class="line">
-                <button type="button" class="button compact" on:click=move |_| writing.set(true)>{if is_question { "Reply" } else { "Ask" }}</button>
-                {may_resolve.then(|| view! {
-                    <button type="button" class="button compact" on:click=move |_| resolve.send(&ResolveThread { thread, resolved: true })>"Resolve"</button>
+                <button type="button" class="button compact" on:click=move |_| card.form.set(Some(Form::Question))>"Ask"</button>
+                {(margin.proposing.allowed && is_placed).then(|| view! {
+                    <button type="button" class="button compact" on:click=move |_| margin.proposing.start(Some(place().0))>"Propose a change here"</button>
                 })}
-                {(margin.proposing.allowed && at.is_some()).then(|| view! {
-                    <button type="button" class="button compact" on:click=move |_| margin.proposing.start(at)>"Propose a change here"</button>
+            </div>
+        }
+    };
+    let form = move || {
+        let (from, to) = place();
+        let done = Callback::new(move |thread: Option<ThreadId>| {
+            card.close_form();
+            // A deleted passage has no words to ask about, so the question is about the whole text and has a card of its own.
+            if let Some(thread) = thread.filter(|_| from == to) {
+                margin.open(thread);
+            }
+        });
+        let range = if from == to { (0, 0) } else { (from, to) };
+        view! { <AskForm margin range done/> }
+    };
+    view! { <Show when=move || card.form.get() == Some(Form::Question) fallback=buttons>{form()}</Show> }.into_any()
+}
+
+fn thread_actions(card: Card, entry: Memo<HistoryEntry>) -> AnyView {
+    let thread = entry.with_untracked(|entry| entry.thread.as_ref().filter(|_| entry.kind != EntryKind::Settled).map(|thread| thread.id));
+    let Some(thread) = thread.filter(|_| card.margin.may_ask) else { return ().into_any() };
+    let resolve = Call::<ResolveThread>::new();
+    on_success(resolve.value().into(), move |()| {
+        card.margin.refetch();
+        card.close_form();
+    });
+    let buttons = move || {
+        let may_resolve =
+            entry.with(|entry| entry.kind != EntryKind::LeftOpen && entry.thread.as_ref().is_some_and(|own| !own.is_resolved));
+        view! {
+            <div class="line">
+                <button type="button" class="button compact" on:click=move |_| card.form.set(Some(Form::Reply(thread)))>"Reply"</button>
+                {may_resolve.then(|| view! {
+                    <button type="button" class="button quiet compact" on:click=move |_| resolve.send(&ResolveThread { thread, resolved: true })>"Resolve"</button>
                 })}
             </div>
         }
     };
     view! {
-        <Show when=move || writing.get() fallback=buttons><ReplyForm margin thread writing/></Show>
+        <Show when=move || card.form.get() == Some(Form::Reply(thread)) fallback=buttons><ReplyForm card thread/></Show>
         <CallError of=resolve.value()/>
     }
     .into_any()
 }
 
 #[component]
-fn ReplyForm(margin: Margin, thread: ThreadId, writing: RwSignal<bool>) -> impl IntoView {
+fn ReplyForm(card: Card, thread: ThreadId) -> impl IntoView {
     let (reply, typed) = (Call::<Reply>::new(), FieldDraft::new(format!("ask {thread}"), String::new()));
     let close = move || {
         typed.discard();
-        editor::focus_in_place(&format!("thread-{thread}"));
-        writing.set(false);
+        card.close_form();
     };
     on_success(reply.value().into(), move |_| {
-        margin.refetch();
+        card.margin.refetch();
         close();
     });
     view! {

@@ -2,16 +2,15 @@
 
 use std::collections::BTreeMap;
 
-use api::debates::{GetDebate, ListDebates, ListProposedChanges};
+use api::why::GetPassageHistory;
 use leptos::prelude::*;
-use model::debate::{Debate, DebateMark, ProposedChange};
 use model::design::DesignPage;
 use model::ids::{ProposalId, ThreadId};
 use model::role::Permission;
+use model::why::{ExplainedText, PassageMark};
 use uuid::Uuid;
 
-use crate::backend;
-use crate::components::{RawSelection, Refetchable, TextEvent};
+use crate::components::{LoadedHistory, RawSelection, Refetchable, TextEvent, loaded_history, loaded_marks};
 use crate::pages::library::design::propose_dialog::Proposing;
 
 #[derive(Clone, Copy)]
@@ -22,12 +21,10 @@ pub(in crate::pages::library::design) struct Margin {
     pub version: i32,
     pub may_ask: bool,
     pub proposing: Proposing,
-    pub marks: Refetchable<Vec<DebateMark>>,
-    pub changes: Refetchable<Vec<ProposedChange>>,
-    /// The thread whose card is wanted.
+    pub marks: Refetchable<Vec<PassageMark>>,
+    /// The passage or thread whose card is wanted.
     pub opened: RwSignal<Option<ThreadId>>,
-    /// The thread that was loaded last.
-    pub debate: Refetchable<Option<Debate>>,
+    pub history: LoadedHistory,
     /// The passage of the question that is being written.
     pub asking: RwSignal<Option<RawSelection>>,
     /// Where that passage is now, in px from the top of the text.
@@ -41,25 +38,16 @@ pub(in crate::pages::library::design) struct Margin {
 impl Margin {
     pub fn new(team: String, design: &DesignPage, proposals: Vec<ProposalId>, proposing: Proposing) -> Self {
         let (team, number, version, opened) = (StoredValue::new(team), design.number, design.version, RwSignal::new(None::<ThreadId>));
-        let debate = Refetchable::new(None, move || {
-            let wanted = opened.get_untracked().map(|thread| GetDebate { team: team.get_value(), number, version, thread });
-            async move {
-                match wanted {
-                    Some(wanted) => backend::call(wanted).await.map(Some),
-                    None => Ok(None),
-                }
-            }
-        });
+        let text = move || ExplainedText::Accepted { team: team.get_value(), number, version };
         Self {
             team,
             number,
             version,
             may_ask: design.role.may(Permission::Discuss) && !design.archived,
             proposing,
-            marks: Refetchable::new(Vec::new(), move || backend::call(ListDebates { team: team.get_value(), number, version })),
-            changes: Refetchable::new(Vec::new(), move || backend::call(ListProposedChanges { team: team.get_value(), number, version })),
+            marks: loaded_marks(text),
             opened,
-            debate,
+            history: loaded_history(move || opened.get_untracked().map(|id| GetPassageHistory { text: text(), id })),
             asking: RwSignal::new(None),
             asking_top: RwSignal::new(0),
             tops: RwSignal::new(BTreeMap::new()),
@@ -89,10 +77,10 @@ impl Margin {
         self.opened.set(Some(thread));
     }
 
-    /// Loads the debates again, with the open one.
+    /// Loads the marks again, with the open card.
     pub fn refetch(self) {
         self.marks.refetch();
-        self.debate.refetch();
+        self.history.refetch();
     }
 
     pub fn has_proposal(self, id: Uuid) -> bool {

@@ -1,0 +1,91 @@
+//! The bodies of the REST answers. Clients rely on them, so fields may only be added.
+
+use model::why::{HistoryEntry, PassageHistory, before_and_after};
+use serde::Serialize;
+use time::OffsetDateTime;
+use utoipa::ToSchema;
+use uuid::Uuid;
+
+use crate::rest::{PersonRef, all};
+use crate::threads::answers::CommentItem;
+
+/// The passages that have a history.
+#[derive(Serialize, ToSchema)]
+pub struct PassageList {
+    /// In text order. Comments on the whole text come first.
+    items: Vec<PassageItem>,
+}
+
+impl From<Vec<PassageHistory>> for PassageList {
+    fn from(passages: Vec<PassageHistory>) -> Self {
+        Self { items: all(passages) }
+    }
+}
+
+/// A sentence, table row or line of code with its history.
+#[derive(Serialize, ToSchema)]
+pub struct PassageItem {
+    /// Its line in the accepted text, starting at 1. Null for a comment on the whole text.
+    line: Option<usize>,
+    /// Its Markdown. Empty where text was deleted, or is proposed to be added.
+    passage: Option<String>,
+    /// Unanswered questions, then open proposals, then the rest, each newest first.
+    history: Vec<PassageEvent>,
+}
+
+impl From<PassageHistory> for PassageItem {
+    fn from(PassageHistory { source, entries, .. }: PassageHistory) -> Self {
+        let (line, passage) = source.unzip();
+        Self { line, passage, history: all(entries) }
+    }
+}
+
+/// Something that happened to a passage.
+#[derive(Serialize, ToSchema)]
+pub struct PassageEvent {
+    /// `amended`, `proposed` (by an open proposal), `settled` or `left_open` (in a review), `open_question` or `question`.
+    kind: &'static str,
+    by: PersonRef,
+    #[serde(with = "time::serde::rfc3339")]
+    at: OffsetDateTime,
+    /// The version that its proposal became. Null while that is open.
+    version: Option<i32>,
+    /// 2 for P-2.
+    proposal: i32,
+    /// The proposal's title.
+    title: String,
+    /// Why the words were changed. Null for a thread.
+    reason: Option<String>,
+    /// The changed words among their neighbours, as they were. Null for a thread.
+    before: Option<String>,
+    /// The same, as they became.
+    after: Option<String>,
+    /// Whether a later amendment changed the words that this is about, so that it may no longer hold.
+    outdated: bool,
+    thread: Option<Uuid>,
+    /// The words that the thread was started on.
+    quote: Option<String>,
+    /// Oldest first.
+    comments: Vec<CommentItem>,
+}
+
+impl From<HistoryEntry> for PassageEvent {
+    fn from(HistoryEntry { kind, by, at, version, proposal, title, reason, change, is_outdated, thread }: HistoryEntry) -> Self {
+        let (before, after) = thread.is_none().then(|| before_and_after(&change)).unzip();
+        Self {
+            kind: kind.as_str(),
+            by: by.into(),
+            at,
+            version,
+            proposal,
+            title,
+            reason: thread.is_none().then_some(reason),
+            before,
+            after,
+            outdated: is_outdated,
+            thread: thread.as_ref().map(|thread| thread.id.0),
+            quote: thread.as_ref().map(|thread| thread.quote.clone()),
+            comments: thread.map(|thread| all(thread.comments)).unwrap_or_default(),
+        }
+    }
+}

@@ -1,0 +1,96 @@
+//! "Why?": the history of each passage of an accepted text, found by comparing its versions. Nothing is stored for this.
+
+use api::why::{ExplainPassages, GetPassageHistory, ListPassageMarks};
+use async_trait::async_trait;
+use model::account::Caller;
+use model::revision::ComparisonSide;
+use model::role::Permission;
+use model::why::{EntryKind, ExplainedText, PassageHistory, PassageMark};
+
+use self::explanation::Subject;
+use crate::people::account_limits::Cost;
+use crate::{Error, Handle, Result, Service};
+
+mod events;
+mod explanation;
+mod lineage;
+mod passages;
+mod present;
+
+/// In one card. Each costs a comparison with the revision that it was started on.
+const MAX_COMPARED_THREADS: usize = 5;
+
+#[async_trait]
+impl Handle<ListPassageMarks> for Service {
+    async fn handle(&self, caller: &Caller, ListPassageMarks { text }: ListPassageMarks) -> Result<Vec<PassageMark>> {
+        let subject = self.authorize_subject(caller, text).await?;
+        let Some(explanation) = self.explain(&subject, None, None).await? else { return Ok(Vec::new()) };
+        self.marks_of(&explanation, &explanation.passages).await
+    }
+}
+
+#[async_trait]
+impl Handle<GetPassageHistory> for Service {
+    async fn handle(&self, caller: &Caller, GetPassageHistory { text, id }: GetPassageHistory) -> Result<PassageHistory> {
+        let not_merged = || Error::conflict("not-merged", "The linked comment is not on a merged text of this design.");
+        let subject = self.authorize_subject(caller, text).await?;
+        let explanation = self.explain(&subject, Some(id), None).await?.ok_or_else(not_merged)?;
+        let passage = explanation.find(id).ok_or_else(not_merged)?;
+        let mut histories = self.histories_of(caller, subject.team, &explanation, std::slice::from_ref(passage)).await?;
+        let mut history = histories.pop().ok_or_else(not_merged)?;
+        let settled: Vec<_> =
+            history.entries.iter_mut().filter(|entry| entry.kind == EntryKind::Settled).take(MAX_COMPARED_THREADS).collect();
+        for entry in settled {
+            if let Some(thread) = &mut entry.thread
+                && let Some(debate) = db::debates::list(&self.db, subject.design, Some(thread.id), 1).await?.pop()
+            {
+                thread.change = self.settled_change(caller, &debate).await?;
+            }
+        }
+        Ok(history)
+    }
+}
+
+#[async_trait]
+impl Handle<ExplainPassages> for Service {
+    async fn handle(&self, caller: &Caller, request: ExplainPassages) -> Result<Vec<PassageHistory>> {
+        let ExplainPassages { team, number, quote, version, proposal } = request;
+        let (grant, design) = self.authorize_design(caller, &team, number, Permission::Read).await?;
+        let subject = if let Some(proposal) = proposal {
+            if version.is_some() {
+                return Err(Error::invalid("version", "Name a version or a proposal, not both."));
+            }
+            let proposal = db::proposals::find_by_number(&self.db, design, proposal).await?.ok_or_else(|| Error::not_found("proposal"))?;
+            self.authorize_subject(caller, ExplainedText::Proposed { proposal, side: ComparisonSide::Live }).await?
+        } else {
+            self.charge(caller, Cost::Placement)?;
+            Subject { team: grant.team, design, version, proposal: None }
+        };
+        let Some(mut explanation) = self.explain(&subject, None, quote).await? else { return Ok(Vec::new()) };
+        explanation.passages.retain(|passage| passage.is_quoted && (passage.is_changed || proposal.is_none()));
+        self.histories_of(caller, subject.team, &explanation, &explanation.passages).await
+    }
+}
+
+impl Service {
+    async fn authorize_subject(&self, caller: &Caller, text: ExplainedText) -> Result<Subject> {
+        let subject = match text {
+            ExplainedText::Accepted { team, number, version } => {
+                let (grant, design) = self.authorize_design(caller, &team, number, Permission::Read).await?;
+                Subject { team: grant.team, design, version: Some(version), proposal: None }
+            }
+            ExplainedText::Proposed { proposal, side } => {
+                self.authorize_proposal(caller, proposal, Permission::Read).await?;
+                let context = self.proposal_context(proposal).await?;
+                let base = match (side, self.compared_side(proposal, ComparisonSide::Accepted, side).await?) {
+                    (ComparisonSide::Version(base), _) | (_, ComparisonSide::Version(base)) => base,
+                    _ => context.base,
+                };
+                let proposal = Some((proposal, side, context.state.is_open()));
+                Subject { team: context.team, design: context.design, version: Some(base), proposal }
+            }
+        };
+        self.charge(caller, Cost::Placement)?;
+        Ok(subject)
+    }
+}
