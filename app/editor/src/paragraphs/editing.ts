@@ -5,12 +5,13 @@ import { type KeyBinding, keymap } from "@codemirror/view";
 import { isLive } from "../preview/preview.ts";
 import { paragraphStarts, startParagraph } from "./enter.ts";
 import { paragraphGaps } from "./gaps.ts";
-import { joinLines } from "./join.ts";
+import { hasAddedLine, joinLines, leaveItem } from "./join.ts";
 import { breakLineVisibly, caretBeforeBreak } from "./line-break.ts";
 
 const keys: KeyBinding[] = [
   { key: "Enter", run: startParagraph, shift: breakLineVisibly },
   { key: "Backspace", run: joinLines(-1) },
+  { key: "Backspace", run: leaveItem },
   { key: "Delete", run: joinLines(1) },
 ];
 
@@ -18,6 +19,7 @@ const keys: KeyBinding[] = [
 export const paragraphEditing: Extension = [
   paragraphStarts,
   paragraphGaps,
+  hasAddedLine,
   caretBeforeBreak,
   keymap.compute([isLive], (state) => (state.facet(isLive) ? keys : [])),
 ];

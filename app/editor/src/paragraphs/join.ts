@@ -1,10 +1,18 @@
 /** Backspace and Delete remove a paragraph's break or a line's break whole. Half of one would look like a break that Read does not show. */
-import type { EditorState, Line, StateCommand } from "@codemirror/state";
+import { type EditorState, type Line, type StateCommand, StateField } from "@codemirror/state";
 
+import { setBlockKind } from "../markdown/block-kinds.ts";
 import type { TextRange } from "../markdown/text-ranges.ts";
+import { afterItemMark } from "../markers/spans.ts";
 import { isJustStarted } from "./enter.ts";
 import { hardBreakOf } from "./line-break.ts";
 import { afterMargin, blockOf, isAtEdge, isBlank, isParagraph, marginOf, neighbour } from "./lines.ts";
+
+/** Whether the last thing that the user did was to add a line. */
+export const hasAddedLine = StateField.define<boolean>({
+  create: () => false,
+  update: (before, tr): boolean => (tr.selection ? tr.isUserEvent("input") && tr.newDoc.lines > tr.startState.doc.lines : before),
+});
 
 /** Returns the command for Backspace (-1) or Delete (1). */
 export function joinLines(side: 1 | -1): StateCommand {
@@ -12,6 +20,11 @@ export function joinLines(side: 1 | -1): StateCommand {
     const { main, ranges } = state.selection;
     if (state.readOnly || !main.empty || ranges.length > 1 || !isAtEdge(state, main.head, side)) return false;
     const line = state.doc.lineAt(main.head);
+    const beyond = acrossGap(state, line, side);
+    if (beyond !== null) {
+      dispatch(state.update({ selection: { anchor: beyond }, scrollIntoView: true, userEvent: "select" }));
+      return true;
+    }
     const range = side > 0 ? breakAfter(state, line) : breakBefore(state, line);
     // Spaces beside the caret are deleted first, like any other character.
     if (!range || /\s/.test(side > 0 ? state.sliceDoc(main.head, range.from) : state.sliceDoc(range.to, main.head))) return false;
@@ -21,11 +34,31 @@ export function joinLines(side: 1 | -1): StateCommand {
   };
 }
 
+/** Backspace at the start of an item's words makes a paragraph of them. Without its marker alone, the line would continue the item above. */
+export const leaveItem: StateCommand = ({ state, dispatch }) => {
+  const { main, ranges } = state.selection;
+  const line = state.doc.lineAt(main.head);
+  const isAtStart = main.head > line.from && main.head < line.to && afterItemMark(state, line.from) === main.head;
+  if (!main.empty || ranges.length > 1 || !isAtStart || line.text.trimStart().startsWith(">")) return false;
+  return (
+    [neighbour(state, line, -1), neighbour(state, line, 1)].some((other) => blockOf(state, other)) &&
+    setBlockKind("text")({ state, dispatch })
+  );
+};
+
+/** The only blank line between two paragraphs is their spacing, so the caret leaves it instead. Returns where to. */
+function acrossGap(state: EditorState, line: Line, side: 1 | -1): number | null {
+  const [above, below] = [neighbour(state, line, -1), neighbour(state, line, 1)];
+  if (!isBlank(line.text) || !above || !below || state.field(hasAddedLine) || hardBreakOf(state, above) !== null) return null;
+  if (!isParagraph(blockOf(state, above)) || isBlank(below.text) || !canJoin(state, below)) return null;
+  return side > 0 ? afterMargin(below) : above.to;
+}
+
 function breakBefore(state: EditorState, line: Line): TextRange | null {
   const above = neighbour(state, line, -1);
   const upper = above && isBlank(above.text) ? neighbour(state, above, -1) : above;
   const range = upper && breakAfter(state, upper);
-  return range && range.to >= line.from ? range : null;
+  return range && line.from <= range.to && range.to <= line.to ? range : null;
 }
 
 /** Returns the break between a line's words and those that could continue them. */

@@ -58,7 +58,7 @@ function spaced(state: EditorState, from: number, to: number, text: string): str
 }
 
 /** A block of several lines takes the place of the item that "+" made, and belongs to the item above. Returns the new start of the search. */
-function leaveItem(view: EditorView, from: number): number {
+function replaceItem(view: EditorView, from: number): number {
   const line = view.state.doc.lineAt(from);
   const [, margin = "", marker] = /^([\s>]*)((?:[-+*]|\d+[.)]) )(?:\[ \] )?$/.exec(view.state.sliceDoc(line.from, from)) ?? [];
   const item = syntaxTree(view.state).resolveInner(line.from + margin.length, 1).parent;
@@ -68,7 +68,7 @@ function leaveItem(view: EditorView, from: number): number {
 }
 
 function apply(view: EditorView, chosen: Completion, insert: InsertEntry, searchFrom: number, searchTo: number): void {
-  const from = insert.text.includes("\n") ? leaveItem(view, searchFrom) : searchFrom;
+  const from = insert.text.includes("\n") ? replaceItem(view, searchFrom) : searchFrom;
   const to = from + searchTo - searchFrom;
   const { text, from: start, to: end } = expandEntry(insert.text.includes("\n") ? { ...insert, text: spaced(view.state, from, to, insert.text) } : insert);
   // Later lines repeat the first line's quote marks and list indentation.

@@ -1,5 +1,5 @@
 // Large tables and paragraphs parse the same in pieces as whole, and a keystroke reparses only its own piece.
-import type { Parser } from "@lezer/common";
+import { TreeFragment, type Parser } from "@lezer/common";
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
@@ -50,5 +50,19 @@ test("a keystroke reparses one row or sentence", () => {
     parser.parse(text.replace("Host 9000 ", "Host *9000 "));
     // A table's first rows are parsed normally until it turns out to be large.
     assert.ok(read > 0 && read < text.length / 50, `${read} letters of ${text.length}`);
+  }
+});
+
+test("a keystroke in a long paragraph gives the same tree, and does not read the paragraph backwards", () => {
+  const { parser } = markdownLanguage().language;
+  const before = `# Before\n\n- a\n- b\n\n${BLOCKS["a paragraph of lines"]}\n\nBehind.\n`;
+  for (const insert of ["x", "\n\n", "\n===\n"]) {
+    const at = before.indexOf("Plain", before.length / 2);
+    const text = before.slice(0, at) + insert + before.slice(at);
+    const fragments = TreeFragment.applyChanges(TreeFragment.addTree(parser.parse(before)), [{ fromA: at, toA: at, fromB: at, toB: at + insert.length }]);
+    let read = 0;
+    const input = { length: text.length, lineChunks: false, chunk: (from: number) => text.slice(from), read: (from: number, to: number) => ((read += to - from), text.slice(from, to)) };
+    assert.equal(parser.parse(input, fragments).toString(), parser.parse(text).toString());
+    if (insert === "x") assert.ok(read < text.length / 10, `${read} letters of ${text.length}`);
   }
 });

@@ -4,12 +4,14 @@ import type { StateCommand } from "@codemirror/state";
 
 import { markerOvertype } from "../../src/lists/overtype.ts";
 import { breakLine, continueMarkup } from "../../src/markdown/commands.ts";
+import { markdown } from "../../src/markdown/language.ts";
 import { paragraphEditing } from "../../src/paragraphs/editing.ts";
 import { startParagraph } from "../../src/paragraphs/enter.ts";
 import { roomForComposing } from "../../src/paragraphs/gaps.ts";
-import { joinLines } from "../../src/paragraphs/join.ts";
+import { joinLines, leaveItem } from "../../src/paragraphs/join.ts";
 import { breakLineVisibly } from "../../src/paragraphs/line-break.ts";
 import { isLive } from "../../src/preview/preview.ts";
+import { random } from "../support/random.ts";
 import { Typist } from "../support/typist.ts";
 
 const open = (marked: string): Typist => new Typist(marked, [isLive.of(true), markerOvertype], paragraphEditing);
@@ -20,7 +22,7 @@ function press(typist: Typist, keys: string): Typist {
   const actions: Record<string, () => unknown> = {
     "⏎": () => runFirst(startParagraph, continueMarkup, breakLine) || typist.replace("\n", "input"),
     "↵": () => runFirst(breakLineVisibly, breakLine),
-    "⌫": () => runFirst(joinLines(-1)) || typist.erase(false),
+    "⌫": () => runFirst(joinLines(-1), leaveItem) || typist.erase(false),
     "⌦": () => runFirst(joinLines(1)) || typist.erase(true),
     "←": () => typist.arrow(false),
     "→": () => typist.arrow(true),
@@ -152,10 +154,33 @@ test("Backspace undoes a break in one step, and Delete removes one whole", () =>
     ["a\n\n> ^b", "⌫", "a\n\n^b"],
     ["> a\n\n^", "⌫", "> a^"],
     ["- a\n\n^b", "⌫", "- a^b"],
+    ["a^\nb", "⏎⌫", "a^\nb"],
+    ["a\n^\nb", "⌫", "a^\n\nb"],
+    ["a\n^\nb", "⌦", "a\n\n^b"],
+    ["- a\n^\n- b", "⌫", "- a^\n- b"],
+    ["- a\n- ^b\n- c", "⌫", "- a\n\n^b\n\n- c"],
+    ["- a\n  - ^b", "⌫", "- a\n\n  ^b"],
+    ["- a^b", "⏎⌫⌫", "- a^b"],
     ["```\na\n\n^b\n```", "⌫", "```\na\n^b\n```"],
   ]);
 });
 
 test("Source adds no blank line", () => {
   assert.equal(new Typist("a\n^\nc", [], paragraphEditing).type("b").marked, "a\nb^\nc");
+});
+
+test("whatever is typed without Markdown, no two lines on the screen are one line in Read", () => {
+  for (let seed = 1; seed <= 50; seed++) {
+    const next = random(seed);
+    const typist = open("## A\n\na **bb** c^\n\n- d\n\n> e\n\nf");
+    let keys = "";
+    for (let step = 0; step < 25; step++) {
+      keys += ["x", "x", "⏎", "⏎", "↵", "←", "←", "←", "→", "→"][next(10)];
+      const text = press(typist, keys.at(-1)!).state.doc.toString();
+      markdown.parse(text).iterate({
+        enter: ({ name, from, to }) =>
+          assert.ok(name !== "Paragraph" || !/(?<! {2})\n/.test(text.slice(from, to)), `${keys}: ${JSON.stringify(typist.marked)}`),
+      });
+    }
+  }
 });
