@@ -77,7 +77,7 @@ test('the next page load removes the copy, the drafts and the recent choices of 
     await hydrated(bo.page)
     await bo.page.keyboard.press('Control+k')
     await bo.page.keyboard.type(word)
-    await bo.page.getByRole('dialog').getByRole('option', { name: new RegExp(`D-${at + 1}.*${word}`) }).first().click()
+    await bo.page.getByRole('dialog').getByRole('option', { name: new RegExp(`${word}.*D-${at + 1}`) }).first().click()
     await bo.page.goto(writeUrl(team, designs[at]!))
     await saved(bo.page)
     await expect.poll(async () => (await storedCopies(bo.page)).length).toBe(at + 1)

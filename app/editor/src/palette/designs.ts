@@ -1,106 +1,105 @@
 /** Searches the designs of the user's teams as they type. */
 import { rpc, RpcError, type Page, type RpcFailure } from "../net/rpc.ts";
-import { stateLabel } from "../references/cards.ts";
-import { designUrl, designName } from "../references/names.ts";
-import { navigate } from "./navigate.ts";
-import type { PaletteItem, Segment } from "./item.ts";
+import type { PaletteItem } from "./item.ts";
+import { allResultsItems, designItem, resultItem, type DesignSummary, type SearchResults } from "./results.ts";
 import type { Team } from "./teams.ts";
 
-/** Short enough to feel immediate, and long enough that a quickly typed word is one request. */
+/** Short enough to feel immediate, and long enough that a quickly typed word is one request. It also keeps typing below the limit on searches. */
 const DEBOUNCE_MS = 150;
-/** Each team costs one request. Designs of further teams can be found on their own pages. */
-const MAX_TEAMS = 8;
+/** The server's limit. */
+const MAX_TEAMS = 50;
+/** Each team's recently changed designs cost one request. */
+const MAX_RECENT_TEAMS = 3;
+const TOO_MANY = 429;
 
-/** The fields used from the rows of `designs/list` (`crates/model/src/library/design.rs`). */
-interface DesignSummary {
-  number: number;
-  title: string;
-  state: string;
-  current: { status: string } | null;
-  hits: { kind: "title" | "text" | "decision" | "thread"; snippet: string; link: string }[];
+export interface Answer {
+  /** Best first. */
+  results: readonly PaletteItem[];
+  /** The rows that lead to each team's list. */
+  all: readonly PaletteItem[];
+  corrections: SearchResults["corrections"];
 }
 
-const HIT_LABELS = { title: "", text: "", decision: "Decision: ", thread: "Comment: " } as const;
+const NOTHING: Answer = { results: [], all: [], corrections: [] };
 
 export class DesignSearch {
-  /** The latest results, best first. */
-  results: readonly PaletteItem[] = [];
+  /** While `loading`, it is that of an earlier query, so that the list does not flicker. */
+  answer = NOTHING;
   loading = false;
   /** Why the last search failed. */
   failure: RpcFailure | null = null;
 
   readonly #teams: readonly Team[];
   readonly #onChange: () => void;
-  readonly #cache = new Map<string, readonly PaletteItem[]>();
+  readonly #cache = new Map<string, Answer>();
+  readonly #known = new Map<string, PaletteItem>();
   #request: AbortController | null = null;
   #timer: ReturnType<typeof setTimeout> | undefined;
+  /** Sends the search that waits for typing to pause. */
+  #send: (() => void) | null = null;
 
   constructor(teams: readonly Team[], onChange: () => void) {
     this.#teams = teams.slice(0, MAX_TEAMS);
     this.#onChange = onChange;
   }
 
-  /** All designs found so far. */
+  /** The recently changed designs, and all found so far. */
   get known(): PaletteItem[] {
-    const known = new Map<string, PaletteItem>();
-    // A snippet and its place apply only to the query that found them.
-    for (const items of this.#cache.values()) for (const { snippet: _, ...item } of items) known.set(item.id, { ...item, run: () => navigate(item.id) });
-    for (const item of this.results) known.set(item.id, item);
-    return [...known.values()];
+    return [...this.#known.values()];
   }
 
-  /** Starts a search and cancels the previous one. An empty query lists recently changed designs. */
-  search(query: string): void {
+  /** Fetches the recently changed designs. A failure is left to the first search to report. */
+  async loadRecent(signal: AbortSignal): Promise<void> {
+    const list = async ({ slug }: Team) => (await rpc<Page<DesignSummary>>("designs/list", { team: slug, filter: {} }, signal)).items.map((design) => designItem(design, slug, this.#teams));
+    const lists = await Promise.all(this.#teams.slice(0, MAX_RECENT_TEAMS).map((team) => list(team).catch(() => [])));
+    for (const item of lists.flat()) this.#known.set(item.id, item);
+    this.#onChange();
+  }
+
+  /** Starts a search and cancels the previous one. With `exact`, no word is corrected. */
+  search(query: string, exact = false): void {
     this.stop();
     this.failure = null;
-    const cached = this.#cache.get(query);
-    this.results = cached ?? [];
-    this.loading = cached === undefined && this.#teams.length > 0;
-    if (this.loading) this.#timer = setTimeout(() => void this.#fetch(query), query === "" ? 0 : DEBOUNCE_MS);
+    const ready = query.trim() === "" || this.#teams.length === 0 ? NOTHING : this.#cache.get(`${exact} ${query}`);
+    this.answer = ready ?? this.answer;
+    this.loading = ready === undefined;
+    if (!this.loading) return;
+    this.#send = () => void this.#fetch(query, exact);
+    this.#timer = setTimeout(() => this.hurry(), DEBOUNCE_MS);
+  }
+
+  /** Searches now, without waiting for typing to pause. */
+  hurry(): void {
+    this.#send?.();
+    this.#send = null;
   }
 
   stop(): void {
     clearTimeout(this.#timer);
+    this.#send = null;
     this.#request?.abort();
   }
 
-  async #fetch(query: string): Promise<void> {
+  async #fetch(query: string, exact: boolean): Promise<void> {
     const { signal } = (this.#request = new AbortController());
+    const teams = this.#teams;
     try {
-      const lists = await Promise.all(this.#teams.map((team) => this.#fetchTeam(team, query, signal)));
-      this.#cache.set(query, (this.results = lists.flat()));
+      const found = await rpc<SearchResults>("search/teams", { teams: teams.map(({ slug }) => slug), query, exact }, signal);
+      if (signal.aborted) return;
+      this.answer = { results: found.items.map((result) => resultItem(result, teams)), all: allResultsItems(found, query, exact, teams), corrections: found.corrections };
+      this.#cache.set(`${exact} ${query}`, this.answer);
+      for (const item of found.items.map(({ design, team }) => designItem(design, team, teams))) this.#known.set(item.id, item);
     } catch (error) {
       if (signal.aborted) return;
+      // The account's scripts or other tabs have used up its searches for the moment.
+      if (error instanceof RpcError && error.answer?.status === TOO_MANY) {
+        this.#timer = setTimeout(() => void this.#fetch(query, exact), Math.max(1, error.answer.retryAfter) * 1000);
+        return;
+      }
+      this.answer = NOTHING;
       this.failure = error instanceof RpcError ? error.failure : "failed";
     }
     this.loading = false;
     this.#onChange();
   }
-
-  async #fetchTeam(team: Team, search: string, signal: AbortSignal): Promise<PaletteItem[]> {
-    const { items } = await rpc<Page<DesignSummary>>("designs/list", { team: team.slug, filter: { search } }, signal);
-    return items.map((design) => toItem(design, team, this.#teams.length > 1));
-  }
-}
-
-function toItem({ number, title, state, current, hits: [hit] }: DesignSummary, team: Team, several: boolean): PaletteItem {
-  const href = designUrl(team.slug, number);
-  const word = stateLabel({ state }, current?.status);
-  return {
-    id: href,
-    group: "Designs",
-    label: title,
-    before: designName(number),
-    detail: several ? `${word} · ${team.name}` : word,
-    icon: "file-text",
-    ...(hit ? { snippet: parseSnippet(HIT_LABELS[hit.kind] + hit.snippet) } : {}),
-    href,
-    run: () => navigate(hit?.link ?? href),
-  };
-}
-
-/** Splits the server's snippet, escaped HTML with `<mark>` elements, into segments. */
-function parseSnippet(html: string): Segment[] {
-  const { body } = new DOMParser().parseFromString(html, "text/html");
-  return [...body.childNodes].map((node) => ({ text: node.textContent ?? "", marked: node instanceof HTMLElement && node.localName === "mark" }));
 }

@@ -2,7 +2,7 @@
 import type { Span } from "./match.ts";
 
 /** In the order shown when the query is empty. */
-export const GROUPS = ["Recent", "Actions", "Go to", "Designs", "Headings", "People"] as const;
+export const GROUPS = ["Recent", "Designs", "Actions", "Go to", "Headings", "People"] as const;
 
 export type Group = (typeof GROUPS)[number];
 
@@ -22,12 +22,32 @@ export interface PaletteItem {
   keys?: string;
   /** Its indentation while the query is empty. */
   depth?: number;
-  /** The passage that matched on the server, for when the label itself does not. */
-  snippet?: Segment[];
+  design?: DesignFacts;
+  /** Set for a result of the server's search. */
+  found?: Found;
   /** Absent for actions. */
   href?: string;
   /** Called after the palette has closed. */
   run: () => void;
+}
+
+/** What a row shows of its design. */
+export interface DesignFacts {
+  /** The design's own page, whereas the item may lead to a passage or a comment. */
+  href: string;
+  /** Null for a comment. `tone` is the badge's class. */
+  status: { label: string; tone: string } | null;
+  year: number;
+}
+
+export interface Found {
+  title: Segment[];
+  /** The decision, the passage, or what a comment is on. */
+  line: Segment[];
+  /** The query's words that it lacks. */
+  missing: string[];
+  /** A comment's author. */
+  by?: string;
 }
 
 export interface Segment {

@@ -9,10 +9,12 @@ import type { PaletteShell } from "./open.ts";
 import { headingsOnPage } from "./outline.ts";
 import { PeopleSearch } from "./people.ts";
 import { globalActions, newDesignItems, navigationItems, fetchWritableTeams } from "./global-items.ts";
-import { parseQuery, rank } from "./rank.ts";
+import { isSettled, parseQuery, rank } from "./rank.ts";
 import { teamsOnPage } from "./teams.ts";
-import { PaletteView } from "./view.ts";
+import { PaletteView, type Correction } from "./view.ts";
 import { loadNow } from "../net/chunks.ts";
+
+const UNDO_CORRECTION = "undo correction";
 
 export function mountPalette(shell: PaletteShell): void {
   new Palette(shell);
@@ -38,6 +40,12 @@ class Palette {
   readonly #closed = new AbortController();
   #newDesignItems: readonly PaletteItem[] = [];
   #sections: Section[] = [];
+  /** Every row, from top to bottom. */
+  #rows: PaletteItem[] = [];
+  /** The query whose correction the user has undone. */
+  #exactQuery: string | null = null;
+  /** An Enter that waits for the results of what was typed. */
+  #entered: { inNewTab: boolean } | null = null;
   /** The item that Enter chooses. Once the user has moved to it, it stays active even if better results arrive. */
   #active: PaletteItem | null = null;
   #userMoved = false;
@@ -61,6 +69,7 @@ class Palette {
       // On failure, "New design" is not offered.
       () => undefined,
     );
+    void this.#designs.loadRecent(this.#closed.signal);
     this.#onInput();
   }
 
@@ -73,20 +82,47 @@ class Palette {
 
   #onInput(): void {
     this.#userMoved = false;
-    const { only, query } = parseQuery(this.#input.value);
-    if (only === null || only === "Designs") this.#designs.search(query);
+    this.#entered = null;
+    const typed = this.#input.value;
+    const { only, query } = parseQuery(typed);
+    // A space at the end tells the server that the last word is whole.
+    this.#designs.search(only === null ? typed.trimStart() : "", typed.trim() === this.#exactQuery);
     if (query !== "" || only === "People") this.#people.load();
     this.#render();
   }
 
   #render(): void {
     if (!this.#dialog.open) return;
-    this.#sections = rank(this.#items(), this.#input.value, this.#recent.map(({ id }) => id));
+    const { results, all, corrections } = this.#designs.answer;
+    const isComplete = results[0]?.found?.missing.length === 0 && corrections.length === 0;
+    this.#sections = rank(this.#items(), this.#input.value, this.#recent.map(({ id }) => id), { results, isComplete });
     const shown = this.#sections.flatMap(({ hits }) => hits.map(({ item }) => item));
-    const stays = this.#userMoved ? shown.find(({ id }) => id === this.#active?.id) : undefined;
+    const correction = this.#correction();
+    this.#rows = [...(correction ? [correction.undo] : []), ...shown, ...all];
+    const stays = this.#userMoved ? this.#rows.find(({ id }) => id === this.#active?.id) : undefined;
     this.#active = stays ?? shown[0] ?? null;
-    this.#view.show(this.#sections, this.#statusMessage(shown.length));
-    this.#view.activate(this.#active);
+    this.#view.show({ correction, sections: this.#sections, all }, this.#statusMessage(shown.length));
+    this.#view.activate(this.#active, !stays);
+    if (this.#entered) this.#enter(this.#entered.inNewTab);
+  }
+
+  #correction(): Correction | null {
+    const { corrections } = this.#designs.answer;
+    if (corrections.length === 0) return null;
+    const run = () => {
+      this.#exactQuery = this.#input.value.trim();
+      this.#onInput();
+    };
+    const label = `Search for “${corrections.map(({ typed }) => typed).join(", ")}”`;
+    return { used: corrections.map(({ used }) => used).join(", "), undo: { id: UNDO_CORRECTION, group: "Actions", label, icon: "undo-2", run } };
+  }
+
+  /** Chooses the active row. If the user has typed faster than the rows came, it does so when they are there. */
+  #enter(inNewTab: boolean): void {
+    const isCurrent = this.#userMoved || !this.#designs.loading || isSettled(this.#sections, this.#input.value);
+    this.#entered = this.#active && isCurrent ? null : { inNewTab };
+    if (this.#entered) this.#designs.hurry();
+    else this.#choose(this.#active!, inNewTab);
   }
 
   /** Returns all items without duplicates. */
@@ -105,7 +141,7 @@ class Palette {
     if (only === null && failure === "failed") return { words: "Designs could not be searched. Try again in a moment.", busy };
     if (count > 0) return { words: "", busy };
     if (busy) return { words: "Searching…", busy };
-    return { words: query === "" ? "Nothing to show here." : `No results for “${query}”.`, busy };
+    return { words: query === "" ? "Nothing to show here." : `Nothing found for “${query}”.`, busy };
   }
 
   #onKeyDown(event: KeyboardEvent): void {
@@ -114,13 +150,14 @@ class Palette {
     // On a Mac, Control+N and Control+P move through any list.
     const step = steps[event.key] ?? (isMac && event.ctrlKey ? { n: 1, p: -1 }[event.key] : undefined);
     if (step !== undefined) this.#step(step);
-    else if (event.key === "Enter" && this.#active && event.target === this.#input) this.#choose(this.#active, event.ctrlKey || event.metaKey);
+    else if (event.key === "Enter" && event.target === this.#input) this.#enter(event.ctrlKey || event.metaKey);
     else return;
     event.preventDefault();
   }
 
   #step(by: number): void {
-    const shown = this.#sections.flatMap(({ hits }) => hits.map(({ item }) => item));
+    const shown = this.#rows;
+    this.#entered = null;
     if (shown.length === 0) return;
     const at = shown.findIndex(({ id }) => id === this.#active?.id);
     // Single steps wrap around; page steps stop at the ends.
@@ -131,14 +168,15 @@ class Palette {
   }
 
   #hover(item: PaletteItem): void {
-    if (item.id === this.#active?.id) return;
+    if (item.id === this.#active?.id || this.#entered) return;
     this.#userMoved = true;
     this.#active = item;
     this.#view.activate(item);
   }
 
   #choose(item: PaletteItem, inNewTab: boolean): void {
-    rememberChoice(this.#account, toChoice(item));
+    if (item.id === UNDO_CORRECTION) return item.run();
+    if (!this.#designs.answer.all.includes(item)) rememberChoice(this.#account, toChoice(item));
     if (inNewTab && item.href !== undefined) return void window.open(item.href, "_blank", "noopener");
     this.#dialog.close();
     item.run();
@@ -150,7 +188,9 @@ class Palette {
 }
 
 /** Converts an item for storage. Links keep their details so that any page can offer them. */
-function toChoice({ id, group, label, before, detail, icon, href }: PaletteItem): Choice {
+function toChoice(item: PaletteItem): Choice {
+  // A passage or a comment is remembered as its design.
+  const { id, group, label, before, detail, icon, href } = item.design ? { ...item, id: item.design.href, href: item.design.href, icon: "file-text" } : item;
   if (href === undefined || group === "Actions" || group === "Headings") return { id, page: location.pathname };
   return { id, shown: { group, label, icon, href, ...(before === undefined ? {} : { before }), ...(detail === undefined ? {} : { detail }) } };
 }

@@ -3,12 +3,31 @@ import { createEl, setAttrs, createIcon } from "../ui/dom.ts";
 import { isMac } from "../ui/platform.ts";
 import { formatShortcut } from "../shortcuts/keycaps.ts";
 import { revealInList, scrollList } from "../viewport/scroll.ts";
-import { searchText, type SearchHit, type PaletteItem, type Segment, type Section } from "./item.ts";
+import { searchText, type SearchHit, type PaletteItem, type Section } from "./item.ts";
 import type { Span } from "./match.ts";
+import { renderResult } from "./result-row.ts";
+
+type Hint = readonly [keys: string, what: string];
+
+const KEY_HINTS: readonly Hint[] = [["↑ ↓", "choose"], [isMac ? "↩" : "Enter", "open"], [isMac ? "⌘↩" : "Ctrl+Enter", "new tab"]];
+const PREFIX_HINTS: readonly Hint[] = [[">", "actions"], ["#", "headings"], ["@", "people"]];
 
 export interface ViewHandlers {
   onHover(item: PaletteItem): void;
   onChoose(item: PaletteItem, event: MouseEvent): void;
+}
+
+/** The words that the server searched for instead, and the row that undoes this. */
+export interface Correction {
+  used: string;
+  undo: PaletteItem;
+}
+
+export interface PaletteRows {
+  correction: Correction | null;
+  sections: readonly Section[];
+  /** The rows that open all results. */
+  all: readonly PaletteItem[];
 }
 
 export class PaletteView {
@@ -18,7 +37,13 @@ export class PaletteView {
   readonly #list = createEl("div", "palette-list");
   readonly #message = createEl("p", "palette-said");
   readonly #count = createEl("p", "aside");
+  readonly #footer = renderFooter();
   #options = new Map<string, HTMLElement>();
+  /** What the list shows, as JSON. */
+  #drawn = "";
+  #items = new Map<string, PaletteItem>();
+  /** Never reset, because screen readers announce the active row only when its id changes. */
+  #lastId = 0;
 
   constructor(dialog: HTMLDialogElement, input: HTMLInputElement, handlers: ViewHandlers) {
     this.#dialog = dialog;
@@ -33,20 +58,50 @@ export class PaletteView {
     this.#list.addEventListener("mousedown", (event) => event.preventDefault());
     input.before(createIcon("search"));
     input.after(this.#closeButton());
-    dialog.append(this.#list, this.#message, this.#count, renderFooter());
+    dialog.append(this.#list, this.#message, this.#count, this.#footer);
   }
 
   /** Renders the results. `busy` means that more may arrive. */
-  show(sections: readonly Section[], status: { words: string; busy: boolean }): void {
-    this.#options = new Map();
-    this.#list.replaceChildren(...sections.map((section) => this.#group(section)));
-    const count = this.#options.size;
+  show(rows: PaletteRows, status: { words: string; busy: boolean }): void {
+    const { correction, sections, all } = rows;
+    const items = sections.flatMap(({ hits }) => hits.map(({ item }) => item));
+    this.#items = new Map([...items, ...all, ...(correction ? [correction.undo] : [])].map((item) => [item.id, item]));
+    this.#draw(rows);
+    const count = items.length;
+    this.#footer.hidden = all.length > 0;
     this.#list.hidden = count === 0;
     setAttrs(this.#input, { "aria-expanded": String(count > 0) });
     setAttrs(this.#dialog, { "aria-busy": String(status.busy) });
     setTextIfChanged(this.#message, status.words);
     this.#message.hidden = status.words === "";
-    setTextIfChanged(this.#count, count === 0 || status.busy ? "" : `${count} found`);
+    setTextIfChanged(this.#count, count === 0 || status.busy ? "" : `${count} found${correction ? `. Showing results for ${correction.used}` : ""}`);
+  }
+
+  /** Leaves unchanged rows alone, because a click that begins on a replaced row is lost. */
+  #draw(rows: PaletteRows): void {
+    const drawn = JSON.stringify([rows, this.#input.value.length < 2]);
+    if (drawn === this.#drawn) return;
+    this.#drawn = drawn;
+    this.#options = new Map();
+    const { correction, sections, all } = rows;
+    this.#list.replaceChildren(
+      ...(correction ? [this.#correction(correction)] : []),
+      ...sections.map((section, index) => this.#group(section, index === 0 && section.hits[0]?.item.found !== undefined)),
+      ...(all.length > 0 ? [this.#allResults(all)] : []),
+    );
+  }
+
+  #correction({ used, undo }: Correction): HTMLElement {
+    const option = this.#emptyOption(undo, "palette-correction");
+    option.append("Showing results for ", createEl("b", "", used), ". ", createEl("span", "", undo.label));
+    return option;
+  }
+
+  #allResults(all: readonly PaletteItem[]): HTMLElement {
+    const element = createEl("div", "palette-all");
+    setAttrs(element, { role: "group", "aria-label": "All results" });
+    element.append(...all.map((item) => this.#option({ item, marks: [] })), renderFooter(PREFIX_HINTS));
+    return element;
   }
 
   /** Highlights the item that Enter chooses, and scrolls to it if `reveal` is set. */
@@ -56,9 +111,9 @@ export class PaletteView {
     if (!option) return this.#input.removeAttribute("aria-activedescendant");
     setAttrs(this.#input, { "aria-activedescendant": option.id });
     if (!reveal) return;
-    // For the first item, also show its group heading.
-    if (option === this.#options.values().next().value) scrollList(this.#list, -this.#list.scrollTop);
-    else revealInList(option);
+    // For the first item, also show what stands above it. The last rows are always in view.
+    if (option === this.#list.querySelector(".palette-option")) scrollList(this.#list, -this.#list.scrollTop);
+    else if (!option.closest(".palette-all")) revealInList(option, this.#list.querySelector<HTMLElement>(".palette-all")?.offsetHeight);
   }
 
   #closeButton(): HTMLElement {
@@ -69,9 +124,9 @@ export class PaletteView {
     return button;
   }
 
-  #group({ group, hits }: Section): HTMLElement {
+  #group({ group, hits }: Section, isNameHidden: boolean): HTMLElement {
     const element = createEl("div", "palette-group");
-    const name = element.appendChild(createEl("div", "palette-name", group));
+    const name = element.appendChild(createEl("div", isNameHidden ? "aside" : "palette-name", group));
     name.id = `palette-${group.toLowerCase().replace(" ", "-")}`;
     setAttrs(element, { role: "group", "aria-labelledby": name.id });
     setAttrs(name, { role: "presentation" });
@@ -80,34 +135,32 @@ export class PaletteView {
   }
 
   #option({ item, marks }: SearchHit): HTMLElement {
-    const option = createEl("div", "palette-option");
-    option.id = `palette-option-${this.#options.size}`;
-    setAttrs(option, { role: "option", "aria-selected": "false" });
+    const option = this.#emptyOption(item, "palette-option");
+    const text = searchText(item);
+    const label = highlight(text, marks, text.length - item.label.length, text.length);
+    option.append(createIcon(item.icon));
+    if (item.before !== undefined) {
+      option.classList.add("found");
+      option.append(...renderResult(item, label));
+      return option;
+    }
     // Indentation is capped so that deep headings stay readable.
     if (this.#input.value.length < 2 && item.depth) option.dataset["depth"] = String(Math.min(3, item.depth));
-    const text = createEl("span", "palette-words");
-    text.append(...renderLabel(item, marks));
-    if (item.snippet && marks.length === 0) text.append(renderSnippet(item.snippet));
-    option.append(createIcon(item.icon), text);
+    option.appendChild(createEl("span", "palette-words")).append(...label);
     if (item.detail) option.append(createEl("span", "palette-detail", item.detail));
     if (item.keys) option.append(createEl("kbd", "", formatShortcut(item.keys, isMac)));
-    option.addEventListener("pointermove", () => this.#handlers.onHover(item));
-    option.addEventListener("click", (event) => this.#handlers.onChoose(item, event));
-    this.#options.set(item.id, option);
     return option;
   }
-}
 
-/** Renders the label with highlighted matches, and any design number separately. */
-function renderLabel(item: PaletteItem, marks: readonly Span[]): Node[] {
-  const text = searchText(item);
-  const start = text.length - item.label.length;
-  const label = createEl("span", "palette-label");
-  label.append(...highlight(text, marks, start, text.length));
-  if (start === 0) return [label];
-  const number = createEl("span", "palette-number");
-  number.append(...highlight(text, marks, 0, start - 1));
-  return [number, " ", label].map((node) => (typeof node === "string" ? document.createTextNode(node) : node));
+  #emptyOption({ id }: PaletteItem, className: string): HTMLElement {
+    const option = createEl("div", className);
+    option.id = `palette-option-${++this.#lastId}`;
+    setAttrs(option, { role: "option", "aria-selected": "false" });
+    option.addEventListener("pointermove", () => this.#handlers.onHover(this.#items.get(id)!));
+    option.addEventListener("click", (event) => this.#handlers.onChoose(this.#items.get(id)!, event));
+    this.#options.set(id, option);
+    return option;
+  }
 }
 
 function highlight(text: string, marks: readonly Span[], from: number, to: number): Node[] {
@@ -122,17 +175,10 @@ function highlight(text: string, marks: readonly Span[], from: number, to: numbe
   return [...nodes, document.createTextNode(text.slice(at, to))];
 }
 
-function renderSnippet(pieces: readonly Segment[]): HTMLElement {
-  const passage = createEl("span", "palette-passage");
-  passage.append(...pieces.map(({ text, marked }) => (marked ? createEl("mark", "", text) : document.createTextNode(text))));
-  return passage;
-}
-
 /** Visual key hints. Screen readers already explain how a combobox works. */
-function renderFooter(): HTMLElement {
+function renderFooter(hints: readonly Hint[] = [...KEY_HINTS, ...PREFIX_HINTS]): HTMLElement {
   const element = createEl("div", "palette-foot");
   setAttrs(element, { "aria-hidden": "true" });
-  const hints: [string, string][] = [["↑ ↓", "choose"], [isMac ? "↩" : "Enter", "open"], [isMac ? "⌘↩" : "Ctrl+Enter", "new tab"], [">", "actions"], ["#", "headings"], ["@", "people"]];
   for (const [keys, what] of hints) element.appendChild(createEl("span", "")).append(createEl("kbd", "", keys), ` ${what}`);
   return element;
 }

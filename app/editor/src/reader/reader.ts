@@ -43,6 +43,7 @@ class Reader implements ReaderHandle {
   readonly #selection: SelectionTracker;
   readonly #cursor: BlockCursor;
   readonly #linked: ReturnType<typeof showLinkedPassage>;
+  readonly #found: ReturnType<typeof revealSearchHits>;
   readonly #cleanups: (() => void)[];
   #threads: ReadThread[] = [];
   #changes: Change[] | null = null;
@@ -65,6 +66,7 @@ class Reader implements ReaderHandle {
     this.#cursor = new BlockCursor(root);
     this.#linked = showLinkedPassage(root, source.omitted.filter((side) => side !== undefined));
     revealTarget();
+    this.#found = revealSearchHits(root);
     this.#cleanups = [
       enhance(root, this.#onEnhanced),
       enlargePictures(root),
@@ -75,7 +77,7 @@ class Reader implements ReaderHandle {
       copyLists(root),
       showFootnoteCards(root),
       showDesignCards(),
-      revealSearchHits(root),
+      this.#found.stop,
       trackHeadings(root, emit),
       trackUnseenChanges(root, emit),
       followOutline(),
@@ -171,6 +173,7 @@ class Reader implements ReaderHandle {
     if (this.#redrawn) {
       this.#marks.set(this.#threads);
       this.#linked.refresh();
+      this.#found.refresh();
     }
     const listed = this.#threads.filter(({ listed }) => listed);
     if (this.#owesChanges) this.#emit({ type: "changes", uncovered: uncovered((this.#changes ??= findChanges(this.#root)), listed) });

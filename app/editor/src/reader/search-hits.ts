@@ -1,52 +1,108 @@
-/** Shows the passage of a search result. Its link names the words as `#found=one+two`, and those around them as `&near=…`. */
+/** Shows the passage of a search result, and highlights the found words in it. */
 import { expandAncestors } from "../ui/dom.ts";
-import { goTo } from "../viewport/focus.ts";
+import { adoptStyles } from "../ui/style-sheet.ts";
+import { goToWords } from "../viewport/words.ts";
+import { bestPassage, parseFoundLink, type FoundLink, type Passage } from "./found-passage.ts";
 
-/** Scripts in which a word can begin anywhere. */
-const UNSPACED = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}\p{sc=Lao}\p{sc=Khmer}\p{sc=Myanmar}ー]/gu;
+const NAME = "found-words";
+const STYLE = `@media screen { ::highlight(${NAME}) { background-color: var(--mark-found); color: var(--text) } }`;
+const BLOCKS = "p, li, tr, pre, summary, dt, dd, h1, h2, h3, h4, h5, h6, [data-b]";
+/** The router changes the address within this many frames of a click. */
+const ROUTER_FRAMES = 30;
 
-/** The link already scrolled to, so that re-rendering the text does not scroll again. */
-let scrolledLink = "";
+/** The fragment already scrolled to, so that re-rendering the text does not scroll again. */
+let scrolledHash = "";
+/** That of the text on the page. */
+let shown: { reveal(): void } | null = null;
 
-/** Also does so when such a link leads to the page that is already shown. Returns a cleanup function. */
-export function revealSearchHits(root: HTMLElement): () => void {
-  // No event fires when the app changes the URL.
-  const onClick = ({ target }: MouseEvent): void => {
-    const link = target instanceof Element ? target.closest("a") : null;
-    if (link?.pathname === location.pathname) reveal(root, link.hash, true);
+/** Also does so when such a link leads to the text that is already shown. Call `refresh` after the DOM changes and `stop` to clean up. */
+export function revealSearchHits(root: HTMLElement): { refresh(): void; stop(): void } {
+  let block: HTMLElement | null = null;
+  let link: FoundLink | null = null;
+  let ranges: Range[] = [];
+  const refresh = (): void => {
+    ranges = block && link ? findWords(block, link) : [];
+    // Older browsers only scroll to it.
+    if (typeof Highlight === "undefined" || !("highlights" in CSS)) return;
+    if (ranges.length === 0) return void CSS.highlights.delete(NAME);
+    adoptStyles(NAME, STYLE);
+    CSS.highlights.set(NAME, new Highlight(...ranges));
   };
+  const reveal = (): void => {
+    link = parseFoundLink(location.hash);
+    const found = link && bestPassage(passagesOf(root), link)?.element;
+    // A code block's wrapper outlasts its highlighting, and a diagram's its drawing.
+    block = (found?.matches("pre") ? found.closest<HTMLElement>("[data-b]") : null) ?? found ?? null;
+    refresh();
+    if (!found) return;
+    expandAncestors(found);
+    // A page that was just opened is at its top.
+    if (scrolledHash === location.hash && scrollY > 0) return;
+    scrolledHash = location.hash;
+    // The router scrolls to the top of a new page first.
+    requestAnimationFrame(() => block && goToWords(block, () => ranges[0] ?? null));
+  };
+  const own = (shown = { reveal });
+  // It stays, so that a link which is chosen again from any other page scrolls again.
   addEventListener("click", onClick);
-  // A page that was just opened is at its top.
-  reveal(root, location.hash, scrolledLink !== location.href || scrollY === 0);
-  scrolledLink = location.href;
-  return () => removeEventListener("click", onClick);
+  reveal();
+  return {
+    refresh,
+    stop() {
+      block = null;
+      if (shown !== own) return;
+      shown = null;
+      refresh();
+    },
+  };
 }
 
-/** Opens every `<details>` that holds a found word, and scrolls to the block that has most of the words. */
-function reveal(root: HTMLElement, hash: string, scrolls: boolean): void {
-  const parts = new URLSearchParams(hash.slice(1));
-  const [found, near] = [wordsOf(parts.get("found")), wordsOf(parts.get("near"))];
-  if (found.length === 0) return;
-  const blocks = new Set<HTMLElement>();
-  const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
-  for (let node = walker.nextNode(); node; node = walker.nextNode()) {
-    const parent = node.parentElement;
-    if (!parent || countIn(node, found) === 0) continue;
-    expandAncestors(parent);
-    blocks.add(parent.closest<HTMLElement>("p, li, tr, pre, h1, h2, h3, h4, h5, h6, [data-b]") ?? parent);
+/** No event fires when the app changes the URL. */
+function onClick({ target, ctrlKey, metaKey, shiftKey }: MouseEvent): void {
+  const link = target instanceof Element ? target.closest("a") : null;
+  if (!link || ctrlKey || metaKey || shiftKey || !parseFoundLink(link.hash)) return;
+  scrolledHash = "";
+  if (textOf(link) !== textOf(location)) return;
+  const wait = (frames: number): void => {
+    if (location.hash === link.hash) shown?.reveal();
+    else if (frames > 0) requestAnimationFrame(() => wait(frames - 1));
+  };
+  requestAnimationFrame(() => wait(ROUTER_FRAMES));
+}
+
+/** Names the text at an address. A first proposal also lives at its design's address, and Read shows the live text unless told otherwise. */
+function textOf({ pathname, search }: Pick<Location, "pathname" | "search">): string {
+  return `${pathname.replace(/\/proposals\/1(?=\/)/, "")} ${new URLSearchParams(search).get("text") ?? "live"}`;
+}
+
+/** Returns each block with its own text, without that of the blocks in it. */
+function passagesOf(root: HTMLElement): Iterable<Passage & { element: HTMLElement }> {
+  const passages = new Map<HTMLElement, Passage & { element: HTMLElement }>();
+  for (const node of textNodes(root)) {
+    const element = node.parentElement!.closest<HTMLElement>(BLOCKS) ?? node.parentElement!;
+    const passage = passages.get(element) ?? { element, text: "", isContents: element.closest("li, p") !== null };
+    // Nothing else parts the words of two cells.
+    passage.text += element.matches("tr") ? ` ${node.data}` : node.data;
+    passage.isContents &&= !/\p{L}/u.test(node.data) || node.parentElement!.closest("a[href^='#']") !== null;
+    passages.set(element, passage);
   }
-  if (!scrolls || near.length === 0) return;
-  const [best] = [...blocks].map((block) => ({ block, count: countIn(block, near) })).sort((a, b) => b.count - a.count);
-  // The router scrolls to the top of a new page first.
-  if (best) requestAnimationFrame(() => goTo(best.block, "center"));
+  return passages.values();
 }
 
-function countIn(node: Node, wanted: readonly string[]): number {
-  const text = node.textContent ?? "";
-  const words = new Set(wordsOf(text.replace(UNSPACED, " ")));
-  return wanted.filter((word) => (word.search(UNSPACED) === 0 ? text.includes(word) : words.has(word))).length;
+function findWords(block: HTMLElement, { words }: FoundLink): Range[] {
+  return textNodes(block).flatMap((node) =>
+    [...node.data.matchAll(words)].map(({ 0: word, index }) => {
+      const range = new Range();
+      range.setStart(node, index);
+      range.setEnd(node, index + word.length);
+      return range;
+    }),
+  );
 }
 
-function wordsOf(text: string | null): string[] {
-  return text?.toLowerCase().match(/[\p{L}\p{N}\p{M}]+/gu) ?? [];
+function textNodes(root: HTMLElement): Text[] {
+  const nodes: Text[] = [];
+  const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
+  while (walker.nextNode()) if (!walker.currentNode.parentElement?.closest("button, svg")) nodes.push(walker.currentNode as Text);
+  return nodes;
 }

@@ -32,7 +32,7 @@ export function scrollList(list: Element, by: number): void {
 }
 
 /** Scrolls a wide table or a row of tabs sideways, if that hides a part of an element. */
-export function revealSideways(element: Element, row: Element): void {
+export function revealSideways(element: Element | Range, row: Element): void {
   const [box, shown] = [element.getBoundingClientRect(), row.getBoundingClientRect()];
   if (box.left < shown.left || box.right > shown.right) row.scrollLeft += box.left - shown.left - Math.max(0, shown.width - box.width) / 2;
 }

@@ -5,7 +5,7 @@ import { fold } from "../../src/palette/fold.ts";
 import { findHeadings } from "../../src/palette/headings.ts";
 import type { PaletteItem } from "../../src/palette/item.ts";
 import { match } from "../../src/palette/match.ts";
-import { parseQuery, rank } from "../../src/palette/rank.ts";
+import { isSettled, parseQuery, rank, type Ranked } from "../../src/palette/rank.ts";
 import folded from "../folded.json";
 
 /** Returns the text with matches in brackets. */
@@ -96,12 +96,12 @@ const ITEMS = [
 ];
 
 /** Returns one line per group. */
-function shown(typed: string, recent: string[] = [], items: readonly PaletteItem[] = ITEMS): string[] {
-  return rank(items, typed, recent).map(({ group, hits }) => `${group}: ${hits.map(({ item }) => item.label).join(", ")}`);
+function shown(typed: string, recent: string[] = [], ranked?: Ranked): string[] {
+  return rank(ITEMS, typed, recent, ranked).map(({ group, hits }) => `${group}: ${hits.map(({ item }) => item.label).join(", ")}`);
 }
 
 test("an empty query lists recent choices first, without duplicates", () => {
-  assert.deepEqual(shown("", ["Inbox", "gone"]), ["Recent: Inbox", "Actions: Merge, Sign out", "Designs: Ledger"]);
+  assert.deepEqual(shown("", ["Inbox", "gone"]), ["Recent: Inbox", "Designs: Ledger", "Actions: Merge, Sign out"]);
 });
 
 test("the group with the best match comes first", () => {
@@ -126,9 +126,24 @@ test("a prefix restricts results to one group and shows all of it", () => {
   assert.deepEqual(shown(">inbox"), []);
 });
 
-test("server-only matches rank below label matches", () => {
-  const found = item("Designs", "Retries", { snippet: [{ text: "merge", marked: true }] });
-  assert.deepEqual(shown("merge", [], [found, ...ITEMS]), ["Actions: Merge", "Designs: Retries"]);
+test("the server's results keep their order, after clear matches and before doubtful ones", () => {
+  const results = [item("Designs", "Retries"), item("Designs", "Merge queue")];
+  const designs = "Designs: Retries, Merge queue";
+  const cases: [typed: string, isComplete: boolean, expected: string[]][] = [
+    ["merge", true, ["Actions: Merge", designs]],
+    ["log out", true, [designs, "Actions: Sign out"]],
+    ["log out", false, ["Actions: Sign out", designs]],
+    ["ldgr", false, [`${designs}, Ledger`]],
+    [">merge", true, ["Actions: Merge"]],
+  ];
+  for (const [typed, isComplete, expected] of cases) assert.deepEqual(shown(typed, [], { results, isComplete }), expected, typed);
+});
+
+test("Enter waits for the server unless a clear match is first, and a design's number comes before even that", () => {
+  const items = [...ITEMS, item("Headings", "D-12 revisited")];
+  const settled = ["merge", "so", "log out", "ledger", "D-12", "zzzz"].filter((typed) => isSettled(rank(items, typed, []), typed));
+  assert.deepEqual(settled, ["merge", "so"]);
+  assert.deepEqual(rank(items, "D-12", []).map(({ group }) => group), ["Designs", "Headings"]);
 });
 
 test("words are found and marked without their accents, as the server finds them", () => {

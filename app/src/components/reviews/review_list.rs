@@ -43,7 +43,7 @@ fn ReviewItem(review: Review, mine: bool, role: Role, changed: Callback<()>) -> 
     let status_note = status_note(&review);
     let Review { id, by, revision, verdict, summary_html, at, carried_from, after_operator_reset, .. } = review;
     view! {
-        <li class="review" data-stands=is_current.to_string()>
+        <li class="review" id=format!("review-{id}") tabindex="-1" data-stands=is_current.to_string()>
             <div class="comment-head">
                 <Avatar person=by.clone() size="small"/>
                 <strong>{by.name}</strong>

@@ -2,6 +2,8 @@
 
 mod filter;
 mod filters;
+mod result_row;
+mod results;
 mod row;
 
 use api::designs::ListDesigns;
@@ -11,12 +13,16 @@ use leptos_router::NavigateOptions;
 use leptos_router::hooks::{use_navigate, use_query_map};
 use model::account::{Me, Membership};
 use model::design::{DesignFilter, DesignSummary};
+use model::error::Result;
 use model::page::Page;
 use model::role::Permission;
+use model::search::SearchResults;
 use model::team_life::TeamState;
+use serde::{Deserialize, Serialize};
 
-use self::filter::from_query;
+use self::filter::{from_query, is_exact};
 use self::filters::Filters;
+use self::results::{Results, Search};
 use self::row::DesignListItem;
 use super::new_design::{NewDesign, NewDesignDialog};
 use crate::backend;
@@ -46,26 +52,48 @@ pub fn NewDesignRoute() -> impl IntoView {
     team_page(dialog)
 }
 
+/// The designs by their last change or, if there are words to find, by how well they match.
+#[derive(Clone, Serialize, Deserialize)]
+enum Listing {
+    Designs(DesignFilter, Page<DesignSummary>),
+    Results(Search, SearchResults),
+}
+
+async fn load(search: Search) -> Result<Listing> {
+    if search.filter.search.trim().is_empty() {
+        let filter = DesignFilter { search: String::new(), ..search.filter };
+        return Ok(Listing::Designs(filter.clone(), backend::call(ListDesigns { team: search.team, filter }).await?));
+    }
+    Ok(Listing::Results(search.clone(), search.run(None).await?))
+}
+
 fn team_page(dialog: NewDesign) -> AnyView {
     provide_context(dialog);
     let slug = text_param("team");
     let query = use_query_map();
     let filter = Memo::new(move |_| query.with(from_query));
-    let first = page_resource(move || (slug.get(), filter.get()), |(slug, filter)| backend::call(ListDesigns { team: slug, filter }));
+    let exact = Memo::new(move |_| query.with(is_exact));
+    let first = page_resource(move || Search { team: slug.get(), filter: filter.get(), exact: exact.get() }, load);
     // Retries a failed load when the connection is back.
     on_hint(move |hint| {
         if matches!(hint, PageHint::All) && matches!(first.get_untracked(), Some(Err(_))) {
             first.refetch();
         }
     });
-    let render = move |page| view! { <TeamDesigns slug filter=filter.get_untracked() page/> }.into_any();
+    let spoken = RwSignal::new(String::new());
+    let render = move |listing| match listing {
+        Listing::Designs(filter, page) => view! { <TeamDesigns slug filter page/> }.into_any(),
+        Listing::Results(search, first) => view! { <Results slug search first spoken/> }.into_any(),
+    };
+    Effect::watch(move || filter.track(), move |(), _, _| spoken.set(String::new()), false);
     view! {
         <Title text="Designs"/>
         <main class="page">
             <header class="head">
                 <TeamHeader slug/>
             </header>
-            <Filters slug filter/>
+            <Filters slug filter exact/>
+            <p class="aside" aria-live="polite">{spoken}</p>
             <ResourceView from=first render/>
         </main>
         <NewDesignDialog dialog/>
@@ -76,6 +104,18 @@ fn team_page(dialog: NewDesign) -> AnyView {
 /// Returns the user's membership of a team.
 fn find_membership(me: Me, slug: &str) -> Option<Membership> {
     me.teams.into_iter().find(|team| team.slug == slug)
+}
+
+/// Calls `refetch` whenever one of the team's designs may have changed.
+fn on_designs_changed(slug: Memo<String>, refetch: impl Fn() + Clone + 'static) {
+    let session = expect_context::<Session>();
+    on_hint(move |hint| {
+        let me = session.me.get_untracked().and_then(Result::ok).flatten();
+        let ours = |id| me.and_then(|me| find_membership(me, &slug.get_untracked())).is_some_and(|membership| membership.team.0 == id);
+        if matches!(hint, PageHint::All) || matches!(hint, PageHint::Designs { team } if ours(team)) {
+            refetch();
+        }
+    });
 }
 
 /// The two ways to create a first design, for users who may write.
@@ -156,14 +196,7 @@ fn TeamDesigns(slug: Memo<String>, filter: DesignFilter, page: Page<DesignSummar
     let list = move |after| backend::call(ListDesigns { team: slug.get_untracked(), filter: DesignFilter { after, ..filter.get_value() } });
     let first = Refetchable::new(page, move || list(None));
     Effect::watch(move || first.get(), move |page, _, _| rows.set_first_page("", page.clone(), same), false);
-    let session = expect_context::<Session>();
-    on_hint(move |hint| {
-        let me = session.me.get_untracked().and_then(Result::ok).flatten();
-        let ours = |id| me.and_then(|me| find_membership(me, &slug.get_untracked())).is_some_and(|membership| membership.team.0 == id);
-        if matches!(hint, PageHint::All) || matches!(hint, PageHint::Designs { team } if ours(team)) {
-            first.refetch();
-        }
-    });
+    on_designs_changed(slug, move || first.refetch());
     let designs = Memo::new(move |_| rows.get());
     let row = move |initial: DesignSummary| {
         let design =
@@ -195,16 +228,14 @@ fn NoDesigns(slug: Memo<String>, filter: DesignFilter) -> impl IntoView {
         }
         .into_any();
     }
-    let text = if filter.archived && filter.search.is_empty() {
+    let text = if filter == (DesignFilter { archived: true, ..DesignFilter::default() }) {
         "Nothing is archived."
-    } else if filter == (DesignFilter { search: filter.search.clone(), ..DesignFilter::default() }) {
-        "Try fewer words, or include archived designs."
     } else {
-        "Try fewer words, or remove a filter."
+        "No design matches these filters."
     };
     view! {
         <EmptyState icon="search" title="No designs found" text>
-            <a class="button" href="?">"Show all designs"</a>
+            <a class="button" href="?">"Clear filters"</a>
         </EmptyState>
     }
     .into_any()

@@ -9,6 +9,7 @@ mod checks;
 pub(crate) mod close_dialog;
 mod conflict_notice;
 mod context;
+mod decided_before;
 mod details;
 mod dialogs;
 mod finish;

@@ -8,7 +8,7 @@ use crate::components::Icon;
 use crate::components::document::diff_view::ChangeNavigation;
 
 #[component]
-pub(super) fn RailFooter() -> impl IntoView {
+pub(super) fn RailFooter(children: Children) -> impl IntoView {
     let margin = expect_context::<MarginState>();
     let only_others = Memo::new(move |_| margin.reads_only_others());
     let changes = Memo::new(move |_| if only_others.get() { margin.uncovered.get() } else { (1..=margin.changes.get()).collect() });
@@ -23,6 +23,7 @@ pub(super) fn RailFooter() -> impl IntoView {
     };
     view! {
         <div class="rail-foot">
+            {children()}
             <Show when=move || unseen.get() != 0>
                 <p>
                     <span class="grow">{unseen} " not seen yet"</span>

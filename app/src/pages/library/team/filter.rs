@@ -4,6 +4,13 @@ use leptos_router::location::Url;
 use leptos_router::params::ParamsMap;
 use model::design::DesignFilter;
 
+/// Ends a query whose words must not be corrected.
+pub const EXACT: &str = "&exact=1";
+
+pub fn is_exact(query: &ParamsMap) -> bool {
+    query.get_str("exact") == Some("1")
+}
+
 /// Parses a filter, ignoring invalid values.
 pub fn from_query(query: &ParamsMap) -> DesignFilter {
     let word = |name| query.get_str(name).filter(|word| !word.is_empty());

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use leptos::ev::SubmitEvent;
+use leptos::ev::{KeyboardEvent, SubmitEvent};
 use leptos::html;
 use leptos::prelude::*;
 use leptos_router::NavigateOptions;
@@ -10,18 +10,18 @@ use leptos_router::hooks::use_navigate;
 use model::design::{DesignFilter, DesignState};
 use model::proposal::ProposalState;
 
-use super::filter::to_query;
-use crate::components::Icon;
+use super::filter::{EXACT, to_query};
+use crate::components::{Icon, focus_first};
 
 /// Short enough to feel immediate, long enough that a word typed in one go is one request.
 const SEARCH_DEBOUNCE: Duration = Duration::from_millis(180);
 
 #[component]
-pub fn Filters(slug: Memo<String>, filter: Memo<DesignFilter>) -> impl IntoView {
+pub fn Filters(slug: Memo<String>, filter: Memo<DesignFilter>, exact: Memo<bool>) -> impl IntoView {
     view! {
         <search class="filters">
             <SearchField slug filter/>
-            <FilterChips filter/>
+            <FilterChips filter exact/>
         </search>
     }
 }
@@ -80,9 +80,17 @@ fn SearchField(slug: Memo<String>, filter: Memo<DesignFilter>) -> impl IntoView 
                 value=filter.get_untracked().search
                 node_ref=input
                 on:input=on_input
+                on:keydown=move |event| step_to_list(&event)
             />
             {move || hidden_filter_fields(&filter.get())}
         </form>
+    }
+}
+
+fn step_to_list(event: &KeyboardEvent) {
+    if event.key() == "ArrowDown" && !event.is_composing() {
+        event.prevent_default();
+        focus_first("main .rows .open");
     }
 }
 
@@ -101,12 +109,13 @@ fn hidden_filter_fields(filter: &DesignFilter) -> impl IntoView + use<> {
 }
 
 #[component]
-fn FilterChips(filter: Memo<DesignFilter>) -> impl IntoView {
+fn FilterChips(filter: Memo<DesignFilter>, exact: Memo<bool>) -> impl IntoView {
+    let address = move |filter: &DesignFilter| to_query(filter) + if exact.get() { EXACT } else { "" };
     let chip = move |caption: &'static str, toggled: fn(&mut DesignFilter) -> bool| {
         // `toggled` both toggles the filter and returns whether it was set.
         let (on, href) = {
             let mut other = filter.get();
-            (toggled(&mut other), to_query(&other))
+            (toggled(&mut other), address(&other))
         };
         view! {
             <a class="chip" href=href aria-current=on.then_some("true")>
@@ -118,7 +127,7 @@ fn FilterChips(filter: Memo<DesignFilter>) -> impl IntoView {
     // A label filter is added from a design's label, and can only be removed here.
     let labelled = move || {
         let DesignFilter { label, .. } = filter.get();
-        let without = to_query(&DesignFilter { label: None, ..filter.get() });
+        let without = address(&DesignFilter { label: None, ..filter.get() });
         label.map(|label| view! { <a class="chip" href=without aria-current="true"><Icon name="check"/>{format!("#{label}")}</a> })
     };
     view! {

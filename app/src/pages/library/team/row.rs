@@ -3,7 +3,6 @@
 use leptos::prelude::*;
 use model::design::{CurrentProposal, DesignState, DesignSummary};
 use model::invisible::spell_out;
-use model::search::{HitKind, SearchHit};
 
 use crate::components::{Avatar, Badge, DesignBadge, Icon, ReviewerAvatars, StatusBadge, Timestamp};
 use crate::pages::frame::DesignName;
@@ -13,12 +12,10 @@ use crate::pages::links;
 /// Shows the number, title, states, reviewers with their verdicts, open threads, owner and last change.
 #[component]
 pub fn DesignListItem(team: String, line: DesignSummary) -> impl IntoView {
-    let DesignSummary { number, title, state, current, owner, reviewers, open_threads, labels, archived, overdue, changed, hits, .. } =
-        line;
+    let DesignSummary { number, title, state, current, owner, reviewers, open_threads, labels, archived, overdue, changed, .. } = line;
     let threads = format!("{open_threads} open comment{}", if open_threads == 1 { "" } else { "s" });
     let tooltip = threads.clone();
     let open = links::design(&team, number);
-    let open = hits.first().filter(|hit| hit.kind != HitKind::Title).map_or(open, |hit| hit.link.clone());
     let label = |label: String| {
         let address = links::labelled(&team, &label);
         view! { <a class="above" href=address><Badge text=format!("#{label}")/></a> }
@@ -29,7 +26,6 @@ pub fn DesignListItem(team: String, line: DesignSummary) -> impl IntoView {
             <span class="number"><DesignName team=team.clone() number/></span>
             <div class="what">
                 <a class="open" href=open>{spell_out(&title)}</a>
-                {hits.into_iter().map(hit_line).collect_view()}
             </div>
             <span class="states">
                 {states(&team, number, state, current)}
@@ -55,18 +51,6 @@ pub fn DesignListItem(team: String, line: DesignSummary) -> impl IntoView {
             <span class="changed"><Timestamp at=changed/></span>
         </li>
     }
-}
-
-/// A decision or thread has its own link. The row's link leads to the others.
-fn hit_line(SearchHit { kind, snippet, link }: SearchHit) -> impl IntoView {
-    let (label, link) = match kind {
-        HitKind::Title | HitKind::Text => (None, None),
-        HitKind::Decision => (Some("Decision"), Some(link)),
-        HitKind::Thread => (Some("Comment"), Some(link)),
-    };
-    // The server escapes the snippet, except for its highlights.
-    let html = label.map(|label| format!("<b>{label}:</b> ")).unwrap_or_default() + snippet.as_str();
-    view! { <a class="snippet" class:above=link.is_some() href=link inner_html=html></a> }
 }
 
 /// A proposed design has its proposal's status. Any other has its own state, and names the change that is open.

@@ -3,6 +3,7 @@
 mod add_reviewers;
 mod authors_form;
 mod excuse;
+mod linked_review;
 mod override_form;
 mod practices;
 mod requirement_links;
@@ -52,6 +53,7 @@ fn LoadedChecks() -> impl IntoView {
     let pending_turns = part(|board| board.owed.clone());
     let reviews = part(|board| board.reviews.clone());
     let shows_reviews = RwSignal::new(false);
+    linked_review::show_linked_review();
     let answers = part(|board| board.shares.iter().flat_map(|all| &all.links).filter(|link| link.is_answered).cloned().collect::<Vec<_>>());
     let practices = part(|board| board.practices.clone());
     let excusing = Callback::new(move |account: AccountId| {

@@ -1,0 +1,96 @@
+//! "Decided before": the earlier designs that resemble an open proposal, at the bottom of the rail.
+
+use api::search::ListRelatedDesigns;
+use leptos::prelude::*;
+use model::invisible::spell_out;
+use model::search::EarlierDecision;
+
+use super::context::ProposalPageContext;
+use crate::backend;
+use crate::components::{Badge, DesignBadge, Icon, Refetchable};
+
+/// Fetched after the page is shown, and again whenever typing pauses or the title changes.
+fn use_related(ctx: &ProposalPageContext) -> Signal<Vec<EarlierDecision>> {
+    let (page, proposal, paused) = (ctx.page, ctx.margin.proposal, ctx.margin.paused);
+    let related = Refetchable::new(Vec::new(), move || backend::call(ListRelatedDesigns { proposal }));
+    let open_title = Memo::new(move |_| page.with(|page| page.state.is_open().then(|| page.design_title.clone())));
+    Effect::new(move || {
+        paused.track();
+        if open_title.with(Option::is_some) {
+            related.refetch();
+        }
+    });
+    Signal::derive(move || if open_title.with(Option::is_some) { related.get() } else { Vec::new() })
+}
+
+#[component]
+pub(super) fn DecidedBefore() -> impl IntoView {
+    let ctx = expect_context::<ProposalPageContext>();
+    let (margin, summaries, related) = (ctx.margin, ctx.summaries, use_related(&ctx));
+    let has_cards = move || {
+        margin.threads.with(|all| !all.is_empty())
+            || summaries.with(|all| !all.is_empty())
+            || margin.draft.with(Option::is_some)
+            || margin.conflicts.get() != 0
+    };
+    let (is_hovered, has_focus, chosen) = (RwSignal::new(false), RwSignal::new(false), RwSignal::new(None::<bool>));
+    let (rows, has_room) = (RwSignal::new(Vec::new()), RwSignal::new(true));
+    // Nothing changes under the pointer or the focus, or a click would open another design.
+    Effect::new(move || {
+        if !is_hovered.get() && !has_focus.get() {
+            rows.set(related.get());
+            has_room.set(!has_cards());
+        }
+    });
+    let count = Memo::new(move |_| rows.with(Vec::len));
+    let is_open = Memo::new(move |_| chosen.get().unwrap_or_else(|| has_room.get()));
+    Effect::watch(move || is_open.get(), move |_, _, _| margin.relayout.notify(), false);
+    view! {
+        <Show when=move || count.get() != 0>
+            <section
+                class="decided-before"
+                aria-label="Decided before"
+                on:pointerenter=move |_| is_hovered.set(true)
+                on:pointerleave=move |_| _ = is_hovered.try_set(false)
+            >
+                <button type="button" aria-expanded=move || is_open.get().to_string() on:click=move |_| chosen.set(Some(!is_open.get_untracked()))>
+                    "Decided before "
+                    <span class="muted" hidden=move || is_open.get()>{count}</span>
+                    <Icon name="chevron-down"/>
+                </button>
+                <ul
+                    class="rows linked"
+                    hidden=move || !is_open.get()
+                    on:focusin=move |_| has_focus.set(true)
+                    on:focusout=move |_| _ = has_focus.try_set(false)
+                >
+                    <For each=move || rows.get() key=row_key children=row/>
+                </ul>
+            </section>
+        </Show>
+    }
+    .into_any()
+}
+
+/// Leaves out the score, which changes with every word typed.
+fn row_key(design: &EarlierDecision) -> String {
+    [design.link.as_str(), &design.title, &design.decision, design.state.as_str()].join("\n")
+}
+
+fn row(EarlierDecision { number, title, state, closed_as, decision, at, link, .. }: EarlierDecision) -> AnyView {
+    let badge = match closed_as {
+        Some(closed_as) => view! { <Badge dotted=true text=closed_as.label()/> }.into_any(),
+        None => view! { <DesignBadge state/> }.into_any(),
+    };
+    let (title, decision) = (spell_out(&title), spell_out(&decision));
+    let tooltip = format!("D-{number} {title}\n{decision}");
+    view! {
+        <li>
+            <a class="open" href=link target="_blank" rel="noopener" title=tooltip>{title} <span class="aside">" (opens in a new tab)"</span></a>
+            {badge}
+            <span class="year">{at.year()}</span>
+            <p>{decision}</p>
+        </li>
+    }
+    .into_any()
+}
