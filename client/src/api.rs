@@ -15,7 +15,9 @@ use url::form_urlencoded::Serializer;
 use crate::{Error, Result};
 
 pub(crate) mod answers;
+pub(crate) mod decisions;
 pub(crate) mod network;
+pub(crate) mod search;
 mod templates;
 mod texts;
 

@@ -28,6 +28,7 @@ mod output;
 mod pictures;
 mod pull;
 mod push;
+mod recall;
 mod review;
 mod subject;
 mod templates;
@@ -87,10 +88,27 @@ pub enum Command {
     Suggest(Remote<discuss::Suggest>),
     /// List the team's designs
     List(Remote<find::Filters>),
-    /// Search designs, decisions and threads
+    /// Search designs, decisions and comments, best first
     Search(Remote<find::Search>),
     /// Print the text of a design, a version or a proposal
+    ///
+    /// The design's state and decision come first, on standard error. A file or a pipe gets only the Markdown, byte for byte.
     Show(Remote<find::Show>),
+    /// Print what holds today: a design's decision, risks, follow-ups and amendments
+    ///
+    /// A version or a merged proposal gives the record of that merge, with its reviews.
+    Decision(Remote<recall::Named>),
+    /// Show what a proposal or a version changes
+    ///
+    /// With `--json`, `diff` is the whole unified diff.
+    #[command(visible_alias = "compare")]
+    Diff(Remote<recall::Diff>),
+    /// List up to five decided designs that resemble one, rejected ones too
+    Related(Remote<recall::Named>),
+    /// Tell how a design's passages came to be
+    ///
+    /// A proposal gives the passages that it changes, and the other open proposals for them.
+    Why(Remote<recall::Why>),
     /// Open a design or a proposal in the browser
     Open(Remote<find::Open>),
     /// Make designs of the Markdown files in a folder, a git checkout or a zip
@@ -119,7 +137,7 @@ pub enum Command {
     Model(model::ModelCommand),
     /// Offer the tools of the Model Context Protocol on standard input and output
     Mcp(Connection),
-    /// Print instructions that teach a coding agent a round of review
+    /// Print instructions that teach a coding agent a round of review, and how to give a first review
     Skill,
     /// Print the script that completes these commands in a shell
     Completions { shell: Shell },
@@ -146,6 +164,10 @@ pub async fn run(command: Command, definition: fn() -> clap::Command) -> ExitCod
         Command::List(remote) => remote.run(find::list).await,
         Command::Search(remote) => remote.run(find::search).await,
         Command::Show(remote) => remote.run(find::show).await,
+        Command::Decision(remote) => remote.run(recall::decision).await,
+        Command::Diff(remote) => remote.run(recall::diff).await,
+        Command::Related(remote) => remote.run(recall::related).await,
+        Command::Why(remote) => remote.run(recall::why).await,
         Command::Open(remote) => remote.run(find::open).await,
         Command::Import(remote) => remote.run(archives::import::run).await,
         Command::Export(remote) => remote.run(archives::export::run).await,

@@ -68,9 +68,14 @@ pub(crate) fn print_exactly(text: &str) -> Result<()> {
     }
 }
 
-/// Prints a message on standard error. A failure to write is ignored, since there is nowhere left to report it.
+/// Prints a message on standard error, after the program's name.
 pub fn warn(text: &str) {
-    let _ = writeln!(std::io::stderr(), "quorum: {}", printable(text));
+    print_aside(&format!("quorum: {text}"));
+}
+
+/// Prints on standard error. A failure to write is ignored, since there is nowhere left to report it.
+pub(crate) fn print_aside(text: &str) {
+    let _ = writeln!(std::io::stderr(), "{}", printable(text));
 }
 
 /// Replaces the characters with which other people's words could control a terminal, and spells out the invisible ones.

@@ -4,11 +4,13 @@
 
 pub mod api;
 pub mod cli;
+mod comparison;
 mod error;
 mod invisible;
 pub mod io;
 pub mod mcp;
 pub mod name;
+mod overview;
 mod report;
 mod turn;
 

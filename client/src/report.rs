@@ -1,10 +1,16 @@
 //! The server's answers as Markdown, which reads well in a terminal too. What other people wrote is always quoted.
 
-use model::sentence::strip_tags;
-
-use crate::api::answers::{Comment, Conflict, DesignGate, Gate, HomeRow, List, ListedDesign, Person, Proposal, Review, Suggestion, Thread};
+use crate::api::answers::{Comment, Conflict, DesignGate, Gate, HomeRow, Person, Proposal, Suggestion, Thread};
 use crate::name::Name;
 use crate::turn::ReviewState;
+
+pub mod changes;
+pub mod decision;
+pub mod history;
+pub mod search;
+
+/// About 5,000 tokens. A longer report is cut, and says how to get the rest.
+const MAX_PAGE_BYTES: usize = 20_000;
 
 /// Returns such as `D-12/P-1 “Ledger”: in review, revision 2.` and its address.
 pub fn proposal(proposal: &Proposal) -> String {
@@ -22,12 +28,12 @@ pub fn proposal(proposal: &Proposal) -> String {
 pub fn standing(standing: &ReviewState, points: Vec<String>) -> String {
     let conflicts = standing.proposal.conflicts;
     let conflicts = (conflicts > 0).then(|| format!("Conflicts with the accepted text: {conflicts}."));
-    let reviews = standing.reviews.iter().map(|one| review(one));
+    let reviews = standing.reviews.iter().map(|one| review(&one.by, &one.verdict, one.revision, &one.summary));
     paragraphs([proposal(&standing.proposal)].into_iter().chain(reviews).chain(conflicts).chain(points), "")
 }
 
-fn review(Review { by, revision, verdict, summary, .. }: &Review) -> String {
-    let verb = match verdict.as_str() {
+fn review(by: &Person, verdict: &str, revision: i32, summary: &str) -> String {
+    let verb = match verdict {
         "approve" => "approved",
         "request_changes" => "requested changes on",
         _ => "commented on",
@@ -80,20 +86,11 @@ pub fn missing(gate: &Gate) -> String {
     if unmet.is_empty() { "It can be merged.".into() } else { unmet.join(" ") }
 }
 
-pub fn design_gate(name: &Name, DesignGate { title, state, passes, why, proposals }: &DesignGate) -> String {
+pub fn design_gate(name: &Name, gate: &DesignGate) -> String {
+    let (DesignGate { title, passes, why, proposals, .. }, state) = (gate, gate.state());
     let (word, design) = (if *passes { "Go on" } else { "Wait" }, Name { part: None, ..name.clone() });
     let open = proposals.iter().map(|open| format!("  P-{} “{}” would change it. {}", open.number, open.title, missing(&open.gate)));
     [format!("{word}: {design} “{title}” is {state}. {why}")].into_iter().chain(open).collect::<Vec<_>>().join("\n")
-}
-
-pub fn designs(list: &List<ListedDesign>) -> String {
-    let row = |ListedDesign { number, title, state, hits }: &ListedDesign| {
-        let hits = hits.iter().filter(|hit| hit.kind != "title").map(|hit| format!("  > {}: {}", hit.kind, plain(&hit.snippet)));
-        [format!("- D-{number} “{title}” ({state})")].into_iter().chain(hits).collect::<Vec<_>>().join("\n")
-    };
-    let more = list.next.as_ref().map(|next| format!("There are more, after {next}"));
-    let rows: Vec<String> = list.items.iter().map(row).chain(more).collect();
-    if rows.is_empty() { "No design matches.".into() } else { rows.join("\n") }
 }
 
 pub fn home(server: &str, rows: &[HomeRow]) -> String {
@@ -109,9 +106,9 @@ pub fn paragraphs(all: impl IntoIterator<Item = String>, empty: &str) -> String 
     all.into_iter().reduce(|text, next| format!("{text}\n\n{next}")).unwrap_or_else(|| empty.into())
 }
 
-/// A snippet is escaped HTML with `<mark>`.
-fn plain(snippet: &str) -> String {
-    strip_tags(&snippet.replace("<mark>", "**").replace("</mark>", "**").replace("&#39;", "'")).replace('\n', " ")
+/// Returns the day of a time in RFC 3339.
+fn day(time: &str) -> &str {
+    time.split_once('T').map_or(time, |(day, _)| day)
 }
 
 fn person(Person { name, via, .. }: &Person) -> String {

@@ -98,7 +98,7 @@ test('a new token shows how to connect, and works with the tools on standard inp
 
   const tools = new Client({ name: 'laptop', version: '1' })
   await tools.connect(new StdioClientTransport({ command: client, args: ['mcp'], env: { QUORUM_SERVER: team.url, QUORUM_TOKEN: token } }))
-  expect((await tools.listTools()).tools).toHaveLength(13)
+  expect((await tools.listTools()).tools).toHaveLength(17)
   expect(await callTool(tools, 'create', { markdown: DRAFT })).toContain('D-1/P-1 “Ledger”: draft.')
   await tools.close()
 })

@@ -15,6 +15,7 @@ mod input;
 mod invisible;
 mod laptop;
 mod lists;
+mod memory;
 mod pictures;
 mod problems;
 mod story;

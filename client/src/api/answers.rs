@@ -74,21 +74,18 @@ pub struct ProposalRef {
 pub struct ListedProposal {
     pub id: Uuid,
     pub number: i32,
-    pub state: String,
-}
-
-#[derive(Deserialize)]
-pub struct ListedDesign {
-    pub number: i32,
     pub title: String,
+    pub why: String,
     pub state: String,
-    pub hits: Vec<Hit>,
 }
 
-#[derive(Deserialize)]
-pub struct Hit {
-    pub kind: String,
-    pub snippet: String,
+/// Returns what a design is. Its `state` alone is `proposed` also after a rejection.
+pub fn state_word<'a>(state: &'a str, closed_as: Option<&'a str>, has_nothing_open: bool) -> &'a str {
+    match closed_as {
+        Some(closed_as) if state == "proposed" => closed_as,
+        None if state == "proposed" && has_nothing_open => "closed",
+        _ => state,
+    }
 }
 
 #[derive(Deserialize)]
@@ -214,10 +211,17 @@ pub struct Requirement {
 #[derive(Deserialize)]
 pub struct DesignGate {
     pub title: String,
-    pub state: String,
+    state: String,
+    closed_as: Option<String>,
     pub passes: bool,
     pub why: String,
     pub proposals: Vec<OpenProposal>,
+}
+
+impl DesignGate {
+    pub fn state(&self) -> &str {
+        state_word(&self.state, self.closed_as.as_deref(), self.proposals.is_empty())
+    }
 }
 
 #[derive(Deserialize)]

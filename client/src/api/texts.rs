@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::answers::{Design, DesignGate, List, ListedDesign, ListedProposal, Me, NewDesign, ProposalRef, WithJson, is_open};
+use super::answers::{Design, DesignGate, List, ListedProposal, Me, NewDesign, ProposalRef, WithJson, is_open};
 use super::{Api, Start, query};
 use crate::name::{Name, Part};
 use crate::{Error, Result};
@@ -35,10 +35,6 @@ impl Api {
 
     pub(crate) async fn place(&self, name: &Name) -> Result<DesignRef> {
         Ok(DesignRef { team: self.team(name.team.as_deref()).await?, design: name.design })
-    }
-
-    pub(crate) async fn list_designs(&self, team: &str, filters: &[(&str, Option<&str>)]) -> Result<WithJson<List<ListedDesign>>> {
-        self.get(&format!("/teams/{team}/designs?{}", query(filters))).await
     }
 
     pub(crate) async fn create_design(
@@ -74,13 +70,16 @@ impl Api {
         self.get(&format!("{}/gate{named}", place.path())).await
     }
 
-    /// Returns the proposal that is named, or else the design's only open one.
+    /// Returns the proposal that is named, or else the design's only open one. A design that was never accepted may have only a closed one.
     pub(crate) async fn find_proposal(&self, place: &DesignRef, part: Option<Part>) -> Result<ProposalRef> {
         let (all, design) = (self.list_proposals(place).await?, place.design);
         let is_meant = |one: &&ListedProposal| part.map_or_else(|| is_open(&one.state), |part| part == Part::Proposal(one.number));
         match (&all.iter().filter(is_meant).collect::<Vec<_>>()[..], part) {
             ([one], _) => Ok(ProposalRef { id: one.id, number: one.number }),
             ([], Some(Part::Proposal(number))) => Err(Error::new("not-found", format!("D-{design} has no proposal P-{number}."))),
+            ([], None) if !all.is_empty() && all.iter().all(|one| one.state == "closed") => {
+                Ok(ProposalRef { id: all[0].id, number: all[0].number })
+            }
             ([], None) => Err(Error::new("not-found", format!("D-{design} has no open proposal. Name one, as in D-{design}/P-1."))),
             _ => Err(Error::usage(format!("Name one proposal, as in D-{design}/P-{}.", all.first().map_or(1, |newest| newest.number)))),
         }
@@ -99,6 +98,14 @@ impl Api {
         Ok((self.proposal_text(proposal, None).await?, Some(proposal)))
     }
 
+    /// Returns the named text, or a revision of the named proposal.
+    pub(crate) async fn read_text(&self, place: &DesignRef, part: Option<Part>, revision: Option<u32>) -> Result<String> {
+        match revision {
+            Some(revision) => self.proposal_text(self.find_proposal(place, part).await?, Some(&revision.to_string())).await,
+            None => Ok(self.find_text(place, part).await?.0),
+        }
+    }
+
     pub(crate) async fn accepted_text(&self, place: &DesignRef) -> Result<String> {
         self.get_text(&format!("{}/text", place.path())).await
     }
@@ -109,7 +116,7 @@ impl Api {
     }
 
     /// Newest first.
-    async fn list_proposals(&self, place: &DesignRef) -> Result<Vec<ListedProposal>> {
+    pub(crate) async fn list_proposals(&self, place: &DesignRef) -> Result<Vec<ListedProposal>> {
         let (mut all, mut after) = (Vec::new(), None::<String>);
         loop {
             let path = format!("{}/proposals?{}", place.path(), query(&[("after", after.as_deref())]));

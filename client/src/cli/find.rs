@@ -6,8 +6,10 @@ use serde_json::json;
 use super::connection::Connection;
 use super::output::Output;
 use super::subject::Subject;
+use crate::api::search::{Filter, Matching};
 use crate::io::warn;
 use crate::name::{Part, slug};
+use crate::overview::Lead;
 use crate::{Result, invisible, report};
 
 #[derive(Args, Debug)]
@@ -15,46 +17,39 @@ pub struct Filters {
     /// By default the token's
     #[arg(long, value_name = "SLUG", value_parser = |text: &str| slug(text).ok_or("use the slug from the team's address"))]
     team: Option<String>,
-    /// Only designs in this state
-    #[arg(long, value_parser = ["proposed", "accepted", "implemented", "superseded", "withdrawn"])]
-    state: Option<String>,
-    /// Only designs with this label
-    #[arg(long)]
-    label: Option<String>,
-    /// Only designs that you own
-    #[arg(long)]
-    mine: bool,
-    /// The next 50, after the cursor that the previous page ended with
-    #[arg(long, value_name = "CURSOR", allow_hyphen_values = true)]
-    after: Option<String>,
+    #[command(flatten)]
+    filter: Filter,
 }
 
 #[derive(Args, Debug)]
 pub struct Search {
-    /// The words to find
+    /// Words or a question. A phrase in quotation marks, as in '"two zones"', must occur
     #[arg(required = true)]
     words: Vec<String>,
+    /// Correct no spelling
+    #[arg(long)]
+    exact: bool,
+    /// Only designs that have every word in one place
+    #[arg(long, conflicts_with = "exact")]
+    every_word: bool,
     #[command(flatten)]
     filters: Filters,
 }
 
 pub async fn list(connection: &Connection, filters: Filters) -> Result<Output> {
-    search(connection, Search { words: Vec::new(), filters }).await
+    search(connection, Search { words: Vec::new(), exact: false, every_word: false, filters }).await
 }
 
-pub async fn search(connection: &Connection, Search { words, filters }: Search) -> Result<Output> {
-    let Filters { team, state, label, mine, after } = filters;
-    let (api, words) = (connection.open(None, team.as_deref())?, words.join(" "));
-    let team = api.team(team.as_deref()).await?;
-    let filters = [
-        ("search", Some(words.as_str()).filter(|words| !words.is_empty())),
-        ("state", state.as_deref()),
-        ("label", label.as_deref()),
-        ("mine", mine.then_some("true")),
-        ("after", after.as_deref()),
-    ];
-    let designs = api.list_designs(&team, &filters).await?;
-    Ok(Output::new(report::designs(&designs), &designs))
+pub async fn search(connection: &Connection, Search { words, exact, every_word, filters }: Search) -> Result<Output> {
+    let Filters { team, filter } = filters;
+    let api = connection.open(None, team.as_deref())?;
+    let matching = match (every_word, exact) {
+        (true, _) => Matching::EveryWord,
+        (false, true) => Matching::Exact,
+        (false, false) => Matching::Ranked,
+    };
+    let designs = api.find_designs(&api.team(team.as_deref()).await?, (&words.join(" "), matching), filter).await?;
+    Ok(Output::new(report::search::designs(&designs), &designs))
 }
 
 #[derive(Args, Debug)]
@@ -73,10 +68,12 @@ pub async fn show(connection: &Connection, Show { subject, revision }: Show) -> 
         Some(revision) => subject.api.proposal_text(subject.proposal().await?, Some(&revision.to_string())).await?,
         None => subject.api.find_text(&subject.place, subject.part).await?.0,
     };
+    let lead = Lead::load(&subject.api, &subject.place, subject.part, revision).await?;
     if let Some(notice) = invisible::notice(&text) {
         warn(&notice);
     }
-    Ok(Output { is_document: true, ..Output::new(&text, json!({ "markdown": text })) })
+    let data = json!({ "markdown": text, "state": lead.state, "standing": lead.standing });
+    Ok(Output { is_document: true, lead: Some(lead.text), ..Output::new(&text, data) })
 }
 
 #[derive(Args, Debug)]

@@ -7,7 +7,7 @@ use serde::Serialize;
 use serde_json::{Value, json};
 
 use crate::Result;
-use crate::io::{print, print_exactly, printable, warn};
+use crate::io::{print, print_aside, print_exactly, printable, warn};
 
 pub const EXIT_CODES: &str = "Exit codes: 0 done; 1 a conflict, a closed proposal or a check that did not pass; 2 failed; 3 timed out.";
 
@@ -52,11 +52,13 @@ pub struct Output {
     pub exit: Exit,
     /// Whether a file or a pipe gets the text byte for byte.
     pub is_document: bool,
+    /// What a reader must know first. It goes to standard error, so that the text can be piped.
+    pub lead: Option<String>,
 }
 
 impl Output {
     pub fn new(text: impl Into<String>, json: impl Serialize) -> Self {
-        Self { text: text.into(), json: json!(json), exit: Exit::Done, is_document: false }
+        Self { text: text.into(), json: json!(json), exit: Exit::Done, is_document: false, lead: None }
     }
 
     pub fn exit(self, exit: Exit) -> Self {
@@ -66,6 +68,9 @@ impl Output {
 
 /// Prints a result or its error.
 pub fn finish(as_json: bool, result: Result<Output>) -> Exit {
+    if let Some(lead) = result.as_ref().ok().and_then(|output| output.lead.as_ref()).filter(|_| !as_json) {
+        print_aside(&format!("{lead}\n"));
+    }
     let (printed, exit) = match result {
         Ok(output) if as_json => (print(&format!("{:#}", output.json)), output.exit),
         Ok(output) if output.is_document && !std::io::stdout().is_terminal() => (print_exactly(&output.text), output.exit),

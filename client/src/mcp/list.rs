@@ -4,30 +4,63 @@ use model::token::Scope;
 use rmcp::model::{Tool, ToolAnnotations};
 use serde_json::{Map, Value, json};
 
+use crate::api::search::STATES;
+
 /// Returns the tools that a token can use.
 pub fn tools(scope: Scope) -> Vec<Tool> {
-    let groups = [(Scope::Read, reading()), (Scope::Draft, drafting()), (Scope::Agent, answering())];
+    let groups = [(Scope::Read, recalling()), (Scope::Read, reading()), (Scope::Draft, drafting()), (Scope::Agent, answering())];
     groups.into_iter().filter(|(least, _)| scope >= *least).flat_map(|(_, tools)| tools).collect()
+}
+
+fn recalling() -> Vec<Tool> {
+    let name = text("D-12, D-12@v3 or D-12/P-4");
+    let tools = [
+        tool(
+            "find",
+            "Search the team's designs, rejected ones too, and their decisions and comments, best first. Without a query, list the newest.",
+            json!({
+                "query": text("Words or a question; a phrase in quotation marks must occur"), "exact": flag("Correct no spelling"),
+                "state": { "type": "string", "enum": STATES }, "after": text("From the end of the previous page"),
+            }),
+            &[],
+        ),
+        tool(
+            "decision",
+            "Read what holds today: a design's decision, risks, follow-ups and amendments. A version gives the reviews of its merge.",
+            json!({ "name": name }),
+            &["name"],
+        ),
+        tool(
+            "compare",
+            "Show what a proposal or a version changes.",
+            json!({
+                "name": name, "from": text("accepted (default), a revision such as 2, or a version such as v3"),
+                "to": text("live (default), or like `from`"), "page": { "type": "integer", "minimum": 1 },
+            }),
+            &["name"],
+        ),
+        tool("related", "List up to five decided designs that resemble one, with their decisions.", json!({ "name": name }), &["name"]),
+        tool(
+            "why",
+            "Tell how accepted passages came to be. A proposal gives those that it changes, and rival proposals.",
+            json!({ "name": name, "quote": text("Words of the accepted text") }),
+            &["name"],
+        ),
+    ];
+    tools.map(read_only).into()
 }
 
 fn reading() -> Vec<Tool> {
     let (name, proposal) = (text("D-12, D-12@v3 or D-12/P-4"), text("D-12/P-4"));
-    let states = json!({ "type": "string", "enum": ["proposed", "accepted", "implemented", "superseded", "withdrawn"] });
     let wait =
         json!({ "type": "integer", "minimum": 0, "maximum": super::read::MAX_WAIT_SECONDS, "description": "Seconds to wait for it" });
     let tools = [
         tool(
-            "find",
-            "Search the team's designs, decisions and threads. Without a query, list the newest designs.",
-            json!({ "query": text("Words to find"), "state": states, "after": text("From the end of the previous page") }),
-            &[],
-        ),
-        tool(
             "read",
-            "Read the Markdown of a design's accepted text, a version or a proposal. A long text gives its outline instead.",
+            "Read a design's state and decision, then the Markdown of its text, a version or a proposal. A long text gives its outline.",
             json!({
                 "name": name, "revision": { "type": "integer", "description": "Of a proposal, instead of its live text" },
-                "section": text("A heading, or * for the whole text"), "outline": flag("Only the headings"),
+                "section": text("A heading, or * for all: only the Markdown"), "outline": flag("Only the headings"),
             }),
             &["name"],
         ),
@@ -57,7 +90,7 @@ fn reading() -> Vec<Tool> {
             &["name"],
         ),
     ];
-    tools.map(|tool| tool.with_annotations(ToolAnnotations::new().read_only(true).open_world(false))).into()
+    tools.map(read_only).into()
 }
 
 fn drafting() -> Vec<Tool> {
@@ -126,6 +159,10 @@ fn tool(name: &'static str, description: &'static str, properties: Value, requir
     let schema =
         [("type", json!("object")), ("properties", properties), ("required", json!(required)), ("additionalProperties", json!(false))];
     Tool::new(name, description, schema.into_iter().map(|(key, value)| (key.to_owned(), value)).collect::<Map<_, _>>())
+}
+
+fn read_only(tool: Tool) -> Tool {
+    tool.with_annotations(ToolAnnotations::new().read_only(true).open_world(false))
 }
 
 /// A tool is destructive if it can replace words of a text.

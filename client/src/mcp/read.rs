@@ -1,4 +1,4 @@
-//! The tools that change nothing.
+//! The tools that read a text and follow its review.
 
 use std::time::Duration;
 
@@ -7,9 +7,10 @@ use serde::Deserialize;
 use serde_json::json;
 use tokio::time::timeout;
 
-use super::{find_proposal, parse_name};
+use super::{Reply, find_proposal, parse_name};
 use crate::api::Api;
 use crate::api::answers::{Conflict, HomeRow, List, Thread};
+use crate::overview::Lead;
 use crate::turn::{self, ReviewState};
 use crate::{Error, Result, report};
 
@@ -21,19 +22,6 @@ const MAX_UNASKED_BYTES: usize = 40_000;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Find {
-    query: Option<String>,
-    state: Option<String>,
-    after: Option<String>,
-}
-
-pub async fn find(api: &Api, Find { query, state, after }: Find) -> Result<String> {
-    let filters = [("search", query.as_deref()), ("state", state.as_deref()), ("after", after.as_deref())];
-    Ok(report::designs(&*api.list_designs(&api.me().await?.team, &filters).await?))
-}
-
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
 pub struct Read {
     name: String,
     revision: Option<u32>,
@@ -42,13 +30,11 @@ pub struct Read {
     outline: bool,
 }
 
-pub async fn read(api: &Api, Read { name, revision, section, outline: wants_outline }: Read) -> Result<String> {
+pub(super) async fn read(api: &Api, Read { name, revision, section, outline: wants_outline }: Read) -> Result<Reply> {
     let name = parse_name(&name)?;
     let place = api.place(&name).await?;
-    let text = match revision {
-        Some(revision) => api.proposal_text(api.find_proposal(&place, name.part).await?, Some(&revision.to_string())).await?,
-        None => api.find_text(&place, name.part).await?.0,
-    };
+    let text = api.read_text(&place, name.part, revision).await?;
+    let lead = if section.is_none() { Some(Lead::load(api, &place, name.part, revision).await?.text) } else { None };
     // In the server, parsing a long text must not hold up other requests.
     let choose = move || match section.as_deref() {
         None if wants_outline => Ok(outline(&text)),
@@ -56,7 +42,8 @@ pub async fn read(api: &Api, Read { name, revision, section, outline: wants_outl
         None | Some("*") => Ok(text),
         Some(heading) => find_section(&text, heading),
     };
-    tokio::task::spawn_blocking(choose).await.map_err(|error| Error::new("internal", error.to_string()))?
+    let text = tokio::task::spawn_blocking(choose).await.map_err(|error| Error::new("internal", error.to_string()))??;
+    Ok(Reply { lead, text })
 }
 
 #[derive(Deserialize)]

@@ -77,7 +77,7 @@ async fn a_change_to_an_accepted_design_is_a_proposal_that_code_can_wait_for(db:
     for (name, code) in [("D-1@v1", 1), ("D-1@v2", 0), ("D-1/P-2", 0)] {
         laptop.run(code, &["gate", name]).await;
     }
-    assert_eq!(laptop.run(0, &["show", "D-1@v1"]).await, TEXT);
+    assert_eq!(laptop.run_apart(&["show", "D-1@v1"]).await.0, TEXT);
 
     laptop.write("docs/a.md", TEXT.replace("twice", "never"));
     let id = laptop.push(&["docs/a.md"]).await;

@@ -39,12 +39,14 @@ async fn rest_mcp_and_the_command_line_name_invisible_characters(db: PgPool) {
     let content = read("D-1").await;
     let notice = content[1]["text"].as_str().unwrap();
     assert!(notice.contains("Line 3: U+202E right-to-left override") && notice.contains("which spell \"merge\""), "{notice}");
-    assert_eq!((content[0]["text"].as_str(), read("D-2").await.as_array().map(Vec::len)), (Some(TEXT), Some(1)));
+    let answer = content[0]["text"].as_str().unwrap();
+    assert!(answer.starts_with("D-1 “Led[U+200B]ger”") && answer.ends_with(TEXT), "{answer}");
+    assert_eq!(read("D-2").await.as_array().map(Vec::len), Some(1));
 
     let laptop = Laptop::new(&world).await;
     let shown = laptop.run(0, &["show", "D-1"]).await;
     assert!(shown.starts_with(TEXT) && shown.contains("Line 3: U+202E right-to-left override"), "{shown}");
-    assert_eq!(laptop.run(0, &["show", "D-2"]).await, ORDINARY);
+    assert_eq!(laptop.run_apart(&["show", "D-2"]).await.0, ORDINARY);
     assert!(laptop.run(0, &["list"]).await.contains("Led[U+200B]ger"));
 
     world.approve_and_merge(id).await;

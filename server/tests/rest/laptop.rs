@@ -47,6 +47,14 @@ impl Laptop {
         printed
     }
 
+    /// Returns the standard output and the standard error of a command that succeeds.
+    pub async fn run_apart(&self, arguments: &[&str]) -> (String, String) {
+        let output = self.command(arguments).output().await.unwrap();
+        let printed = (String::from_utf8(output.stdout).unwrap(), String::from_utf8(output.stderr).unwrap());
+        assert!(output.status.success(), "{arguments:?}: {}", printed.1);
+        printed
+    }
+
     /// Returns the id of the proposal.
     pub async fn push(&self, files: &[&str]) -> String {
         let pushed: Value = serde_json::from_str(&self.run(0, &[&["push", "--json"], files].concat()).await).unwrap();

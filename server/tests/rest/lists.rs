@@ -71,7 +71,8 @@ async fn pagination_lists_each_design_once(db: PgPool) {
             "labels",
             "overdue",
             "hits",
-            "closed_as"
+            "closed_as",
+            "closed"
         ])
     );
     assert_eq!((&items[0]["owner"], &items[0]["open_threads"], &items[0]["archived"]), (&"ada".into(), &0.into(), &false.into()));

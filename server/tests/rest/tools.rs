@@ -10,10 +10,10 @@ use crate::rest::fixture::World;
 #[sqlx::test(migrator = "db::MIGRATIONS")]
 async fn the_list_is_short_and_follows_the_scope(db: PgPool) {
     let world = World::new(db).await;
-    for (scope, count) in [(Scope::Read, 7), (Scope::Draft, 11), (Scope::Agent, 13), (Scope::Write, 13)] {
+    for (scope, count) in [(Scope::Read, 11), (Scope::Draft, 15), (Scope::Agent, 17), (Scope::Write, 17)] {
         let tools = list_tools(&world.server, &world.ada_with(scope).await.token).await;
         assert_eq!(tools.len(), count);
-        assert_eq!(tools.iter().filter(|tool| tool["annotations"]["readOnlyHint"] == true).count(), 7);
+        assert_eq!(tools.iter().filter(|tool| tool["annotations"]["readOnlyHint"] == true).count(), 11);
         // JSON takes about four bytes for each token, so three is on the safe side.
         assert!(json!(tools).to_string().len() / 3 < 3_000);
     }

@@ -1,0 +1,132 @@
+//! Listing and searching a team's designs.
+
+use clap::Args;
+use serde::Deserialize;
+use serde_json::{Value, json};
+
+use super::answers::{WithJson, state_word};
+use super::{Api, query, unexpected};
+use crate::Result;
+
+pub(crate) const STATES: [&str; 8] = ["proposed", "accepted", "implemented", "superseded", "withdrawn", "rejected", "deferred", "closed"];
+
+/// The server files these under `proposed`.
+const CLOSED_STATES: [&str; 3] = ["rejected", "deferred", "closed"];
+
+/// Enough for a screen, once the other states are sorted out.
+const ENOUGH_CLOSED: usize = 20;
+
+/// Keeps one command well within the server's limit of searches.
+const MAX_PAGES: usize = 20;
+
+#[derive(Args, Debug, Default)]
+pub(crate) struct Filter {
+    /// Only designs in this state. `proposed` includes the last three
+    #[arg(long, value_parser = STATES)]
+    pub state: Option<String>,
+    /// Only designs with this label
+    #[arg(long)]
+    pub label: Option<String>,
+    /// Only designs that you own
+    #[arg(long)]
+    pub mine: bool,
+    /// The next page, after the cursor that the previous page ended with
+    #[arg(long, value_name = "CURSOR", allow_hyphen_values = true)]
+    pub after: Option<String>,
+}
+
+#[derive(Clone, Copy)]
+pub(crate) enum Matching {
+    Ranked,
+    /// Ranked, and mistyped words stay as they are.
+    Exact,
+    EveryWord,
+}
+
+#[derive(Deserialize)]
+pub struct Designs {
+    pub items: Vec<ListedDesign>,
+    pub next: Option<String>,
+    /// Missing if the server is too old to rank.
+    pub corrections: Option<Vec<Correction>>,
+}
+
+#[derive(Deserialize)]
+pub struct Correction {
+    pub typed: String,
+    pub used: String,
+}
+
+#[derive(Deserialize)]
+pub struct ListedDesign {
+    pub number: i32,
+    pub title: String,
+    state: String,
+    closed_as: Option<String>,
+    #[serde(default)]
+    closed: bool,
+    pub hits: Vec<Hit>,
+    pub decision: Option<String>,
+    /// The words of the search that it lacks.
+    #[serde(default)]
+    pub missing: Vec<String>,
+}
+
+impl ListedDesign {
+    pub fn state(&self) -> &str {
+        state_word(&self.state, self.closed_as.as_deref(), self.closed)
+    }
+}
+
+#[derive(Deserialize)]
+pub struct Hit {
+    pub kind: String,
+    pub snippet: String,
+    pub link: String,
+}
+
+impl Api {
+    /// Without words, it lists the newest designs.
+    pub(crate) async fn find_designs(&self, team: &str, words: (&str, Matching), mut filter: Filter) -> Result<WithJson<Designs>> {
+        let Some(wanted) = filter.state.take_if(|state| CLOSED_STATES.contains(&state.as_str())) else {
+            return self.find_page(team, words, &filter).await;
+        };
+        filter.state = Some("proposed".into());
+        let (mut found, mut pages) = (Vec::<Value>::new(), 1);
+        loop {
+            let page = self.find_page(team, words, &filter).await?;
+            let mut answer = json!(page);
+            let items = page.items.iter().zip(answer["items"].as_array().into_iter().flatten());
+            found.extend(items.filter(|(design, _)| design.state() == wanted).map(|(_, item)| item.clone()));
+            if page.next.is_none() || found.len() >= ENOUGH_CLOSED || pages == MAX_PAGES {
+                (answer["items"], answer["total"]) = (json!(found), Value::Null);
+                return serde_json::from_value(answer).map_err(|_| unexpected());
+            }
+            (filter.after, pages) = (page.next.clone(), pages + 1);
+        }
+    }
+
+    async fn find_page(&self, team: &str, (words, matching): (&str, Matching), filter: &Filter) -> Result<WithJson<Designs>> {
+        let Filter { state, label, mine, after } = filter;
+        let path = |parameter: &str, exact: Option<&str>| {
+            let parameters = [
+                (parameter, Some(words).filter(|words| !words.is_empty())),
+                ("exact", exact),
+                ("state", state.as_deref()),
+                ("label", label.as_deref()),
+                ("mine", mine.then_some("true")),
+                ("after", after.as_deref()),
+            ];
+            format!("/teams/{team}/designs?{}", query(&parameters))
+        };
+        if !words.trim().is_empty() && !matches!(matching, Matching::EveryWord) {
+            // An older server ignores `query`: it lists all designs, or refuses the cursor of its own search.
+            match self.get::<WithJson<Designs>>(&path("query", matches!(matching, Matching::Exact).then_some("true"))).await {
+                Ok(page) if page.corrections.is_none() => {}
+                Err(error) if error.field.as_deref() == Some("after") => {}
+                answer => return answer,
+            }
+        }
+        self.get(&path("search", None)).await
+    }
+}

@@ -1,0 +1,61 @@
+//! What a proposal or a version changes.
+
+use std::num::NonZeroUsize;
+
+use clap::Args;
+use serde::Deserialize;
+use serde_json::{Value, json};
+
+use crate::api::answers::{DecisionRecord, Design, Proposal, WithJson};
+use crate::api::{Api, DesignRef, query};
+use crate::name::Part;
+use crate::{Error, Result, report};
+
+/// Which texts to compare, and which page of the result to show.
+#[derive(Args, Debug)]
+pub struct Sides {
+    /// `accepted`, a revision such as `2`, or a version such as `v3`. By default the accepted text that the change starts from
+    #[arg(long, value_name = "TEXT")]
+    pub from: Option<String>,
+    /// `live`, or like `--from`. By default the latest text
+    #[arg(long, value_name = "TEXT")]
+    pub to: Option<String>,
+    /// A later page of a long comparison
+    #[arg(long, value_name = "N")]
+    pub page: Option<NonZeroUsize>,
+}
+
+#[derive(Deserialize)]
+struct TextDiff {
+    diff: String,
+}
+
+/// Returns one page as Markdown, and the whole comparison as JSON.
+pub async fn describe(api: &Api, place: &DesignRef, part: Option<Part>, Sides { from, to, page }: Sides) -> Result<(String, Value)> {
+    let found = api.find_proposal(place, find_part(api, place, part, from.as_deref()).await?).await?;
+    let proposal: Proposal = api.get(&format!("/proposals/{}", found.id)).await?;
+    // A merged proposal is shown as it was merged, whatever has been accepted since.
+    let from = from.unwrap_or_else(|| proposal.merged_version.map_or_else(|| "accepted".into(), |version| format!("v{}", version - 1)));
+    let to = to.unwrap_or_else(|| proposal.merged_version.map_or_else(|| "live".into(), |version| format!("v{version}")));
+    let sides = query(&[("from", Some(from.as_str())), ("to", Some(to.as_str()))]);
+    let answer: WithJson<TextDiff> = api.get(&format!("/proposals/{}/comparison?{sides}", found.id)).await?;
+    let text = api.proposal_text(found, Some(&to)).await?;
+
+    let mut data = json!(answer);
+    (data["proposal"], data["from"], data["to"]) = (json!(found), json!(from), json!(to));
+    let page = page.map_or(1, NonZeroUsize::get);
+    // In the server, parsing a long text must not hold up other requests.
+    let write = move || report::changes::page(&proposal, (&from, &to), (&answer.diff, &text), page);
+    Ok((tokio::task::spawn_blocking(write).await.map_err(|error| Error::new("internal", error.to_string()))??, data))
+}
+
+/// A version stands for the proposal that made it. So does the newest version, where a bare design is compared with an earlier one.
+async fn find_part(api: &Api, place: &DesignRef, part: Option<Part>, from: Option<&str>) -> Result<Option<Part>> {
+    let version = match part {
+        Some(Part::Version(version)) => version,
+        None if from.is_some_and(|from| from.starts_with('v')) => api.get::<Design>(&place.path()).await?.version,
+        _ => return Ok(part),
+    };
+    let record: DecisionRecord = api.get(&format!("{}/decisions/{version}", place.path())).await?;
+    Ok(Some(Part::Proposal(record.proposal)))
+}

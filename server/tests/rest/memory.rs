@@ -1,0 +1,170 @@
+//! What a program learns about earlier decisions and about changes, by MCP and by the command line.
+
+use axum::Router;
+use axum::extract::Request;
+use axum::response::IntoResponse;
+use reqwest::{Method, StatusCode};
+use serde_json::{Value, json};
+use sqlx::PgPool;
+use tokio::net::TcpListener;
+
+use crate::common::{TestResponse, mcp};
+use crate::rest::fixture::World;
+use crate::rest::laptop::Laptop;
+
+const TEXT: &str = "# Idempotency keys\n\nEvery payment carries an idempotency key.\n\n## Expiry\n\nA key is kept for three days.\n";
+
+/// Returns what a tool answers, and checks that its command prints the same.
+async fn ask(world: &World, laptop: &Laptop, (tool, arguments): (&str, Value), command: &[&str]) -> String {
+    let answer = mcp::call(&world.server, &world.reader.token, tool, arguments).await.unwrap();
+    assert_eq!(laptop.run(0, command).await.trim_end(), answer.trim_end(), "{command:?}");
+    answer
+}
+
+#[track_caller]
+fn assert_in_order(text: &str, parts: &[&str]) {
+    let mut rest = text;
+    for part in parts {
+        rest = rest.split_once(part).unwrap_or_else(|| panic!("“{part}” is missing or out of order in:\n{text}")).1;
+    }
+}
+
+async fn merge(world: &World, id: &str, summary: &str, risks: &[&str]) {
+    let revision = world.send(id).await;
+    world.review(id, revision, "approve").await.assert_ok();
+    world
+        .ada
+        .post(&format!("/proposals/{id}/merge"), json!({ "revision": revision, "summary": summary, "risks": risks }))
+        .await
+        .assert_ok();
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn an_amended_design_is_read_with_all_that_holds_and_why(db: PgPool) {
+    let world = World::new(db).await;
+    let laptop = Laptop::new(&world).await;
+    merge(&world, &world.create_design(TEXT).await.1, "Keys live in the ledger.\n\n**Risks**", &["Old apps pay twice", "The table grows"])
+        .await;
+    let (id, amended) = (world.propose(1).await, TEXT.replace("three", "seven"));
+    world.write(&id, &amended).await;
+    merge(&world, &id, "A batch came back on day five.", &[]).await;
+    let risks = world.design("1/standing").await["risks"].clone();
+    let risk = risks.as_array().unwrap().iter().find(|risk| risk["words"] == "Old apps pay twice").unwrap()["id"].as_str().unwrap();
+    world.ada.post(&format!("/teams/payments/designs/1/risks/{risk}/retire"), json!({ "reason": "They are gone." })).await.assert_ok();
+
+    let decision = ask(&world, &laptop, ("decision", json!({ "name": "D-1" })), &["decision", "D-1"]).await;
+    let (state, founding) = ("D-1 “Idempotency keys” is accepted.", "approved by bo:\n> Keys live in the ledger.");
+    let retired = ["**Retired risks**", "> Old apps pay twice", "ada retired it", "> They are gone."];
+    assert_in_order(&decision, &[state, founding, "\n> **Risks**", "> The table grows", "D-1@v2 “A change”", "> A batch came back"]);
+    assert_in_order(&decision, &retired);
+    let record = ask(&world, &laptop, ("decision", json!({ "name": "D-1@v1" })), &["decision", "D-1/P-1"]).await;
+    assert_in_order(&record, &["merged P-1", "> Keys live", "approved revision 1:\n> I looked.", "> The table grows"]);
+
+    for (name, text, which) in [("D-1", amended.as_str(), "the accepted text, version 2"), ("D-1@v1", TEXT, "version 2 has replaced")] {
+        let read = mcp::call(&world.server, &world.reader.token, "read", json!({ "name": name })).await.unwrap();
+        assert_in_order(&read, &[state, founding, "> The table grows", "> A batch came back", which]);
+        assert!(read.starts_with(state) && !read.contains("Old apps"), "{read}");
+        let (printed, aside) = laptop.run_apart(&["show", name]).await;
+        assert_eq!((printed.as_str(), aside + text), (text, read));
+    }
+    let shown: Value = serde_json::from_str(&laptop.run(0, &["show", "D-1", "--json"]).await).unwrap();
+    assert_eq!([&shown["markdown"], &shown["state"]], [&json!(amended), &json!("accepted")]);
+
+    let change = "> - A key is kept for three days.\n> + A key is kept for seven days.";
+    for name in ["D-1@v2", "D-1/P-2"] {
+        let changes = ask(&world, &laptop, ("compare", json!({ "name": name })), &["diff", name]).await;
+        assert_in_order(&changes, &["From version 1 (-) to version 2 (+).", "## Line 7, in “Expiry”", change]);
+    }
+    let why =
+        ask(&world, &laptop, ("why", json!({ "name": "D-1", "quote": "seven days" })), &["why", "D-1", "--quote", "seven days"]).await;
+    assert_in_order(&why, &["## Line 7", "Amended by ada", "> A batch came back", "three", "seven"]);
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn a_comparison_takes_any_revision_and_comes_in_pages(db: PgPool) {
+    let world = World::new(db).await;
+    let laptop = Laptop::new(&world).await;
+    let sentence = |days: &str| format!("{0}It waits {days} days. {0}", "Some other words stand here. ".repeat(30));
+    let text = |days: &str| (0..75).map(|rule| format!("## Rule {rule}\n\n{}\n", sentence(days))).collect::<Vec<_>>().join("\n");
+    let (_, id) = world.create_design(&text("three")).await;
+    world.send(&id).await;
+    assert!(laptop.run(0, &["diff", "D-1"]).await.contains("It is a new design"));
+    assert!(laptop.run(0, &["diff", "D-1", "--from", "1"]).await.contains("Nothing changes from revision 1 to the latest text."));
+    world.write(&id, &text("seven")).await;
+    let mut all = String::new();
+    for page in ["1", "2"] {
+        let arguments = json!({ "name": "D-1", "from": 1, "page": page.parse::<u8>().unwrap() });
+        let answer = ask(&world, &laptop, ("compare", arguments), &["diff", "D-1", "--from", "1", "--page", page]).await;
+        assert!(answer.len() < 21_000 && answer.contains(&format!("Page {page} of 2.")), "{answer}");
+        assert_eq!(answer.matches("\n> - ").count(), answer.matches("\n> + ").count(), "a change stays on one page");
+        all += &answer;
+    }
+    assert_eq!([all.matches("waits three days").count(), all.matches("waits seven days").count()], [75, 75]);
+    assert!(laptop.run(2, &["diff", "D-1", "--from", "1", "--page", "3"]).await.contains("The last page is 2."));
+    assert!(laptop.run(2, &["diff", "D-1", "--from", "yesterday"]).await.contains("Cannot compare with “yesterday”"));
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn a_design_that_was_turned_down_says_so_and_can_be_read(db: PgPool) {
+    let world = World::new(db).await;
+    let laptop = Laptop::new(&world).await;
+    world.create_design(TEXT).await;
+    for (state, closed_as) in [("rejected", Some("rejected")), ("deferred", Some("deferred")), ("closed", None)] {
+        let (number, id) = world.create_design(TEXT).await;
+        world.ada.post(&format!("/proposals/{id}/close"), json!({ "reason": "Too dear.", "closed_as": closed_as })).await.assert_ok();
+        let (name, is) = (format!("D-{number}"), format!("“Idempotency keys” is {state}."));
+        let listed = ask(&world, &laptop, ("find", json!({ "state": state })), &["list", "--state", state]).await;
+        assert!(listed.starts_with(&format!("- {name} “Idempotency keys” ({state})")) && !listed.contains("\n- "), "{listed}");
+        assert!(laptop.run(1, &["gate", &name]).await.contains(&is));
+        let read = mcp::call(&world.server, &world.reader.token, "read", json!({ "name": name })).await.unwrap();
+        assert_in_order(&read, &[&is, "> Too dear.", "which is not accepted", TEXT]);
+        assert_eq!(laptop.run_apart(&["show", &name]).await.0, TEXT);
+    }
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn a_question_and_a_draft_both_find_a_rejected_design(db: PgPool) {
+    let world = World::new(db).await;
+    let laptop = Laptop::new(&world).await;
+    let (_, id) = world.create_design(TEXT).await;
+    world.ada.post(&format!("/proposals/{id}/close"), json!({ "reason": "Too dear.", "closed_as": "rejected" })).await.assert_ok();
+    world.create_design("# Office plants\n\nWater the ferns on Monday.\n").await;
+    world.create_design("# Idempotency keys again\n\nEach payment carries an idempotency key, kept for a week.\n").await;
+
+    let (row, question) = ("- D-1 “Idempotency keys” (rejected)", "what was the expirry in three days");
+    let found = ask(&world, &laptop, ("find", json!({ "query": question })), &["search", question]).await;
+    assert_in_order(&found, &["“expiry” instead of “expirry”", row, "> Too dear.", "**three**"]);
+    assert!(!laptop.run(0, &["search", question, "--exact"]).await.contains("instead of"));
+    assert_eq!(laptop.run(0, &["search", question, "--every-word"]).await, "No design matches.\n");
+    let related = ask(&world, &laptop, ("related", json!({ "name": "D-3" })), &["related", "D-3"]).await;
+    assert_eq!(related, format!("{row}\n  > Too dear."));
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn an_older_server_is_searched_and_read_and_says_what_it_lacks(db: PgPool) {
+    let world = World::new(db).await;
+    world.create_design(TEXT).await;
+    world.create_design("# Ledger\n").await;
+    let (browser, token) = (world.server.browser(), world.reader.token.clone());
+    let older = move |request: Request| {
+        let is_new = ["/standing", "/related", "/why"].iter().any(|end| request.uri().path().ends_with(end));
+        let path = if is_new { "/api/v1/unknown".into() } else { request.uri().to_string().replace("query=", "unknown=") };
+        let request = browser.request_without_origin(Method::GET, &path).bearer_auth(&token);
+        async move {
+            let answer = TestResponse::send(request).await;
+            (StatusCode::from_u16(answer.status).unwrap(), answer.text.replace("\"corrections\"", "\"unknown\"")).into_response()
+        }
+    };
+    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let server = format!("http://{}", listener.local_addr().unwrap());
+    tokio::spawn(async move { axum::serve(listener, Router::new().fallback(older)).await });
+
+    let laptop = Laptop::new(&world).await;
+    let run = async |code, command: &[&str]| laptop.run(code, &[command, &["--server", &server, "--token", "any"]].concat()).await;
+    let found = run(0, &["search", "idempotency"]).await;
+    assert!(found.starts_with("- D-1 ") && !found.contains("D-2"), "{found}");
+    assert_in_order(&run(0, &["show", "D-1"]).await, &[TEXT, "is proposed.", "too old"]);
+    for command in ["decision", "related", "why"] {
+        assert!(run(2, &[command, "D-1"]).await.contains("This server is too old to"), "{command}");
+    }
+}
