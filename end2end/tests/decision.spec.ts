@@ -1,66 +1,157 @@
-// The decision: sorting the open threads at the merge, following up, and saying no.
-import type { Locator } from '@playwright/test'
-import { confirmMerge, mergeDialog, openRecord, SUMMARY } from '../fixtures/merge.ts'
+// Decisions add up: the merge, amendments, a retired risk and a newcomer who finds them. And saying no.
+import type { Locator, Page } from '@playwright/test'
+import { mergeDialog, openRecord, SUMMARY } from '../fixtures/merge.ts'
 import { button } from '../fixtures/points.ts'
+import type { Proposal, RestClient } from '../fixtures/program.ts'
 import { act, hydrated, openDetails } from '../fixtures/proposal.ts'
 import { audit, expect, test } from '../fixtures/quorum.ts'
 import { LEDGER, open } from '../fixtures/review.ts'
 
-test('a follow-up reaches its person’s home and is ticked off on the design', async ({ team }) => {
-  const [ann, fay] = [await team.signInAs('Ann'), await team.signInAs('Fay', 'commenter')]
-  const api = team.restClient(ann.email)
-  const { proposal } = await api.createDesign('Ledger', LEDGER)
-  await api.send(proposal, fay.email, team.addMember('Tomas', 'commenter'))
-  for (const [kind, body] of [
-    ['question', 'Should entries have a size limit?'],
-    ['question', 'Has anyone measured the extra write?'],
-    ['nit', 'The names could be shorter.'],
-  ]) {
-    const data = { thread: { proposal: proposal.id, place: 'whole', quote: '', kind, body } }
-    await expect(await fay.context.request.post('/rpc/threads/start', { data, headers: { origin: team.url } })).toBeOK()
-  }
-  await team.restClient(fay.email).review(proposal, 1, 'approve')
+const TEXT = `${LEDGER}\n${'Filler.\n\n'.repeat(30)}## Retries\n\nA repeated payment is harmless for three days.\n`
+const WEEKEND = 'After a long weekend a batch came back on day five.'
+const [SIZE, DISK] = ['Entries have no size limit', 'The disk fills twice as fast']
 
-  await open(ann.page, team, 'read?text=1')
-  await act(ann.page, 'Merge')
-  const dialog = mergeDialog(ann.page)
+test('a design is decided with risks and amended twice, and a newcomer learns what holds and why', async ({ team }) => {
+  const [ann, fay] = [await team.signInAs('Ann'), await team.signInAs('Fay', 'commenter')]
+  const [api, reviewer] = [team.restClient(ann.email), team.restClient(fay.email)]
+  const { page } = ann
+
+  await test.step('the merge asks about each point, and takes another risk', async () => {
+    const { proposal } = await api.createDesign('Ledger', TEXT)
+    await api.send(proposal, fay.email, team.addMember('Tomas', 'commenter'))
+    for (const [kind, body] of [
+      ['question', 'Should entries have a size limit?'],
+      ['question', 'Has anyone measured the extra write?'],
+      ['question', 'Is this the old table?'],
+      ['nit', 'The names could be shorter.'],
+    ]) {
+      const data = { thread: { proposal: proposal.id, place: 'whole', quote: '', kind, body } }
+      await expect(await fay.context.request.post('/rpc/threads/start', { data, headers: { origin: team.url } })).toBeOK()
+    }
+    await reviewer.review(proposal, 1, 'approve')
+    await open(page, team, 'read?text=1')
+    await act(page, 'Merge')
+    await sortAndMerge(page)
+    await expect(decision(page).getByRole('listitem')).toContainText([`${SIZE}Fay`, `${DISK}Ann`, 'Fay · by 12 June 2099'])
+  })
+
+  await test.step('the follow-up reaches its person’s home and is ticked off on the design', async () => {
+    await fay.page.goto('/')
+    await fay.page.getByRole('main').getByRole('listitem').filter({ hasText: 'Load test at the peak' }).getByRole('link').first().click()
+    await fay.page.waitForURL(/\/designs\/1(#.*)?$/)
+    await hydrated(fay.page)
+    const tick = fay.page.getByRole('checkbox', { name: 'Load test at the peak' })
+    await tick.click()
+    await expect(tick).toBeChecked()
+    await expect(fay.page.getByRole('button', { name: /^Retire/ })).toHaveCount(0)
+  })
+
+  await test.step('two amendments leave the first decision on top', async () => {
+    for (const [title, old, words, reason] of [
+      ['Keep keys for seven days', 'three days', 'seven days', WEEKEND],
+      ['Limit entries to 64 KB', 'holds the entries', 'holds entries of up to 64 KB', 'One entry had 40 MB.'],
+    ] as const) {
+      await open(page, team, 'read?text=1', (await propose(api, reviewer, title, [old, words])).number)
+      await act(page, 'Merge')
+      await expect(button(mergeDialog(page), 'Merge')).toBeEnabled()
+      await expect(mergeDialog(page).getByLabel('What changed, and why?')).toBeFocused()
+      await page.keyboard.type(reason)
+      await page.keyboard.press('Control+Enter')
+      await expect(decision(page).getByRole('list', { name: 'Amendments' }).getByRole('listitem').first()).toContainText(reason)
+    }
+    await expect(decision(page)).toContainText(SUMMARY)
+  })
+
+  await test.step('an editor retires a risk, which adds to the record', async () => {
+    await decision(page).getByText(SIZE).hover()
+    await button(decision(page), `Retire “${SIZE}”`).click()
+    await expect(page.getByLabel('Why does it no longer apply?')).toBeFocused()
+    await page.keyboard.type('They have one now.')
+    await audit(page)
+    await page.keyboard.press('Control+Enter')
+    await expect(button(decision(page), '1 retired')).toBeFocused()
+    await openRecord(page)
+    await expect(page.getByRole('region', { name: 'Risks' }).getByRole('listitem')).toHaveText([
+      /Should entries have a size limit\?\s*Retired later by Ann.*They have one now\./,
+      /twice as fast\s*Added at the merge by Ann/,
+    ])
+    const followUp = page.getByRole('region', { name: 'Follow-ups' }).getByRole('listitem')
+    await expect(followUp).toHaveText(/^\s*Load test at the peak\s*Fay, due 12 June 2099 · Comment by Fay/)
+    await expect(page.locator('.facts time')).toHaveText(/^\d+\s[A-Z][a-z]+\s\d{4}, \d\d:\d\d\s\S+$/)
+    await expect(page.getByRole('region', { name: 'Settled' }).getByRole('listitem')).toContainText(['old table', 'could be shorter'])
+  })
+
+  await test.step('somebody new asks one half-remembered question', async () => {
+    await askAsNewcomer((await team.signInAs('Vera', 'viewer')).page)
+  })
+})
+
+const decision = (page: Page): Locator => page.getByRole('region', { name: 'Decision', exact: true })
+
+/** Ctrl Enter goes to whatever is still missing, and at last merges. */
+async function sortAndMerge(page: Page): Promise<void> {
+  const dialog = mergeDialog(page)
   const point = (words: string): Locator => dialog.getByRole('listitem').filter({ hasText: words })
+  const typeAndSubmit = async (field: Locator, words: string): Promise<void> => {
+    await expect(field).toBeFocused()
+    await page.keyboard.press('Control+Enter')
+    await expect(field).toBeFocused()
+    await page.keyboard.type(words)
+  }
   await expect(dialog).toContainText('Approved by Fay (via command line). Tomas was asked and has not answered.')
-  await expect(button(point('shorter'), 'Drop')).toHaveAttribute('aria-pressed', 'true')
-  await button(dialog, 'Merge').click()
-  await expect(dialog.locator('textarea:invalid')).toBeFocused()
-  await point('size limit').getByRole('textbox').fill('Entries have no size limit')
+  await expect(dialog.getByRole('listitem').filter({ has: page.getByRole('button', { pressed: true }) })).toContainText(['shorter'])
+  await typeAndSubmit(dialog.getByLabel('What was decided, and why?'), SUMMARY)
+  await page.keyboard.press('Control+Enter')
+  await expect(button(point('size limit'), 'Settled')).toBeFocused()
+  await button(point('size limit'), 'Risk').click()
+  await typeAndSubmit(dialog.getByLabel('The risk, in your words'), SIZE)
   await button(point('measured'), 'Follow-up').click()
   await dialog.getByLabel('What is to be done').fill('Load test at the peak')
-  await expect(point('measured').locator(':invalid')).toHaveCount(0)
   await dialog.getByRole('combobox', { name: 'Who' }).selectOption({ label: 'Fay' })
   await dialog.getByLabel('By when').fill('2099-06-12')
-  await audit(ann.page)
-  await confirmMerge(ann.page)
-  const decision = ann.page.getByRole('region', { name: 'Decision', exact: true })
-  await expect(decision).toContainText(SUMMARY)
-  await expect(decision.getByRole('listitem')).toHaveText([/Entries have no size limit\s*Raised by Fay/, /Load test.*Fay · 12 June 2099/])
+  await button(dialog, 'Add a risk').click()
+  await typeAndSubmit(dialog.getByLabel('Another risk'), DISK)
+  await audit(page)
+  await button(dialog, 'Settle the rest').click()
+  await expect(dialog).toContainText('The decision will list 2 risks and 1 follow-up.')
+  await page.keyboard.press('Control+Enter')
+}
 
-  await fay.page.goto('/')
-  const row = fay.page.getByRole('main').getByRole('listitem').filter({ hasText: 'Load test at the peak' })
-  await row.getByRole('link').first().click()
-  await fay.page.waitForURL(/\/designs\/1(#.*)?$/)
-  await hydrated(fay.page)
-  const tick = fay.page.getByRole('checkbox', { name: 'Load test at the peak' })
-  await tick.click()
-  await expect(tick).toBeChecked()
+async function propose(api: RestClient, reviewer: RestClient, title: string, [old, words]: [string, string]): Promise<Proposal> {
+  const proposal = await api.propose(1, title)
+  await api.edit(proposal, old, words)
+  await reviewer.review(proposal, await api.send(proposal), 'approve')
+  return proposal
+}
 
+async function askAsNewcomer(page: Page): Promise<void> {
+  await page.goto('/')
+  await hydrated(page)
+  await page.keyboard.press('Control+k')
+  // The index follows a merge in the background.
   await expect(async () => {
-    await ann.page.reload()
-    await expect(decision).toContainText('Fay · done', { timeout: 1000 })
-  }).toPass({ timeout: 30_000 })
-  await openRecord(ann.page)
-  await expect(ann.page.getByRole('region', { name: 'Risks' })).toContainText('Should entries have a size limit?')
-  const followUp = ann.page.getByRole('region', { name: 'Follow-ups' }).getByRole('listitem')
-  await expect(followUp).toHaveText(/^\s*Load test at the peak\s*Fay, due 12 June 2099 · Comment by Fay/)
-  await expect(ann.page.locator('.facts time')).toHaveText(/^\d+\s[A-Z][a-z]+\s\d{4}, \d\d:\d\d\s\S+$/)
-  await expect(ann.page.getByRole('region', { name: 'Dropped' })).toContainText('The names could be shorter.')
-})
+    await page.getByRole('combobox', { name: /^Search designs/ }).fill('')
+    await page.keyboard.type('how long is it harmless to repeat a paymnet again?')
+    await expect(page.getByRole('option', { selected: true })).toContainText(/^Ledger.*seven days/, { timeout: 3000 })
+  }).toPass()
+  await page.keyboard.press('Enter')
+  await expect(page.locator('.desk-text p', { hasText: 'harmless for seven days' })).toBeInViewport()
+
+  await page.getByRole('button', { name: `Why? ${WEEKEND}` }).click()
+  const newest = page.getByRole('region', { name: 'Why?' }).getByRole('listitem').first()
+  await expect(newest).toContainText(new RegExp(`Amended by Ann.*${WEEKEND}`))
+  await expect(newest.getByRole('group', { name: 'What changed' })).toContainText(/three.*seven/)
+
+  await page.getByRole('navigation', { name: 'Outline' }).getByRole('link', { name: 'Decision' }).click()
+  await expect(decision(page).getByText(SUMMARY)).toBeInViewport()
+  await expect(decision(page).getByRole('listitem')).toContainText([DISK, 'Limit entries to 64 KB', 'Keep keys for seven days'])
+  await expect(decision(page).getByText(SIZE)).toBeHidden()
+  await button(decision(page), '1 retired').click()
+  await expect(decision(page).getByRole('listitem').filter({ hasText: SIZE })).toContainText(/Retired by Ann.*They have one now\./)
+  await button(decision(page), '1 done').click()
+  await expect(decision(page).getByText('Fay · done')).toBeVisible()
+  await audit(page)
+}
 
 test('a design leads with its rejection', async ({ team }) => {
   const { page, email } = await team.signInAs('Ann')

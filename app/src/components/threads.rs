@@ -4,3 +4,4 @@ pub mod card;
 mod conflicts;
 pub mod margin;
 pub mod suggested_edit;
+mod table_change;

@@ -4,3 +4,4 @@ pub mod decision_log;
 pub mod practices;
 pub mod reviews;
 pub mod shares;
+pub mod standing;

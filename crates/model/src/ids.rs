@@ -48,6 +48,8 @@ ids! {
     ThreadId,
     /// A message in a thread.
     CommentId,
+    /// A risk that a merge accepted. One that began as a thread has that thread's id.
+    RiskId,
     /// A link for joining a team.
     InvitationId,
     /// A program's bearer token.

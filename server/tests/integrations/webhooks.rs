@@ -97,7 +97,7 @@ async fn sending_again_keeps_the_id_and_sends_nothing_of_a_design_that_is_restri
 async fn a_gates_reason_does_not_carry_the_title_of_a_successor_that_is_restricted_by_then(db: PgPool) {
     let (f, receiver) = (Fixture::new(db).await, Receiver::start().await);
     for proposal in [f.approved_proposal().await, f.approved_proposal().await] {
-        f.service.call(&f.ada, MergeProposal { proposal, revision: 1, summary: String::new(), outcomes: Vec::new() }).await.unwrap();
+        f.service.call(&f.ada, MergeProposal::new(proposal, 1)).await.unwrap();
     }
     f.deliver().await;
     f.hook(&receiver, "design.gate").await;

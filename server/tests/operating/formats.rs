@@ -3,7 +3,7 @@
 use std::io::Read;
 use std::path::{Path, PathBuf};
 
-use model::decision::{Decision, LeadingDecision};
+use model::decision::{Decision, Fate, LeadingDecision, Standing};
 use model::design::DesignSummary;
 use model::page::Page;
 use model::practice::{AnswerChoice, Checklist};
@@ -156,7 +156,7 @@ async fn assert_found(browser: &Browser, facts: &Facts, comment: &Comment, threa
     assert!(links.iter().any(|link| link.ends_with(&thread.id.to_string())), "{comment:?} is not among {links:?}");
 }
 
-/// Every decision leads its design, and its record has the words that its threads began with.
+/// Every decision adds to what holds for its design, and its record has the words that its threads began with.
 async fn assert_shows_decisions(url: &str, browser: &Browser) {
     let db = PgPool::connect(url).await.expect("a connection");
     let decisions: Vec<(String, i32, i32, Vec<String>)> = sqlx::query_as(
@@ -179,12 +179,27 @@ async fn assert_shows_decisions(url: &str, browser: &Browser) {
         let leading: Option<LeadingDecision> = browser.rpc("designs/leading_decision", &design[..2]).await.json();
         assert!(matches!(leading, Some(LeadingDecision::Accepted(_))), "{design:?}");
         let record: Decision = browser.rpc("designs/decision", &design).await.json();
+        assert_adds_up(&browser.rpc("designs/standing", &design[..2]).await.json(), &record);
         for words in beginnings {
             assert!(record.exchanges.iter().any(|exchange| exchange.first.body.starts_with(&words)), "{design:?} lacks {words}");
             threads += 1;
         }
     }
     assert!(threads > 0, "no decision has a thread");
+}
+
+/// The first decision is on top, a later one is an amendment, and the risks and follow-ups of either are listed.
+fn assert_adds_up(standing: &Standing, record: &Decision) {
+    let amendment = standing.amendments.iter().find(|one| one.version == record.version).map(|one| (&one.summary, one.at));
+    let shown = if record.version == 1 { standing.first.as_ref().map(|first| (&first.summary, first.at)) } else { amendment };
+    assert_eq!(shown, Some((record.summary.as_ref().unwrap_or(&record.why), record.at)));
+    for point in record.risks.iter().filter(|open| open.kind.is_point()) {
+        let outcome = record.outcomes.iter().find(|outcome| outcome.thread == point.thread);
+        let fate = outcome.map_or(Fate::default_for(point.kind), |outcome| outcome.fate);
+        let is_risk = standing.risks.iter().any(|risk| risk.thread == Some(point.thread) && !risk.words.is_empty());
+        let is_follow_up = standing.follow_ups.iter().any(|follow_up| follow_up.thread == point.thread);
+        assert_eq!((is_risk, is_follow_up), (fate == Fate::Risk, fate == Fate::FollowUp), "{point:?}");
+    }
 }
 
 /// Erases somebody who has voted. Only decisions and old audit entries keep the name, no record shows it, and the chain holds.

@@ -27,7 +27,8 @@ export interface AgendaPoint {
   outcome: MeetingOutcome | null;
 }
 
-export type MeetingOutcome = "agreed" | "follow_up" | "parked";
+/** Pages call `agreed` Settled. Only earlier releases could park a point. */
+export type MeetingOutcome = "agreed" | "risk" | "follow_up" | "parked";
 
 /** What a meeting asks of the page. */
 export type MeetingCommand =

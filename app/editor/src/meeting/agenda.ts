@@ -6,7 +6,7 @@ import { revealInList } from "../viewport/scroll.ts";
 import type { Attendee } from "./attendee.ts";
 import { createButton, createPersonRow, onlyChanges } from "./elements.ts";
 
-const ICONS = { agreed: "check", follow_up: "arrow-right", parked: "clock" } as const;
+const ICONS = { agreed: "check", risk: "triangle-alert", follow_up: "arrow-right", parked: "clock" } as const;
 /** How many of the people who do not follow are named. */
 const MAX_ELSEWHERE = 3;
 

@@ -1,7 +1,7 @@
 /** The form on the presenter's card that gives a point its outcome. */
 import type { MeetingOutcome, MeetingPage } from "../bridge/meeting-contract.ts";
 import { RpcError, rpc } from "../net/rpc.ts";
-import { createEl, createIcon } from "../ui/dom.ts";
+import { createEl } from "../ui/dom.ts";
 import { focusInPlace } from "../viewport/focus.ts";
 import { createButton } from "./elements.ts";
 import { FollowUpFields, labelled } from "./follow-up-fields.ts";
@@ -21,23 +21,23 @@ export class OutcomeForm {
   readonly #onPosted: () => void;
   #busy = false;
 
-  constructor(thread: string, { proposal, mayAssign }: MeetingPage, onPosted: () => void) {
+  constructor(thread: string, { proposal, mayAssign }: MeetingPage, onPosted: () => void, onNext: () => void) {
     this.#thread = thread;
     this.#onPosted = onPosted;
     this.#followUp = new FollowUpFields(proposal, (error) => this.#fail(error));
     this.#words.rows = 2;
     this.#words.placeholder = "Everyone sees what you type";
     this.#error.role = "alert";
-    const agreed = createButton("button primary", "Agreed", () => void this.#post("agreed"));
-    agreed.prepend(createIcon("check"));
+    const settled = createButton("button primary", "Settled", () => void this.#post("agreed"));
+    const risk = createButton("button", "Risk", () => void this.#post("risk"));
     const followUp = createButton("button", "Follow-up…", () => {
       this.#followUp.toggle();
       followUp.ariaExpanded = String(!this.#followUp.element.hidden);
-      agreed.classList.toggle("primary", this.#followUp.element.hidden === true);
+      settled.classList.toggle("primary", this.#followUp.element.hidden === true);
     });
     followUp.ariaExpanded = "false";
-    const [buttons, park] = [createEl("div", "line"), createButton("button", "Park", () => void this.#post("parked"))];
-    buttons.append(agreed, mayAssign ? followUp : "", park);
+    const buttons = createEl("div", "line");
+    buttons.append(settled, risk, mayAssign ? followUp : "", createButton("button quiet", "Next", onNext));
     this.element.ariaLabel = "Conclude this point";
     this.element.append(labelled("Outcome", this.#words), buttons, this.#followUp.element, this.#error);
     this.element.addEventListener("submit", (event) => {
@@ -69,6 +69,7 @@ export class OutcomeForm {
       this.#onPosted();
     } catch (error) {
       this.#fail(error);
+      if (!this.hasWords) this.takeFocus();
     }
     this.#busy = false;
   }

@@ -1,4 +1,4 @@
-/** Keeps an outcome form on the presenter's card, and advances to the next point when it is posted. */
+/** Keeps an outcome form on the presenter's card, and advances to the next point when it is posted or skipped. */
 import type { MeetingPage } from "../bridge/meeting-contract.ts";
 import { announce } from "../ui/toast.ts";
 import { focusInPlace } from "../viewport/focus.ts";
@@ -6,15 +6,15 @@ import { nextPoint } from "./agenda.ts";
 import { OutcomeForm } from "./outcome-form.ts";
 
 export class Outcomes {
-  readonly #onPosted: (next: string | null) => void;
+  readonly #onAdvance: (next: string | null) => void;
   /** A form for each point that was opened, so that its words are still there after a look at another. */
   readonly #forms = new Map<string, OutcomeForm>();
   #page: MeetingPage | null = null;
   #shown: OutcomeForm | null = null;
   #wantsFocus = false;
 
-  constructor(onPosted: (next: string | null) => void) {
-    this.#onPosted = onPosted;
+  constructor(onAdvance: (next: string | null) => void) {
+    this.#onAdvance = onAdvance;
   }
 
   /** Call it repeatedly, because the page may render a card anew. */
@@ -51,18 +51,21 @@ export class Outcomes {
   }
 
   #formOf(thread: string, page: MeetingPage): OutcomeForm {
-    const form = this.#forms.get(thread) ?? new OutcomeForm(thread, page, () => this.#advance(thread));
+    const onPosted = (): void => {
+      const isCurrent = this.#forms.get(thread) === this.#shown;
+      this.#forms.delete(thread);
+      if (isCurrent) this.#advance(thread);
+    };
+    const form = this.#forms.get(thread) ?? new OutcomeForm(thread, page, onPosted, () => this.#advance(thread));
     this.#forms.set(thread, form);
     return form;
   }
 
   #advance(from: string): void {
-    const isCurrent = this.#forms.get(from) === this.#shown;
-    this.#forms.delete(from);
-    if (!isCurrent || !this.#page) return;
+    if (!this.#page) return;
     const next = nextPoint(this.#page.agenda, from);
     this.#wantsFocus = next !== undefined;
-    this.#onPosted(next?.id ?? null);
+    this.#onAdvance(next?.id ?? null);
     if (next) return;
     announce("That was the last point.");
     focusInPlace(document.querySelector<HTMLElement>(".audience > :last-child"));

@@ -84,7 +84,7 @@ pub fn ThreadCard(
                 </For>
             </ol>
             <ThreadStatus thread state/>
-            {move || thread.with(is_agreed_but_blocking).then(|| view! { <p class="thread-status">"Agreed, but still blocking until it is resolved"</p> })}
+            {move || thread.with(is_agreed_but_blocking).then(|| view! { <p class="thread-status">"Settled, but still blocking until it is resolved"</p> })}
             <AttachHere thread/>
             <Show when=move || margin.may_discuss.get()>
                 <CardActions thread state is_active/>
@@ -108,7 +108,7 @@ fn is_agreed_but_blocking(thread: &Thread) -> bool {
     is_agreed && thread.kind == Kind::Blocking && thread.resolved.is_none()
 }
 
-/// Who resolved it or has to answer. Whoever checks a point is told if its passage is the same.
+/// Who resolved it or has to answer. Whoever checks a point is told if it has no answer, and if its passage is the same.
 #[component]
 fn ThreadStatus(thread: Memo<Thread>, state: Memo<PointState>) -> impl IntoView {
     let margin = expect_context::<MarginState>();
@@ -119,6 +119,10 @@ fn ThreadStatus(thread: Memo<Thread>, state: Memo<PointState>) -> impl IntoView 
             let (class, text) = match thread {
                 Thread { resolved: Some(resolved), .. } if is_unchanged => {
                     ("point-flag", format!("Resolved by {}, text unchanged", resolved.by.name))
+                }
+                Thread { resolved: None, answered: None, .. } if state.get() == PointState::ToCheck => {
+                    let revision = margin.newest_revision.get().unwrap_or_default();
+                    ("point-flag", format!("No answer with revision {revision}{}", if is_unchanged { ", text unchanged" } else { "" }))
                 }
                 _ if is_unchanged => ("thread-status", "Text unchanged".to_owned()),
                 Thread { resolved: Some(resolved), .. } => ("thread-status", format!("Resolved by {}", resolved.by.name)),

@@ -1,10 +1,10 @@
-//! The design page: its decision, its accepted text with the debates behind it, and its details.
+//! The design page: its decision, its accepted text with the history behind it, and its details.
 
 mod accepted;
 mod actions;
 mod backlinks;
 mod bar;
-mod decisions;
+mod decision;
 mod delete_dialog;
 mod details;
 mod draft_details;
@@ -22,9 +22,10 @@ mod side;
 mod sidebar;
 mod state_dialog;
 
-use api::designs::{GetDesign, GetLeadingDecision, ListBacklinks, ListDecisions, ListProposals, ReadAccepted};
+use api::designs::{GetDesign, ListBacklinks, ListProposals, ReadAccepted};
+use api::standing::GetStanding;
 use leptos::prelude::*;
-use model::decision::{DecisionSummary, LeadingDecision};
+use model::decision::Standing;
 use model::design;
 use model::design::Backlink;
 use model::error::Result;
@@ -37,8 +38,8 @@ use serde::{Deserialize, Serialize};
 
 use self::accepted::DesignText;
 use self::backlinks::Backlinks;
-use self::bar::{DesignBar, open_changes};
-use self::decisions::DecisionsPanel;
+use self::bar::{DesignBar, open_changes, version_menu};
+use self::decision::DecisionCard;
 use self::details::Details;
 pub use self::draft_details::DraftDetails;
 use self::fields::FieldPanels;
@@ -49,7 +50,7 @@ use self::pull_requests::{offer_to_mark, pull_request_list};
 use self::side::{DesignSide, linked_from};
 use super::lifecycle::related_links;
 use crate::backend;
-use crate::components::{DecisionCard, Notice};
+use crate::components::Notice;
 use crate::pages::links;
 
 /// The page's initial data.
@@ -58,9 +59,8 @@ struct DesignData {
     team: String,
     design: design::DesignPage,
     text: RenderedText,
-    decision: Option<LeadingDecision>,
+    standing: Standing,
     proposals: Page<ProposalSummary>,
-    decisions: Page<DecisionSummary>,
     backlinks: Page<Backlink>,
 }
 
@@ -94,30 +94,28 @@ pub async fn load_design(team: String, number: i32) -> Result<PackedDesign> {
     };
     let mut text = backend::call(ReadAccepted { team: team.clone(), number }).await?;
     let html = std::mem::take(&mut text.html);
-    let decisions = backend::call(ListDecisions { team: team.clone(), number, after: None }).await?;
     let backlinks = backend::call(ListBacklinks { team: team.clone(), number, after: None }).await?;
-    let decision = backend::call(GetLeadingDecision { team: team.clone(), number }).await?;
-    let data = DesignData { team, design, text, decision, proposals, decisions, backlinks };
+    let standing = backend::call(GetStanding { team: team.clone(), number }).await?;
+    let data = DesignData { team, design, text, standing, proposals, backlinks };
     Ok(PackedDesign { json: serde_json::to_string(&data).unwrap_or_default(), html })
 }
 
 #[component]
 fn DesignContent(first: DesignData, changed: Callback<()>) -> impl IntoView {
-    let DesignData { team, design, text, decision, proposals, decisions, backlinks } = first;
+    let DesignData { team, design, text, standing, proposals, backlinks } = first;
     let open: Vec<ProposalSummary> = proposals.items.iter().filter(|proposal| proposal.state.is_open()).cloned().collect();
     let (number, proposing, reading) = (design.number, Proposing::new(&design), RwSignal::new(None::<String>));
     let ids = proposals.items.iter().map(|proposal| proposal.id).collect();
     let margin = Margin::new(team.clone(), &design, ids, proposing);
     let (headings, minutes) = (text.headings.clone(), text.reading_minutes());
     let sections: Vec<String> = headings.iter().map(|heading| heading.text.clone()).collect();
-    let (notes, linked, decided) = (notes(&team, &design, &open), linked_from(&backlinks), decision.is_some());
+    let (notes, linked, decided) = (notes(&team, &design, &open), linked_from(&backlinks), standing.is_decided());
     let requests = design.asking.iter().map(|asker| readers::request(&team, number, asker.clone(), changed)).collect_view();
-    let decision = decision
-        .map(|decision| view! { <DecisionCard team=team.clone() number decision moved=design.life.moved_from.is_some()/> }.into_any());
+    let versions = version_menu(&team, number, &standing);
+    let decision = view! { <DecisionCard team=team.clone() number standing moved=design.life.moved_from.is_some()/> }.into_any();
     let source = open.first().or(proposals.items.first()).map(|proposal| (proposal.id, ComparisonSide::Version(design.version)));
     let text = view! { <DesignText text source margin reading/> }.into_any();
-    let bar =
-        view! { <DesignBar team=team.clone() design=design.clone() open decisions=decisions.items.clone() proposing changed/> }.into_any();
+    let bar = view! { <DesignBar team=team.clone() design=design.clone() open versions proposing changed/> }.into_any();
     let side = view! { <DesignSide team=team.clone() design=design.clone() headings minutes decided linked reading/> }.into_any();
     let (slug, pull_requests, offer) = (team.clone(), pull_request_list(&design.pull_requests), offer_to_mark(&team, &design, changed));
     view! {
@@ -125,7 +123,6 @@ fn DesignContent(first: DesignData, changed: Callback<()>) -> impl IntoView {
         <Details team=slug number>
             <ProposalsPanel team=team.clone() number first=proposals/>
             {pull_requests}
-            <DecisionsPanel team=team.clone() number first=decisions/>
             <Backlinks team=team.clone() number first=backlinks/>
             <FieldPanels team design headings=sections changed/>
         </Details>

@@ -43,10 +43,11 @@ pub fn DecisionRoute() -> impl IntoView {
 #[component]
 fn DecisionRecord(team: String, decision: decision::Decision) -> impl IntoView {
     let (number, proposal) = (decision.design_number, decision.proposal);
-    let open = open_threads(&decision.risks, &decision.outcomes, &decision.assignees, &decision.exchanges);
+    let open = open_threads(&decision);
     let resolved = resolved_threads(&decision.settled, &decision.exchanges, links::proposal(&team, number, proposal, "read"));
     // Quorum does not know who objected to an imported decision, or which risks were taken.
     let is_reviewed = decision.imported.is_none();
+    let has_risks = is_reviewed || !decision.accepted_risks.is_empty();
     let review = is_reviewed.then(|| view! { <DissentSection votes=decision.votes.clone()/> <VotesSection votes=decision.votes.clone()/> });
     let gate = is_reviewed.then(|| view! { <GatePanel gate=decision.gate.clone() past=true/> });
     let pictures = decision.pictures_hash.clone();
@@ -71,7 +72,7 @@ fn DecisionRecord(team: String, decision: decision::Decision) -> impl IntoView {
         </header>
         {review}
         {decision.shares.map(|shares| view! { <GuestList links=shares.links/> })}
-        {is_reviewed.then_some(open)}
+        {has_risks.then_some(open)}
         {resolved}
         {gate}
         <PracticesSection asked=decision.practices/>

@@ -42,7 +42,8 @@ operations! {
     /// Role: editor, or for "not yet" the commenter who started the thread. Conflicts: as for [`DraftReply`], and `resolved`, `undecided`.
     AnswerPoint { thread: ThreadId, outcome: Outcome, body: String } -> CommentId, rpc: "/rpc/threads/answer_point";
 
-    /// Posts what a meeting concluded about a point: agreed, parked, or a follow-up, which needs a body, a person and a date.
+    /// Posts what a meeting concluded about a point: agreed, parked, a risk, which needs a body, or a follow-up, which needs a body, a
+    /// person and a date.
     /// Role: commenter, or editor for a follow-up. Conflicts: `not-open`, `resolved`, `too-many-comments`.
     ConcludePoint {
         thread: ThreadId,

@@ -86,7 +86,7 @@ operations! {
         conflicts: Some("`not-in-review`; `not-open`; `archived`"),
     };
 
-    /// Lists the open points that a merge sorts, and the people who can take a follow-up. Role: editor.
+    /// Lists the points that a merge sorts, and the people who can take a follow-up. Role: editor.
     GetMergeChoices { proposal: ProposalId } -> MergeChoices, rpc: "/rpc/proposals/merge_choices";
 
     /// Merges a revision. Role: editor.
@@ -103,10 +103,14 @@ operations! {
         #[serde(default)]
         summary: String,
         /// What becomes of open threads. Each has `thread` (its id), `fate` (`risk`, `follow_up` or `dropped`) and optional `words`;
-        /// a follow-up also has `person` (an account's id) and `due` (a date). Others stay open, as risks.
+        /// a follow-up also has `person` (an account's id) and `due` (a date). Others stay open, as risks. A resolved thread counts too if
+        /// a meeting concluded it or its answer is `wont_do`; as a risk or a follow-up it is reopened.
         #[serde(default)]
         #[schema(value_type = Vec<Object>)]
         outcomes: Vec<ThreadOutcome>,
+        /// Up to 50 more risks, which no thread raised, each as plain text of at most 500 characters.
+        #[serde(default)]
+        risks: Vec<String>,
     } -> MergeResult, rpc: "/rpc/proposals/merge", rest: {
         route: Post("/proposals/{id}/merge"), id: "merge", tag: "proposals",
         summary: "Merge a revision. A 409 response says what blocks the merge.",
@@ -124,6 +128,8 @@ operations! {
         summary: String,
         #[serde(default)]
         outcomes: Vec<ThreadOutcome>,
+        #[serde(default)]
+        risks: Vec<String>,
     } -> MergeResult, rpc: "/rpc/proposals/merge_without_rest";
 
     /// Restores the live text to a revision, as an ordinary edit that can be undone. Role: editor. Conflicts: `held`, `read-only`.
@@ -204,14 +210,14 @@ operations! {
 impl MergeProposal {
     /// A merge without a summary, which keeps the open points as risks.
     pub fn new(proposal: ProposalId, revision: i32) -> Self {
-        Self { proposal, revision, summary: String::new(), outcomes: Vec::new() }
+        Self { proposal, revision, summary: String::new(), outcomes: Vec::new(), risks: Vec::new() }
     }
 }
 
 impl MergeRevisionOnly {
     /// Like [`MergeProposal::new`].
     pub fn new(proposal: ProposalId, revision: i32) -> Self {
-        Self { proposal, revision, summary: String::new(), outcomes: Vec::new() }
+        Self { proposal, revision, summary: String::new(), outcomes: Vec::new(), risks: Vec::new() }
     }
 }
 

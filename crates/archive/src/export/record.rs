@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 
 use model::account::Person;
-use model::decision::{OpenRisk, Vote};
+use model::decision::{OpenRisk, Retirement, Risk, Vote};
 use model::file_path;
 use model::origin::Origin;
 use time::OffsetDateTime;
@@ -20,6 +20,7 @@ pub struct Record<'a> {
     pub summary: &'a str,
     pub authors: &'a [Person],
     pub votes: &'a [Vote],
+    pub risks: &'a [Risk],
     pub open: &'a [OpenRisk],
     pub by: &'a Person,
     pub at: OffsetDateTime,
@@ -41,7 +42,8 @@ pub fn decision_path(number: i32, version: i32) -> String {
 }
 
 pub fn decision(record: &Record<'_>) -> String {
-    let Record { number, version, title, path, summary, authors, votes, open, by, at, content_hash, pictures_hash, imported } = record;
+    let Record { number, version, title, path, summary, authors, votes, risks, open, by, at, content_hash, pictures_hash, imported } =
+        record;
     let mut out = format!("{MARK}\n# Decision: {}\n\n", escape(title));
     if !summary.is_empty() {
         let _ = write!(out, "{}\n\n", escape(summary));
@@ -58,6 +60,13 @@ pub fn decision(record: &Record<'_>) -> String {
     ];
     for (term, value) in facts.into_iter().filter(|(_, value)| !value.is_empty()) {
         let _ = writeln!(out, "- {term}: {}", escape(&value));
+    }
+    out.push_str(if risks.is_empty() { "" } else { "\n## Risks\n\n" });
+    for Risk { words, retired, .. } in *risks {
+        let _ = writeln!(out, "- {}", escape(words));
+        if let Some(Retirement { by, reason, at }) = retired {
+            let _ = writeln!(out, "  - {}", escape(&format!("Retired by {} on {}. {reason}", by.name, at.date())));
+        }
     }
     out.push_str(if votes.is_empty() { "" } else { "\n## Votes\n\n| Who | Vote | Counted | Reason |\n|---|---|---|---|\n" });
     for Vote { by, revision, verdict, summary, counted, .. } in *votes {

@@ -20,13 +20,15 @@ mod follow_ups;
 mod gate;
 mod leading;
 mod resolved_threads;
+mod retired_risks;
 
-pub use exchanges::{list_conclusions, list_exchanges};
+pub use exchanges::{OutcomeRow, list_conclusions, list_exchanges, list_outcomes};
 pub use follow_ups::{
     NewFollowUp, cancel_follow_ups, is_follow_up, list_agreed_follow_ups, list_assignable, list_follow_ups, save_follow_up,
 };
-pub use leading::{NewestDecision, filter_resolved, find_newest, find_refusal, list_people};
+pub use leading::{DecisionBrief, filter_resolved, find_refusal, find_state_reason, list_briefs, list_people};
 pub use resolved_threads::save_resolved_threads;
+pub use retired_risks::{list_retirements, retire_risk};
 
 pub struct NewVersion<'a> {
     pub design: DesignId,

@@ -58,9 +58,9 @@ impl std::fmt::Display for ForeignDesign {
 
 /// What follows from moving a design, for its confirmation.
 pub const MOVE_CONSEQUENCE: [&str; 4] = [
-    "The other team gets a new design with the accepted text and its pictures. Its owner and the readers of a restricted design come along \
-    if they are in that team; otherwise you own it.",
-    "This design is archived and leads there. Its decisions, risks, comments, labels, section owners and own rules stay here.",
+    "The other team gets a new design with the accepted text, its pictures and its standing risks. Its owner and the readers of a \
+    restricted design come along if they are in that team; otherwise you own it.",
+    "This design is archived and leads there. Its decisions, comments, labels, section owners and own rules stay here.",
     "Code that names it waits until it names the new one. A reference such as D-7 in the text will mean a design of the other team.",
     "This cannot be undone.",
 ];

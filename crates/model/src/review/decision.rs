@@ -2,10 +2,12 @@
 
 mod leading;
 mod outcome;
+mod standing;
 
 pub use leading::{Acceptance, AcceptedRisk, FollowUp, LeadingDecision, Refusal};
-pub use outcome::{Fate, MAX_SUMMARY, MAX_WORDS, MergeChoices, OpenPoint, ThreadOutcome};
+pub use outcome::{Fate, MAX_ADDED_RISKS, MAX_SUMMARY, MAX_WORDS, MergeChoices, OpenPoint, ThreadOutcome};
 use serde::{Deserialize, Serialize};
+pub use standing::{Amendment, FirstDecision, Retirement, Risk, Standing};
 use time::OffsetDateTime;
 
 use super::gate::Gate;
@@ -30,13 +32,6 @@ pub struct DecisionSummary {
     pub by: Person,
     #[serde(with = "time::serde::rfc3339")]
     pub at: OffsetDateTime,
-}
-
-impl DecisionSummary {
-    /// Returns what lists call it.
-    pub fn name(&self) -> &str {
-        self.amendment.as_deref().unwrap_or("First decision")
-    }
 }
 
 /// The full record of a merge. Names in it are as they were at the time of the merge.
@@ -96,6 +91,9 @@ pub struct Decision {
     /// What became of the open points. Empty in decisions from before they were sorted.
     #[serde(default)]
     pub outcomes: Vec<ThreadOutcome>,
+    /// The risks that it accepted, those without a thread too, and whether they have been retired since.
+    #[serde(default)]
+    pub accepted_risks: Vec<Risk>,
     /// The people of the follow-ups, with today's names, unless their account has been deleted.
     #[serde(default)]
     pub assignees: Vec<Person>,

@@ -154,7 +154,8 @@ impl Service {
     ) -> Result<()> {
         let outcomes = self.sample_outcomes(members, proposal, left_open).await?;
         let revision = self.sample_approval(members, proposal, approval).await?;
-        self.handle(&members.author, MergeProposal { proposal, revision, summary: decision.into(), outcomes }).await.map(drop)
+        let merge = MergeProposal { summary: decision.into(), outcomes, ..MergeProposal::new(proposal, revision) };
+        self.handle(&members.author, merge).await.map(drop)
     }
 
     async fn sample_text(&self, members: &SampleMembers<'_>, proposal: ProposalId, text: &str) -> Result<()> {

@@ -23,6 +23,8 @@ use crate::writing::texts::Audience;
 use crate::{Error, Handle, Result, Service};
 
 mod leading;
+mod risks;
+mod standing;
 pub(super) mod words;
 
 const PAGE_SIZE: i64 = 50;
@@ -93,6 +95,7 @@ impl Handle<GetDecision> for Service {
             risks: row.risks,
             settled: row.settled,
             outcomes: row.outcomes,
+            accepted_risks: self.list_risks(design, Some(version)).await?,
             assignees: db::decisions::list_people(&self.db, &assignees).await?,
             exchanges,
             by: row.by,

@@ -17,6 +17,7 @@ use model::proposal::MergeResult;
 use model::role::Permission;
 use rooms::lineage;
 
+use self::conclusions::Conclusions;
 use super::gate_input::GateInput;
 use crate::blocking::run_cpu;
 use crate::change::Change;
@@ -27,6 +28,7 @@ use crate::library::history::Event;
 use crate::{Handle, Result, Service};
 
 mod choices;
+mod conclusions;
 mod judge;
 mod outcomes;
 mod record;
@@ -47,18 +49,21 @@ impl Handle<MergeProposal> for Service {
     async fn handle(
         &self,
         caller: &Caller,
-        MergeProposal { proposal, revision, summary, outcomes: given }: MergeProposal,
+        MergeProposal { proposal, revision, summary, outcomes: given, risks }: MergeProposal,
     ) -> Result<MergeResult> {
         let grant = self.authorize_proposal(caller, proposal, Permission::Write).await?;
         let summary = text_fields::limited("summary", &summary, MAX_SUMMARY)?;
+        let added = outcomes::added_risks(&risks)?;
         let (mut change, context) = self.change_proposal_state(grant, proposal).await?;
         let (newest, gate_input, document) = judge::require_mergeable(&mut change.tx, &context, revision, change.at).await?;
         let merge = PreparedMerge { version: context.version + 1, context, newest, gate_input };
         let state = store_version(&mut change, &merge).await?;
+        let conclusions = Conclusions::load(&mut *change.tx, proposal).await?;
+        outcomes::reopen_unsettled(&mut change, proposal, &conclusions, &given).await?;
         let agreed = db::decisions::list_agreed_follow_ups(&mut *change.tx, proposal).await?;
         let open = threads::move_to_accepted(&mut change, &merge, document, state).await?;
-        let decided = outcomes::decide(&mut change, &merge.context, &open, &agreed, &given).await?;
-        record::decision(&mut change, &merge, summary, &open, &decided).await?;
+        let decided = outcomes::decide(&mut change, &merge.context, &open, (&conclusions, &agreed), &given).await?;
+        record::decision(&mut change, &merge, summary, &open, &[decided.clone(), added].concat()).await?;
         finish(&mut change, &merge).await?;
         title::follow_amendment(&mut change, &merge.context, &merge.newest.text).await?;
         outcomes::apply(&mut change, &merge.context, &decided).await?;

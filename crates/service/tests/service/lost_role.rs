@@ -78,6 +78,8 @@ refused! { &[Loss::Demoted, Loss::Removed], |scene|
     },
         after scene.merged();
     set_review_by: SetReviewBy { team: SLUG.into(), number: 1, date: Some(time::macros::date!(2099-01-31)) }, after scene.merged();
+    retire_risk: api::standing::RetireRisk { team: SLUG.into(), number: 1, risk: scene.id("threads").await, reason: "Fixed.".into() },
+        after scene.merged_with_risk();
     set_design_policy: SetDesignPolicy { team: SLUG.into(), number: 1, policy: Some(Policy::default()) };
     set_labels: SetLabels { team: SLUG.into(), number: 1, labels: vec!["billing".into()] };
     set_design_kind: SetDesignKind { team: SLUG.into(), number: 1, kind: Some(DesignKind::ApiChange) };

@@ -13,3 +13,4 @@ mod practices;
 mod requests;
 mod reviews;
 mod revisions;
+mod standing;

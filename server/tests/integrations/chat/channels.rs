@@ -39,7 +39,7 @@ async fn a_channel_hears_of_a_revision_and_of_the_decision_and_of_nothing_betwee
     for reviewer in [&fixture.bo, &fixture.cy] {
         fixture.review(reviewer, proposal, 1, Verdict::Approve).await.unwrap();
     }
-    let merge = MergeProposal { proposal, revision: 1, summary: "One table.".into(), outcomes: vec![] };
+    let merge = MergeProposal { summary: "One table.".into(), ..MergeProposal::new(proposal, 1) };
     fixture.service.call(&fixture.ada, merge).await.unwrap();
     fixture.deliver().await;
     let merged = "**[D-1 Ledger](/designs/1/decisions/1)**\nAda merged revision 1. The design is accepted.\n> One table.";

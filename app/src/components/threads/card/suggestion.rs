@@ -3,11 +3,11 @@
 use api::suggestions::{AcceptSuggestion, MoveSuggestionToDrafts, RejectSuggestion};
 use leptos::prelude::*;
 use model::suggestion::{Suggestion, SuggestionState};
-use model::thread::Thread;
+use model::thread::{Anchor, Thread};
 
 use super::actions::{advance, key_if_active};
 use crate::components::threads::margin::MarginState;
-use crate::components::{Avatar, Call, CallError, CallForm, suggested_edit, via_token};
+use crate::components::{Avatar, Call, CallError, CallForm, suggested_edits, via_token};
 
 /// The part of the card above its comments.
 #[component]
@@ -24,9 +24,7 @@ pub fn SuggestionView(thread: Memo<Thread>) -> impl IntoView {
     let by = suggestion.get_untracked().map(|Suggestion { by, mine, .. }| {
         view! { <Avatar person=by.clone() size="small"/> <strong>{if mine { "You".to_owned() } else { by.name }}</strong> {via_token(by.via)} }
     });
-    let edits = move || {
-        suggestion.with(|suggestion| suggestion.as_ref().map(|suggestion| suggestion.edits.iter().map(suggested_edit).collect_view()))
-    };
+    let edits = move || suggestion.with(|suggestion| suggestion.as_ref().map(|suggestion| suggested_edits(&suggestion.edits)));
     let show = move |_| margin.scroll_target.set(Some(thread.with_untracked(|thread| thread.id)));
     view! {
         <div class="comment-head">
@@ -45,6 +43,9 @@ pub fn SuggestionView(thread: Memo<Thread>) -> impl IntoView {
 fn status_suffix(suggestion: &Suggestion) -> &'static str {
     match suggestion.state {
         SuggestionState::Open if suggestion.still_applies() => " suggested this",
+        SuggestionState::Open if suggestion.edits.iter().all(|edit| edit.anchor == Anchor::Detached) => {
+            " suggested this. The passage is no longer in the text."
+        }
         SuggestionState::Open => " suggested this. The text there has changed since.",
         SuggestionState::Accepted => " suggested this; it was accepted",
         SuggestionState::Rejected => " suggested this; it was rejected",

@@ -51,12 +51,12 @@ pub(super) fn RailHead() -> impl IntoView {
     .into_any()
 }
 
-/// Returns "3 to check" or "4 to answer", or else "2 agreed".
+/// Returns "3 to check" or "4 to answer", or else "2 settled".
 fn describe_due(listed: &[ListedThread]) -> String {
     let count = |state| listed.iter().filter(|one| one.state == state).count();
     let agreed = listed.iter().filter(|one| one.state == PointState::ToAnswer && one.is_agreed).count();
     match (count(PointState::ToAnswer) - agreed, count(PointState::ToCheck)) {
-        (0, 0) if agreed > 0 => format!("{agreed} agreed"),
+        (0, 0) if agreed > 0 => format!("{agreed} settled"),
         (0, 0) => String::new(),
         (answers, 0) => format!("{answers} to answer"),
         (0, checks) => format!("{checks} to check"),
@@ -135,7 +135,7 @@ mod tests {
     fn an_agreed_point_needs_no_answer_and_a_resolved_one_nothing() {
         let (open, agreed, settled) =
             (point(PointState::ToAnswer, false), point(PointState::ToAnswer, true), point(PointState::Settled, false));
-        assert_eq!([describe_due(&[open, agreed]), describe_due(&[agreed, settled])], ["1 to answer", "1 agreed"]);
+        assert_eq!([describe_due(&[open, agreed]), describe_due(&[agreed, settled])], ["1 to answer", "1 settled"]);
         let heading = |listed: &[ListedThread]| ThreadFilter::Yours.heading(listed, false);
         assert_eq!([heading(&[open, settled]), heading(&[settled])], ["2 points for you", "No points left for you"]);
     }

@@ -2,11 +2,12 @@
 
 use leptos::prelude::*;
 use leptos_meta::Title;
-use model::decision::DecisionSummary;
+use model::decision::Standing;
 use model::design::DesignPage;
 use model::invisible::spell_out;
 use model::proposal::{ProposalState, ProposalSummary};
 use model::role::Permission;
+use time::OffsetDateTime;
 
 use super::actions::DesignActions;
 use super::propose_dialog::Proposing;
@@ -14,8 +15,8 @@ use crate::components::{Badge, BarTitle, DesignBadge, Icon, ShareButton, SharePo
 use crate::pages::frame::{DesignName, DrawerButtons, TeamCrumb};
 use crate::pages::links;
 
-/// Details lists the rest.
-const MAX_VERSIONS: usize = 10;
+/// The decision's card lists the rest.
+const MAX_AMENDMENTS: usize = 10;
 
 #[component]
 pub(super) fn DesignBar(
@@ -23,7 +24,8 @@ pub(super) fn DesignBar(
     design: DesignPage,
     /// The open proposals.
     open: Vec<ProposalSummary>,
-    decisions: Vec<DecisionSummary>,
+    /// The menu of its texts.
+    versions: AnyView,
     proposing: Proposing,
     changed: Callback<()>,
 ) -> impl IntoView {
@@ -46,7 +48,7 @@ pub(super) fn DesignBar(
                 <DesignBadge state/>
                 {move || restricted.get().then(|| view! { <Badge tone=Tone::Warning text="Restricted"/> })}
             </div>
-            {version_menu(&team, number, decisions)}
+            {versions}
             <div class="bar-state">{open_changes(&team, number, &open)}</div>
             <ShareButton/>
             <DesignActions team design proposing renaming changed/>
@@ -57,13 +59,15 @@ pub(super) fn DesignBar(
 }
 
 /// Lists the amendments and the first decision. Each keeps its number, because pull requests name that.
-fn version_menu(team: &str, number: i32, decisions: Vec<DecisionSummary>) -> AnyView {
-    let item = |decision: DecisionSummary| {
+pub(super) fn version_menu(team: &str, number: i32, standing: &Standing) -> AnyView {
+    let amendments = standing.amendments.iter().take(MAX_AMENDMENTS).map(|one| (one.version, spell_out(&one.title), one.at));
+    let versions = amendments.chain(standing.first.iter().map(|first| (1, "First decision".to_owned(), first.at)));
+    let item = |(version, name, at): (i32, String, OffsetDateTime)| {
         view! {
-            <a class="amendment" href=links::decision(team, number, decision.version)>
-                <span class="cut">{spell_out(decision.name())}</span>
+            <a class="amendment" href=links::decision(team, number, version)>
+                <span class="cut">{name}</span>
                 " "
-                <span class="muted small"><Timestamp at=decision.at/>{format!(" · v{}", decision.version)}</span>
+                <span class="muted small"><Timestamp at/>{format!(" · v{version}")}</span>
             </a>
         }
     };
@@ -74,7 +78,7 @@ fn version_menu(team: &str, number: i32, decisions: Vec<DecisionSummary>) -> Any
         </button>
         <div class="menu start" id="version-menu" popover="auto" role="group" aria-label="Amendments">
             <a href=links::design(team, number) aria-current="true">"Latest"</a>
-            {decisions.into_iter().take(MAX_VERSIONS).map(item).collect_view()}
+            {versions.map(item).collect_view()}
             <hr/>
             <a href=links::history(team, number)><Icon name="history"/>"History"</a>
         </div>

@@ -1,4 +1,4 @@
-//! The panel with the design's proposals, decisions, links and settings.
+//! The panel with the design's proposals, links and settings.
 //!
 //! The address says whether it is open, so that it stays open after a form is saved, also without scripts.
 

@@ -1,9 +1,10 @@
 //! The details of a design that is not merged yet, and its notices. They are fetched after the page, which is its first proposal's.
 
-use api::designs::{ArchiveDesign, GetDesign, GetLeadingDecision, ListBacklinks};
+use api::designs::{ArchiveDesign, GetDesign, ListBacklinks};
 use api::proposals::GetOutline;
+use api::standing::GetStanding;
 use leptos::prelude::*;
-use model::decision::LeadingDecision;
+use model::decision::Standing;
 use model::design::{Backlink, DesignPage};
 use model::error::Result;
 use model::page::Page;
@@ -11,6 +12,7 @@ use model::revision::ComparisonSide;
 use model::role::Permission;
 
 use super::backlinks::Backlinks;
+use super::decision::DecisionCard;
 use super::delete_dialog::DeleteDialog;
 use super::details::{PANEL_ID, panel};
 use super::fields::FieldPanels;
@@ -19,9 +21,7 @@ use super::side::origin_facts;
 use super::state_dialog::{StateDialog, allowed_states};
 use super::{notes, readers};
 use crate::backend;
-use crate::components::{
-    Call, CallError, CallForm, DecisionCard, ErrorView, Icon, Refetchable, Skeleton, WatchButton, focus_first, focus_id,
-};
+use crate::components::{Call, CallError, CallForm, ErrorView, Icon, Refetchable, Skeleton, WatchButton, focus_first, focus_id};
 use crate::live::{PageHint, on_hint};
 use crate::pages::links;
 use crate::pages::signing_in::auth::on_success;
@@ -39,7 +39,7 @@ struct MoreFacts {
     headings: Vec<String>,
     backlinks: Page<Backlink>,
     /// Who rejected or deferred the design.
-    decision: Option<LeadingDecision>,
+    standing: Standing,
 }
 
 async fn load(team: String, number: i32, is_open: bool) -> Result<Option<Facts>> {
@@ -50,8 +50,8 @@ async fn load(team: String, number: i32, is_open: bool) -> Result<Option<Facts>>
     let outline = backend::call(GetOutline { proposal, from: None, to: ComparisonSide::Live }).await?;
     let headings = outline.into_iter().filter(|entry| entry.level > 0).map(|entry| entry.heading).collect();
     let backlinks = backend::call(ListBacklinks { team: team.clone(), number, after: None }).await?;
-    let decision = backend::call(GetLeadingDecision { team, number }).await?;
-    Ok(Some(Facts { design, more: Some(MoreFacts { headings, backlinks, decision }) }))
+    let standing = backend::call(GetStanding { team, number }).await?;
+    Ok(Some(Facts { design, more: Some(MoreFacts { headings, backlinks, standing }) }))
 }
 
 #[component]
@@ -107,12 +107,12 @@ fn notices_and_dialogs(
 }
 
 fn sections(team: String, design: DesignPage, more: MoreFacts, dialogs: [RwSignal<bool>; 2], changed: Callback<()>) -> AnyView {
-    let MoreFacts { headings, backlinks, decision } = more;
+    let MoreFacts { headings, backlinks, standing } = more;
     let (number, history) = (design.number, links::history(&team, design.number));
     let watch = design.proposals.first().filter(|first| first.state.is_open()).map(|first| first.id);
     let (origin, pull_requests) = (design.origin.as_ref().map(origin_facts), pull_request_list(&design.pull_requests));
     let actions = actions(team.clone(), &design, dialogs, changed);
-    let decision = decision.map(|decision| view! { <DecisionCard team=team.clone() number decision moved=false/> });
+    let decision = view! { <DecisionCard team=team.clone() number standing moved=false/> }.into_any();
     view! {
         {decision}
         <section class="facts-list" aria-label="This design">

@@ -1,10 +1,10 @@
-//! The proposals to change the design. The first proposal is the design itself, so it is left out.
+//! The proposals to change the design. Merged ones are left out, because the decision's card has them.
 
 use api::designs::ListProposals;
 use leptos::prelude::*;
 use model::invisible::spell_out;
 use model::page::Page;
-use model::proposal::ProposalSummary;
+use model::proposal::{ProposalState, ProposalSummary};
 
 use super::sidebar::sidebar_list;
 use crate::backend;
@@ -13,7 +13,7 @@ use crate::pages::links;
 
 #[component]
 pub(super) fn ProposalsPanel(team: String, number: i32, first: Page<ProposalSummary>) -> impl IntoView {
-    if first.items.iter().all(|proposal| proposal.number == 1) {
+    if first.next.is_none() && first.items.iter().all(|proposal| proposal.state == ProposalState::Merged) {
         return ().into_any();
     }
     let team = StoredValue::new(team);
@@ -23,7 +23,7 @@ pub(super) fn ProposalsPanel(team: String, number: i32, first: Page<ProposalSumm
 
 fn entry(team: &str, design: i32, line: ProposalSummary) -> AnyView {
     let ProposalSummary { id, number, title, why, state, status, by, created, .. } = line;
-    if number == 1 {
+    if state == ProposalState::Merged {
         return ().into_any();
     }
     view! {

@@ -1,29 +1,31 @@
 //! The threads of a merge with what was said in them: those that were open, by their fate, and the resolved ones.
 
 use leptos::prelude::*;
-use model::account::Person;
-use model::decision::{CommentExcerpt, Exchange, Fate, OpenRisk, ResolvedThread, ThreadOutcome};
+use model::decision::{CommentExcerpt, Decision, Exchange, Fate, OpenRisk, ResolvedThread, Retirement, Risk, ThreadOutcome};
 use model::ids::ThreadId;
+use model::invisible::spell_out;
 use model::sentence::{say_stored_date, truncate_quote};
 use model::suggestion::{AnchoredEdit, SuggestionState};
 
-use crate::components::{kind_name, suggested_edit};
+use crate::components::{Timestamp, kind_name, suggested_edits};
 
 /// As much of a comment as the design's card shows of a follow-up.
 const MAX_TASK_CHARS: usize = 240;
 
 /// The threads that were still open at the merge. Those that it did not sort are listed as risks, except praise.
-pub(super) fn open_threads(threads: &[OpenRisk], outcomes: &[ThreadOutcome], assignees: &[Person], exchanges: &[Exchange]) -> AnyView {
+pub(super) fn open_threads(decision: &Decision) -> AnyView {
+    let Decision { risks: threads, outcomes, accepted_risks, .. } = decision;
     let items = |fate: Option<Fate>| -> Vec<AnyView> {
         let item = |open: &OpenRisk| {
             let outcome = outcomes.iter().find(|outcome| outcome.thread == open.thread);
             let own = outcome.map(|outcome| outcome.fate).or(open.kind.is_point().then_some(Fate::Risk));
-            (own == fate).then(|| open_thread(open, outcome, assignees, exchanges))
+            (own == fate).then(|| open_thread(open, outcome, decision))
         };
         // The record lists the newest thread first.
         threads.iter().rev().filter_map(item).collect()
     };
-    let risks = items(Some(Fate::Risk));
+    let mut risks = items(Some(Fate::Risk));
+    risks.extend(accepted_risks.iter().filter(|risk| risk.thread.is_none()).map(added_risk));
     view! {
         <section class="risks" aria-label="Risks">
             <h2>"Risks"</h2>
@@ -31,7 +33,7 @@ pub(super) fn open_threads(threads: &[OpenRisk], outcomes: &[ThreadOutcome], ass
             <ul class="plain">{risks}</ul>
         </section>
         {section("Follow-ups", items(Some(Fate::FollowUp)))}
-        {section("Dropped", items(Some(Fate::Dropped)))}
+        {section("Settled", items(Some(Fate::Dropped)))}
         {section("Other comments", items(None))}
     }
     .into_any()
@@ -42,7 +44,21 @@ fn section(title: &'static str, items: Vec<AnyView>) -> Option<AnyView> {
         .then(|| view! { <section class="risks" aria-label=title><h2>{title}</h2><ul class="plain">{items}</ul></section> }.into_any())
 }
 
-fn open_thread(open: &OpenRisk, outcome: Option<&ThreadOutcome>, assignees: &[Person], exchanges: &[Exchange]) -> AnyView {
+fn added_risk(risk: &Risk) -> AnyView {
+    let by = if risk.by.is_empty() { "Moved here with the design".to_owned() } else { format!("Added at the merge by {}", risk.by) };
+    let (words, retired) = (spell_out(&risk.words), retirement(risk));
+    view! { <li><p class="outcome-words">{words}</p> <p class="muted">{by}</p> {retired}</li> }.into_any()
+}
+
+fn retirement(risk: &Risk) -> Option<AnyView> {
+    let Retirement { by, reason, at } = risk.retired.clone()?;
+    let (by, reason) = (format!("Retired later by {}, ", by.name), (!reason.is_empty()).then(|| format!(": {}", spell_out(&reason))));
+    Some(view! { <p class="last-word"><span class="muted">{by} <Timestamp record=true at/></span>{reason}</p> }.into_any())
+}
+
+fn open_thread(open: &OpenRisk, outcome: Option<&ThreadOutcome>, decision: &Decision) -> AnyView {
+    let Decision { assignees, exchanges, accepted_risks, .. } = decision;
+    let retired = accepted_risks.iter().find(|risk| risk.thread == Some(open.thread)).and_then(retirement);
     let first = exchanges.iter().find(|exchange| exchange.thread == open.thread).map(|exchange| &exchange.first.body);
     let words = outcome.and_then(|outcome| match (outcome.words.as_str(), outcome.fate) {
         ("", Fate::FollowUp) => first.map(|body| truncate_quote(body, MAX_TASK_CHARS)),
@@ -63,6 +79,7 @@ fn open_thread(open: &OpenRisk, outcome: Option<&ThreadOutcome>, assignees: &[Pe
             {head}
             {suggestion_or_quote(&open.quote, &open.edits)}
             {exchange_of(open.thread, exchanges)}
+            {retired}
         </li>
     }
     .into_any()
@@ -117,7 +134,7 @@ fn comment(CommentExcerpt { by, body }: &CommentExcerpt) -> AnyView {
 /// Renders a thread's suggestion, or else its quoted passage.
 fn suggestion_or_quote(quote: &str, edits: &[AnchoredEdit]) -> AnyView {
     if !edits.is_empty() {
-        return view! { <div class="last-word">{edits.iter().map(suggested_edit).collect_view()}</div> }.into_any();
+        return view! { <div class="last-word">{suggested_edits(edits)}</div> }.into_any();
     }
     (!quote.is_empty()).then(|| view! { <blockquote class="quote">{quote.to_owned()}</blockquote> }).into_any()
 }

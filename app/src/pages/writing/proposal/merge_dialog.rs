@@ -1,6 +1,8 @@
-//! The merge dialog: who approved, what was decided, and what becomes of the open points.
+//! The merge dialog: who approved, what was decided, and what becomes of the points.
 
+mod point_row;
 mod points;
+mod sorting;
 mod text_changed;
 
 use api::proposals::{GetMergeChoices, MergeProposal, MergeRevisionOnly};
@@ -10,19 +12,20 @@ use leptos::prelude::*;
 use leptos_router::NavigateOptions;
 use leptos_router::hooks::use_navigate;
 use model::account::Person;
-use model::decision::{MAX_SUMMARY, MergeChoices};
+use model::decision::MAX_SUMMARY;
 use model::error::AppError;
 use model::gate::{Gate, RequirementName, RequirementStatus};
-use model::proposal::MergeResult;
+use model::proposal::{MergeResult, ProposalPage};
 use model::review::{ReviewBoard, ReviewStatus, Verdict};
 use model::sentence::list_names;
 
-use self::points::{OpenPoints, Sorting};
+use self::points::MergePoints;
+use self::sorting::Sorting;
 use self::text_changed::{TextChangedOptions, WITHOUT_LATER_CHANGES};
 use super::context::ProposalPageContext;
 use super::dialogs::Dialogs;
 use crate::backend;
-use crate::components::{Call, CallError, Dialog, FieldDraft, GatePanel, Skeleton, SubmitButton, Toasts};
+use crate::components::{Call, CallError, Dialog, FieldDraft, GatePanel, Skeleton, SubmitButton, Toasts, reveal_first, submit_on_enter};
 use crate::pages::links;
 
 /// What the person enters, and the two ways to send it.
@@ -36,9 +39,9 @@ struct MergeForm {
 }
 
 impl MergeForm {
-    fn new(ctx: &ProposalPageContext) -> Self {
+    fn new(ctx: &ProposalPageContext, sorting: Sorting) -> Self {
         let summary = FieldDraft::new(format!("merge {}", ctx.margin.proposal), String::new());
-        let form = Self { summary, sorting: Sorting::new(), merge: Call::new(), apart: Call::new() };
+        let form = Self { summary, sorting, merge: Call::new(), apart: Call::new() };
         let (ctx, on_merged) = (*ctx, open_design(summary));
         Effect::new(move |_| match form.merge.value().get() {
             Some(Ok(merged)) => on_merged.run(merged),
@@ -53,14 +56,22 @@ impl MergeForm {
         form
     }
 
-    fn submit(self, ctx: &ProposalPageContext, event: &SubmitEvent, offered: Option<MergeChoices>) {
+    /// Merges, or focuses what is missing. The browser has already done so for empty fields.
+    fn submit(self, ctx: &ProposalPageContext, event: &SubmitEvent, is_blocked: bool) {
         event.prevent_default();
-        let (proposal, revision) = (ctx.margin.proposal, untrack(|| ctx.newest_revision()));
-        let (summary, outcomes) = (self.summary.text.get_untracked(), self.sorting.outcomes(offered));
+        let (proposal, revision) = (ctx.margin.proposal, ctx.newest_revision());
+        let (summary, risks) = (self.summary.text.get(), self.sorting.added_risks());
+        if summary.trim().is_empty() {
+            return reveal_first(".merge-form textarea".into());
+        }
+        let Some(outcomes) = self.sorting.outcomes() else {
+            self.sorting.was_refused.set(self.sorting.offered.with(Option::is_some));
+            return reveal_first(".merge-points .unsorted .segments > button".into());
+        };
         if event.submitter().and_then(|button| button.get_attribute("name")).is_some_and(|name| name == WITHOUT_LATER_CHANGES) {
-            self.apart.send(&MergeRevisionOnly { proposal, revision, summary, outcomes });
-        } else {
-            self.merge.send(&MergeProposal { proposal, revision, summary, outcomes });
+            self.apart.send(&MergeRevisionOnly { proposal, revision, summary, outcomes, risks });
+        } else if !is_blocked {
+            self.merge.send(&MergeProposal { proposal, revision, summary, outcomes, risks });
         }
     }
 }
@@ -70,7 +81,6 @@ impl MergeForm {
 pub(crate) fn MergeDialog() -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
     let open = expect_context::<Dialogs>().merging;
-    let form = MergeForm::new(&ctx);
     let board = Action::new(|operation: &GetReviewBoard| backend::call(operation.clone()));
     let choices = Action::new(|operation: &GetMergeChoices| backend::call(operation.clone()));
     Effect::new(move |_| {
@@ -84,28 +94,30 @@ pub(crate) fn MergeDialog() -> impl IntoView {
     // A failed fetch keeps the rows, and what was typed in them.
     let loaded =
         Memo::new(move |before: Option<&Option<_>>| choices.value().get().and_then(Result::ok).or_else(|| before.cloned().flatten()));
+    let form = MergeForm::new(&ctx, Sorting::new(loaded));
     let gate = Memo::new(move |_| board.value().get().and_then(Result::ok).map(|board| board.gate));
     let blocked = Signal::derive(move || loaded.with(Option::is_none) || !gate.with(|gate| gate.as_ref().is_some_and(Gate::is_met)));
     let text_changed = move || {
         let refused = matches!(form.merge.value().get(), Some(Err(AppError::Conflict { code, .. })) if code == "text-moved-on");
         refused || gate.with(|gate| gate.as_ref().is_some_and(text_differs_from_revision))
     };
-    let submit = move |event| form.submit(&ctx, &event, loaded.get_untracked());
+    let submit = move |event| untrack(|| form.submit(&ctx, &event, blocked.get()));
+    let is_first = Signal::derive(move || ctx.page.with(ProposalPage::is_design));
     view! {
         <Dialog open wide=true title=Signal::derive(move || format!("Merge revision {}", ctx.newest_revision()))>
-            <form class="stack merge-form" on:submit=submit on:keydown=|event| ignore_enter(&event)>
+            <form class="stack merge-form" on:submit=submit on:keydown=on_key>
                 <p class="muted small">{move || board.value().get().and_then(Result::ok).map(|board| who_answered(&board))}</p>
                 {move || gate.get().filter(needs_attention).map(|gate| view! { <GatePanel gate/> })}
-                <SummaryField summary=form.summary/>
+                <SummaryField summary=form.summary is_first/>
                 <Show when=move || choices.value().with(Option::is_none)><Skeleton/></Show>
-                <OpenPoints choices=loaded sorting=form.sorting/>
+                <MergePoints sorting=form.sorting/>
                 <CallError of=board.value()/>
                 <CallError of=choices.value()/>
                 <CallError of=form.merge.value()/>
                 <CallError of=form.apart.value()/>
                 <Show when=text_changed><TextChangedOptions pending=form.apart.pending()/></Show>
                 <div class="actions">
-                    <p class="muted small">"The decision cannot be edited afterwards."</p>
+                    <p class="muted small">{move || form.sorting.describe()}</p>
                     <button type="button" class="button quiet" on:click=move |_| open.set(false)>"Cancel"</button>
                     <SubmitButton pending=form.merge.pending() blocked>"Merge"</SubmitButton>
                 </div>
@@ -116,10 +128,11 @@ pub(crate) fn MergeDialog() -> impl IntoView {
 }
 
 #[component]
-fn SummaryField(summary: FieldDraft) -> impl IntoView {
+fn SummaryField(summary: FieldDraft, is_first: Signal<bool>) -> impl IntoView {
+    let question = move || if is_first.get() { "What was decided, and why? Readers see this first." } else { "What changed, and why?" };
     view! {
         <label class="field">
-            <span class="label">"What was decided, and why? Readers see this first."</span>
+            <span class="label">{question}</span>
             <textarea
                 class="input"
                 required=true
@@ -134,11 +147,12 @@ fn SummaryField(summary: FieldDraft) -> impl IntoView {
     .into_any()
 }
 
-/// A merge cannot be undone, so Enter in a one-line field does not submit it.
-fn ignore_enter(event: &KeyboardEvent) {
-    if event.key() == "Enter" && event_target::<web_sys::Element>(event).tag_name() == "INPUT" {
+/// A merge cannot be undone, so Enter in a one-line field does not submit it. Ctrl Enter does.
+fn on_key(event: KeyboardEvent) {
+    if event.key() == "Enter" && event_target::<web_sys::Element>(&event).tag_name() == "INPUT" {
         event.prevent_default();
     }
+    submit_on_enter(event);
 }
 
 /// Returns "Approved by Jonas and Fay. Tomas was asked and has not answered."

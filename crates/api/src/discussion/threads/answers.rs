@@ -126,7 +126,7 @@ pub struct CommentItem {
     by: PersonRef,
     /// Markdown. It can be empty if there is an outcome.
     body: String,
-    /// `done`, `wont_do` or `not_yet`; from a meeting `agreed`, `follow_up` or `parked`.
+    /// `done`, `wont_do` or `not_yet`; from a meeting `agreed`, `risk`, `follow_up` or `parked`.
     outcome: Option<&'static str>,
     #[serde(with = "time::serde::rfc3339")]
     at: OffsetDateTime,

@@ -12,6 +12,7 @@ use uuid::Uuid;
 use crate::pull_requests::PullRequestItem;
 use crate::rest::{PersonRef, all, enums};
 use crate::reviews::answers::GateState;
+use crate::standing::answers::RiskItem;
 use crate::teams::answers::{MergeRules, OwnerItem};
 use crate::texts::InvisibleCharacters;
 
@@ -144,6 +145,8 @@ pub struct DecisionRecord {
     gate: GateState,
     /// The threads that were still open.
     open_threads: Vec<OpenThread>,
+    /// The risks that it accepted, those without a thread too.
+    risks: Vec<RiskItem>,
     /// Who merged.
     by: PersonRef,
     #[serde(with = "time::serde::rfc3339")]
@@ -153,6 +156,7 @@ pub struct DecisionRecord {
 impl From<Decision> for DecisionRecord {
     fn from(decision: Decision) -> Self {
         let (pictures, pictures_hash) = (decision.pictures.clone(), decision.pictures_hash.clone());
+        let accepted_risks = all(decision.accepted_risks.clone());
         let imported = decision.imported.as_ref().map(model::origin::Origin::place);
         let Decision { version, title, summary, proposal, revision, content_hash, authors, votes, gate, risks, outcomes, by, at, .. } =
             decision;
@@ -180,6 +184,7 @@ impl From<Decision> for DecisionRecord {
             votes,
             gate: gate.into(),
             open_threads,
+            risks: accepted_risks,
             by: by.into(),
             at,
         }

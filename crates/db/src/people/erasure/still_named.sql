@@ -46,6 +46,8 @@ with ours as (
     union all
     select design, summary from decisions
     union all
+    select design, reason from retired_risks
+    union all
     select design, regexp_replace(outcome ->> 'words', plain, '', 'gi') from decisions, jsonb_array_elements(outcomes) as outcome, mention
     union all
     select design, concat_ws(E'\t', detail ->> 'reason', detail ->> 'title', detail ->> 'from', detail ->> 'to') from history

@@ -1,9 +1,10 @@
 //! What was said in a decision's threads, as it read at the merge.
 
 use model::decision::{CommentExcerpt, Exchange};
-use model::ids::ThreadId;
+use model::ids::{ProposalId, ThreadId};
+use model::thread::Outcome;
 use sqlx::PgExecutor;
-use time::OffsetDateTime;
+use time::{Date, OffsetDateTime};
 
 use crate::comments::decode_body;
 use crate::decode::person;
@@ -55,7 +56,7 @@ pub async fn list_exchanges(
     Ok(exchanges)
 }
 
-/// Returns "Agreed: …" or "Parked: …" for each thread whose latest outcome at `at` was one of these, without later edits.
+/// Returns "Settled: …", "Risk: …" or "Parked: …" for each thread whose latest outcome at `at` was one of these, without later edits.
 pub async fn list_conclusions(db: impl PgExecutor<'_>, threads: &[ThreadId], at: OffsetDateTime) -> sqlx::Result<Vec<(ThreadId, String)>> {
     let ids: Vec<_> = threads.iter().map(|thread| thread.0).collect();
     let rows = sqlx::query!(
@@ -85,4 +86,37 @@ pub async fn list_conclusions(db: impl PgExecutor<'_>, threads: &[ThreadId], at:
         Ok((ThreadId(row.thread), outcome.map(|outcome| outcome.with_body(&body)).unwrap_or_default()))
     });
     conclusions.collect()
+}
+
+/// A comment that answers, checks or concludes a point.
+pub struct OutcomeRow {
+    pub thread: ThreadId,
+    pub outcome: Outcome,
+    /// Markdown.
+    pub body: String,
+    /// In the team's time zone.
+    pub day: Date,
+}
+
+/// Lists those of a proposal's comments, oldest first.
+pub async fn list_outcomes(db: impl PgExecutor<'_>, proposal: ProposalId) -> sqlx::Result<Vec<OutcomeRow>> {
+    let rows = sqlx::query!(
+        r#"
+        select comments.thread, comments.outcome, comments.body, (comments.created_at at time zone teams.time_zone)::date as "day!"
+        from threads
+        join teams on teams.id = threads.team
+        join comments on comments.thread = threads.id
+        where threads.proposal = $1 and comments.outcome is not null
+        order by comments.created_at, comments.id
+        "#,
+        proposal.0,
+    )
+    .fetch_all(db)
+    .await?;
+    let mut outcomes = Vec::new();
+    for row in rows {
+        let (outcome, body) = decode_body(row.outcome.as_deref(), row.body)?;
+        outcomes.extend(outcome.map(|outcome| OutcomeRow { thread: ThreadId(row.thread), outcome, body, day: row.day }));
+    }
+    Ok(outcomes)
 }

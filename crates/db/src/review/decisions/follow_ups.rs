@@ -87,11 +87,11 @@ pub async fn list_assignable(db: impl PgExecutor<'_>, proposal: ProposalId, limi
     Ok(rows.into_iter().map(|row| Person { id: Some(AccountId(row.id)), name: row.name, via: None }).collect())
 }
 
-/// Lists the accepted text's follow-ups that are open or belong to `version`, earliest date first. Their words can be empty.
+/// Lists the accepted text's follow-ups, earliest date first; with a `version`, only its own and the open ones. Their words can be empty.
 pub async fn list_follow_ups(
     db: impl PgExecutor<'_>,
     design: DesignId,
-    version: i32,
+    version: Option<i32>,
     now: OffsetDateTime,
     limit: i64,
 ) -> sqlx::Result<Vec<FollowUp>> {
@@ -106,7 +106,7 @@ pub async fn list_follow_ups(
         left join members on members.team = threads.team and members.account = threads.assignee
         left join accounts on accounts.id = members.account
         where threads.design = $1 and threads.proposal is null and threads.due is not null
-            and (threads.resolved_at is null or proposals.merged_version = $2)
+            and (threads.resolved_at is null or $2::integer is null or proposals.merged_version = $2)
         order by threads.due, threads.created_at, threads.id
         limit $4
         "#,

@@ -1,4 +1,4 @@
-//! What a design's page needs of its newest decision, without the text.
+//! What a design's page needs of its decisions, without their texts.
 
 use model::account::Person;
 use model::decision::{OpenRisk, Refusal, ThreadOutcome, Vote};
@@ -9,10 +9,12 @@ use time::OffsetDateTime;
 
 use crate::decode::{parse_enum, person};
 
-pub struct NewestDecision {
+pub struct DecisionBrief {
     pub version: i32,
     /// The proposal's number.
     pub proposal: i32,
+    /// The proposal's title.
+    pub title: String,
     /// The summary or, without one, the proposal's rationale.
     pub summary: String,
     pub votes: Vec<Vote>,
@@ -22,37 +24,57 @@ pub struct NewestDecision {
     /// The names in it that must not be shown.
     pub erased_names: Vec<String>,
     pub imported: bool,
+    pub proposer: Person,
+    pub merger: Person,
     pub at: OffsetDateTime,
 }
 
-pub async fn find_newest(db: impl PgExecutor<'_>, design: DesignId) -> sqlx::Result<Option<NewestDecision>> {
-    let row = sqlx::query!(
+/// Lists a design's decisions, oldest first, or only that of one version.
+pub async fn list_briefs(db: impl PgExecutor<'_>, design: DesignId, only: Option<i32>) -> sqlx::Result<Vec<DecisionBrief>> {
+    let rows = sqlx::query!(
         r#"
-        select decisions.version, proposals.number, decisions.merged_at, decisions.erased_names,
+        select decisions.version as "version!", proposals.number as "number!", proposals.title as "title!",
+            decisions.merged_at as "merged_at!", decisions.erased_names as "erased_names!",
             coalesce(decisions.summary, without_authors(decisions.why, decisions.erased_names)) as "summary!",
-            decisions.votes as "votes: Json<Vec<Vote>>", decisions.risks as "risks: Json<Vec<OpenRisk>>",
-            coalesce(decisions.outcomes, '[]') as "outcomes!: Json<Vec<ThreadOutcome>>", decisions.imported is not null as "imported!"
+            decisions.votes as "votes!: Json<Vec<Vote>>", decisions.risks as "risks!: Json<Vec<OpenRisk>>",
+            coalesce(decisions.outcomes, '[]') as "outcomes!: Json<Vec<ThreadOutcome>>", decisions.imported is not null as "imported!",
+            proposers.id as "proposer?", proposers.name as "proposer_name?", mergers.id as "merger?", mergers.name as "merger_name?"
         from decisions
         join proposals on proposals.id = decisions.proposal
-        where decisions.design = $1
-        order by decisions.version desc
-        limit 1
+        left join accounts as proposers on proposers.id = proposals.created_by
+        left join accounts as mergers on mergers.id = decisions.merged_by
+        where decisions.design = $1 and ($2::integer is null or decisions.version = $2)
+        order by decisions.version
         "#,
         design.0,
+        only,
     )
-    .fetch_optional(db)
+    .fetch_all(db)
     .await?;
-    Ok(row.map(|row| NewestDecision {
+    let briefs = rows.into_iter().map(|row| DecisionBrief {
         version: row.version,
         proposal: row.number,
+        title: row.title,
         summary: row.summary,
         votes: row.votes.0,
         open: row.risks.0,
         outcomes: row.outcomes.0,
         erased_names: row.erased_names,
         imported: row.imported,
+        proposer: person(row.proposer, row.proposer_name),
+        merger: person(row.merger, row.merger_name),
         at: row.merged_at,
-    }))
+    });
+    Ok(briefs.collect())
+}
+
+/// Returns the reason that was given for a design's latest change of state.
+pub async fn find_state_reason(db: impl PgExecutor<'_>, design: DesignId) -> sqlx::Result<Option<String>> {
+    let query = sqlx::query_scalar!(
+        "select nullif(detail ->> 'reason', '') from history where design = $1 and verb = 'became' order by at desc, id desc limit 1",
+        design.0,
+    );
+    Ok(query.fetch_optional(db).await?.flatten())
 }
 
 /// Finds the latest rejection or deferral of a design that has no accepted text and no open proposal.

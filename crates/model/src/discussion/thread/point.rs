@@ -17,8 +17,10 @@ pub enum Outcome {
     WontDo,
     /// The person who started it is not satisfied, which reopens it.
     NotYet,
-    /// A meeting agreed on what the authors will do.
+    /// A meeting settled it. Anything that is left to do is the authors'.
     Agreed,
+    /// A meeting accepted it as a risk.
+    Risk,
     /// A meeting gave it to one person, with a date.
     FollowUp,
     /// A meeting left it for later.
@@ -26,20 +28,21 @@ pub enum Outcome {
 }
 
 impl Outcome {
-    const ALL: [Self; 6] = [Self::Done, Self::WontDo, Self::NotYet, Self::Agreed, Self::FollowUp, Self::Parked];
+    const ALL: [Self; 7] = [Self::Done, Self::WontDo, Self::NotYet, Self::Agreed, Self::Risk, Self::FollowUp, Self::Parked];
 
     /// Returns whether it is posted at once in a meeting, and is never a draft.
     pub fn is_from_meeting(self) -> bool {
-        matches!(self, Self::Agreed | Self::FollowUp | Self::Parked)
+        matches!(self, Self::Agreed | Self::Risk | Self::FollowUp | Self::Parked)
     }
 
-    /// Returns the value used in the database.
+    /// Returns the value used in REST.
     pub fn as_str(self) -> &'static str {
         match self {
             Self::Done => "done",
             Self::WontDo => "wont_do",
             Self::NotYet => "not_yet",
             Self::Agreed => "agreed",
+            Self::Risk => "risk",
             Self::FollowUp => "follow_up",
             Self::Parked => "parked",
         }
@@ -51,7 +54,8 @@ impl Outcome {
             Self::Done => "Done",
             Self::WontDo => "Won’t do",
             Self::NotYet => "Not yet",
-            Self::Agreed => "Agreed",
+            Self::Agreed => "Settled",
+            Self::Risk => "Risk",
             Self::FollowUp => "Follow-up",
             Self::Parked => "Parked",
         }
@@ -124,7 +128,8 @@ impl Thread {
             return PointState::Drafted(outcome);
         }
         match &self.resolved {
-            Some(resolved) if checks && resolved.by.id != Some(me) => PointState::ToCheck,
+            // An accepted suggestion is exactly what its starter asked for.
+            Some(resolved) if checks && resolved.by.id != Some(me) && !self.is_accepted_suggestion() => PointState::ToCheck,
             Some(_) => PointState::Settled,
             None if self.draft => PointState::Unsent,
             None if checks && self.answered.is_some() && !self.is_open_suggestion() => PointState::ToCheck,
@@ -149,9 +154,9 @@ impl Thread {
         self.meeting_outcome().is_some_and(|comment| comment.outcome == Some(Outcome::Agreed))
     }
 
-    /// Returns whether a meeting made it a follow-up or parked it, so that the merge is to sort it.
+    /// Returns whether a meeting made it a risk or a follow-up, or parked it, so that the merge is to sort it.
     pub fn is_left_for_decision(&self) -> bool {
-        self.due.is_some() || self.meeting_outcome().is_some_and(|comment| comment.outcome == Some(Outcome::Parked))
+        self.due.is_some() || self.meeting_outcome().is_some_and(|comment| matches!(comment.outcome, Some(Outcome::Risk | Outcome::Parked)))
     }
 
     /// Returns whether "Approve and resolve my points" would resolve it.
@@ -168,6 +173,10 @@ impl Thread {
     /// An open suggestion waits for a decision. A decided one that was reopened is a point like any other.
     pub fn is_open_suggestion(&self) -> bool {
         self.suggestion.as_ref().is_some_and(|suggestion| suggestion.state == SuggestionState::Open)
+    }
+
+    fn is_accepted_suggestion(&self) -> bool {
+        self.suggestion.as_ref().is_some_and(|suggestion| suggestion.state == SuggestionState::Accepted)
     }
 
     fn last_published(&self) -> Option<OffsetDateTime> {

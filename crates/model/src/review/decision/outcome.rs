@@ -9,8 +9,11 @@ use crate::thread::Kind;
 /// The most characters of a decision's summary.
 pub const MAX_SUMMARY: usize = 2000;
 
-/// The most characters of a risk's or a follow-up's words.
+/// The most characters of a risk's or a follow-up's words, and of the reason for retiring a risk.
 pub const MAX_WORDS: usize = 500;
+
+/// The most risks that one merge can add. Nobody would read more at the top of a design.
+pub const MAX_ADDED_RISKS: usize = 50;
 
 /// What becomes of an open point.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -20,12 +23,12 @@ pub enum Fate {
     Risk,
     /// Someone is to deal with it by a date.
     FollowUp,
-    /// Nothing is done about it. The thread is resolved.
+    /// Pages call it Settled. The thread is resolved.
     Dropped,
 }
 
 impl Fate {
-    pub const ALL: [Self; 3] = [Self::Risk, Self::FollowUp, Self::Dropped];
+    pub const ALL: [Self; 3] = [Self::Dropped, Self::Risk, Self::FollowUp];
 
     /// Returns the fate of a point that nobody has sorted.
     pub fn default_for(kind: Kind) -> Self {
@@ -36,6 +39,7 @@ impl Fate {
 /// The fate of one open point, as a merge is given it and as the decision stores it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ThreadOutcome {
+    /// A decision stores a risk that was added at the merge under an id that no thread has.
     pub thread: ThreadId,
     pub fate: Fate,
     /// The risk, or what is to be done. If empty, the thread's first comment stands for it.
@@ -49,16 +53,22 @@ pub struct ThreadOutcome {
     pub due: Option<String>,
 }
 
+impl ThreadOutcome {
+    pub fn risk(thread: ThreadId, words: String) -> Self {
+        Self { thread, fate: Fate::Risk, words, person: None, due: None }
+    }
+}
+
 /// What the person who merges chooses from.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct MergeChoices {
-    /// Oldest first.
+    /// Those of meetings, day by day, and then those of the review. Otherwise oldest first.
     pub points: Vec<OpenPoint>,
     /// Who can take a follow-up, by name.
     pub people: Vec<Person>,
 }
 
-/// A point that is open before the merge.
+/// A point that is open before the merge, or that a meeting concluded or an author declined.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct OpenPoint {
     pub kind: Kind,
@@ -68,4 +78,16 @@ pub struct OpenPoint {
     pub words: String,
     /// What becomes of it unless the person who merges chooses otherwise. Any fate has a person and a date, in case they choose a follow-up.
     pub outcome: ThreadOutcome,
+    /// Whether nobody has said yet what becomes of it, so that the page asks.
+    #[serde(default)]
+    pub needs_choice: bool,
+    /// The day of the meeting that concluded it, as `2027-01-31`.
+    #[serde(default)]
+    pub meeting: Option<String>,
+    /// Whether its latest answer is "Won't do".
+    #[serde(default)]
+    pub wont_do: bool,
+    /// The words of that meeting or that answer.
+    #[serde(default)]
+    pub said: String,
 }

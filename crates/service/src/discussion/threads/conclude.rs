@@ -1,4 +1,4 @@
-//! "Agreed", "Follow-up" and "Park": what a meeting concludes about a point, posted at once as a reply.
+//! "Settled", "Risk" and "Follow-up": what a meeting concludes about a point, posted at once as a reply.
 
 use api::threads::ConcludePoint;
 use async_trait::async_trait;
@@ -54,11 +54,13 @@ impl Handle<ConcludePoint> for Service {
 /// Only a follow-up has them, and it needs both.
 fn person_and_date(outcome: Outcome, to: Option<AccountId>, due: Option<Date>) -> Result<Option<(AccountId, Date)>> {
     match (outcome, to, due) {
-        (Outcome::Agreed | Outcome::Parked, ..) => Ok(None),
+        (Outcome::Agreed | Outcome::Risk | Outcome::Parked, ..) => Ok(None),
         (Outcome::FollowUp, Some(to), Some(due)) => Ok(Some((to, due))),
         (Outcome::FollowUp, None, _) => Err(Error::invalid("to", "Choose who follows this up.")),
         (Outcome::FollowUp, _, None) => Err(Error::invalid("due", "Choose a date for the follow-up.")),
-        (Outcome::Done | Outcome::WontDo | Outcome::NotYet, ..) => Err(Error::invalid("outcome", "Choose agreed, follow_up or parked.")),
+        (Outcome::Done | Outcome::WontDo | Outcome::NotYet, ..) => {
+            Err(Error::invalid("outcome", "Choose agreed, risk, follow_up or parked."))
+        }
     }
 }
 

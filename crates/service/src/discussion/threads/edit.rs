@@ -29,7 +29,7 @@ impl Handle<EditComment> for Service {
             let body = self.prepare_answer(grant.team, outcome, &body).await?;
             let mut change = self.change_team(grant, TeamLock::Shared).await?;
             // A draft that was published just now is a comment by now.
-            if db::drafts::update_body(&mut change.tx, draft, caller.account, stored_body(outcome, &body)).await? {
+            if db::drafts::update_body(&mut change.tx, draft, caller.account, &stored_body(outcome, &body)).await? {
                 return change.commit().await;
             }
         }
@@ -41,7 +41,7 @@ impl Handle<EditComment> for Service {
             return Err(Error::forbidden("A token cannot edit a comment that was written in a browser. Reply instead."));
         }
         let body = self.prepare_answer(grant.team, outcome, &body).await?;
-        let body = stored_body(outcome, &body);
+        let body = &*stored_body(outcome, &body);
         let (mut change, context, _) = self.change_thread(grant, thread).await?;
         if db::comment_versions::count(&mut *change.tx, comment).await? >= MAX_VERSIONS {
             return Err(Error::conflict("too-many-edits", "This comment has reached the limit of 100 edits. Reply instead."));

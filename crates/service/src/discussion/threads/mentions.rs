@@ -19,10 +19,14 @@ impl Service {
         markdown_fields::required("body", &render::link_mentions(body, &mentionables)).map(str::to_owned)
     }
 
-    /// The same for a comment that may have an outcome. Only "Won't do" and "Follow-up" need words.
+    /// The same for a comment that may have an outcome. Only "Won't do", "Risk" and "Follow-up" need words.
     pub(super) async fn prepare_answer(&self, team: TeamId, outcome: Option<Outcome>, body: &str) -> Result<String> {
+        if outcome == Some(Outcome::Risk) {
+            crate::input::text_fields::limited("body", body, model::decision::MAX_SUMMARY)?;
+        }
         match outcome.filter(|_| body.trim().is_empty()) {
             Some(Outcome::WontDo) => Err(Error::invalid("body", "Say why you won’t do it.")),
+            Some(Outcome::Risk) => Err(Error::invalid("body", "Say what the risk is.")),
             Some(Outcome::FollowUp) => Err(Error::invalid("body", "Say what is to be done.")),
             Some(Outcome::Done | Outcome::NotYet | Outcome::Agreed | Outcome::Parked) => Ok(String::new()),
             None => self.prepare_comment(team, body).await,

@@ -64,6 +64,7 @@ impl Service {
         for version in 1..=row.version {
             let mut decision = db::decisions::find(&self.db, design, version).await?.ok_or_else(|| Error::not_found("version"))?;
             self.anonymise_deleted(&mut decision).await?;
+            let risks = self.list_risks(design, Some(version)).await?;
             let text = export::decision(&Record {
                 number: row.number,
                 version,
@@ -72,6 +73,7 @@ impl Service {
                 summary: decision.summary.as_deref().unwrap_or(&decision.why),
                 authors: &decision.authors,
                 votes: &decision.votes,
+                risks: &risks,
                 open: &decision.risks,
                 by: &decision.by,
                 at: decision.at,

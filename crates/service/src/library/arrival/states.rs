@@ -5,6 +5,7 @@ use db::checkpoints::{Checkpoint, CheckpointReason};
 use db::decisions::{NewDecision, NewVersion};
 use db::log::DocumentState;
 use db::revisions::NewRevision;
+use model::decision::ThreadOutcome;
 use model::design::DesignState;
 use model::ids::DesignId;
 use model::proposal::ClosedAs;
@@ -23,7 +24,7 @@ pub fn has_accepted_text(state: ImportState) -> bool {
 
 pub async fn enter(change: &mut Change, arrival: &Arrival, state: ImportState, successor: Option<DesignId>) -> Result<()> {
     if has_accepted_text(state) {
-        accept(change, arrival, "").await?;
+        accept(change, arrival, "", &[]).await?;
     } else {
         propose(change, arrival).await?;
     }
@@ -56,7 +57,7 @@ async fn propose(change: &mut Change, Arrival { design, proposal, file, pictures
 }
 
 /// Stores what a merge would, but a decision without votes or a gate.
-pub async fn accept(change: &mut Change, arrival: &Arrival, summary: &str) -> Result<()> {
+pub async fn accept(change: &mut Change, arrival: &Arrival, summary: &str, outcomes: &[ThreadOutcome]) -> Result<()> {
     let Arrival { design, proposal, title, file, state, sections, origin, authors, at, .. } = arrival;
     let (design, proposal, at, by, text) = (*design, *proposal, *at, change.by.account, &*file.text);
     let (content_hash, pictures_hash) = (&content_hash(title, text), pictures::hash(&arrival.pictures));
@@ -99,7 +100,7 @@ pub async fn accept(change: &mut Change, arrival: &Arrival, summary: &str) -> Re
         practices: &[],
         risks: &[],
         summary,
-        outcomes: &[],
+        outcomes,
         imported: Some(origin),
         by,
         at,

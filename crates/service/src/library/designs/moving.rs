@@ -5,11 +5,13 @@ use async_trait::async_trait;
 use bus::Hint;
 use db::locks::TeamLock;
 use model::account::Caller;
+use model::decision::{MAX_SUMMARY, MAX_WORDS, Risk, Standing, ThreadOutcome};
 use model::design::DesignState;
-use model::ids::{DesignId, ProposalId, TeamId};
+use model::ids::{DesignId, ProposalId, TeamId, ThreadId};
 use model::lifecycle::ForeignDesign;
 use model::origin::Origin;
 use model::role::Permission;
+use model::sentence::{say_date, truncate_quote};
 use model::source::{FileFormat, ImportedFile};
 use platform::clock::fresh_id;
 
@@ -39,6 +41,7 @@ impl Handle<MoveDesign> for Service {
         let from = ForeignDesign { team: self.slug_of(here.team).await?, number };
         let to = self.slug_of(there.team).await?;
         let arrival = self.prepare_move((here, there), (design, version), &from).await?;
+        let standing = self.load_standing(here, design).await?;
 
         let (mut change, current) = self.change_design(here, design).await?;
         if require_settled(&mut change, design).await? != version {
@@ -46,7 +49,8 @@ impl Handle<MoveDesign> for Service {
         }
         // Taking a number updates the team's row.
         let mut change = change.confirm(there, TeamLock::Members).await?;
-        let moved = ForeignDesign { team: to, number: insert_copy(&mut change, &arrival, (here.team, design), current.state).await? };
+        let number = insert_copy(&mut change, &arrival, (here.team, design), current.state, &standing).await?;
+        let moved = ForeignDesign { team: to, number };
         db::designs::update_moved(&mut change.tx, design, arrival.design).await?;
         db::designs::update_archived(&mut change.tx, design, true, change.at).await?;
         change.record(arrival.design, &Event::MovedHere { from: from.to_string() });
@@ -111,7 +115,7 @@ async fn require_settled(change: &mut Change, design: DesignId) -> Result<i32> {
     if !db::proposals::list_open(&mut *change.tx, design).await?.is_empty() {
         return Err(Error::conflict("open-proposals", "Open proposals cannot move with a design. Merge or close them first."));
     }
-    let follow_ups = db::decisions::list_follow_ups(&mut *change.tx, design, version, change.at, MAX_OPEN_THREADS).await?;
+    let follow_ups = db::decisions::list_follow_ups(&mut *change.tx, design, Some(version), change.at, MAX_OPEN_THREADS).await?;
     if follow_ups.iter().any(|follow_up| !follow_up.done) {
         return Err(Error::conflict(
             "open-follow-ups",
@@ -122,7 +126,13 @@ async fn require_settled(change: &mut Change, design: DesignId) -> Result<i32> {
 }
 
 /// Creates the new design in the change's team, and returns its number.
-async fn insert_copy(change: &mut Change, arrival: &Arrival, (old_team, old): (TeamId, DesignId), state: DesignState) -> Result<i32> {
+async fn insert_copy(
+    change: &mut Change,
+    arrival: &Arrival,
+    (old_team, old): (TeamId, DesignId),
+    state: DesignState,
+    standing: &Standing,
+) -> Result<i32> {
     let (Arrival { design, proposal, title, at, .. }, team, by) = (arrival, change.by.team, change.by.account);
     let row = db::designs::find(&mut *change.tx, old).await?.ok_or_else(|| Error::not_found("design"))?;
     let (number, kind) = (db::designs::next_number(&mut change.tx, team).await?, db::designs::find_kind(&mut *change.tx, old).await?);
@@ -142,10 +152,23 @@ async fn insert_copy(change: &mut Change, arrival: &Arrival, (old_team, old): (T
     }
     let first = db::proposals::NewProposal { id: *proposal, design: *design, number: 1, title, why: "", base: 0, by, at: *at };
     db::proposals::insert(&mut change.tx, first).await?;
-    let summary = db::decisions::find_newest(&mut *change.tx, old).await?.map(|decision| decision.summary).unwrap_or_default();
-    states::accept(change, arrival, &model::sentence::truncate_quote(&summary, model::decision::MAX_SUMMARY - 1)).await?;
+    let carry = |risk: &Risk| ThreadOutcome::risk(ThreadId(fresh_id()), truncate_quote(&risk.words, MAX_WORDS));
+    let risks: Vec<ThreadOutcome> = standing.risks.iter().filter(|risk| risk.retired.is_none()).map(carry).collect();
+    states::accept(change, arrival, &summarise(standing), &risks).await?;
     if state != DesignState::Accepted {
         db::designs::update_state(&mut change.tx, *design, state, None, *at).await?;
     }
     Ok(number)
+}
+
+/// Returns the first decision and then the amendments, because the new design has only one decision.
+fn summarise(Standing { first, amendments, .. }: &Standing) -> String {
+    let amended = amendments
+        .iter()
+        .rev()
+        .map(|one| format!("Amended on {}: {}", say_date(one.at.date()), if one.summary.is_empty() { &one.title } else { &one.summary }));
+    let parts: Vec<String> = first.iter().map(|first| first.summary.clone()).chain(amended).collect();
+    let whole = parts.join("\n").trim().to_owned();
+    // The ellipsis counts too.
+    if whole.chars().count() > MAX_SUMMARY { truncate_quote(&whole, MAX_SUMMARY - 1) } else { whole }
 }

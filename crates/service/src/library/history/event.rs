@@ -4,7 +4,7 @@ use db::context::ProposalContext;
 use db::history::NewHistoryRow;
 use model::design::DesignState;
 use model::gate::RequirementName;
-use model::ids::{AccountId, DesignId, ProposalId, TeamId};
+use model::ids::{AccountId, DesignId, ProposalId, RiskId, TeamId};
 use model::invisible::spell_out;
 use model::policy::Policy;
 use model::practice::DesignKind;
@@ -65,6 +65,12 @@ pub(crate) enum Event {
     Merged {
         revision: i32,
         version: i32,
+    },
+    /// `version` is the one whose merge accepted it.
+    RiskRetired {
+        risk: RiskId,
+        version: i32,
+        reason: String,
     },
     /// Quorum applied a newly accepted version to an open proposal.
     Arrived {
@@ -194,6 +200,7 @@ impl Event {
             Self::Reopened => format!("reopened {it}"),
             Self::Merged { revision, version: 1 } => format!("merged revision {revision}{of}"),
             Self::Merged { revision, version } => format!("merged revision {revision}{of} as amendment v{version}"),
+            Self::RiskRetired { reason, .. } => format!("retired a risk: {reason}"),
             Self::Arrived { version } => format!("brought amendment v{version} into {it}"),
             Self::ConflictResolved { version, resolution } => {
                 format!("resolved a conflict{of} with amendment v{version} by {}", describe_resolution(resolution))
@@ -238,12 +245,13 @@ impl Event {
         }
     }
 
-    /// Whether it changes what a merge needs or who can read, and so also goes into the audit log.
+    /// Whether it changes what a merge needs, what holds or who can read, and so also goes into the audit log.
     pub fn is_audited(&self) -> bool {
         matches!(
             self,
             Self::Overrode { .. }
                 | Self::OverrideRemoved { .. }
+                | Self::RiskRetired { .. }
                 | Self::AuthorsNamed { .. }
                 | Self::PolicySet { .. }
                 | Self::OwnerChanged { .. }

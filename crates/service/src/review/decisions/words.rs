@@ -33,8 +33,8 @@ impl FirstWords {
         Ok(Self { exchanges, conclusions, edits: db::suggestions::list_edits(tx, threads).await? })
     }
 
-    /// Returns what the thread suggests, or else the beginning of its first comment, and then what a meeting concluded.
-    pub(crate) fn of(&self, thread: ThreadId) -> String {
+    /// Returns what the thread suggests, or else the beginning of its first comment.
+    pub(crate) fn beginning(&self, thread: ThreadId) -> String {
         let edit = self.edits.iter().find(|(of, _)| *of == thread);
         let text = match edit.map(|(_, edit)| (edit.passage.quote.as_str(), edit.replacement.as_str())) {
             Some((old, "")) => format!("Suggested removing “{old}”"),
@@ -45,7 +45,12 @@ impl FirstWords {
                 exchange.map(|exchange| render::strip_markup(&exchange.first.body)).unwrap_or_default()
             }
         };
-        let words = truncate_quote(&text, MAX_CHARS);
+        truncate_quote(&text, MAX_CHARS)
+    }
+
+    /// Returns the thread's beginning, and then what a meeting concluded.
+    pub(crate) fn of(&self, thread: ThreadId) -> String {
+        let words = self.beginning(thread);
         match self.conclusions.iter().find(|(of, _)| *of == thread) {
             Some((_, conclusion)) => format!("{words} · {}", truncate_quote(&render::strip_markup(conclusion), MAX_CHARS)),
             None => words,

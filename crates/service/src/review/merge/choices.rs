@@ -1,4 +1,4 @@
-//! The open points that the person who merges has to sort.
+//! The points that the person who merges has to sort.
 
 use api::proposals::GetMergeChoices;
 use async_trait::async_trait;
@@ -7,8 +7,10 @@ use model::account::Caller;
 use model::decision::{Fate, MergeChoices, OpenPoint, ThreadOutcome};
 use model::ids::ThreadId;
 use model::role::Permission;
-use time::Duration;
+use model::thread::{Kind, Outcome};
+use time::{Date, Duration};
 
+use super::conclusions::{Conclusions, plain_words};
 use crate::discussion::threads::MAX_OPEN_THREADS;
 use crate::review::decisions::words::FirstWords;
 use crate::{Handle, Result, Service};
@@ -24,22 +26,50 @@ impl Handle<GetMergeChoices> for Service {
     async fn handle(&self, caller: &Caller, GetMergeChoices { proposal }: GetMergeChoices) -> Result<MergeChoices> {
         let grant = self.authorize_proposal(caller, proposal, Permission::Write).await?;
         let rows = db::threads::list_by_proposal(&self.db, proposal, MAX_OPEN_THREADS).await?;
-        let is_open_point = |row: &ThreadRow| row.resolved.is_none() && row.proposal.is_some() && row.kind.is_point();
-        let open: Vec<ThreadRow> = rows.into_iter().rev().filter(is_open_point).collect();
-        let threads: Vec<ThreadId> = open.iter().map(|row| row.id).collect();
+        let conclusions = Conclusions::load(&self.db, proposal).await?;
+        let mut rows: Vec<ThreadRow> = rows.into_iter().filter(|row| conclusions.is_sorted(row)).collect();
+        rows.sort_by_key(|row| (conclusions.meeting(row.id).map_or(Date::MAX, |meeting| meeting.day), row.created, row.id));
+        let threads: Vec<ThreadId> = rows.iter().map(|row| row.id).collect();
         let words = FirstWords::load(&self.db, &threads, self.clock.now()).await?;
         let agreed = db::decisions::list_agreed_follow_ups(&self.db, proposal).await?;
         let people = db::decisions::list_assignable(&self.db, proposal, MAX_PEOPLE).await?;
         let due = db::review_requests::find_today(&self.db, grant.team, self.clock.now()).await? + FOLLOW_UP_TIME;
         let point = |row: ThreadRow| {
-            let mut outcome = agreed_or(Fate::default_for(row.kind), row.id, &agreed);
-            let assignee = row.assignee.filter(|assignee| people.contains(assignee)).and_then(|assignee| assignee.id);
-            outcome.person.get_or_insert(assignee.unwrap_or(caller.account));
-            outcome.due.get_or_insert_with(|| due.to_string());
-            OpenPoint { outcome, words: words.of(row.id), kind: row.kind, by: row.by }
+            let assignee = row.assignee.as_ref().filter(|assignee| people.contains(assignee)).and_then(|assignee| assignee.id);
+            let mut point = offer(row, &conclusions, &agreed, &words);
+            point.outcome.person.get_or_insert(assignee.unwrap_or(caller.account));
+            point.outcome.due.get_or_insert_with(|| due.to_string());
+            point
         };
-        let points = open.into_iter().map(point).collect();
+        let points = rows.into_iter().map(point).collect();
         Ok(MergeChoices { points, people })
+    }
+}
+
+fn offer(row: ThreadRow, conclusions: &Conclusions, agreed: &[ThreadOutcome], words: &FirstWords) -> OpenPoint {
+    let (meeting, wont_do) = (conclusions.meeting(row.id), conclusions.wont_do(row.id));
+    let mut outcome = agreed_or(Fate::default_for(row.kind), row.id, agreed);
+    let chosen = match meeting.map(|meeting| meeting.outcome) {
+        Some(Outcome::Risk) => Some(Fate::Risk),
+        Some(Outcome::Agreed) => Some(Fate::Dropped),
+        _ if outcome.fate == Fate::FollowUp => Some(Fate::FollowUp),
+        // Its person has left, so it needs another.
+        Some(Outcome::FollowUp) if row.resolved.is_none() => None,
+        _ => (row.resolved.is_some() || row.kind == Kind::Nit).then_some(Fate::Dropped),
+    };
+    outcome.fate = chosen.unwrap_or(outcome.fate);
+    if let Some(meeting) = meeting.filter(|_| outcome.fate != Fate::FollowUp) {
+        outcome.words = plain_words(meeting);
+    }
+    OpenPoint {
+        outcome,
+        needs_choice: chosen.is_none(),
+        meeting: meeting.map(|meeting| meeting.day.to_string()),
+        wont_do: wont_do.is_some(),
+        said: meeting.or(wont_do).map(plain_words).unwrap_or_default(),
+        words: words.beginning(row.id),
+        kind: row.kind,
+        by: row.by,
     }
 }
 

@@ -5,17 +5,57 @@ use db::context::ProposalContext;
 use db::decisions::NewFollowUp;
 use db::inbox::Notification;
 use db::threads::ThreadRow;
-use model::decision::{Fate, MAX_WORDS, ThreadOutcome};
-use model::ids::{AccountId, ThreadId};
+use model::decision::{Fate, MAX_ADDED_RISKS, MAX_WORDS, ThreadOutcome};
+use model::ids::{AccountId, ProposalId, ThreadId};
 use model::inbox::{InboxDetail, InboxReason};
+use model::thread::Kind;
+use platform::clock::fresh_id;
 use time::Date;
 
 use super::choices::agreed_or;
+use super::conclusions::Conclusions;
 use crate::change::Change;
+use crate::discussion::threads::MAX_OPEN_THREADS;
 use crate::discussion::threads::resolve::reject_open_suggestion;
 use crate::input::text_fields;
 use crate::review::decisions::words::FirstWords;
 use crate::{Error, Result};
+
+/// Returns the risks that no thread raised, as the decision stores them.
+pub(super) fn added_risks(risks: &[String]) -> Result<Vec<ThreadOutcome>> {
+    if risks.len() > MAX_ADDED_RISKS {
+        return Err(Error::invalid("risks", format!("Add at most {MAX_ADDED_RISKS} risks.")));
+    }
+    let added = |words: &String| match text_fields::limited("risks", words, MAX_WORDS)? {
+        "" => Err(Error::invalid("risks", "Say what each risk is.")),
+        words => Ok(ThreadOutcome::risk(ThreadId(fresh_id()), words.to_owned())),
+    };
+    risks.iter().map(added).collect()
+}
+
+/// Reopens the resolved points that become risks or follow-ups, so that they move to the accepted text like the others.
+pub(super) async fn reopen_unsettled(
+    change: &mut Change,
+    proposal: ProposalId,
+    conclusions: &Conclusions,
+    given: &[ThreadOutcome],
+) -> Result<()> {
+    let rows = db::threads::list_by_proposal(&mut *change.tx, proposal, MAX_OPEN_THREADS).await?;
+    let is_unsettled = |thread: ThreadId| {
+        let outcome = given.iter().find(|outcome| outcome.thread == thread);
+        outcome.map_or_else(|| conclusions.risk(thread).is_some(), |outcome| outcome.fate != Fate::Dropped)
+    };
+    for row in &rows {
+        if row.resolved.is_some() && conclusions.is_sorted(row) && is_unsettled(row.id) {
+            db::threads::reopen(&mut change.tx, row.id).await?;
+            // It did not block the merge, and the record must not say so.
+            if row.kind == Kind::Blocking {
+                db::threads::update_kind(&mut change.tx, row.id, Kind::Question).await?;
+            }
+        }
+    }
+    Ok(())
+}
 
 /// Returns an outcome for each open point, oldest first. One that is given for any other thread is ignored, because someone may have
 /// resolved that a moment ago.
@@ -23,7 +63,7 @@ pub(super) async fn decide(
     change: &mut Change,
     context: &ProposalContext,
     open: &[ThreadRow],
-    agreed: &[ThreadOutcome],
+    (conclusions, agreed): (&Conclusions, &[ThreadOutcome]),
     given: &[ThreadOutcome],
 ) -> Result<Vec<ThreadOutcome>> {
     let mut outcomes = Vec::new();
@@ -32,7 +72,7 @@ pub(super) async fn decide(
         let default = agreed_or(Fate::Risk, point.id, agreed);
         outcomes.push(match given.iter().find(|outcome| outcome.thread == point.id) {
             Some(outcome) => validate(change, context, outcome, &default).await?,
-            None => default,
+            None => conclusions.risk(point.id).unwrap_or(default),
         });
     }
     Ok(outcomes)

@@ -20,7 +20,7 @@ impl Handle<MergeRevisionOnly> for Service {
     async fn handle(
         &self,
         caller: &Caller,
-        MergeRevisionOnly { proposal, revision, summary, outcomes }: MergeRevisionOnly,
+        MergeRevisionOnly { proposal, revision, summary, outcomes, risks }: MergeRevisionOnly,
     ) -> Result<MergeResult> {
         let grant = self.authorize_proposal(caller, proposal, Permission::Write).await?;
         let gate = Gate::evaluate(&GateFacts { text_as_revised: true, ..self.current_gate_input(proposal).await?.facts });
@@ -30,7 +30,7 @@ impl Handle<MergeRevisionOnly> for Service {
         let later_pictures = self.load_shown_side(proposal, ComparisonSide::Live).await?.pictures;
         let later = self.restore_side(caller, proposal, ComparisonSide::Revision(revision)).await?;
         let pictures = pictures::changed(&self.load_side(proposal, ComparisonSide::Revision(revision)).await?.pictures, &later_pictures);
-        let merged = self.handle(caller, MergeProposal { proposal, revision, summary, outcomes }).await;
+        let merged = self.handle(caller, MergeProposal { proposal, revision, summary, outcomes, risks }).await;
         if later.is_none() && pictures.is_empty() {
             return merged;
         }

@@ -35,7 +35,7 @@ async fn rename(world: &World, title: &str) {
 async fn merge(world: &World, proposal: ProposalId) {
     let revision = world.send(proposal).await.unwrap();
     world.review(&world.bo, proposal, revision, Verdict::Approve).await.unwrap();
-    world.service.call(&world.ada, MergeProposal { proposal, revision, summary: String::new(), outcomes: Vec::new() }).await.unwrap();
+    world.service.call(&world.ada, MergeProposal::new(proposal, revision)).await.unwrap();
 }
 
 async fn count_records(db: &PgPool) -> i64 {
@@ -79,7 +79,7 @@ async fn the_title_follows_without_a_page_and_before_a_revision_freezes_it(db: P
     world.send(proposal).await.unwrap();
     world.review(&world.bo, proposal, 1, Verdict::Approve).await.unwrap();
     assert_eq!(type_heading(&world, proposal, "# Not reviewed").await, "Not reviewed");
-    let only = MergeRevisionOnly { proposal, revision: 1, summary: String::new(), outcomes: Vec::new() };
+    let only = MergeRevisionOnly::new(proposal, 1);
     assert_eq!(world.service.call(&world.ada, only).await.unwrap().rest, Some(2));
     assert_eq!(title(&world).await, "Accounts");
 }

@@ -107,6 +107,11 @@ impl Scene {
         self.world.service.call(&self.world.ada, MergeProposal::new(self.proposal, 1)).await.unwrap();
     }
 
+    pub async fn merged_with_risk(&self) {
+        self.world.start_thread(&self.world.bo, self.proposal, "twice", Nit).await;
+        self.merged().await;
+    }
+
     pub async fn closed(&self) {
         self.world.service.call(&self.world.ada, CloseProposal::new(self.proposal, "Overtaken.")).await.unwrap();
     }

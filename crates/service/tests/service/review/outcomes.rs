@@ -39,7 +39,7 @@ fn follow_up(thread: ThreadId, who: &Caller, due: &str) -> ThreadOutcome {
 }
 
 fn merge(proposal: ProposalId, outcomes: Vec<ThreadOutcome>) -> MergeProposal {
-    MergeProposal { proposal, revision: 1, summary: SUMMARY.into(), outcomes }
+    MergeProposal { summary: SUMMARY.into(), outcomes, ..MergeProposal::new(proposal, 1) }
 }
 
 async fn open_notifications(world: &World, who: &Caller) -> Vec<String> {

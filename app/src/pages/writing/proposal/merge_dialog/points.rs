@@ -1,149 +1,94 @@
-//! The open points of a merge, each to be sorted as a risk, a follow-up or dropped.
+//! The points of a merge, each to be settled or made a risk or a follow-up, and the risks that are added to them.
 
 use leptos::prelude::*;
-use model::account::Person;
-use model::decision::{Fate, MAX_WORDS, MergeChoices, OpenPoint, ThreadOutcome};
-use model::ids::AccountId;
+use model::decision::{Fate, MAX_ADDED_RISKS, MAX_WORDS, OpenPoint};
+use model::sentence::say_stored_date;
 
-use crate::components::{Avatar, KindTag};
+use super::point_row::{HAS_WORDS, point_row};
+use super::sorting::Sorting;
+use crate::components::{Icon, focus_first, reveal_first};
 
-/// The outcomes that the person has changed.
-#[derive(Clone, Copy)]
-pub(super) struct Sorting(StoredValue<Vec<ThreadOutcome>>);
-
-impl Sorting {
-    pub(super) fn new() -> Self {
-        Self(StoredValue::new(Vec::new()))
-    }
-
-    /// Returns the changed outcomes, and the offered ones of the other points.
-    pub(super) fn outcomes(self, offered: Option<MergeChoices>) -> Vec<ThreadOutcome> {
-        offered.into_iter().flat_map(|choices| choices.points).map(|point| self.chosen_or(point.outcome)).collect()
-    }
-
-    fn chosen_or(self, offered: ThreadOutcome) -> ThreadOutcome {
-        self.0.with_value(|all| all.iter().find(|one| one.thread == offered.thread).cloned()).unwrap_or(offered)
-    }
-}
-
-/// One point's outcome.
-#[derive(Clone, Copy)]
-struct Choice {
-    outcome: RwSignal<ThreadOutcome>,
-    sorting: Sorting,
-}
-
-impl Choice {
-    /// Starts with what was chosen earlier, because a thread can be resolved and reopened while the dialog is open.
-    fn new(default: ThreadOutcome, sorting: Sorting) -> Self {
-        Self { outcome: RwSignal::new(sorting.chosen_or(default)), sorting }
-    }
-
-    fn change(self, edit: impl FnOnce(&mut ThreadOutcome)) {
-        self.outcome.update(edit);
-        let changed = self.outcome.get_untracked();
-        self.sorting.0.update_value(|all| {
-            all.retain(|one| one.thread != changed.thread);
-            all.push(changed);
-        });
-    }
-}
+const ADD_BUTTON: &str = ".merge-more > button";
 
 #[component]
-pub(super) fn OpenPoints(choices: Memo<Option<MergeChoices>>, sorting: Sorting) -> impl IntoView {
-    let points = Memo::new(move |_| choices.with(|choices| choices.as_ref().map(|all| all.points.clone()).unwrap_or_default()));
-    let people = Memo::new(move |_| choices.with(|choices| choices.as_ref().map(|all| all.people.clone()).unwrap_or_default()));
-    let heading = move || match points.with(Vec::len) {
-        1 => "1 point is still open".to_owned(),
-        count => format!("{count} points are still open"),
+pub(super) fn MergePoints(sorting: Sorting) -> impl IntoView {
+    // The day of each meeting, and `None` for the review.
+    let groups = move || {
+        let mut groups: Vec<Option<String>> = sorting.points().into_iter().map(|point| point.meeting).collect();
+        groups.dedup();
+        groups
     };
+    let keys = StoredValue::new(0_usize);
+    let added = Memo::new(move |_| sorting.added.with(|all| all.iter().map(|(key, _)| *key).collect::<Vec<usize>>()));
+    let add = move |_| {
+        keys.update_value(|key| *key += 1);
+        sorting.added.update(|all| all.push((keys.get_value(), String::new())));
+        reveal_first(".merge-added > :last-child input".into());
+    };
+    let settle = move |_| {
+        for point in untrack(|| sorting.rest()) {
+            sorting.change(&point, |outcome| outcome.fate = Fate::Dropped);
+        }
+        focus_first(ADD_BUTTON);
+    };
+    let (is_full, is_sorted) = (move || added.with(Vec::len) >= MAX_ADDED_RISKS, move || sorting.rest().is_empty());
     view! {
-        <Show when=move || !points.with(Vec::is_empty)>
-            <section class="merge-points" aria-label="Open points">
-                <h3>{heading}</h3>
-                <ul class="plain">
-                    <For
-                        each=move || points.get()
-                        key=|point| (point.outcome.thread, point.kind, point.outcome.due.clone(), point.outcome.person)
-                        children=move |point| point_row(point, people, sorting)
-                    />
-                </ul>
-            </section>
-        </Show>
+        <section class="merge-points" aria-label="Points and risks">
+            <For each=groups key=Clone::clone children=move |meeting| group(meeting, sorting)/>
+            <ul class="plain merge-added" aria-label="Added risks" hidden=move || added.with(Vec::is_empty)>
+                <For each=move || added.get() key=|key| *key children=move |key| added_row(key, sorting)/>
+            </ul>
+            <div class="merge-more">
+                <button type="button" class="button quiet compact" disabled=is_full on:click=add><Icon name="plus"/>"Add a risk"</button>
+                <button type="button" class="button compact" hidden=is_sorted on:click=settle>"Settle the rest"</button>
+            </div>
+        </section>
     }
     .into_any()
 }
 
-fn point_row(OpenPoint { kind, by, words, outcome }: OpenPoint, people: Memo<Vec<Person>>, sorting: Sorting) -> AnyView {
-    let choice = Choice::new(outcome, sorting);
-    let fate = Memo::new(move |_| choice.outcome.with(|outcome| outcome.fate));
-    let segment = move |own: Fate| {
-        let label = match own {
-            Fate::Risk => "Risk",
-            Fate::FollowUp => "Follow-up",
-            Fate::Dropped => "Drop",
-        };
-        let choose = move |_| choice.change(|outcome| outcome.fate = own);
-        view! { <button type="button" aria-pressed=move || (fate.get() == own).to_string() on:click=choose>{label}</button> }
+fn group(meeting: Option<String>, sorting: Sorting) -> AnyView {
+    let title = meeting.as_deref().map_or_else(|| "From the review".into(), |day| format!("From the meeting on {}", say_stored_date(day)));
+    let points = move || sorting.points().into_iter().filter(|point| point.meeting == meeting).collect::<Vec<_>>();
+    // A row is drawn anew when what it offers changes.
+    let key = |OpenPoint { kind, words, outcome, wont_do, said, .. }: &OpenPoint| {
+        (outcome.thread, *kind, *wont_do, outcome.person, outcome.due.clone(), format!("{words}{said}"))
     };
-    let (starter, group) = (format!("{}: ", by.name), format!("What becomes of “{words}”"));
+    let label = title.clone();
+    view! {
+        <h3>{title}</h3>
+        <ul class="plain" aria-label=label><For each=points key=key children=move |point| point_row(point, sorting)/></ul>
+    }
+    .into_any()
+}
+
+fn added_row(key: usize, sorting: Sorting) -> AnyView {
+    let write = move |event| {
+        let words = event_target_value(&event);
+        sorting.added.update(|all| {
+            if let Some(risk) = all.iter_mut().find(|risk| risk.0 == key) {
+                risk.1 = words;
+            }
+        });
+    };
+    let remove = move |_| {
+        sorting.added.update(|all| all.retain(|risk| risk.0 != key));
+        focus_first(ADD_BUTTON);
+    };
     view! {
         <li>
-            <Avatar person=by size="small"/>
-            <p><span class="aside">{starter}</span>{words} " " <KindTag kind/></p>
-            <div class="segments small" role="group" aria-label=group>{Fate::ALL.into_iter().map(segment).collect_view()}</div>
-            {move || match fate.get() {
-                Fate::Risk => Some(view! { <div class="merge-fields">{words_field(choice, "The risk, in your words")}</div> }.into_any()),
-                Fate::FollowUp => Some(follow_up_fields(choice, people)),
-                Fate::Dropped => None,
-            }}
-        </li>
-    }
-    .into_any()
-}
-
-fn words_field(choice: Choice, label: &'static str) -> AnyView {
-    view! {
-        <label class="field">
-            <span class="muted small">{format!("{label} (optional)")}</span>
+            <span class="decision-mark risk"><Icon name="triangle-alert"/></span>
             <input
                 class="input"
+                aria-label="Another risk"
+                placeholder="What could go wrong?"
+                required=true
+                pattern=HAS_WORDS
                 maxlength=MAX_WORDS.to_string()
-                value=choice.outcome.with_untracked(|outcome| outcome.words.clone())
-                on:input=move |event| choice.change(|outcome| outcome.words = event_target_value(&event))
+                on:input=write
             />
-        </label>
-    }
-    .into_any()
-}
-
-fn follow_up_fields(choice: Choice, people: Memo<Vec<Person>>) -> AnyView {
-    let option = move |Person { id, name, .. }: Person| {
-        let selected = choice.outcome.with_untracked(|outcome| outcome.person == id);
-        view! { <option value=id.map(|id| id.to_string()) selected=selected>{name}</option> }
-    };
-    let choose = move |event| choice.change(|outcome| outcome.person = event_target_value(&event).parse::<AccountId>().ok());
-    view! {
-        <div class="merge-fields">
-            {words_field(choice, "What is to be done")}
-            <label class="field">
-                <span class="muted small">"Who"</span>
-                <select class="input" required=true on:change=choose>
-                    <option value="">"Choose…"</option>
-                    {move || people.get().into_iter().map(option).collect_view()}
-                </select>
-            </label>
-            <label class="field">
-                <span class="muted small">"By when"</span>
-                <input
-                    class="input"
-                    type="date"
-                    required=true
-                    value=choice.outcome.with_untracked(|outcome| outcome.due.clone())
-                    on:input=move |event| choice.change(|outcome| outcome.due = Some(event_target_value(&event)))
-                />
-            </label>
-        </div>
+            <button type="button" class="button quiet square" aria-label="Remove this risk" on:click=remove><Icon name="x"/></button>
+        </li>
     }
     .into_any()
 }

@@ -26,6 +26,11 @@ fn stored_rows_keep_their_format_and_have_a_sentence() {
         ("closed", json!({ "reason": "Too costly.", "closed_as": "rejected" }), "rejected “Faster”: Too costly."),
         ("reopened", json!({}), "reopened “Faster”"),
         ("merged", json!({ "revision": 2, "version": 1 }), "merged revision 2 of “Faster”"),
+        (
+            "risk_retired",
+            json!({ "risk": "00000000-0000-0000-0000-000000000001", "version": 1, "reason": "Old apps are gone." }),
+            "retired a risk: Old apps are gone.",
+        ),
         ("arrived", json!({ "version": 2 }), "brought amendment v2 into “Faster”"),
         ("became", json!({ "state": "implemented", "successor": null, "reason": "" }), "marked it as implemented"),
         ("became", json!({ "state": "superseded", "successor": 9, "reason": "One." }), "marked it as superseded by D-9: One."),

@@ -76,11 +76,11 @@ async fn the_decision_shows_what_the_meeting_concluded(db: PgPool) {
 
     let decision = world.service.call(&world.vi, GetLeadingDecision { team: SLUG.into(), number: 1 }).await.unwrap();
     let Some(LeadingDecision::Accepted(decision)) = decision else { panic!("not accepted") };
-    assert_eq!(decision.risks.iter().map(|risk| risk.words.as_str()).collect::<Vec<_>>(), ["Why? · Agreed: We can afford it."]);
+    assert_eq!(decision.risks.iter().map(|risk| risk.words.as_str()).collect::<Vec<_>>(), ["Why? · Settled: We can afford it."]);
     assert_eq!((decision.follow_ups[0].words.as_str(), decision.follow_ups[0].due.as_str()), ("Measure it.", "2099-06-12"));
     let record = world.service.call(&world.vi, GetDecision { team: SLUG.into(), number: 1, version: 1 }).await.unwrap();
     let said = record.exchanges.iter().find(|exchange| exchange.thread == agreed).unwrap();
-    assert_eq!(said.replies[0].body, "Agreed: We can afford it.");
+    assert_eq!(said.replies[0].body, "Settled: We can afford it.");
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
@@ -136,6 +136,7 @@ async fn an_incomplete_or_misplaced_outcome_posts_nothing(db: PgPool) {
         (ConcludePoint { due: None, ..whole() }, "due"),
         (ConcludePoint { due: Some(date!(2001 - 01 - 01)), ..whole() }, "due"),
         (ConcludePoint { body: " ".into(), ..whole() }, "body"),
+        (conclude(thread, Outcome::Risk, " "), "body"),
         (conclude(thread, Outcome::Done, ""), "outcome"),
     ] {
         assert_eq!(invalid_field(world.service.call(&world.ada, request).await), field);

@@ -1,0 +1,59 @@
+//! The follow-ups on a decision's card. One that is ticked off keeps its place until the page is loaded again.
+
+use api::threads::ResolveThread;
+use leptos::prelude::*;
+use model::decision::FollowUp;
+use model::invisible::spell_out;
+use model::sentence::say_stored_date;
+
+use super::{heading, thread_link};
+use crate::components::{Call, CallError, CallForm, Icon};
+
+pub(super) fn follow_up_list(team: &str, number: i32, mut follow_ups: Vec<FollowUp>, can_tick: bool) -> AnyView {
+    follow_ups.sort_by_key(|follow_up| follow_up.done);
+    let (unfolded, folded) = (RwSignal::new(false), follow_ups.iter().filter(|follow_up| follow_up.done).count());
+    let items: Vec<AnyView> =
+        follow_ups.into_iter().map(|one| item(thread_link(team, number, one.proposal, one.thread), one, can_tick, unfolded)).collect();
+    let heading = heading("Follow-ups", "done", Signal::stored(folded), unfolded);
+    view! { <div>{heading}<ul class="plain" aria-label="Follow-ups">{items}</ul></div> }.into_any()
+}
+
+/// Ticking it off resolves its thread.
+fn item(link: String, follow_up: FollowUp, can_tick: bool, unfolded: RwSignal<bool>) -> AnyView {
+    let FollowUp { thread, words, person, due, overdue, done: was_done, .. } = follow_up;
+    let (tick, done) = (Call::<ResolveThread>::new(), RwSignal::new(was_done));
+    Effect::new(move |_| {
+        if matches!(tick.value().get(), Some(Ok(()))) {
+            done.update(|done| *done = !*done);
+        }
+    });
+    let icon = Signal::derive(move || if done.get() { "check" } else { "circle" });
+    let mark = if can_tick {
+        let label = words.clone();
+        view! {
+            <CallForm to=tick>
+                <input type="hidden" name="thread" value=thread.to_string()/>
+                <input type="hidden" name="resolved" value=move || (!done.get()).to_string()/>
+                <button class="decision-mark" role="checkbox" aria-checked=move || done.get().to_string() aria-label=label>
+                    <Icon name=icon/>
+                </button>
+            </CallForm>
+        }
+        .into_any()
+    } else {
+        view! { <span class="decision-mark"><Icon name=icon/></span> }.into_any()
+    };
+    let who = person.map_or_else(|| "Nobody".to_owned(), |person| person.name);
+    let when = format!("by {}{}", say_stored_date(&due), if overdue { " · overdue" } else { "" });
+    view! {
+        <li class:done=move || done.get() class:overdue=overdue hidden=move || was_done && done.get() && !unfolded.get()>
+            {mark}
+            <div>
+                <a href=link>{spell_out(&words)}</a>
+                <p class="muted">{move || format!("{who} · {}", if done.get() { "done" } else { when.as_str() })}</p>
+                <CallError of=tick.value()/>
+            </div>
+        </li>
+    }
+    .into_any()
+}

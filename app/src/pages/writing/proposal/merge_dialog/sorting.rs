@@ -1,0 +1,67 @@
+//! What the person who merges has chosen and typed. It outlasts the rows, which change when somebody comments meanwhile.
+
+use leptos::prelude::*;
+use model::decision::{Fate, MergeChoices, OpenPoint, ThreadOutcome};
+
+#[derive(Clone, Copy)]
+pub(super) struct Sorting {
+    pub offered: Memo<Option<MergeChoices>>,
+    /// The outcomes that the person has chosen or changed.
+    changed: RwSignal<Vec<ThreadOutcome>>,
+    /// The risks that the person has added, each with the key of its row.
+    pub added: RwSignal<Vec<(usize, String)>>,
+    /// Whether the person has tried to merge while a point lacked a choice.
+    pub was_refused: RwSignal<bool>,
+}
+
+impl Sorting {
+    pub(super) fn new(offered: Memo<Option<MergeChoices>>) -> Self {
+        Self { offered, changed: RwSignal::new(Vec::new()), added: RwSignal::new(Vec::new()), was_refused: RwSignal::new(false) }
+    }
+
+    pub(super) fn points(self) -> Vec<OpenPoint> {
+        self.offered.with(|offered| offered.as_ref().map(|offered| offered.points.clone()).unwrap_or_default())
+    }
+
+    /// Returns `None` while the point needs a choice.
+    pub(super) fn outcome(self, point: &OpenPoint) -> Option<ThreadOutcome> {
+        let changed = self.changed.with(|all| all.iter().find(|one| one.thread == point.outcome.thread).cloned());
+        changed.or_else(|| (!point.needs_choice).then(|| point.outcome.clone()))
+    }
+
+    /// Returns `None` until the points are loaded, and while one needs a choice.
+    pub(super) fn outcomes(self) -> Option<Vec<ThreadOutcome>> {
+        self.offered.with(|offered| offered.as_ref()?.points.iter().map(|point| self.outcome(point)).collect())
+    }
+
+    pub(super) fn change(self, point: &OpenPoint, edit: impl FnOnce(&mut ThreadOutcome)) {
+        let mut outcome = untrack(|| self.outcome(point)).unwrap_or_else(|| point.outcome.clone());
+        edit(&mut outcome);
+        self.changed.update(|all| {
+            all.retain(|one| one.thread != outcome.thread);
+            all.push(outcome);
+        });
+    }
+
+    /// Returns the points that need a choice.
+    pub(super) fn rest(self) -> Vec<OpenPoint> {
+        self.points().into_iter().filter(|point| self.outcome(point).is_none()).collect()
+    }
+
+    pub(super) fn added_risks(self) -> Vec<String> {
+        self.added.with(|all| all.iter().map(|(_, words)| words.clone()).collect())
+    }
+
+    /// Returns "The decision will list 2 risks and 1 follow-up. Its words cannot be edited later."
+    pub(super) fn describe(self) -> String {
+        let fates: Vec<Fate> = self.points().iter().filter_map(|point| self.outcome(point)).map(|outcome| outcome.fate).collect();
+        let count = |own: Fate| fates.iter().filter(|fate| **fate == own).count();
+        let counts = [(count(Fate::Risk) + self.added.with(Vec::len), "risk"), (count(Fate::FollowUp), "follow-up")];
+        let name = |(count, noun): (usize, &str)| (count > 0).then(|| format!("{count} {noun}{}", if count == 1 { "" } else { "s" }));
+        let listed: Vec<String> = counts.into_iter().filter_map(name).collect();
+        if listed.is_empty() {
+            return "The decision cannot be edited later.".into();
+        }
+        format!("The decision will list {}. Its words cannot be edited later.", listed.join(" and "))
+    }
+}

@@ -1,0 +1,148 @@
+//! The body of the REST answer. Clients rely on it, so fields may only be added.
+
+use model::decision::{Amendment, FirstDecision, Refusal, Retirement, Risk, Standing};
+use serde::Serialize;
+use time::OffsetDateTime;
+use utoipa::ToSchema;
+use uuid::Uuid;
+
+use super::StandingAndState;
+use crate::designs::record::FollowUpItem;
+use crate::rest::{all, enums};
+
+/// What holds today for a design. All words are plain text.
+#[derive(Serialize, ToSchema)]
+pub struct DesignStanding {
+    title: String,
+    #[schema(value_type = enums::DesignStates, inline)]
+    state: &'static str,
+    /// The reason that was given when it was last marked as implemented, superseded or withdrawn, or restored.
+    state_reason: Option<String>,
+    /// The number of the design that replaced it.
+    successor: Option<i32>,
+    /// Where it went, such as `payments/D-12`.
+    moved_to: Option<String>,
+    archived: bool,
+    /// The merge that accepted it. Null while nothing is accepted.
+    decision: Option<FirstDecisionItem>,
+    /// Set while nothing is accepted or open, and a proposal was rejected or deferred.
+    refusal: Option<RefusalItem>,
+    /// Those of every merge, retired ones too. Oldest first.
+    risks: Vec<RiskItem>,
+    /// Those of every merge, done ones too. Earliest date first.
+    follow_ups: Vec<FollowUpItem>,
+    /// Newest first.
+    amendments: Vec<AmendmentItem>,
+}
+
+impl From<StandingAndState> for DesignStanding {
+    fn from(StandingAndState { standing, title, state, state_reason, lifecycle, archived }: StandingAndState) -> Self {
+        let Standing { first, refusal, risks, follow_ups, amendments, .. } = standing;
+        Self {
+            title,
+            state: state.as_str(),
+            state_reason,
+            successor: lifecycle.successor.map(|successor| successor.number),
+            moved_to: lifecycle.moved_to.as_ref().map(ToString::to_string),
+            archived,
+            decision: first.map(Into::into),
+            refusal: refusal.map(Into::into),
+            risks: all(risks),
+            follow_ups: all(follow_ups),
+            amendments: all(amendments),
+        }
+    }
+}
+
+#[derive(Serialize, ToSchema)]
+pub struct FirstDecisionItem {
+    /// What was decided and why. Can be empty.
+    summary: String,
+    /// The names of the people whose approvals counted.
+    approvers: Vec<String>,
+    /// Whether an import or a move accepted it, so that it has no votes.
+    imported: bool,
+    #[serde(with = "time::serde::rfc3339")]
+    at: OffsetDateTime,
+}
+
+impl From<FirstDecision> for FirstDecisionItem {
+    fn from(FirstDecision { summary, approvers, imported, at }: FirstDecision) -> Self {
+        Self { summary, approvers: approvers.into_iter().map(|person| person.name).collect(), imported, at }
+    }
+}
+
+#[derive(Serialize, ToSchema)]
+pub struct RefusalItem {
+    /// `rejected` or `deferred`.
+    closed_as: &'static str,
+    /// The proposal's number.
+    proposal: i32,
+    reason: String,
+    /// The name of the person who closed or imported it.
+    by: String,
+    /// Whether it arrived in this state with an archive.
+    imported: bool,
+    #[serde(with = "time::serde::rfc3339")]
+    at: OffsetDateTime,
+}
+
+impl From<Refusal> for RefusalItem {
+    fn from(Refusal { closed_as, proposal, reason, by, imported, at }: Refusal) -> Self {
+        Self { closed_as: closed_as.as_str(), proposal, reason, by: by.name, imported, at }
+    }
+}
+
+#[derive(Serialize, ToSchema)]
+pub struct RiskItem {
+    id: Uuid,
+    words: String,
+    /// The name of the person who raised or added it. Empty if it moved here with the design.
+    by: String,
+    /// The version whose merge accepted it.
+    version: i32,
+    /// Null if it was added at the merge.
+    thread: Option<Uuid>,
+    #[serde(with = "time::serde::rfc3339")]
+    at: OffsetDateTime,
+    /// Null while it still applies.
+    retired: Option<RetirementItem>,
+}
+
+impl From<Risk> for RiskItem {
+    fn from(Risk { id, words, by, version, thread, at, retired, .. }: Risk) -> Self {
+        let retired = retired.map(|Retirement { by, reason, at }| RetirementItem { by: by.name, reason, at });
+        Self { id: id.0, words, by, version, thread: thread.map(|thread| thread.0), at, retired }
+    }
+}
+
+#[derive(Serialize, ToSchema)]
+pub struct RetirementItem {
+    /// A name.
+    by: String,
+    reason: String,
+    #[serde(with = "time::serde::rfc3339")]
+    at: OffsetDateTime,
+}
+
+#[derive(Serialize, ToSchema)]
+pub struct AmendmentItem {
+    /// The version that the merge created.
+    version: i32,
+    /// The merged proposal's number.
+    proposal: i32,
+    /// The merged proposal's title.
+    title: String,
+    /// What changed and why. Can be empty.
+    summary: String,
+    /// The name of the person who proposed it.
+    by: String,
+    #[serde(with = "time::serde::rfc3339")]
+    at: OffsetDateTime,
+}
+
+impl From<Amendment> for AmendmentItem {
+    fn from(Amendment { version, proposal, title, summary, by, at }: Amendment) -> Self {
+        Self { version, proposal, title, summary, by: by.name, at }
+    }
+}

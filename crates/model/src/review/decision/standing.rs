@@ -1,0 +1,90 @@
+//! What holds today for a design: its first decision, and what every later merge has added.
+
+use serde::{Deserialize, Serialize};
+use time::OffsetDateTime;
+
+use super::{FollowUp, Refusal};
+use crate::account::Person;
+use crate::ids::{RiskId, ThreadId};
+
+/// All of a design's decisions, added up. Empty while nothing is decided.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Standing {
+    /// `None` while nothing is accepted.
+    pub first: Option<FirstDecision>,
+    /// Set while nothing is accepted or open, and a proposal was rejected or deferred.
+    pub refusal: Option<Refusal>,
+    /// Those of every merge, retired ones too. Oldest first.
+    pub risks: Vec<Risk>,
+    /// Those of every merge, done ones too. Earliest date first.
+    pub follow_ups: Vec<FollowUp>,
+    /// Newest first.
+    pub amendments: Vec<Amendment>,
+    /// Whether the caller may tick off follow-ups.
+    pub can_tick: bool,
+    /// Whether the caller may retire risks.
+    pub can_retire: bool,
+}
+
+impl Standing {
+    pub fn is_decided(&self) -> bool {
+        self.first.is_some() || self.refusal.is_some()
+    }
+}
+
+/// The merge that accepted a design.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct FirstDecision {
+    /// What was decided or, if the merge did not say, the proposal's reason. Can be empty.
+    pub summary: String,
+    /// Whose approvals counted.
+    pub approvers: Vec<Person>,
+    /// Whether an import or a move accepted it, and no review.
+    pub imported: bool,
+    #[serde(with = "time::serde::rfc3339")]
+    pub at: OffsetDateTime,
+}
+
+/// A later merge.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Amendment {
+    pub version: i32,
+    /// The merged proposal's number.
+    pub proposal: i32,
+    /// The merged proposal's title.
+    pub title: String,
+    /// What changed and why or, if the merge did not say, the proposal's reason. Can be empty.
+    pub summary: String,
+    /// Who proposed it.
+    pub by: Person,
+    #[serde(with = "time::serde::rfc3339")]
+    pub at: OffsetDateTime,
+}
+
+/// Something in spite of which a text was accepted.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Risk {
+    pub id: RiskId,
+    pub words: String,
+    /// The name of the person who raised or added it. Empty if it moved here with the design.
+    pub by: String,
+    /// The version whose merge accepted it.
+    pub version: i32,
+    /// The number of that merge's proposal, whose page shows the thread.
+    pub proposal: i32,
+    /// `None` if it was added at the merge.
+    pub thread: Option<ThreadId>,
+    #[serde(with = "time::serde::rfc3339")]
+    pub at: OffsetDateTime,
+    pub retired: Option<Retirement>,
+}
+
+/// Who said that a risk no longer applies, when and why.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Retirement {
+    pub by: Person,
+    /// Empty if its thread was resolved before risks could be retired.
+    pub reason: String,
+    #[serde(with = "time::serde::rfc3339")]
+    pub at: OffsetDateTime,
+}

@@ -1,0 +1,87 @@
+//! Adds up a design's decisions to what holds today.
+
+use api::standing::{DescribeStanding, GetStanding, StandingAndState};
+use async_trait::async_trait;
+use db::decisions::DecisionBrief;
+use db::decode::former_member;
+use model::account::{Caller, Person};
+use model::decision::{Amendment, FirstDecision, FollowUp, Standing};
+use model::ids::{AccountId, DesignId, ThreadId};
+use model::role::Permission;
+
+use super::words::FirstWords;
+use crate::access::Grant;
+use crate::discussion::threads::MAX_OPEN_THREADS;
+use crate::{Error, Handle, Result, Service};
+
+#[async_trait]
+impl Handle<GetStanding> for Service {
+    async fn handle(&self, caller: &Caller, GetStanding { team, number }: GetStanding) -> Result<Standing> {
+        let (grant, design) = self.authorize_design(caller, &team, number, Permission::Read).await?;
+        self.load_standing(grant, design).await
+    }
+}
+
+#[async_trait]
+impl Handle<DescribeStanding> for Service {
+    async fn handle(&self, caller: &Caller, DescribeStanding { team, number }: DescribeStanding) -> Result<StandingAndState> {
+        let (grant, design) = self.authorize_design(caller, &team, number, Permission::Read).await?;
+        let not_found = || Error::not_found("design");
+        let current = db::designs::find(&self.db, design).await?.ok_or_else(not_found)?;
+        Ok(StandingAndState {
+            standing: self.load_standing(grant, design).await?,
+            title: current.title,
+            state: current.state,
+            state_reason: db::decisions::find_state_reason(&self.db, design).await?,
+            lifecycle: db::designs::find_lifecycle(&self.db, design, self.clock.now()).await?.ok_or_else(not_found)?,
+            archived: current.archived,
+        })
+    }
+}
+
+impl Service {
+    pub(crate) async fn load_standing(&self, grant: Grant, design: DesignId) -> Result<Standing> {
+        let decisions = db::decisions::list_briefs(&self.db, design, None).await?;
+        let Some((first, later)) = decisions.split_first() else {
+            return Ok(Standing { refusal: db::decisions::find_refusal(&self.db, design).await?, ..Standing::default() });
+        };
+        let approvers = self.load_approvers(first).await?;
+        let is_writable = db::designs::find(&self.db, design).await?.is_some_and(|design| !design.archived);
+        Ok(Standing {
+            first: Some(FirstDecision { summary: first.summary.clone(), approvers, imported: first.imported, at: first.at }),
+            refusal: None,
+            risks: self.load_risks(design, &decisions).await?,
+            follow_ups: self.load_follow_ups(design, None).await?,
+            amendments: later.iter().rev().map(amendment).collect(),
+            can_tick: is_writable && grant.role.may(Permission::Judge),
+            can_retire: is_writable && grant.role.may(Permission::Write),
+        })
+    }
+
+    /// Names are those of the merge, unless the account has been deleted.
+    pub(super) async fn load_approvers(&self, decision: &DecisionBrief) -> sqlx::Result<Vec<Person>> {
+        let counted: Vec<&Person> = decision.votes.iter().filter(|vote| vote.counted).map(|vote| &vote.by).collect();
+        let accounts: Vec<AccountId> = counted.iter().filter_map(|person| person.id).collect();
+        let existing = db::accounts::filter_existing(&self.db, &accounts).await?;
+        let shown = |person: &Person| if person.id.is_some_and(|id| existing.contains(&id)) { person.clone() } else { former_member() };
+        Ok(counted.into_iter().map(shown).collect())
+    }
+
+    /// With a `version`, it leaves out what is done and belongs to another.
+    pub(super) async fn load_follow_ups(&self, design: DesignId, version: Option<i32>) -> sqlx::Result<Vec<FollowUp>> {
+        let now = self.clock.now();
+        let mut follow_ups = db::decisions::list_follow_ups(&self.db, design, version, now, MAX_OPEN_THREADS).await?;
+        let wordless: Vec<ThreadId> = follow_ups.iter().filter(|one| one.words.is_empty()).map(|one| one.thread).collect();
+        if !wordless.is_empty() {
+            let words = FirstWords::load(&self.db, &wordless, now).await?;
+            for follow_up in &mut follow_ups {
+                follow_up.words = words.unless(&follow_up.words, follow_up.thread);
+            }
+        }
+        Ok(follow_ups)
+    }
+}
+
+fn amendment(DecisionBrief { version, proposal, title, summary, proposer, at, .. }: &DecisionBrief) -> Amendment {
+    Amendment { version: *version, proposal: *proposal, title: title.clone(), summary: summary.clone(), by: proposer.clone(), at: *at }
+}
