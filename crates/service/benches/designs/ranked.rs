@@ -45,6 +45,8 @@ pub async fn measure(db: &PgPool, caller: &Caller) -> bool {
             within_target &= time_query(&format!("palette {question}"), LIST_TARGET, palette).await;
         }
     }
+    let numbered = "update teams set next_design = (select max(number) + 1 from designs) where slug = $1";
+    sqlx::query(numbered).bind(SLUG).execute(db).await.expect("a number for the draft");
     let service = new_service(db);
     let import = DesignImport { title: format!("{} {}", word(70), word(900)), markdown: fill::draft().into_bytes(), restricted: false };
     let proposal = service.import_design(caller, SLUG, import).await.expect("a draft").proposal;

@@ -1,5 +1,6 @@
-//! Corrects a word that nothing readable has, to the commonest word that is one edit away.
+//! Corrects a word that nothing readable has, to the commonest word there that is one edit away.
 
+use std::cmp::Reverse;
 use std::collections::HashSet;
 
 use db::ranking::{IndexPart, StemRange};
@@ -7,8 +8,10 @@ use model::search::Correction;
 
 use super::matches::{Key, Matches};
 use super::query::{Query, Word};
+use super::reading::reading_cost;
 use super::shelf::Shelf;
 use super::{english, tokens};
+use crate::blocking::run_cpu;
 use crate::input::fold::fold;
 use crate::library::search::words::is_unspaced;
 use crate::{Result, Service};
@@ -18,10 +21,20 @@ const MAX_CORRECTIONS: usize = 3;
 const MAX_CHARS: usize = 24;
 
 /// In a shorter word only two letters may change places, because any other edit leads to some word.
-const MIN_CHARS_FOR_ANY_EDIT: usize = 5;
+const MIN_CHARS_TO_CHANGE: usize = 5;
 
 /// Enough postings to tell a common word from a rare one.
 const SAMPLE: i32 = 50;
+
+/// The commonest stems that are tried, and the texts that are read for each. The first few nearly always have the word.
+const MAX_STEMS: usize = 3;
+const MAX_TEXTS: usize = 24;
+const TEXTS_AT_ONCE: usize = 4;
+
+const KEYBOARD: [&str; 3] = ["qwertyuiop", "asdfghjkl", "zxcvbnm"];
+
+/// In a shorter word a letter is only replaced by a likely slip, or “login” would become “logic”.
+const MIN_CHARS_FOR_ANY_LETTER: usize = 7;
 
 impl Service {
     /// Returns the corrected query, and its corrections in the order typed.
@@ -59,15 +72,36 @@ impl Service {
                 }));
             }
         }
-        // Of equals, `max_by_key` takes the last.
-        let best = variants.iter().zip(&holders).rev().max_by_key(|(_, holders)| holders.len());
-        let Some(((stem, first), &holder)) = best.and_then(|(variant, holders)| Some((variant, holders.first()?))) else { return Ok(None) };
-        // Several variants can have that stem, and not each is a word. A text that has the stem tells.
-        let spellings: Vec<&String> = variants.iter().filter(|(other, _)| other == stem).map(|(_, variant)| variant).collect();
-        let sources = if spellings.len() > 1 { self.load_sources(shelves, &[holder]).await? } else { Vec::new() };
-        let lines: Vec<String> = sources.iter().map(|(_, source)| fold(&source.words())).collect();
-        let is_written = |spelling: &&String| lines.iter().any(|text| tokens::split(text).any(|token| text[token] == **spelling));
-        Ok(Some(spellings.into_iter().find(is_written).unwrap_or(first).clone()))
+        let mut found: Vec<((String, String), Vec<Key>)> =
+            variants.into_iter().zip(holders).filter(|(_, holders)| !holders.is_empty()).collect();
+        found.sort_by_key(|(_, holders)| Reverse(holders.len()));
+        let mut stems = HashSet::new();
+        let tried: Vec<_> = found.iter().filter(|((stem, _), _)| stems.insert(stem)).take(MAX_STEMS).collect();
+        for ((stem, _), holders) in tried {
+            let spellings: Vec<String> =
+                found.iter().filter(|((other, _), _)| other == stem).map(|((_, variant), _)| variant.clone()).collect();
+            if let Some(written) = self.find_written(shelves, holders, &spellings).await? {
+                return Ok(Some(written));
+            }
+        }
+        Ok(None)
+    }
+
+    /// Not every variant with a known stem is a word: “roling” has the stem of “role”. Only a text that has it tells.
+    async fn find_written(&self, shelves: &[Shelf], holders: &[Key], spellings: &[String]) -> Result<Option<String>> {
+        for keys in holders.chunks(TEXTS_AT_ONCE).take(MAX_TEXTS / TEXTS_AT_ONCE) {
+            let (sources, spellings) = (self.load_sources(shelves, keys).await?, spellings.to_vec());
+            let length = reading_cost(&sources);
+            let find = move || {
+                let texts: Vec<String> = sources.iter().map(|(_, source)| fold(&source.words())).collect();
+                let has = |text: &String, word: &str| text.contains(word) && tokens::split(text).any(|token| text[token] == *word);
+                spellings.into_iter().find(|spelling| texts.iter().any(|text| has(text, spelling)))
+            };
+            if let Some(written) = run_cpu(length, find).await? {
+                return Ok(Some(written));
+            }
+        }
+        Ok(None)
     }
 }
 
@@ -81,17 +115,26 @@ fn variants(word: &str) -> Vec<String> {
     let letters: Vec<char> = word.chars().collect();
     let edit = |start: usize, end: usize, new: &[char]| letters[..start].iter().chain(new).chain(&letters[end..]).collect::<String>();
     let mut variants: Vec<String> = (1..letters.len()).map(|at| edit(at - 1, at + 1, &[letters[at], letters[at - 1]])).collect();
-    if letters.len() >= MIN_CHARS_FOR_ANY_EDIT {
+    if letters.len() >= MIN_CHARS_TO_CHANGE {
         let alphabet: Vec<char> =
             if word.starts_with(|first: char| ('а'..='я').contains(&first)) { ('а'..='я').collect() } else { ('a'..='z').collect() };
         variants.extend((1..letters.len()).map(|at| edit(at, at + 1, &[])));
-        for removed in [0, 1] {
-            for at in 1..=letters.len() - removed {
-                variants.extend(alphabet.iter().map(|letter| edit(at, at + removed, &[*letter])));
-            }
+        for at in 1..=letters.len() {
+            variants.extend(alphabet.iter().map(|letter| edit(at, at, &[*letter])));
+        }
+        for (at, typed) in letters.iter().enumerate().skip(1) {
+            let meant = alphabet.iter().filter(|letter| letters.len() >= MIN_CHARS_FOR_ANY_LETTER || is_slip(*typed, **letter));
+            variants.extend(meant.map(|letter| edit(at, at + 1, &[*letter])));
         }
     }
     let mut seen = HashSet::from([word.to_owned()]);
     variants.retain(|variant| seen.insert(variant.clone()));
     variants
+}
+
+/// Returns whether two letters sound alike or are near each other on the keyboard. Any letter that is not on it counts.
+fn is_slip(typed: char, meant: char) -> bool {
+    let place = |letter: char| KEYBOARD.iter().enumerate().find_map(|(row, keys)| Some((row, keys.find(letter)?)));
+    let is_near = place(typed).zip(place(meant)).is_none_or(|(one, other)| one.0.abs_diff(other.0) <= 1 && one.1.abs_diff(other.1) <= 1);
+    is_near || ["aeiouy", "cks", "sz"].iter().any(|alike| alike.contains(typed) && alike.contains(meant))
 }

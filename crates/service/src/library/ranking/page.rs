@@ -7,7 +7,7 @@ use uuid::Uuid;
 
 use super::matches::Key;
 use super::query::Query;
-use super::reading::Reading;
+use super::reading::{Reading, Subject};
 use super::row::RowWriter;
 use super::score::{Candidate, Weights, has_required};
 use super::shelf::Shelf;
@@ -99,6 +99,13 @@ impl Service {
         let parts: Vec<Vec<Key>> = rows.iter().map(|row| ranking.parts_of(row.key)).collect();
         let unread: Vec<Key> = parts.iter().flatten().copied().filter(|key| !readings.contains_key(key)).collect();
         readings.extend(self.read_matches(shelves, &unread, query, &weights.words).await?);
+        // A design that was asked for by name lacks no word, and opens at its top.
+        for (_, reading) in readings.iter_mut().filter(|(key, _)| ranking.named.contains(key)) {
+            reading.found.words = u32::MAX;
+            if let Subject::Design { passage, .. } = &mut reading.subject {
+                *passage = None;
+            }
+        }
         let mut lines = HashMap::new();
         for (place, shelf) in shelves.iter().enumerate() {
             let numbers: Vec<i32> = rows.iter().filter(|row| row.key.shelf == place).map(|row| row.key.number).collect();
@@ -121,9 +128,6 @@ impl Service {
                 let other = write(other);
                 result.missing.retain(|word| other.missing.contains(word));
                 result.design.hits.extend(other.design.hits);
-            }
-            if ranking.named.contains(&row.key) {
-                result.missing.clear();
             }
             Some(result)
         };

@@ -37,6 +37,11 @@ impl Source {
     }
 }
 
+/// Returns the length of a text that takes as long to render as finding words in these does.
+pub(super) fn reading_cost(sources: &[(Key, Source)]) -> usize {
+    sources.iter().map(|(_, source)| source.len()).sum::<usize>() / 40
+}
+
 /// What a design or a remark has of a query.
 pub(super) struct Reading {
     pub found: Found,
@@ -55,6 +60,8 @@ pub(super) struct Passage {
     /// The heading above it, unless that is the title.
     pub heading: Option<Marked>,
     pub line: Marked,
+    /// For a heading, the start of its section.
+    pub next: Option<String>,
 }
 
 impl Service {
@@ -85,8 +92,7 @@ impl Service {
         weights: &[f64],
     ) -> Result<HashMap<Key, Reading>> {
         let (sources, query, weights) = (self.load_sources(shelves, keys).await?, query.clone(), weights.to_vec());
-        // Finding words in a text takes a small part of the time of rendering it, by which the lanes are measured.
-        let length = sources.iter().map(|(_, source)| source.len()).sum::<usize>() / 40;
+        let length = reading_cost(&sources);
         let read_all = move || {
             let mut marker = Marker::new(&query);
             let read = |(key, source)| match source {
@@ -103,18 +109,18 @@ fn read_design(marker: &mut Marker<'_>, design: &IndexedDesign, weights: &[f64])
     let title = marker.mark_title(&design.title);
     let (mut found, mut best, mut passage) = (title.found, 0.0, None);
     for text in design.texts.iter() {
-        let mut heading: Option<Marked> = None;
-        for (kind, line) in read_lines(&text.lines) {
+        let (mut heading, mut lines) = (None::<Marked>, read_lines(&text.lines).peekable());
+        while let Some((kind, line)) = lines.next() {
             let is_title = kind == LineKind::Heading && line.ends_with(&design.title);
             if let Some(line) = marker.find(line, false) {
                 found = found.and(line.found);
-                let context = heading.as_ref().filter(|_| kind != LineKind::Heading);
-                let (own, under) =
-                    (line.found.weight(weights), context.map_or(line.found, |above| above.found.and(line.found)).weight(weights));
-                let weight = kind_weight(kind) * (own + HEADING_WEIGHT * (under - own));
+                let above = heading.as_ref().filter(|_| kind != LineKind::Heading);
+                let weight = weigh(kind, line.found, above.map(|above| above.found).unwrap_or_default(), weights);
                 // Of equals the first stays, so the accepted text comes before a proposal's.
                 if weight > best && !(is_title && line.found == title.found) {
-                    (best, passage) = (weight, Some(Passage { place: text.place, kind, heading: context.cloned(), line }));
+                    let next = lines.peek().filter(|(next, _)| kind == LineKind::Heading && *next == LineKind::Prose);
+                    let next = next.map(|(_, words)| (*words).to_owned());
+                    (best, passage) = (weight, Some(Passage { place: text.place, kind, heading: above.cloned(), line, next }));
                 }
             }
             if kind == LineKind::Heading {
@@ -125,13 +131,15 @@ fn read_design(marker: &mut Marker<'_>, design: &IndexedDesign, weights: &[f64])
     Reading { found, subject: Subject::Design { title, passage } }
 }
 
-/// A sentence tells more than a heading or a row, and a link's address is not seen at all.
-fn kind_weight(kind: LineKind) -> f64 {
-    match kind {
+/// A heading with all the words is the section that was sought. Else a sentence tells most, and a link's address is not seen at all.
+fn weigh(kind: LineKind, own: Found, above: Found, weights: &[f64]) -> f64 {
+    let factor = match kind {
+        LineKind::Heading if own.words.count_ones() as usize == weights.len() => 1.1,
         LineKind::Prose => 1.0,
         LineKind::Heading | LineKind::Detail => 0.8,
         LineKind::Address => 0.1,
-    }
+    };
+    factor * ((1.0 - HEADING_WEIGHT) * own.weight(weights) + HEADING_WEIGHT * own.and(above).weight(weights))
 }
 
 fn read_remark(marker: &mut Marker<'_>, remark: IndexedRemark) -> Reading {

@@ -35,9 +35,6 @@ const MAX_STEMS: usize = 50;
 /// How common a stem is shows in how far back its newest postings reach, so the rest need no counting.
 const SAMPLE: u16 = 100;
 
-/// Below this, a design is more likely unrelated; see `docs/internals.md`.
-const MIN_SCORE: f64 = 0.12;
-
 /// So many of the best are checked for a decision.
 const MAX_CANDIDATES: usize = 50;
 
@@ -102,13 +99,19 @@ impl Service {
         }
         let cosine = |(number, product): (i32, f64)| {
             let design = shelf.designs.get(&number).filter(|design| design.is_wanted)?;
-            Some((number, product / (norm * design.norm))).filter(|(_, score)| *score >= MIN_SCORE)
+            Some((number, product / (norm * design.norm))).filter(|(_, score)| *score >= min_score(numbers.len()))
         };
         let mut best: Vec<(i32, f64)> = products.into_iter().filter_map(cosine).collect();
         best.sort_by(|one, other| other.1.total_cmp(&one.1).then(other.0.cmp(&one.0)));
         best.truncate(MAX_CANDIDATES);
         Ok(best)
     }
+}
+
+/// Below this, a design is more likely unrelated. The more designs there are, the more alike one is by chance: the figures are for teams
+/// of up to 40 designs and of 640; see `docs/internals.md`.
+fn min_score(designs: usize) -> f64 {
+    (0.09 + 0.0075 * (float(designs.max(1)) / 40.0).log2()).clamp(0.09, 0.12)
 }
 
 /// Returns how many of the designs with these sorted numbers have a stem, from its postings with the highest numbers.

@@ -83,14 +83,22 @@ impl RowWriter<'_> {
     }
 
     fn passage_html(&self, marker: &mut Marker<'_>, passage: &Passage) -> String {
-        let heading = match passage.place {
+        let (heading, line) = if let Some(next) = &passage.next {
+            (Some(passage.line.to_html()), marker.mark(next))
+        } else {
+            let heading = passage.heading.as_ref().map(|heading| truncate_quote(&heading.text, MAX_HEADING_CHARS));
+            (heading.map(|heading| marker.mark(&heading).to_html()), passage.line.clone())
+        };
+        let label = match passage.place {
             TextPlace::Decision(2..) => Some("Amendment".to_owned()),
             // Its words are not what the design's status stands for.
             TextPlace::Proposal(2..) => Some("In a proposal".to_owned()),
             TextPlace::ClosedProposal(2..) => Some("In a closed proposal".to_owned()),
-            _ => passage.heading.as_ref().map(|heading| marker.mark(&truncate_quote(&heading.text, MAX_HEADING_CHARS)).to_html()),
+            _ => None,
         };
-        heading.map(|heading| heading + ": ").unwrap_or_default() + &passage.line.excerpt(self.weights).to_html()
+        // The row has room for one of them, and a heading that is the match must stay.
+        let heading = heading.filter(|_| label.is_none() || passage.next.is_some());
+        [label, heading, Some(line.excerpt(self.weights).to_html())].into_iter().flatten().collect::<Vec<_>>().join(": ")
     }
 
     fn passage_hit(&self, design: &str, Passage { place, line, .. }: &Passage) -> SearchHit {

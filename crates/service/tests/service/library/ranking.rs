@@ -9,6 +9,8 @@ use model::ids::ProposalId;
 use model::proposal::ClosedAs;
 use model::review::Verdict;
 use model::search::{SearchResult, SearchResults};
+use rand::rngs::StdRng;
+use rand::{Rng, SeedableRng};
 use serde_json::json;
 use service::DesignImport;
 use sqlx::PgPool;
@@ -84,7 +86,7 @@ const QUERIES: [(&str, &[i32]); 41] = [
     ("\"to be or not\"", &[3]),
     ("\"vault", &[2]),
     ("max_poll_records", &[9, 10]),
-    ("does IT do that", &[10]),
+    ("does IT do that", &[10, 2]),
     ("v", &[2]),
     ("ga", &[1]),
     ("retryi", &[1]),
@@ -133,7 +135,16 @@ async fn a_query_finds_what_it_says(db: PgPool) {
 #[sqlx::test(migrator = "db::MIGRATIONS")]
 async fn a_word_that_nothing_has_is_corrected_unless_that_is_switched_off(db: PgPool) {
     let world = library(db).await;
-    let slips = [("overnihgt", "overnight"), ("gatewy", "gateway"), ("Messsage", "message"), ("workars", "workers"), ("caults", "")];
+    let slips = [
+        ("overnihgt", "overnight"),
+        ("gatewy", "gateway"),
+        ("Messsage", "message"),
+        ("workars", "workers"),
+        ("caults", ""),
+        ("vaulk", ""),
+        ("vaulr", "vault"),
+        ("lettring", ""),
+    ];
     for (typed, used) in slips {
         let results = search(&world, &format!("{typed} ")).await;
         let corrections: Vec<_> = results.corrections.iter().map(|one| (one.typed.as_str(), one.used.as_str())).collect();
@@ -143,6 +154,51 @@ async fn a_word_that_nothing_has_is_corrected_unless_that_is_switched_off(db: Pg
     let exact = world.service.call(&world.vi, SearchDesigns { exact: true, ..request("gateway overnihgt") }).await.unwrap();
     assert_eq!((exact.corrections.len(), &exact.items[0].missing[..]), (0, &["overnihgt".to_owned()][..]));
     assert_eq!(search(&world, "\"overnihgt\"").await, SearchResults::default());
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn any_text_and_any_query_give_rows_whose_only_markup_is_marks(db: PgPool) {
+    const PIECES: [&str; 24] = [
+        " ",
+        " ",
+        "\n\n",
+        "# ",
+        "* ",
+        "|",
+        "`",
+        "<b>",
+        "&",
+        "\"",
+        "“",
+        "[a](#b)",
+        "C++",
+        "v1.",
+        "007",
+        ".",
+        "-",
+        "é",
+        "e\u{301}",
+        "İß",
+        "消息",
+        "ข้อ",
+        "💡",
+        "retrying",
+    ];
+    let (world, mut random) = (World::new(db).await, StdRng::seed_from_u64(1));
+    let mut words = |count| (0..count).map(|_| PIECES[random.random_range(0..PIECES.len())]).collect::<String>();
+    for _ in 0..4 {
+        draft(&world, "Odd", &words(400)).await;
+    }
+    let mut marks = 0;
+    for _ in 0..60 {
+        for row in search(&world, &words(5)).await.items {
+            let html = row.title_html + &row.detail_html;
+            marks += html.matches("<mark>").count();
+            assert_eq!(html.matches("<mark>").count(), html.matches("</mark>").count());
+            assert!(!html.replace("<mark>", "").replace("</mark>", "").contains(['<', '>', '"']), "{html}");
+        }
+    }
+    assert!(marks > 60, "{marks}");
 }
 
 const CONTENTS: &str = "# Refunds\n\n* [Slow banks](#slow-banks)\n\n1. Slow banks\n\n## Goals\n\nBanks pay <i>fees</i> & `<b>`.\n\n\
@@ -157,6 +213,10 @@ async fn a_row_shows_the_decision_or_else_the_passage_and_what_is_missing(db: Pg
     assert_eq!(row.detail_html, "<mark>Slow</mark> <mark>banks</mark>: A <mark>slow</mark> <mark>bank</mark> answers after a day.");
     assert_eq!(row.link, "/teams/payments/designs/1/proposals/1/read?text=live#found=slow+bank&near=A+slow+bank+answers+after+a+day");
     assert_eq!(row.missing, ["Norway"]);
+    let section = first(&world, "goals").await;
+    assert_eq!(section.detail_html, "<mark>Goals</mark>: Banks pay fees &amp; &lt;b&gt;.");
+    assert!(section.link.ends_with("#found=Goals&near=Goals"), "{}", section.link);
+    assert_eq!(first(&world, "D-1 goals").await.link, "/teams/payments/designs/1");
     assert_eq!(first(&world, "fees").await.detail_html, "Goals: Banks pay <mark>fees</mark> &amp; &lt;b&gt;.");
 
     accept(&world, proposal, "We *refund* at once.").await;

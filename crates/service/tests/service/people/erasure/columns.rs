@@ -34,6 +34,8 @@ const ERASED: &str = "
     reviews: via
     revisions: note note_via via
     search_passages: body words
+    search_postings: stem
+    search_remarks: stems
     security_events: address detail
     sessions: address user_agent
     shares: email name
@@ -90,8 +92,6 @@ const COPIES: &str = "
     review_requests: components
     revisions: architecture_errors pictures sections state title
     search_passages: heading
-    search_postings: stem
-    search_remarks: stems
     search_sections: words
     search_texts: opening stems texts
     snapshots: state
@@ -205,10 +205,13 @@ async fn the_erased_columns_lose_the_name_and_only_masked_ones_keep_it(db: PgPoo
     let (world, quax, operator) = world_with_quax(db).await;
     sync_by_quax(&world).await;
     sqlx::raw_sql(include_str!("scene.sql")).execute(&world.db).await.unwrap();
+    world.service.rank_due_designs().await.unwrap();
     let before = columns_with_quax(&world.db).await;
     let plan = world.service.plan_erasure(quax.account, None).await.unwrap();
     erase(&world, &operator, &quax, EMAIL).await.unwrap();
     assert_within(&columns_with_quax(&world.db).await, &columns(MASKED), "the name is still in");
+    assert_ne!(world.service.rank_due_designs().await.unwrap(), 0);
+    assert_within(&columns_with_quax(&world.db).await, &columns(MASKED), "indexing brings the name back into");
     assert_within(&columns(ERASED), &before, "the scene puts no name into");
     assert_eq!(plan.still_named_in, [""; 0], "the plan lists nothing that goes");
 }
