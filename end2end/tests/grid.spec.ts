@@ -19,6 +19,15 @@ async function press(page: Page, ...keys: string[]): Promise<void> {
   for (const key of keys) await page.keyboard.press(key)
 }
 
+/** Holds a handle over a cell. */
+async function drag(page: Page, handle: 'Row' | 'Column', to: Locator): Promise<void> {
+  await tool(page, handle).hover()
+  await page.mouse.down()
+  const { x, y, width, height } = (await to.boundingBox())!
+  await page.mouse.move(x + width / 2, y + height / 2, { steps: 2 })
+  await expect(page.locator('.cm-grid-drop')).toBeVisible()
+}
+
 async function compose(page: Page, word: string): Promise<void> {
   const session = await page.context().newCDPSession(page)
   for (const text of ['n', 'に', 'にほ'])
@@ -79,6 +88,31 @@ test('two people type in a table’s grid, and the Markdown changes only in thei
     await hands.press('ControlOrMeta+z')
   })
 
+  await test.step('a handle drags its column or row while a colleague types there, and Escape cancels', async () => {
+    await hands.clickAfter('Owner')
+    await drag(page, 'Column', cell(page, 0, 2))
+    await cell(bo.page, 2, 0).click()
+    await press(bo.page, 'End', 's')
+    await page.mouse.up()
+    const moved = ['| Limit | Above it | Role |', '|--:|---|---|', `| 200 | ${long} | Owner |`, '| 5 | 日本 | Staffs |']
+    await expectRows(...moved)
+    await drag(page, 'Row', cell(page, 2, 0))
+    await page.keyboard.press('Escape')
+    await expect(page.locator('.cm-grid-drop')).toBeHidden()
+    await page.mouse.up()
+    await drag(page, 'Row', cell(page, 2, 0))
+    await page.mouse.up()
+    await expectRows(moved[0]!, moved[1]!, moved[3]!, moved[2]!)
+    await hands.press('ControlOrMeta+z')
+    await expectRows(...moved)
+    await expect(cell(bo.page, 2, 2)).toContainText('Staffs')
+    await bo.page.keyboard.press('Backspace')
+    await expect(cell(page, 2, 2)).not.toContainText('Staffs')
+    await drag(page, 'Column', cell(page, 0, 0))
+    await page.mouse.up()
+    await expectRows(HEAD, RULE, `| Owner | 200 | ${long} |`, '| Staff | 5 | 日本 |')
+  })
+
   await test.step('two cells are pasted over two cells, and a strip adds a row', async () => {
     await hands.clickAfter('Staff')
     await press(page, 'Shift+ArrowRight', 'ControlOrMeta+c')
@@ -99,7 +133,7 @@ test('two people type in a table’s grid, and the Markdown changes only in thei
     await expectRows(HEAD, RULE, `| Staff | 5 | ${long} |`, '| Staff | 5 | 日本 |')
   })
 
-  await test.step('a suggestion shows in its cell', async () => {
+  await test.step('a suggestion shows in its cell, and a suggested row as cells', async () => {
     await chooseMode(bo.page, 'Suggest')
     await expect(editor(bo.page)).toHaveAttribute('aria-label', /suggestions/)
     await cell(bo.page, 2, 1).click()
@@ -109,6 +143,8 @@ test('two people type in a table’s grid, and the Markdown changes only in thei
     await tool(bo.page, 'Row').click()
     await tool(bo.page, 'Insert above').click()
     await bo.page.keyboard.type('Guest')
-    await expect(editor(page).locator('ins', { hasText: 'Guest' })).toBeVisible()
+    await expect(editor(page).locator('.cm-ghost-rows ins')).toHaveText(['Guest', '', ''])
+    await expect(editor(page).locator('ins', { hasText: '|' })).toBeHidden()
+    await expect(editor(page).locator('.cm-cell')).toHaveCount(9)
   })
 })

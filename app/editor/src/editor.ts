@@ -202,7 +202,7 @@ class Editor implements EditorHandle {
 
   async #loadPlugins(): Promise<void> {
     const { plugins } = await whenLoaded(() => import("./plugins/index.ts"));
-    if (!this.#destroyed) this.#view.dispatch({ effects: this.#plugins.reconfigure(plugins({ proposal: this.#proposal, text: this.#shared.text })) });
+    if (!this.#destroyed) this.#view.dispatch({ effects: this.#plugins.reconfigure(plugins({ proposal: this.#proposal, text: this.#shared.text, shared: this.#shared })) });
     // Preloaded so that suggesting also works offline.
     await this.#binding.preload();
   }

@@ -55,6 +55,10 @@ export class AckLedger {
     return [...this.#entries.keys()];
   }
 
+  has(id: string): boolean {
+    return this.#entries.has(id);
+  }
+
   get size(): number {
     return this.#entries.size;
   }

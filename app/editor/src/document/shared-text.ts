@@ -135,6 +135,12 @@ export class SharedText {
     this.#connection?.holdRemote(on);
   }
 
+  /** Returns a test of whether the server has yet to confirm the latest change. */
+  watchUnconfirmed(): () => boolean {
+    const id = this.#ledger.ids.at(-1) ?? "";
+    return () => this.#ledger.has(id);
+  }
+
   /** Whether the server refuses changes, so that typing should be blocked. */
   get refused(): boolean {
     return REFUSED.has(statusOf({ ...this.#syncState, suggestionsRefused: this.suggestions.refused }));

@@ -2,6 +2,7 @@
 import { Prec, type Extension } from "@codemirror/state";
 import { keymap } from "@codemirror/view";
 
+import type { SharedText } from "../document/shared-text.ts";
 import { levelKeys } from "../lists/levels.ts";
 import { renumberLists } from "../lists/numbers.ts";
 import { markerOvertype } from "../lists/overtype.ts";
@@ -11,6 +12,7 @@ import { paragraphEditing } from "../paragraphs/editing.ts";
 import { lineEdgeKeys } from "../preview/line-edge.ts";
 import { formattedSuggestions } from "../suggestions/formatted.ts";
 import { tableEditing } from "../table/editing.ts";
+import { reconcileTables } from "../table/together/reconcile.ts";
 import { moveLineKeys } from "../threads/move-line.ts";
 import { analyseButtons } from "./analyse-sequence.ts";
 import { brokenLinks } from "./broken-links.ts";
@@ -29,7 +31,7 @@ import { selectionBar } from "./selection-bar.ts";
 import { whoWroteButton, type AuthorshipSource } from "./who-wrote.ts";
 
 /** Returns the `/`, `@` and `D-` menus, smart paste, uploading and replacing pictures, lookups, paragraph, table and list editing, toolbars, authorship, design links, template hints, "Analyse this", marks in drawn blocks and printing. A template has no `source`. */
-export function plugins(source: AuthorshipSource | null): Extension {
+export function plugins(source: (AuthorshipSource & { shared: SharedText }) | null): Extension {
   const whoWrote = source ? [whoWroteButton(source)] : [];
   return [
     parseForKeys,
@@ -51,6 +53,7 @@ export function plugins(source: AuthorshipSource | null): Extension {
     designLinks,
     brokenLinks,
     tableEditing,
+    source ? reconcileTables(source.shared) : [],
     markerOvertype,
     renumberLists,
     // Takes precedence over Enter in other blocks.

@@ -66,7 +66,7 @@ function withActive(set: DecorationSet, active: string): DecorationSet {
 }
 
 function insertionWidget(at: number, text: string, thread: string, active: boolean, format: SuggestionFormat | null): Range<Decoration> {
-  return Decoration.widget({ widget: new SuggestedTextWidget("ins", text, thread, active, format), thread, side: 1 }).range(at);
+  return Decoration.widget({ widget: new SuggestedTextWidget("ins", text, thread, active, format), thread, inserted: text, side: 1 }).range(at);
 }
 
 /** Returns a suggestion's decorations. It is outdated if any edit is, because it can only be accepted whole. */
@@ -86,6 +86,7 @@ function decorationsFor(state: EditorState, { id, outdated }: OpenSuggestion, ed
     const end = Math.max(start, toView(state, to, -1));
     const mark = Decoration.mark({
       thread: id,
+      inserted: fits ? "" : undefined,
       class: fits ? "cm-suggest-del" : "cm-suggest-outdated",
       attributes: { "data-thread": id },
     });
@@ -98,7 +99,8 @@ function decorationsFor(state: EditorState, { id, outdated }: OpenSuggestion, ed
 
 function* anchorsIn(state: EditorState): Iterable<ThreadAnchor> {
   for (const cursor = state.field(marksField).iter(); cursor.value; cursor.next()) {
-    yield { thread: cursor.value.spec["thread"] as string, from: cursor.from, to: cursor.to };
+    const { thread, inserted } = cursor.value.spec as { thread: string; inserted: string };
+    yield { thread, inserted, from: cursor.from, to: cursor.to };
   }
   yield* state.field(spotsField);
 }

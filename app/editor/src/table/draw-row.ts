@@ -33,9 +33,11 @@ const sourceLine = Decoration.line({ class: "cm-table-source" });
 const ruleLine = Decoration.line({ class: "cm-row-rule", attributes: { "aria-hidden": "true" } });
 
 /** The largest `side` of a widget. Missing cells come after carets and suggestions. */
-const LAST_SIDE = 10_000;
+export const LAST_SIDE = 10_000;
 /** A kludge: no option makes a mark wrap the widgets after its end, and outside its last cell a row has no place for them. */
 const AROUND_WIDGETS = { endSide: Decoration.widget({ widget: new HiddenWidget(), side: LAST_SIDE / 2 }).endSide };
+/** A mark that reached beyond its hidden pipe would be opened again for a widget there, as a second cell. */
+const AROUND_PIPE = { endSide: hidden.endSide };
 
 export function drawRow(context: RowContext, number: number, into: Drawing): void {
   const { state, grid, widths, caret } = context;
@@ -46,7 +48,13 @@ export function drawRow(context: RowContext, number: number, into: Drawing): voi
   const hasCaret = caret?.row === number;
   // The row says which cell has the caret. A class on the cell would replace the cell's element in the middle of a click.
   const extra = Math.max(0, row.cells.length - grid.width);
-  const style = `grid-template-columns: ${widths}; --extra: ${extra}${hasCaret ? `; --ring-${caret.column}: var(--ring)` : ""}`;
+  const { from: start, to: end } = state.selection.main;
+  // Selected empty cells have no text to highlight.
+  const selected = row.cells.flatMap((cell, column) => {
+    const isSelected = start <= cell.from && cell.to <= end && (start < cell.outer.from || end > cell.outer.to);
+    return isSelected ? `; --tint-${column}: var(--selected)` : [];
+  });
+  const style = `grid-template-columns: var(--suggested-columns, ${widths}); --extra: ${extra}${selected.join("")}${hasCaret ? `; --ring-${caret.column}: var(--ring)` : ""}`;
   const name = `cm-row${number === 0 ? " cm-row-head" : ""}${hasCaret && caret.column >= row.cells.length ? " cm-row-waits" : ""}`;
   into.inner.push(Decoration.line({ class: name, attributes: { role: "row", style } }).range(line.from));
   let from = line.from;
@@ -58,13 +66,13 @@ export function drawRow(context: RowContext, number: number, into: Drawing): voi
     const isLast = column === row.cells.length - 1;
     const to = isLast ? row.to : cell.outer.to + 1;
     const mark = Decoration.mark({ inclusive: true, attributes: cellAttributes(grid, { row: number, column }) });
-    into.cells.push((isLast ? Object.assign(mark, AROUND_WIDGETS) : mark).range(from, to));
+    into.cells.push(Object.assign(mark, shownRange(state, cell).to < to ? AROUND_PIPE : AROUND_WIDGETS).range(from, to));
     drawCell(context, cell, { from, to }, into);
     from = to;
   });
   for (let column = row.cells.length; column < grid.width; column++) {
     const widget = new MissingCellWidget(cellAttributes(grid, { row: number, column }));
-    const side = Math.min(LAST_SIDE, LAST_SIDE / 2 + 1 + column);
+    const side = Math.min(LAST_SIDE - 1, LAST_SIDE / 2 + 1 + column);
     into.inner.push(Decoration.widget({ widget, side }).range(row.to));
   }
 }
@@ -100,7 +108,7 @@ function cellAttributes(grid: Grid, { row, column }: CellPosition): Record<strin
   return {
     class: `cm-cell${align === undefined ? " cm-cell-extra" : align ? ` cm-cell-${align}` : ""}`,
     role: row === 0 ? "columnheader" : "cell",
-    style: `outline: var(--ring-${column}); --caret: var(--ring-${column})`,
+    style: `outline: var(--ring-${column}); --caret: var(--ring-${column}); grid-column: var(--at-${column}); background-image: var(--tint-${column})`,
     ...(align === undefined && { title: "Readers do not see this cell. Add a column to show it." }),
   };
 }

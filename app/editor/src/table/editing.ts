@@ -2,15 +2,19 @@
 import { type Extension, Prec } from "@codemirror/state";
 import { keymap } from "@codemirror/view";
 
+import { keepSideways } from "../viewport/sideways.ts";
 import { gridArrows } from "./arrows.ts";
 import { gridHandles } from "./handles.ts";
 import { gridInput } from "./input.ts";
 import { rowKeys, tableKeys } from "./keys.ts";
 import { rowOvertype } from "./overtype.ts";
+import { suggestedCells } from "./suggested/draw.ts";
 
 /** Takes precedence over the keys of other blocks. */
 export const tableEditing: Extension = [
   rowOvertype,
   gridInput,
+  suggestedCells,
+  keepSideways,
   Prec.highest([gridHandles, keymap.of([...tableKeys, ...rowKeys, ...gridArrows])]),
 ];

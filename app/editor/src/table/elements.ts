@@ -4,7 +4,7 @@ import type { EditorView } from "@codemirror/view";
 import { drawnGridAt } from "./caret.ts";
 import type { CellPosition, Grid } from "./grid.ts";
 
-const cellsIn = (row: Element | null): HTMLElement[] => [...(row?.querySelectorAll<HTMLElement>(":scope > .cm-cell") ?? [])];
+export const cellsIn = (row: Element | null): HTMLElement[] => [...(row?.querySelectorAll<HTMLElement>(":scope > .cm-cell") ?? [])];
 
 /** Returns null for a row that is far from the window. */
 export function cellElement(view: EditorView, grid: Grid, { row, column }: CellPosition): HTMLElement | null {

@@ -13,6 +13,11 @@ export const handleStyle = EditorView.theme({
   ".cm-grid-align": { display: "flex", alignItems: "center", justifyContent: "space-between", paddingInlineStart: "var(--space-2)" },
   ".cm-grid-align button": { inlineSize: "auto", minBlockSize: "24px" },
   ".cm-grid-align [aria-pressed=true] .icon": { color: "var(--text)" },
+  ".cm-grid-drag": { position: "fixed", inset: "0", zIndex: "24", cursor: "grabbing" },
+  ".cm-grid-drag > *": { position: "absolute" },
+  ".cm-grid-source": { backgroundColor: "color-mix(in oklch, var(--focus) 14%, transparent)" },
+  ".cm-grid-drop": { margin: "-1.5px", border: "1.5px solid var(--focus)", backgroundColor: "var(--focus)", boxSizing: "content-box" },
+  "&:has(> .cm-grid-drag) .cm-grid-tools": { opacity: "0" },
   "@media (pointer: fine) and (width >= 720px), (pointer: none) and (width >= 720px)": {
     ".cm-grid-tools > button": { position: "absolute", zIndex: "2", color: MUTED },
     ".cm-grid-tools > button > .icon": { inlineSize: "12px", blockSize: "12px" },
@@ -22,6 +27,7 @@ export const handleStyle = EditorView.theme({
       borderRadius: "5px",
       backgroundColor: RAISED,
     },
+    ".cm-grid-tools > .cm-grid-handle": { cursor: "grab", touchAction: "none" },
     // The pointer's target is larger than the handle.
     ".cm-grid-handle::before": { content: '""', position: "absolute", inset: "-5px" },
     ".cm-grid-tools > .cm-grid-handle:has(+ :popover-open)": {

@@ -15,6 +15,7 @@ import { appendColumn } from "./columns.ts";
 import { appendRow } from "./rows.ts";
 import { caretCell, drawnGridAt, enterCell } from "./caret.ts";
 import { clamp } from "./cells.ts";
+import { canDrag, Drag } from "./drag.ts";
 import { cellElement } from "./elements.ts";
 import { type Grid, selectedGrid } from "./grid.ts";
 import { handleStyle } from "./handle-style.ts";
@@ -30,6 +31,7 @@ class Handles {
   readonly #abort = new AbortController();
   /** Whether the caret has moved and its cell has not been scrolled to yet. */
   #hasMoved = false;
+  #drag: Drag | null = null;
 
   constructor(view: EditorView) {
     this.#view = view;
@@ -55,13 +57,16 @@ class Handles {
     this.#schedule();
   }
 
-  update({ transactions, geometryChanged }: ViewUpdate): void {
+  update(update: ViewUpdate): void {
+    const { transactions, geometryChanged } = update;
+    this.#drag?.update(update);
     this.#hasMoved ||= transactions.some((tr) => tr.scrollIntoView);
     if (geometryChanged || transactions.length > 0) this.#schedule();
   }
 
   destroy(): void {
     this.#abort.abort();
+    this.#drag?.end();
     this.dom.remove();
   }
 
@@ -80,10 +85,12 @@ class Handles {
     this.#hasMoved = false;
     if (!element || !box || !editedGrid(view)) return null;
     const [origin, cell, shown] = [view.dom.getBoundingClientRect(), element.getBoundingClientRect(), box.getBoundingClientRect()];
-    const edges = [...element.parentElement!.querySelectorAll(":scope > .cm-cell")].map((each) => each.getBoundingClientRect());
+    const edges = [...element.parentElement!.querySelectorAll(":scope > :is(.cm-cell, .cm-ghost-cell)")].map((each) =>
+      each.getBoundingClientRect(),
+    );
     const [left, right] = [
-      Math.max(shown.left, Math.min(edges[0]!.left, edges.at(-1)!.left)),
-      Math.min(shown.right, Math.max(edges[0]!.right, edges.at(-1)!.right)),
+      Math.max(shown.left, Math.min(...edges.map((edge) => edge.left))),
+      Math.min(shown.right, Math.max(...edges.map((edge) => edge.right))),
     ];
     const [top, bottom] = [box.firstElementChild!.getBoundingClientRect().top, box.lastElementChild!.getBoundingClientRect().bottom];
     const scrollBar = shown.height - box.clientHeight > 1 ? shown.bottom - bottom : 0;
@@ -110,10 +117,23 @@ class Handles {
   #handle(kind: MenuKind): HTMLElement[] {
     const view = this.#view;
     const [button, menu] = [createEl("button", `cm-grid-handle cm-grid-${kind.toLowerCase()}`), createEl("div", "menu start")];
-    setAttrs(button, { type: "button", tabindex: "-1", "aria-label": kind, title: kind });
+    setAttrs(button, {
+      type: "button",
+      tabindex: "-1",
+      "aria-label": kind,
+      title: `Drag to move the ${kind.toLowerCase()}, or click for more`,
+    });
     button.append(createIcon("ellipsis"), createEl("span", "", kind), createIcon("chevron-down"));
     setAttrs(menu, { popover: "", tabindex: "-1", role: "group", "aria-label": kind });
     button.popoverTargetElement = menu;
+    button.addEventListener("pointerdown", (event) => {
+      const grid = editedGrid(view);
+      // Above a phone's keyboard the handle is far from its cells.
+      const isAtCells = getComputedStyle(button).position === "absolute";
+      if (event.button !== 0 || !isAtCells || !grid || !canDrag(grid, caretCell(view.state, grid), kind)) return;
+      this.#drag?.end();
+      this.#drag = new Drag(view, kind, event);
+    });
     menu.addEventListener("beforetoggle", ({ newState }) => {
       const grid = editedGrid(view);
       if (grid && newState === "open") menu.replaceChildren(...menuItems(view, grid, kind));

@@ -1,17 +1,21 @@
 /** Draws the tables near the window as grids, each in a box that scrolls sideways by itself. */
 import { syntaxTree } from "@codemirror/language";
-import { type Extension, Prec, type Range, RangeSet, type Transaction } from "@codemirror/state";
+import { type EditorState, type Extension, Facet, Prec, type Range, RangeSet, type Transaction } from "@codemirror/state";
 import { BlockWrapper, Decoration, type DecorationSet, EditorView, ViewPlugin, type ViewUpdate } from "@codemirror/view";
 
 import { hasFocus } from "../preview/focus.ts";
 import { suggestedEdits } from "../preview/marked.ts";
 import { isRtl } from "../preview/scan-direction.ts";
 import { caretCell } from "./caret.ts";
+import type { TextRange } from "./cells.ts";
 import { type Drawing, drawRow } from "./draw-row.ts";
 import { Grid, treeUpTo } from "./grid.ts";
 import { columnWidths } from "./widths.ts";
 
 const CONTAINER = /^(Document|BulletList|OrderedList|ListItem|Blockquote|FootnoteDefinition)$/;
+
+/** Draws suggestions over the part of a table that is near the window. The drawing loads later than the grid. */
+export const gridOverlay = Facet.define<(state: EditorState, grid: Grid, window: TextRange, widths: string[]) => Range<Decoration>[]>();
 
 /** What stays the same while people type in a table. */
 interface Shape {
@@ -20,7 +24,7 @@ interface Shape {
   /** Keeps a table's element, and so its scroll position, apart from those of other tables. */
   id: number;
   columns: number;
-  widths: string;
+  widths: string[];
 }
 
 class GridLayout {
@@ -31,6 +35,7 @@ class GridLayout {
   #shapes: Shape[] = [];
   #lastId = 0;
   #suggested: number[] = [];
+  #hasOverlay = false;
 
   constructor(view: EditorView) {
     this.#build(view);
@@ -45,7 +50,10 @@ class GridLayout {
 
   #isOutdated({ state, startState, selectionSet, transactions, view }: ViewUpdate): boolean {
     if (selectionSet || hasFocus(state) !== hasFocus(startState)) return true;
-    return transactions.some((tr) => tr.effects.length > 0) && suggestedNearWindow(view).join() !== this.#suggested.join();
+    return (
+      transactions.some((tr) => tr.effects.length > 0) &&
+      (this.#hasOverlay || this.#suggested.length + suggestedNearWindow(view).length > 0)
+    );
   }
 
   /** Widths are estimated again only when the columns change or cells are pasted. */
@@ -65,7 +73,7 @@ class GridLayout {
     const rule = grid.doc.lineAt(grid.line(0).to + 1);
     let shape = this.#shapes.find(({ at }) => rule.from <= at && at <= rule.to);
     if (!shape) {
-      shape = { at: 0, id: ++this.#lastId, columns: 0, widths: "" };
+      shape = { at: 0, id: ++this.#lastId, columns: 0, widths: [] };
       this.#shapes.push(shape);
     }
     if (shape.columns !== grid.width) Object.assign(shape, { at: rule.to, columns: grid.width, widths: columnWidths(grid) });
@@ -79,6 +87,7 @@ class GridLayout {
     const boxes: Range<BlockWrapper>[] = [];
     const grids = gridsNearWindow(view, this.boxes.size > 0);
     this.#suggested = grids.length > 0 ? suggestedNearWindow(view) : [];
+    this.#hasOverlay = false;
     for (const grid of grids) {
       const { id, widths } = this.#shapeOf(grid);
       const caret = hasFocus(state) && !state.readOnly && grid.from <= head && head <= grid.to ? caretCell(state, grid) : null;
@@ -87,8 +96,15 @@ class GridLayout {
         state.doc.lineAt(Math.min(grid.to, view.viewport.to)),
       ];
       for (let line = first.number; line <= last.number; line++) {
-        drawRow({ state, grid, widths, caret, suggested: this.#suggested }, grid.rowAt(state.doc.line(line).from), drawing);
+        drawRow(
+          { state, grid, widths: widths.join(" "), caret, suggested: this.#suggested },
+          grid.rowAt(state.doc.line(line).from),
+          drawing,
+        );
       }
+      const overlay = state.facet(gridOverlay).flatMap((draw) => draw(state, grid, { from: first.from, to: last.to }, widths));
+      drawing.inner.push(...overlay);
+      this.#hasOverlay ||= overlay.length > 0;
       const attributes = { class: "cm-grid", role: "table", "data-table": String(id), dir: isRtl(grid.line(0).text) ? "rtl" : "ltr" };
       boxes.push(BlockWrapper.create({ tagName: "div", attributes }).range(first.from, last.to));
     }

@@ -5,10 +5,12 @@ import { tokens } from "../ui/editor-theme.ts";
 
 const { BORDER, MUTED } = tokens;
 const LINE = `1px solid ${BORDER}`;
+const SELECTED = "color-mix(in oklch, var(--focus) 14%, transparent)";
 
 export const gridStyle = EditorView.theme({
   ".cm-grid": { "--ring": "2px solid var(--focus)", contain: "inline-size", overflow: "auto hidden", paddingBlock: "6px 10px" },
   ".cm-grid > .cm-line.cm-row": {
+    "--selected": `linear-gradient(${SELECTED}, ${SELECTED})`,
     position: "relative",
     display: "grid",
     gridAutoFlow: "column",
@@ -22,11 +24,12 @@ export const gridStyle = EditorView.theme({
   },
   ".cm-grid > .cm-line.cm-row-rule": { blockSize: "0", paddingBlock: "0", overflow: "hidden" },
   ".cm-row > :not(.cm-cell, .cm-row-marker), .cm-pipe": { display: "none" },
-  // A row that the user suggests deleting is gone from their text, and shows above the next row.
-  ".cm-line.cm-row > .cm-suggest-del": { display: "block", gridArea: "1 / 1 / auto / -1", padding: "6px 12px", borderBlockEnd: LINE },
-  ".cm-row > .cm-suggest-del ~ .cm-cell": { gridRow: "2" },
+  // Suggested text at a row's ends that `suggested/` cannot draw as cells shows above or below the row.
+  ".cm-line.cm-row > :is(.cm-suggest-del, .cm-suggest-ins)": { display: "block", gridArea: "1 / 1 / auto / -1", padding: "6px 12px" },
+  ".cm-line.cm-row > .cm-cell ~ :is(.cm-suggest-del, .cm-suggest-ins)": { gridRow: "3" },
   ".cm-row-marker": { position: "absolute", insetBlockStart: "6px", insetInlineStart: "0", whiteSpace: "pre" },
   ".cm-cell": {
+    gridRow: "2",
     minInlineSize: "0",
     padding: "6px 12px",
     borderInlineEnd: LINE,

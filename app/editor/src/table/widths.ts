@@ -14,18 +14,19 @@ const LONGEST_WORD = 18;
 /** Longer text gets no larger share of the table. */
 const LONGEST = 36;
 
-/** Returns the table's `grid-template-columns`. */
-export function columnWidths(grid: Grid): string {
+/** Returns the tracks of the table's `grid-template-columns`. */
+export function columnWidths(grid: Grid): string[] {
   const step = Math.ceil(grid.height / SAMPLE);
   const rows = Array.from({ length: Math.ceil(grid.height / step) }, (_, at) => grid.row(at * step));
-  const tracks = grid.aligns.map((_, column) => {
-    const lines = rows.flatMap(({ cells }) => (cells[column] ? shownText(grid.text(cells[column])).split("\n") : []));
-    const longest = Math.max(0, ...lines.map(widthOf)) || EMPTY;
-    const word = Math.max(0, ...lines.flatMap((line) => line.split(/ |(?=\p{Ideographic})/u)).map(widthOf));
-    const least = longest <= UNWRAPPED ? Math.max(SHORTEST, longest) : Math.max(WRAPPED, Math.min(LONGEST_WORD, word));
-    return `minmax(${(least + PADDING).toFixed(1)}em, ${(Math.min(LONGEST, Math.max(least, longest)) + PADDING).toFixed(1)}fr)`;
-  });
-  return tracks.join(" ");
+  return grid.aligns.map((_, column) => columnWidth(rows.flatMap(({ cells }) => (cells[column] ? grid.text(cells[column]) : []))));
+}
+
+export function columnWidth(cells: readonly string[]): string {
+  const lines = cells.flatMap((cell) => shownText(cell).split("\n"));
+  const longest = Math.max(0, ...lines.map(widthOf)) || EMPTY;
+  const word = Math.max(0, ...lines.flatMap((line) => line.split(/ |(?=\p{Ideographic})/u)).map(widthOf));
+  const least = longest <= UNWRAPPED ? Math.max(SHORTEST, longest) : Math.max(WRAPPED, Math.min(LONGEST_WORD, word));
+  return `minmax(${(least + PADDING).toFixed(1)}em, ${(Math.min(LONGEST, Math.max(least, longest)) + PADDING).toFixed(1)}fr)`;
 }
 
 /** Roughly what the preview shows. Code is wider than prose, and a picture needs room. */

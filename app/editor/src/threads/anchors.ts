@@ -15,6 +15,10 @@ export interface ThreadAnchor {
   to: number;
   /** Absent for a suggested edit. */
   look?: Look;
+  /** The Markdown that a suggested edit would put in place of the range. */
+  inserted?: string;
+  /** The Markdown that the range has replaced, in a suggestion that the user is typing. */
+  deleted?: string;
 }
 
 /** Extensions that mark threads report their ranges here. */

@@ -1,0 +1,90 @@
+/** Puts a table right after a colleague's change of its rows or columns has crossed the user's own edits. */
+import type { Extension, Transaction, TransactionSpec } from "@codemirror/state";
+import { EditorView } from "@codemirror/view";
+import { ySyncAnnotation } from "y-codemirror.next";
+
+import type { SharedText } from "../../document/shared-text.ts";
+import { announce } from "../../ui/toast.ts";
+import { movesCells } from "../actions.ts";
+import { gridAt } from "../grid.ts";
+import { EditedCells } from "./edited-cells.ts";
+import { removeSparePipe, typedOuterPipes } from "./spare-pipe.ts";
+import { rescueStranded } from "./stranded.ts";
+import { removeTwins } from "./twins.ts";
+
+const CROSSED = "Somebody else changed this table while you moved a part of it. Check its rows and columns.";
+
+interface OwnMove {
+  /** Where the table begins. */
+  at: number;
+  written: string;
+  /** While the server has not confirmed the move, no colleague's change can be an answer to it. */
+  isUnconfirmed(): boolean;
+}
+
+type Target = Pick<EditorView, "state"> & { dispatch(tr: Transaction): void };
+
+export class Reconciler {
+  readonly #edited = new EditedCells();
+  #moves: OwnMove[] = [];
+
+  /** `watchUnconfirmed` is called after each of the user's moves, and `onCrossed` when a colleague has changed the table unaware of one. */
+  constructor(
+    private readonly watchUnconfirmed: () => () => boolean,
+    private readonly onCrossed: () => void,
+  ) {}
+
+  /** Takes every transaction that changes the text, also those that the reconciler dispatches. */
+  after(target: Target, tr: Transaction, source: "user" | "colleague" | "other"): void {
+    const isStructural = source === "colleague" && target.state === tr.state && changesPipes(tr);
+    const rescue = isStructural ? rescueStranded(tr, this.#edited) : null;
+    const pipes = isStructural ? typedOuterPipes(tr, this.#edited) : [];
+    this.#moves = this.#moves.filter((move) => move.isUnconfirmed());
+    const tables = (isStructural ? this.#moves : []).map((move) => ({ move, before: gridAt(tr.startState, move.at) }));
+    this.#edited.map(tr.changes);
+    for (const move of this.#moves) move.at = tr.changes.mapPos(move.at, 1);
+    if (source === "user") this.#note(tr);
+    const apply = (spec: TransactionSpec | null): void => {
+      if (spec && !target.state.readOnly) target.dispatch(target.state.update({ ...spec, userEvent: "input.table" }));
+    };
+    const rescued = rescue ? tr.changes.compose(tr.state.changes(rescue.changes)) : tr.changes;
+    apply(rescue);
+    apply(pipes.map((at) => removeSparePipe(target.state, rescued.mapPos(at, 1))).find(Boolean) ?? null);
+    const crossed = tables.filter(({ before }) => before && tr.changes.touchesRange(before.from, before.to));
+    for (const { move, before } of crossed) {
+      const after = gridAt(target.state, move.at);
+      if (after) apply(removeTwins(target.state, before!, after, move.written));
+    }
+    if (crossed.length > 0) this.onCrossed();
+  }
+
+  #note(tr: Transaction): void {
+    const grid = tr.annotation(movesCells) && gridAt(tr.state, tr.newSelection.main.head);
+    if (!grid) return void this.#edited.add(tr);
+    let written = this.#moves.find(({ at }) => gridAt(tr.state, at)?.from === grid.from)?.written ?? "";
+    tr.changes.iterChanges((_fromA, _toA, _fromB, _toB, inserted) => (written += inserted.toString()));
+    const others = this.#moves.filter(({ at }) => at < grid.from || at > grid.to);
+    this.#moves = [...others, { at: grid.from, written, isUnconfirmed: this.watchUnconfirmed() }];
+  }
+}
+
+function changesPipes({ changes, startState }: Transaction): boolean {
+  let found = false;
+  changes.iterChanges((from, to, _fromB, _toB, inserted) => (found ||= `${inserted}${startState.sliceDoc(from, to)}`.includes("|")));
+  return found;
+}
+
+export function reconcileTables(shared: SharedText): Extension {
+  const reconciler = new Reconciler(
+    () => shared.watchUnconfirmed(),
+    () => announce(CROSSED),
+  );
+  return EditorView.updateListener.of(({ view, transactions }) => {
+    for (const tr of transactions.filter(({ docChanged }) => docChanged)) {
+      const isShared = tr.annotation(ySyncAnnotation) !== undefined;
+      // A suggestion is no edit of the shared text.
+      const isAside = shared.undo.undoing || shared.undo.redoing || (!isShared && shared.mode !== "writing");
+      reconciler.after(view, tr, isAside ? "other" : isShared ? "colleague" : "user");
+    }
+  });
+}

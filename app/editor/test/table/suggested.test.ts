@@ -1,0 +1,71 @@
+// What the grid draws for a suggestion that changes a table's rows or columns.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { ChangeSet, Text } from "@codemirror/state";
+
+import type { TableAction } from "../../src/table/actions.ts";
+import type { Change } from "../../src/table/cells.ts";
+import { alignColumn, deleteColumn, insertColumn } from "../../src/table/columns.ts";
+import { Grid, gridAt } from "../../src/table/grid.ts";
+import { moveColumn, moveRow } from "../../src/table/moves.ts";
+import { deleteRow, insertRow } from "../../src/table/rows.ts";
+import { compare } from "../../src/table/suggested/compare.ts";
+import { shownWords } from "../../src/table/suggested/ghosts.ts";
+import { stateOf } from "../support/grid.ts";
+
+const PADDED = "| a | b | c |\n| -- | -- | -- |\n| d | No | f |\n| g | No | i |";
+
+/** Lists the columns, then the rows, that only the shown table has (-) or only the other one (+). */
+function outline(doc: Text, changes: ChangeSet): string | null {
+  const list: Change[] = [];
+  changes.iterChanges((from, to, _from, _to, text) => list.push({ from, to, insert: text.toString() }));
+  const comparison = compare(new Grid(doc, doc.toString().search(/[^ >]/), doc.length), list);
+  if (!comparison) return null;
+  const columns = comparison.columns.map(([shown, other]) => (shown === null ? `+${other}` : other === null ? `-${shown}` : "="));
+  const rows = comparison.rows.flatMap(({ row, isShown, other }) =>
+    isShown ? (other ? [] : `-${row}`) : `+${other!.join(",")} after ${row}`,
+  );
+  return [columns.join(""), ...rows].join(" ");
+}
+
+test("a suggested row or column is found whole, from the text before it and from the text with it", () => {
+  const cases: [TableAction, row: number, column: number, others: string, own: string][] = [
+    [insertRow(0), 1, 0, "=== +,, after 0", "=== -1"],
+    [insertRow(1), 2, 0, "=== +,, after 2", "=== -3"],
+    [deleteRow, 1, 0, "=== -1", "=== +d,No,f after 0"],
+    [deleteRow, 2, 0, "=== -2", "=== +g,No,i after 1"],
+    [deleteRow, 0, 0, "=== -0", "=== +a,b,c after -1"],
+    [moveRow(1), 1, 0, "=== -1 +d,No,f after 2", "=== +d,No,f after 0 -2"],
+    [insertColumn(0), 1, 0, "+0===", "-0==="],
+    [insertColumn(1), 1, 2, "===+3", "===-3"],
+    [deleteColumn, 1, 1, "=-1=", "=+1="],
+    [moveColumn(2), 1, 0, "-0==+2", "+0==-2"],
+    [alignColumn("right"), 1, 1, "===", "==="],
+  ];
+  for (const table of [PADDED, PADDED.replaceAll(" ", ""), PADDED.replace(/^\| | \|$/gm, ""), PADDED.replace(/^/gm, "> ")]) {
+    const state = stateOf(table);
+    for (const [action, row, column, others, own] of cases) {
+      const grid = gridAt(state, 3)!;
+      const at = state.update({ selection: { anchor: grid.row(row).cells[column]!.from } }).state;
+      const changes = at.changes(action(grid, { row, column }, at)!.changes);
+      assert.equal(outline(at.doc, changes), others, table);
+      const typed = outline(changes.apply(at.doc), changes.invert(at.doc));
+      // Of two rows that change places, either may count as the moved one.
+      if (typed !== "=== -1 +g,No,i after 2") assert.equal(typed, own, table);
+    }
+  }
+});
+
+test("a suggestion that would break the table is not drawn as cells", () => {
+  const state = stateOf(PADDED);
+  for (const change of [
+    { from: 1, insert: " x |" },
+    { from: PADDED.length, insert: "\n\nWords." },
+  ]) {
+    assert.equal(outline(state.doc, state.changes(change)), null);
+  }
+});
+
+test("a suggested cell shows its words without Markdown", () => {
+  assert.equal(shownWords("- **a** `b \\| c` [d](e) [f]<br>\\*"), "- a b | c d [f]\n*");
+});
