@@ -9,6 +9,7 @@ import { isStyled } from "../markdown/long-lines.ts";
 import type { TextRange } from "../markdown/text-ranges.ts";
 import { type Kind, markersOf, type Span, spansIn } from "../markers/spans.ts";
 import { isLive } from "../preview/preview.ts";
+import { firstTableIn } from "../table/suggested/whole-table.ts";
 import { createEl } from "../ui/dom.ts";
 import { clipToLine, type SuggestionFormat, suggestionFormat } from "./widget.ts";
 
@@ -22,6 +23,8 @@ const CLASSES: Readonly<Record<Kind, string>> = {
 
 /** More than `clipToLine` shows, so that the addresses of links fit. In UTF-16 units. */
 const MAX_PARSED = 3_000;
+/** The card in the margin shows a longer table in full. */
+const MAX_ROWS = 20;
 const COMMENT = /<!--\s*(?:Prompt:)?([\s\S]*?)-->/g;
 
 /** Only the lines at the two ends of a change can hold a span that the change cuts. */
@@ -103,9 +106,25 @@ export function runsOf(source: string, tag: "ins" | "del"): Run[] {
   return plain.length > MAX_PARSED ? [...runs, { text: "…", classes: "", title: "" }] : runs;
 }
 
-/** The words are set as text, because they are untrusted input. */
 function draw(source: string, tag: "ins" | "del"): HTMLElement[] {
-  const runs = runsOf(source, tag);
+  const found = firstTableIn(source);
+  if (!found) return drawRuns(runsOf(source, tag));
+  const table = createEl("span", "cm-ghost-table");
+  for (const cells of found.rows.length > MAX_ROWS ? [...found.rows.slice(0, MAX_ROWS), ["…"]] : found.rows) {
+    const row = table.appendChild(createEl("span"));
+    for (const cell of cells) row.appendChild(createEl("span")).append(...drawCell(cell));
+  }
+  return [...drawRuns(runsOf(found.before, tag)), table, ...drawRuns(runsOf(found.after, tag))];
+}
+
+export function drawCell(cell: string): HTMLElement[] {
+  // After a space, `#` begins no heading.
+  const runs = runsOf(` ${cell.replaceAll("\\|", "|").replace(/<br\s*\/?>/gi, "⏎")}`, "ins");
+  return drawRuns(runs.map((run, at) => (at === 0 ? { ...run, text: run.text.slice(1) } : run)));
+}
+
+/** The words are set as text, because they are untrusted input. */
+function drawRuns(runs: Run[]): HTMLElement[] {
   let rest = clipToLine(runs.map(({ text }) => text).join(""));
   return runs.flatMap(({ text, classes, title }, index) => {
     const shown = index === runs.length - 1 ? rest : rest.slice(0, text.length);

@@ -10,7 +10,7 @@ import { Grid, gridAt } from "../../src/table/grid.ts";
 import { moveColumn, moveRow } from "../../src/table/moves.ts";
 import { deleteRow, insertRow } from "../../src/table/rows.ts";
 import { compare } from "../../src/table/suggested/compare.ts";
-import { shownWords } from "../../src/table/suggested/ghosts.ts";
+import { firstTableIn } from "../../src/table/suggested/whole-table.ts";
 import { stateOf } from "../support/grid.ts";
 
 const PADDED = "| a | b | c |\n| -- | -- | -- |\n| d | No | f |\n| g | No | i |";
@@ -66,6 +66,11 @@ test("a suggestion that would break the table is not drawn as cells", () => {
   }
 });
 
-test("a suggested cell shows its words without Markdown", () => {
-  assert.equal(shownWords("- **a** `b \\| c` [d](e) [f]<br>\\*"), "- a b | c d [f]\n*");
+test("a whole table is found between suggested paragraphs", () => {
+  const rows = [
+    ["a", "b"],
+    ["1", "2 \\| 3"],
+  ];
+  assert.deepEqual(firstTableIn("See:\n\n| a | b |\n|--|--|\n| 1 | 2 \\| 3 |\n\nEnd"), { before: "See:", rows, after: "End" });
+  assert.equal(firstTableIn("| a | b |\n| 1 | 2 |"), null);
 });

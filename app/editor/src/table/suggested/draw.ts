@@ -10,7 +10,7 @@ import type { Grid } from "../grid.ts";
 import { gridOverlay } from "../layout.ts";
 import { columnWidth } from "../widths.ts";
 import type { RowMatch } from "./compare.ts";
-import { type Ghost, ghostStyle, GhostWidget, shownWords } from "./ghosts.ts";
+import { type Ghost, ghostStyle, GhostWidget } from "./ghosts.ts";
 import { type TableSuggestion, tableSuggestions } from "./suggestions.ts";
 
 const ALIGNED = { "": "(aligned left)", left: "(aligned left)", centre: "(centred)", right: "(aligned right)" };
@@ -97,7 +97,7 @@ class RowPainter {
     const text = this.grid.text(cell);
     if (text === other) return;
     // A part of a cell with formatting could hold half of a pair of markers.
-    const isPlain = shownWords(text) === text && shownWords(other) === other;
+    const isPlain = !/[*_~`[<\\]/.test(text + other);
     const { from, to, insert } = isPlain ? wordDifference(text, other) : { from: 0, to: text.length, insert: other };
     this.#mark(of, { from: cell.from + from, to: cell.from + to });
     if (insert !== "") this.#widget(this.#ghost(of, insert), cell.from + (of.isTyped ? from : to), of.isTyped ? -1 : 1);

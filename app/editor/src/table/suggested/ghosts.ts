@@ -1,13 +1,9 @@
-/** The cells and words of a suggestion that are not in the editor's text. They are drawn as plain text, because they are untrusted input. */
+/** The cells and words of a suggestion that are not in the editor's text. */
 import { EditorView, WidgetType } from "@codemirror/view";
 
-import { spellOut } from "../../invisible/find.ts";
-import { markdown } from "../../markdown/language.ts";
+import { drawCell } from "../../suggestions/formatted.ts";
 import { createEl, setAttrs } from "../../ui/dom.ts";
 import { tokens } from "../../ui/editor-theme.ts";
-
-/** In UTF-16 units. The card in the margin shows the full text. */
-const MAX_LENGTH = 1_000;
 
 export interface Ghost {
   tag: "ins" | "del" | "span";
@@ -38,32 +34,12 @@ export class GhostWidget extends WidgetType {
 }
 
 function elementOf({ tag, class: name, text = "", thread, style = "", children = [] }: Ghost): HTMLElement {
-  const element = createEl(tag, name, spellOut(shownWords(text)));
+  const element = createEl(tag, name);
   if (thread) setAttrs(element, { "data-thread": thread });
   // The content security policy forbids the attribute.
   element.style.cssText = style;
-  element.append(...children.map(elementOf));
+  element.append(...drawCell(text), ...children.map(elementOf));
   return element;
-}
-
-/** Returns a cell's words without their Markdown. */
-export function shownWords(source: string): string {
-  const cell = source.length > MAX_LENGTH ? `${source.slice(0, MAX_LENGTH).replace(/[\ud800-\udbff]$/, "")}…` : source;
-  // After a letter, nothing begins a list or a heading.
-  const text = `a ${cell.replaceAll("\\|", "|")}`;
-  let [words, at] = ["", 2];
-  markdown.parse(text).iterate({
-    enter({ name, from, to, node }) {
-      const isInLink = /^(Link|Image)$/.test(node.parent?.name ?? "");
-      const isBracket = isInLink && !node.parent!.getChild("URL");
-      const isSyntax = (name.endsWith("Mark") && !isBracket) || (isInLink && /^(URL|LinkTitle)$/.test(name)) || name === "Escape";
-      const isBreak = name === "HTMLTag" && /^<br/i.test(text.slice(from, to));
-      if (!isSyntax && !isBreak) return;
-      words += text.slice(at, from) + (isBreak ? "\n" : "");
-      at = name === "Escape" ? from + 1 : to;
-    },
-  });
-  return words + text.slice(at);
 }
 
 const LINE = `1px solid ${tokens.BORDER}`;
@@ -85,6 +61,9 @@ export const ghostStyle = EditorView.theme({
     borderBlockEnd: LINE,
   },
   ".cm-row-head > .cm-ghost-cell": { borderBlockStart: LINE, fontWeight: "600" },
+  ".cm-ghost-table": { display: "table", inlineSize: "100%", marginBlock: "6px", borderCollapse: "collapse", backgroundColor: "inherit" },
+  ".cm-ghost-table > *": { display: "table-row", "&:first-child": { fontWeight: "600" } },
+  ".cm-ghost-table > * > *": { display: "table-cell", blockSize: "calc(1lh + 12px)", padding: "6px 12px", border: LINE },
   ".cm-ghost-first": { borderInlineStart: LINE },
   ".cm-ghost-ins": { backgroundColor: "var(--inserted)", textDecoration: "underline 2px var(--success)", textUnderlineOffset: "0.2em" },
   ".cm-ghost-del": { backgroundColor: "var(--deleted)", textDecoration: "line-through 1px var(--danger)" },
