@@ -121,13 +121,13 @@ test('offline edits to a merged proposal become a new proposal', async ({ team }
 
   const panel = unsavedPanel(page)
   await expect(panel).toContainText('This text was merged before your changes reached the server.')
-  await expect(panel.locator('tr.ins')).toContainText('Mine.')
+  await expect(panel.locator('tr.ins').last()).toContainText('Mine.')
   await expect(panel.locator('tr.del')).toHaveCount(0)
   await audit(page)
   // After a reload everything is still there, and nothing has been sent.
   await page.reload()
   await hydrated(page)
-  await expect(panel.locator('tr.ins')).toContainText('Mine.')
+  await expect(panel.locator('tr.ins').last()).toContainText('Mine.')
   expect(await countUnsent(page)).toBeGreaterThan(0)
 
   await panel.getByRole('button', { name: 'Move to a new proposal' }).click()
@@ -242,7 +242,7 @@ test('offline edits become suggestions after write access is lost', async ({ tea
   const panel = unsavedPanel(page)
   await expect(panel).toContainText('You are now a commenter in this team, so you can no longer edit this text.')
   await expect(panel.getByRole('button', { name: 'Move to a new proposal' })).toHaveCount(0)
-  await expect(panel.locator('tr.ins')).toContainText('Mine.')
+  await expect(panel.locator('tr.ins').last()).toContainText('Mine.')
   await panel.getByRole('button', { name: 'Turn into suggestions' }).click()
   await expect(panel).toHaveCount(0)
   const thread = page.locator('.thread')

@@ -44,7 +44,7 @@ function gapsAround(state: EditorState, doc: Text, first: Line, last: Line): Cha
     !isBlank(doc.line(other).text) && !ROW.test(own.text) && !(ITEM.test(own.text) && isInList(block));
   const gaps: ChangeSpec[] = [];
   // The dash that begins an item has made a heading of the paragraph above.
-  const isOpen = upper !== null && (isParagraph(upper) || upper.to > above!.to);
+  const isOpen = upper !== null && (upper.to > above!.to || isParagraph(upper));
   if (isOpen && !BROKEN.test(above!.text) && first.number > 1 && wouldJoin(upper, first, first.number - 1))
     gaps.push({ from: first.from - 1, insert: `\n${blankBetween(above!, first)}` });
   if (lower && !lower.name.startsWith("ATX") && last.number < doc.lines && wouldJoin(lower, last, last.number + 1))
