@@ -2,26 +2,41 @@
 
 use std::ops::Range;
 
-const OPEN: &str = "<!-- Prompt:";
+use pulldown_cmark::{Event, Tag};
+
+use crate::markdown::Events;
+use crate::raw::{self, Piece};
+
+const MARK: &str = "Prompt:";
 const CLOSE: &str = "-->";
 
-/// Returns the bytes of the words, if a comment is a prompt that has any.
+/// Returns the bytes of the words, which may be none, if a comment is a prompt.
 pub fn words(comment: &str) -> Option<Range<usize>> {
-    let inner = comment.trim_end().strip_prefix(OPEN)?.strip_suffix(CLOSE)?;
-    let range = OPEN.len() + inner.len() - inner.trim_start().len()..OPEN.len() + inner.trim_end().len();
-    (!range.is_empty()).then_some(range)
+    let unclosed = comment.trim_end().strip_suffix(CLOSE)?;
+    let rest = unclosed.trim_start().strip_prefix("<!--")?.trim_start().strip_prefix(MARK)?.trim_start();
+    let start = unclosed.len() - rest.len();
+    Some(start..start + rest.trim_end().len())
 }
 
 /// Returns a text without the prompts that nobody has answered, which are no part of what it says.
 pub fn without_prompts(markdown: &str) -> String {
-    let (mut kept, mut rest) = (String::with_capacity(markdown.len()), markdown);
-    while let Some((before, after)) = rest.split_once(OPEN) {
-        let Some((words, after)) = after.split_once(CLOSE) else { break };
-        kept.push_str(before);
-        if !kept.is_empty() && !kept.ends_with('\n') {
-            kept.extend([OPEN, words, CLOSE]);
+    let (mut kept, mut end) = (String::with_capacity(markdown.len()), 0);
+    // Most texts have no prompt, and need no parsing.
+    if markdown.contains(MARK) {
+        for prompt in find(markdown) {
+            kept.push_str(&markdown[end..prompt.start]);
+            end = prompt.end;
         }
-        rest = after;
     }
-    kept + rest
+    kept + &markdown[end..]
+}
+
+/// Returns the bytes of each prompt. A comment in code or inside a paragraph is none.
+fn find(markdown: &str) -> impl Iterator<Item = Range<usize>> {
+    let blocks = Events::new(markdown).filter(|(event, _)| matches!(event, Event::Start(Tag::HtmlBlock)));
+    blocks.flat_map(move |(_, block)| {
+        let comments = raw::pieces(&markdown[block.clone()]).into_iter().filter(|(_, piece)| *piece == Piece::Comment);
+        let places = comments.map(move |(part, _)| block.start + part.start..block.start + part.end);
+        places.filter(move |place| words(&markdown[place.clone()]).is_some())
+    })
 }

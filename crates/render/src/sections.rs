@@ -26,12 +26,12 @@ fn split_scanned<'a>(text: &'a str, scan: &Scan) -> Vec<SectionText<'a>> {
     let mut occurrences: HashMap<Vec<String>, u32> = HashMap::new();
     let mut sections: Vec<SectionText<'_>> = Vec::with_capacity(scan.headings.len() + 1);
     let first = scan.headings.first().map_or(text.len(), |heading| heading.start);
-    let mut add = |position: OutlinePosition, heading: String, readings: Vec<String>, span: Range<usize>| {
+    let mut add = |position: OutlinePosition, heading: String, aliases: Vec<String>, span: Range<usize>| {
         let occurrence = occurrences.entry(position.path.clone()).or_default();
         let definitions: Vec<uses::Hash> = scan.used_in(&span).into_iter().collect();
         let hash = hash(&text[span.clone()], &position, &scan.architecture, &definitions);
         let order = u32::try_from(sections.len()).unwrap_or(u32::MAX);
-        let section = Section { path: position.path, occurrence: *occurrence, order, hash, readings };
+        let section = Section { path: position.path, occurrence: *occurrence, order, hash, aliases };
         *occurrence += 1;
         sections.push(SectionText { section, heading, text: &text[span], definitions });
     };
@@ -41,8 +41,8 @@ fn split_scanned<'a>(text: &'a str, scan: &Scan) -> Vec<SectionText<'a>> {
         let end = scan.headings.get(index + 1).map_or(text.len(), |next| next.start);
         above.retain(|above| above.level < heading.level);
         above.push(heading);
-        let readings = above.iter().flat_map(|heading| &heading.readings).cloned().collect();
-        add(places.next(heading.level, &heading.text), crate::emoji::in_words(&heading.text), readings, heading.start..end);
+        let aliases = above.iter().flat_map(|heading| &heading.aliases).cloned().collect();
+        add(places.next(heading.level, &heading.text), crate::emoji::in_words(&heading.text), aliases, heading.start..end);
     }
     sections
 }

@@ -10,6 +10,7 @@ use pulldown_cmark::{Alignment, Event};
 use super::markdown::Events;
 use super::targets::Targets;
 
+mod aliases;
 mod builder;
 mod front_matter;
 mod headings;
@@ -18,7 +19,6 @@ mod inline;
 mod marks;
 mod markup;
 mod picture_size;
-mod readings;
 
 pub use headings::SectionStart;
 pub use html::{Element, remove_comments};

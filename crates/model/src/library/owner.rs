@@ -8,7 +8,7 @@ use self::heading_name::HeadingName;
 use super::policy::ApprovalScope;
 use crate::approval::{ChangeLocation, Coverage, CoverageInput, compute_coverage};
 use crate::ids::{AccountId, OwnerId};
-use crate::section::ANY_READING;
+use crate::section::ANY_HEADING;
 
 mod heading_name;
 
@@ -42,8 +42,8 @@ pub fn owned_changes<'o, 'c>(owners: &'o [Owner], changes: &'c [Coverage<'c>]) -
         let mut is_owned = |heading: &'c str| names.entry(heading).or_insert_with(|| HeadingName::new(heading)).reads_as(&owned);
         let owns = |change: &&'c Coverage<'c>| match change.location {
             _ if owner.label => true,
-            _ if change.readings.contains(&ANY_READING) => true,
-            ChangeLocation::Section(path, _) => path.iter().map(String::as_str).chain(change.readings.iter().copied()).any(&mut is_owned),
+            _ if change.aliases.contains(&ANY_HEADING) => true,
+            ChangeLocation::Section(path, _) => path.iter().map(String::as_str).chain(change.aliases.iter().copied()).any(&mut is_owned),
             ChangeLocation::Whole | ChangeLocation::Title => false,
         };
         changes.iter().filter(owns).collect()
@@ -70,7 +70,7 @@ mod tests {
     }
 
     fn owns(owner: Owner, location: ChangeLocation<'_>) -> bool {
-        !owned_changes(&[owner], &[Coverage { location, readings: vec![], removed: false, by: vec![], outdated: vec![] }]).is_empty()
+        !owned_changes(&[owner], &[Coverage { location, aliases: vec![], removed: false, by: vec![], outdated: vec![] }]).is_empty()
     }
 
     /// Parses sections written as "Ledger/Storage=a": the path and the hash.
@@ -78,7 +78,7 @@ mod tests {
         let section = |(order, said): (usize, &&str)| {
             let (path, hash) = said.split_once('=').unwrap();
             let path = path.split('/').filter(|heading| !heading.is_empty()).map(Into::into).collect();
-            Section { path, occurrence: 0, order: u32::try_from(order).unwrap(), hash: hash.into(), readings: vec![] }
+            Section { path, occurrence: 0, order: u32::try_from(order).unwrap(), hash: hash.into(), aliases: vec![] }
         };
         text.iter().enumerate().map(section).collect()
     }

@@ -16,12 +16,12 @@ pub struct Section {
     /// SHA-256 over path, order among siblings, bytes, the definitions it uses and what encloses or continues it, in hex.
     pub hash: String,
     /// What else a reader can take the headings of its path to say, because they have formulas or pictures.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub readings: Vec<String>,
+    #[serde(rename = "readings", default, skip_serializing_if = "Vec::is_empty")]
+    pub aliases: Vec<String>,
 }
 
-/// The reading of a heading whose formula can show something other than its source, and so can pass for any heading.
-pub const ANY_READING: &str = "\u{fffc}";
+/// The alias of a heading whose formula can show something other than its source, and so can pass for any heading.
+pub const ANY_HEADING: &str = "\u{fffc}";
 
 impl Section {
     /// Returns whether `other` is the same section, regardless of content.

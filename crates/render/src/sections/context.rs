@@ -15,7 +15,7 @@ pub struct ScannedHeading {
     /// 1 to 6.
     pub level: u8,
     pub text: String,
-    pub readings: Vec<String>,
+    pub aliases: Vec<String>,
     /// Its `id` in the rendered text.
     pub anchor: String,
     /// The start of its section.
@@ -73,7 +73,7 @@ impl<'a> Context<'a> {
     }
 
     fn add_heading(&mut self, block: &Block<'_>, section: &SectionStart, enclosure: Option<Hash>, open: &mut Vec<OpenSection>) {
-        let SectionStart { level, name, readings, anchor, open_tags, .. } = section.clone();
+        let SectionStart { level, name, aliases, anchor, open_tags, .. } = section.clone();
         let start = section_start(self.text, block).max(self.headings.last().map_or(0, |last| last.start));
         self.parts.extend(enclosure.into_iter().chain(open_tags).map(|hash| (start, hash)));
         if name.contains(is_legible) {
@@ -82,7 +82,7 @@ impl<'a> Context<'a> {
         } else {
             interrupt(open, level);
         }
-        self.headings.push(ScannedHeading { level, text: name, readings, anchor, start, end: block.span.end });
+        self.headings.push(ScannedHeading { level, text: name, aliases, anchor, start, end: block.span.end });
     }
 
     fn continue_with(&mut self, source: &str, open: &mut [OpenSection]) {

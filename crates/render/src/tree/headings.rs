@@ -2,7 +2,7 @@
 
 use model::section::{Heading, is_legible};
 
-use super::{Block, BlockAnchor, BlockKind, Inline, InlineMark, Run, readings};
+use super::{Block, BlockAnchor, BlockKind, Inline, InlineMark, Run, aliases};
 use crate::markdown::heading_name;
 use crate::slugs::Slugs;
 
@@ -13,8 +13,8 @@ pub struct SectionStart {
     pub level: u8,
     /// The heading without markup.
     pub name: String,
-    /// See [`model::section::Section::readings`].
-    pub readings: Vec<String>,
+    /// See [`model::section::Section::aliases`].
+    pub aliases: Vec<String>,
     /// The `id` that the author chose.
     pub id: Option<String>,
     /// The `id` in the rendered text.
@@ -33,13 +33,13 @@ pub fn finish(blocks: &mut [Block<'_>]) -> Vec<Heading> {
 fn collect(blocks: &mut [Block<'_>], slugs: &mut Slugs, outline: &mut Vec<Heading>) {
     for block in blocks {
         let is_html = block.section().is_some() && !matches!(block.kind, BlockKind::Heading(_));
-        let words = block.section().and_then(|_| first_words(block)).map(|(name, block)| (name, readings::of(&wording(block))));
+        let words = block.section().and_then(|_| first_words(block)).map(|(name, block)| (name, aliases::of(&wording(block))));
         if let BlockAnchor::Section(section) = &mut block.anchor {
-            if let Some((name, readings)) = words {
+            if let Some((name, aliases)) = words {
                 if is_html {
                     section.name = name;
                 }
-                section.readings = readings.into_iter().filter(|reading| *reading != section.name).collect();
+                section.aliases = aliases.into_iter().filter(|alias| *alias != section.name).collect();
             }
             section.anchor = slugs.next(&section.name, section.id.as_deref());
             outline.push(Heading { level: section.level, text: crate::emoji::in_words(&section.name), anchor: section.anchor.clone() });

@@ -33,7 +33,7 @@ pub(super) fn prompt_words<'b>(block: &'b Block<'_>) -> Option<TextSpan<'b>> {
     let (BlockKind::Raw { comment: true }, [Run { content: Inline::Text(text), .. }]) = (&block.kind, block.runs.as_slice()) else {
         return None;
     };
-    let words = prompt::words(&text.displayed).filter(|_| text.exact)?;
+    let words = prompt::words(&text.displayed).filter(|words| text.exact && !words.is_empty())?;
     let span = text.span.start + words.start..text.span.start + words.end;
     Some(TextSpan { displayed: text.displayed[words].into(), span, exact: true })
 }

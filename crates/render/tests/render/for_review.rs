@@ -45,6 +45,20 @@ fn a_prompt_is_shown_without_its_marks_and_is_no_part_of_what_a_text_says() {
 }
 
 #[test]
+fn a_prompt_is_found_however_it_is_spaced_but_not_where_it_is_quoted() {
+    for prompt in ["<!--Prompt:Why?-->", "<!--  Prompt: Why?  -->", "<!--\nPrompt: Why?\n-->", "<!-- Prompt: -->"] {
+        for before in ["", "  ", "Words.\n", "- "].into_iter().filter(|before| *before != "- " || !prompt.contains('\n')) {
+            assert_eq!(render::without_prompts(&format!("{before}{prompt}\n\nMore.\n")), format!("{before}\n\nMore.\n"), "{prompt}");
+        }
+    }
+    assert!(for_review("  <!--Prompt:Why?-->\n").contains("class=\"raw comment prompt\""));
+    for text in ["```\n<!-- Prompt: Why? -->\n```\n", "    <!-- Prompt: Why? -->\n", "`<!-- Prompt: Why? -->`", "<!-- No Prompt: Why? -->"]
+    {
+        assert_eq!(render::without_prompts(text), text);
+    }
+}
+
+#[test]
 fn a_comment_of_more_than_three_lines_folds_to_its_first_words_and_its_length() {
     let row = "<summary><span class=\"first-words\">&lt;!-- Describe the risks of this proposal, and how we…</span> <span>5 lines</span>";
     for text in [LONG.to_owned(), format!("  {LONG}"), format!("- Item\n\n   {}", LONG.replace('\n', "\n   "))] {

@@ -53,6 +53,9 @@ fn a_heading_is_read_as_its_formulas_and_pictures_are_drawn() {
         r"$\colorbox{yellow}{Security}$",
         r"$\fcolorbox{red}{yellow}{Security}$",
         r"$\char83\text{ecurity}$",
+        r"$\genfrac{}{}{0pt}{0}{\text{Security}}{}$",
+        r"${\text{Security}\above0pt}$",
+        r"$\begin{alignedat}{1}\text{Security}\\[1pt]\end{alignedat}$",
     ];
     let pictures = [
         "![A lock](lock.png) Security",
@@ -63,7 +66,7 @@ fn a_heading_is_read_as_its_formulas_and_pictures_are_drawn() {
         "<h2><img src=lock.png alt=\"A lock\"> Security</h2>",
     ];
     assert_owned(&[
-        ("Security", &formulas, &[r"$\text{Costs}$", r"Security of $\alpha$ and $n$", r"$O(n \log n)$"]),
+        ("Security", &formulas, &[r"$\text{Costs}$", r"Security of $\alpha$ and $n$", r"$O(n \log n)$", r"$\frac{a}{b} \le \{\pi\}$"]),
         ("Security", &pictures, &["![Security](lock.png) Costs"]),
         ("A lock Security", &pictures[..1], &[]),
         (r"\text{Security}", &formulas[..1], &[]),

@@ -55,8 +55,8 @@ enum PartContent<'a> {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Coverage<'a> {
     pub location: ChangeLocation<'a>,
-    /// The section's [`Section::readings`] before and after the change.
-    pub readings: Vec<&'a str>,
+    /// The section's [`Section::aliases`] before and after the change.
+    pub aliases: Vec<&'a str>,
     /// Whether the change removes a section of the accepted text.
     pub removed: bool,
     /// The approvals that cover it, as indexes into the list of all verdicts.
@@ -76,7 +76,7 @@ impl<'a> Coverage<'a> {
     /// `covers` says whether a revision made this change, or `None` if it did not have the part.
     fn new(location: ChangeLocation<'a>, removed: bool, approvals: &[Approval], covers: impl Fn(i32) -> Option<bool>) -> Self {
         let with = |answer: bool| approvals.iter().filter(|one| covers(one.revision) == Some(answer)).map(|one| one.index).collect();
-        Self { location, readings: Vec::new(), removed, by: with(true), outdated: with(false) }
+        Self { location, aliases: Vec::new(), removed, by: with(true), outdated: with(false) }
     }
 }
 
@@ -123,10 +123,10 @@ fn section_coverage<'a>(approvals: &[Approval], newest: &'a RevisionSnapshot, in
             (revision.number, [parts_of(revision.base), visible_parts(revision, accepted(revision.base)).into_iter().collect()])
         })
         .collect();
-    let mut readings: HashMap<ChangeLocation<'_>, Vec<&str>> = HashMap::new();
+    let mut aliases: HashMap<ChangeLocation<'_>, Vec<&str>> = HashMap::new();
     let sections = newest.sections.iter().chain(accepted(input.base).into_iter().flat_map(|accepted| &accepted.sections));
-    for section in sections.filter(|section| !section.readings.is_empty()) {
-        readings.entry(section_location(section)).or_default().extend(section.readings.iter().map(String::as_str));
+    for section in sections.filter(|section| !section.aliases.is_empty()) {
+        aliases.entry(section_location(section)).or_default().extend(section.aliases.iter().map(String::as_str));
     }
     let changed =
         visible_parts(newest, accepted(input.base)).into_iter().filter(|(location, content)| replaced.get(location) != Some(content));
@@ -138,7 +138,7 @@ fn section_coverage<'a>(approvals: &[Approval], newest: &'a RevisionSnapshot, in
                 Some(*after.get(&location)? == content && before.get(&location) == replaced.get(&location))
             };
             let coverage = Coverage::new(location, matches!(content, PartContent::Removed(_)), approvals, is_same_change);
-            Coverage { readings: readings.remove(&location).unwrap_or_default(), ..coverage }
+            Coverage { aliases: aliases.remove(&location).unwrap_or_default(), ..coverage }
         })
         .collect()
 }

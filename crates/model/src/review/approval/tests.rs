@@ -23,7 +23,7 @@ fn submitted(who: u8, verdict: Verdict, revision: i32) -> SubmittedVerdict {
 }
 
 fn snapshot(number: i32, content: u8) -> RevisionSnapshot {
-    let section = Section { path: vec![], occurrence: 0, order: 0, hash: format!("section {content}"), readings: vec![] };
+    let section = Section { path: vec![], occurrence: 0, order: 0, hash: format!("section {content}"), aliases: vec![] };
     RevisionSnapshot { number, base: 0, title: "Ledger".into(), content_hash: format!("content {content}"), sections: vec![section] }
 }
 

@@ -29,7 +29,7 @@ fn submitted(who: u8, verdict: Verdict, revision: i32) -> SubmittedVerdict {
 
 fn section(heading: &str, hash: &str) -> Section {
     let path = Some(heading).filter(|heading| !heading.is_empty()).map(Into::into).into_iter().collect();
-    Section { path, occurrence: 0, order: 0, hash: hash.into(), readings: vec![] }
+    Section { path, occurrence: 0, order: 0, hash: hash.into(), aliases: vec![] }
 }
 
 fn snapshot(number: i32, content: &str) -> RevisionSnapshot {
@@ -83,7 +83,7 @@ fn find_requirement(facts: &GateFacts, name: RequirementName) -> Requirement {
 #[test]
 fn incoming_changes_outdate_the_approvals_of_the_parts_they_touch() {
     let section =
-        |name: &str, hash: &str| Section { path: vec![name.into()], occurrence: 0, order: 0, hash: hash.into(), readings: vec![] };
+        |name: &str, hash: &str| Section { path: vec![name.into()], occurrence: 0, order: 0, hash: hash.into(), aliases: vec![] };
     let revision = |number, base, hashes: [&str; 2]| RevisionSnapshot {
         sections: vec![section("Storage", hashes[0]), section("Network", hashes[1])],
         content_hash: hashes.concat(),

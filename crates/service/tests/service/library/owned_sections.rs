@@ -111,7 +111,7 @@ async fn an_approval_from_before_an_upgrade_covers_what_its_giver_saw_and_no_mor
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
-async fn a_heading_that_was_stored_without_its_readings_is_read_again(db: PgPool) {
+async fn a_heading_that_was_stored_without_its_aliases_is_read_again(db: PgPool) {
     let world = World::new(db).await;
     let proposal = propose_on(&world, &design("", "")).await;
     send(&world, proposal, &design("", "## ![A lock](lock.png) Security\n\nKeys are kept.\n")).await;

@@ -11,7 +11,7 @@ type TestText = (u8, BTreeMap<u8, u8>);
 
 fn sections(text: &TestText) -> Vec<Section> {
     let section = |(order, (heading, words)): (usize, (&u8, &u8))| Section {
-        readings: vec![],
+        aliases: vec![],
         path: vec![format!("H{heading}")],
         occurrence: 0,
         order: u32::try_from(order).unwrap(),
