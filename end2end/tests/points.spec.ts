@@ -122,6 +122,8 @@ test('after deletions a thread keeps its spot, adding a reviewer sends nothing, 
   await button(await openSendDialog(ann), 'Send revision 2').click()
   // The checks come to say the same sentence.
   await expect(ann.locator('.toast', { hasText: 'Revision 2 is in review.' })).toBeVisible()
+  await open(rita, team, 'read?text=2')
+  await expect(card(rita, 'Why twice?').locator('.point-flag')).toHaveText('No answer with revision 2')
 })
 
 test('a phone’s sheet shows one point at a time, and checks it', async ({ team }) => {

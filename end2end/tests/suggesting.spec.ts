@@ -12,7 +12,9 @@ test('a commenter suggests, undoes and suggests again, an editor accepts, and bo
   const card = ann.page.getByRole('article', { name: 'Suggestion by Bo' })
 
   await test.step('a suggester’s undo survives a visit to another view', async () => {
-    await replaceWords(bo.page, 'twice', 'thrice')
+    // At once, because a pause between two keys would start another undo step.
+    await selectWords(bo.page, 'twice')
+    await bo.page.keyboard.insertText('thrice')
     await saved(bo.page)
     await expect(card).toBeVisible()
     await chooseText(bo.page, 'History')
@@ -49,7 +51,7 @@ test('a commenter suggests, undoes and suggests again, an editor accepts, and bo
     await selectWords(ann.page, 'Every payment is written three times.\n\n')
     await ann.page.keyboard.press('Backspace')
     await expect(editor(bo.page)).not.toContainText('always')
-    await expect(card).toContainText('The text there has changed since.')
+    await expect(card).toContainText('The passage is no longer in the text.')
     await expect(card.getByRole('button', { name: 'Accept' })).toBeDisabled()
     await expect(card.locator('ins')).toHaveText(', always')
     await saved(bo.page)
@@ -174,7 +176,7 @@ test('a reviewer starts in suggesting mode and is warned before becoming an auth
   await expect(editor(cy.page).locator('ins')).toHaveText('once')
   await cy.page.locator('.cm-content[contenteditable="true"]').click()
   await cy.page.keyboard.press('Control+End')
-  await cy.page.keyboard.type('Cy wrote.')
+  await cy.page.keyboard.type('\nCy wrote.')
   await saved(cy.page)
-  expect(await exportedText(cy.page)).toBe(`${TEXT}Cy wrote.`)
+  expect(await exportedText(cy.page)).toBe(`${TEXT}\nCy wrote.`)
 })

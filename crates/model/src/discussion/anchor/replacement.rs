@@ -7,12 +7,12 @@ use super::{IndexedText, Passage};
 const MAX_GROWTH: usize = 1_000;
 
 impl IndexedText<'_> {
-    /// Returns what stands between the passage's context, or else in its `resolved` range, or else the line where that has collapsed.
+    /// Returns what stands between the passage's context, or else in its `resolved` range, or else the spot where that has collapsed.
     pub fn find_replacement(&self, resolved: Option<(u32, u32)>, passage: &Passage) -> Option<(u32, u32)> {
         let is_own = |range: &(u32, u32)| !self.is_twin(*range, passage);
         self.between_context(passage).filter(is_own).or_else(|| match resolved? {
             (from, to) if from < to => self.slice(from, to).map(|_| (from, to)).filter(is_own),
-            (spot, _) => self.line_at(self.byte_offset(spot), passage),
+            (spot, _) => self.spot_at(self.byte_offset(spot), passage),
         })
     }
 
@@ -26,16 +26,10 @@ impl IndexedText<'_> {
         Some(self.range_of(start.min(end)..end))
     }
 
-    fn line_at(&self, spot: usize, passage: &Passage) -> Option<(u32, u32)> {
+    /// The words around the spot are not offered as a replacement, because they are just as often what a deletion has left.
+    fn spot_at(&self, spot: usize, passage: &Passage) -> Option<(u32, u32)> {
         // Pasting over everything collapses all ranges at an edge, which says nothing of where they were.
-        if spot == 0 && !passage.before.is_empty() || spot == self.text.len() && !passage.after.is_empty() {
-            return None;
-        }
-        let start = self.text[..spot].rfind('\n').map_or(0, |at| at + 1);
-        let line = start..self.text[spot..].find('\n').map_or(self.text.len(), |at| spot + at);
-        // A deleted section collapses at the next heading, which replaces nothing.
-        let own_line = passage.before.rsplit('\n').next().filter(|head| !head.is_empty()).unwrap_or(&passage.quote);
-        let is_next_heading = self.text[line.clone()].starts_with('#') && !own_line.starts_with('#');
-        Some(self.range_of(if is_next_heading { spot..spot } else { line }))
+        let is_at_edge = spot == 0 && !passage.before.is_empty() || spot == self.text.len() && !passage.after.is_empty();
+        (!is_at_edge).then(|| self.range_of(spot..spot))
     }
 }

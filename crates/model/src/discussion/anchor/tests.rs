@@ -143,7 +143,7 @@ Redis is fast.
 }
 
 #[test]
-fn without_an_earlier_text_a_replacement_is_found_by_context_or_by_its_line() {
+fn without_an_earlier_text_a_replacement_is_found_only_by_context() {
     let text = "Keys are kept for the following reasons:
 
 - they are small
@@ -168,7 +168,7 @@ fn without_an_earlier_text_a_replacement_is_found_by_context_or_by_its_line() {
         ""
     );
     let rewritten = text.replace("reasons", "causes!").replace("they are small", "tiny");
-    assert_eq!(replacement(&rewritten, Some((from, from))).unwrap(), "- tiny");
+    assert_eq!(replacement(&rewritten, Some((from, from))).unwrap(), "");
     assert_eq!(replacement(&rewritten, Some((0, 0))), None);
 }
 

@@ -128,6 +128,20 @@ async fn a_deleted_passage_leaves_its_thread_at_the_spot(db: PgPool) {
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn what_a_deletion_leaves_behind_is_no_rewrite(db: PgPool) {
+    let world = World::new(db).await;
+    // The whole sentence around the quote, and all of the quote but its full stop.
+    for (quote, deleted) in [("writes the key", format!("{SENTENCE} ")), (SENTENCE, SENTENCE.replace('.', ""))] {
+        for proposal in [draft(&world).await, sent(&world).await] {
+            let thread = world.start_thread(&world.bo, proposal, quote, Kind::Question).await;
+            let text = KEYS.replace(&deleted, "");
+            world.write(&world.ada, proposal, &text).await;
+            assert_eq!(held(&text, place(&world, proposal, thread, None, Live).await.new), Some(""), "{deleted}");
+        }
+    }
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
 async fn only_its_author_gets_a_drafts_place(db: PgPool) {
     let world = World::new(db).await;
     let proposal = sent(&world).await;

@@ -1,4 +1,4 @@
-//! Checking one's own point after it was answered: Satisfied resolves it at once, and Not yet drafts a reply that reopens it.
+//! Checking one's own point after an answer or a new revision: Satisfied resolves it at once, and Not yet drafts a reply that reopens it.
 
 use api::threads::{AnswerPoint, ResolveThread};
 use leptos::ev::{MouseEvent, SubmitEvent};
@@ -32,10 +32,12 @@ pub(super) fn CheckButtons(thread: Memo<Thread>) -> impl IntoView {
         asked.set(true);
         focus_id(format!("reason-{id}"));
     };
+    // Without an answer, neither button is the likelier one.
+    let is_likely = move || margin.active.get() == Some(id) && thread.with(|thread| thread.answered.is_some() || thread.resolved.is_some());
     let buttons = move || {
         view! {
             <div class="line">
-                <button type="button" class="button compact" class:soft=move || margin.active.get() == Some(id) data-key=key_if_active(&margin, id, "e") on:click=satisfied>
+                <button type="button" class="button compact" class:soft=is_likely data-key=key_if_active(&margin, id, "e") on:click=satisfied>
                     <Icon name="check"/> "Satisfied"
                 </button>
                 <button type="button" class="button compact" data-key=key_if_active(&margin, id, "r") on:click=not_yet>"Not yet"</button>

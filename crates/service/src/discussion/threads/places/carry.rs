@@ -56,10 +56,17 @@ impl ThreadTexts<'_> {
             for (index, place) in places.iter_mut().enumerate().filter(|(_, place)| place.is_none()) {
                 *place = text.find_replacement(target.resolved[index], &rows[index].passage);
             }
-            places
+            places.into_iter().zip(rows.iter()).map(|(place, row)| Some(without_remains(&text, place?, &row.passage))).collect()
         })
         .await
     }
+}
+
+/// Empties a range that has only spaces and signs left of a passage's words, which were then deleted and not rewritten.
+fn without_remains(text: &IndexedText<'_>, (from, to): (u32, u32), passage: &Passage) -> (u32, u32) {
+    let is_word = |sign: char| !sign.is_whitespace() && !sign.is_ascii_punctuation();
+    let is_deleted = passage.quote.contains(is_word) && text.slice(from, to).is_some_and(|left| !left.contains(is_word));
+    (from, if is_deleted { from } else { to })
 }
 
 /// Prefers the quote itself to the `carried` range if it stood once and stands once. A short quote that was replaced stays with its
