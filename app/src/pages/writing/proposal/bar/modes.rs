@@ -47,13 +47,8 @@ pub(super) fn use_modes() -> Memo<Vec<ModeLink>> {
                 modes.push(link("Edit", "pencil", path, view == PageView::Edit && !is_suggesting, edits));
             }
             if page.can_suggest() {
-                modes.push(link(
-                    "Suggest",
-                    "message-square-plus",
-                    "write?typing=suggesting",
-                    view == PageView::Edit && is_suggesting,
-                    !edits,
-                ));
+                let is_current = view == PageView::Edit && is_suggesting;
+                modes.push(link("Suggest", "message-square-plus", "write?typing=suggesting", is_current, true));
             }
         });
         modes

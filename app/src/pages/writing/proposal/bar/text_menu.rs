@@ -95,8 +95,14 @@ fn list_texts(ctx: &ProposalPageContext) -> Vec<ComparisonSide> {
 
 fn item(side: ComparisonSide, target: Signal<Reading>, is_current: Signal<bool>) -> AnyView {
     let ctx = expect_context::<ProposalPageContext>();
+    let hint = move || match side {
+        Live if ctx.page.with(|page| page.state.is_open()) => Some("The text as it is now, with every edit"),
+        Suggested => Some("As if all open suggestions were accepted"),
+        Revision(number) if ctx.margin.newest_revision.get() == Some(number) => Some("As it was last sent for review"),
+        _ => None,
+    };
     view! {
-        <a href=move || ctx.url(&target.get().path()) aria-current=move || is_current.get().then_some("true") data-noscroll="">
+        <a href=move || ctx.url(&target.get().path()) data-hint=hint aria-current=move || is_current.get().then_some("true") data-noscroll="">
             {move || ctx.page.with(|page| text_name(side, page))}
         </a>
     }
