@@ -141,7 +141,11 @@ fn outcome(Requests { ask, invite, last }: Requests) -> Option<AnyView> {
             view! { {sentence} <CallError of=ask.value()/> }.into_any()
         }
         Request::Invite => {
-            let invited = invite.value().get().and_then(Result::ok).map(|link| view! { <Invited link/> });
+            let on_done = Callback::new(move |()| {
+                last.set(None);
+                focus_first("#share .share-field input");
+            });
+            let invited = invite.value().get().and_then(Result::ok).map(|link| view! { <Invited link on_done/> });
             view! { {invited} <CallError of=invite.value()/> }.into_any()
         }
     })

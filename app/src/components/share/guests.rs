@@ -7,7 +7,7 @@ use model::team::NewLink;
 
 use super::guest_form::{DEFAULT_DAYS, GuestForm, share_fields};
 use super::panel::Panel;
-use crate::components::{Call, CallError, CallForm, FormError, OneTimeSecret, field_errors, guest_row};
+use crate::components::{Call, CallError, CallForm, FormError, OneTimeSecret, field_errors, focus_first, guest_row};
 use crate::pages::links;
 
 /// Renders nothing if there are no links and the user cannot create one, except to tell an admin where to allow them.
@@ -26,6 +26,13 @@ pub(super) fn GuestPart(panel: Panel) -> impl IntoView {
         let kinds = kinds.get();
         kinds.last().copied().map(|first| view! { <GuestForm shares kinds first create name email/> })
     };
+    // The number of the response whose link the user has put away.
+    let put_away = RwSignal::new(0);
+    let on_done = Callback::new(move |()| {
+        put_away.set(create.version().get_untracked());
+        focus_first("#share .guests summary");
+    });
+    let created = move || create.value().get().and_then(Result::ok).filter(|_| put_away.get() != create.version().get());
     let settings = move || panel.ctx.team.with_value(|team| links::team_settings(team, "access"));
     view! {
         <Show when=move || has_content.get() || can_allow()>
@@ -36,7 +43,7 @@ pub(super) fn GuestPart(panel: Panel) -> impl IntoView {
                 <CallError of=revoke.value()/>
                 {form}
                 <FormError problem=general/>
-                {move || create.value().get().and_then(Result::ok).map(new_link)}
+                {move || created().map(|link| new_link(link, on_done))}
             </section>
         </Show>
     }
@@ -69,9 +76,11 @@ fn link_row(link: Share, all: &Shares, create: Call<CreateShare>, revoke: Call<R
     guest_row(link, Some(view! { <div class="line">{again} {revoke}</div> }.into_any()))
 }
 
-fn new_link(NewLink { link, mailed }: NewLink) -> AnyView {
+fn new_link(NewLink { link, mailed }: NewLink, on_done: Callback<()>) -> AnyView {
     view! {
-        <OneTimeSecret text=link label="Guest link">{mailed.then_some("E-mail queued. ")} "Copy this link now. It is not shown again."</OneTimeSecret>
+        <OneTimeSecret text=link label="Guest link" on_done>
+            {mailed.then_some("E-mail queued. ")} "Copy this link now. It is not shown again."
+        </OneTimeSecret>
     }
     .into_any()
 }

@@ -30,15 +30,15 @@ pub(super) fn OutsiderNote(panel: Panel, role: RwSignal<Role>) -> impl IntoView 
 
 /// `link` is `None` if the address had an invitation already.
 #[component]
-pub(super) fn Invited(link: Option<NewLink>) -> impl IntoView {
+pub(super) fn Invited(link: Option<NewLink>, on_done: Callback<()>) -> impl IntoView {
     match link {
         None => view! { <p>"They are invited already, and will find this design on Home after joining."</p> }.into_any(),
         Some(NewLink { mailed: true, .. }) => {
             view! { <p>"Invited by e-mail. They will find this design on Home after joining."</p> }.into_any()
         }
-        Some(NewLink { link, .. }) => {
-            view! { <OneTimeSecret text=link label="Invitation link">"Send them this link. It is not shown again."</OneTimeSecret> }
-                .into_any()
+        Some(NewLink { link, .. }) => view! {
+            <OneTimeSecret text=link label="Invitation link" on_done>"Send them this link to join. It is not shown again."</OneTimeSecret>
         }
+        .into_any(),
     }
 }

@@ -10,6 +10,9 @@ pub fn OneTimeSecret(
     text: String,
     /// The accessible name of the field.
     label: &'static str,
+    /// Adds a button that puts the secret away.
+    #[prop(optional)]
+    on_done: Option<Callback<()>>,
     /// Instructions, including that the secret will not be shown again.
     children: Children,
 ) -> impl IntoView {
@@ -19,6 +22,7 @@ pub fn OneTimeSecret(
             <div class="secret">
                 <input class="input" readonly=true aria-label=label value=text.clone()/>
                 <CopyButton text=text/>
+                {on_done.map(|done| view! { <button type="button" class="button quiet" on:click=move |_| done.run(())>"Done"</button> })}
             </div>
         </Notice>
     }
