@@ -72,7 +72,7 @@ test('code that the network cut off is loaded when the network is back', async (
     await Promise.all([failure(shared), failure(part)])
     await Promise.all([reconnectPart(), reconnectShared()])
     await expect(editor(page)).toContainText('Words.')
-    await expect(page.locator('.rail')).toBeAttached()
+    await expect(page.locator('#threads .rail-body')).toBeAttached()
   })
 
   await test.step('a grammar that is under way when the browser goes offline', async () => {
