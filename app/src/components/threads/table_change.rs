@@ -37,6 +37,7 @@ pub fn table_change(edits: &[(&str, &str)]) -> Option<TableChange> {
     let name = match before.abs_diff(after) {
         0 if removed == added => format!("Move a {unit}"),
         0 => format!("Change the {unit}s"),
+        _ if !is_columns && sides().flat_map(str::lines).any(is_rule_line) && before.min(after) == 0 => format!("{verb} a table"),
         1 => format!("{verb} a {unit}"),
         _ => format!("{verb} {unit}s"),
     };
@@ -46,6 +47,11 @@ pub fn table_change(edits: &[(&str, &str)]) -> Option<TableChange> {
 /// Whether a text is a part of a delimiter row.
 fn is_rule(text: &str) -> bool {
     text.contains('-') && text.split('|').all(|cell| cell.trim().trim_matches(':').chars().all(|sign| sign == '-'))
+}
+
+/// A row of lone dashes is more often data.
+fn is_rule_line(line: &str) -> bool {
+    line.contains("--") && is_rule(line)
 }
 
 fn is_rows(text: &str) -> bool {
@@ -60,7 +66,7 @@ fn words<'a>(texts: impl Iterator<Item = &'a str>, separator: &str) -> String {
         let line = line.replace("\\|", "\n");
         line.split('|').map(str::trim).filter(|cell| !cell.is_empty()).collect::<Vec<_>>().join(" · ").replace('\n', "|")
     };
-    let lines = texts.flat_map(str::lines).filter(|line| !(line.contains("--") && is_rule(line))).map(cells);
+    let lines = texts.flat_map(str::lines).filter(|line| !is_rule_line(line)).map(cells);
     lines.filter(|line| !line.is_empty()).collect::<Vec<_>>().join(separator)
 }
 
@@ -85,6 +91,7 @@ mod tests {
             (&[(" a | b |\n|", ""), ("", " a | b |\n|")], Some("Move a row: a · b > a · b")),
             (&[("", "Age |"), ("", "--- |"), ("", "30 |"), ("", " |")], Some("Add a column:  > Age · 30")),
             (&[(" a |", ""), ("", " a |"), (": | ---", "- | --:")], Some("Move a column: a > a")),
+            (&[("", "\n\n| a |\n| --- |\n| b |")], Some("Add a table:  > a\nb")),
             (&[("-", ":")], None),
             (&[("a", "a | b")], None),
             (&[("", "| a | b |\n\nAnd words.")], None),
