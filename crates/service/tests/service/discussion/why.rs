@@ -120,6 +120,7 @@ async fn a_passage_leads_with_its_newest_amendment_and_an_older_version_knows_no
     assert_eq!(first, [["A repeat is harmless for three days.", &DEBATE.replace('!', "")]]);
 
     amend(&world, &text.replace("A repeat is harmless for seven days. ", ""), "Keys stay for good.").await;
+    assert_eq!(marks(&world, accepted(3)).await[0].words.as_deref(), Some("Text removed: Keys stay for good."));
     let removed = "amended: Keys stay for good. [-A repeat is harmless for seven days.-]";
     assert_eq!(explain(&world, all_passages()).await, [["", removed, &SEVEN.replacen(':', "!:", 1), DEBATE]]);
 }

@@ -8,7 +8,7 @@ use model::why::{EntryKind, HistoryEntry, PassageHistory};
 
 use super::Margin;
 use super::question::{AskForm, QuestionField};
-use crate::components::{Call, CallError, CallForm, FieldDraft, PassageTimeline, SubmitButton};
+use crate::components::{Call, CallError, CallForm, FieldDraft, PassageTimeline, SubmitButton, Toasts};
 use crate::editor;
 use crate::pages::signing_in::auth::on_success;
 
@@ -64,7 +64,7 @@ pub(super) fn PassageCard(margin: Margin, first: PassageHistory, shown: Memo<Opt
 
 /// A question is a new thread on today's words, because an old one may be about words that are gone.
 fn passage_actions(card: Card, history: Memo<PassageHistory>, is_placed: bool) -> AnyView {
-    let margin = card.margin;
+    let (margin, toasts) = (card.margin, use_context::<Toasts>());
     let place = move || history.with_untracked(|history| history.mark.place.unwrap_or_default());
     let buttons = move || {
         view! {
@@ -80,6 +80,10 @@ fn passage_actions(card: Card, history: Memo<PassageHistory>, is_placed: bool) -
         let (from, to) = place();
         let done = Callback::new(move |thread: Option<ThreadId>| {
             card.close_form();
+            // The question goes to the top of the card, which may be scrolled away.
+            if let Some(toasts) = toasts.filter(|_| thread.is_some()) {
+                toasts.show("Your question was sent.");
+            }
             // A deleted passage has no words to ask about, so the question is about the whole text and has a card of its own.
             if let Some(thread) = thread.filter(|_| from == to) {
                 margin.open(thread);

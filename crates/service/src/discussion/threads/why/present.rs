@@ -94,13 +94,18 @@ fn mark(explanation: &Explanation, passage: &Passage) -> PassageMark {
     }
 }
 
-fn first_words(Event { entry, comments, .. }: &Event) -> String {
+fn first_words(Event { entry, comments, place, .. }: &Event) -> String {
     let written = comments.iter().map(|comment| comment.body.as_str()).find(|body| !body.is_empty());
     let markdown = written.or(entry.thread.as_ref().map(|thread| thread.quote.as_str()));
     let words =
         markdown.map_or_else(|| entry.reason.clone(), |all| render::strip_markup(&all[..all.floor_char_boundary(MAX_PARSED_BYTES)]));
-    let is_outdated = entry.is_outdated && entry.kind != EntryKind::OpenQuestion;
-    format!("{}{}", if is_outdated { "Amended since: " } else { "" }, truncate_quote(&words, MARK_CHARS))
+    // The line stands beside other words than those that it is about.
+    let prefix = match entry.kind {
+        EntryKind::Amended if place.is_some_and(|(from, to)| from == to) => "Text removed: ",
+        kind if entry.is_outdated && kind != EntryKind::OpenQuestion => "Amended since: ",
+        _ => "",
+    };
+    format!("{prefix}{}", truncate_quote(&words, MARK_CHARS))
 }
 
 /// A proposal gets one entry for all that it changed in the passage.
