@@ -13,7 +13,7 @@ pub enum LineKind {
     /// A paragraph or a list's item.
     #[default]
     Prose,
-    /// A table's row, or a line of code or front matter.
+    /// A table's row, a picture's description, or a line of code or front matter.
     Detail,
     /// Where a link leads.
     Address,
@@ -64,6 +64,8 @@ struct Block {
     is_in_jump: bool,
     /// Whether it has letters outside such links.
     has_own_words: bool,
+    /// Set where it differs from that of the blocks around it.
+    kind: Option<LineKind>,
 }
 
 impl Reader {
@@ -73,6 +75,9 @@ impl Reader {
                 (self.block.has_jump, self.block.is_in_jump) = (true, true)
             }
             Event::Start(Tag::Link { dest_url, .. }) if dest_url.starts_with("http") => self.block.addresses.push(dest_url.to_string()),
+            Event::Start(Tag::Image { .. }) if self.block.text.is_empty() && self.kind == LineKind::Prose => {
+                self.block.kind = Some(LineKind::Detail);
+            }
             Event::End(TagEnd::Link) => self.block.is_in_jump = false,
             Event::End(TagEnd::TableCell) => self.block.text.push_str(" · "),
             Event::Start(tag) if is_block(tag.to_end()) => self.cross(tag.to_end(), true),
@@ -89,9 +94,9 @@ impl Reader {
 
     /// Passes the start or the end of a block.
     fn cross(&mut self, tag: TagEnd, is_start: bool) {
-        let Block { text, html, addresses, has_jump, has_own_words, .. } = std::mem::take(&mut self.block);
+        let Block { text, html, addresses, has_jump, has_own_words, kind, .. } = std::mem::take(&mut self.block);
         if !has_jump || has_own_words || self.kind == LineKind::Heading {
-            self.add_lines(self.kind, text.trim_matches([' ', '·']));
+            self.add_lines(kind.unwrap_or(self.kind), text.trim_matches([' ', '·']));
         }
         for (words, _) in raw::pieces(&html).into_iter().filter(|(_, piece)| *piece == Piece::Text) {
             self.add_lines(LineKind::Detail, &html[words]);

@@ -134,7 +134,9 @@ pub(super) fn read_lines(stored: &str) -> impl Iterator<Item = (LineKind, &str)>
 fn find_opening(lines: &[Line]) -> Option<String> {
     let under = |names: &[&str]| {
         let start = lines.iter().position(|line| line.kind == LineKind::Heading && names.contains(&line.text.to_lowercase().as_str()))?;
-        let section = lines[start + 1..].iter().take_while(|line| line.kind != LineKind::Heading);
+        // The words may follow a subheading.
+        let section = lines[start + 1..].iter().skip_while(|line| line.kind != LineKind::Prose);
+        let section = section.take_while(|line| line.kind != LineKind::Heading);
         // Several lines, because the first often only introduces a list.
         let prose: Vec<&str> = section.filter(|line| line.kind == LineKind::Prose).take(4).map(|line| line.text.as_str()).collect();
         (!prose.is_empty()).then(|| prose.join(" "))

@@ -49,7 +49,7 @@ pub(super) struct Phrase {
     pub folded: Vec<String>,
     /// The index of each of its words that is looked up, with the neighbours that its posting must have.
     pub members: Vec<(usize, i32)>,
-    /// True in quotation marks. Words that only belong together, as in `RFC 2394` or `ledger-db`, rank higher where they stand together.
+    /// True in quotation marks. Other words that only belong together, as in `RFC 2394` or `ledger-db`, rank higher where they stand together.
     pub is_required: bool,
 }
 
@@ -92,8 +92,10 @@ impl Query {
         }
         if (is_quoted || (group.len() > 1 && !members.is_empty())) && self.phrases.len() < MAX_WORDS {
             let phrase = &typed[whole];
-            let folded = tokens::split_for_phrases(phrase).map(|part| tokens::normalise(&phrase[part])).collect();
-            self.phrases.push(Phrase { folded, members, is_required: is_quoted });
+            let folded: Vec<String> = tokens::split_for_phrases(phrase).map(|part| tokens::normalise(&phrase[part])).collect();
+            // `D-7` alone asks for that design and those that cite it, not for every 7.
+            let is_reference = phrase == typed.trim() && matches!(&folded[..], [letter, number] if letter == "d" && is_number(number));
+            self.phrases.push(Phrase { folded, members, is_required: is_quoted || is_reference });
         }
     }
 }

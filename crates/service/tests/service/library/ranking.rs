@@ -67,7 +67,7 @@ const LIBRARY: [(&str, &str); 10] = [
 ];
 
 /// Each query with the designs that it finds, in order.
-const QUERIES: [(&str, &[i32]); 41] = [
+const QUERIES: [(&str, &[i32]); 42] = [
     ("why did we stop retrying declined cards overnight?", &[1, 2]),
     ("what about the vault and the walrus", &[2]),
     ("C++", &[1]),
@@ -78,6 +78,7 @@ const QUERIES: [(&str, &[i32]); 41] = [
     ("1.29", &[9]),
     ("D-1", &[1, 2]),
     ("d2", &[2]),
+    ("D-7", &[7]),
     ("vault of d-1", &[1, 2]),
     ("\"dead letter queue\"", &[3]),
     ("“letter queue” workers", &[3]),

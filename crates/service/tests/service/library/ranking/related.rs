@@ -50,6 +50,11 @@ async fn a_draft_meets_the_decided_designs_on_its_subject_as_it_is_typed(db: PgP
 
     world.write(&world.ada, proposal, "Logs stay in cold storage for a year before they are deleted.").await;
     assert_eq!(related(&world, proposal).await[0].title, "Log retention");
+
+    let record = "# Keys\n\n## Context\n\nKeys leak.\n\n## Decision\n\n![Keys](keys.png)\n\n### Rotation\n\nKeys rotate daily.\n";
+    reject(&world, draft(&world, "Keys", record).await, "Imported from keys.md.").await;
+    world.write(&world.ada, proposal, "Keys that leak must rotate.").await;
+    assert_eq!(related(&world, proposal).await[0].decision, "Keys rotate daily.", "an import writes no decision");
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
