@@ -10,12 +10,13 @@ use leptos::prelude::*;
 use leptos_meta::Title;
 use leptos_router::NavigateOptions;
 use leptos_router::hooks::use_navigate;
+use model::error::AppError;
 use model::practice::ChecklistSummary;
 use model::role::Permission;
 use model::template::{MAX_NAME_CHARS, TemplateText};
 
 use self::dialogs::{ConflictDialog, DeleteButton};
-use self::draft::TemplateDraft;
+use self::draft::{TemplateDraft, on_unsaved_changes};
 use crate::backend;
 use crate::components::{Call, ChecklistSelect, Field, FormError, Notice, ResourceView, SubmitButton, Toasts, field_errors, page_resource};
 use crate::pages::links;
@@ -28,21 +29,34 @@ const FIRST_TEXT: &str = "# Title\n\n## Summary\n\n<!-- Prompt: What changes, an
 #[component]
 pub fn TemplateRoute() -> impl IntoView {
     let (slug, key) = (text_param("team"), text_param("template"));
+    // The key of a deleted template that has unsaved changes.
+    let stranded = RwSignal::new(None::<String>);
+    let is_stranded = move || stranded.get() == Some(key.get());
     let from = page_resource(
-        move || (slug.get(), key.get()),
-        |(team, template)| async move {
+        move || (slug.get(), key.get(), is_stranded()),
+        |(team, template, is_stranded)| async move {
             let is_admin = backend::call(GetTeam { team: team.clone() }).await?.role.may(Permission::Administer);
             let checklists = backend::call(ListTeamTemplates { team: team.clone() }).await?.checklists;
             if template == "new" {
                 return Ok((TemplateText { text: FIRST_TEXT.into(), ..TemplateText::default() }, checklists, is_admin));
             }
+            if is_stranded && is_admin {
+                return Ok((TemplateText::default(), checklists, is_admin));
+            }
             Ok((backend::call(GetTemplate { team, template }).await?, checklists, is_admin))
         },
     );
+    Effect::new(move || {
+        if let Some(Err(AppError::NotFound(_))) = from.get() {
+            let missing = key.get_untracked();
+            on_unsaved_changes(&key.get_untracked(), move |_| _ = stranded.try_set(Some(missing)));
+        }
+    });
     let render = move |(stored, checklists, is_admin): (TemplateText, Vec<ChecklistSummary>, bool)| {
         let (team, title) = (slug.get_untracked(), if stored.key.is_empty() { "New template".to_owned() } else { stored.name.clone() });
         let (heading, back) = (title.clone(), links::team_settings(&team, "templates"));
-        let body = if is_admin { view! { <TemplateForm team stored checklists/> }.into_any() } else { read_only(stored.text) };
+        let deleted = untrack(is_stranded).then(|| key.get_untracked());
+        let body = if is_admin { view! { <TemplateForm team stored checklists deleted/> }.into_any() } else { read_only(stored.text) };
         view! {
             <Title text=title/>
             <nav class="crumbs" aria-label="Breadcrumb"><a href=back>"Templates"</a></nav>
@@ -62,11 +76,13 @@ fn read_only(text: String) -> AnyView {
     .into_any()
 }
 
+/// `deleted` is the key of a deleted template, whose unsaved changes become a new one.
 #[component]
-fn TemplateForm(team: String, stored: TemplateText, checklists: Vec<ChecklistSummary>) -> impl IntoView {
+fn TemplateForm(team: String, stored: TemplateText, checklists: Vec<ChecklistSummary>, deleted: Option<String>) -> impl IntoView {
     let (is_built_in, own_key) = (stored.built_in, Some(stored.key.clone()).filter(|key| !stored.built_in && !key.is_empty()));
     let known = checklists.iter().map(|checklist| checklist.id).collect();
-    let (draft, save, team) = (TemplateDraft::new(stored, known), Call::<SaveTemplate>::new(), StoredValue::new(team));
+    let (is_deleted, key) = (deleted.is_some(), deleted.unwrap_or_else(|| stored.key.clone()));
+    let (draft, save, team) = (TemplateDraft::new(&key, stored, known), Call::<SaveTemplate>::new(), StoredValue::new(team));
     let (navigate, toasts) = (use_navigate(), expect_context::<Toasts>());
     let leave = Callback::new(move |message: &'static str| {
         draft.forget();
@@ -88,6 +104,7 @@ fn TemplateForm(team: String, stored: TemplateText, checklists: Vec<ChecklistSum
     view! {
         <form class="stack template-form" on:submit=submit>
             {is_built_in.then(|| view! { <Notice>"This template is built in. Saving makes a copy for your team."</Notice> })}
+            {is_deleted.then(|| view! { <Notice>"Somebody deleted this template. Your text is still here, and saving makes it a new template."</Notice> })}
             <div class="fields">
                 {name}
                 <label class="field"><span class="label">"Checklist"</span><ChecklistSelect checklists chosen=draft.checklist/></label>

@@ -22,10 +22,18 @@ pub(super) struct TemplateDraft {
     field: StoredValue<String>,
 }
 
+fn field_of(key: &str) -> String {
+    format!("template {key}")
+}
+
+/// Calls `found` with the stored changes to a template, if there are any.
+pub(super) fn on_unsaved_changes(key: &str, found: impl FnOnce(String) + 'static) {
+    on_stored_draft(field_of(key), Box::new(found));
+}
+
 impl TemplateDraft {
-    /// A stored draft loses its checklist if that is no longer among the `checklists`.
-    pub fn new(stored: TemplateText, checklists: Vec<DesignKind>) -> Self {
-        let field = format!("template {}", stored.key);
+    /// Changes are stored under `key`. A stored draft loses its checklist if that is no longer among the `checklists`.
+    pub fn new(key: &str, stored: TemplateText, checklists: Vec<DesignKind>) -> Self {
         let draft = Self {
             name: RwSignal::new(stored.name.clone()),
             text: RwSignal::new(stored.text.clone()),
@@ -33,7 +41,7 @@ impl TemplateDraft {
             edition: StoredValue::new(stored.edition.clone()),
             stored: RwSignal::new(stored),
             replaced: Trigger::new(),
-            field: StoredValue::new(field.clone()),
+            field: StoredValue::new(field_of(key)),
         };
         let restore = move |json: String| {
             // What was typed in the meantime wins, and the page may have been left.
@@ -44,7 +52,7 @@ impl TemplateDraft {
                 draft.replace(TemplateText { checklist: kept.checklist.filter(|one| checklists.contains(one)), ..kept });
             }
         };
-        on_stored_draft(field, Box::new(restore));
+        on_unsaved_changes(key, restore);
         let keep = move |changed: &Option<TemplateText>, _: Option<&Option<TemplateText>>, _: Option<()>| {
             let json = changed.as_ref().and_then(|changed| serde_json::to_string(changed).ok());
             editor::keep_field(&draft.field.get_value(), &json.unwrap_or_default());
