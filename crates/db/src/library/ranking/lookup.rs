@@ -91,7 +91,8 @@ pub async fn list_postings(db: impl PgExecutor<'_>, team: TeamId, hidden: &[i32]
     let rows = sqlx::query!(
         r#"
         select found.places as "places?", found.facts as "facts?"
-        from unnest($3::smallint[], $4::text[], $5::text[], $6::integer[]) with ordinality as asked (part, first, last, most, place), lateral (
+        from unnest($3::smallint[], $4::text[], $5::text[], $6::integer[]) with ordinality as asked (part, first, last, most, place),
+        lateral (
             select array_agg(number::bigint << 32 | remark) as places, array_agg(neighbours::bigint << 32 | count) as facts
             from (
                 select number, remark, count, neighbours

@@ -112,7 +112,8 @@ pub async fn find_draft(db: impl PgExecutor<'_>, proposal: ProposalId) -> sqlx::
     sqlx::query_as!(
         DraftSource,
         r#"
-        select teams.slug, designs.number, concat_ws(' ', designs.title, case when proposals.number > 1 then proposals.title end) as "title!"
+        select teams.slug, designs.number,
+            concat_ws(' ', designs.title, case when proposals.number > 1 then proposals.title end) as "title!"
         from proposals
         join designs on designs.id = proposals.design
         join teams on teams.id = designs.team

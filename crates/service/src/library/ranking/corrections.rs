@@ -110,7 +110,7 @@ fn is_correctable(word: &Word) -> bool {
     !word.is_quoted && is_spelled && (4..=MAX_CHARS).contains(&word.folded.chars().count())
 }
 
-/// Returns the words that are one edit away, the likeliest slips first. People seldom get the first letter wrong, so it only changes places.
+/// Returns the words that are one edit away, the likeliest slips first. The first letter is seldom wrong, so it only changes places.
 fn variants(word: &str) -> Vec<String> {
     let letters: Vec<char> = word.chars().collect();
     let edit = |start: usize, end: usize, new: &[char]| letters[..start].iter().chain(new).chain(&letters[end..]).collect::<String>();

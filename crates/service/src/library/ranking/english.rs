@@ -31,7 +31,7 @@ pub(super) fn stem(word: &str) -> String {
     }
 }
 
-/// Returns the stems of words that begin with `start` although their stems do not: “retryi” leads to “retrying”, whose stem is `retri`.
+/// Returns the stems of words that begin with `start` although their stems do not, as `retri` of “retrying” for “retryi”.
 pub(super) fn stems_of_completions(start: &str) -> Vec<String> {
     let rests = ENDINGS.iter().flat_map(|ending| (1..ending.len()).map(|cut| ending.split_at(cut)));
     let mut stems: Vec<String> =

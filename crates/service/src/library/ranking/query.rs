@@ -49,7 +49,7 @@ pub(super) struct Phrase {
     pub folded: Vec<String>,
     /// The index of each of its words that is looked up, with the neighbours that its posting must have.
     pub members: Vec<(usize, i32)>,
-    /// True in quotation marks. Other words that only belong together, as in `RFC 2394` or `ledger-db`, rank higher where they stand together.
+    /// True in quotation marks. Words that only belong together, as in `RFC 2394`, rank higher where they stand together.
     pub is_required: bool,
 }
 
