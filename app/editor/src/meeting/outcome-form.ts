@@ -37,7 +37,7 @@ export class OutcomeForm {
     });
     followUp.ariaExpanded = "false";
     const buttons = createEl("div", "line");
-    buttons.append(settled, risk, mayAssign ? followUp : "", createButton("button quiet", "Next", onNext));
+    buttons.append(settled, risk, mayAssign ? followUp : "", createButton("button quiet compact meeting-next", "Next", onNext));
     this.element.ariaLabel = "Conclude this point";
     this.element.append(labelled("Outcome", this.#words), buttons, this.#followUp.element, this.#error);
     this.element.addEventListener("submit", (event) => {

@@ -149,9 +149,9 @@ impl Thread {
         self.is_point() && (self.is_started_by_caller() || self.yours || resolved || answered || self.drafted_outcome().is_some())
     }
 
-    /// Returns whether a meeting agreed on it. It stays on the authors' list, as something to do and not to answer.
+    /// Returns whether a meeting settled it or accepted it as a risk. It stays on the authors' list, but needs no answer.
     pub fn is_agreed(&self) -> bool {
-        self.meeting_outcome().is_some_and(|comment| comment.outcome == Some(Outcome::Agreed))
+        self.meeting_outcome().is_some_and(|comment| matches!(comment.outcome, Some(Outcome::Agreed | Outcome::Risk)))
     }
 
     /// Returns whether a meeting made it a risk or a follow-up, or parked it, so that the merge is to sort it.
