@@ -95,11 +95,12 @@ function session(seed: number, actions: TableAction[], cross: boolean): Outcome 
   return { person: people[0], words, untouched, say };
 }
 
-test("the texts converge, and every word is in a cell", () => {
+test("the texts converge, and every word is in a cell, once", () => {
   for (let seed = FIRST_SEED; seed < FIRST_SEED + RUNS; seed++) {
     const { person, words, untouched, say } = session(seed, ACTIONS, false);
     const cells = cellsOf(person.grid).join("\n");
     for (const word of [...words, ...untouched]) assert.ok(cells.includes(word), say(`“${word}” is in no cell`));
+    for (const word of words.filter((each) => /\d/.test(each))) assert.equal(cells.split(word).length, 2, say(`“${word}” is there twice`));
   }
 });
 

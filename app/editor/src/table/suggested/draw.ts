@@ -30,6 +30,10 @@ function tracksOf(grid: Grid, suggestions: TableSuggestion[]): Track[] {
   return places.sort((a, b) => a.place - b.place);
 }
 
+function alignStyle({ otherAligns }: TableSuggestion, column: number | null): string {
+  return `text-align: ${{ "": "start", left: "start", centre: "center", right: "end" }[otherAligns[column ?? -1] ?? ""]}`;
+}
+
 class RowPainter {
   readonly ranges: Range<Decoration>[] = [];
   readonly #cells: Cell[];
@@ -52,7 +56,7 @@ class RowPainter {
     for (const { of, match } of own) this.#paintCells(of, match);
     tracks.forEach(({ column, of }, at) => {
       const other = own.find((each) => each.of === of)?.match.other;
-      if (of) this.#ghosts.push(this.#ghostCell(other ? of : null, other?.[column] ?? "", at, "grid-row: 2"));
+      if (of) this.#ghosts.push(this.#ghostCell(other ? of : null, other?.[column] ?? "", at, `grid-row: 2; ${alignStyle(of, column)}`));
       else this.#style.push(`--at-${column}: ${at + 1}`);
     });
     for (const [above, place] of row === 0
@@ -106,8 +110,7 @@ class RowPainter {
   #ghostRow(of: TableSuggestion, { other }: RowMatch): Ghost[] {
     return this.tracks.map((track, at) => {
       const index = track.of ? (track.of === of ? track.column : null) : of.columns.find(([shown]) => shown === track.column)![1];
-      const align = { "": "start", left: "start", centre: "center", right: "end" }[of.otherAligns[index ?? -1] ?? ""];
-      return this.#ghostCell(of, other![index ?? -1] ?? "", at, `text-align: ${align}`);
+      return this.#ghostCell(of, other![index ?? -1] ?? "", at, alignStyle(of, index));
     });
   }
 

@@ -46,7 +46,15 @@ const LINE = `1px solid ${tokens.BORDER}`;
 
 /** Underline and strikethrough carry the meaning; colour only reinforces it. */
 export const ghostStyle = EditorView.theme({
-  ".cm-line.cm-row.cm-row-redrawn :is(ins.cm-suggest-ins, del.cm-suggest-del)": { display: "none" },
+  // The hidden Markdown keeps a box, from which the margin measures its card's height.
+  ".cm-line.cm-row.cm-row-redrawn :is(ins.cm-suggest-ins, del.cm-suggest-del)": {
+    position: "absolute",
+    visibility: "hidden",
+    inlineSize: "0",
+    blockSize: "1lh",
+    padding: "0",
+    overflow: "hidden",
+  },
   ".cm-row-redrawn :is(.cm-suggest-added, .cm-suggest-del, .cm-suggest-active)": {
     background: "none",
     textDecoration: "none",
@@ -68,6 +76,13 @@ export const ghostStyle = EditorView.theme({
   ".cm-ghost-ins": { backgroundColor: "var(--inserted)", textDecoration: "underline 2px var(--success)", textUnderlineOffset: "0.2em" },
   ".cm-ghost-del": { backgroundColor: "var(--deleted)", textDecoration: "line-through 1px var(--danger)" },
   ":is(ins, del):is(.cm-ghost-ins, .cm-ghost-del)": { cursor: "pointer" },
-  ".cm-ghost-note": { display: "inline-block", marginInlineStart: "0.5em", fontSize: "var(--size-sm)", fontWeight: "400" },
+  ".cm-ghost-note": {
+    marginInlineStart: "0.5em",
+    overflowWrap: "normal",
+    wordBreak: "normal",
+    display: "inline-block",
+    fontSize: "var(--size-sm)",
+    fontWeight: "400",
+  },
   ".cm-ghost-active": { outline: "1px solid var(--warning)", outlineOffset: "-1px" },
 });
