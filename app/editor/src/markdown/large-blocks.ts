@@ -18,8 +18,8 @@ const MAX_CACHE_SIZE = 4_000_000;
 const ROW_GROUP = /[^\n]+(?:\n[^\n]+){0,49}/g;
 /** Sentences are grouped for the same reason. */
 const SENTENCE_GROUP = 50;
-/** Excludes hard line breaks, which need the following line. */
-const BETWEEN_SENTENCES = /(?<![ \\])\n|(?<=[.?]) (?=\S)/g;
+/** Matches up to and including the space after a sentence, but no hard line break, which needs the following line. A leading lookbehind would be slow. */
+const SENTENCE_END = /\n(?<![ \\]\n)|[.?] (?=\S)/g;
 /** A sentence without any of these is plain text. */
 const MARKUP = /[\\&`<>*_~[\]$@:\n]|www\.|D-/;
 /** Characters that, left unpaired, may pair with a mark in another sentence. */
@@ -72,9 +72,10 @@ class LargeBlock implements LeafBlockParser {
     const runs: { from: number; to: number }[] = [];
     /** The last run with an unpaired mark. The next such run nearby is merged with it and everything between. */
     let open = -1;
-    let from = 0;
-    for (const sentence of content.split(BETWEEN_SENTENCES)) {
-      const run = { from, to: from + sentence.length };
+    for (let from = 0; from < content.length; ) {
+      SENTENCE_END.lastIndex = from;
+      const run = { from, to: SENTENCE_END.test(content) ? SENTENCE_END.lastIndex - 1 : content.length };
+      const sentence = content.slice(from, run.to);
       from = run.to + 1;
       if (!MARKUP.test(sentence)) continue;
       if (this.pieces.sentences(sentence).isOpen) {
