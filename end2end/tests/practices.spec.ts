@@ -95,7 +95,7 @@ test('an admin writes a template with a checklist, and a design starts from it',
 })
 
 test('two admins who edit one template overwrite nothing unseen', async ({ team }) => {
-  team.allowErrors(/status of 409/)
+  team.allowErrors(/status of 40[49]/)
   const [ada, di] = [await team.signInAs('Ada', 'admin'), await team.signInAs('Di', 'admin')]
   const address = `/teams/${team.slug}/settings/templates/${await createTemplate(team, ada, 'Incident', '# Title\n\n')}`
   const write = async (page: Page, words: string): Promise<void> => {
@@ -121,6 +121,21 @@ test('two admins who edit one template overwrite nothing unseen', async ({ team 
   await click(di.page, 'Save as new')
   await di.page.getByRole('link', { name: 'Incident', exact: true }).click()
   await expect(editor(di.page)).toContainText('By Ada. And more.')
+
+  await test.step('unsaved changes outlive the deletion of their template and a reload', async () => {
+    await typeAtEnd(di.page, ' Unsaved.')
+    await ada.page.goto(di.page.url())
+    await hydrated(ada.page)
+    await click(ada.page, 'Delete template…')
+    await click(ada.page, 'Delete')
+    await ada.page.waitForURL(/templates$/)
+    await di.page.reload()
+    await expect(di.page.getByText('Somebody deleted this template. Your text is still here')).toBeVisible()
+    await expect(editor(di.page)).toContainText('And more. Unsaved.')
+    await click(di.page, 'Save')
+    await di.page.getByRole('link', { name: 'Incident', exact: true }).click()
+    await expect(editor(di.page)).toContainText('And more. Unsaved.')
+  })
 })
 
 /** Answers a question and waits until the answer is shown. */
