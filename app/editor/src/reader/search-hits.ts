@@ -5,7 +5,7 @@ import { goToWords } from "../viewport/words.ts";
 import { bestPassage, parseFoundLink, type FoundLink, type Passage } from "./found-passage.ts";
 
 const NAME = "found-words";
-const STYLE = `@media screen { ::highlight(${NAME}) { background-color: var(--mark-found); color: var(--text) } }`;
+const STYLE = `@media screen { ::highlight(${NAME}) { background-color: var(--mark-found); color: var(--text) } } [data-found]:focus { outline: none }`;
 const BLOCKS = "p, li, tr, pre, summary, dt, dd, h1, h2, h3, h4, h5, h6, [data-b]";
 /** The router changes the address within this many frames of a click. */
 const ROUTER_FRAMES = 30;
@@ -40,7 +40,11 @@ export function revealSearchHits(root: HTMLElement): { refresh(): void; stop(): 
     if (scrolledHash === location.hash && scrollY > 0) return;
     scrolledHash = location.hash;
     // The router scrolls to the top of a new page first.
-    requestAnimationFrame(() => block && goToWords(block, () => ranges[0] ?? null));
+    requestAnimationFrame(() => {
+      if (!block) return;
+      goToWords(block, () => ranges[0] ?? null);
+      if (ranges.length > 0) hideRingOnce(block);
+    });
   };
   const own = (shown = { reveal });
   // It stays, so that a link which is chosen again from any other page scrolls again.
@@ -55,6 +59,12 @@ export function revealSearchHits(root: HTMLElement): { refresh(): void; stop(): 
       refresh();
     },
   };
+}
+
+/** The highlighted words show where the reader is. */
+function hideRingOnce(block: HTMLElement): void {
+  block.toggleAttribute("data-found", true);
+  block.addEventListener("blur", () => block.removeAttribute("data-found"), { once: true });
 }
 
 /** No event fires when the app changes the URL. */

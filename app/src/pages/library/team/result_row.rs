@@ -35,7 +35,8 @@ pub(super) fn ResultRow(result: SearchResult) -> impl IntoView {
             <div class="found-name">
                 <a class="open found-title" href=link inner_html=title_html></a>
                 " "
-                <span class="found-from"><DesignName team number=design.number/> {format!(" · {name}")}</span>
+                // The name arrives later, so it needs an element of its own to hydrate.
+                <span class="found-from"><span><DesignName team number=design.number/></span> {format!(" · {name}")}</span>
             </div>
             <div class="found-line"><span class="snippet" inner_html=detail_html></span> " " {missing_words(missing)}</div>
             {badge}
