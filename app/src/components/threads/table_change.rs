@@ -33,9 +33,10 @@ pub fn table_change(edits: &[(&str, &str)]) -> Option<TableChange> {
     let (before, after) = counted.iter().fold((0, 0), |(a, b), (old, new)| (a + old.matches(sign).count(), b + new.matches(sign).count()));
     let separator = if is_columns { " · " } else { "\n" };
     let (removed, added) = (words(edits.iter().map(|edit| edit.0), separator), words(edits.iter().map(|edit| edit.1), separator));
+    let is_moved = grid(edits.iter().map(|edit| edit.0), is_columns) == grid(edits.iter().map(|edit| edit.1), is_columns);
     let verb = if after > before { "Add" } else { "Remove" };
     let name = match before.abs_diff(after) {
-        0 if removed == added => format!("Move a {unit}"),
+        0 if is_moved => format!("Move a {unit}"),
         0 => format!("Change the {unit}s"),
         _ if !is_columns && sides().flat_map(str::lines).any(is_rule_line) && before.min(after) == 0 => format!("{verb} a table"),
         1 => format!("{verb} a {unit}"),
@@ -58,6 +59,15 @@ fn is_rows(text: &str) -> bool {
     text.contains('\n')
         && text.matches('|').count() > 1
         && text.lines().map(str::trim_end).all(|line| line.is_empty() || line.ends_with('|'))
+}
+
+/// The cells of each line, with the empty ones, because a value in another place is a change and not a move.
+fn grid<'a>(texts: impl Iterator<Item = &'a str>, is_columns: bool) -> Vec<Vec<&'a str>> {
+    let lines = texts.flat_map(str::lines).filter(|line| !is_rule_line(line));
+    let lines = lines.map(|line| line.strip_prefix('|').unwrap_or(line).trim_end());
+    // An edit of rows may end with the next row's first pipe, which is no cell.
+    let lines = lines.filter(|line| is_columns || !line.is_empty());
+    lines.map(|line| line.strip_suffix('|').unwrap_or(line).split('|').map(str::trim).collect()).collect()
 }
 
 fn words<'a>(texts: impl Iterator<Item = &'a str>, separator: &str) -> String {
@@ -89,6 +99,8 @@ mod tests {
             (&[("| a | b \\| c |\n", "")][..], Some("Remove a row: a · b | c > ")),
             (&[("", "\n| a |  |\n| b | - |")], Some("Add rows:  > a\nb · -")),
             (&[(" a | b |\n|", ""), ("", " a | b |\n|")], Some("Move a row: a · b > a · b")),
+            (&[("| a |  | b |\n", ""), ("", "\n| a |  | b |")], Some("Move a row: a · b > a · b")),
+            (&[("| a | b |  |\n", ""), ("", "| a |  | b |\n")], Some("Change the rows: a · b > a · b")),
             (&[("", "Age |"), ("", "--- |"), ("", "30 |"), ("", " |")], Some("Add a column:  > Age · 30")),
             (&[(" a |", ""), ("", " a |"), (": | ---", "- | --:")], Some("Move a column: a > a")),
             (&[("", "\n\n| a |\n| --- |\n| b |")], Some("Add a table:  > a\nb")),
