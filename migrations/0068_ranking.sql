@@ -75,9 +75,21 @@ select design, proposal, version, null as closed_as, merged_at as at, summary,
     case when imported is null then without_authors(why, erased_names) end as why, outcomes, erased_names
 from decisions
 union all
-select design, id, null, closed_as, closed_at, case when close_reason not like 'Imported from %' then close_reason end, null, null, '{}'
+select design, id, null, closed_as, closed_at,
+    case when not exists (
+        select from sources where design = proposals.design and starts_with(close_reason, 'Imported from ' || (origin ->> 'path'))
+    ) then close_reason end,
+    null, null, '{}'
 from proposals
 where closed_as is not null;
+
+-- How much has to be read for a proposal's text.
+create function log_bytes(of_document uuid) returns bigint language sql stable as $$
+    with newest as (select seq, octet_length(state) as size from snapshots where document = of_document order by seq desc limit 1)
+    select coalesce((select size from newest), 0) + coalesce(sum(octet_length(bytes)), 0)
+    from updates
+    where document = of_document and seq > coalesce((select seq from newest), 0)
+$$;
 
 -- Each posting is looked up by its whole key, whatever the planner believes about the team's size.
 create function delete_postings(of_team uuid, of_number integer, of_remark integer, stems text[]) returns void
@@ -120,7 +132,11 @@ $$;
 create trigger designs_ranking after insert or update of title, archived_at on designs for each row execute function queue_text();
 create trigger proposals_ranking after insert or update of title, state, closed_as, close_reason on proposals
     for each row execute function queue_text();
-create trigger decisions_ranking after insert or update of summary, why, erased_names on decisions for each row execute function queue_text();
+create trigger decisions_ranking after insert on decisions for each row execute function queue_text();
+-- An erasure updates all decisions of a team, and changes few.
+create trigger decisions_changed_ranking after update of summary, why, erased_names on decisions
+    for each row when ((old.summary, old.why, old.erased_names) is distinct from (new.summary, new.why, new.erased_names))
+    execute function queue_text();
 -- `indexed` rises when typing has paused, never with a key press.
 create trigger documents_ranking after update of indexed on documents for each row execute function queue_text();
 
@@ -134,21 +150,25 @@ $$;
 create trigger decisions_erased_ranking after update of erased_names on decisions
     for each row when (old.erased_names <> new.erased_names) execute function forget_text();
 
--- So do the old words of an edited or deleted comment.
+-- So do the old words of an edited or deleted comment. Deleting queues the design too, in case the comment is being indexed just then.
 create function queue_remark() returns trigger language plpgsql as $$
+declare
+    remark record := coalesce(new, old);
+    changed uuid;
 begin
     if tg_op <> 'INSERT' then
         delete from search_remarks where source = old.id;
     end if;
-    if tg_op = 'DELETE' then
-        return null;
-    elsif tg_table_name = 'comments' then
-        insert into search_queue select design, false from threads where id = new.thread;
-    else
-        insert into search_queue select design, false from proposals where id = new.proposal;
-    end if;
+    case tg_table_name
+        when 'comments' then changed := (select design from threads where id = remark.thread);
+        when 'reviews' then changed := (select design from proposals where id = remark.proposal);
+        else changed := remark.design;
+    end case;
+    -- The design itself may be what is deleted.
+    insert into search_queue select id, false from designs where id = changed;
     return null;
 end
 $$;
+create trigger threads_ranking after delete on threads for each row execute function queue_remark();
 create trigger comments_ranking after insert or delete or update of body on comments for each row execute function queue_remark();
 create trigger reviews_ranking after insert or delete or update of summary on reviews for each row execute function queue_remark();

@@ -34,14 +34,15 @@ pub fn plain_lines(markdown: &str) -> Vec<Line> {
         reader.read(&event);
     }
     // A table of contents without links is a list of headings.
-    let headings: HashSet<String> =
-        reader.lines.iter().filter(|(line, _)| line.kind == LineKind::Heading).map(|(line, _)| letters(&line.text)).collect();
-    let is_entry = |line: &Line| line.kind == LineKind::Prose && headings.contains(&letters(&line.text));
+    let headings = reader.lines.iter().filter(|(line, _)| line.kind == LineKind::Heading).map(|(line, _)| line.text.as_str());
+    let entries: HashSet<String> = headings.flat_map(|heading| [heading, without_number(heading)]).map(str::to_owned).collect();
+    let is_entry = |line: &Line| line.kind == LineKind::Prose && entries.contains(&line.text);
     reader.lines.into_iter().filter(|(line, is_item)| !(*is_item && is_entry(line))).map(|(line, _)| line).collect()
 }
 
-fn letters(text: &str) -> String {
-    text.chars().filter(|letter| letter.is_alphabetic()).collect()
+/// Returns a heading without its section number, such as `2.1`.
+fn without_number(heading: &str) -> &str {
+    heading.trim_start_matches(|sign: char| sign.is_ascii_digit() || sign == '.').strip_prefix(' ').unwrap_or(heading)
 }
 
 #[derive(Default)]

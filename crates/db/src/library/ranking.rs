@@ -3,17 +3,19 @@
 use serde::{Deserialize, Serialize};
 
 mod lookup;
+mod queue;
 mod shown;
 mod sources;
 mod store;
 
 pub use lookup::{IndexPart, Posting, StemRange, TeamIndex, find_team_index, list_postings};
+pub use queue::{Claim, DueDesign, claim, enqueue, list_due, list_due_among};
 pub use shown::{DecisionLine, IndexedDesign, IndexedRemark, list_decision_lines, list_designs, list_remarks};
 pub use sources::{
     DecisionSource, DesignSource, DraftSource, ProposalSource, RemarkSource, find_design, find_draft, list_decisions, list_new_remarks,
     list_proposals,
 };
-pub use store::{Claim, DesignEntry, Term, claim, delete_changed_remarks, insert_remark, list_due, list_unindexed_among, upsert_design};
+pub use store::{DesignEntry, Term, delete_changed_remarks, insert_remark, upsert_design};
 
 /// One of a design's texts or decisions.
 #[derive(Debug, Serialize, Deserialize)]

@@ -9,6 +9,7 @@ use model::ids::TeamId;
 use model::role::Permission;
 use model::search::SearchResults;
 
+use self::catch_up::Budget;
 use self::matches::Key;
 use self::page::Ranking;
 use self::query::Query;
@@ -16,6 +17,7 @@ use crate::input::keyset;
 use crate::people::account_limits::Cost;
 use crate::{Error, Handle, Result, Service};
 
+mod catch_up;
 mod corrections;
 mod english;
 mod entry;
@@ -102,9 +104,10 @@ impl Service {
         }
         self.charge(caller, Cost::Search)?;
         let (mut shelves, mut named, mut corrections) = (Vec::new(), Vec::new(), Vec::new());
+        let mut budget = if is_by_design { Budget::PROGRAM } else { Budget::PERSON };
         for (place, (team, slug)) in teams.into_iter().enumerate() {
-            let (shelf, number) =
-                (self.load_shelf(caller, team, &slug, filter).await?, self.find_design_by_name(caller, team, &typed).await?);
+            let shelf = self.load_shelf(caller, team, &slug, filter, &mut budget).await?;
+            let number = self.find_design_by_name(caller, team, &typed).await?;
             let number = number.filter(|number| shelf.designs.get(number).is_some_and(|design| design.is_wanted));
             named.extend(number.map(|number| Key { shelf: place, number, remark: 0 }));
             shelves.push(shelf);

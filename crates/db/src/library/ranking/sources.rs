@@ -22,13 +22,15 @@ pub struct ProposalSource {
     pub number: i32,
     pub title: String,
     pub is_closed: bool,
+    /// The size of its log.
+    pub bytes: i64,
 }
 
 /// Lists the unmerged proposals that have been edited, the open ones first.
 pub async fn list_proposals(db: impl PgExecutor<'_>, design: DesignId, limit: i64) -> sqlx::Result<Vec<ProposalSource>> {
     let rows = sqlx::query!(
         r#"
-        select id, number, title, state = 'closed' as "is_closed!"
+        select id, number, title, state = 'closed' as "is_closed!", log_bytes(id) as "bytes!"
         from proposals
         where design = $1 and state <> 'merged' and (select head from logs where logs.id = proposals.id) > 0
         order by state = 'closed', number desc
@@ -41,7 +43,13 @@ pub async fn list_proposals(db: impl PgExecutor<'_>, design: DesignId, limit: i6
     .await?;
     Ok(rows
         .into_iter()
-        .map(|row| ProposalSource { id: ProposalId(row.id), number: row.number, title: row.title, is_closed: row.is_closed })
+        .map(|row| ProposalSource {
+            id: ProposalId(row.id),
+            number: row.number,
+            title: row.title,
+            is_closed: row.is_closed,
+            bytes: row.bytes,
+        })
         .collect())
 }
 
@@ -101,6 +109,7 @@ pub async fn list_new_remarks(db: impl PgExecutor<'_>, design: DesignId) -> sqlx
 
 /// The design of a proposal for which related designs are sought.
 pub struct DraftSource {
+    pub design: Uuid,
     /// The team's slug.
     pub slug: String,
     pub number: i32,
@@ -112,7 +121,7 @@ pub async fn find_draft(db: impl PgExecutor<'_>, proposal: ProposalId) -> sqlx::
     sqlx::query_as!(
         DraftSource,
         r#"
-        select teams.slug, designs.number,
+        select designs.id as design, teams.slug, designs.number,
             concat_ws(' ', designs.title, case when proposals.number > 1 then proposals.title end) as "title!"
         from proposals
         join designs on designs.id = proposals.design

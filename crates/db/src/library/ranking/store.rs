@@ -3,9 +3,7 @@
 use std::collections::HashMap;
 
 use model::ids::DesignId;
-use sqlx::PgExecutor;
 use sqlx::types::Json;
-use uuid::Uuid;
 
 use super::{DesignSource, IndexPart, IndexedText, RemarkSource};
 use crate::Writer;
@@ -33,58 +31,6 @@ pub struct DesignEntry {
     pub opening: String,
     pub texts: Vec<IndexedText>,
     pub terms: Vec<Term>,
-}
-
-/// Lists designs to index: those that have changed, and then those that never were, the most recently changed first.
-pub async fn list_due(db: impl PgExecutor<'_>, limit: i64) -> sqlx::Result<Vec<DesignId>> {
-    let designs = sqlx::query_scalar!(
-        r#"
-        (select distinct design as "design!" from search_queue limit $1)
-        union all
-        (
-            select id
-            from (select id, changed_at from designs where not exists (select from search_texts where design = designs.id) offset 0) as new
-            order by changed_at desc
-            limit $1
-        )
-        "#,
-        limit,
-    );
-    Ok(designs.fetch_all(db).await?.into_iter().map(DesignId).collect())
-}
-
-pub async fn list_unindexed_among(db: impl PgExecutor<'_>, designs: &[Uuid]) -> sqlx::Result<Vec<DesignId>> {
-    let designs = sqlx::query_scalar!(
-        r#"select id as "id!" from unnest($1::uuid[]) as asked (id) where not exists (select from search_texts where design = asked.id)"#,
-        designs,
-    );
-    Ok(designs.fetch_all(db).await?.into_iter().map(DesignId).collect())
-}
-
-/// What there is to index in a design.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Claim {
-    Nothing,
-    Remarks,
-    Everything,
-}
-
-/// Waits until nobody else indexes the design, and takes it off the queue. A later change queues it again.
-pub async fn claim(db: &mut Writer, design: DesignId) -> sqlx::Result<Claim> {
-    sqlx::query!("select from pg_advisory_xact_lock(68, hashtext($1::uuid::text))", design.0).execute(&mut **db).await?;
-    let row = sqlx::query!(
-        r#"
-        with taken as (delete from search_queue where design = $1 returning is_text)
-        select (select bool_or(is_text) from taken) as is_text, exists (select from search_texts where design = $1) as "is_indexed!"
-        "#,
-        design.0,
-    );
-    let row = row.fetch_one(&mut **db).await?;
-    Ok(match (row.is_indexed, row.is_text) {
-        (true, None) => Claim::Nothing,
-        (true, Some(false)) => Claim::Remarks,
-        _ => Claim::Everything,
-    })
 }
 
 /// Writes only the postings that differ, which after an edit are few.

@@ -1,7 +1,7 @@
 //! Keeps the index up to date. It reads a draft from its log and locks no document, so no key press waits for it.
 
-use db::ranking::{Claim, DesignSource, TextPlace};
-use model::erasure::FORMER_MEMBER;
+use db::ranking::{Claim, DesignSource, ProposalSource, TextPlace};
+use model::erasure::mask;
 use model::ids::DesignId;
 use model::proposal::FIRST_PROPOSAL;
 use rooms::log::{self, LogError};
@@ -20,30 +20,27 @@ const MAX_PROPOSALS: i64 = 20;
 impl Service {
     /// Indexes some of the designs that have changed or never were indexed, and returns how many.
     pub async fn rank_due_designs(&self) -> Result<usize> {
-        Ok(self.rank_each(db::ranking::list_due(&self.db, BATCH_SIZE).await?).await)
+        let mut done = 0;
+        for design in db::ranking::list_due(&self.db, BATCH_SIZE).await? {
+            done += usize::from(self.try_to_rank(design).await.is_some_and(|claim| claim != Claim::Taken));
+        }
+        Ok(done)
     }
 
     /// A design that fails stays due, and holds up no other.
-    pub(super) async fn rank_each(&self, designs: Vec<DesignId>) -> usize {
-        let mut done = 0;
-        for design in designs {
-            match self.rank_design(design).await {
-                Ok(()) => done += 1,
-                Err(error) => tracing::warn!(%design, %error, "a design is not indexed yet"),
-            }
-        }
-        done
+    pub(super) async fn try_to_rank(&self, design: DesignId) -> Option<Claim> {
+        self.rank_design(design).await.inspect_err(|error| tracing::warn!(%design, %error, "a design is not indexed yet")).ok()
     }
 
-    async fn rank_design(&self, design: DesignId) -> Result<()> {
+    async fn rank_design(&self, design: DesignId) -> Result<Claim> {
         let mut change = self.change_without_role().await?;
         if db::ranking::find_design(&mut *change.tx, design).await?.is_none() {
-            return Ok(());
+            return Ok(Claim::Nothing);
         }
         let claim = db::ranking::claim(&mut change.tx, design).await?;
         // Read again, because only what is read after the claim is sure to be as new as the claim.
         let source = db::ranking::find_design(&mut *change.tx, design).await?;
-        let Some(source) = source.filter(|_| claim != Claim::Nothing) else { return Ok(()) };
+        let Some(source) = source.filter(|_| matches!(claim, Claim::Remarks | Claim::Everything)) else { return Ok(claim) };
         if claim == Claim::Everything {
             let (title, texts) = (source.title.clone(), read_texts(&mut change.tx, &source).await?);
             let entry = run_cpu(texts.iter().map(|(_, text)| text.len()).sum(), move || entry::of_design(&title, &texts)).await?;
@@ -56,7 +53,7 @@ impl Service {
         for (terms, remark) in run_cpu(length, count).await? {
             db::ranking::insert_remark(&mut change.tx, &source, &remark, &terms).await?;
         }
-        change.commit().await
+        change.commit().await.map(|()| claim)
     }
 }
 
@@ -66,19 +63,23 @@ async fn read_texts(db: &mut PgConnection, design: &DesignSource) -> Result<Vec<
     let mut texts: Vec<_> = accepted.map(|version| (TextPlace::Accepted, version.text)).into_iter().collect();
     for proposal in db::ranking::list_proposals(&mut *db, design.id, MAX_PROPOSALS).await? {
         let place = if proposal.is_closed { TextPlace::ClosedProposal(proposal.number) } else { TextPlace::Proposal(proposal.number) };
-        match log::text_at_head(db, proposal.id).await {
-            Ok((text, _)) => texts.push((place, text)),
-            // Its room reports the damage to whoever opens it.
-            Err(LogError::Damaged | LogError::Missing) => {}
-            Err(error) => return Err(error.into()),
-        }
+        texts.extend(read_proposal(db, &proposal).await?.map(|text| (place, text)));
         if proposal.number != FIRST_PROPOSAL {
             texts.push((place, proposal.title));
         }
     }
     for decision in db::ranking::list_decisions(db, design.id).await? {
-        let words = decision.erased_names.iter().fold(decision.words, |words, name| words.replace(name, FORMER_MEMBER));
+        let words = mask(&decision.words, "", &decision.erased_names);
         texts.push((decision.version.map_or(TextPlace::Refusal(decision.proposal), TextPlace::Decision), words));
     }
     Ok(texts)
+}
+
+/// Returns `None` for a damaged text. Its room reports the damage to whoever opens it.
+async fn read_proposal(db: &mut PgConnection, proposal: &ProposalSource) -> Result<Option<String>> {
+    match log::load(db, proposal.id).await {
+        Ok(mut loaded) => run_cpu(usize::try_from(proposal.bytes).unwrap_or(usize::MAX), move || loaded.document.text().ok()).await,
+        Err(LogError::Damaged | LogError::Missing) => Ok(None),
+        Err(error) => Err(error.into()),
+    }
 }

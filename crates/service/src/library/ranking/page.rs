@@ -16,6 +16,9 @@ use crate::{Result, Service};
 /// The most texts that one search reads for a phrase that they turn out to lack.
 const MAX_MISSES: usize = 200;
 
+/// After those misses, so many of the worst candidates are still read. They have the words seldom, so their neighbours seldom mislead.
+const MAX_LAST: usize = 100;
+
 /// Up to so many candidates are all read, so that the number of results of a phrase is exact.
 const MAX_COUNTED: usize = 40;
 
@@ -70,14 +73,15 @@ impl Service {
             let rows = ranking.rows();
             let rows = if rows.len() <= MAX_COUNTED { &rows[..] } else { &rows[..wanted.min(rows.len())] };
             let is_open = |row: &&Candidate| row.phrases != 0 && !readings.contains_key(&row.key);
-            let keys: Vec<Key> = rows.iter().filter(is_open).map(|row| row.key).take(MAX_COUNTED).collect();
+            let mut keys: Vec<Key> = rows.iter().filter(is_open).map(|row| row.key).take(MAX_COUNTED).collect();
             if keys.is_empty() {
                 break;
             }
             let is_given_up = misses >= MAX_MISSES;
-            if !is_given_up {
-                readings.extend(self.read_matches(&ranking.shelves, &keys, &ranking.query, &ranking.weights.words).await?);
+            if is_given_up {
+                keys = ranking.candidates.iter().rev().filter(is_open).map(|row| row.key).take(MAX_LAST).collect();
             }
+            readings.extend(self.read_matches(&ranking.shelves, &keys, &ranking.query, &ranking.weights.words).await?);
             for candidate in ranking.candidates.iter_mut().filter(|candidate| is_given_up || keys.contains(&candidate.key)) {
                 let certain = readings.get(&candidate.key).map_or(0, |reading| reading.found.phrases & candidate.phrases);
                 misses += usize::from(certain != candidate.phrases);

@@ -11,6 +11,7 @@ use model::role::Permission;
 use model::search::EarlierDecision;
 use render::{LineKind, plain_lines};
 
+use super::catch_up::Budget;
 use super::entry::{Counter, TITLE_WEIGHT, vector_weight};
 use super::matches::MAX_POSTINGS;
 use super::query::is_number;
@@ -52,7 +53,8 @@ impl Handle<ListRelatedDesigns> for Service {
         let length = text.len() + templates.iter().map(String::len).sum::<usize>();
         let terms = run_cpu(length, move || count_subject(&own.title, &text, &templates)).await?;
 
-        let mut shelf = self.load_shelf(caller, team, &own.slug, &DesignFilter::default()).await?;
+        let mut budget = Budget::PERSON.without(own.design);
+        let mut shelf = self.load_shelf(caller, team, &own.slug, &DesignFilter::default(), &mut budget).await?;
         shelf.hide(own.number);
         let best = self.find_alike(&shelf, &terms).await?;
         let numbers: Vec<i32> = best.iter().map(|(number, _)| *number).collect();
@@ -75,7 +77,7 @@ impl Handle<ListRelatedDesigns> for Service {
 }
 
 impl Service {
-    /// Returns the numbers and scores of the designs that are alike enough, best first.
+    /// Returns the numbers and scores of the designs that are alike enough, archived ones too, best first.
     async fn find_alike(&self, shelf: &Shelf, terms: &[Term]) -> Result<Vec<(i32, f64)>> {
         let range = |term: &Term, limit| StemRange::only(IndexPart::Design, &term.stem, limit);
         let ranges: Vec<StemRange> = terms.iter().map(|term| range(term, SAMPLE.into())).collect();
@@ -98,7 +100,7 @@ impl Service {
             }
         }
         let cosine = |(number, product): (i32, f64)| {
-            let design = shelf.designs.get(&number).filter(|design| design.is_wanted)?;
+            let design = shelf.designs.get(&number)?;
             Some((number, product / (norm * design.norm))).filter(|(_, score)| *score >= min_score(numbers.len()))
         };
         let mut best: Vec<(i32, f64)> = products.into_iter().filter_map(cosine).collect();

@@ -6,15 +6,16 @@ use db::ranking::{Posting, StemRange, TeamIndex};
 use db::search::SearchQuery;
 use model::account::Caller;
 use model::design::DesignFilter;
-use model::ids::{DesignId, TeamId};
+use model::ids::TeamId;
 use uuid::Uuid;
 
+use super::catch_up::Budget;
 use super::english;
 use crate::input::fold::fold;
 use crate::library::search::{SearchTerms, words};
 use crate::{Result, Service};
 
-/// A search first indexes so many changed designs itself, so that it finds what was just written. It leaves more to the background.
+/// Of so many changed designs, and as many that it needs, a search indexes what its budget allows.
 const MAX_CAUGHT_UP: i64 = 20;
 
 pub(super) struct Shelf {
@@ -58,27 +59,33 @@ impl Shelf {
 
 impl Service {
     /// Takes the words of the search from `filter.search`.
-    pub(super) async fn load_shelf(&self, caller: &Caller, team: TeamId, slug: &str, filter: &DesignFilter) -> Result<Shelf> {
+    pub(super) async fn load_shelf(
+        &self,
+        caller: &Caller,
+        team: TeamId,
+        slug: &str,
+        filter: &DesignFilter,
+        budget: &mut Budget,
+    ) -> Result<Shelf> {
         let load = || db::ranking::find_team_index(&self.db, team, caller.account, filter, MAX_CAUGHT_UP, self.clock.now());
-        let index = load().await?;
-        let mut due: Vec<DesignId> = index.queued.iter().copied().map(DesignId).collect();
+        let mut index = load().await?;
+        let mut queued = std::mem::take(&mut index.queued);
         let shelf = Shelf::new(team, slug, index);
-        if !shelf.is_complete {
-            due.extend(self.find_unindexed(caller, team, filter).await?);
-        }
-        if self.rank_each(due).await == 0 { Ok(shelf) } else { Ok(Shelf::new(team, slug, load().await?)) }
+        let mut due = if shelf.is_complete { Vec::new() } else { self.find_needed(caller, team, filter).await? };
+        queued.retain(|design| !due.contains(design));
+        due.extend(queued);
+        Ok(if self.rank_within(&due, budget).await? { Shelf::new(team, slug, load().await?) } else { shelf })
     }
 
     /// While the index is being built, the search for every word tells which designs are needed now.
-    async fn find_unindexed(&self, caller: &Caller, team: TeamId, filter: &DesignFilter) -> Result<Vec<DesignId>> {
+    async fn find_needed(&self, caller: &Caller, team: TeamId, filter: &DesignFilter) -> Result<Vec<Uuid>> {
         let typed = fold(&filter.search);
         let subject: Vec<&str> = words::split(&typed).map(|word| &typed[word]).filter(|word| !english::is_question_word(word)).collect();
         let Some(terms) = SearchTerms::parse(&subject.join(" ")).or_else(|| SearchTerms::parse(&typed)) else { return Ok(Vec::new()) };
         let (titles, texts, pairs, at) = (terms.for_titles(), terms.for_texts(), terms.pairs(), self.clock.now());
         let number = self.find_design_by_name(caller, team, &filter.search).await?;
         let query = SearchQuery { team, viewer: caller.account, filter, titles: &titles, texts: &texts, pairs: &pairs, number, at };
-        let found: Vec<Uuid> = self.rank_designs(&query, None, MAX_CAUGHT_UP).await?.iter().map(|found| found.design).collect();
-        Ok(db::ranking::list_unindexed_among(&self.db, &found).await?)
+        Ok(self.rank_designs(&query, None, MAX_CAUGHT_UP).await?.iter().map(|found| found.design).collect())
     }
 
     /// Returns the number of the design that a query names, as `D-12` anywhere in it, or as `12` or `RFC 2394` alone.

@@ -17,6 +17,7 @@ use sqlx::PgPool;
 
 use crate::fixture::{SLUG, World, invalid_field, read};
 
+mod backlog;
 mod index;
 mod related;
 mod restricted;
@@ -266,4 +267,27 @@ async fn in_rest_search_needs_every_word_and_query_ranks(db: PgPool) {
     let by_query = list(json!({ "team": SLUG, "query": "vault walrus" })).await;
     assert!(matches!(by_query, Ok(DesignListing::Ranked(results)) if results.total == 1));
     assert_eq!(invalid_field(list(json!({ "team": SLUG, "query": "a", "search": "b" })).await.map(drop)), "query");
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn an_item_is_left_out_as_a_table_of_contents_only_if_a_heading_has_all_of_it(db: PgPool) {
+    let world = World::new(db).await;
+    let text = "# RFC 17\n\n- RFC 2394\n- 10.42.7.19\n- PostgreSQL 16\n- 99 Goals\n- Goals\n\n## 2024\n\n## PostgreSQL\n\n## 2.1 Goals\n";
+    draft(&world, "Lists", text).await;
+    for typed in ["2394", "10.42.7.19", "16", "99"] {
+        assert_eq!(numbers(&world, typed).await, [1], "{typed}");
+    }
+    assert_eq!(render::plain_lines(text).iter().filter(|line| line.text.contains("Goals")).count(), 2);
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn a_phrase_is_found_behind_many_designs_that_only_seem_to_have_it(db: PgPool) {
+    let world = World::new(db).await;
+    draft(&world, "Reliability", "Each team that runs a service writes an error budget plan in its first year.").await;
+    let others = "insert into designs (id, team, number, title, created_at, changed_at)
+        select gen_random_uuid(), $1, n, 'Error budget and budget plan', now(), now() from generate_series(2, 250) as n";
+    sqlx::query(others).bind(world.team.0).execute(&world.db).await.unwrap();
+    while world.service.rank_due_designs().await.unwrap() > 0 {}
+    let results = search(&world, "\"error budget plan\"").await;
+    assert_eq!((results.total, results.items[0].design.number), (1, 1));
 }

@@ -4,15 +4,18 @@ use api::designs::answers::DesignListing;
 use api::designs::{CreateProposal, DeleteDesign, QueryDesigns, RenameDesign};
 use api::proposals::CloseProposal;
 use api::reviews::SubmitReview;
+use api::search::SearchDesigns;
+use api::team_life::MoveDesign;
 use api::threads::{DraftReply, EditComment, Reply};
 use model::review::Verdict;
+use model::role::Role;
 use model::search::HitKind;
 use model::thread::Kind;
 use serde_json::json;
 use sqlx::PgPool;
 use time::Duration;
 
-use super::{accept, draft, first, library, numbers, reject, search};
+use super::{accept, draft, first, library, numbers, reject, request, search};
 use crate::fixture::{SLUG, TEXT, World, read};
 
 async fn count_postings(world: &World) -> i64 {
@@ -131,4 +134,57 @@ async fn an_edit_is_stored_while_its_design_is_being_indexed(db: PgPool) {
     tokio::join!(world.service.rank_due_designs(), edit).0.unwrap();
     pause(&world).await;
     assert_eq!(numbers(&world, "meanwhile").await, [1]);
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn a_comment_that_is_deleted_while_it_is_being_indexed_is_not_counted(db: PgPool) {
+    let world = World::new(db).await;
+    let proposal = world.draft_proposal().await;
+    for delete in ["delete from comments where body = 'A walrus.'", "delete from threads"] {
+        let thread = world.start_thread(&world.bo, proposal, "One table", Kind::Question).await;
+        world.service.rank_due_designs().await.unwrap();
+        world.service.call(&world.cy, Reply { thread, body: "A walrus.".into() }).await.unwrap();
+        // Lets the triggers delete postings, and stops the indexer after it has read the comment.
+        let mut blocker = crate::fixture::block_writes(&world, "search_postings").await;
+        let deletion = async {
+            crate::fixture::wait_for_blocked_queries(&world.db, 1).await;
+            sqlx::query(delete).execute(&mut *blocker).await.unwrap();
+            blocker.commit().await.unwrap();
+        };
+        tokio::join!(world.service.rank_due_designs(), deletion).0.unwrap();
+        assert_eq!(search(&world, "walrus").await.total, 0, "{delete}");
+    }
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn an_erasure_masks_whole_names_and_queues_only_the_designs_that_have_them(db: PgPool) {
+    let world = World::new(db).await;
+    accept(&world, draft(&world, "Format", "Plain files.").await, "Use Markdown, says @Ada Lovelace.").await;
+    accept(&world, draft(&world, "Cache", "One bucket.").await, "Yes.").await;
+    world.service.rank_due_designs().await.unwrap();
+    let erase = "update decisions set erased_names = case when summary = 'Yes.' then erased_names else '{Mark,@Ada,@Ada Lovelace}' end";
+    sqlx::query(erase).execute(&world.db).await.unwrap();
+    let queued = sqlx::query_scalar::<_, String>("select distinct title from search_queue join designs on id = design");
+    assert_eq!(queued.fetch_all(&world.db).await.unwrap(), ["Format"]);
+    assert_eq!((numbers(&world, "markdown").await, numbers(&world, "lovelace").await), (vec![1], vec![]));
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn a_moved_design_is_found_in_its_new_team_and_among_the_archived_of_the_old(db: PgPool) {
+    let world = World::new(db).await;
+    let proposal = world.draft_proposal().await;
+    accept(&world, proposal, "For simplicity.").await;
+    assert_eq!(numbers(&world, "simplicity").await, [1]);
+    world.service.ensure_member("elsewhere", &world.di.email, Role::Admin).await.unwrap();
+    world.service.call(&world.di, MoveDesign { team: SLUG.into(), number: 1, to: "elsewhere".into() }).await.unwrap();
+
+    for (typed, place) in [("simplicity", "1"), ("entries", "1#found=entries")] {
+        let there = world.service.call(&world.eve, SearchDesigns { team: "elsewhere".into(), ..request(typed) }).await.unwrap();
+        assert_eq!((there.total, there.items[0].decision.as_deref()), (1, Some("For simplicity.")));
+        assert_eq!(there.items[0].link.split('&').next(), Some(&*format!("/teams/elsewhere/designs/{place}")));
+        assert_eq!(search(&world, typed).await.total, 0);
+        let mut archived = request(typed);
+        archived.filter.archived = true;
+        assert_eq!(world.service.call(&world.vi, archived).await.unwrap().total, 1);
+    }
 }

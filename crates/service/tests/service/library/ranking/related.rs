@@ -1,6 +1,6 @@
 //! "Decided before": the decided designs that resemble a proposal.
 
-use api::designs::CreateDesign;
+use api::designs::{ArchiveDesign, CreateDesign};
 use api::proposals::ReopenProposal;
 use api::search::ListRelatedDesigns;
 use model::ids::ProposalId;
@@ -50,11 +50,21 @@ async fn a_draft_meets_the_decided_designs_on_its_subject_as_it_is_typed(db: PgP
 
     world.write(&world.ada, proposal, "Logs stay in cold storage for a year before they are deleted.").await;
     assert_eq!(related(&world, proposal).await[0].title, "Log retention");
+    world.service.call(&world.di, ArchiveDesign { team: SLUG.into(), number: 3, archived: true }).await.unwrap();
+    assert_eq!(related(&world, proposal).await[0].title, "Log retention", "an archived decision was still made");
 
     let record = "# Keys\n\n## Context\n\nKeys leak.\n\n## Decision\n\n![Keys](keys.png)\n\n### Rotation\n\nKeys rotate daily.\n";
     reject(&world, draft(&world, "Keys", record).await, "Imported from keys.md.").await;
     world.write(&world.ada, proposal, "Keys that leak must rotate.").await;
-    assert_eq!(related(&world, proposal).await[0].decision, "Keys rotate daily.", "an import writes no decision");
+    let imported_from = async |path: &str| {
+        let source = "insert into sources (design, team, path, origin)
+            select id, team, $1, jsonb_build_object('path', $1::text) from designs where title = 'Keys'
+            on conflict (design) do update set origin = excluded.origin";
+        sqlx::query(source).bind(path).execute(&world.db).await.unwrap();
+        related(&world, proposal).await.remove(0).decision
+    };
+    assert_eq!(imported_from("other.md").await, "Imported from keys.md.", "a person wrote that");
+    assert_eq!(imported_from("keys.md").await, "Keys rotate daily.", "an import writes no decision");
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
