@@ -38,6 +38,8 @@ async fn a_draft_meets_the_decided_designs_on_its_subject_as_it_is_typed(db: PgP
     let by_link = decide(&world).await;
     let proposal = draft(&world, "An idea", "Each team gets a rota for the pager, and a person who swaps shifts tells the others.").await;
     assert_eq!(related(&world, proposal).await, []);
+    // The index keeps the first text, so what follows can only come from the live one.
+    world.service.rank_due_designs().await.unwrap();
 
     world.write(&world.ada, proposal, REFUNDS).await;
     let found = related(&world, proposal).await;
