@@ -5,6 +5,11 @@ use model::ids::{DesignId, ProposalId, ThreadId};
 use sqlx::PgExecutor;
 use time::OffsetDateTime;
 
+pub(crate) use self::late::QUESTION_MARK;
+pub use self::late::{LateComment, list_late};
+
+mod late;
+
 /// A thread with its relation to the merge.
 pub struct DebateRow {
     pub thread: ThreadId,
@@ -17,25 +22,47 @@ pub struct DebateRow {
     pub version: i32,
     pub merged: OffsetDateTime,
     pub standing: Standing,
+    /// Whether it was resolved before the merge or by the merge.
+    pub is_settled: bool,
     /// The start of its first comment. Empty for a suggestion without one.
     pub words: String,
 }
 
 /// Lists the threads that the accepted text marks, newest first, or else `only` that thread, marked or not.
 pub async fn list(db: impl PgExecutor<'_>, design: DesignId, only: Option<ThreadId>, limit: i64) -> sqlx::Result<Vec<DebateRow>> {
+    select(db, design, only, limit, false).await
+}
+
+/// Lists the marked threads with what meetings settled and what merges left open, and without retired risks.
+pub async fn list_with_outcomes(db: impl PgExecutor<'_>, design: DesignId, limit: i64) -> sqlx::Result<Vec<DebateRow>> {
+    select(db, design, None, limit, true).await
+}
+
+async fn select(
+    db: impl PgExecutor<'_>,
+    design: DesignId,
+    only: Option<ThreadId>,
+    limit: i64,
+    with_outcomes: bool,
+) -> sqlx::Result<Vec<DebateRow>> {
     let rows = sqlx::query!(
         r#"
         select threads.id, proposals.id as proposal, proposals.number, proposals.title, versions.number as version, versions.created_at,
             threads.proposal is not null as "settled!", threads.created_at > versions.created_at as "asked!",
+            coalesce(threads.resolved_at <= versions.created_at, false) as "resolved_by_merge!",
             coalesce((select left(body, 500) from comments where thread = threads.id order by created_at, id limit 1), '') as "words!"
         from threads
         join proposals on proposals.id = coalesce(threads.proposal, threads.origin)
         join versions on versions.design = proposals.design and versions.number = proposals.merged_version
         where threads.design = $1 and case
             when $2::uuid is not null then threads.id = $2
+            when $4 and threads.kind <> 'praise' and threads.proposal is null and threads.created_at <= versions.created_at
+                and coalesce(threads.resolved_at > versions.created_at, true)
+                then not exists (select from retired_risks where design = $1 and risk = threads.id)
             when threads.kind in ('nit', 'praise') then false
+            when $4 and exists (select from comments where thread = threads.id and outcome = 'agreed') then true
             when threads.resolved_at is null then threads.created_at > versions.created_at
-            -- The merge dropped it, so nothing was settled.
+            -- The merge resolved it, and no meeting said why.
             when threads.proposal is null and threads.resolved_at <= versions.created_at then false
             else threads.kind = 'blocking'
                 or exists (select from comments where thread = threads.id and author is distinct from threads.created_by)
@@ -46,6 +73,7 @@ pub async fn list(db: impl PgExecutor<'_>, design: DesignId, only: Option<Thread
         design.0,
         only.map(|thread| thread.0),
         limit,
+        with_outcomes,
     )
     .fetch_all(db)
     .await?;
@@ -61,6 +89,7 @@ pub async fn list(db: impl PgExecutor<'_>, design: DesignId, only: Option<Thread
             (false, true) => Standing::Asked,
             (false, false) => Standing::LeftOpen,
         },
+        is_settled: row.settled || row.resolved_by_merge,
         words: row.words,
     });
     Ok(debates.collect())

@@ -22,6 +22,7 @@ mod outlines;
 mod rewordings;
 
 pub(crate) use maps::HashedText;
+pub(crate) use rewordings::Rewording;
 
 /// Decodes the stored format of an imported file, which an export restores.
 pub(crate) fn file_format(stored: Option<Value>) -> Result<FileFormat> {

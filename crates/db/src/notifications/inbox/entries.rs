@@ -57,22 +57,30 @@ pub async fn load_entries(db: impl PgExecutor<'_>, positions: &[InboxPosition]) 
         left join accounts as actors on actors.id = inbox.actor
         left join revisions on inbox.reason = 'review_requested' and revisions.proposal = inbox.proposal
             and revisions.number = (inbox.detail ->> 'revision')::integer and not inbox.detail ? 'nudged'
-        -- what is written after the merge is a question and its answers, except in a point that the merge left open
+        -- after the merge a comment asks, or answers the recipient's question, except in a point that the merge left open
         left join lateral (
-            select first.author is not distinct from inbox.actor as is_asked, threads.created_at <= versions.created_at as is_settled,
-                (select body from comments where thread = threads.id and author = inbox.actor order by created_at desc limit 1) as words
+            select own.asks as is_asked, threads.created_at <= versions.created_at as is_settled, own.body as words
             from threads
             join versions on versions.design = proposals.design and versions.number = proposals.merged_version
             join lateral (
-                select author from comments where thread = threads.id and created_at > versions.created_at order by created_at, id limit 1
-            ) as first on true
+                select body, created_at, created_at <= threads.created_at or body ~ $3 as asks
+                from comments
+                where thread = threads.id and author is not distinct from inbox.actor and created_at > versions.created_at
+                order by created_at > inbox.at, created_at desc limit 1
+            ) as own on true
             where threads.id = inbox.thread and inbox.reason in ('reply', 'mentioned', 'watched') and inbox.at > versions.created_at
-                and (threads.proposal is not null or threads.created_at > versions.created_at)
+                and (threads.proposal is not null or threads.created_at > versions.created_at or threads.resolved_at <= versions.created_at)
+                and (own.asks or exists (
+                    select from comments
+                    where thread = threads.id and author = inbox.account and created_at > versions.created_at
+                        and created_at < own.created_at and (created_at <= threads.created_at or body ~ $3)
+                ))
         ) as question on true
         order by asked.place
         "#,
         &ids,
         &times,
+        crate::debates::QUESTION_MARK,
     )
     .fetch_all(db)
     .await?;

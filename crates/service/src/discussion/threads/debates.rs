@@ -24,7 +24,7 @@ use crate::{Error, Handle, Result, Service};
 pub(super) const MAX_DEBATES: i64 = 500;
 
 /// Each costs loading several texts. The debates of older ones are listed, and placed when they are opened.
-const MAX_PLACED_PROPOSALS: usize = 20;
+pub(super) const MAX_PLACED_PROPOSALS: usize = 20;
 
 /// About two lines of the margin, which cuts off the rest.
 pub(super) const MARK_CHARS: usize = 100;

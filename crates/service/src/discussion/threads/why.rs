@@ -16,6 +16,7 @@ mod explanation;
 mod lineage;
 mod passages;
 mod present;
+mod threads;
 
 /// In one card. Each costs a comparison with the revision that it was started on.
 const MAX_COMPARED_THREADS: usize = 5;
@@ -56,6 +57,7 @@ impl Handle<ExplainPassages> for Service {
     async fn handle(&self, caller: &Caller, request: ExplainPassages) -> Result<Vec<PassageHistory>> {
         let ExplainPassages { team, number, quote, version, proposal } = request;
         let (grant, design) = self.authorize_design(caller, &team, number, Permission::Read).await?;
+        self.charge(caller, Cost::Analysis)?;
         let subject = if let Some(proposal) = proposal {
             if version.is_some() {
                 return Err(Error::invalid("version", "Name a version or a proposal, not both."));
@@ -63,7 +65,6 @@ impl Handle<ExplainPassages> for Service {
             let proposal = db::proposals::find_by_number(&self.db, design, proposal).await?.ok_or_else(|| Error::not_found("proposal"))?;
             self.authorize_subject(caller, ExplainedText::Proposed { proposal, side: ComparisonSide::Live }).await?
         } else {
-            self.charge(caller, Cost::Placement)?;
             Subject { team: grant.team, design, version, proposal: None }
         };
         let Some(mut explanation) = self.explain(&subject, None, quote).await? else { return Ok(Vec::new()) };

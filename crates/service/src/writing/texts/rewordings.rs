@@ -5,11 +5,14 @@ use std::sync::Arc;
 
 use quick_cache::Weighter;
 use quick_cache::sync::Cache;
-use render::Rewording;
 
+pub(crate) use self::shifted::Rewording;
 use super::{ByteWeighter, CACHE_BYTES, HashedText, RenderCache, TextHash, cache_of};
 use crate::Result;
 use crate::blocking::run_cpu;
+
+mod shifted;
+mod window;
 
 /// The debates of some hundred designs.
 const MAX_PLACES: usize = 50_000;

@@ -1,6 +1,8 @@
 //! "Why?": the history of a passage, on the accepted text and in proposals.
 
+mod bounds;
 mod changes;
+mod outcomes;
 mod questions;
 
 use api::designs::CreateProposal;
@@ -183,4 +185,19 @@ async fn a_restricted_history_is_read_neither_directly_nor_through_another_desig
     }
     let text = ExplainedText::Accepted { team: SLUG.into(), number, version: 1 };
     assert_eq!(conflict_code(world.service.call(&world.vi, GetPassageHistory { text, id: thread }).await), "not-merged");
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn an_imported_design_has_no_history_until_it_is_amended(db: PgPool) {
+    let world = World::new(db).await;
+    let file = serde_json::json!({
+        "team": SLUG, "path": "keys.md", "text": KEYS.replace('\n', "\r\n"), "fingerprint": "1", "title": "Keys", "state": "accepted",
+    });
+    world.service.call(&world.di, crate::fixture::read::<api::archives::ImportFile>(file).unwrap()).await.unwrap();
+    assert!(marks(&world, accepted(1)).await.is_empty());
+    let text = KEYS.replace("24", "48");
+    amend(&world, &text, "Weekends.").await;
+    let amended = "amended: Weekends. A repeat is harmless for [-24-]{+48+} hours.";
+    assert_eq!(explain(&world, all_passages()).await, [["A repeat is harmless for 48 hours.", amended]]);
+    assert_eq!(words_at(&text, &marks(&world, accepted(2)).await[0]), "for 48 hours");
 }

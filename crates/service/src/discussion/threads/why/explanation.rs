@@ -5,12 +5,11 @@ use std::sync::Arc;
 use model::anchor::IndexedText;
 use model::ids::{DesignId, ProposalId, TeamId, ThreadId};
 use model::revision::ComparisonSide;
-use render::Rewording;
 
 use super::events::{self, Event};
 use super::passages::{Focus, Passage, gather};
 use crate::blocking::run_cpu;
-use crate::writing::texts::HashedText;
+use crate::writing::texts::{HashedText, Rewording};
 use crate::{Error, Result, Service};
 
 /// A quote that stands more often than this names no passage.

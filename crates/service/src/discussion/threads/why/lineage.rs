@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use db::why::ChangeRow;
 use model::ids::DesignId;
-use render::Rewording;
 
+use crate::writing::texts::Rewording;
 use crate::{Error, Result, Service};
 
 /// Each costs a comparison of two texts, once.

@@ -1,12 +1,12 @@
 //! Turns passages into the margin's lines and into cards.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use model::account::Caller;
 use model::anchor::IndexedText;
-use model::ids::{CommentId, TeamId};
+use model::ids::{TeamId, ThreadId};
 use model::sentence::truncate_quote;
 use model::thread::Comment;
 use model::why::{EntryKind, HistoryEntry, PassageHistory, PassageMark, Piece, Rival};
@@ -19,6 +19,12 @@ use super::passages::Passage;
 use crate::blocking::run_cpu;
 use crate::library::references::references_in;
 use crate::{Result, Service};
+
+/// A thread is repeated in each passage that it covers, until one answer has this many bytes of repetitions.
+const MAX_REPEATED_BYTES: usize = 1_000_000;
+
+/// About what an entry or a comment takes apart from its words.
+const FRAME_BYTES: usize = 300;
 
 /// Enough of a comment's Markdown for the words of a line.
 const MAX_PARSED_BYTES: usize = 500;
@@ -49,14 +55,12 @@ impl Service {
         explanation: &Explanation,
         passages: &[Passage],
     ) -> Result<Vec<PassageHistory>> {
-        let mut indexes: Vec<usize> = passages.iter().flat_map(|passage| passage.events.iter().copied()).collect();
-        indexes.sort_unstable();
-        indexes.dedup();
-        let rows: Vec<_> = indexes.into_iter().flat_map(|index| explanation.events[index].comments.iter().cloned()).collect();
+        let threads: HashSet<ThreadId> = passages.iter().flat_map(|passage| explanation.threads_of(passage)).collect();
+        let threads: Vec<ThreadId> = threads.into_iter().collect();
+        let rows = db::comments::list_by_threads(&self.db, &threads).await?;
         let targets = self.find_targets(team, references_in(rows.iter().map(|row| row.body.as_str()))).await?;
         let (length, viewer) = (rows.iter().map(|row| row.body.len()).sum(), caller.account);
-        let rendered = run_cpu(length, move || by_thread(rows, HashMap::new(), viewer, &targets)).await?;
-        let comments: HashMap<CommentId, Comment> = rendered.into_values().flatten().map(|comment| (comment.id, comment)).collect();
+        let comments = run_cpu(length, move || by_thread(rows, HashMap::new(), viewer, &targets)).await?;
         let marks = self.marks_of(explanation, passages).await?;
         let markdown = explanation.text.markdown.as_str();
         let (text, line_ends): (_, Vec<usize>) = (IndexedText::new(markdown), markdown.match_indices('\n').map(|(at, _)| at).collect());
@@ -64,13 +68,34 @@ impl Service {
             let bytes = text.byte_offset(from)..text.byte_offset(to);
             (1 + line_ends.partition_point(|end| *end < bytes.start), markdown[bytes].to_owned())
         };
-        let histories = passages.iter().zip(marks).map(|(passage, mark)| PassageHistory {
-            mark,
-            source: passage.place.map(|(sentence, _)| source(sentence)),
-            entries: entries(explanation, passage, &comments),
-        });
-        Ok(histories.collect())
+        let (mut seen, mut repeated) = (HashSet::new(), 0);
+        let mut histories = Vec::new();
+        for (passage, mark) in passages.iter().zip(marks) {
+            let mut events = Vec::new();
+            for &index in &passage.events {
+                let event = &explanation.events[index];
+                if let Some(thread) = event.entry.thread.as_ref().filter(|_| !seen.insert(index)) {
+                    if repeated > MAX_REPEATED_BYTES {
+                        continue;
+                    }
+                    let words = comments_of(event, &comments).map(|comment| FRAME_BYTES + comment.body.len());
+                    repeated += FRAME_BYTES + thread.quote.len() + words.sum::<usize>();
+                }
+                events.push(event);
+            }
+            if !events.is_empty() {
+                let source = passage.place.map(|(sentence, _)| source(sentence));
+                histories.push(PassageHistory { mark, source, entries: entries(&events, &comments) });
+            }
+        }
+        Ok(histories)
     }
+}
+
+fn comments_of<'a>(event: &'a Event, comments: &'a HashMap<ThreadId, Vec<Comment>>) -> impl Iterator<Item = &'a Comment> {
+    let is_question = matches!(event.entry.kind, EntryKind::OpenQuestion | EntryKind::Question);
+    let all = event.entry.thread.as_ref().and_then(|thread| comments.get(&thread.id)).into_iter().flatten();
+    all.filter(move |comment| event.asked.is_some_and(|asked| comment.at >= asked) == is_question)
 }
 
 fn mark(explanation: &Explanation, passage: &Passage) -> PassageMark {
@@ -94,9 +119,8 @@ fn mark(explanation: &Explanation, passage: &Passage) -> PassageMark {
     }
 }
 
-fn first_words(Event { entry, comments, place, .. }: &Event) -> String {
-    let written = comments.iter().map(|comment| comment.body.as_str()).find(|body| !body.is_empty());
-    let markdown = written.or(entry.thread.as_ref().map(|thread| thread.quote.as_str()));
+fn first_words(Event { entry, opening, place, .. }: &Event) -> String {
+    let markdown = entry.thread.as_ref().map(|thread| if opening.is_empty() { thread.quote.as_str() } else { opening.as_str() });
     let words =
         markdown.map_or_else(|| entry.reason.clone(), |all| render::strip_markup(&all[..all.floor_char_boundary(MAX_PARSED_BYTES)]));
     // The line stands beside other words than those that it is about.
@@ -109,8 +133,7 @@ fn first_words(Event { entry, comments, place, .. }: &Event) -> String {
 }
 
 /// A proposal gets one entry for all that it changed in the passage.
-fn entries(explanation: &Explanation, passage: &Passage, comments: &HashMap<CommentId, Comment>) -> Vec<HistoryEntry> {
-    let events: Vec<&Event> = passage.events.iter().map(|&index| &explanation.events[index]).collect();
+fn entries(events: &[&Event], comments: &HashMap<ThreadId, Vec<Comment>>) -> Vec<HistoryEntry> {
     let is_same_change = |one: &&Event, other: &&Event| {
         one.entry.thread.is_none() && (one.entry.kind, one.entry.proposal) == (other.entry.kind, other.entry.proposal)
     };
@@ -122,7 +145,7 @@ fn entries(explanation: &Explanation, passage: &Passage, comments: &HashMap<Comm
             entry.change.extend(more.entry.change.iter().cloned());
         }
         if let Some(thread) = &mut entry.thread {
-            thread.comments = same[0].comments.iter().filter_map(|row| comments.get(&row.id).cloned()).collect();
+            thread.comments = comments_of(same[0], comments).cloned().collect();
         }
         // An argument is about its sentence, whichever words of it were selected.
         let is_amended = entries.iter().any(|newer| newer.kind == EntryKind::Amended && newer.version > entry.version);

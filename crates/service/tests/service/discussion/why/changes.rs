@@ -30,6 +30,12 @@ const CASES: &[(&str, &str, &[&str])] = &[
     ("待つ時間は三秒です。", "待つ時間は五秒です。", &["待つ時間は[-三-]{+五+}秒です。"]),
     ("a b c d e f g old h i j k l m n.", "a b c d e f g new h i j k l m n.", &["…c d e f g [-old-]{+new+} h i j k l…"]),
     ("It is 1 here. It is 2 there.", "It is 3 here. It is 4 there.", &["It is [-1-]{+3+} here.", "It is [-2-]{+4+} there."]),
+    ("## A 🔑\n\nOne.\n\n## B\n\nIt is 1.\n\n## C\n\nEnd.", "## A 🔑\n\nOne.\n\n## B\n\nIt is 2.\n\n## C\n\nEnd.", &["It is [-1-]{+2+}."]),
+    ("## A\n\nOne.\n\n## B\n\nTwo.\n\n## C\n\nEnd.", "## A\n\nOne.\n\n## C\n\nEnd.", &["[-B Two.-]"]),
+    ("<!--\n\n# Hidden\n\nOld.\n\n-->", "<!--\n\n# Hidden\n\nNew.\n\n-->", &[]),
+    ("```\n\n# set\n\n<!-- one -->\n```", "```\n\n# set\n\n<!-- two -->\n```", &["<!-- [-one-]{+two+} -->"]),
+    ("## A\n\nSee [it] now.\n\n## B\n\n[it]: /a", "## A\n\nSee [it] later.\n\n## B\n\n[it]: /a", &["See it [-now-]{+later+}."]),
+    ("See [it].\n\n## B\n\n[it]: /a", "See [it].\n\n## B\n\n[it]: /b", &["See [-it (/a)-]{+it (/b)+}."]),
 ];
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
@@ -82,4 +88,23 @@ async fn a_history_follows_its_passage_through_moves_splits_and_new_wrapping(db:
     ];
     let item = ["Retry once at most", "amended: Second. Retry [-twice-]{+once+} at most"];
     assert_eq!(passages, [&item[..], &["| write | 20 |", "amended: Second. write · [-10-]{+20+}"], &wait]);
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn a_history_stays_with_its_passage_when_other_sections_change(db: PgPool) {
+    let world = World::new(db).await;
+    let text =
+        |[a, b, c]: [&str; 3]| format!("# T 🔑\n\n## A\n\nAsk {a} times.\n\n## B\n\nWait {b} days.\n\n## C\n\nKeep {c} rows.\n\n[x]: /x\n");
+    let first = world.draft_proposal().await;
+    world.write(&world.ada, first, &text(["1", "1", "1"])).await;
+    merge(&world, first, "First.").await;
+    for numbers in [["1", "20", "1"], ["3000", "20", "1"], ["3000", "20", "400"], ["3000", "5", "400"]] {
+        amend(&world, &text(numbers), "Next.").await;
+    }
+    let expected = [
+        &["Ask 3000 times.", "amended: Next. Ask [-1-]{+3000+} times."][..],
+        &["Wait 5 days.", "amended: Next. Wait [-20-]{+5+} days.", "amended!: Next. Wait [-1-]{+20+} days."],
+        &["Keep 400 rows.", "amended: Next. Keep [-1-]{+400+} rows."],
+    ];
+    assert_eq!(explain(&world, all_passages()).await, expected);
 }

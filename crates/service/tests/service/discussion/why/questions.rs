@@ -24,7 +24,7 @@ async fn ask(world: &World) -> ThreadId {
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
-async fn a_question_leads_the_card_and_stays_on_home_until_anybody_answers(db: PgPool) {
+async fn a_question_leads_the_card_and_stays_on_home_until_it_is_answered(db: PgPool) {
     let world = World::new(db).await;
     let (_, text) = settled_design(&world).await;
     let thread = ask(&world).await;
@@ -60,4 +60,48 @@ async fn a_late_reply_in_a_settled_thread_is_a_question_and_quotes_no_deleted_wo
     world.service.call(&world.bo, Reply { thread, body: "No.".into() }).await.unwrap();
     assert!(world.turn_rows(&world.ada).await.is_empty());
     assert_eq!(explain(&world, all_passages()).await[0][1..], ["question: Still true? No.", SEVEN, DEBATE]);
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn neither_a_remark_nor_thanks_is_a_question(db: PgPool) {
+    let world = World::new(db).await;
+    let (settled, _) = settled_design(&world).await;
+    let asked = ask(&world).await;
+    let steps = [
+        (&world.ada, asked, "Easter.", false),
+        (&world.di, asked, "Thanks!", false),
+        (&world.ada, settled, "Shipped, see https://a.example/?v=2", false),
+        (&world.di, settled, "Still true?", true),
+        (&world.ada, settled, "Yes. Does that help?", false),
+        (&world.di, settled, "Thanks!", false),
+    ];
+    for (who, thread, body, is_open) in steps {
+        world.service.call(who, Reply { thread, body: body.into() }).await.unwrap();
+        let words = if is_open { body } else { "Long weekends." };
+        let mark = marks(&world, accepted(2)).await.remove(0);
+        assert_eq!((mark.has_open_question, mark.words.as_deref()), (is_open, Some(words)), "{body}");
+    }
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn a_question_after_a_remark_reaches_the_owner(db: PgPool) {
+    let world = World::new(db).await;
+    let (thread, _) = settled_design(&world).await;
+    world.service.call(&world.bo, Reply { thread, body: "Shipped.".into() }).await.unwrap();
+    world.end_turns(&world.ada).await;
+    world.service.call(&world.di, Reply { thread, body: "Still true?".into() }).await.unwrap();
+    assert_eq!(world.your_turn(&world.ada).await, ["Di asked about the design: “Still true?”"]);
+    assert_eq!(explain(&world, all_passages()).await[0][1..], ["open_question: Still true?", SEVEN, &format!("{DEBATE} Shipped.")]);
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn a_bystander_who_joins_a_question_does_not_answer_it(db: PgPool) {
+    let world = World::new(db).await;
+    settled_design(&world).await;
+    let thread = ask(&world).await;
+    world.service.call(&world.bo, Reply { thread, body: "I wonder too.".into() }).await.unwrap();
+    assert_eq!(world.your_turn(&world.ada).await, ["Di asked about “for seven days”: “Why seven?”"]);
+    assert!(marks(&world, accepted(2)).await[0].has_open_question);
+    world.service.call(&world.di, Reply { thread, body: "Found it, thanks.".into() }).await.unwrap();
+    assert!(world.turn_rows(&world.ada).await.is_empty() && !marks(&world, accepted(2)).await[0].has_open_question);
 }

@@ -1,0 +1,105 @@
+//! The threads in an accepted text's history, and their places. Only a card loads their comments.
+
+use std::collections::{BTreeMap, HashMap};
+
+use db::debates::{DebateRow, LateComment};
+use db::threads::ThreadRow;
+use model::account::Person;
+use model::ids::{AccountId, ProposalId, ThreadId};
+use model::revision::ComparisonSide;
+use model::why::{EntryKind, EntryThread, HistoryEntry};
+
+use super::super::ask::find_owner;
+use super::super::debates::{MAX_DEBATES, MAX_PLACED_PROPOSALS};
+use super::super::questions::find_waiting;
+use super::events::Event;
+use super::lineage::Lineage;
+use crate::{Result, Service};
+
+type Place = Option<(u32, u32)>;
+
+/// What is asked in a settled thread after the merge is an entry of its own.
+fn events_of(
+    debate: &DebateRow,
+    row: &ThreadRow,
+    late: &[LateComment],
+    owner: Option<AccountId>,
+    (place, is_outdated): (Place, bool),
+) -> Vec<Event> {
+    let is_asked = row.created > debate.merged;
+    let first = late.iter().find(|comment| is_asked || (debate.is_settled && comment.question.is_some()));
+    let event = |kind, by: &Person, at, opening: &str, since| {
+        let (quote, is_resolved) = (row.passage.quote.clone(), row.resolved.is_some());
+        let entry = HistoryEntry {
+            kind,
+            by: by.clone(),
+            at,
+            version: Some(debate.version),
+            proposal: debate.number,
+            title: debate.title.clone(),
+            reason: String::new(),
+            change: Vec::new(),
+            is_outdated: is_outdated && (is_asked || since == debate.merged),
+            thread: Some(EntryThread { id: row.id, quote, is_resolved, change: None, comments: Vec::new() }),
+        };
+        Event { entry, opening: opening.to_owned(), asked: first.map(|first| first.at), place, since }
+    };
+    let mut events = Vec::new();
+    if let Some(first) = first {
+        let is_closed = is_asked && (row.resolved.is_some() || row.answered.is_some());
+        // A settled thread stores no answer and cannot be resolved again, so there anybody's reply counts.
+        let waiting = find_waiting(late, |writer| !is_asked || (writer.is_some() && writer == owner)).filter(|_| !is_closed);
+        let kind = if waiting.is_some() { EntryKind::OpenQuestion } else { EntryKind::Question };
+        events.push(event(kind, &first.by, first.at, waiting.unwrap_or(first).question.as_deref().unwrap_or(&debate.words), first.at));
+    }
+    if !is_asked {
+        let kind = if debate.is_settled { EntryKind::Settled } else { EntryKind::LeftOpen };
+        events.push(event(kind, &row.by, row.created, &debate.words, debate.merged));
+    }
+    events
+}
+
+impl Service {
+    /// Returns the threads that the accepted text marks, and the `linked` one in any case.
+    pub(super) async fn thread_events(&self, lineage: &Lineage, linked: Option<ThreadId>) -> Result<Vec<Event>> {
+        let mut debates = db::debates::list_with_outcomes(&self.db, lineage.design, MAX_DEBATES).await?;
+        if linked.is_some() {
+            debates.extend(db::debates::list(&self.db, lineage.design, linked, 1).await?);
+        }
+        let debates: HashMap<ThreadId, DebateRow> =
+            debates.into_iter().filter(|debate| debate.version <= lineage.last).map(|debate| (debate.thread, debate)).collect();
+        let (ids, owner): (Vec<ThreadId>, _) = (debates.keys().copied().collect(), find_owner(&self.db, lineage.design).await?);
+        let mut late: HashMap<ThreadId, Vec<LateComment>> = HashMap::new();
+        for comment in db::debates::list_late(&self.db, &ids).await? {
+            late.entry(comment.thread).or_default().push(comment);
+        }
+        let mut by_proposal: BTreeMap<(i32, ProposalId), Vec<ThreadRow>> = BTreeMap::new();
+        for row in db::threads::list_by_ids(&self.db, &ids).await? {
+            if let Some(debate) = debates.get(&row.id) {
+                by_proposal.entry((debate.version, debate.proposal)).or_default().push(row);
+            }
+        }
+        let (mut events, mut placed) = (Vec::new(), 0);
+        for ((version, proposal), rows) in by_proposal.into_iter().rev() {
+            let version = version.max(lineage.first);
+            let key =
+                |row: &ThreadRow| self.texts.key_of((row.id, version, &row.passage.quote, row.range.as_ref().map(|range| &range.start)));
+            let mut places: Option<Vec<Place>> = rows.iter().map(|row| self.texts.places().get(&key(row))).collect();
+            // Places are cached, so the next request goes on where this one stops.
+            if places.is_none() && (placed < MAX_PLACED_PROPOSALS || rows.iter().any(|row| Some(row.id) == linked)) {
+                placed += 1;
+                let found = self.place_in(proposal, rows.clone(), ComparisonSide::Version(version)).await?;
+                for row in &rows {
+                    self.texts.places().insert(key(row), found.get(&row.id).copied());
+                }
+                places = Some(rows.iter().map(|row| found.get(&row.id).copied()).collect());
+            }
+            for (row, place) in rows.iter().zip(places.unwrap_or_else(|| vec![None; rows.len()])) {
+                let is_outdated = place.is_some_and(|place| lineage.has_changed(version, place));
+                let (place, late) = (place.map(|place| lineage.carry(version, place)), late.remove(&row.id).unwrap_or_default());
+                events.extend(events_of(&debates[&row.id], row, &late, owner, (place, is_outdated)));
+            }
+        }
+        Ok(events)
+    }
+}
