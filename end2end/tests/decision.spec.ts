@@ -19,19 +19,26 @@ test('a design is decided with risks and amended twice, and a newcomer learns wh
   await test.step('the merge asks about each point, and takes another risk', async () => {
     const { proposal } = await api.createDesign('Ledger', TEXT)
     await api.send(proposal, fay.email, team.addMember('Tomas', 'commenter'))
+    const asFay = async (path: string, data: object): Promise<unknown> => {
+      const response = await fay.context.request.post(`/rpc/threads/${path}`, { data, headers: { origin: team.url } })
+      await expect(response).toBeOK()
+      return path === 'start' ? response.json() : null
+    }
+    const start = (kind: string, body: string): Promise<unknown> =>
+      asFay('start', { thread: { proposal: proposal.id, place: 'whole', quote: '', kind, body } })
     for (const [kind, body] of [
       ['question', 'Should entries have a size limit?'],
       ['question', 'Has anyone measured the extra write?'],
       ['question', 'Is this the old table?'],
       ['nit', 'The names could be shorter.'],
-    ]) {
-      const data = { thread: { proposal: proposal.id, place: 'whole', quote: '', kind, body } }
-      await expect(await fay.context.request.post('/rpc/threads/start', { data, headers: { origin: team.url } })).toBeOK()
+    ] as const) {
+      await start(kind, body)
     }
     await reviewer.review(proposal, 1, 'approve')
     await open(page, team, 'read?text=1')
     await act(page, 'Merge')
-    await sortAndMerge(page)
+    await sortPoints(page)
+    await mergeAmidChanges(page, start, asFay)
     await expect(decision(page).getByRole('listitem')).toContainText([`${SIZE}Fay`, `${DISK}Ann`, 'Fay · by 12 June 2099'])
   })
 
@@ -88,8 +95,8 @@ test('a design is decided with risks and amended twice, and a newcomer learns wh
 
 const decision = (page: Page): Locator => page.getByRole('region', { name: 'Decision', exact: true })
 
-/** Ctrl Enter goes to whatever is still missing, and at last merges. */
-async function sortAndMerge(page: Page): Promise<void> {
+/** Ctrl Enter goes to whatever is still missing. */
+async function sortPoints(page: Page): Promise<void> {
   const dialog = mergeDialog(page)
   const point = (words: string): Locator => dialog.getByRole('listitem').filter({ hasText: words })
   const typeAndSubmit = async (field: Locator, words: string): Promise<void> => {
@@ -114,6 +121,36 @@ async function sortAndMerge(page: Page): Promise<void> {
   await audit(page)
   await button(dialog, 'Settle the rest').click()
   await expect(dialog).toContainText('The decision will list 2 risks and 1 follow-up.')
+}
+
+/** A colleague raises, resolves and concludes points while the dialog is open. */
+async function mergeAmidChanges(
+  page: Page,
+  start: (kind: string, body: string) => Promise<unknown>,
+  asColleague: (path: string, data: object) => Promise<unknown>,
+): Promise<void> {
+  const dialog = mergeDialog(page)
+  const point = (words: string): Locator => dialog.getByRole('listitem').filter({ hasText: words })
+  const blocking = await start('blocking', 'Who restores a backup?')
+  await button(point('restores a backup'), 'Risk').click()
+  await point('restores a backup').getByLabel('The risk, in your words').fill('No restore was tried')
+  await expect(button(dialog, 'Merge')).toBeDisabled()
+  await page.keyboard.press('Control+Enter')
+  await expect(dialog.getByRole('region', { name: 'Things left' })).toBeFocused()
+  await asColleague('resolve', { thread: blocking, resolved: true })
+  await expect(dialog.getByLabel('Another risk').last()).toHaveValue('No restore was tried')
+  await button(dialog, 'Remove this risk').last().click()
+
+  const thread = await start('question', 'Do old apps pay twice?')
+  for (const [outcome, choice] of [
+    ['agreed', 'Settled'],
+    ['risk', 'Risk'],
+    ['agreed', 'Settled'],
+  ] as const) {
+    await asColleague('conclude', { thread, outcome, body: 'Rarely.' })
+    await expect(button(point('old apps'), choice)).toHaveAttribute('aria-pressed', 'true')
+  }
+  await expect(button(dialog, 'Merge')).toBeEnabled()
   await page.keyboard.press('Control+Enter')
 }
 

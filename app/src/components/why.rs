@@ -6,6 +6,7 @@ pub mod rail;
 use api::why::GetPassageHistory;
 use leptos::prelude::*;
 use model::ids::ThreadId;
+use model::invisible::spell_out;
 use model::why::{EntryKind, ExplainedText, HistoryEntry, PassageHistory, PassageMark};
 
 use self::entry::entry_view;
@@ -34,7 +35,7 @@ pub fn loaded_marks(text: impl Fn() -> ExplainedText + Send + Sync + 'static) ->
 /// Returns what a line that opens the card says, unless the passage has only open proposals.
 pub fn mark_label(mark: &PassageMark) -> Option<AnyView> {
     let (icon, heading) = if mark.has_open_question { ("circle-help", "Open question") } else { ("history", "Why?") };
-    let words = mark.words.clone()?;
+    let words = spell_out(mark.words.as_deref()?);
     Some(view! { <Icon name=icon/> <span><b>{heading}</b> " " {words}</span> }.into_any())
 }
 

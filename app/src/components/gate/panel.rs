@@ -30,7 +30,7 @@ pub fn GatePanel(
             .into_any()
     };
     view! {
-        <section class="gate" aria-label="Things left" data-met=(open == 0).to_string()>
+        <section class="gate" aria-label="Things left" tabindex="-1" data-met=(open == 0).to_string()>
             <h2 class:aside=!past>{if past { "Things left at the merge" } else { "Things left" }}</h2>
             {body}
         </section>

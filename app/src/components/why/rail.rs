@@ -4,6 +4,7 @@ use api::why::GetPassageHistory;
 use leptos::ev::KeyboardEvent;
 use leptos::prelude::*;
 use model::ids::ThreadId;
+use model::invisible::spell_out;
 use model::revision::ComparisonSide;
 use model::thread::Anchor;
 use model::why::{ExplainedText, PassageHistory, PassageMark};
@@ -140,7 +141,7 @@ fn PassageCard(
 
 fn line_view(mark: &PassageMark) -> AnyView {
     let rival = mark.rivals.first().map(|first| match mark.rivals.len() {
-        1 => format!("{} also changes this in “{}”", first.by, first.title),
+        1 => format!("{} also changes this in “{}”", first.by, spell_out(&first.title)),
         count => format!("{count} other proposals also change this"),
     });
     view! {

@@ -12,7 +12,8 @@ use crate::Writer;
 use crate::decode::{parse_enum, person};
 
 /// A meeting's risk is stored as a parked point whose words begin like this, so that an older process can read it.
-const RISK: &str = "Risk: ";
+/// The no-break space tells it from a parked point on which somebody typed the same word.
+const RISK: &str = "Risk:\u{a0}";
 
 pub struct NewComment<'a> {
     pub id: CommentId,

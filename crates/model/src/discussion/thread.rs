@@ -4,6 +4,7 @@ mod drafts;
 mod place;
 mod point;
 mod turn;
+mod wire;
 
 pub use drafts::describe_drafts;
 pub use place::{PointDiff, ThreadPlace};
@@ -172,6 +173,7 @@ pub struct Resolution {
 
 /// A comment in a thread.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(from = "wire::WireComment", into = "wire::WireComment")]
 pub struct Comment {
     pub id: CommentId,
     /// Whether it is a draft in the caller's review, which no one else sees yet.
@@ -181,15 +183,12 @@ pub struct Comment {
     pub html: String,
     /// The Markdown source, for editing.
     pub body: String,
-    #[serde(with = "time::serde::rfc3339")]
     pub at: OffsetDateTime,
     /// When it was last edited.
-    #[serde(with = "time::serde::rfc3339::option")]
     pub edited: Option<OffsetDateTime>,
     /// Whether the caller wrote it, and so may edit it.
     pub mine: bool,
     /// What it says of the thread's point, if it answers or checks it. The body may then be empty.
-    #[serde(default)]
     pub outcome: Option<Outcome>,
     /// In the order of [`super::reaction::Reaction::ALL`].
     pub reactions: Vec<ReactionSummary>,

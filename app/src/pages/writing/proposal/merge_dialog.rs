@@ -70,7 +70,9 @@ impl MergeForm {
         };
         if event.submitter().and_then(|button| button.get_attribute("name")).is_some_and(|name| name == WITHOUT_LATER_CHANGES) {
             self.apart.send(&MergeRevisionOnly { proposal, revision, summary, outcomes, risks });
-        } else if !is_blocked {
+        } else if is_blocked {
+            reveal_first(".merge-form .gate[data-met=false]".into());
+        } else {
             self.merge.send(&MergeProposal { proposal, revision, summary, outcomes, risks });
         }
     }

@@ -1,6 +1,9 @@
 -- Replaces the names $2 and the mentions $4 of account $1 where Quorum has copied them, in the teams $3; see erasure.rs.
-with ours as (
-    select id from designs where team = any($3)
+with recursive ours (id, moved_to) as (
+    -- A moved design takes its decision's words along, also to a team that the person has never been in.
+    select id, moved_to from designs where team = any($3)
+    union
+    select designs.id, designs.moved_to from designs join ours on ours.moved_to = designs.id
 ), mention as (
     select '@' || whole_words($4) as pattern
 ), decided as (

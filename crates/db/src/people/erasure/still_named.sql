@@ -1,7 +1,10 @@
 -- The places in the teams $3 that $4 can read, in which somebody has typed one of the names $2 or addresses $5 of account $1.
 -- It leaves out what erasing removes, such as the mentions $6. A place is a design, or else a part of a team.
-with ours as (
-    select id from designs where team = any($3)
+with recursive ours (id, moved_to) as (
+    -- A moved design takes its decision's words along, also to a team that the person has never been in.
+    select id, moved_to from designs where team = any($3)
+    union
+    select designs.id, designs.moved_to from designs join ours on ours.moved_to = designs.id
 ), mention as (
     select '\[@(\\.|[^]\\])*\]\([^()]*#person-' || $1::uuid || '\)' as link, '@' || whole_words($6) as plain
 ), in_proposals (proposal, words) as (
@@ -54,7 +57,7 @@ with ours as (
     union all
     select design, path from sources
 ), typed (team, design, part, words) as materialized (
-    select team, design, null, words from in_designs join designs on designs.id = design where team = any($3)
+    select team, design, null, words from in_designs join designs on designs.id = design where design in (select id from ours)
     union all
     select team, design, 'files', concat_ws(E'\t', path, text) from kept_files where team = any($3)
     union all

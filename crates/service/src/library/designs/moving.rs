@@ -152,7 +152,7 @@ async fn insert_copy(
     }
     let first = db::proposals::NewProposal { id: *proposal, design: *design, number: 1, title, why: "", base: 0, by, at: *at };
     db::proposals::insert(&mut change.tx, first).await?;
-    let carry = |risk: &Risk| ThreadOutcome::risk(ThreadId(fresh_id()), truncate_quote(&risk.words, MAX_WORDS));
+    let carry = |risk: &Risk| ThreadOutcome::risk(ThreadId(fresh_id()), shorten(&risk.words, MAX_WORDS));
     let risks: Vec<ThreadOutcome> = standing.risks.iter().filter(|risk| risk.retired.is_none()).map(carry).collect();
     states::accept(change, arrival, &summarise(standing), &risks).await?;
     if state != DesignState::Accepted {
@@ -162,13 +162,26 @@ async fn insert_copy(
 }
 
 /// Returns the first decision and then the amendments, because the new design has only one decision.
+/// The newest amendment holds today, so the first decision gives up half of the room and the oldest amendments go first.
 fn summarise(Standing { first, amendments, .. }: &Standing) -> String {
-    let amended = amendments
-        .iter()
-        .rev()
-        .map(|one| format!("Amended on {}: {}", say_date(one.at.date()), if one.summary.is_empty() { &one.title } else { &one.summary }));
-    let parts: Vec<String> = first.iter().map(|first| first.summary.clone()).chain(amended).collect();
-    let whole = parts.join("\n").trim().to_owned();
-    // The ellipsis counts too.
-    if whole.chars().count() > MAX_SUMMARY { truncate_quote(&whole, MAX_SUMMARY - 1) } else { whole }
+    let founding = first.as_ref().map_or("", |first| first.summary.trim());
+    let reserved = founding.chars().count().min(MAX_SUMMARY / 2);
+    let (mut lines, mut room) = (Vec::new(), MAX_SUMMARY - reserved);
+    for one in amendments {
+        let words = if one.summary.is_empty() { &one.title } else { &one.summary };
+        let line = format!("Amended on {}: {words}", say_date(one.at.date()));
+        let line = if lines.is_empty() { shorten(&line, room - 1) } else { line };
+        // The line break counts too.
+        let Some(left) = room.checked_sub(line.chars().count() + 1) else { break };
+        room = left;
+        lines.push(line);
+    }
+    lines.push(shorten(founding, reserved + room));
+    lines.reverse();
+    lines.join("\n").trim().to_owned()
+}
+
+/// Returns at most `limit` characters, including the ellipsis.
+fn shorten(words: &str, limit: usize) -> String {
+    if words.chars().count() > limit { truncate_quote(words, limit.saturating_sub(1)) } else { words.to_owned() }
 }

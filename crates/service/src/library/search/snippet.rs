@@ -5,6 +5,8 @@
 
 use std::ops::Range;
 
+use model::invisible;
+
 use super::{SearchTerms, words};
 
 /// Characters shown before the first match. Letters of scripts without spaces count more, because most are wider.
@@ -56,21 +58,33 @@ impl<'a> Excerpt<'a> {
         self.body[start..self.shown.end].lines().next().unwrap_or_default()
     }
 
-    /// Returns it on one line, as escaped HTML whose only element is `<mark>`.
+    /// Returns it on one line, as escaped HTML whose only element is `<mark>`. Hidden characters are spelled out.
     pub fn to_html(&self) -> String {
+        // A script's joiners are ordinary only between their letters, so the search must not stop at a mark.
+        let hidden = invisible::find(&self.body[self.shown.clone()]);
+        let append = |part: Range<usize>, html: &mut String| {
+            let mut at = part.start;
+            let runs = hidden.iter().map(|run| (self.shown.start + run.start).max(part.start)..(self.shown.start + run.end).min(part.end));
+            for run in runs.filter(|run| !run.is_empty()) {
+                escape(&self.body[at..run.start], html);
+                at = run.end;
+                escape(&format!("[{}]", invisible::code_points(&self.body[run])), html);
+            }
+            escape(&self.body[at..part.end], html);
+        };
         let mut html = String::new();
         if self.shown.start > 0 {
             html.push('…');
         }
         let mut at = self.shown.start;
         for mark in &self.marks {
-            escape(&self.body[at..mark.start], &mut html);
+            append(at..mark.start, &mut html);
             html.push_str("<mark>");
-            escape(&self.body[mark.clone()], &mut html);
+            append(mark.clone(), &mut html);
             html.push_str("</mark>");
             at = mark.end;
         }
-        escape(&self.body[at..self.shown.end], &mut html);
+        append(at..self.shown.end, &mut html);
         if self.shown.end < self.body.len() {
             html.push('…');
         }
@@ -149,6 +163,11 @@ mod tests {
     fn markup_in_the_text_is_escaped() {
         let html = render("<script>alert('x')</script> & <mark>", &parse_terms("alert"));
         assert_eq!(html, "&lt;script&gt;<mark>alert</mark>(&#39;x&#39;)&lt;/script&gt; &amp; &lt;mark&gt;");
+    }
+
+    #[test]
+    fn hidden_characters_are_spelled_out() {
+        assert_eq!(render("Pay \u{202e}001 now", &parse_terms("pay now")), "<mark>Pay</mark> [U+202E]001 <mark>now</mark>");
     }
 
     #[test]

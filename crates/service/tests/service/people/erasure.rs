@@ -7,6 +7,8 @@ use api::hand_over::{ErasePerson, PlanErasure};
 use api::home::GetHome;
 use api::operator::ReleaseAddress;
 use api::proposals::{MergeProposal, SendForReview};
+use api::standing::GetStanding;
+use api::team_life::MoveDesign;
 use api::teams::{Invite, ListInvitations, SetSuspended};
 use api::threads::{Reply, ResolveThread};
 use model::account::Caller;
@@ -110,6 +112,20 @@ async fn only_decisions_keep_the_name_and_do_not_show_it(db: PgPool) {
     assert_eq!(decision.exchanges.len(), 2, "their threads stay");
     assert_eq!(world.service.audit_verify(Some(SLUG), None).await.unwrap()[0].error, None);
     assert_eq!(conflict_code(world.service.call(&operator, SetSuspended { account: quax.account, suspended: false }).await), "erased");
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn an_erasure_follows_a_moved_risk_into_a_team_that_they_never_joined(db: PgPool) {
+    let world = World::new(db).await;
+    let quax = create_member(&world.db, world.team, "Quax", "editor").await;
+    let merge = MergeProposal::new(world.approved_proposal().await, 1);
+    world.service.call(&world.ada, MergeProposal { risks: vec!["@Quax watches the disk".into()], ..merge }).await.unwrap();
+    world.service.ensure_member("elsewhere", &world.di.email, Role::Admin).await.unwrap();
+    world.service.call(&world.di, MoveDesign { team: SLUG.into(), number: 1, to: "elsewhere".into() }).await.unwrap();
+    let operator = world.make_operator(&world.eve).await;
+    erase(&world, &operator, &quax, EMAIL).await.unwrap();
+    let moved = world.service.call(&world.di, GetStanding { team: "elsewhere".into(), number: 1 }).await.unwrap();
+    assert_eq!(moved.risks[0].words, "@former member watches the disk");
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]

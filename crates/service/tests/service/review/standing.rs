@@ -7,14 +7,14 @@ use api::standing::{DescribeStanding, GetStanding, RetireRisk};
 use api::team_life::MoveDesign;
 use api::threads::{ConcludePoint, EditComment, ListThreads, PostReply, ResolveThread};
 use model::account::Caller;
-use model::decision::{Fate, Standing, ThreadOutcome};
+use model::decision::{Fate, MAX_SUMMARY, Standing, ThreadOutcome};
 use model::design::DesignState;
 use model::error::AppError;
 use model::ids::{ProposalId, RiskId, ThreadId};
 use model::proposal::ClosedAs;
 use model::review::Verdict;
 use model::role::Role;
-use model::thread::{Kind, Outcome};
+use model::thread::{Comment, Kind, Outcome};
 use sqlx::PgPool;
 
 use crate::fixture::{SLUG, TEXT, World, conflict_code, invalid_field};
@@ -141,6 +141,37 @@ async fn a_moved_design_takes_along_what_holds(db: PgPool) {
     assert!(summary.starts_with("We write twice.\nAmended on ") && summary.contains("A batch came late."), "{summary}");
     assert_eq!(moved.risks.iter().map(|risk| risk.words.as_str()).collect::<Vec<_>>(), ["Nobody knows Rust", "Reads get slower"]);
     assert!(world.service.audit_verify(None, None).await.unwrap().iter().all(|report| report.error.is_none()));
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn a_move_keeps_the_newest_amendments_when_not_all_fit(db: PgPool) {
+    let world = World::new(db).await;
+    let proposal = world.approved_proposal().await;
+    world.service.call(&world.ada, merge(proposal, &format!("Wait 200 ms.{}", " So.".repeat(480)), &[])).await.unwrap();
+    amend(&world, "Longer", &format!("Wait 300 ms.{}", " So.".repeat(300)), &[]).await;
+    amend(&world, "Longer still", "Wait 500 ms.", &[]).await;
+    world.service.ensure_member("elsewhere", &world.di.email, Role::Admin).await.unwrap();
+    world.service.call(&world.di, MoveDesign { team: SLUG.into(), number: 1, to: "elsewhere".into() }).await.unwrap();
+    let moved = world.service.call(&world.di, GetStanding { team: "elsewhere".into(), number: 1 }).await.unwrap();
+    let summary = moved.first.unwrap().summary;
+    assert!(summary.starts_with("Wait 200 ms.") && summary.ends_with("Wait 500 ms.") && !summary.contains("300 ms"), "{summary}");
+    assert!(summary.chars().count() <= MAX_SUMMARY);
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn a_risk_is_parked_for_an_older_page_and_a_parked_point_is_no_risk(db: PgPool) {
+    let world = World::new(db).await;
+    let proposal = world.approved_proposal().await;
+    for (outcome, body) in [(Outcome::Risk, "Old apps"), (Outcome::Parked, "Risk: old apps")] {
+        let thread = world.start_thread(&world.bo, proposal, "twice", Kind::Question).await;
+        conclude(&world, thread, outcome, body).await;
+        let threads = world.service.call(&world.cy, ListThreads { proposal }).await.unwrap();
+        let said = threads.iter().find(|one| one.id == thread).unwrap().meeting_outcome().unwrap();
+        assert_eq!((said.outcome, said.body.as_str()), (Some(outcome), body));
+        let sent = serde_json::to_value(said).unwrap();
+        assert_eq!(sent["outcome"], "parked");
+        assert_eq!(&serde_json::from_value::<Comment>(sent).unwrap(), said);
+    }
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]

@@ -18,11 +18,9 @@ pub(super) fn MergePoints(sorting: Sorting) -> impl IntoView {
         groups.dedup();
         groups
     };
-    let keys = StoredValue::new(0_usize);
-    let added = Memo::new(move |_| sorting.added.with(|all| all.iter().map(|(key, _)| *key).collect::<Vec<usize>>()));
+    let added = Memo::new(move |_| sorting.added.with(|all| all.iter().map(|risk| risk.key).collect::<Vec<usize>>()));
     let add = move |_| {
-        keys.update_value(|key| *key += 1);
-        sorting.added.update(|all| all.push((keys.get_value(), String::new())));
+        sorting.add_risk(String::new(), false);
         reveal_first(".merge-added > :last-child input".into());
     };
     let settle = move |_| {
@@ -32,12 +30,15 @@ pub(super) fn MergePoints(sorting: Sorting) -> impl IntoView {
         focus_first(ADD_BUTTON);
     };
     let (is_full, is_sorted) = (move || added.with(Vec::len) >= MAX_ADDED_RISKS, move || sorting.rest().is_empty());
+    let has_rescued = move || sorting.added.with(|all| all.iter().any(|risk| risk.is_rescued));
+    let note = "A point was resolved meanwhile. Your words for it stay as a risk, unless you remove them.";
     view! {
         <section class="merge-points" aria-label="Points and risks">
             <For each=groups key=Clone::clone children=move |meeting| group(meeting, sorting)/>
             <ul class="plain merge-added" aria-label="Added risks" hidden=move || added.with(Vec::is_empty)>
                 <For each=move || added.get() key=|key| *key children=move |key| added_row(key, sorting)/>
             </ul>
+            {move || has_rescued().then(|| view! { <p class="muted small" role="alert">{note}</p> })}
             <div class="merge-more">
                 <button type="button" class="button quiet compact" disabled=is_full on:click=add><Icon name="plus"/>"Add a risk"</button>
                 <button type="button" class="button compact" hidden=is_sorted on:click=settle>"Settle the rest"</button>
@@ -51,8 +52,10 @@ fn group(meeting: Option<String>, sorting: Sorting) -> AnyView {
     let title = meeting.as_deref().map_or_else(|| "From the review".into(), |day| format!("From the meeting on {}", say_stored_date(day)));
     let points = move || sorting.points().into_iter().filter(|point| point.meeting == meeting).collect::<Vec<_>>();
     // A row is drawn anew when what it offers changes.
-    let key = |OpenPoint { kind, words, outcome, wont_do, said, .. }: &OpenPoint| {
-        (outcome.thread, *kind, *wont_do, outcome.person, outcome.due.clone(), format!("{words}{said}"))
+    let key = |OpenPoint { kind, words, outcome, needs_choice, wont_do, said, .. }: &OpenPoint| {
+        let fate = Fate::ALL.iter().position(|fate| *fate == outcome.fate);
+        let offer = (*needs_choice, fate, outcome.words.clone(), outcome.person, outcome.due.clone());
+        (outcome.thread, *kind, *wont_do, offer, format!("{words}{said}"))
     };
     let label = title.clone();
     view! {
@@ -63,16 +66,17 @@ fn group(meeting: Option<String>, sorting: Sorting) -> AnyView {
 }
 
 fn added_row(key: usize, sorting: Sorting) -> AnyView {
+    let initial = sorting.added.with_untracked(|all| all.iter().find(|risk| risk.key == key).map(|risk| risk.words.clone()));
     let write = move |event| {
         let words = event_target_value(&event);
         sorting.added.update(|all| {
-            if let Some(risk) = all.iter_mut().find(|risk| risk.0 == key) {
-                risk.1 = words;
+            if let Some(risk) = all.iter_mut().find(|risk| risk.key == key) {
+                risk.words = words;
             }
         });
     };
     let remove = move |_| {
-        sorting.added.update(|all| all.retain(|risk| risk.0 != key));
+        sorting.added.update(|all| all.retain(|risk| risk.key != key));
         focus_first(ADD_BUTTON);
     };
     view! {
@@ -85,6 +89,7 @@ fn added_row(key: usize, sorting: Sorting) -> AnyView {
                 required=true
                 pattern=HAS_WORDS
                 maxlength=MAX_WORDS.to_string()
+                value=initial
                 on:input=write
             />
             <button type="button" class="button quiet square" aria-label="Remove this risk" on:click=remove><Icon name="x"/></button>

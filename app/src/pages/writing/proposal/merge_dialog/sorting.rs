@@ -3,20 +3,50 @@
 use leptos::prelude::*;
 use model::decision::{Fate, MergeChoices, OpenPoint, ThreadOutcome};
 
+/// A risk without a point.
+pub(super) struct AddedRisk {
+    /// The key of its row.
+    pub key: usize,
+    pub words: String,
+    /// Whether its words were typed for a point that is no longer offered.
+    pub is_rescued: bool,
+}
+
 #[derive(Clone, Copy)]
 pub(super) struct Sorting {
     pub offered: Memo<Option<MergeChoices>>,
     /// The outcomes that the person has chosen or changed.
     changed: RwSignal<Vec<ThreadOutcome>>,
-    /// The risks that the person has added, each with the key of its row.
-    pub added: RwSignal<Vec<(usize, String)>>,
+    pub added: RwSignal<Vec<AddedRisk>>,
+    last_key: StoredValue<usize>,
     /// Whether the person has tried to merge while a point lacked a choice.
     pub was_refused: RwSignal<bool>,
 }
 
 impl Sorting {
     pub(super) fn new(offered: Memo<Option<MergeChoices>>) -> Self {
-        Self { offered, changed: RwSignal::new(Vec::new()), added: RwSignal::new(Vec::new()), was_refused: RwSignal::new(false) }
+        let (changed, added) = (RwSignal::new(Vec::new()), RwSignal::new(Vec::new()));
+        let sorting = Self { offered, changed, added, last_key: StoredValue::new(0), was_refused: RwSignal::new(false) };
+        Effect::new(move |_| sorting.rescue_words());
+        sorting
+    }
+
+    /// Keeps what was typed for a point that somebody has resolved meanwhile, because a decision cannot be completed later.
+    fn rescue_words(self) {
+        let points = self.points();
+        let is_lost = |one: &ThreadOutcome| {
+            one.fate != Fate::Dropped && !one.words.trim().is_empty() && points.iter().all(|point| point.outcome.thread != one.thread)
+        };
+        let (lost, kept): (Vec<ThreadOutcome>, Vec<ThreadOutcome>) = self.changed.get_untracked().into_iter().partition(is_lost);
+        self.changed.set(kept);
+        for outcome in lost {
+            self.add_risk(outcome.words, true);
+        }
+    }
+
+    pub(super) fn add_risk(self, words: String, is_rescued: bool) {
+        self.last_key.update_value(|key| *key += 1);
+        self.added.update(|all| all.push(AddedRisk { key: self.last_key.get_value(), words, is_rescued }));
     }
 
     pub(super) fn points(self) -> Vec<OpenPoint> {
@@ -49,7 +79,7 @@ impl Sorting {
     }
 
     pub(super) fn added_risks(self) -> Vec<String> {
-        self.added.with(|all| all.iter().map(|(_, words)| words.clone()).collect())
+        self.added.with(|all| all.iter().map(|risk| risk.words.clone()).collect())
     }
 
     /// Returns "The decision will list 2 risks and 1 follow-up. Its words cannot be edited later."
