@@ -34,7 +34,7 @@ async fn a_long_thread_is_not_repeated_in_every_passage_that_it_covers(db: PgPoo
     amend(&world, &format!("# Waits\n\n{}\n", sentences("six")), "Slower.").await;
     let passages = explain(&world, all_passages()).await;
     let with_thread = passages.iter().filter(|passage| passage.last().unwrap().starts_with("settled")).count();
-    assert_eq!((passages.len(), with_thread), (30, 12));
+    assert_eq!((passages.len(), with_thread), (30, 11), "ten repetitions of 100 kB");
     let last = explain(&world, ExplainPassages { quote: Some("c29".into()), ..all_passages() }).await;
     assert!(last[0].last().unwrap().starts_with("settled"), "asked for by itself, a passage has all of its history");
 }
