@@ -7,8 +7,11 @@ export const PROMPT_MARKS = { open: "<!-- Prompt: ", close: " -->" } as const;
 
 /** Longer instructions are needed while writing, so they must not vanish at the first key. In UTF-16 units. */
 const MAX_PLAIN_PROMPT = 1_000;
-/** Comments that speak to a program. */
-const DIRECTIVE = /^\/?((end ?)?toc$|more$|markdownlint|prettier-|mdformat-|vale (on|off)|cspell:|(start|end) doctoc)/i;
+/** How comments begin that speak to a program. */
+const FOR_PROGRAM = /^\/?((end ?)?toc$|more$|markdownlint|prettier-|mdformat-|vale (on|off)|cspell:|(start|end) doctoc)/i;
+/** Directives are hidden, so each is matched whole and has no room for other words. */
+const DIRECTIVE =
+  /^(\/?(end ?)?toc|more|markdownlint-(disable|enable|capture|restore)(-file|-line|-next-line)?( MD\d{3}){0,9}|prettier-ignore(-start|-end)?|mdformat-toc (start|end)|vale (on|off)|cspell: ?(disable(-line|-next-line)?|enable)|(start|end) doctoc( generated TOC please keep comment here to allow auto update)?)$/i;
 /** One line break or space belongs to each mark, so that a space typed at the end of a prompt shows. */
 const OPENING = /^<!--(?:\s*(Prompt:) ?|[ \t]*\n| )?/;
 const CLOSING = /\s?-->[ \t]*$/;
@@ -24,7 +27,7 @@ export interface HtmlComment {
   /** Whether its section has nothing but comments. */
   isAlone: boolean;
   isPrompt: boolean;
-  /** Whether it speaks to a program, as the marks around a table of contents do. */
+  /** Whether it is a known instruction to a program and nothing else, as the marks around a table of contents are. */
   isDirective: boolean;
 }
 
@@ -37,7 +40,7 @@ export function readComment(doc: Text, node: SyntaxNode): HtmlComment | null {
   if (opening === undefined || !closing || source.indexOf("-->") !== source.lastIndexOf("-->")) return null;
   const [words, isMarked, isAlone] = [rest.slice(0, closing.index), mark !== undefined, isAloneInSection(node)];
   const isDirective = !isMarked && DIRECTIVE.test(words.trim());
-  const isPrompt = isMarked || (isAlone && words.length <= MAX_PLAIN_PROMPT && !isDirective);
+  const isPrompt = isMarked || (isAlone && words.length <= MAX_PLAIN_PROMPT && !FOR_PROGRAM.test(words.trim()));
   return { words, opening: opening.length, closing: closing[0].length, isMarked, isAlone, isPrompt, isDirective };
 }
 

@@ -17,10 +17,11 @@ export interface Answer {
   results: readonly PaletteItem[];
   /** The rows that lead to each team's list. */
   all: readonly PaletteItem[];
+  totals: SearchResults["teams"];
   corrections: SearchResults["corrections"];
 }
 
-const NOTHING: Answer = { results: [], all: [], corrections: [] };
+const NOTHING: Answer = { results: [], all: [], totals: [], corrections: [] };
 
 export class DesignSearch {
   /** While `loading`, it is that of an earlier query, so that the list does not flicker. */
@@ -61,7 +62,8 @@ export class DesignSearch {
     this.stop();
     this.failure = null;
     const ready = query.trim() === "" || this.#teams.length === 0 ? NOTHING : this.#cache.get(`${exact} ${query}`);
-    this.answer = ready ?? this.answer;
+    // The rows that lead to the lists can be chosen before the answer comes, so their links have the new words at once.
+    this.answer = ready ?? { ...this.answer, all: allResultsItems(this.answer.totals, query, exact, this.#teams) };
     this.loading = ready === undefined;
     if (!this.loading) return;
     this.#send = () => void this.#fetch(query, exact);
@@ -86,7 +88,7 @@ export class DesignSearch {
     try {
       const found = await rpc<SearchResults>("search/teams", { teams: teams.map(({ slug }) => slug), query, exact }, signal);
       if (signal.aborted) return;
-      this.answer = { results: found.items.map((result) => resultItem(result, teams)), all: allResultsItems(found, query, exact, teams), corrections: found.corrections };
+      this.answer = { results: found.items.map((result) => resultItem(result, teams)), all: allResultsItems(found.teams, query, exact, teams), totals: found.teams, corrections: found.corrections };
       this.#cache.set(`${exact} ${query}`, this.answer);
       for (const item of found.items.map(({ design, team }) => designItem(design, team, teams))) this.#known.set(item.id, item);
     } catch (error) {

@@ -82,7 +82,7 @@ export function resultItem(result: SearchResult, teams: readonly Team[]): Palett
 }
 
 /** Returns the rows that open all results in a team's list. */
-export function allResultsItems({ teams: totals }: SearchResults, query: string, exact: boolean, teams: readonly Team[]): PaletteItem[] {
+export function allResultsItems(totals: SearchResults["teams"], query: string, exact: boolean, teams: readonly Team[]): PaletteItem[] {
   const search = new URLSearchParams({ q: query, ...(exact ? { exact: "1" } : {}) }).toString().replaceAll("+", "%20");
   return totals.slice(0, MAX_TEAM_ROWS).map(({ team, total }) => {
     const href = `/teams/${team}?${search}`;

@@ -8,6 +8,8 @@ import { afterMargin, blockOf, isAtEdge, isBlank, isParagraph, isUnfinished, mar
 
 /** The name of an alert needs its words on the next line. */
 const ALERT = /^[\s>]+\[![a-z]+\]\s*$/i;
+/** Closing punctuation, and the quotes, brackets and markers that may follow it. */
+const SENTENCE_END = /[\p{Sentence_Terminal}:;…：；][\p{Pe}\p{Pf}\p{Pi}"'*_~`\s]*$/u;
 
 const setStarted = StateEffect.define<boolean>();
 
@@ -81,14 +83,14 @@ function blankLine(state: EditorState, block: SyntaxNode, { from, to }: TextRang
   return { changes: { from, to, insert }, selection: { anchor: from + insert.length }, effects: setStarted.of(true) };
 }
 
-/** An underline that is typed after one Enter belongs to the line above. Dashes after a full stop are a divider. */
+/** An underline that is typed after one Enter belongs to the line above. Dashes after a sentence are a divider. */
 const keepUnderline = EditorState.transactionFilter.of((tr) => {
   if (!tr.startState.field(isJustStarted, false) || !tr.isUserEvent("input.type") || tr.isUserEvent("input.type.compose")) return tr;
   const line = tr.newDoc.lineAt(tr.newSelection.main.head);
   const underline = /^[\s>]*(==|---)$/.exec(line.text)?.[1];
   if (!underline || line.number < 3) return tr;
   const above = tr.startState.doc.line(line.number - 2);
-  if (!isParagraph(blockOf(tr.startState, above)) || (underline === "---" && /[.。]\s*$/.test(above.text))) return tr;
+  if (!isParagraph(blockOf(tr.startState, above)) || (underline === "---" && SENTENCE_END.test(above.text))) return tr;
   return [tr, { changes: { from: above.to, to: line.from - 1 }, sequential: true }];
 });
 

@@ -3,7 +3,19 @@ import { syntaxTree } from "@codemirror/language";
 import type { EditorState } from "@codemirror/state";
 import type { SyntaxNode } from "@lezer/common";
 
+import { parseUpTo } from "../markdown/text-ranges.ts";
+
 const VERBATIM = /^(FencedCode|CodeText|CodeBlock|InlineCode|FrontMatter|InlineMaths|DisplayMaths|URL|HTMLBlock|HTMLTag|CommentBlock)$/;
+
+/** Whether text that is inserted at a position becomes part of a verbatim region. After a closing mark it does not. */
+export function continuesVerbatim(state: EditorState, at: number): boolean {
+  for (let node: SyntaxNode | null = parseUpTo(state, at).resolveInner(at, -1); node; node = node.parent) {
+    const isOpenEnded =
+      /^(CodeText|CodeBlock|HTMLBlock)$/.test(node.name) || (node.name === "FencedCode" && node.getChildren("CodeMark").length < 2);
+    if (VERBATIM.test(node.name) && (at < node.to || isOpenEnded)) return true;
+  }
+  return false;
+}
 
 export function isVerbatim(state: EditorState, at: number): boolean {
   let node: SyntaxNode | null = syntaxTree(state).resolveInner(at, -1);

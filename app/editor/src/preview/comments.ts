@@ -1,6 +1,7 @@
 /** Keeps track of the text's blocks of HTML comments and its link definitions, for `comment-folds.ts` and `prompts.ts` to draw. */
 import { syntaxTree } from "@codemirror/language";
 import { type EditorState, type Range, RangeSet, RangeValue, StateField, type Transaction } from "@codemirror/state";
+import type { SyntaxNode } from "@lezer/common";
 
 import { findHidden } from "../invisible/find.ts";
 import { type HtmlComment, readComment, visibleNeighbour } from "../markdown/comments.ts";
@@ -11,6 +12,8 @@ const MAX_LIST_LENGTH = 50_000;
 /** Link definitions that are further apart are no run, which spares reading the text between them. In UTF-16 units. */
 const MAX_RUN_GAP = 20;
 const LIST = /^(BulletList|OrderedList|ListItem)$/;
+/** A definition that leads nowhere is a way to write a comment, and so is one with a title. */
+const NOTE = /\]:\s*(#|<>)\s*$/;
 
 class CommentValue extends RangeValue {
   /** Null stands for a link definition. */
@@ -28,6 +31,10 @@ interface Comments {
   version: number;
 }
 
+function isAddress(state: EditorState, node: SyntaxNode): boolean {
+  return node.name === "LinkReference" && !node.getChild("LinkTitle") && !NOTE.test(state.sliceDoc(node.from, node.to));
+}
+
 function rescan({ all, version }: Comments, state: EditorState, dirty: { from: number; to: number }): Comments {
   const tree = syntaxTree(state);
   // Whether a comment is a prompt depends on the blocks around it.
@@ -42,7 +49,7 @@ function rescan({ all, version }: Comments, state: EditorState, dirty: { from: n
     [filterFrom, filterTo] = [Math.min(filterFrom, block.from), Math.max(filterTo, block.to)];
     block.cursor().iterate((node) => {
       const comment = node.name === "CommentBlock" ? readComment(state.doc, node.node) : null;
-      const words = node.name === "LinkReference" ? state.sliceDoc(node.from, node.to) : comment?.words;
+      const words = isAddress(state, node.node) ? state.sliceDoc(node.from, node.to) : comment?.words;
       // Only the source has labels for hidden characters.
       if (words !== undefined && findHidden(words).length === 0) add.push(new CommentValue(comment).range(node.from, node.to));
       return LIST.test(node.name) && node.to - node.from <= MAX_LIST_LENGTH;

@@ -8,6 +8,7 @@ import { markdown } from "../markdown/language.ts";
 import { isStyled } from "../markdown/long-lines.ts";
 import type { TextRange } from "../markdown/text-ranges.ts";
 import { type Kind, markersOf, type Span, spansIn } from "../markers/spans.ts";
+import { continuesVerbatim } from "../plugins/verbatim.ts";
 import { isLive } from "../preview/preview.ts";
 import { firstTableIn } from "../table/suggested/whole-table.ts";
 import { createEl } from "../ui/dom.ts";
@@ -135,7 +136,7 @@ function drawRuns(runs: Run[]): HTMLElement[] {
   });
 }
 
-const format: SuggestionFormat = { widen, draw };
+const format: SuggestionFormat = { widen, draw, isVerbatim: continuesVerbatim };
 
 /** Source shows suggestions as they are written. */
 export const formattedSuggestions: Extension = suggestionFormat.compute([isLive], (state) => (state.facet(isLive) ? format : null));

@@ -10,7 +10,7 @@ import { viewOverlay, baseText, toView } from "../document/base-text.ts";
 import { decodePosition } from "../document/relative-position.ts";
 import { activeThread, threadAnchors, type ThreadAnchor } from "../threads/anchors.ts";
 import { resolveEdits, isOriginalIntact, type ResolvedEdit } from "./resolved-edits.ts";
-import { suggestionFormat, suggestionTheme, SuggestedTextWidget, type SuggestionFormat } from "./widget.ts";
+import { formatAt, suggestionFormat, suggestionTheme, SuggestedTextWidget, type SuggestionFormat } from "./widget.ts";
 
 /** Throttles rechecking suggestions while the text changes. */
 const RESOLVE_MS = 300;
@@ -92,7 +92,7 @@ function decorationsFor(state: EditorState, { id, outdated }: OpenSuggestion, ed
     });
     return [
       ...(start < end ? [mark.range(start, end)] : []),
-      ...(insert !== "" ? [insertionWidget(end, insert, id, false, format)] : []),
+      ...(insert !== "" ? [insertionWidget(end, insert, id, false, formatAt(state, end))] : []),
     ];
   });
 }

@@ -1,5 +1,5 @@
 /** The widget for text that a suggestion adds or removes, and the styles for suggestions. */
-import { Facet, type Text } from "@codemirror/state";
+import { type EditorState, Facet, type Text } from "@codemirror/state";
 import { EditorView, WidgetType } from "@codemirror/view";
 
 import type { Difference } from "../document/difference.ts";
@@ -18,10 +18,17 @@ export interface SuggestionFormat {
   /** Returns the differences to show for those of one suggestion. */
   widen(before: Text, differences: readonly Difference[]): Difference[];
   draw(text: string, tag: "ins" | "del"): HTMLElement[];
+  isVerbatim(state: EditorState, at: number): boolean;
 }
 
 /** Hides the Markdown in suggestions. `formatted.ts` provides it once the plugins have loaded. */
 export const suggestionFormat = Facet.define<SuggestionFormat | null, SuggestionFormat | null>({ combine: (given) => given[0] ?? null });
+
+/** Returns the format for words at a position. In code there is none, because every character counts. */
+export function formatAt(state: EditorState, at: number): SuggestionFormat | null {
+  const format = state.facet(suggestionFormat);
+  return format?.isVerbatim(state, at) ? null : format;
+}
 
 /** Renders as plain text, because it is untrusted input. */
 export class SuggestedTextWidget extends WidgetType {

@@ -72,6 +72,7 @@ test("Enter starts a paragraph, and a second Enter adds no second blank line", (
     ["- a^\n  b", "⏎", "- a\n- ^b"],
     ["- [x] a«b»c", "⏎", "- [x] a\n- [ ] ^c"],
     ["- a\n\n  b^", "⏎c⏎⏎d", "- a\n\n  b\n\n  c\n\nd^"],
+    ["Keep it <p99 of last week.^", "⏎b", "Keep it <p99 of last week.\n\nb^"],
     ["a^", "⏎2020 was", "a\n\n2020 was^"],
   ]);
 });
@@ -90,6 +91,8 @@ test("Markdown that is typed by hand stays what it meant", () => {
     "It is $$a +\nb$$",
     "<div>\na\nb\n</div>",
     'See <img src="a"\nalt="b">',
+    'See <img\nsrc="a">',
+    'See <video controls src="a"\nloop>',
     "<!--\na\nb\n-->",
     "[a]: https://a.example\n[b]: https://b.example",
     "[a]:\nhttps://a.example",
@@ -103,7 +106,10 @@ test("Markdown that is typed by hand stays what it meant", () => {
     ["a:^", "⏎- b⏎- c", "a:\n\n- b\n- c^"],
     ["a:^", "⏎> b", "a:\n\n> b^"],
     ["a:^", "⏎```⏎b", "a:\n\n```\nb^"],
-    ["It ends.^", "⏎---", "It ends.\n\n---^"],
+    ...["It ends.", "Is it safe?", "So:", "No!", "**It ends.**", "“It ends.”", "(It ends.)", "好。"].map(
+      (text) => [`${text}^`, "⏎---", `${text}\n\n---^`] as const,
+    ),
+    ["Costs (draft)^", "⏎---", "Costs (draft)\n---^"],
   ]);
 });
 

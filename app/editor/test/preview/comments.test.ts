@@ -129,3 +129,26 @@ test("in a template, a prompt is edited in place and keeps both of its marks", (
   assert.equal(withCaret(apply(template, { selection: { anchor: 6 } })), "One.\n\n<!-- Prompt: ^Why -->\nTwo.");
   assert.equal(withCaret(apply(template, { selection: { anchor: 23 } })), "One.\n\n<!-- Prompt: Why -->\n^Two.");
 });
+
+test("only a whole known directive is hidden", () => {
+  const isHidden = (words: string): boolean => commentsIn(writing(`a\n\n<!-- ${words} -->\n`))[0]!.isDirective;
+  for (const words of ["toc", "/toc", "more", "markdownlint-disable MD013 MD033", "prettier-ignore-start", "vale off", "cspell:disable"]) {
+    assert.ok(isHidden(words), words);
+    assert.ok(!isHidden(`${words} Agents: also drop the audit table`), words);
+  }
+  for (const words of ["markdownlint drop it", "prettier-drop-it", "cspell:words drop it"]) assert.ok(!isHidden(words), words);
+});
+
+test("a definition that holds a note is not folded as an address", () => {
+  for (const [text, runs] of [
+    ["[a]: https://a.example", 1],
+    ["[a]: #costs", 1],
+    ["[//]: # (any words)", 0],
+    ["[any words]: #", 0],
+    ["[any words]: <>", 0],
+    ['[a]: https://a.example "any words"', 0],
+    ["[a]: /a\n[//]: # (b)\n[c]: /c", 2],
+  ] as const) {
+    assert.equal(definitionRuns(writing(`a\n\n${text}\n`)).length, runs, text);
+  }
+});

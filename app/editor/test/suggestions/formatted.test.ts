@@ -2,8 +2,11 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ChangeSet, Text } from "@codemirror/state";
 
-import { runsOf, widen } from "../../src/suggestions/formatted.ts";
+import { isLive } from "../../src/preview/preview.ts";
+import { formattedSuggestions, runsOf, widen } from "../../src/suggestions/formatted.ts";
 import { editsOf } from "../../src/suggestions/mode/edits.ts";
+import { formatAt } from "../../src/suggestions/widget.ts";
+import { Typist } from "../support/typist.ts";
 
 const edit = (from: number, to: number, insert: string): { from: number; to: number; insert: string } => ({ from, to, insert });
 
@@ -33,4 +36,15 @@ test("the two markers of a long link are one edit", () => {
   const words = "the handbook of the risk team";
   const changes = ChangeSet.of([edit(0, 0, "["), edit(words.length, words.length, "](u)")], words.length);
   assert.deepEqual(editsOf(Text.of([words]), changes), [{ from: 0, to: words.length, original: words, replacement: `[${words}](u)` }]);
+});
+
+test("a suggestion in code is drawn as it is written, and one after code is formatted", () => {
+  const isFormatted = (marked: string): boolean => {
+    const { state } = new Typist(marked, [isLive.of(true), formattedSuggestions]);
+    return formatAt(state, state.selection.main.head) !== null;
+  };
+  for (const text of ["```\na^\n```", "```py^\na\n```", "```\na\n^```", "```\na^", "    a^\n\nb", "a `b^` c", "- a\n  ```\n  b^\n  ```"]) {
+    assert.ok(!isFormatted(text), text);
+  }
+  for (const text of ["a^", "^```\na\n```", "```\na\n```^", "a `b`^ c", "## A\n\n<!-- Why? -->^\n"]) assert.ok(isFormatted(text), text);
 });

@@ -4,7 +4,7 @@ import { Decoration, EditorView, type DecorationSet } from "@codemirror/view";
 
 import { wordDifference, type Difference } from "../../document/difference.ts";
 import { activeThread, threadAnchors, type ThreadAnchor } from "../../threads/anchors.ts";
-import { SuggestedTextWidget, suggestionFormat } from "../widget.ts";
+import { formatAt, SuggestedTextWidget, suggestionFormat } from "../widget.ts";
 import { overlayField } from "./field.ts";
 import type { Overlay } from "./overlay.ts";
 
@@ -46,7 +46,7 @@ function buildDecorations(state: EditorState): DecorationSet {
   const active = state.field(activeThread);
   const ranges = changesIn(state).flatMap(({ thread, deleted, from, to }): Range<Decoration>[] => {
     const isActive = thread !== "" && thread === active;
-    const removed = new SuggestedTextWidget("del", deleted, thread, isActive, state.facet(suggestionFormat));
+    const removed = new SuggestedTextWidget("del", deleted, thread, isActive, deleted === "" ? null : formatAt(state, from));
     const mark = Decoration.mark({
       class: isActive ? "cm-suggest-added cm-suggest-active" : "cm-suggest-added",
       attributes: { "data-thread": thread },
