@@ -1,4 +1,4 @@
--- The schema after migrations/0067_templates.sql. `make queries` writes this file; only a new migration changes the schema.
+-- The schema after migrations/0069_risks.sql. `make queries` writes this file; only a new migration changes the schema.
 -- In the spelling of PostgreSQL 15.
 
 CREATE FUNCTION accepted_pictures(of_design uuid, up_to integer) RETURNS jsonb
@@ -208,6 +208,21 @@ CREATE FUNCTION database_fingerprint() RETURNS bytea
     where datname = current_database()
 $$;
 
+CREATE FUNCTION delete_postings(of_team uuid, of_number integer, of_remark integer, stems text[]) RETURNS void
+    LANGUAGE sql
+    SET enable_seqscan TO 'off'
+    AS $$
+    delete from search_postings where ctid = any(array(
+        select found.place
+        from unnest(stems) as wanted (stem), unnest(case when of_remark = 0 then '{0,1}' else '{2}' end::smallint[]) as parts (part), lateral (
+            select ctid as place
+            from search_postings
+            where team = of_team and part = parts.part and stem = wanted.stem and number = of_number and remark = of_remark
+            offset 0
+        ) as found
+    ))
+$$;
+
 CREATE FUNCTION deletion_statuses() RETURNS trigger
     LANGUAGE plpgsql
     AS $$
@@ -276,6 +291,28 @@ CREATE FUNCTION find_keepers(of_team uuid) RETURNS void
     update connections set added_by = adder, taken_over_by = nullif(coalesce(taken_over_by, keeper), adder)
     from people
     where people.connection = connections.id::text and added_by is null
+$$;
+
+CREATE FUNCTION forget_postings() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+begin
+    if tg_table_name = 'search_texts' then
+        perform delete_postings(old.team, old.number, 0, old.stems);
+    else
+        perform delete_postings(old.team, old.number, old.id, old.stems);
+    end if;
+    return null;
+end
+$$;
+
+CREATE FUNCTION forget_text() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+begin
+    delete from search_texts where design = new.design;
+    return null;
+end
 $$;
 
 CREATE FUNCTION has_bot(person uuid) RETURNS boolean
@@ -529,6 +566,15 @@ begin
 end
 $$;
 
+CREATE FUNCTION log_bytes(of_document uuid) RETURNS bigint
+    LANGUAGE sql STABLE
+    AS $$
+    with newest as (select seq, octet_length(state) as size from snapshots where document = of_document order by seq desc limit 1)
+    select coalesce((select size from newest), 0) + coalesce(sum(octet_length(bytes)), 0)
+    from updates
+    where document = of_document and seq > coalesce((select seq from newest), 0)
+$$;
+
 CREATE FUNCTION main_proposal(of_design uuid) RETURNS uuid
     LANGUAGE sql STABLE
     AS $$
@@ -652,6 +698,27 @@ begin
 end
 $$;
 
+CREATE FUNCTION queue_remark() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+declare
+    remark record := coalesce(new, old);
+    changed uuid;
+begin
+    if tg_op <> 'INSERT' then
+        delete from search_remarks where source = old.id;
+    end if;
+    case tg_table_name
+        when 'comments' then changed := (select design from threads where id = remark.thread);
+        when 'reviews' then changed := (select design from proposals where id = remark.proposal);
+        else changed := remark.design;
+    end case;
+    -- The design itself may be what is deleted.
+    insert into search_queue select id, false from designs where id = changed;
+    return null;
+end
+$$;
+
 CREATE FUNCTION queue_statuses(team uuid, number integer) RETURNS void
     LANGUAGE sql
     AS $_$
@@ -661,6 +728,19 @@ CREATE FUNCTION queue_statuses(team uuid, number integer) RETURNS void
     where state = 'open' and pull_requests.id in (select pull_request from named_designs where team = $1 and number = $2)
     for key share of connections
 $_$;
+
+CREATE FUNCTION queue_text() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+begin
+    case tg_table_name
+        when 'designs' then insert into search_queue values (new.id, true);
+        when 'documents' then insert into search_queue select design, true from proposals where id = new.id;
+        else insert into search_queue values (new.design, true);
+    end case;
+    return null;
+end
+$$;
 
 CREATE FUNCTION readable(design designs, account uuid) RETURNS boolean
     LANGUAGE sql STABLE
@@ -1758,9 +1838,45 @@ CREATE TABLE reading_lists (
     CONSTRAINT reading_lists_one CHECK ((num_nonnulls(account, "group") = 1))
 );
 
+CREATE VIEW remarks AS
+ SELECT comments.id,
+    threads.design,
+    threads.proposal,
+    threads.id AS thread,
+    comments.author,
+    comments.via,
+    comments.body,
+    "left"(threads.quote, 300) AS quote,
+    comments.created_at AS at
+   FROM (comments
+     JOIN threads ON ((threads.id = comments.thread)))
+UNION ALL
+ SELECT reviews.id,
+    proposals.design,
+    reviews.proposal,
+    NULL::uuid AS thread,
+    reviews.account AS author,
+    reviews.via,
+    reviews.summary AS body,
+    ''::text AS quote,
+    reviews.at
+   FROM (reviews
+     JOIN proposals ON ((proposals.id = reviews.proposal)))
+  WHERE ((reviews.summary <> ''::text) AND (reviews.carried_from IS NULL));
+
 CREATE TABLE retired_numbers (
     team uuid NOT NULL,
     number integer NOT NULL
+);
+
+CREATE TABLE retired_risks (
+    design uuid NOT NULL,
+    version integer NOT NULL,
+    risk uuid NOT NULL,
+    retired_by uuid,
+    reason text NOT NULL,
+    at timestamp with time zone NOT NULL,
+    CONSTRAINT retired_risks_reason_check CHECK ((length(reason) <= 500))
 );
 
 CREATE TABLE returned_edits (
@@ -1819,6 +1935,41 @@ END) STORED NOT NULL,
     CONSTRAINT search_passages_check CHECK ((num_nonnulls(ordinal, proposal, comment) = 1))
 );
 
+CREATE TABLE search_postings (
+    team uuid NOT NULL,
+    number integer NOT NULL,
+    remark integer NOT NULL,
+    neighbours integer NOT NULL,
+    count smallint NOT NULL,
+    part smallint NOT NULL,
+    stem text NOT NULL COLLATE pg_catalog."C"
+)
+WITH (autovacuum_vacuum_scale_factor='0.02', autovacuum_vacuum_insert_scale_factor='0.02');
+
+CREATE TABLE search_queue (
+    design uuid NOT NULL,
+    is_text boolean NOT NULL
+);
+
+CREATE TABLE search_remarks (
+    id integer NOT NULL,
+    source uuid NOT NULL,
+    design uuid NOT NULL,
+    team uuid NOT NULL,
+    number integer NOT NULL,
+    hash bigint NOT NULL,
+    stems text[] NOT NULL
+);
+
+ALTER TABLE search_remarks ALTER COLUMN id ADD GENERATED ALWAYS AS IDENTITY (
+    SEQUENCE NAME search_remarks_id_seq
+    START WITH 1
+    INCREMENT BY 1
+    NO MINVALUE
+    NO MAXVALUE
+    CACHE 1
+);
+
 CREATE TABLE search_sections (
     design uuid NOT NULL,
     ordinal integer NOT NULL,
@@ -1833,6 +1984,18 @@ END) || setweight(to_tsvector('simple'::regconfig, translate(fold(body), './:@_-
 );
 ALTER TABLE ONLY search_sections ALTER COLUMN body SET COMPRESSION lz4;
 ALTER TABLE ONLY search_sections ALTER COLUMN words SET COMPRESSION lz4;
+
+CREATE TABLE search_texts (
+    design uuid NOT NULL,
+    team uuid NOT NULL,
+    number integer NOT NULL,
+    length integer NOT NULL,
+    norm double precision NOT NULL,
+    opening text NOT NULL,
+    texts jsonb NOT NULL,
+    stems text[] NOT NULL,
+    digests bigint[] NOT NULL
+);
 
 CREATE TABLE security_events (
     id uuid NOT NULL,
@@ -2002,6 +2165,38 @@ CREATE TABLE viewed_sections (
     at timestamp with time zone NOT NULL,
     CONSTRAINT viewed_sections_wording_check CHECK ((length(wording) = 32))
 );
+
+CREATE VIEW written_decisions AS
+ SELECT decisions.design,
+    decisions.proposal,
+    decisions.version,
+    NULL::text AS closed_as,
+    decisions.merged_at AS at,
+    decisions.summary,
+        CASE
+            WHEN (decisions.imported IS NULL) THEN without_authors(decisions.why, decisions.erased_names)
+            ELSE NULL::text
+        END AS why,
+    decisions.outcomes,
+    decisions.erased_names
+   FROM decisions
+UNION ALL
+ SELECT proposals.design,
+    proposals.id AS proposal,
+    NULL::integer AS version,
+    proposals.closed_as,
+    proposals.closed_at AS at,
+        CASE
+            WHEN (NOT (EXISTS ( SELECT
+               FROM sources
+              WHERE ((sources.design = proposals.design) AND starts_with(proposals.close_reason, ('Imported from '::text || (sources.origin ->> 'path'::text))))))) THEN proposals.close_reason
+            ELSE NULL::text
+        END AS summary,
+    NULL::text AS why,
+    NULL::jsonb AS outcomes,
+    '{}'::text[] AS erased_names
+   FROM proposals
+  WHERE (proposals.closed_as IS NOT NULL);
 
 ALTER TABLE ONLY access_requests
     ADD CONSTRAINT access_requests_pkey PRIMARY KEY (design, account);
@@ -2207,6 +2402,9 @@ ALTER TABLE ONLY reading_lists
 ALTER TABLE ONLY retired_numbers
     ADD CONSTRAINT retired_numbers_pkey PRIMARY KEY (team, number);
 
+ALTER TABLE ONLY retired_risks
+    ADD CONSTRAINT retired_risks_pkey PRIMARY KEY (design, risk);
+
 ALTER TABLE ONLY returned_edits
     ADD CONSTRAINT returned_edits_pkey PRIMARY KEY (document, seq);
 
@@ -2222,8 +2420,17 @@ ALTER TABLE ONLY rules
 ALTER TABLE ONLY schema_stop
     ADD CONSTRAINT schema_stop_pkey PRIMARY KEY (one);
 
+ALTER TABLE ONLY search_remarks
+    ADD CONSTRAINT search_remarks_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY search_remarks
+    ADD CONSTRAINT search_remarks_source_key UNIQUE (source);
+
 ALTER TABLE ONLY search_sections
     ADD CONSTRAINT search_sections_pkey PRIMARY KEY (design, ordinal);
+
+ALTER TABLE ONLY search_texts
+    ADD CONSTRAINT search_texts_pkey PRIMARY KEY (design);
 
 ALTER TABLE ONLY security_events
     ADD CONSTRAINT security_events_pkey PRIMARY KEY (id);
@@ -2442,9 +2649,17 @@ CREATE UNIQUE INDEX search_passages_proposal ON search_passages USING btree (pro
 
 CREATE INDEX search_passages_words ON search_passages USING gin (words);
 
+CREATE UNIQUE INDEX search_postings_stem ON search_postings USING btree (team, part, stem, number DESC, remark DESC) INCLUDE (neighbours, count);
+
+CREATE INDEX search_queue_design ON search_queue USING btree (design);
+
+CREATE INDEX search_remarks_design ON search_remarks USING btree (design);
+
 CREATE INDEX search_sections_titles ON search_sections USING gin (words) WHERE (ordinal = 0);
 
 CREATE INDEX search_sections_words ON search_sections USING gin (words);
+
+CREATE INDEX search_texts_team ON search_texts USING btree (team, number) INCLUDE (length, norm);
 
 CREATE INDEX security_events_actor ON security_events USING btree (actor, at DESC);
 
@@ -2504,11 +2719,19 @@ CREATE TRIGGER comments_events AFTER INSERT OR UPDATE OF body ON comments FOR EA
 
 CREATE TRIGGER comments_pictures AFTER INSERT OR UPDATE OF body ON comments FOR EACH ROW WHEN ((strpos(new.body, '/pictures/'::text) > 0)) EXECUTE FUNCTION pictures_written();
 
+CREATE TRIGGER comments_ranking AFTER INSERT OR DELETE OR UPDATE OF body ON comments FOR EACH ROW EXECUTE FUNCTION queue_remark();
+
 CREATE TRIGGER comments_search AFTER INSERT OR UPDATE OF body ON comments FOR EACH ROW EXECUTE FUNCTION index_comment();
 
 CREATE TRIGGER connections_statuses AFTER UPDATE OF off, secrets ON connections FOR EACH ROW WHEN ((new.off IS NULL)) EXECUTE FUNCTION connection_statuses();
 
+CREATE TRIGGER decisions_changed_ranking AFTER UPDATE OF summary, why, erased_names ON decisions FOR EACH ROW WHEN ((((old.summary IS DISTINCT FROM new.summary) OR (old.why IS DISTINCT FROM new.why)) OR (old.erased_names IS DISTINCT FROM new.erased_names))) EXECUTE FUNCTION queue_text();
+
+CREATE TRIGGER decisions_erased_ranking AFTER UPDATE OF erased_names ON decisions FOR EACH ROW WHEN ((old.erased_names <> new.erased_names)) EXECUTE FUNCTION forget_text();
+
 CREATE TRIGGER decisions_erased_search AFTER UPDATE OF erased_names ON decisions FOR EACH ROW WHEN ((old.erased_names <> new.erased_names)) EXECUTE FUNCTION index_decision();
+
+CREATE TRIGGER decisions_ranking AFTER INSERT ON decisions FOR EACH ROW EXECUTE FUNCTION queue_text();
 
 CREATE TRIGGER decisions_search AFTER INSERT OR UPDATE OF summary, why ON decisions FOR EACH ROW EXECUTE FUNCTION index_decision();
 
@@ -2522,11 +2745,15 @@ CREATE TRIGGER designs_events AFTER UPDATE OF state, archived_at ON designs FOR 
 
 CREATE TRIGGER designs_pictures AFTER DELETE ON designs FOR EACH ROW WHEN ((NOT old.restricted)) EXECUTE FUNCTION release_pictures();
 
+CREATE TRIGGER designs_ranking AFTER INSERT OR UPDATE OF title, archived_at ON designs FOR EACH ROW EXECUTE FUNCTION queue_text();
+
 CREATE TRIGGER designs_review AFTER UPDATE OF restricted ON designs FOR EACH ROW EXECUTE FUNCTION reviewers_changed();
 
 CREATE TRIGGER designs_statuses AFTER DELETE ON designs FOR EACH ROW EXECUTE FUNCTION deletion_statuses();
 
 CREATE TRIGGER documents_changed AFTER DELETE OR UPDATE OF state ON documents FOR EACH ROW EXECUTE FUNCTION document_changed();
+
+CREATE TRIGGER documents_ranking AFTER UPDATE OF indexed ON documents FOR EACH ROW EXECUTE FUNCTION queue_text();
 
 CREATE TRIGGER documents_remove_updates BEFORE DELETE ON documents FOR EACH ROW EXECUTE FUNCTION remove_updates();
 
@@ -2568,6 +2795,8 @@ CREATE TRIGGER owners_review AFTER INSERT OR DELETE ON owners FOR EACH ROW EXECU
 
 CREATE TRIGGER proposals_pictures AFTER INSERT OR UPDATE OF why ON proposals FOR EACH ROW WHEN ((strpos(new.why, '/pictures/'::text) > 0)) EXECUTE FUNCTION pictures_written();
 
+CREATE TRIGGER proposals_ranking AFTER INSERT OR UPDATE OF title, state, closed_as, close_reason ON proposals FOR EACH ROW EXECUTE FUNCTION queue_text();
+
 CREATE TRIGGER proposals_reopened BEFORE UPDATE OF state ON proposals FOR EACH ROW WHEN (((new.state <> 'closed'::text) AND (new.closed_as IS NOT NULL))) EXECUTE FUNCTION proposal_reopened();
 
 CREATE TRIGGER proposals_search AFTER UPDATE OF state, closed_as, close_reason ON proposals FOR EACH ROW WHEN (((old.closed_as IS NOT NULL) OR (new.closed_as IS NOT NULL))) EXECUTE FUNCTION index_closing();
@@ -2582,11 +2811,17 @@ CREATE TRIGGER reviews_events AFTER INSERT OR UPDATE OF withdrawn_at, dismissed_
 
 CREATE TRIGGER reviews_pictures AFTER INSERT ON reviews FOR EACH ROW WHEN ((strpos(new.summary, '/pictures/'::text) > 0)) EXECUTE FUNCTION pictures_written();
 
+CREATE TRIGGER reviews_ranking AFTER INSERT OR DELETE OR UPDATE OF summary ON reviews FOR EACH ROW EXECUTE FUNCTION queue_remark();
+
 CREATE TRIGGER revisions_note_pictures AFTER INSERT OR UPDATE OF note ON revisions FOR EACH ROW WHEN ((strpos(new.note, '/pictures/'::text) > 0)) EXECUTE FUNCTION note_written();
 
 CREATE TRIGGER revisions_pictures AFTER INSERT ON revisions FOR EACH ROW WHEN ((strpos(new.text, '/pictures/'::text) > 0)) EXECUTE FUNCTION pictures_written();
 
+CREATE TRIGGER search_remarks_postings AFTER DELETE ON search_remarks FOR EACH ROW EXECUTE FUNCTION forget_postings();
+
 CREATE TRIGGER search_sections_search AFTER INSERT OR UPDATE OF heading, body ON search_sections FOR EACH ROW WHEN ((new.ordinal > 0)) EXECUTE FUNCTION index_section();
+
+CREATE TRIGGER search_texts_postings AFTER DELETE ON search_texts FOR EACH ROW EXECUTE FUNCTION forget_postings();
 
 CREATE TRIGGER sessions_changed AFTER DELETE ON sessions FOR EACH ROW EXECUTE FUNCTION account_changed();
 
@@ -2611,6 +2846,8 @@ CREATE TRIGGER teams_slug AFTER INSERT OR UPDATE OF slug ON teams FOR EACH ROW E
 CREATE TRIGGER threads_events AFTER UPDATE OF resolved_at ON threads FOR EACH ROW WHEN (((old.resolved_at IS NULL) <> (new.resolved_at IS NULL))) EXECUTE FUNCTION discussion_event();
 
 CREATE TRIGGER threads_kind_events AFTER UPDATE OF kind ON threads FOR EACH ROW WHEN ((old.kind <> new.kind)) EXECUTE FUNCTION kind_event();
+
+CREATE TRIGGER threads_ranking AFTER DELETE ON threads FOR EACH ROW EXECUTE FUNCTION queue_remark();
 
 CREATE TRIGGER tokens_changed AFTER DELETE OR UPDATE OF revoked_at ON tokens FOR EACH ROW EXECUTE FUNCTION account_changed();
 
@@ -2910,6 +3147,12 @@ ALTER TABLE ONLY reading_lists
 ALTER TABLE ONLY retired_numbers
     ADD CONSTRAINT retired_numbers_team_fkey FOREIGN KEY (team) REFERENCES teams(id) ON DELETE CASCADE;
 
+ALTER TABLE ONLY retired_risks
+    ADD CONSTRAINT retired_risks_design_version_fkey FOREIGN KEY (design, version) REFERENCES decisions(design, version) ON DELETE CASCADE;
+
+ALTER TABLE ONLY retired_risks
+    ADD CONSTRAINT retired_risks_retired_by_fkey FOREIGN KEY (retired_by) REFERENCES accounts(id) ON DELETE SET NULL;
+
 ALTER TABLE ONLY returned_edits
     ADD CONSTRAINT returned_edits_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE SET NULL;
 
@@ -2967,8 +3210,17 @@ ALTER TABLE ONLY search_passages
 ALTER TABLE ONLY search_passages
     ADD CONSTRAINT search_passages_proposal_fkey FOREIGN KEY (proposal) REFERENCES proposals(id) ON DELETE CASCADE;
 
+ALTER TABLE ONLY search_queue
+    ADD CONSTRAINT search_queue_design_fkey FOREIGN KEY (design) REFERENCES designs(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY search_remarks
+    ADD CONSTRAINT search_remarks_design_fkey FOREIGN KEY (design) REFERENCES designs(id) ON DELETE CASCADE;
+
 ALTER TABLE ONLY search_sections
     ADD CONSTRAINT search_sections_design_fkey FOREIGN KEY (design) REFERENCES designs(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY search_texts
+    ADD CONSTRAINT search_texts_design_fkey FOREIGN KEY (design) REFERENCES designs(id) ON DELETE CASCADE;
 
 ALTER TABLE ONLY security_events
     ADD CONSTRAINT security_events_actor_fkey FOREIGN KEY (actor) REFERENCES accounts(id) ON DELETE SET NULL;

@@ -82,8 +82,7 @@ fn find_requirement(facts: &GateFacts, name: RequirementName) -> Requirement {
 
 #[test]
 fn incoming_changes_outdate_the_approvals_of_the_parts_they_touch() {
-    let section =
-        |name: &str, hash: &str| Section { path: vec![name.into()], occurrence: 0, order: 0, hash: hash.into(), aliases: vec![] };
+    let section = |name: &str, hash: &str| Section { path: vec![name.into()], occurrence: 0, order: 0, hash: hash.into(), aliases: vec![] };
     let revision = |number, base, hashes: [&str; 2]| RevisionSnapshot {
         sections: vec![section("Storage", hashes[0]), section("Network", hashes[1])],
         content_hash: hashes.concat(),

@@ -72,6 +72,8 @@ fn its_starter_checks_a_point_once_something_has_happened_to_it() {
         (Thread { kind: Kind::Praise, ..open(true) }, 1, PointState::Waiting),
         (suggested(SuggestionState::Open), 1, PointState::Waiting),
         (suggested(SuggestionState::Accepted), 1, PointState::ToCheck),
+        (resolved(suggested(SuggestionState::Accepted), false), 1, PointState::Settled),
+        (resolved(suggested(SuggestionState::Rejected), false), 1, PointState::ToCheck),
     ] {
         assert_eq!(thread.point_state(round(sent_after)), state, "{thread:?}");
     }
