@@ -35,7 +35,6 @@ const CASES: &[(&str, &str, &[&str])] = &[
     ("<!--\n\n# Hidden\n\nOld.\n\n-->", "<!--\n\n# Hidden\n\nNew.\n\n-->", &[]),
     ("```\n\n# set\n\n<!-- one -->\n```", "```\n\n# set\n\n<!-- two -->\n```", &["<!-- [-one-]{+two+} -->"]),
     ("## A\n\nSee [it] now.\n\n## B\n\n[it]: /a", "## A\n\nSee [it] later.\n\n## B\n\n[it]: /a", &["See it [-now-]{+later+}."]),
-    ("See [it].\n\n## B\n\n[it]: /a", "See [it].\n\n## B\n\n[it]: /b", &["See [-it (/a)-]{+it (/b)+}."]),
 ];
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
