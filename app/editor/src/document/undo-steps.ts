@@ -41,8 +41,13 @@ export function continuesComposition(tr: Transaction): boolean {
   return tr.isUserEvent("input.type.compose") && !tr.isUserEvent("input.type.compose.start");
 }
 
+/** Whether the editor is putting a table right after a colleague's change. A repair joins the last step, because the user did not make it. */
+export function isRepair(tr: Transaction): boolean {
+  return tr.isUserEvent("input.table.repair");
+}
+
 function isLocal(tr: Transaction): boolean {
-  return !tr.annotation(ySyncAnnotation) && !tr.annotation(Transaction.remote);
+  return !tr.annotation(ySyncAnnotation) && !tr.annotation(Transaction.remote) && !isRepair(tr);
 }
 
 function kindOf(tr: Transaction): Kind | null {

@@ -2,12 +2,12 @@
  * Undo for the shared text that also restores the selection. Replaces y-codemirror.next's, which resolves the selection on every key. Yjs does that by a
  * linear walk, which took half of a keystroke's cost in a 1 MB text with 190,000 items. This resolves it once per undo step.
  */
-import { type Extension } from "@codemirror/state";
+import { type Extension, type Transaction } from "@codemirror/state";
 import { EditorView, keymap, ViewPlugin, type ViewUpdate } from "@codemirror/view";
 import { ySyncAnnotation, ySyncFacet } from "y-codemirror.next";
 import * as Y from "yjs";
 
-import { beginsStep, continuesComposition } from "./undo-steps.ts";
+import { beginsStep, continuesComposition, isRepair } from "./undo-steps.ts";
 
 /** Offsets in the shared text. */
 interface SelectionOffsets {
@@ -81,6 +81,13 @@ export class SelectionHistory {
   };
 }
 
+/** Starts a new undo step for the transactions, or joins them to the last. Call before they change the shared text. */
+export function chooseStep(undo: Y.UndoManager, transactions: readonly Transaction[]): void {
+  if (transactions.some(beginsStep)) undo.stopCapturing();
+  // Yjs ends a step after a pause, unless the last change looks recent.
+  else if (undo.lastChange > 0 && transactions.some((tr) => continuesComposition(tr) || isRepair(tr))) undo.lastChange = Date.now();
+}
+
 /** Must come before the Yjs binding, so that it sees the shared text before each change. */
 export function sharedUndo(text: Y.Text, undo: Y.UndoManager): Extension {
   const selections = ViewPlugin.define((view) => {
@@ -93,9 +100,7 @@ export function sharedUndo(text: Y.Text, undo: Y.UndoManager): Extension {
       turn: (direction: "undo" | "redo") => history.run(direction, view.state.selection.main),
       update({ docChanged, startState, transactions }: ViewUpdate) {
         const isLocalEdit = docChanged && !transactions.some((tr) => tr.annotation(ySyncAnnotation) === binding);
-        if (transactions.some(beginsStep)) undo.stopCapturing();
-        // Yjs ends a step after a pause, unless the last change looks recent.
-        else if (undo.lastChange > 0 && transactions.some(continuesComposition)) undo.lastChange = Date.now();
+        chooseStep(undo, transactions);
         if (isLocalEdit) history.beforeEdit(startState.selection.main);
       },
       destroy() {

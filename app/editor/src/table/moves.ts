@@ -1,6 +1,6 @@
 /**
  * Moving rows and columns. A shared text cannot move characters, so either the moved cells or the cells that they pass are written anew, and the
- * others stay. Those with a colleague's caret or with more comments stay. `together/` deals with what colleagues do at the same moment.
+ * others stay. Those with a colleague's caret or with more open threads stay. `together/` deals with what colleagues do at the same moment.
  */
 import type { ChangeSpec, EditorState } from "@codemirror/state";
 
@@ -13,14 +13,15 @@ import { type Grid, RULE } from "./grid.ts";
 /** Two neighbouring ranges that change places. */
 type Pair = readonly [first: TextRange, second: TextRange];
 
-/** Returns a measure of how many more carets, and how many more comments, the first range of a pair has. */
-function claimsIn(state: EditorState): (pair: Pair) => [carets: number, comments: number] {
-  const claims = [otherCarets(state).map((at) => ({ from: at, to: at })), anchorsOf(state)] as const;
+/** Returns a measure of how many more carets, open threads and resolved threads the first range of a pair has. */
+function claimsIn(state: EditorState): (pair: Pair) => [carets: number, open: number, resolved: number] {
+  const [carets, anchors] = [otherCarets(state).map((at) => ({ from: at, to: at })), anchorsOf(state)];
+  const [open, resolved] = [anchors.filter(({ look }) => look !== "resolved"), anchors.filter(({ look }) => look === "resolved")];
   const lead = (ranges: readonly TextRange[], pair: Pair): number => {
     const [first, second] = pair.map(({ from, to }) => ranges.filter((each) => each.from <= to && each.to >= from).length);
     return first! - second!;
   };
-  return (pair) => [lead(claims[0], pair), lead(claims[1], pair)];
+  return (pair) => [lead(carets, pair), lead(open, pair), lead(resolved, pair)];
 }
 
 /** The first lead that is not zero decides. */
@@ -86,13 +87,14 @@ export function moveColumn(by: number): TableAction {
     };
     const claims = claimsIn(state);
     const all = rowNumbers(grid).map((number) => claims(pairIn(grid.row(number), 0)));
-    const total = (kind: 0 | 1): number => all.reduce((sum, leads) => sum + leads[kind], 0);
+    const total = (kind: 0 | 1 | 2): number => all.reduce((sum, leads) => sum + leads[kind], 0);
     // Rows without a claim of their own decide alike, so that two simultaneous moves add up to whole columns.
     // The delimiter row survives two new first pipes only if its first cell stays.
     const usual = [
       Number(start === 0 && !grid.row(RULE).isOpened),
       total(0),
       total(1),
+      total(2),
       end === grid.width ? -1 : middle - start - (end - middle),
     ];
     const reach = { has: start + 1, needs: end, opens: start === 0, closes: end };

@@ -3,6 +3,8 @@ import assert from "node:assert/strict";
 import type { EditorState, StateCommand, Transaction } from "@codemirror/state";
 import * as Y from "yjs";
 
+import { chooseStep } from "../../src/document/undo.ts";
+import { undoSteps } from "../../src/document/undo-steps.ts";
 import { colleagueCarets } from "../../src/presence/carets.ts";
 import { enterCell } from "../../src/table/caret.ts";
 import { rowNumbers } from "../../src/table/columns.ts";
@@ -16,6 +18,7 @@ export const START = "Above.\n\n".length;
 export class Person {
   readonly doc = new Y.Doc();
   readonly text = this.doc.getText();
+  readonly undo = new Y.UndoManager(this.text, { trackedOrigins: new Set([this]) });
   state: EditorState;
   /** How often this person was told to check the table. */
   warnings = 0;
@@ -31,7 +34,7 @@ export class Person {
   constructor(client: number, start: Uint8Array, view: "grid" | "source", carets: () => number[] = () => []) {
     this.doc.clientID = client;
     Y.applyUpdate(this.doc, start);
-    this.state = stateOf(this.text.toString(), view, colleagueCarets.of(carets));
+    this.state = stateOf(this.text.toString(), view, [colleagueCarets.of(carets), undoSteps]);
     this.text.observe(({ delta }, { origin }) => {
       if (origin === this) return;
       let at = 0;
@@ -42,7 +45,7 @@ export class Person {
       });
       const tr = this.state.update({ changes });
       this.state = tr.state;
-      this.#reconciler.after(this, tr, "colleague");
+      this.#reconciler.after(this, tr, origin === this.undo ? "other" : "colleague");
     });
   }
 
@@ -60,6 +63,12 @@ export class Person {
     this.dispatch(this.state.update(enterCell(this.state, this.grid, position, where)));
   }
 
+  /** Lets a minute pass. */
+  wait(): void {
+    for (let tick = 0; tick < 12; tick++) this.#reconciler.age();
+    this.undo.lastChange -= 60_000;
+  }
+
   hear(other: Person): void {
     other.#timesHeard += 1;
     Y.applyUpdate(this.doc, Y.encodeStateAsUpdate(other.doc, Y.encodeStateVector(this.doc)));
@@ -67,6 +76,7 @@ export class Person {
 
   dispatch(tr: Transaction): void {
     this.state = tr.state;
+    chooseStep(this.undo, [tr]);
     this.doc.transact(() => {
       tr.changes.iterChanges((from, to, at, _, inserted) => {
         this.text.delete(at, to - from);

@@ -7,10 +7,13 @@ import type { TableAction } from "../../src/table/actions.ts";
 import type { Change } from "../../src/table/cells.ts";
 import { alignColumn, deleteColumn, insertColumn } from "../../src/table/columns.ts";
 import { Grid, gridAt } from "../../src/table/grid.ts";
+import { gridOverlay } from "../../src/table/layout.ts";
 import { moveColumn, moveRow } from "../../src/table/moves.ts";
 import { deleteRow, insertRow } from "../../src/table/rows.ts";
 import { compare } from "../../src/table/suggested/compare.ts";
+import { suggestedCells } from "../../src/table/suggested/draw.ts";
 import { firstTableIn } from "../../src/table/suggested/whole-table.ts";
+import { type ThreadAnchor, threadAnchors } from "../../src/threads/anchors.ts";
 import { stateOf } from "../support/grid.ts";
 
 const PADDED = "| a | b | c |\n| -- | -- | -- |\n| d | No | f |\n| g | No | i |";
@@ -73,4 +76,45 @@ test("a whole table is found between suggested paragraphs", () => {
   ];
   assert.deepEqual(firstTableIn("See:\n\n| a | b |\n|--|--|\n| 1 | 2 \\| 3 |\n\nEnd"), { before: "See:", rows, after: "End" });
   assert.equal(firstTableIn("| a | b |\n| 1 | 2 |"), null);
+});
+
+test("a suggestion that is not drawn as cells keeps its marks in a redrawn row", () => {
+  const end = PADDED.length;
+  const row = { thread: "ann", from: end, to: end, inserted: "\n| j | k | l |" };
+  const cases: [Omit<ThreadAnchor, "thread">, expected: string[]][] = [
+    [{ from: end, to: end, inserted: "\n\nWords." }, ["\n\nWords."]],
+    [{ from: 0, to: end, inserted: "" }, ["| g | No | i |"]],
+    [{ from: end - 3, to: end - 2, inserted: "" }, []],
+  ];
+  for (const [edit, expected] of cases) {
+    const state = stateOf(PADDED, "grid", [suggestedCells, threadAnchors.of(() => [row, { ...edit, thread: "bo" }])]);
+    const grid = gridAt(state, 3)!;
+    const kept = state
+      .facet(gridOverlay)
+      .flatMap((draw) => draw(state, grid, grid, []))
+      .filter(({ value: { spec } }) => spec.widget?.thread === "bo" || spec.class?.includes("cm-suggest-kept"));
+    assert.deepEqual(
+      kept.map(({ from, to, value }) => value.spec.widget?.text ?? state.sliceDoc(from, to)),
+      expected,
+    );
+  }
+});
+
+test("a move keeps the row or column with an open suggestion, rather than one with more resolved threads", () => {
+  const on = (letter: string): ThreadAnchor => ({ thread: letter, from: PADDED.indexOf(letter), to: PADDED.indexOf(letter) + 1 });
+  for (const [action, letters] of [
+    [moveRow(1), "dg"],
+    [moveColumn(1), "ab"],
+  ] as const) {
+    for (const [open, other] of [[...letters], [...letters].reverse()]) {
+      const resolved = { ...on(other!), look: "resolved" } as const;
+      const state = stateOf(
+        PADDED,
+        "grid",
+        threadAnchors.of(() => [on(open!), resolved, resolved]),
+      );
+      const changes = state.changes(action(gridAt(state, 3)!, { row: 1, column: 0 }, state)!.changes);
+      assert.equal(changes.touchesRange(on(open!).from, on(open!).to), false, open);
+    }
+  }
 });

@@ -11,7 +11,8 @@ import { gridOverlay } from "../layout.ts";
 import { columnWidth } from "../widths.ts";
 import type { RowMatch } from "./compare.ts";
 import { type Ghost, ghostStyle, GhostWidget } from "./ghosts.ts";
-import { type TableSuggestion, tableSuggestions } from "./suggestions.ts";
+import { keptMarks } from "./kept.ts";
+import { type Edit, type TableSuggestion, tableSuggestions } from "./suggestions.ts";
 
 const ALIGNED = { "": "(aligned left)", left: "(aligned left)", centre: "(centred)", right: "(aligned right)" };
 
@@ -49,7 +50,7 @@ class RowPainter {
     this.#cells = grid.row(row).cells;
   }
 
-  paint(suggestions: TableSuggestion[], widths: string): this {
+  paint(suggestions: TableSuggestion[], rest: Edit[], widths: string): this {
     const { grid, row, tracks } = this;
     const all = suggestions.flatMap((of) => of.rows.map((match) => ({ of, match })));
     const own = all.filter(({ match }) => match.isShown && match.row === row);
@@ -73,6 +74,7 @@ class RowPainter {
     const { from, to } = grid.line(row);
     const attributes = { style: [`--suggested-columns: ${widths}`, ...this.#style].join("; ") };
     this.ranges.push(Decoration.line({ class: own.length > 0 ? "cm-row-redrawn" : "", attributes }).range(from));
+    if (own.length > 0) this.ranges.push(...keptMarks(this.state, rest, { from, to }));
     for (const ghost of this.#ghosts) this.#widget(ghost, to, LAST_SIDE);
     return this;
   }
@@ -141,13 +143,13 @@ class RowPainter {
 }
 
 const overlay = gridOverlay.of((state, grid, window, ownWidths) => {
-  const suggestions = tableSuggestions(state, grid, window);
+  const { suggestions, rest } = tableSuggestions(state, grid, window);
   if (suggestions.length === 0) return [];
   const tracks = tracksOf(grid, suggestions);
   const widths = tracks.map(({ column, of }) => (of ? columnWidth(of.rows.map(({ other }) => other?.[column] ?? "")) : ownWidths[column]));
   const ranges: Range<Decoration>[] = [];
   for (let row = Math.max(0, grid.rowAt(window.from)); row <= Math.max(0, grid.rowAt(window.to)); row++) {
-    ranges.push(...new RowPainter(state, grid, tracks, row).paint(suggestions, widths.join(" ")).ranges);
+    ranges.push(...new RowPainter(state, grid, tracks, row).paint(suggestions, rest, widths.join(" ")).ranges);
   }
   return ranges;
 });

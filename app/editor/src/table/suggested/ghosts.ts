@@ -47,7 +47,7 @@ const LINE = `1px solid ${tokens.BORDER}`;
 /** Underline and strikethrough carry the meaning; colour only reinforces it. */
 export const ghostStyle = EditorView.theme({
   // The hidden Markdown keeps a box, from which the margin measures its card's height.
-  ".cm-line.cm-row.cm-row-redrawn :is(ins.cm-suggest-ins, del.cm-suggest-del)": {
+  ".cm-line.cm-row.cm-row-redrawn :is(ins.cm-suggest-ins, del.cm-suggest-del):not(.cm-suggest-kept)": {
     position: "absolute",
     visibility: "hidden",
     inlineSize: "0",
@@ -55,7 +55,7 @@ export const ghostStyle = EditorView.theme({
     padding: "0",
     overflow: "hidden",
   },
-  ".cm-row-redrawn :is(.cm-suggest-added, .cm-suggest-del, .cm-suggest-active)": {
+  ".cm-row-redrawn :is(.cm-suggest-added, .cm-suggest-del, .cm-suggest-active):not(.cm-suggest-kept)": {
     background: "none",
     textDecoration: "none",
     outline: "none",

@@ -12,10 +12,10 @@ export interface TableSuggestion extends Comparison {
   isTyped: boolean;
 }
 
-type Edit = Change & Pick<TableSuggestion, "thread" | "isTyped">;
+export type Edit = Change & Pick<TableSuggestion, "thread" | "isTyped">;
 
-/** Returns those suggestions near the window, and all others in the rows that they touch. */
-export function tableSuggestions(state: EditorState, grid: Grid, window: TextRange): TableSuggestion[] {
+/** Returns those suggestions near the window and all others in the rows that they touch, and the edits of the rest. */
+export function tableSuggestions(state: EditorState, grid: Grid, window: TextRange): { suggestions: TableSuggestion[]; rest: Edit[] } {
   const edits = suggestedEdits(state)
     .flatMap(({ thread, from, to, inserted, deleted }): Edit[] => {
       const insert = inserted ?? deleted;
@@ -35,5 +35,7 @@ export function tableSuggestions(state: EditorState, grid: Grid, window: TextRan
   const structural = threads.filter((own) => own.some(isStructural)).flatMap(suggestionOf);
   const rows = new Set(structural.flatMap(({ rows }) => rows.filter(({ isShown }) => isShown).map(({ row }) => row)));
   const beside = threads.filter((own) => !own.some(isStructural)).map((own) => own.filter(({ from }) => rows.has(grid.rowAt(from))));
-  return [...structural, ...beside.flatMap(suggestionOf)];
+  const suggestions = [...structural, ...beside.flatMap(suggestionOf)];
+  const compared = new Set(suggestions.map(({ thread }) => thread));
+  return { suggestions, rest: edits.filter(({ thread }) => !compared.has(thread)) };
 }

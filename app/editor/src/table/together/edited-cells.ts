@@ -9,6 +9,14 @@ const MAX_CELLS = 50;
 const MAX_VERSIONS = 200;
 const MAX_LENGTH = 2_000;
 
+/** How many calls of `age` an edit outlasts once the server has confirmed the edit. */
+const MAX_AGE = 3;
+
+interface Aging {
+  age: number;
+  isUnconfirmed(): boolean;
+}
+
 export interface Place extends CellPosition {
   grid: Grid;
   line: Row;
@@ -26,8 +34,17 @@ export function placeAt(state: EditorState, at: number): Place | null {
 
 export class EditedCells {
   /** A position in each cell, and the texts that the cell has had. */
-  cells: { at: number; versions: string[] }[] = [];
-  #typed: TextRange[] = [];
+  cells: (Aging & { at: number; versions: string[] })[] = [];
+  #typed: (Aging & TextRange)[] = [];
+
+  constructor(private readonly watchUnconfirmed: () => () => boolean) {}
+
+  /** Forgets the edits that colleagues have had time to see, because a later change to those letters is meant. */
+  age(): void {
+    for (const edit of [...this.cells, ...this.#typed]) if (!edit.isUnconfirmed()) edit.age += 1;
+    this.cells = this.cells.filter(({ age }) => age <= MAX_AGE);
+    this.#typed = this.#typed.filter(({ age }) => age <= MAX_AGE);
+  }
 
   /** Whether the user has typed all of a range. */
   owns({ from, to }: TextRange): boolean {
@@ -36,7 +53,7 @@ export class EditedCells {
 
   map(changes: ChangeDesc): void {
     for (const cell of this.cells) cell.at = changes.mapPos(cell.at, -1);
-    const mapped = this.#typed.map(({ from, to }) => ({ from: changes.mapPos(from, 1), to: changes.mapPos(to, -1) }));
+    const mapped = this.#typed.map((typed) => ({ ...typed, from: changes.mapPos(typed.from, 1), to: changes.mapPos(typed.to, -1) }));
     this.#typed = mapped.filter(({ from, to }) => from < to);
   }
 
@@ -56,14 +73,17 @@ export class EditedCells {
       const versions = [...new Set([...(known?.versions ?? []), ...texts.map((text) => text.trim())])];
       // The first text stays, because a colleague knows no other while the user is offline.
       versions.splice(1, versions.length - MAX_VERSIONS);
-      this.cells = [...this.cells.filter((cell) => cell !== known), { at: Math.min(range.to, outer.to), versions }].slice(-MAX_CELLS);
-      this.#addTyped(range);
+      const fresh = { age: 0, isUnconfirmed: this.watchUnconfirmed() };
+      this.cells = [...this.cells.filter((cell) => cell !== known), { ...fresh, at: Math.min(range.to, outer.to), versions }].slice(
+        -MAX_CELLS,
+      );
+      this.#addTyped({ ...fresh, ...range });
     }
   }
 
-  #addTyped(range: TextRange): void {
+  #addTyped(range: Aging & TextRange): void {
     const joined = [range, ...this.#typed.filter(({ from, to }) => from <= range.to && range.from <= to)];
-    const whole = { from: Math.min(...joined.map(({ from }) => from)), to: Math.max(...joined.map(({ to }) => to)) };
+    const whole = { ...range, from: Math.min(...joined.map(({ from }) => from)), to: Math.max(...joined.map(({ to }) => to)) };
     this.#typed = [...this.#typed.filter((typed) => !joined.includes(typed)), whole].slice(-MAX_VERSIONS);
   }
 }

@@ -1,6 +1,6 @@
 /** Puts a table right after a colleague's change of its rows or columns has crossed the user's own edits. */
 import type { Extension, Transaction, TransactionSpec } from "@codemirror/state";
-import { EditorView } from "@codemirror/view";
+import { EditorView, ViewPlugin } from "@codemirror/view";
 import { ySyncAnnotation } from "y-codemirror.next";
 
 import type { SharedText } from "../../document/shared-text.ts";
@@ -14,6 +14,9 @@ import { removeTwins } from "./twins.ts";
 
 const CROSSED = "Somebody else changed this table while you moved a part of it. Check its rows and columns.";
 
+/** With `MAX_AGE`, typing is remembered for 15 to 20 seconds after the server has confirmed it. */
+const AGE_MS = 5_000;
+
 interface OwnMove {
   /** Where the table begins. */
   at: number;
@@ -25,14 +28,19 @@ interface OwnMove {
 type Target = Pick<EditorView, "state"> & { dispatch(tr: Transaction): void };
 
 export class Reconciler {
-  readonly #edited = new EditedCells();
+  readonly #edited = new EditedCells(() => this.watchUnconfirmed());
   #moves: OwnMove[] = [];
 
-  /** `watchUnconfirmed` is called after each of the user's moves, and `onCrossed` when a colleague has changed the table unaware of one. */
+  /** `watchUnconfirmed` is called after each of the user's edits of a table, and `onCrossed` when a colleague has changed the table unaware of one. */
   constructor(
     private readonly watchUnconfirmed: () => () => boolean,
     private readonly onCrossed: () => void,
   ) {}
+
+  /** Call at regular intervals. */
+  age(): void {
+    this.#edited.age();
+  }
 
   /** Takes every transaction that changes the text, also those that the reconciler dispatches. */
   after(target: Target, tr: Transaction, source: "user" | "colleague" | "other"): void {
@@ -45,7 +53,7 @@ export class Reconciler {
     for (const move of this.#moves) move.at = tr.changes.mapPos(move.at, 1);
     if (source === "user") this.#note(tr);
     const apply = (spec: TransactionSpec | null): void => {
-      if (spec && !target.state.readOnly) target.dispatch(target.state.update({ ...spec, userEvent: "input.table" }));
+      if (spec && !target.state.readOnly) target.dispatch(target.state.update({ ...spec, userEvent: "input.table.repair" }));
     };
     const rescued = rescue ? tr.changes.compose(tr.state.changes(rescue.changes)) : tr.changes;
     apply(rescue);
@@ -79,7 +87,11 @@ export function reconcileTables(shared: SharedText): Extension {
     () => shared.watchUnconfirmed(),
     () => announce(CROSSED),
   );
-  return EditorView.updateListener.of(({ view, transactions }) => {
+  const clock = ViewPlugin.define(() => {
+    const timer = setInterval(() => reconciler.age(), AGE_MS);
+    return { destroy: () => clearInterval(timer) };
+  });
+  const listener = EditorView.updateListener.of(({ view, transactions }) => {
     for (const tr of transactions.filter(({ docChanged }) => docChanged)) {
       const isShared = tr.annotation(ySyncAnnotation) !== undefined;
       // A suggestion is no edit of the shared text.
@@ -87,4 +99,5 @@ export function reconcileTables(shared: SharedText): Extension {
       reconciler.after(view, tr, isAside ? "other" : isShared ? "colleague" : "user");
     }
   });
+  return [clock, listener];
 }
