@@ -130,5 +130,6 @@ export function topOf(view: EditorView, position: number, drawn: readonly DrawnB
   if (drawn.some((block) => block.from <= position && position <= block.to)) return view.lineBlockAt(position).top;
   const { from, to } = view.viewport;
   const coords = position >= from && position <= to ? view.coordsAtPos(position, 1) : null;
-  return coords ? coords.top - view.documentTop : view.lineBlockAt(position).top;
+  // A hidden sign, such as the pipe that ends a row, measures as an empty box at the top of the window.
+  return coords && coords.bottom > coords.top ? coords.top - view.documentTop : view.lineBlockAt(position).top;
 }
