@@ -3,8 +3,11 @@
  * within one step could not be restored.
  */
 import { isolateHistory } from "@codemirror/commands";
-import { EditorState, StateField, Transaction, type Extension } from "@codemirror/state";
+import { Annotation, EditorState, StateField, Transaction, type Extension } from "@codemirror/state";
 import { ySyncAnnotation } from "y-codemirror.next";
+
+/** Marks an edit that the editor makes by itself. */
+export const repairs = Annotation.define<true>();
 
 type Kind = "typing" | "deleting";
 
@@ -43,7 +46,7 @@ export function continuesComposition(tr: Transaction): boolean {
 
 /** Whether the editor is putting a table right after a colleague's change. A repair joins the last step, because the user did not make it. */
 export function isRepair(tr: Transaction): boolean {
-  return tr.isUserEvent("input.table.repair");
+  return tr.annotation(repairs) === true;
 }
 
 function isLocal(tr: Transaction): boolean {

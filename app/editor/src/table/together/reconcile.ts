@@ -4,6 +4,7 @@ import { EditorView, ViewPlugin } from "@codemirror/view";
 import { ySyncAnnotation } from "y-codemirror.next";
 
 import type { SharedText } from "../../document/shared-text.ts";
+import { repairs } from "../../document/undo-steps.ts";
 import { announce } from "../../ui/toast.ts";
 import { movesCells } from "../actions.ts";
 import { gridAt } from "../grid.ts";
@@ -53,7 +54,8 @@ export class Reconciler {
     for (const move of this.#moves) move.at = tr.changes.mapPos(move.at, 1);
     if (source === "user") this.#note(tr);
     const apply = (spec: TransactionSpec | null): void => {
-      if (spec && !target.state.readOnly) target.dispatch(target.state.update({ ...spec, userEvent: "input.table.repair" }));
+      if (!spec || target.state.readOnly) return;
+      target.dispatch(target.state.update({ ...spec, userEvent: "input.table", annotations: repairs.of(true) }));
     };
     const rescued = rescue ? tr.changes.compose(tr.state.changes(rescue.changes)) : tr.changes;
     apply(rescue);
