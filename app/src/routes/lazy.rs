@@ -2,8 +2,6 @@
 //!
 //! The router's `lazy_route` would create a chunk per page; here, pages that share much code share a chunk.
 
-#![expect(clippy::unnecessary_wraps, reason = "the error is a chunk that fails to load")]
-
 use std::future::Future;
 use std::pin::Pin;
 use std::sync::Arc;

@@ -73,7 +73,7 @@ impl Reader {
     fn read(&mut self, event: &Event<'_>) {
         match event {
             Event::Start(Tag::Link { dest_url, .. }) if dest_url.starts_with('#') => {
-                (self.block.has_jump, self.block.is_in_jump) = (true, true)
+                (self.block.has_jump, self.block.is_in_jump) = (true, true);
             }
             Event::Start(Tag::Link { dest_url, .. }) if dest_url.starts_with("http") => self.block.addresses.push(dest_url.to_string()),
             Event::Start(Tag::Image { .. }) if self.block.text.is_empty() && self.kind == LineKind::Prose => {

@@ -106,11 +106,11 @@ impl Service {
         let (mut shelves, mut named, mut corrections) = (Vec::new(), Vec::new(), Vec::new());
         let mut budget = if is_by_design { Budget::PROGRAM } else { Budget::PERSON };
         for (place, (team, slug)) in teams.into_iter().enumerate() {
-            let shelf = self.load_shelf(caller, team, &slug, filter, &mut budget).await?;
+            let readable = self.load_shelf(caller, team, &slug, filter, &mut budget).await?;
             let number = self.find_design_by_name(caller, team, &typed).await?;
-            let number = number.filter(|number| shelf.designs.get(number).is_some_and(|design| design.is_wanted));
+            let number = number.filter(|number| readable.designs.get(number).is_some_and(|design| design.is_wanted));
             named.extend(number.map(|number| Key { shelf: place, number, remark: 0 }));
-            shelves.push(shelf);
+            shelves.push(readable);
         }
         let mut matches = self.look_up(&shelves, &mut query).await?;
         // A word that the index lacks while it is being built may well be right.

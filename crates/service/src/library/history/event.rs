@@ -226,10 +226,7 @@ impl Event {
             Self::HandedOver { name, .. } => format!("handed somebody’s part in it over to {name}"),
             Self::MovedAway { to } => format!("moved it to {to}"),
             Self::MovedHere { from } => format!("moved it here from {from}"),
-            Self::Labelled { labels } if labels.is_empty() => "removed its labels".into(),
-            Self::Labelled { labels } => {
-                format!("labelled it {}", join_with_others(labels.iter().map(|label| format!("#{label}")).collect(), 0))
-            }
+            Self::Labelled { labels } => describe_labels(labels),
             Self::KindSet { kind, title } => match title.as_deref().or_else(|| (*kind)?.built_in_name()) {
                 Some(name) => format!("set its checklist to “{name}”"),
                 None => "removed its checklist".into(),
@@ -296,6 +293,13 @@ impl Event {
 fn describe_authors(names: &[String], from_file: bool, of: &str) -> String {
     let who = if names.is_empty() { "no other member".into() } else { join_with_others(names.to_vec(), 0) };
     format!("recorded that {who} wrote the text{of} that {}", if from_file { "came from a file" } else { "the backup lacked" })
+}
+
+fn describe_labels(labels: &[String]) -> String {
+    if labels.is_empty() {
+        return "removed its labels".into();
+    }
+    format!("labelled it {}", join_with_others(labels.iter().map(|label| format!("#{label}")).collect(), 0))
 }
 
 fn describe_resolution(resolution: &str) -> &'static str {

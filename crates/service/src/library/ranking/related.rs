@@ -54,9 +54,9 @@ impl Handle<ListRelatedDesigns> for Service {
         let terms = run_cpu(length, move || count_subject(&own.title, &text, &templates)).await?;
 
         let mut budget = Budget::PERSON.without(own.design);
-        let mut shelf = self.load_shelf(caller, team, &own.slug, &DesignFilter::default(), &mut budget).await?;
-        shelf.hide(own.number);
-        let best = self.find_alike(&shelf, &terms).await?;
+        let mut readable = self.load_shelf(caller, team, &own.slug, &DesignFilter::default(), &mut budget).await?;
+        readable.hide(own.number);
+        let best = self.find_alike(&readable, &terms).await?;
         let numbers: Vec<i32> = best.iter().map(|(number, _)| *number).collect();
         let lines = db::ranking::list_decision_lines(&self.db, team, &numbers).await?;
         let describe = |(number, score): (i32, f64)| {
@@ -68,7 +68,7 @@ impl Handle<ListRelatedDesigns> for Service {
                 state: line.state,
                 closed_as: line.closed_as,
                 decision: decision_words(line).unwrap_or_else(|| line.opening.clone()),
-                link: design_address(&shelf.slug, number),
+                link: design_address(&readable.slug, number),
                 score,
             })
         };
@@ -78,15 +78,15 @@ impl Handle<ListRelatedDesigns> for Service {
 
 impl Service {
     /// Returns the numbers and scores of the designs that are alike enough, archived ones too, best first.
-    async fn find_alike(&self, shelf: &Shelf, terms: &[Term]) -> Result<Vec<(i32, f64)>> {
+    async fn find_alike(&self, readable: &Shelf, terms: &[Term]) -> Result<Vec<(i32, f64)>> {
         let range = |term: &Term, limit| StemRange::only(IndexPart::Design, &term.stem, limit);
         let ranges: Vec<StemRange> = terms.iter().map(|term| range(term, SAMPLE.into())).collect();
-        let mut numbers: Vec<i32> = shelf.designs.keys().copied().collect();
+        let mut numbers: Vec<i32> = readable.designs.keys().copied().collect();
         numbers.sort_unstable();
         let weigh = |(term, sample): (&Term, Vec<Posting>)| {
             (vector_weight(term.count) * rarity(estimate_designs(&numbers, &sample), float(numbers.len())), sample)
         };
-        let mut stems: Vec<_> = terms.iter().zip(self.read_postings(shelf, &ranges).await?).map(weigh).zip(terms).collect();
+        let mut stems: Vec<_> = terms.iter().zip(self.read_postings(readable, &ranges).await?).map(weigh).zip(terms).collect();
         let norm = stems.iter().map(|((weight, _), _)| weight * weight).sum::<f64>().sqrt();
         stems.retain(|((_, sample), _)| !sample.is_empty());
         stems.sort_by(|((one, _), _), ((other, _), _)| other.total_cmp(one));
@@ -94,13 +94,13 @@ impl Service {
 
         let ranges: Vec<StemRange> = stems.iter().map(|(_, term)| range(term, MAX_POSTINGS)).collect();
         let mut products: HashMap<i32, f64> = HashMap::new();
-        for (((weight, _), _), postings) in stems.iter().zip(self.read_postings(shelf, &ranges).await?) {
+        for (((weight, _), _), postings) in stems.iter().zip(self.read_postings(readable, &ranges).await?) {
             for posting in postings {
                 *products.entry(posting.number).or_default() += weight * vector_weight(posting.count);
             }
         }
         let cosine = |(number, product): (i32, f64)| {
-            let design = shelf.designs.get(&number)?;
+            let design = readable.designs.get(&number)?;
             Some((number, product / (norm * design.norm))).filter(|(_, score)| *score >= min_score(numbers.len()))
         };
         let mut best: Vec<(i32, f64)> = products.into_iter().filter_map(cosine).collect();

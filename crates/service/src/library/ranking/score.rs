@@ -70,14 +70,14 @@ pub(super) fn rank(shelves: &[Shelf], query: &Query, matches: &[Matches]) -> (Ve
     let mean_length = shelves.iter().flat_map(|shelf| shelf.designs.values()).map(|design| f64::from(design.length)).sum::<f64>() / all;
     let (mut scores, mut words): (HashMap<Key, (f64, bool)>, _) = (HashMap::new(), Vec::new());
     for (word, matches) in query.words.iter().zip(matches) {
-        let scorer = WordScorer::new(word, matches, all);
-        words.push(scorer.whole.unwrap_or(scorer.any));
+        let of_word = WordScorer::new(word, matches, all);
+        words.push(of_word.whole.unwrap_or(of_word.any));
         scores.reserve(matches.len().saturating_sub(scores.len()));
         for (key, found) in matches {
             let Some(design) = shelves[key.shelf].designs.get(&key.number).filter(|design| design.is_wanted) else { continue };
             let length = if key.is_design() { f64::from(design.length) / mean_length.max(1.0) } else { 1.0 };
             let (score, is_own) = scores.entry(*key).or_default();
-            *score += scorer.score(*found, length);
+            *score += of_word.score(*found, length);
             *is_own |= found.longer > 0 || found.whole.is_some_and(|(count, _)| count > 0);
         }
     }

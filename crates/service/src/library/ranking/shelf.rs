@@ -70,11 +70,11 @@ impl Service {
         let load = || db::ranking::find_team_index(&self.db, team, caller.account, filter, MAX_CAUGHT_UP, self.clock.now());
         let mut index = load().await?;
         let mut queued = std::mem::take(&mut index.queued);
-        let shelf = Shelf::new(team, slug, index);
-        let mut due = if shelf.is_complete { Vec::new() } else { self.find_needed(caller, team, filter).await? };
+        let readable = Shelf::new(team, slug, index);
+        let mut due = if readable.is_complete { Vec::new() } else { self.find_needed(caller, team, filter).await? };
         queued.retain(|design| !due.contains(design));
         due.extend(queued);
-        Ok(if self.rank_within(&due, budget).await? { Shelf::new(team, slug, load().await?) } else { shelf })
+        Ok(if self.rank_within(&due, budget).await? { Shelf::new(team, slug, load().await?) } else { readable })
     }
 
     /// While the index is being built, the search for every word tells which designs are needed now.
@@ -97,11 +97,11 @@ impl Service {
         }
     }
 
-    pub(super) async fn read_postings(&self, shelf: &Shelf, ranges: &[StemRange]) -> Result<Vec<Vec<Posting>>> {
-        let mut lists = db::ranking::list_postings(&self.db, shelf.team, &shelf.hidden, ranges).await?;
+    pub(super) async fn read_postings(&self, readable: &Shelf, ranges: &[StemRange]) -> Result<Vec<Vec<Posting>>> {
+        let mut lists = db::ranking::list_postings(&self.db, readable.team, &readable.hidden, ranges).await?;
         for postings in &mut lists {
             // A design that was created since the shelf was loaded may be restricted.
-            postings.retain(|posting| shelf.designs.contains_key(&posting.number));
+            postings.retain(|posting| readable.designs.contains_key(&posting.number));
         }
         Ok(lists)
     }

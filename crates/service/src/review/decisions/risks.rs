@@ -89,6 +89,6 @@ fn stored_risks(decision: &DecisionBrief) -> Vec<Risk> {
     // The record lists the newest thread first.
     let raised = open.iter().rev().filter(|point| point.kind.is_point() && fate(point) == Fate::Risk);
     let added = outcomes.iter().filter(|outcome| open.iter().all(|point| point.thread != outcome.thread));
-    let adder = if *imported { "" } else { merger.name.as_str() };
-    raised.map(|point| risk(point.thread, &point.by, true)).chain(added.map(|outcome| risk(outcome.thread, adder, false))).collect()
+    let added_by = if *imported { "" } else { merger.name.as_str() };
+    raised.map(|point| risk(point.thread, &point.by, true)).chain(added.map(|outcome| risk(outcome.thread, added_by, false))).collect()
 }

@@ -65,9 +65,9 @@ pub(super) fn PassageLines(margin: Margin, mark: PassageMark, rows: Rows, open: 
     });
     let rivals = mark.rivals.into_iter().map(|rival| {
         let (line, words) = ((id, Some(rival.proposal)), format!("{} proposes a change here", rival.by));
-        let link = margin.team.with_value(|team| links::proposal(team, margin.number, rival.proposal, ""));
+        let address = margin.team.with_value(|team| links::proposal(team, margin.number, rival.proposal, ""));
         view! {
-            <a class="margin-line" href=link title=rival.title hidden=move || is_hidden(line) style=("--top", move || top_of(rows, line))>
+            <a class="margin-line" href=address title=rival.title hidden=move || is_hidden(line) style=("--top", move || top_of(rows, line))>
                 <Icon name="git-pull-request"/>
                 <span><b>{words}</b></span>
             </a>

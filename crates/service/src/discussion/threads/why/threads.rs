@@ -79,15 +79,15 @@ impl Service {
                 by_proposal.entry((debate.version, debate.proposal)).or_default().push(row);
             }
         }
-        let (mut events, mut placed) = (Vec::new(), 0);
+        let (mut events, mut proposals_read) = (Vec::new(), 0);
         for ((version, proposal), rows) in by_proposal.into_iter().rev() {
             let version = version.max(lineage.first);
             let key =
                 |row: &ThreadRow| self.texts.key_of((row.id, version, &row.passage.quote, row.range.as_ref().map(|range| &range.start)));
             let mut places: Option<Vec<Place>> = rows.iter().map(|row| self.texts.places().get(&key(row))).collect();
             // Places are cached, so the next request goes on where this one stops.
-            if places.is_none() && (placed < MAX_PLACED_PROPOSALS || rows.iter().any(|row| Some(row.id) == linked)) {
-                placed += 1;
+            if places.is_none() && (proposals_read < MAX_PLACED_PROPOSALS || rows.iter().any(|row| Some(row.id) == linked)) {
+                proposals_read += 1;
                 let found = self.place_in(proposal, rows.clone(), ComparisonSide::Version(version)).await?;
                 for row in &rows {
                     self.texts.places().insert(key(row), found.get(&row.id).copied());
