@@ -49,7 +49,7 @@ pub(super) struct Reading {
 }
 
 pub(super) enum Subject {
-    Design { title: Marked, passage: Option<Passage> },
+    Design { title: Marked, passage: Option<Passage>, is_amended: bool },
     Remark { remark: IndexedRemark, body: Marked, quote: Marked },
 }
 
@@ -128,7 +128,8 @@ fn read_design(marker: &mut Marker<'_>, design: &IndexedDesign, weights: &[f64])
             }
         }
     }
-    Reading { found, subject: Subject::Design { title, passage } }
+    let is_amended = design.texts.iter().any(|text| matches!(text.place, TextPlace::Decision(2..)));
+    Reading { found, subject: Subject::Design { title, passage, is_amended } }
 }
 
 /// A heading with all the words is the section that was sought. Else a sentence tells most, and a link's address is not seen at all.

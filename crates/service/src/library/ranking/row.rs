@@ -46,7 +46,9 @@ impl RowWriter<'_> {
             score,
         };
         match &reading.subject {
-            Subject::Design { title, passage } => self.describe_design(&mut row, title, passage.as_ref(), &line.opening),
+            Subject::Design { title, passage, is_amended } => {
+                self.describe_design(&mut row, title, passage.as_ref(), &line.opening, *is_amended);
+            }
             Subject::Remark { remark, body, quote } => {
                 let hit = self.remark_hit(&row.link, remark, body);
                 (row.title_html, row.link, row.at) = (hit.snippet.clone(), hit.link.clone(), remark.at);
@@ -59,7 +61,8 @@ impl RowWriter<'_> {
     }
 
     /// Shows the decision, unless the passage has far more of the words, so that a row never hides why it was found.
-    fn describe_design(&self, row: &mut SearchResult, title: &Marked, passage: Option<&Passage>, opening: &str) {
+    /// An amendment may have outdated the first decision, so then today's words come first.
+    fn describe_design(&self, row: &mut SearchResult, title: &Marked, passage: Option<&Passage>, opening: &str, is_amended: bool) {
         let mut marker = Marker::new(self.query);
         let decision = row.decision.as_deref().map(|words| marker.mark(words));
         let gain = |line: &Marked| title.found.and(line.found).weight(self.weights) - title.found.weight(self.weights);
@@ -67,7 +70,12 @@ impl RowWriter<'_> {
         let hit = passage.map(|passage| self.passage_hit(&row.link, passage));
         row.title_html = title.to_html();
         row.detail_html = match (&decision, passage) {
-            (Some(decision), _) if 2.0 * by_decision >= by_passage => decision.excerpt(self.weights).to_html(),
+            (_, Some(passage)) if is_amended && by_passage > 0.0 && matches!(passage.place, TextPlace::Accepted) => {
+                self.passage_html(&mut marker, passage)
+            }
+            (Some(decision), _) if 2.0 * by_decision >= by_passage => {
+                format!("{}{}", if is_amended { "Amended since: " } else { "" }, decision.excerpt(self.weights).to_html())
+            }
             (_, Some(passage)) if by_passage > 0.0 || passage.kind == LineKind::Prose => self.passage_html(&mut marker, passage),
             _ => marker.mark(opening).excerpt(self.weights).to_html(),
         };

@@ -60,6 +60,19 @@ async fn accepted_open_and_rejected_texts_and_their_decisions_are_found(db: PgPo
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn a_row_never_gives_an_amended_decision_as_current(db: PgPool) {
+    let world = World::new(db).await;
+    accept(&world, world.draft_proposal().await, "One table, for simplicity.").await;
+    let change = CreateProposal { team: SLUG.into(), number: 1, title: "A change".into(), why: String::new() };
+    let (proposal, _) = world.service.call(&world.ada, change).await.unwrap();
+    world.write(&world.ada, proposal, &TEXT.replace("entries", "shards")).await;
+    accept(&world, proposal, "It grew too large.").await;
+    pause(&world).await;
+    assert!(first(&world, "table").await.detail_html.ends_with("One <mark>table</mark> holds the shards."));
+    assert_eq!(first(&world, "simplicity").await.detail_html, "Amended since: One table, for <mark>simplicity</mark>.");
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
 async fn a_published_comment_or_summary_is_a_row_of_its_own(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
