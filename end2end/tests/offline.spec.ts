@@ -334,7 +334,7 @@ async function merge (team: TestTeam, ann: Person, rita: string, { proposal }: D
 async function setRole (page: Page, team: TestTeam, name: string, role: string): Promise<void> {
   await page.goto(`/teams/${team.slug}/people`)
   await hydrated(page)
-  const answered = page.waitForResponse((response) => response.request().method() === 'POST')
+  const answered = page.waitForResponse('**/rpc/teams/change_role')
   await page.getByLabel(`Role of ${name}`).selectOption(role)
   expect((await answered).ok()).toBe(true)
 }
