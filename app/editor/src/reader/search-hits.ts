@@ -70,7 +70,8 @@ function hideRingOnce(block: HTMLElement): void {
 /** No event fires when the app changes the URL. */
 function onClick({ target, ctrlKey, metaKey, shiftKey }: MouseEvent): void {
   const link = target instanceof Element ? target.closest("a") : null;
-  if (!link || ctrlKey || metaKey || shiftKey || !parseFoundLink(link.hash)) return;
+  // A link in a diagram is an SVG element, which has no `hash`.
+  if (!(link instanceof HTMLAnchorElement) || ctrlKey || metaKey || shiftKey || !parseFoundLink(link.hash)) return;
   scrolledHash = "";
   if (textOf(link) !== textOf(location)) return;
   const wait = (frames: number): void => {
