@@ -71,7 +71,7 @@ const MEMBER: Screenshot[] = [
     await act(page, 'Present')
     await expect(page.getByLabel('Outcome', { exact: true })).toBeVisible()
   }],
-  ['help', '/help/architecture'],
+  ['help', '/help'],
   ['not-found', '/nothing-here'],
 ]
 

@@ -69,6 +69,7 @@ const TEAM: PageCase[] = [
   ['/teams/sample?q=ledger&proposal=in_review'],
   ['/teams/platform'],
   ['/teams/sample/map?component=ledger-db'],
+  ['/help'],
   ['/help/architecture'],
   [`${D}/new`],
   [`${D}/new?from=file`, async (page) => {

@@ -286,7 +286,7 @@ test('shortcuts move between pages and through lists, are listed and can be turn
   await expect(list.getByText('Go to Home').locator('..')).toHaveText(/G then I/)
   const single = list.getByRole('checkbox', { name: /^Single-key shortcuts/ })
   await expect(list).toBeFocused()
-  await press(page, 'Tab', 'Tab')
+  await press(page, 'Tab', 'Tab', 'Tab')
   await expect(single).toBeFocused()
   await page.keyboard.press('Space')
   await page.keyboard.press('Escape')

@@ -11,6 +11,7 @@ pub mod error;
 pub mod events;
 pub mod export;
 pub mod health;
+pub mod help;
 pub mod hooks;
 pub mod mcp;
 pub mod metrics;

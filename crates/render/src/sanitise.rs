@@ -8,7 +8,7 @@ use std::sync::LazyLock;
 use ammonia::{Builder, UrlRelative};
 use model::picture::PictureName;
 
-use super::{embedded, invisible, links};
+use super::{embedded, help, invisible, links};
 
 mod fast_path;
 
@@ -100,8 +100,8 @@ fn is_allowed(tag: &str, attribute: &str, value: &str) -> bool {
     }
     match attribute {
         "href" => links::href(value).is_some(),
-        // Only uploaded and embedded pictures: nothing is loaded from other hosts.
-        "src" => PictureName::from_url(value).is_some() || embedded::parse(value).is_some(),
+        // Only uploaded, embedded and built-in pictures: nothing is loaded from other hosts.
+        "src" => PictureName::from_url(value).is_some() || embedded::parse(value).is_some() || help::is_picture(value),
         "type" => value == "checkbox",
         _ => true,
     }

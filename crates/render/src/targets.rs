@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use model::file_path;
 use model::picture::{PictureMap, PictureName};
 
+use crate::help::{self, HelpPictures};
 use crate::links;
 
 /// Everything outside a text that its HTML depends on.
@@ -23,6 +24,8 @@ pub struct Targets {
     pub old_pictures: PictureMap,
     /// Why a reviewer may not see all of a picture, by its URL: words such as "changes with time".
     pub picture_warnings: BTreeMap<String, &'static str>,
+    /// Set for a page of Help, whose relative links lead to Help's other pages.
+    pub help: Option<HelpPictures>,
 }
 
 impl Targets {
@@ -49,7 +52,10 @@ impl Targets {
     /// Returns the `href` of a link. One to another file goes through the server, so it also finds a file that is imported later.
     pub(crate) fn href(&self, destination: &str) -> Option<String> {
         let href = links::href(destination)?;
-        let is_ours = ["/teams/", "/pictures/", "/help/"].iter().any(|start| href.starts_with(start));
+        if self.help.is_some() {
+            return help::href(href);
+        }
+        let is_ours = ["/teams/", "/pictures/", help::PREFIX].iter().any(|start| href.starts_with(start));
         let Some((source, relative)) =
             self.source.as_ref().filter(|_| !is_ours).and_then(|from| Some((from, file_path::relative(destination)?)))
         else {

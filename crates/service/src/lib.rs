@@ -32,6 +32,7 @@ pub use error::{Error, Result};
 pub use handle::Handle;
 pub use integrations::Integrations;
 pub use library::designs::{DesignImport, DesignRequest};
+pub use library::help::help_picture;
 pub use library::pictures::{DEFAULT_QUOTA_MB, PictureStorage};
 pub use notifications::feed::Feed;
 pub use notifications::links::Links;

@@ -84,19 +84,25 @@ async fn file(State(state): State<AppState>, request: Request) -> Response {
     let brotli = accepts_brotli(&headers).then(|| (state.site.get)(&format!("{path}.br"))).flatten();
     let compressed = brotli.is_some();
     let Some(file) = brotli.or_else(|| (state.site.get)(&path)) else { return not_found(request).await };
-    let etag = format!("\"{}\"", HEXLOWER.encode(&file.metadata.sha256_hash()[..16]));
-    let mut response = if headers.get(IF_NONE_MATCH).is_some_and(|cached_etag| cached_etag.as_bytes() == etag.as_bytes()) {
-        StatusCode::NOT_MODIFIED.into_response()
-    } else {
-        Body::from(file.data).into_response()
-    };
-    set_headers(response.headers_mut(), &path, &etag, compressed);
+    let mut response = file_response(file, &path, &headers, compressed);
     match path.as_str() {
         DIAGRAM_FRAME => drop(response.headers_mut().insert(CONTENT_SECURITY_POLICY, frame_policy(&state.config))),
         SERVICE_WORKER => drop(response.headers_mut().insert(CONTENT_SECURITY_POLICY, WORKER_POLICY)),
         path if path.starts_with(ARCHITECTURE_WORKER) => drop(response.headers_mut().insert(CONTENT_SECURITY_POLICY, ARCHITECTURE_POLICY)),
         _ => {}
     }
+    response
+}
+
+/// Responds with a file, or with 304 if the browser has it.
+pub(super) fn file_response(file: EmbeddedFile, name: &str, request_headers: &HeaderMap, compressed: bool) -> Response {
+    let etag = format!("\"{}\"", HEXLOWER.encode(&file.metadata.sha256_hash()[..16]));
+    let mut response = if request_headers.get(IF_NONE_MATCH).is_some_and(|cached_etag| cached_etag.as_bytes() == etag.as_bytes()) {
+        StatusCode::NOT_MODIFIED.into_response()
+    } else {
+        Body::from(file.data).into_response()
+    };
+    set_headers(response.headers_mut(), name, &etag, compressed);
     response
 }
 

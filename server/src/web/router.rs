@@ -12,8 +12,8 @@ use tower_http::trace::TraceLayer;
 
 use super::state::AppState;
 use super::{
-    assets, body, company_sign_in, error, export, health, hooks, mcp, offline, pages, pictures, request_context, rest, rpc, security,
-    session, shared, sockets, trace, turns, unsubscribe,
+    assets, body, company_sign_in, error, export, health, help, hooks, mcp, offline, pages, pictures, request_context, rest, rpc,
+    security, session, shared, sockets, trace, turns, unsubscribe,
 };
 
 /// A smaller response fits in one packet, so compressing it gains nothing.
@@ -68,6 +68,7 @@ pub fn router(state: AppState) -> Router {
         .merge(session_routes(&state))
         .merge(token_routes(&state))
         .merge(assets::routes(&state.site))
+        .merge(help::routes())
         .merge(offline::routes())
         .merge(unsubscribe::routes())
         .merge(hooks::routes())

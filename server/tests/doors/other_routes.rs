@@ -52,6 +52,7 @@ pub fn rows() -> Vec<Row> {
         get_route("/readyz", Public, "shows ready", |_| "/readyz".into()),
         get_route("/readyz/socket", Public, "status 400", |_| "/readyz/socket".into()),
         get_route("/pkg/{*name}", Public, "done", |_| "/pkg/app.1f0b5a4f2c.js".into()),
+        get_route("/help/pictures/{name}", Public, "done", |_| "/help/pictures/grid.webp".into()),
         get_route("/service-worker.js", Public, "done", |_| "/service-worker.js".into()),
         // Anyone with the secret can unsubscribe. A GET changes nothing, whether or not the secret is valid.
         get_route("/mail/stop/{key}", Public, "shows Unsubscribe</button>", |ids| format!("/mail/stop/{}", ids.unknown)),

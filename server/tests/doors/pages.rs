@@ -25,6 +25,7 @@ fn general() -> Vec<Row> {
         page("/", Account, "shows All my teams", |_| "/".into()),
         page("/decisions", Account, "shows Decisions", |_| "/decisions".into()),
         page("/settings", Account, "shows Settings", |_| "/settings".into()),
+        page("/help", Account, "shows Using Quorum", |_| "/help".into()),
         page("/help/{page}", Account, "shows The architecture in a design", |_| "/help/architecture".into()),
     ]
 }
@@ -63,6 +64,7 @@ fn team() -> Vec<Row> {
         page("/teams/{team}/integrations", Administer, "shows QUORUM_SECRETS_KEY", |ids| format!("/teams/{}/integrations", ids.slug)),
         page("/teams/{team}/import", Read, "shows Import an archive", |ids| format!("/teams/{}/import", ids.slug)),
         page("/teams/{team}/files/{*path}", Read, "shows docs/a.md", |ids| format!("/teams/{}/files/docs/a.md", ids.slug)),
+        page("/teams/{team}/decisions", Read, "shows Search the decisions", |ids| format!("/teams/{}/decisions", ids.slug)),
         page("/teams/{team}/map", Read, "shows kestrel-store", |ids| format!("/teams/{}/map", ids.slug)),
         // Submitting the dialog requires write permission.
         page("/teams/{team}/designs/new", Read, "shows New design", |ids| format!("/teams/{}/designs/new", ids.slug)),

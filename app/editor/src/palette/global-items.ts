@@ -29,6 +29,7 @@ export function navigationItems(teams: readonly Team[]): PaletteItem[] {
       linkItem({ label: "Team settings", href: `/teams/${team.slug}/settings`, icon: "scale", ...about(team), keywords: `merging labels templates checklists practices devices ${team.name}` }),
     ]),
     linkItem({ label: "Settings", href: "/settings", icon: "settings", keywords: "profile password tokens sessions account" }),
+    linkItem({ label: "Help", href: "/help", icon: "book-open", keywords: "manual guide documentation docs how" }),
   ];
 }
 

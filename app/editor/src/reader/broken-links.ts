@@ -16,8 +16,7 @@ export function markBrokenLinks(root: HTMLElement): () => void {
   const hasIds = root.querySelector('[id^="s-"]') !== null;
   for (const link of root.querySelectorAll<HTMLAnchorElement>("a[href]:not(.anchor)")) {
     const address = link.getAttribute("href")!;
-    // The guide's pages link to each other by their files' names.
-    if (isFilePath(address) && !location.pathname.startsWith("/help/")) mark(link, NO_FILE);
+    if (isFilePath(address)) mark(link, NO_FILE);
     else if (link.rel === "external") observer.observe(link);
     else if (hasIds && address.startsWith("#s-") && !/^#s-(top)?$/i.test(address) && !hasTarget(address)) mark(link, NO_HEADING);
   }

@@ -25,6 +25,10 @@ function renderHeader(dialog: HTMLDialogElement): HTMLElement {
   const header = createEl("header");
   const name = header.appendChild(createEl("h2", "", "Keyboard shortcuts"));
   name.id = "shortcuts-name";
+  const help = header.appendChild(createEl("a", "button quiet"));
+  help.href = "/help";
+  help.append(createIcon("book-open"), "Help");
+  help.addEventListener("click", () => dialog.close());
   const close = header.appendChild(createEl("button", "button quiet square"));
   close.type = "button";
   close.setAttribute("aria-label", "Close");

@@ -1,40 +1,76 @@
-//! Built-in help pages, rendered like any document.
+//! Help: the manual and the reference pages, rendered like any document.
 
 use api::help::ReadHelp;
+use leptos::ev::MouseEvent;
 use leptos::html::Div;
 use leptos::prelude::*;
 use leptos_meta::Title;
 use model::proposal::RenderedText;
+use model::section::Heading;
 
-use crate::components::{MountPoint, ResourceView, page_resource};
+use self::page_menu::PageMenu;
+use crate::components::{Icon, MountPoint, Outline, OutlineState, ResourceView, TextEvent, page_resource};
 use crate::pages::params::text_param;
 use crate::{backend, editor};
+
+mod page_menu;
 
 #[component]
 pub fn Help() -> impl IntoView {
     let page = text_param("page");
     let text = page_resource(move || page.get(), |page| backend::call(ReadHelp { page }));
     view! {
-        <main class="page narrow">
-            <ResourceView page=true from=text render=|text: RenderedText| view! { <HelpText text/> }.into_any()/>
+        <main class="page framed help">
+            <ResourceView page=true from=text render=move |text: RenderedText| view! { <HelpPage page text/> }.into_any()/>
         </main>
     }
     .into_any()
 }
 
 #[component]
-fn HelpText(text: RenderedText) -> impl IntoView {
-    let (container, mount_point) = (NodeRef::<Div>::new(), MountPoint::new());
+fn HelpPage(page: Memo<String>, text: RenderedText) -> impl IntoView {
+    let (container, mount_point, reading) = (NodeRef::<Div>::new(), MountPoint::new(), RwSignal::new(None));
     Effect::new(move |_| {
         if let Some(container) = container.get() {
-            mount_point.mount(|on_event| editor::mount_reader(&container, r#"{"seq":null}"#, on_event), |_| {});
+            let on_event = move |event| {
+                if let TextEvent::Heading { anchor } = event {
+                    reading.set(Some(anchor));
+                }
+            };
+            mount_point.mount(|on_event| editor::mount_reader(&container, r#"{"seq":null}"#, on_event), on_event);
         }
     });
-    // The first heading is the page's title.
-    let title = text.headings.into_iter().next().map(|heading| heading.text);
+    // The first heading is the page's title, and the style sheet hides it in the text.
+    let mut headings = text.headings.into_iter();
+    let title = headings.next().map(|heading| heading.text).unwrap_or_default();
+    let headings: Vec<Heading> = headings.collect();
     view! {
-        <Title text=title.unwrap_or_default()/>
-        <div class="prose" node_ref=container inner_html=text.html.inner()></div>
+        <Title text=title.clone()/>
+        <header class="head">
+            <h1>{title}</h1>
+            <div class="help-menus">
+                <button type="button" class="button" popovertarget="outline"><Icon name="list-tree"/>"Outline"</button>
+                <PageMenu page/>
+            </div>
+        </header>
+        <div class="help-columns">
+            <HelpOutline headings reading/>
+            <div class="prose" node_ref=container inner_html=text.html.inner()></div>
+        </div>
+    }
+    .into_any()
+}
+
+/// In a narrow window the outline is a drawer.
+#[component]
+fn HelpOutline(headings: Vec<Heading>, reading: RwSignal<Option<String>>) -> impl IntoView {
+    let element = NodeRef::<Div>::new();
+    // Fails harmlessly where the outline is no drawer.
+    let on_choose = Callback::new(move |_: (usize, MouseEvent)| drop(element.get_untracked().map(|element| element.hide_popover())));
+    view! {
+        <div class="help-outline" id="outline" popover="auto" node_ref=element>
+            <div class="outline-list"><Outline headings current=reading folds=OutlineState::default() on_choose/></div>
+        </div>
     }
     .into_any()
 }

@@ -3,6 +3,6 @@
 use model::proposal::RenderedText;
 
 operations! {
-    /// Renders a help page.
+    /// Renders a page of `docs/` by its name, such as `rules`, or the manual if the name is empty.
     ReadHelp { page: String } -> RenderedText, rpc: "/rpc/help/read";
 }

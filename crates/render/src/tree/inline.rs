@@ -55,7 +55,8 @@ impl<'a> Builder<'a> {
     pub(super) fn find_picture(&self, address: &str, title: &str, span: Range<usize>) -> Option<Picture> {
         let (key, mapped) = self.targets.picture(address).unzip();
         let ours = mapped.or_else(|| PictureName::from_url(address)).map(|name| (name.url().into(), picture_size::natural(&name)));
-        let (address, size) = ours.or_else(|| embedded::size(address).map(|size| (address.into(), size)))?;
+        let of_help = || self.targets.help.as_ref()?.find(address).map(|(url, size)| (url.into(), size));
+        let (address, size) = ours.or_else(of_help).or_else(|| embedded::size(address).map(|size| (address.into(), size)))?;
         let (alt, title) = (String::new(), title.into());
         Some(Picture { address, key, size, percent: None, is_shrunk: false, align: Align::None, theme: None, alt, title, span })
     }

@@ -6,7 +6,7 @@ use model::{file_path, references};
 
 use super::{HeadingStyle, Purpose, Writer, is_link};
 use crate::tree::{Inline, InlineMark, Picture, Run, TextSpan, Theme};
-use crate::{escape, glossary, tree};
+use crate::{escape, glossary, help, tree};
 
 impl Writer<'_, '_> {
     /// Writes runs, opening and closing only the marks that change. A mark around a single text run carries that run's offsets.
@@ -168,8 +168,8 @@ impl Writer<'_, '_> {
         let _ = write!(self.out, "<a{class} href=\"");
         escape::attribute(&mut self.out, href);
         self.out.push('"');
-        // The page's router must leave these to the server, whose redirect keeps the fragment.
-        if href.starts_with("/pictures/") || (href.starts_with("/teams/") && href.contains("/files/")) {
+        // The page's router must leave these to the server, whose redirect keeps the fragment. Nor does it wait for a heading of Help.
+        if href.starts_with("/pictures/") || href.starts_with(help::PREFIX) || (href.starts_with("/teams/") && href.contains("/files/")) {
             self.out.push_str(" rel=\"external\"");
         } else if !href.starts_with('#') {
             self.out.push_str(" rel=\"noopener nofollow\"");
