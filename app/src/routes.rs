@@ -35,27 +35,18 @@ pub fn App() -> impl IntoView {
                 <ParentRoute path=erased(path!("")) view=Frame ssr=Async>
                     <Route path=erased(path!("/")) view=lazy::HOME ssr=Async/>
                     <Route path=erased(path!("/decisions")) view=lazy::DECISION_LOG ssr=Async/>
-                    <Route path=erased(path!("/settings")) view=lazy::SETTINGS ssr=Async/>
+                    <Route path=erased(path!("/settings/:section?")) view=lazy::SETTINGS ssr=Async/>
                     <Route path=erased(path!("/operator/:section?")) view=lazy::OPERATOR ssr=Async/>
-                    <Route path=erased(path!("/help/:page")) view=lazy::HELP ssr=Async/>
+                    <Route path=erased(path!("/help/:page?")) view=lazy::HELP ssr=Async/>
                     <Route path=erased(path!("/teams/:team")) view=lazy::TEAM ssr=Async/>
-                    <Route path=erased(path!("/teams/:team/people")) view=lazy::PEOPLE ssr=Async/>
-                    <Route path=erased(path!("/teams/:team/people/groups")) view=lazy::GROUPS ssr=Async/>
-                    <Route path=erased(path!("/teams/:team/people/rules")) view=lazy::RULES ssr=Async/>
-                    <Route path=erased(path!("/teams/:team/settings")) view=lazy::MERGING ssr=Async/>
-                    <Route path=erased(path!("/teams/:team/settings/labels")) view=lazy::LABELS ssr=Async/>
-                    <Route path=erased(path!("/teams/:team/settings/practices")) view=lazy::TEMPLATES ssr=Async/>
-                    <Route path=erased(path!("/teams/:team/settings/templates")) view=lazy::TEMPLATES ssr=Async/>
+                    <Route path=erased(path!("/teams/:team/people/:section?")) view=lazy::PEOPLE ssr=Async/>
+                    <Route path=erased(path!("/teams/:team/settings/:section?")) view=lazy::TEAM_SETTINGS ssr=Async/>
                     <Route path=erased(path!("/teams/:team/settings/templates/:template")) view=lazy::TEMPLATE ssr=Async/>
-                    <Route path=erased(path!("/teams/:team/settings/devices")) view=lazy::DEVICES ssr=Async/>
-                    <Route path=erased(path!("/teams/:team/settings/access")) view=lazy::ACCESS ssr=Async/>
-                    <Route path=erased(path!("/teams/:team/settings/time-zone")) view=lazy::TIME_ZONE ssr=Async/>
-                    <Route path=erased(path!("/teams/:team/settings/archive")) view=lazy::ARCHIVE ssr=Async/>
-                    <Route path=erased(path!("/teams/:team/settings/pictures")) view=lazy::PICTURES ssr=Async/>
-                    <Route path=erased(path!("/teams/:team/settings/general")) view=lazy::GENERAL ssr=Async/>
-                    <Route path=erased(path!("/teams/:team/integrations")) view=lazy::INTEGRATIONS ssr=Async/>
+                    <Route path=erased(path!("/teams/:team/integrations")) view=lazy::FORMER_INTEGRATIONS ssr=Async/>
+                    <Route path=erased(path!("/teams/:team/remove-sample")) view=lazy::REMOVE_SAMPLE ssr=Async/>
                     <Route path=erased(path!("/teams/:team/import")) view=lazy::IMPORT ssr=Async/>
                     <Route path=erased(path!("/teams/:team/files/*path")) view=lazy::FILE ssr=Async/>
+                    <Route path=erased(path!("/teams/:team/decisions")) view=lazy::TEAM_DECISIONS ssr=Async/>
                     <Route path=erased(path!("/teams/:team/map")) view=lazy::MAP ssr=Async/>
                     <Route path=erased(path!("/teams/:team/designs/new")) view=lazy::NEW_DESIGN ssr=Async/>
                     <Route path=erased(path!("/teams/:team/designs/:number/history")) view=lazy::HISTORY ssr=Async/>

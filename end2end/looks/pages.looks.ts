@@ -3,7 +3,7 @@ import { resolve } from 'node:path'
 import type { Page } from '@playwright/test'
 import { expect, PASSWORD } from '../fixtures/quorum.ts'
 import { act, editor, hydrated, openSendDialog, openVerdict, saved } from '../fixtures/proposal.ts'
-import { signInToSample } from '../fixtures/sample-people.ts'
+import { openSampleAs } from '../fixtures/sample-people.ts'
 import { test } from '../fixtures/sample.ts'
 
 const FOLDER = resolve(import.meta.dirname, '../../target/looks')
@@ -27,20 +27,24 @@ const MEMBER: Screenshot[] = [
   ['home', '/'],
   ['home-all-teams', '/?teams=all'],
   ['decisions', '/decisions'],
+  ['team-decisions', '/teams/sample/decisions'],
   ['team', '/teams/sample'],
-  ['team-found', '/teams/sample?q=stale'],
+  ['team-found', '/teams/sample?q=refund'],
   ['map', '/teams/sample/map'],
   ['team-empty', '/teams/platform'],
   ['team-nothing-found', '/teams/sample?q=nothing+like+it'],
   ['new-design', `${D}/new`],
   ['people', '/teams/sample/people'],
   ['groups', '/teams/sample/people/groups'],
-  ['team-settings', '/teams/sample/settings'],
-  ['team-labels', '/teams/sample/settings/labels'],
-  ['team-templates', '/teams/sample/settings/templates'],
+  ['team-settings', '/teams/sample/settings/general'],
+  ['team-reviews', '/teams/sample/settings/reviews'],
+  ['team-integrations', '/teams/sample/settings/integrations'],
   ['team-template', '/teams/sample/settings/templates/design'],
-  ['team-devices', '/teams/sample/settings/devices'],
+  ['team-access', '/teams/sample/settings/access'],
   ['settings', '/settings'],
+  ['settings-notifications', '/settings/notifications'],
+  ['settings-security', '/settings/security'],
+  ['settings-tokens', '/settings/tokens'],
   ['design', `${D}/1`],
   ['why', `${D}/1`, async (page) => {
     await page.getByRole('button', { name: /^Why\? Is this the old/ }).click()
@@ -49,7 +53,7 @@ const MEMBER: Screenshot[] = [
   ['design-details', `${D}/5?details=open`],
   ['design-proposed', `${D}/3`],
   ['design-rejected', `${D}/6`],
-  ['history', `${D}/5/history`],
+  ['history', `${D}/1/history`],
   ['decision', `${D}/1/decisions/1`],
   ['write', `${D}/2/proposals/1/write`, waitForEditor],
   ['read', `${D}/2/proposals/1/read`],
@@ -58,6 +62,7 @@ const MEMBER: Screenshot[] = [
   ['review', `${D}/2/proposals/1/review?from=1&to=2`],
   ['verdict', `${D}/2/proposals/1/review?from=1&to=2`, async (page) => { await openVerdict(page) }],
   ['review-source', `${D}/2/proposals/1/review?from=1&to=2&view=source`],
+  ['amendment', `${D}/5/proposals/2`],
   ['merged', `${D}/1/proposals/1/read`],
   ['closed', `${D}/6/proposals/1/read`],
   ['send-for-review', `${D}/3/proposals/1/read`, async (page) => {
@@ -87,9 +92,9 @@ for (const place of MEMBER) {
   })
 }
 
-for (const [name, person] of [['second-round', 'jonas'], ['answering', 'mira']] as const) {
+for (const [name, person, design] of [['second-round', 'Fay', 2], ['answering', 'Mira', 9]] as const) {
   test(`pictures of the page “${name}”`, async ({ sample, servers }) => {
-    await takeScreenshots(await signInToSample(sample, servers, person), [[name, `${D}/2/proposals/1`, showPoints]])
+    await takeScreenshots(await openSampleAs(sample, servers, person), [[name, `${D}/${design}/proposals/1`, showPoints]])
   })
 }
 

@@ -1,9 +1,10 @@
 // Every page and dialog passes axe, does not overflow horizontally on a desktop or phone, and works by keyboard.
 import type { Page } from '@playwright/test'
+import { openDialog } from '../fixtures/dialogs.ts'
 import { audit, EVERY_VARIANT, expect, PASSWORD, collectErrors } from '../fixtures/quorum.ts'
 import { button, cards, compose } from '../fixtures/points.ts'
 import { act, bar, chooseText, editor, hydrated, openChecks, openDetails, openVerdict } from '../fixtures/proposal.ts'
-import { signInToSample } from '../fixtures/sample-people.ts'
+import { openSampleAs } from '../fixtures/sample-people.ts'
 import { setUp, test } from '../fixtures/sample.ts'
 
 test.afterEach(({ sample }) => {
@@ -76,18 +77,24 @@ const TEAM: PageCase[] = [
     await page.locator('input[type=file]').setInputFiles({ name: 'a-file.md', mimeType: 'text/markdown', buffer: Buffer.from('# A file\n') })
     await expect(page.getByText('a-file.md')).toBeVisible()
   }],
-  ['/teams/sample/people', async (page) => {
+  ['/teams/sample/people', async (page) => { await page.getByText('What each role can do').click() }, opens('Invite someone', 'Invite someone'), async (page) => {
+  await openDialog(page, 'Invite someone')
     await page.getByRole('button', { name: 'Create invitation link' }).click()
     await expect(page.getByLabel('Invitation link')).toBeVisible()
-    await page.getByText('What each role can do').click()
   }, chooses('More about Fay First', 'Leave the team')],
-  ['/teams/sample/people/groups'],
+  ['/teams/sample/people/groups', opens('Add a group', 'Add a group')],
   ['/teams/sample/people/rules'],
   ['/teams/sample/settings/access'],
-  ['/teams/sample/integrations'],
+  ['/teams/sample/settings/integrations'],
+  ['/teams/sample/settings/general'],
   ['/decisions'],
-  ['/teams/sample/settings/templates'],
-  ['/settings', async (page) => {
+  ['/teams/sample/decisions'],
+  ['/teams/sample/settings/reviews'],
+  ['/settings', asLoaded, opens('Change e-mail address', 'Change e-mail address')],
+  ['/settings/notifications'],
+  ['/settings/security', asLoaded, opens('Change password', 'Change password')],
+  ['/settings/tokens', async (page) => {
+    await openDialog(page, 'Add a token')
     await page.getByLabel('What is it for?').fill('Trying it')
     await page.getByRole('button', { name: 'Create token' }).click()
     await expect(page.getByLabel('Token', { exact: true })).toBeVisible()
@@ -97,7 +104,7 @@ const TEAM: PageCase[] = [
 
 const OPERATOR: PageCase[] = [
   ...['', '/accounts', '/teams', '/guests', '/mail', '/events'].map((section): PageCase => [`/operator${section}`]),
-  ['/operator/sign-in', opens('Add provider', 'Add a provider')],
+  ['/operator/sign-in', opens('Add a provider', 'Add a provider')],
 ]
 
 const DESIGNS: PageCase[] = [
@@ -117,31 +124,34 @@ const DESIGNS: PageCase[] = [
 
 const PHONE: PageCase[] = [
   ['/', async (page) => { await page.getByRole('button', { name: 'Menu' }).click() }],
-  [`${D}/2/proposals/1`, shows('Outline and status', '#outline'), async (page) => {
+  [`${D}/9/proposals/1`, shows('Outline and status', '#outline'), async (page) => {
     await shows('Outline and status', '#outline')(page)
     await page.getByRole('button', { name: /things? left/ }).click()
     await expect(page.getByRole('region', { name: 'Things left' })).toBeVisible()
   }],
-  [`${D}/2/proposals/1/read`, shows(/^Comments/, '#threads')],
-  [`${D}/2/proposals/1/read`, async (page) => {
+  [`${D}/9/proposals/1/read`, shows(/^Comments/, '#threads')],
+  [`${D}/9/proposals/1/read`, async (page) => {
     await page.getByRole('button', { name: /^Comments/ }).click()
     await page.getByRole('button', { name: 'Comment on the whole text' }).click()
     await expect(page.getByLabel('Your comment')).toBeFocused()
   }],
-  ...variants([`${D}/2/proposals/1`, showVerdict], [`${D}/2/proposals/1/read`, showThreads]),
+  ...variants([`${D}/2/proposals/1`, showVerdict], [`${D}/9/proposals/1/read`, showThreads]),
 ]
 
 const OPEN: PageCase[] = [
-  // A draft that was never sent, beside an accepted text.
-  [`${D}/5/proposals/2/write`, acts('Send for review')],
+  // A draft that was never sent.
+  [`${D}/3/proposals/1/write`, acts('Send for review')],
+  // An amendment that changes the architecture.
+  [`${D}/5/proposals/2`, async (page) => await expect(page.getByText('With this change, “Pay” stops when').first()).toBeVisible()],
   ...variants(
     [`${D}/5/proposals/2/write`, waitForEditor],
     [`${D}/5/proposals/2/read`, showThreads],
     [`${D}/5/proposals/2/review?from=accepted&to=live`],
     [`${D}/3/proposals/1`],
   ),
-  // In review, with two revisions and open threads of all kinds.
-  [`${D}/2/proposals/1/read`, showThreads],
+  // In review, with somebody else's open points.
+  [`${D}/9/proposals/1/read`, showThreads],
+  // In review, with two revisions.
   [`${D}/2/proposals/1/architecture`],
   [`${D}/2/proposals/1/history`],
   [`${D}/2/proposals/1/review?from=accepted&to=2&view=source`],
@@ -157,7 +167,7 @@ const POPOVERS: PageCase[] = [
     await chooseText(page, 'Compare with…')
     await expect(page.getByRole('group', { name: 'Compare with' })).toBeVisible()
   }, showChecks, showVerdict],
-  [`${D}/2/proposals/1`, async (page) => { await compose(page, 'We recommend a random UUID') }],
+  [`${D}/9/proposals/1`, async (page) => { await compose(page, 'We add a second processor') }],
 ]
 
 /** Together these pages have most of the colours and controls. */
@@ -207,9 +217,9 @@ test('the verdict, the checks, the menus and a new comment are accessible', asyn
   await auditPages(sample.page, POPOVERS)
 })
 
-for (const [name, role, action] of [['jonas', 'a reviewer', 'Satisfied'], ['mira', 'an author', 'Done']] as const) {
+for (const [name, design, role, action] of [['Fay', 2, 'a reviewer', 'Satisfied'], ['Mira', 9, 'an author', 'Done']] as const) {
   test(`the points of ${role} are accessible`, async ({ sample, servers }) => {
-    const page = await signInToSample(sample, servers, name)
+    const page = await openSampleAs(sample, servers, name)
     collectErrors(page, sample.consoleErrors)
     const showPoints = async (): Promise<void> => {
       // The sheet opens by itself, and the drawer does not.
@@ -217,8 +227,8 @@ for (const [name, role, action] of [['jonas', 'a reviewer', 'Satisfied'], ['mira
       await expect(button(page.locator('#threads.list .thread[data-active=true]'), action)).toBeVisible()
     }
     // A list, a drawer and a sheet. An author's differ from a reviewer's only in their cards.
-    const widths = EVERY_VARIANT || name === 'jonas' ? [1280, 900, 390] : [390]
-    for (const width of widths) await auditPages(page, [[`${D}/2/proposals/1`, showPoints]], [width])
+    const widths = EVERY_VARIANT || name === 'Fay' ? [1280, 900, 390] : [390]
+    for (const width of widths) await auditPages(page, [[`${D}/${design}/proposals/1`, showPoints]], [width])
     await button(page, 'All listed comments').click()
     await expect(cards(page).nth(1)).toBeVisible()
     await audit(page)
@@ -239,11 +249,14 @@ test('the first run, an invitation and an empty Home are accessible', async ({ s
   const page = await context.newPage()
   collectErrors(page, sample.consoleErrors)
   await auditPages(page, [['/set-up']])
-  await setUp(page, server.setUpCode(), 'Olga', 'olga@example.org')
-  await expect(page.getByRole('button', { name: 'Load the sample team' })).toBeVisible()
-  await audit(page)
+  await page.getByLabel('One-time code').fill(server.setUpCode())
+  await page.getByLabel('Start with a sample review').uncheck()
+  await setUp(page, 'Olga', 'olga@example.org')
+  await page.waitForURL('/')
+  await auditPages(page, [['/set-up']])
   await page.goto('/teams/platform/people')
   await hydrated(page)
+  await openDialog(page, 'Invite someone')
   await page.getByRole('button', { name: 'Create invitation link' }).click()
   const link = new URL(await page.getByLabel('Invitation link').inputValue()).pathname
   await auditPages(page, [['/'], [link]])

@@ -6,23 +6,34 @@ async function moveToTokyo({ page, context }: Visitor): Promise<void> {
   await (await context.newCDPSession(page)).send('Emulation.setTimezoneOverride', { timezoneId: 'Asia/Tokyo' })
 }
 
-test('the log opens with a chart, and leads to a record in the reader’s time zone', async ({ team }) => {
+test('a team’s decisions are searched and filtered, get a chart at five, and lead to a record in the reader’s time zone', async ({ team }) => {
   const vera = await team.signInAs('Vera', 'viewer')
   const { page } = vera
   await moveToTokyo(vera)
-  await page.goto('/decisions')
-  await expect(page.getByRole('heading', { name: 'No decisions yet' })).toBeVisible()
+  await page.goto(`/teams/${team.slug}/decisions`)
+  await expect(page.getByText('Decisions appear here after a merge or a rejection.')).toBeVisible()
 
   const [api, reviewer] = [team.restClient(team.addMember('Ann')), team.restClient(team.addMember('Rita'))]
-  const { proposal } = await api.createDesign('Ledger', '# Ledger\n\nEvery payment is written twice.\n')
-  await reviewer.review(proposal, await api.send(proposal), 'approve')
-  await api.merge(proposal, 1)
+  for (const title of ['Ledger', 'Refunds', 'Retries', 'Keys', 'Reports']) {
+    const { proposal } = await api.createDesign(title, `# ${title}\n\nEvery payment is written twice.\n`)
+    await reviewer.review(proposal, await api.send(proposal), 'approve')
+    await api.merge(proposal, 1)
+  }
   await page.reload()
   await hydrated(page)
-  await expect(page.getByRole('img', { name: /1 in the last 12 weeks/ })).toBeVisible()
-  await page.getByText('Show as a table').click()
-  await expect(page.getByRole('row', { name: /1 0 0 (Under a|[1-9]) minutes?$/ })).toHaveCount(1)
-  await page.getByRole('list', { name: 'Decisions' }).getByRole('link', { name: 'Ledger' }).click()
+  await page.getByText('5 in 12 weeks').click()
+  await expect(page.getByRole('row', { name: /5 0 0 (under a|[1-9]) minutes?$/ })).toHaveCount(1)
+  await audit(page)
+  const links = page.getByRole('list', { name: 'Decisions' }).getByRole('link')
+  await page.getByLabel('Search the decisions').fill('ledgers')
+  await expect(links).toHaveText(['Ledger'])
+  await page.getByRole('link', { name: 'Rejected' }).click()
+  await page.getByRole('link', { name: 'Clear filters' }).click()
+  await expect(links).toHaveText(['Ledger'])
+
+  await page.goto('/decisions')
+  await links.filter({ hasText: 'Ledger' }).click()
+  await page.getByRole('link', { name: 'Full record' }).click()
   await page.waitForURL(/\/decisions\/1$/)
   await expect(page.getByRole('main').locator('time').first()).toContainText('GMT+9')
 })
@@ -43,11 +54,11 @@ test('a new team is in its creator’s time zone, which an admin can change', as
 
   await page.goto(`/teams/${team.slug}-east/settings/time-zone`)
   await hydrated(page)
-  const section = page.getByRole('region', { name: 'Time zone' })
-  await expect(section).toContainText('counted in Asia/Tokyo')
-  await section.getByRole('combobox').selectOption('America/Los_Angeles')
-  await section.getByRole('button', { name: 'Save' }).click()
-  await expect(section).toContainText('counted in America/Los_Angeles')
-  await expect(section.getByRole('combobox')).toHaveValue('America/Los_Angeles')
+  const section = page.getByRole('region', { name: 'Dates' })
+  await expect(section.getByLabel('Time zone')).toHaveValue('Asia/Tokyo')
+  await section.getByLabel('Time zone').selectOption('America/Los_Angeles')
+  await expect(section.getByText('Saved')).toBeVisible()
+  await page.reload()
+  await expect(section.getByLabel('Time zone')).toHaveValue('America/Los_Angeles')
   await audit(page)
 })

@@ -190,10 +190,8 @@ test('turning off offline copies removes them and stores no more, without losing
   await admin.page.goto(`/teams/${team.slug}/settings/devices`)
   await hydrated(admin.page)
   const devices = admin.page.getByRole('region', { name: 'Offline copies' })
-  await expect(devices).toContainText('Browsers store a copy of each opened draft')
-  await audit(admin.page)
-  await devices.getByRole('button', { name: 'Turn off offline copies' }).click()
-  await expect(devices).toContainText('Browsers store no copies of this team’s texts.')
+  await devices.getByRole('switch').uncheck()
+  await expect(devices.getByText('Saved')).toBeVisible()
 
   // Any next page removes the copies.
   await page.goto('/settings')

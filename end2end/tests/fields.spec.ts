@@ -63,9 +63,10 @@ test('an unsent thread, reply and summary survive a reload and a change of text'
 test('the server stores unsent text when the team has turned off offline copies', async ({ team }) => {
   const admin = await team.signInAs('Ada Admin', 'admin')
   await admin.page.goto(`/teams/${team.slug}/people#devices`)
-  await admin.page.waitForURL('**/settings/devices')
-  await admin.page.getByRole('button', { name: 'Turn off offline copies' }).click()
-  await expect(admin.page.getByText('Browsers store no copies of this team’s texts.')).toBeVisible()
+  await admin.page.waitForURL('**/settings/access#devices')
+  const devices = admin.page.getByRole('region', { name: 'Offline copies' })
+  await devices.getByRole('switch').uncheck()
+  await expect(devices.getByText('Saved')).toBeVisible()
   const { page } = await openAsReviewer(team, 'review')
   await openVerdict(page)
   const kept = page.waitForResponse('**/rpc/fields/keep')

@@ -19,9 +19,9 @@ test('a design is written from the team’s template by keyboard alone', async (
 
 test('an admin writes and edits prompts without Markdown', async ({ team }) => {
   const { page } = await team.signInAs('Ada', 'admin')
-  await page.goto(`/teams/${team.slug}/settings/templates`)
+  await page.goto(`/teams/${team.slug}/settings/reviews`)
   await hydrated(page)
-  await page.getByRole('link', { name: 'New template' }).click()
+  await page.getByRole('link', { name: 'Add a template' }).click()
   await editor(page).getByText('What changes').click()
   await page.keyboard.press('End')
   await page.keyboard.type(' Why now?\n')

@@ -27,7 +27,8 @@ test('an admin adds a webhook, learns why it fails, and sends a delivery again',
   await hydrated(page)
   await page.getByRole('link', { name: 'Integrations' }).click()
 
-  await press('Add Webhook')
+  await press('Add a connection')
+  await press('Webhook')
   await page.getByLabel('Receiver’s URL').fill(`http://127.0.0.1:${(receiver.address() as AddressInfo).port}/quorum`)
   await page.getByLabel('design.created').check()
   await page.getByLabel('proposal.merged').check()
@@ -53,7 +54,7 @@ test('an admin adds a webhook, learns why it fails, and sends a delivery again',
 
   status = 410
   await press('Send again')
-  await expect(page.locator('.integrations .card .badge')).toHaveText('Off')
+  await expect(page.locator('.connection summary .badge')).toHaveText('Off')
   expect(ids).toEqual([ids[0], ids[1], ids[1]])
   await page.goto('/')
   await hydrated(page)

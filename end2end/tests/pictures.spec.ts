@@ -110,6 +110,7 @@ test('a picture is read, commented on and removed', async ({ team }) => {
     const admin = await team.signInAs('Al', 'admin')
     await admin.page.goto(`/teams/${team.slug}/settings/pictures`)
     await hydrated(admin.page)
+    await admin.page.getByText('Storage', { exact: true }).click()
     const list = admin.page.getByRole('list', { name: 'Pictures' })
     await expect(list.getByRole('link', { name: 'D-1' })).toBeVisible()
     await audit(admin.page)

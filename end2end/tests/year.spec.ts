@@ -48,11 +48,13 @@ test('a team lives through a year', async ({ team, quorum }) => {
   await test.step('the team is renamed, and an open page follows', async () => {
     await go(heir, `${old}/designs/1`)
     await go(admin, `${old}/settings/general`)
-    await admin.getByRole('button', { name: 'Rename…' }).click()
-    await admin.getByLabel('Team name').fill('Money')
+    await admin.getByRole('textbox', { name: 'Name', exact: true }).fill('Money')
+    await admin.keyboard.press('Enter')
+    await expect(admin.getByRole('heading', { level: 1 })).toHaveText('Money')
+    await admin.getByRole('button', { name: 'Change the address' }).click()
     await admin.getByLabel('Name in URLs').fill(slug)
-    await confirm(admin.getByRole('dialog'), 'Rename')
-    await expect(admin.getByRole('heading', { level: 1 })).toHaveText('Settings for Money')
+    await confirm(admin.getByRole('dialog'), 'Change')
+    await expect(admin).toHaveURL(`/teams/${slug}/settings/general`)
     await expect(heir).toHaveURL(`/teams/${slug}/designs/1`)
   })
 

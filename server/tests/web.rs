@@ -5,4 +5,5 @@ mod offline;
 mod openapi;
 mod pages;
 mod rpc;
+mod team_settings;
 mod security;

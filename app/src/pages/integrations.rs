@@ -1,23 +1,18 @@
 //! A team's webhooks, chat and code hosts, for its admins.
 
-mod card;
 mod form;
 mod guide;
 mod log;
+mod row;
 mod secret;
 
 use api::integrations::ListConnections;
-use api::teams::GetTeam;
 use leptos::prelude::*;
 use model::ids::ConnectionId;
 use model::integration::{Connection, ConnectionKind, Connections, Purpose};
-use model::team::Team;
 
-use super::operating::operator::prompt::Prompt;
-use super::params::text_param;
-use super::people::team_settings::{settings_page, settings_section};
 use crate::backend;
-use crate::components::{Icon, Notice, Refetchable, ResourceView, Tone, page_resource};
+use crate::components::{Notice, Prompt, Refetchable, SettingGroup, Tone};
 
 /// What the parts of the page share.
 #[derive(Clone, Copy)]
@@ -34,20 +29,10 @@ impl Context {
     }
 }
 
-#[component]
-pub fn IntegrationsRoute() -> impl IntoView {
-    let slug = text_param("team");
-    let from = page_resource(
-        move || slug.get(),
-        |slug| async move { Ok((backend::call(GetTeam { team: slug.clone() }).await?, backend::call(ListConnections { team: slug }).await?)) },
-    );
-    let render = |(team, first): (Team, Connections)| settings_section(&team, |team, _| view! { <Sections team first/> }.into_any());
-    settings_page("Integrations", view! { <ResourceView page=true from render/> }.into_any())
-}
-
-#[component]
-fn Sections(team: String, first: Connections) -> impl IntoView {
+/// Rows keep their elements across updates, so that they lose neither the focus nor a test's result.
+pub(super) fn integrations(team: String, first: Connections, is_sample: bool) -> AnyView {
     let (has_key, slug, prompt) = (first.has_key, team.clone(), Prompt::default());
+    let known = StoredValue::new(first.items.iter().map(|connection| connection.id).collect::<Vec<_>>());
     let list = Refetchable::new(first, move || backend::call(ListConnections { team: slug.clone() }));
     Effect::new(move || {
         if prompt.changes() > 0 {
@@ -55,17 +40,55 @@ fn Sections(team: String, first: Connections) -> impl IntoView {
         }
     });
     let page = Context { team: StoredValue::new(team), list, prompt };
-    let webhooks = "Quorum posts a signed event to your address whenever something happens to a design.";
-    let chat = "A channel hears when a review starts and how it ends. Direct messages tell people when it is their turn.";
-    let code_hosts = "A pull request that names a design gets a status, which turns green once the design is accepted.";
+    let row = move |connection: Connection| {
+        let is_new = known.with_value(|known| !known.contains(&connection.id));
+        row::row(page, connection, is_new)
+    };
+    let action = (has_key && !is_sample).then(|| add_menu(page));
+    let about = if is_sample { "The sample team cannot have connections. You can add them in a team of your own." } else { "" };
     view! {
-        <div class="integrations stack loose">
-            {(!has_key).then(no_key_notice)}
-            {section(page, "Webhooks", webhooks, &[Purpose::Webhook])}
-            {section(page, "Chat", chat, &[Purpose::Channel, Purpose::DirectMessages])}
-            {section(page, "Code hosts", code_hosts, &[Purpose::CodeHost])}
+        <SettingGroup id="integrations" title="Connections" about action>
+            {(!has_key && !is_sample).then(no_key_notice)}
+            <For each=move || list.get().items key={|connection: &Connection| connection.id} children=row/>
+            <Show when=move || list.with(|list| list.items.is_empty())>{what_can_be_connected()}</Show>
             {prompt.view()}
-        </div>
+        </SettingGroup>
+    }
+    .into_any()
+}
+
+/// The kinds of connection in the menu's order: a heading, what they do, and their purposes.
+const USES: [(&str, &str, &[Purpose]); 3] = [
+    (
+        "Chat",
+        "A channel hears when a review starts and how it ends. Direct messages tell people when it is their turn.",
+        &[Purpose::Channel, Purpose::DirectMessages],
+    ),
+    (
+        "Code hosts",
+        "A pull request that names a design gets a status, which turns green once the design is accepted.",
+        &[Purpose::CodeHost],
+    ),
+    ("Webhooks", "Quorum posts a signed event to your address whenever something happens to a design.", &[Purpose::Webhook]),
+];
+
+fn what_can_be_connected() -> AnyView {
+    let line = |(name, about, _): (&'static str, &'static str, _)| view! { <p><strong>{name}". "</strong>{about}</p> };
+    view! { <div class="setting unconnected"><p>"Nothing is connected yet."</p> {USES.map(line).collect_view()}</div> }.into_any()
+}
+
+fn add_menu(page: Context) -> AnyView {
+    let item = move |kind: ConnectionKind| {
+        let open = move |_| page.prompt.show(kind.title(), move || form::add_form(page, kind));
+        view! { <button type="button" on:click=open>{kind.title()}</button> }
+    };
+    let group = move |(name, _, purposes): (&'static str, &str, &'static [Purpose])| {
+        let items = ConnectionKind::ALL.into_iter().filter(|kind| purposes.contains(&kind.purpose())).map(item).collect_view();
+        view! { <div role="group" aria-label=name><p aria-hidden="true">{name}</p> {items}</div> }
+    };
+    view! {
+        <button type="button" class="button compact" popovertarget="add-connection" aria-label="Add a connection">"Add…"</button>
+        <div class="menu" id="add-connection" popover="auto">{USES.map(group).collect_view()}</div>
     }
     .into_any()
 }
@@ -77,33 +100,6 @@ fn no_key_notice() -> AnyView {
             "This server has no key to encrypt secrets with. Ask its operator to set " <code>"QUORUM_SECRETS_KEY"</code>
             " to the output of " <code>"openssl rand -hex 32"</code> " and restart Quorum."
         </Notice>
-    }
-    .into_any()
-}
-
-/// Cards keep their elements across updates, so that they lose neither the focus nor a test's result.
-fn section(page: Context, name: &'static str, about: &'static str, purposes: &'static [Purpose]) -> AnyView {
-    let belongs = move |kind: ConnectionKind| purposes.contains(&kind.purpose());
-    let connections = move || page.list.with(|list| list.items.iter().filter(|item| belongs(item.kind)).cloned().collect::<Vec<_>>());
-    let card = move |connection: Connection| card::card(page, connection);
-    let has_key = page.list.with_untracked(|list| list.has_key);
-    let button = move |kind: ConnectionKind| {
-        let open = move |_| page.prompt.show(kind.title(), move || form::add_form(page, kind));
-        view! {
-            <button type="button" class="button" disabled=!has_key on:click=open>
-                <Icon name="plus"/>
-                <span class="aside">"Add "</span>
-                {kind.title()}
-            </button>
-        }
-    };
-    let buttons = ConnectionKind::ALL.into_iter().filter(|kind| belongs(*kind)).map(button).collect_view();
-    view! {
-        <section class="stack" aria-label=name>
-            <div class="stack tight"><h2>{name}</h2> <p class="muted">{about}</p></div>
-            <For each=connections key=|connection| connection.id children=card/>
-            <div class="line">{buttons}</div>
-        </section>
     }
     .into_any()
 }

@@ -55,6 +55,10 @@ pub fn labelled(team: &str, label: &str) -> String {
     format!("/teams/{team}?label={label}")
 }
 
+pub fn decisions(team: &str) -> String {
+    format!("/teams/{team}/decisions")
+}
+
 /// A team's architecture map.
 pub fn map(team: &str) -> String {
     format!("/teams/{team}/map")
@@ -86,7 +90,11 @@ pub fn rules(team: &str) -> String {
 }
 
 pub fn integrations(team: &str) -> String {
-    format!("/teams/{team}/integrations")
+    team_settings(team, "integrations")
+}
+
+pub fn templates(team: &str) -> String {
+    team_settings(team, "reviews#templates")
 }
 
 /// The editor of a team's template. With `new` as the key, it adds one.
@@ -94,10 +102,7 @@ pub fn template(team: &str, key: &str) -> String {
     format!("/teams/{team}/settings/templates/{key}")
 }
 
-/// A section of the team settings, such as `general` or `merging`.
-pub fn team_settings(team: &str, subject: &str) -> String {
-    match subject {
-        "merging" => format!("/teams/{team}/settings"),
-        _ => format!("/teams/{team}/settings/{subject}"),
-    }
+/// A section of a team's settings: `general`, `reviews`, `access` or `integrations`, with any anchor of a group.
+pub fn team_settings(team: &str, section: &str) -> String {
+    format!("/teams/{team}/settings/{section}")
 }

@@ -67,32 +67,22 @@ parts! {
         FORGOTTEN: forgotten, preload_forgotten => pages::signing_in::forgot_password::ForgotPassword,
         RESET: reset, preload_reset => pages::signing_in::reset::ResetPasswordRoute,
     }
-    operator {
+    settings {
+        REMOVE_SAMPLE: remove_sample, preload_remove_sample => pages::operating::remove_sample::RemoveSampleRoute,
+        TEAM_SETTINGS: team_settings, preload_team_settings => pages::people::team_settings::TeamSettings,
+        TEMPLATE: template, preload_template => pages::people::team_settings::TemplateRoute,
+        FORMER_INTEGRATIONS: former_integrations, preload_former_integrations => pages::people::team_settings::FormerIntegrations,
+        SETTINGS: account_settings, preload_account_settings => pages::people::settings::Settings,
+        PEOPLE: people, preload_people => pages::people::People,
         OPERATOR: operator, preload_operator => pages::operating::operator::OperatorRoute,
-    }
-    integrations {
-        INTEGRATIONS: integrations, preload_integrations => pages::integrations::IntegrationsRoute,
     }
     library {
         HOME: home, preload_home => pages::notifications::home::HomeRoute,
-        SETTINGS: settings, preload_settings => pages::people::settings::Settings,
         TEAM: team, preload_team => pages::library::team::TeamRoute,
-        PEOPLE: people, preload_people => pages::people::People,
-        GROUPS: groups, preload_groups => pages::people::TeamGroups,
-        RULES: rules, preload_rules => pages::people::RulesRoute,
-        MERGING: merging, preload_merging => pages::people::team_settings::MergingSettings,
-        LABELS: labels, preload_labels => pages::people::team_settings::LabelSettings,
-        TEMPLATES: templates, preload_templates => pages::people::team_settings::TemplateSettings,
-        TEMPLATE: template, preload_template => pages::people::team_settings::TemplateRoute,
-        DEVICES: devices, preload_devices => pages::people::team_settings::DeviceSettings,
-        ACCESS: access, preload_access => pages::people::team_settings::AccessSettings,
-        TIME_ZONE: time_zone, preload_time_zone => pages::people::team_settings::TimeZoneSettings,
-        ARCHIVE: archive, preload_archive => pages::people::team_settings::ArchiveSettings,
-        PICTURES: pictures, preload_pictures => pages::people::team_settings::PictureSettings,
-        GENERAL: general, preload_general => pages::people::team_settings::GeneralSettings,
         IMPORT: import, preload_import => pages::library::import::ImportRoute,
         FILE: file, preload_file => pages::library::file::FileRoute,
         DECISION_LOG: decision_log, preload_decision_log => pages::review::decision_log::DecisionLog,
+        TEAM_DECISIONS: team_decisions, preload_team_decisions => pages::review::decision_log::TeamDecisions,
         NEW_DESIGN: new_design, preload_new_design => pages::library::team::NewDesignRoute,
         HISTORY: history, preload_history => pages::library::history::DesignHistory,
         DECISION: decision, preload_decision => pages::review::decision::DecisionRoute,

@@ -29,6 +29,11 @@ pub fn refusal(error: &impl Display) -> Option<AppError> {
     Some(AppError::invalid(field, rest.rsplit_once(SEPARATOR)?.0))
 }
 
+/// Reads a text that may be left out. A form's empty field would otherwise count as left out.
+pub(crate) fn given<'de, D: serde::Deserializer<'de>>(deserializer: D) -> std::result::Result<Option<String>, D::Error> {
+    <String as serde::Deserialize>::deserialize(deserializer).map(Some)
+}
+
 /// Parses a date such as `2027-01-31`; an empty text gives `None`.
 pub fn parse_date(field: &str, text: &str) -> Result<Option<Date>> {
     match text.trim() {

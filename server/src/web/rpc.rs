@@ -13,6 +13,7 @@ use erased_serde::Deserializer;
 use http::header::{ACCEPT, CONTENT_TYPE, LOCATION, REFERER, SET_COOKIE};
 use http::{HeaderMap, HeaderValue, StatusCode};
 use model::error::{AppError, Result};
+use model::page::DIALOG_PARAMETER;
 use url::Url;
 
 use super::error;
@@ -69,8 +70,22 @@ fn read(entry: &Entry, body: &[u8]) -> Result<Erased> {
         let operation = (entry.read)(&mut <dyn Deserializer>::erase(&mut json)).map_err(refused)?;
         return json.end().map(|()| operation).map_err(unreadable);
     }
-    let form = serde_qs::Deserializer::with_config(&serde_qs::Config::new(MAX_FORM_DEPTH, false), body).map_err(unreadable)?;
+    let body = without_switched_off(body);
+    let form = serde_qs::Deserializer::with_config(&serde_qs::Config::new(MAX_FORM_DEPTH, false), &body).map_err(unreadable)?;
     (entry.read)(&mut <dyn Deserializer>::erase(form)).map_err(refused)
+}
+
+/// A switch in a form is a hidden `name=false` before a checkbox `name=true`. If both arrive, the switch is on.
+fn without_switched_off(body: &[u8]) -> Vec<u8> {
+    let mut fields: Vec<&[u8]> = body.split(|byte| *byte == b'&').collect();
+    fields.dedup_by(|next, field| {
+        let is_on = field.strip_suffix(b"=false").is_some_and(|name| next.strip_suffix(b"=true") == Some(name));
+        if is_on {
+            *field = *next;
+        }
+        is_on
+    });
+    fields.join(&b'&')
 }
 
 fn unreadable(reason: impl std::fmt::Display) -> AppError {
@@ -84,10 +99,11 @@ fn unreadable_body(rejection: BytesRejection) -> AppError {
     unreadable(rejection.body_text())
 }
 
-/// Returns the address of the form's page, with this failure in place of an earlier one.
+/// Returns the address of the form's page, with this failure in place of an earlier one. Only a failure leaves the form's dialog open.
 fn way_back(headers: &HeaderMap, path: &str, failure: Option<&AppError>) -> Option<HeaderValue> {
     let mut page = Url::parse(headers.get(REFERER)?.to_str().ok()?).ok()?;
-    let mut query: Vec<_> = page.query_pairs().into_owned().filter(|(name, _)| name != FAILED_PATH && name != FAILURE).collect();
+    let is_kept = |name: &str| name != FAILED_PATH && name != FAILURE && (name != DIALOG_PARAMETER || failure.is_some());
+    let mut query: Vec<_> = page.query_pairs().into_owned().filter(|(name, _)| is_kept(name)).collect();
     if let Some(failure) = failure {
         query.extend([(FAILED_PATH.into(), path.into()), (FAILURE.into(), BASE64_URL_SAFE.encode(serde_json::to_vec(failure).ok()?))]);
     }

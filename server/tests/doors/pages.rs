@@ -24,7 +24,10 @@ fn general() -> Vec<Row> {
         page("/reset/{token}", Public, "shows Set password", |_| "/reset/unknown".into()),
         page("/", Account, "shows All my teams", |_| "/".into()),
         page("/decisions", Account, "shows Decisions", |_| "/decisions".into()),
-        page("/settings", Account, "shows Settings", |_| "/settings".into()),
+        page("/settings", Account, "shows E-mail address", |_| "/settings".into()),
+        page("/settings/{section}", Account, "shows notifications appear on Home", |_| "/settings/notifications".into()),
+        page("/settings/{section}", Account, "shows Where you are signed in", |_| "/settings/security".into()),
+        page("/settings/{section}", Account, "shows API tokens", |_| "/settings/tokens".into()),
         page("/help", Account, "shows Using Quorum", |_| "/help".into()),
         page("/help/{page}", Account, "shows The architecture in a design", |_| "/help/architecture".into()),
     ]
@@ -37,7 +40,7 @@ fn operator() -> Vec<Row> {
         page("/operator/{section}", Operate, "shows Team payments", |_| "/operator/teams".into()),
         page("/operator/{section}", Operate, "shows Acme", |_| "/operator/sign-in".into()),
         page("/operator/{section}", Operate, "shows payments", |_| "/operator/guests".into()),
-        page("/operator/{section}", Operate, "shows Security events", |_| "/operator/mail".into()),
+        page("/operator/{section}", Operate, "shows Outgoing e-mail", |_| "/operator/mail".into()),
         page("/operator/{section}", Operate, "shows D-2 of payments", |_| "/operator/events".into()),
     ]
 }
@@ -46,22 +49,26 @@ fn team() -> Vec<Row> {
     vec![
         page("/teams/{team}", Read, "shows Kestrel ledger", |ids| format!("/teams/{}", ids.slug)),
         page("/teams/{team}/people", Read, "shows ada@example.org", |ids| format!("/teams/{}/people", ids.slug)),
-        page("/teams/{team}/people/groups", Read, "shows Groups", |ids| format!("/teams/{}/people/groups", ids.slug)),
-        page("/teams/{team}/people/rules", Administer, "shows No rules yet.", |ids| format!("/teams/{}/people/rules", ids.slug)),
-        page("/teams/{team}/settings/access", Read, "shows Who can read", |ids| format!("/teams/{}/settings/access", ids.slug)),
-        page("/teams/{team}/settings", Read, "shows Settings for", |ids| format!("/teams/{}/settings", ids.slug)),
-        page("/teams/{team}/settings/labels", Read, "shows Settings for", |ids| format!("/teams/{}/settings/labels", ids.slug)),
-        page("/teams/{team}/settings/practices", Read, "shows Settings for", |ids| format!("/teams/{}/settings/practices", ids.slug)),
-        page("/teams/{team}/settings/templates", Read, "shows Decision record", |ids| format!("/teams/{}/settings/templates", ids.slug)),
+        page("/teams/{team}/people/{section}", Read, "shows can review for it", |ids| format!("/teams/{}/people/groups", ids.slug)),
+        page("/teams/{team}/people/{section}", Administer, "shows No rules yet.", |ids| format!("/teams/{}/people/rules", ids.slug)),
         page("/teams/{team}/settings/templates/{template}", Read, "shows Request for comments", |ids| {
             format!("/teams/{}/settings/templates/rfc", ids.slug)
         }),
-        page("/teams/{team}/settings/devices", Read, "shows Settings for", |ids| format!("/teams/{}/settings/devices", ids.slug)),
-        page("/teams/{team}/settings/time-zone", Read, "shows counted in UTC", |ids| format!("/teams/{}/settings/time-zone", ids.slug)),
-        page("/teams/{team}/settings/archive", Read, "shows Settings for", |ids| format!("/teams/{}/settings/archive", ids.slug)),
-        page("/teams/{team}/settings/pictures", Read, "shows Pictures", |ids| format!("/teams/{}/settings/pictures", ids.slug)),
-        page("/teams/{team}/settings/general", Read, "shows Archive or delete", |ids| format!("/teams/{}/settings/general", ids.slug)),
-        page("/teams/{team}/integrations", Administer, "shows QUORUM_SECRETS_KEY", |ids| format!("/teams/{}/integrations", ids.slug)),
+        page("/teams/{team}/integrations", Read, "sent to /teams/payments/settings/integrations", |ids| {
+            format!("/teams/{}/integrations", ids.slug)
+        }),
+        page("/teams/{team}/settings", Read, "sent to /teams/payments/settings/reviews", |ids| format!("/teams/{}/settings", ids.slug)),
+        page("/teams/{team}/settings/{section}", Read, "shows Time zone", |ids| format!("/teams/{}/settings/general", ids.slug)),
+        page("/teams/{team}/settings/{section}", Read, "shows Decision record", |ids| format!("/teams/{}/settings/reviews", ids.slug)),
+        page("/teams/{team}/settings/{section}", Read, "shows Who can read", |ids| format!("/teams/{}/settings/access", ids.slug)),
+        page("/teams/{team}/settings/{section}", Administer, "shows Connections", |ids| {
+            format!("/teams/{}/settings/integrations", ids.slug)
+        }),
+        // To whoever cannot read the team, it is as if it had just been removed.
+        page("/teams/{team}/remove-sample", Account, "forbidden", |ids| format!("/teams/{}/remove-sample", ids.slug))
+            .except(Actor::Outsider, "sent to /")
+            .except(Actor::Operator, "sent to /")
+            .except(Actor::Admin, "status 409"),
         page("/teams/{team}/import", Read, "shows Import an archive", |ids| format!("/teams/{}/import", ids.slug)),
         page("/teams/{team}/files/{*path}", Read, "shows docs/a.md", |ids| format!("/teams/{}/files/docs/a.md", ids.slug)),
         page("/teams/{team}/decisions", Read, "shows Search the decisions", |ids| format!("/teams/{}/decisions", ids.slug)),

@@ -65,7 +65,7 @@ async fn a_webhook_waits_for_an_admin_however_its_adder_leaves(db: PgPool) {
         let home = f.service.call(&f.di, GetHome { all_teams: false, rows: 0 }).await.unwrap();
         assert_eq!(home.broken.iter().map(|broken| (broken.id, broken.name.as_deref())).collect::<Vec<_>>(), [(connection, Some(way))]);
         let mail = f.server.mail.as_ref().unwrap().next().await;
-        assert!(mail.to == f.di.email && mail.text.contains("/teams/payments/integrations"), "{way}: {mail:?}");
+        assert!(mail.to == f.di.email && mail.text.contains("/teams/payments/settings/integrations"), "{way}: {mail:?}");
         switch_on(&f, connection).await;
         assert_eq!((receiver.take().len(), on_home(&f, &f.di).await), (1, vec![]), "{way}");
         f.service.call(&f.di, RemoveConnection { team: SLUG.into(), connection }).await.unwrap();

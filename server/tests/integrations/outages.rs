@@ -24,7 +24,7 @@ async fn states(f: &Fixture, hook: ConnectionId) -> Vec<DeliveryState> {
 async fn read_mail_and_switch_on(f: &Fixture, (connection, receiver): (ConnectionId, &Receiver), why: &str) {
     assert!(f.connection(connection).await.off.unwrap().contains(why));
     let mail = f.server.mail.as_ref().unwrap().next().await;
-    assert!(mail.to == f.di.email && mail.text.contains(why) && mail.text.contains("/teams/payments/integrations"), "{mail:?}");
+    assert!(mail.to == f.di.email && mail.text.contains(why) && mail.text.contains("/teams/payments/settings/integrations"), "{mail:?}");
     receiver.answer(|_| Answer::status(204));
     f.service.call(&f.di, SwitchConnection { team: SLUG.into(), connection, on: true }).await.unwrap();
     f.deliver().await;

@@ -26,9 +26,9 @@ export function navigationItems(teams: readonly Team[]): PaletteItem[] {
       linkItem({ label: "Designs", href: `/teams/${team.slug}`, icon: "layers", ...about(team), ...(index === 0 ? { keys: SHORTCUTS.designs.keys[0] } : {}) }),
       linkItem({ label: "Map", href: `/teams/${team.slug}/map`, icon: "network", ...about(team), keywords: `architecture components ${team.name}` }),
       linkItem({ label: "People", href: `/teams/${team.slug}/people`, icon: "users", ...about(team) }),
-      linkItem({ label: "Team settings", href: `/teams/${team.slug}/settings`, icon: "scale", ...about(team), keywords: `merging labels templates checklists practices devices ${team.name}` }),
+      linkItem({ label: "Team settings", href: `/teams/${team.slug}/settings/general`, icon: "scale", ...about(team), keywords: `merging labels templates checklists practices access guests devices integrations ${team.name}` }),
     ]),
-    linkItem({ label: "Settings", href: "/settings", icon: "settings", keywords: "profile password tokens sessions account" }),
+    linkItem({ label: "Settings", href: "/settings", icon: "settings", keywords: "profile account name address theme notifications password passkeys sessions tokens" }),
     linkItem({ label: "Help", href: "/help", icon: "book-open", keywords: "manual guide documentation docs how" }),
   ];
 }

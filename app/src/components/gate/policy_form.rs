@@ -1,4 +1,4 @@
-//! The merge policy form, shared by teams, labels and designs.
+//! The form of a design's own merge policy.
 
 use api::Operation;
 use leptos::prelude::*;
@@ -12,30 +12,20 @@ pub fn PolicyForm<F: Operation>(
     /// The current policy.
     policy: Policy,
     to: Call<F>,
-    /// Hidden fields that identify the team or design.
+    /// Hidden fields that identify the design.
     of: Vec<(&'static str, String)>,
-    /// The id prefix, needed if a page has several of these forms.
-    #[prop(default = "approvals")]
-    id: &'static str,
-    /// The label of the collapsed form.
-    #[prop(default = "Edit merge rules")]
-    summary: &'static str,
-    /// Extra fields, shown first.
-    #[prop(optional)]
-    children: Option<Children>,
 ) -> impl IntoView {
     let problem = field_errors(move || to.value().get(), &["approvals", "comment_days"]);
     let of = of.into_iter().map(|(name, value)| view! { <input type="hidden" name=name value=value/> }).collect_view();
     view! {
         <details class="fold">
-            <summary>{summary}</summary>
+            <summary>"Edit merge rules"</summary>
             <CallForm to class="stack">
                 {of}
                 <FormError problem=problem("")/>
-                {children.map(|children| children())}
                 <Field
                     name="policy[approvals]"
-                    id=id
+                    id="approvals"
                     label="Approvals"
                     kind="number"
                     value=policy.approvals.to_string()

@@ -57,7 +57,7 @@ fn row(log: Log, request: SendAgain, first: Delivery) -> AnyView {
     view! { <li><div class="grow">{move || describe(current.get())} <CallError of=again.value()/></div> {button}</li> }.into_any()
 }
 
-/// Fetches the log now, on another page, and at intervals. The cards follow, as a delivery changes their state.
+/// Fetches the log now, on another page, and at intervals. The connections follow, as a delivery changes their state.
 fn keep_current(page: Context, log: Log, after: RwSignal<Option<String>>) {
     Effect::new(move || {
         after.track();

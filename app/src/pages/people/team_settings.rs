@@ -1,171 +1,142 @@
-//! Team settings, with one page per section. Everyone can see them, and admins can change them.
+//! A team's settings in four sections. Everyone can see them, and admins can change them.
 
 mod access;
-mod archive;
 mod checklists;
-mod devices;
 mod general;
+mod group;
 mod labels;
+mod life;
 mod merging;
+mod moved;
 mod pictures;
 mod template_editor;
 mod templates;
-mod time_zone;
 
-use api::archives::SetPrefix;
-use api::labels::ListLabels;
-use api::readers::ListHiddenDesigns;
-use api::teams::{AllowGuests, GetTeam, SetDeviceCopies, SetPolicy, SetTeamOpen};
-use api::time_zones::{GetTimeZone, ListTimeZones, SetTimeZone};
+use api::integrations::ListConnections;
+use api::labels::{CountLabels, ListLabels};
+use api::practices::ListQuestions;
+use api::teams::GetTeam;
+use api::templates::ListTeamTemplates;
 use leptos::prelude::*;
 use leptos_meta::Title;
-use model::label::Label;
-use model::role::Permission;
+use leptos_router::hooks::use_location;
+use model::error::{AppError, Result};
+use model::integration::Connections;
 use model::team::Team;
+use serde::{Deserialize, Serialize};
 
-use self::access::{GuestSettings, HiddenDesigns, OpenTeamSettings};
-use self::archive::ArchiveSections;
-use self::devices::OfflineCopySettings;
-pub use self::general::GeneralSettings;
-use self::labels::{LabelActions, LabelList};
-use self::merging::TeamPolicySection;
-pub use self::pictures::PictureSettings;
+use self::group::{GroupData, is_admin};
 pub use self::template_editor::TemplateRoute;
-pub use self::templates::TemplateSettings;
-use self::time_zone::TimeZoneSection;
 use crate::backend;
-use crate::components::{Call, ResourceView, Tab, Tabs, page_resource};
+use crate::components::{Prompt, ResourceView, SettingsFrame, SettingsSection, page_resource, reveal_first};
+use crate::pages::frame::{TeamFrame, TeamTab};
+use crate::pages::integrations::integrations;
 use crate::pages::links;
 use crate::pages::params::text_param;
 
-/// The team's merge policy.
-#[component]
-pub fn MergingSettings() -> impl IntoView {
-    let (slug, call) = (text_param("team"), Call::<SetPolicy>::new());
-    let from = page_resource(move || (slug.get(), call.version().get()), |(slug, _)| backend::call(GetTeam { team: slug }));
-    let render = move |team: Team| {
-        settings_section(&team, |slug, is_admin| view! { <TeamPolicySection team=slug policy=team.policy is_admin call/> }.into_any())
-    };
-    settings_page("Merging", view! { <ResourceView page=true from render/> }.into_any())
+/// What a section shows beside the team itself.
+#[derive(Clone, Serialize, Deserialize)]
+enum Section {
+    General(Box<general::General>),
+    Reviews(templates::Templates, labels::Labels),
+    /// The restricted designs that the admin cannot read.
+    Access(Vec<i32>),
+    Integrations {
+        list: Connections,
+        is_sample: bool,
+    },
+    /// An earlier address, with the section and the group that it leads to.
+    Moved(String),
 }
 
-/// The merge policies and owners of labels.
 #[component]
-pub fn LabelSettings() -> impl IntoView {
-    let (slug, actions) = (text_param("team"), LabelActions::new());
-    let from = page_resource(
-        move || (slug.get(), actions.version()),
-        |(slug, _)| async move { Ok((backend::call(GetTeam { team: slug.clone() }).await?, backend::call(ListLabels { team: slug }).await?)) },
-    );
-    let render = move |(team, labels): (Team, Vec<Label>)| {
-        settings_section(&team, |team, is_admin| view! { <LabelList team labels is_admin actions/> }.into_any())
-    };
-    settings_page("Labels", view! { <ResourceView page=true from render/> }.into_any())
+pub fn TeamSettings() -> impl IntoView {
+    settings_page(text_param("section").into())
 }
 
-/// Whether devices may store offline copies.
+/// The earlier address of Integrations, which e-mails have named.
 #[component]
-pub fn DeviceSettings() -> impl IntoView {
-    let (slug, call) = (text_param("team"), Call::<SetDeviceCopies>::new());
-    let from = page_resource(move || (slug.get(), call.version().get()), |(slug, _)| backend::call(GetTeam { team: slug }));
-    let render = move |team: Team| {
-        settings_section(&team, |slug, is_admin| {
-            view! { <OfflineCopySettings team=slug allowed=team.device_copies is_admin call/> }.into_any()
-        })
-    };
-    settings_page("Offline copies", view! { <ResourceView page=true from render/> }.into_any())
+pub fn FormerIntegrations() -> impl IntoView {
+    settings_page(Signal::stored(moved::FORMER_INTEGRATIONS.to_owned()))
 }
 
-/// Who besides the members can read the team's designs.
-#[component]
-pub fn AccessSettings() -> impl IntoView {
-    let (slug, open, guests) = (text_param("team"), Call::<SetTeamOpen>::new(), Call::<AllowGuests>::new());
-    let from = page_resource(
-        move || (slug.get(), open.version().get() + guests.version().get()),
-        |(slug, _)| async move {
-            let team = backend::call(GetTeam { team: slug.clone() }).await?;
-            let hidden =
-                if team.role.may(Permission::Administer) { backend::call(ListHiddenDesigns { team: slug }).await? } else { Vec::new() };
-            Ok((team, hidden))
-        },
-    );
-    let render = move |(team, numbers): (Team, Vec<i32>)| {
-        settings_section(&team, |slug, is_admin| {
-            view! {
-                <OpenTeamSettings team=slug.clone() open=team.open is_admin call=open/>
-                <GuestSettings team=slug.clone() allowed=team.guests is_admin call=guests/>
-                {is_admin.then(|| view! { <HiddenDesigns team=slug numbers/> })}
+fn settings_page(section: Signal<String>) -> AnyView {
+    // `page` counts the changes that affect every group, such as archiving.
+    let (slug, page, hash) = (text_param("team"), Prompt::default(), use_location().hash);
+    let from = page_resource(move || (slug.get(), section.get(), page.changes()), |(slug, section, _)| load(slug, section));
+    let render = move |(team, section): (Team, Section)| {
+        let current = match &section {
+            Section::General(_) => "General",
+            Section::Reviews(..) => "Reviews",
+            Section::Access(_) => "Access",
+            Section::Integrations { .. } => "Integrations",
+            Section::Moved(place) => return moved::redirect(&team.slug, place),
+        };
+        // The router looks for the anchor before the groups have arrived.
+        Effect::new(move || {
+            let group: String = hash.get_untracked().chars().filter(|each| each.is_ascii_lowercase() || *each == '-').collect();
+            if !group.is_empty() && untrack(|| page.changes()) == 0 {
+                reveal_first(format!(".setting-group[id='{group}']"));
             }
-            .into_any()
-        })
+        });
+        let (shown, title) = (team.clone(), format!("{current} settings of {}", team.name));
+        // A closure, so that the controls of one section or team are never reused for another.
+        let groups = move || untrack(|| (view! { <Title text=title.clone()/> }, groups(&shown, section.clone(), page)));
+        frame(&team, current, groups.into_any())
     };
-    settings_page("Access", view! { <ResourceView page=true from render/> }.into_any())
+    view! { <TeamFrame tab=TeamTab::Settings><ResourceView from render/></TeamFrame> }.into_any()
 }
 
-/// The zone in which the team's days are counted.
-#[component]
-pub fn TimeZoneSettings() -> impl IntoView {
-    let (slug, call) = (text_param("team"), Call::<SetTimeZone>::new());
-    let from = page_resource(
-        move || (slug.get(), call.version().get()),
-        |(slug, _)| async move {
-            let team = backend::call(GetTeam { team: slug.clone() }).await?;
-            let zones = if team.role.may(Permission::Administer) { backend::call(ListTimeZones {}).await? } else { Vec::new() };
-            Ok((team, backend::call(GetTimeZone { team: slug }).await?, zones))
-        },
-    );
-    let render = move |(team, zone, zones): (Team, String, Vec<String>)| {
-        settings_section(&team, |team, is_admin| view! { <TimeZoneSection team zone zones is_admin call/> }.into_any())
+async fn load(slug: String, section: String) -> Result<(Team, Section)> {
+    let team = backend::call(GetTeam { team: slug }).await?;
+    let slug = || team.slug.clone();
+    let section = match section.as_str() {
+        "general" => Section::General(Box::new(general::load(&team).await?)),
+        "reviews" => Section::Reviews(load_templates(slug()).await?, load_labels(slug()).await?),
+        "access" => Section::Access(access::load_hidden(&team).await?),
+        "integrations" => {
+            let sample = backend::call(api::accounts::GetMe {}).await?.and_then(|me| me.sample);
+            let is_sample = sample.is_some_and(|sample| sample.team == team.slug);
+            Section::Integrations { list: backend::call(ListConnections { team: slug() }).await?, is_sample }
+        }
+        other => Section::Moved(moved::new_place(other).ok_or_else(|| AppError::NotFound("There are no such settings.".into()))?.into()),
     };
-    settings_page("Time zone", view! { <ResourceView page=true from render/> }.into_any())
+    Ok((team, section))
 }
 
-/// Importing and exporting designs, and the letters before their numbers.
-#[component]
-pub fn ArchiveSettings() -> impl IntoView {
-    let (slug, call) = (text_param("team"), Call::<SetPrefix>::new());
-    let from = page_resource(
-        move || (slug.get(), call.version().get()),
-        |(slug, _)| async move {
-            let teams = backend::call(api::accounts::GetMe {}).await?.map(|me| me.teams).unwrap_or_default();
-            let prefix = teams.into_iter().find(|team| team.slug == slug).and_then(|team| team.prefix);
-            Ok((backend::call(GetTeam { team: slug }).await?, prefix.unwrap_or_else(|| "D".into())))
-        },
-    );
-    let render = move |(team, prefix): (Team, String)| {
-        settings_section(&team, |team, is_admin| view! { <ArchiveSections team prefix is_admin call/> }.into_any())
-    };
-    settings_page("Archive", view! { <ResourceView page=true from render/> }.into_any())
+async fn load_templates(team: String) -> Result<templates::Templates> {
+    Ok((backend::call(ListTeamTemplates { team: team.clone() }).await?, backend::call(ListQuestions { team }).await?))
 }
 
-pub(crate) fn settings_page(title: &'static str, content: AnyView) -> AnyView {
-    view! {
-        <Title text=title/>
-        <main class="page narrow stack team-settings">{content}</main>
+async fn load_labels(team: String) -> Result<labels::Labels> {
+    Ok((backend::call(ListLabels { team: team.clone() }).await?, backend::call(CountLabels { team }).await?))
+}
+
+fn groups(team: &Team, section: Section, page: Prompt) -> AnyView {
+    match section {
+        Section::General(general) => general::groups(team, *general, page),
+        Section::Reviews(templates, labels) => {
+            let (templates, labels) = (GroupData::new(team, templates, load_templates), GroupData::new(team, labels, load_labels));
+            let policy = merging::team_policy(team);
+            (merging::group(team, policy), templates::group(templates), checklists::group(templates), labels::group(labels, policy))
+                .into_any()
+        }
+        Section::Access(hidden) => access::groups(team, hidden),
+        Section::Integrations { list, is_sample } => integrations(team.slug.clone(), list, is_sample),
+        Section::Moved(_) => ().into_any(),
     }
-    .into_any()
 }
 
-/// Renders a section below the shared heading and tabs. `content` gets the team's slug and whether the user is an admin.
-pub(crate) fn settings_section(team: &Team, content: impl FnOnce(String, bool) -> AnyView) -> AnyView {
-    let subjects = [
-        ("general", "General"),
-        ("merging", "Merging"),
-        ("labels", "Labels"),
-        ("templates", "Templates"),
-        ("devices", "Devices"),
-        ("access", "Access"),
-        ("time-zone", "Time zone"),
-        ("archive", "Archive"),
-        ("pictures", "Pictures"),
+fn frame(team: &Team, current: &'static str, groups: AnyView) -> AnyView {
+    let all = [
+        ("general", "General", "Name, prefix, time zone, import"),
+        ("reviews", "Reviews", "Merging, templates, labels"),
+        ("access", "Access", "Readers, guests, offline copies"),
+        ("integrations", "Integrations", "Chat, code hosts, webhooks"),
     ];
-    let is_admin = team.role.may(Permission::Administer);
-    let mut tabs = Vec::from(subjects.map(|(subject, name)| (links::team_settings(&team.slug, subject), name)));
-    tabs.extend(is_admin.then(|| (links::integrations(&team.slug), "Integrations")));
-    view! {
-        <header class="head"><h1>{format!("Settings for {}", team.name)}</h1></header>
-        <Tabs label="Team settings">{tabs.into_iter().map(|(href, name)| view! { <Tab href>{name}</Tab> }).collect_view()}</Tabs>
-        {content(team.slug.clone(), is_admin)}
-    }
-    .into_any()
+    let offered = all.into_iter().filter(|(section, ..)| is_admin(team) || *section != "integrations");
+    let section = |(section, name, about)| SettingsSection { href: links::team_settings(&team.slug, section), name, about };
+    let sections: Vec<_> = offered.map(section).collect();
+    let note = (!is_admin(team)).then(|| view! { <p class="small muted">"Only the admins of an active team can change its settings."</p> });
+    view! { <SettingsFrame label="Team settings" sections current>{groups} {note}</SettingsFrame> }.into_any()
 }

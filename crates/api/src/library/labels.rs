@@ -23,6 +23,9 @@ operations! {
         answer: Answer::json::<Self, LabelList>(200, "The labels"),
     };
 
+    /// Lists the labels of the designs that the caller can read and that are not archived, each with their number.
+    CountLabels { team: String } -> Vec<(String, usize)>, rpc: "/rpc/labels/count";
+
     /// Sets the merge policy of designs with this label; `None` restores the team's. Role: admin.
     SetLabelPolicy { team: String, label: String, #[serde(default)] policy: Option<Policy> } -> (), rpc: "/rpc/labels/policy";
 

@@ -56,14 +56,14 @@ operations! {
 }
 
 /// What fills a team's room for pictures. Sizes are in bytes.
-#[derive(Clone, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Serialize, Deserialize)]
 pub struct PictureUsage {
     pub used: u64,
     pub quota: u64,
     pub pictures: Page<StoredPicture>,
 }
 
-#[derive(Clone, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Serialize, Deserialize)]
 pub struct StoredPicture {
     /// `None` if the caller may not remove it.
     pub key: Option<String>,
@@ -79,7 +79,7 @@ impl StoredPicture {
         in its place, in restricted designs too. Texts and decisions do not change. Backups and earlier exports still have the picture.";
 }
 
-#[derive(Clone, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Serialize, Deserialize)]
 pub struct PictureDetails {
     pub url: String,
     /// The name of whoever first uploaded it.

@@ -7,8 +7,14 @@ operations! {
     /// Returns whether a team is archived or deleted.
     GetTeamLife { team: String } -> TeamLife, rpc: "/rpc/teams/life";
 
-    /// Changes a team's name and slug. Its former slugs keep leading to it. Role: admin.
-    RenameTeam { team: String, name: String, slug: String } -> (), rpc: "/rpc/teams/rename";
+    /// Changes a team's name, its slug or both. Its former slugs keep leading to it. Role: admin.
+    RenameTeam {
+        team: String,
+        #[serde(default, deserialize_with = "crate::input::given", skip_serializing_if = "Option::is_none")]
+        name: Option<String>,
+        #[serde(default, deserialize_with = "crate::input::given", skip_serializing_if = "Option::is_none")]
+        slug: Option<String>,
+    } -> (), rpc: "/rpc/teams/rename";
 
     /// Archives or deletes a team, or undoes that. To delete it, `confirm` must be its slug. Role: admin.
     SetTeamState { team: String, state: TeamState, #[serde(default)] confirm: String } -> (), rpc: "/rpc/teams/state";

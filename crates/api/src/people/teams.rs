@@ -2,7 +2,7 @@
 
 use model::ids::{AccountId, InvitationId};
 use model::page::Page;
-use model::policy::Policy;
+use model::policy::{ApprovalScope, Policy};
 use model::role::Role;
 use model::team::{Invitation, Member, NewLink, Team};
 
@@ -34,6 +34,19 @@ operations! {
 
     /// Sets the team's merge policy. Earlier merges are not affected. Role: admin.
     SetPolicy { team: String, policy: Policy } -> (), rpc: "/rpc/teams/policy";
+
+    /// Changes the given rules of the team's merge policy, and leaves the others as they are. Role: admin.
+    ChangePolicy {
+        team: String,
+        approvals: Option<u8>,
+        cover: Option<ApprovalScope>,
+        changes_block: Option<bool>,
+        threads_block: Option<bool>,
+        owners: Option<bool>,
+        architecture: Option<bool>,
+        comment_days: Option<u8>,
+        browser_approvals: Option<bool>,
+    } -> (), rpc: "/rpc/teams/change_policy";
 
     /// Lists a team's members by name, 100 per page.
     #[derive(ToSchema)]

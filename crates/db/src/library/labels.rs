@@ -1,7 +1,7 @@
 //! Labels of designs, and the policies and owners that teams attach to labels.
 
 use model::error::AppError;
-use model::ids::{DesignId, OwnerId, TeamId};
+use model::ids::{AccountId, DesignId, OwnerId, TeamId};
 use model::label::Label;
 use model::owner::Owner;
 use model::policy::Policy;
@@ -51,6 +51,24 @@ pub async fn list_by_team(db: impl PgExecutor<'_>, team: TeamId) -> sqlx::Result
     .await?;
     let labels = rows.into_iter();
     Ok(labels.map(|row| Label { name: row.name, policy: row.policy.map(|policy| policy.0), owners: row.owners.0 }).collect())
+}
+
+/// Counts the designs of each label in use, among those that the viewer can read and that are not archived.
+pub async fn count_designs(db: impl PgExecutor<'_>, team: TeamId, viewer: AccountId) -> sqlx::Result<Vec<(String, usize)>> {
+    let rows = sqlx::query!(
+        r#"
+        select label as "label!", count(*) as "designs!"
+        from designs, unnest(designs.labels) as label
+        where designs.team = $1 and designs.archived_at is null and readable(designs, $2)
+        group by label
+        order by label
+        "#,
+        team.0,
+        viewer.0,
+    )
+    .fetch_all(db)
+    .await?;
+    Ok(rows.into_iter().map(|row| (row.label, row.designs.try_into().unwrap_or_default())).collect())
 }
 
 /// Sets a label's policy. With `None` the team's policy applies.

@@ -53,7 +53,7 @@ impl Service {
             Purpose::Channel => "This channel gets a message when a revision is sent for review, and one for the decision.",
             _ => "This bot writes to people when it is their turn.",
         };
-        Paragraph::new("Test from Quorum", self.config.links.page(&format!("/teams/{}/integrations", chat.row.slug)), text, None)
+        Paragraph::new("Test from Quorum", self.config.links.page(&format!("/teams/{}/settings/integrations", chat.row.slug)), text, None)
     }
 
     async fn post(&self, channel: &Opened, message: Paragraph) -> Outcome {

@@ -66,7 +66,7 @@ impl Service {
 
     /// Sends the team's admins a text that leads up to the address of its connections' page.
     pub(super) async fn tell_admins(&self, row: &ConnectionRow, subject: &str, text: &str) -> Result<()> {
-        let text = format!("{text} {}", self.config.links.page(&format!("/teams/{}/integrations", row.slug)));
+        let text = format!("{text} {}", self.config.links.page(&format!("/teams/{}/settings/integrations", row.slug)));
         for address in db::connections::list_admin_addresses(&self.db, row.team).await? {
             self.queue_notice(&address, subject, &text).await;
         }

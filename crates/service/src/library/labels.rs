@@ -1,6 +1,6 @@
 //! The merge rules of labels. A change waits for running merges, which finish under the old rules.
 
-use api::labels::{AddLabelOwner, ListLabels, RemoveLabelOwner, SetLabelPolicy};
+use api::labels::{AddLabelOwner, CountLabels, ListLabels, RemoveLabelOwner, SetLabelPolicy};
 use async_trait::async_trait;
 use db::locks::TeamLock;
 use model::account::Caller;
@@ -20,6 +20,14 @@ impl Handle<ListLabels> for Service {
     async fn handle(&self, caller: &Caller, ListLabels { team }: ListLabels) -> Result<Vec<Label>> {
         let team = self.authorize_team(caller, &team, Permission::Read).await?.team;
         Ok(db::labels::list_by_team(&self.db, team).await?)
+    }
+}
+
+#[async_trait]
+impl Handle<CountLabels> for Service {
+    async fn handle(&self, caller: &Caller, CountLabels { team }: CountLabels) -> Result<Vec<(String, usize)>> {
+        let team = self.authorize_team(caller, &team, Permission::Read).await?.team;
+        Ok(db::labels::count_designs(&self.db, team, caller.account).await?)
     }
 }
 

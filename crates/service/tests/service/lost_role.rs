@@ -173,7 +173,11 @@ refused! { &[Loss::Demoted, Loss::Removed], |scene|
     };
     set_design_owner: api::hand_over::SetDesignOwner { team: SLUG.into(), number: 1, email: "cy@example.org".into() };
     decline_access: api::readers::DeclineAccess { team: SLUG.into(), number: 1, account: scene.world.vi.account };
-    rename_team: api::team_life::RenameTeam { team: SLUG.into(), name: "Money".into(), slug: "money".into() };
+    change_policy: api::teams::ChangePolicy {
+        team: SLUG.into(), approvals: Some(2), cover: None, changes_block: None, threads_block: None, owners: None, architecture: None,
+        comment_days: None, browser_approvals: None,
+    };
+    rename_team: api::team_life::RenameTeam { team: SLUG.into(), name: Some("Money".into()), slug: Some("money".into()) };
     set_team_state: api::team_life::SetTeamState { team: SLUG.into(), state: model::team_life::TeamState::Archived, confirm: String::new() };
     move_design: api::team_life::MoveDesign { team: SLUG.into(), number: 1, to: "elsewhere".into() }, after async {
         scene.merged().await;

@@ -69,7 +69,7 @@ fn tokens_and_inbox() -> Vec<Row> {
 
 fn teams() -> Vec<Row> {
     vec![
-        function("accounts/load_sample", Operate, "conflict sample-loaded", empty_form),
+        function("accounts/load_sample", Operate, "shows sample-2", empty_form),
         function("teams/create", Operate, "invalid slug", |_| form(&[("slug", "No Slug"), ("name", "Another")])),
         function("teams/suspend", Operate, "done", |ids| form(&[("account", &ids.leaver), ("suspended", "false")])),
         function("teams/get", Read, "shows Team payments", team_form),
@@ -77,10 +77,12 @@ fn teams() -> Vec<Row> {
         function("teams/policy", Administer, "invalid approvals", |ids| {
             form(&[("team", &ids.slug), ("policy[approvals]", "0"), ("policy[cover]", "whole")])
         }),
+        function("teams/change_policy", Administer, "invalid approvals", |ids| form(&[("team", &ids.slug), ("approvals", "0")])),
         function("time_zones/list", Account, "shows Tokyo", empty_form),
         function("time_zones/get", Read, "shows UTC", team_form),
         function("time_zones/set", Administer, "invalid time_zone", |ids| form(&[("team", &ids.slug), ("time_zone", "")])),
         function("decision_log/list", Account, "shows items", empty_form),
+        function("decision_log/rows", Read, "shows total", team_form),
         function("decision_log/chart", Account, "shows weeks", empty_form),
         function("teams/device_copies", Administer, "done", |ids| form(&[("team", &ids.slug), ("allowed", "true")])),
     ]
@@ -108,6 +110,7 @@ fn members() -> Vec<Row> {
 fn labels() -> Vec<Row> {
     vec![
         function("labels/list", Read, "done", team_form),
+        function("labels/count", Read, "done", team_form),
         function("labels/policy", Administer, "invalid label", |ids| form(&[("team", &ids.slug), ("label", "")])),
         function("labels/add_owner", Administer, "invalid label", |ids| {
             form(&[("team", &ids.slug), ("label", ""), ("who", "bo@example.org")])

@@ -121,7 +121,7 @@ async fn only_the_own_team_is_checked_also_under_a_former_slug(db: PgPool) {
     let many: Vec<String> = (1..=21).map(|number| format!("D-{number}")).collect();
     assert_eq!(host.report(7, &many.join(" "), COMMIT).await, ["failure: It names more than 20 designs, which is the limit."]);
 
-    f.service.call(&f.di, RenameTeam { team: SLUG.into(), name: "Money".into(), slug: "money".into() }).await.unwrap();
+    f.service.call(&f.di, RenameTeam { team: SLUG.into(), name: Some("Money".into()), slug: Some("money".into()) }).await.unwrap();
     host.send(&host.event(7, "payments/D-1", COMMIT)).await;
     f.deliver().await;
     let status = host.api.take()[0].json();

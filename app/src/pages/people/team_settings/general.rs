@@ -1,112 +1,139 @@
-//! The team's name and address, and archiving or deleting it.
+//! The section General: a team's name, its time zone, and the ways in and out for its designs.
 
-use api::team_life::{GetTeamLife, RenameTeam, SetTeamState};
-use api::teams::GetTeam;
+use api::accounts::GetMe;
+use api::archives::SetPrefix;
+use api::pictures::PictureUsage;
+use api::team_life::{GetTeamLife, RenameTeam};
+use api::time_zones::{GetTimeZone, ListTimeZones, SetTimeZone};
 use leptos::prelude::*;
+use model::error::Result;
 use model::team::Team;
-use model::team_life::{TeamLife, TeamState};
+use model::team_life::TeamLife;
+use serde::{Deserialize, Serialize};
 
-use super::{settings_page, settings_section};
+use super::group::{GroupData, hidden, is_admin};
+use super::{life, pictures};
 use crate::backend;
-use crate::components::{CallError, CallForm, Field, FormError, Notice, ResourceView, Timestamp, Tone, field_errors, page_resource};
-use crate::pages::operating::operator::prompt::{Prompt, Question};
-use crate::pages::params::text_param;
+use crate::components::{
+    Call, CallForm, Field, FormDialog, FormError, Prompt, SelectRow, SettingForm, SettingGroup, SettingRow, TextRow, field_errors,
+};
+use crate::pages::frame::Session;
+use crate::pages::links;
 
-#[component]
-pub fn GeneralSettings() -> impl IntoView {
-    let (slug, prompt) = (text_param("team"), Prompt::default());
-    let from = page_resource(
-        move || (slug.get(), prompt.changes()),
-        |(slug, _)| async move { Ok((backend::call(GetTeam { team: slug.clone() }).await?, backend::call(GetTeamLife { team: slug }).await?)) },
-    );
-    let render = move |(team, life): (Team, TeamLife)| {
-        settings_section(&team, |slug, is_admin| (name_section(&team, is_admin, prompt), state_section(&slug, &life, prompt)).into_any())
-    };
-    settings_page("General", view! { <ResourceView page=true from render/> {prompt.view()} }.into_any())
+#[derive(Clone, Serialize, Deserialize)]
+pub(super) struct General {
+    names: Names,
+    zone: String,
+    /// Empty, like `pictures`, for those who cannot change the team.
+    zones: Vec<String>,
+    pictures: Option<PictureUsage>,
+    life: TeamLife,
 }
 
-fn name_section(team: &Team, is_admin: bool, prompt: Prompt) -> AnyView {
-    let (name, slug) = (team.name.clone(), team.slug.clone());
-    let description = format!("This team is called {name}, and its address is /teams/{slug}.");
-    let rename = move |_| {
-        let (name, slug) = (name.clone(), slug.clone());
-        prompt.show("Rename this team", move || rename_form(name.clone(), slug.clone(), prompt));
-    };
+/// The server tidies these texts, so their rows show them again as they were stored.
+#[derive(Clone, PartialEq, Serialize, Deserialize)]
+struct Names {
+    team: String,
+    prefix: String,
+}
+
+pub(super) async fn load(team: &Team) -> Result<General> {
+    let slug = || team.slug.clone();
+    let (zones, pictures) =
+        if is_admin(team) { (backend::call(ListTimeZones {}).await?, Some(pictures::load(slug()).await?)) } else { (Vec::new(), None) };
+    let (names, zone) = (load_names(slug()).await?, backend::call(GetTimeZone { team: slug() }).await?);
+    Ok(General { names, zone, zones, pictures, life: backend::call(GetTeamLife { team: slug() }).await? })
+}
+
+async fn load_names(slug: String) -> Result<Names> {
+    let teams = backend::call(GetMe {}).await?.map(|me| me.teams).unwrap_or_default();
+    let team = teams.into_iter().find(|team| team.slug == slug || team.former_slugs.contains(&slug));
+    let (team, prefix) = team.map(|team| (team.name, team.prefix)).unwrap_or_default();
+    Ok(Names { team, prefix: prefix.unwrap_or_else(|| "D".into()) })
+}
+
+pub(super) fn groups(team: &Team, General { names, zone, zones, pictures, life }: General, page: Prompt) -> AnyView {
+    let (names, me) = (GroupData::new(team, names, load_names), expect_context::<Session>().me);
+    // The heading, the sidebar and the address follow at once, and not only when the server's hint arrives.
+    Effect::new(move || {
+        if names.prompt.changes() + page.changes() > 0 {
+            me.refetch();
+        }
+    });
+    let pictures = pictures.map(|first| pictures::group(GroupData::new(team, first, pictures::load)));
+    (name_group(names), time_zone_group(team, zone, zones), designs_group(names), pictures, life::group(&team.slug, life, page)).into_any()
+}
+
+fn name_group(names: GroupData<Names>) -> AnyView {
+    let (slug, on_saved) = (names.team.get_value(), Callback::new(move |()| names.prompt.note_change()));
+    let (of, detail) = (vec![("team", slug.clone())], links::designs(&slug));
+    let value = Signal::derive(move || names.value.get().team);
+    let form = move |prompt| address_form(slug.clone(), prompt);
+    let change =
+        names.is_admin.then(|| view! { <FormDialog name="address" label="Change…" title="Change the address" of=names.prompt form/> });
     view! {
-        <section class="card padded stack" aria-label="Name">
-            <h2>"Name"</h2>
-            <p>{description}</p>
-            {is_admin.then(|| view! { <div class="line"><button type="button" class="button" on:click=rename>"Rename…"</button></div> })}
-        </section>
+        <SettingGroup id="team" title="Team">
+            <SettingForm to={Call::<RenameTeam>::new()} of read_only=!names.is_admin on_saved>
+                <TextRow label="Name" name="name" value maxlength=100/>
+            </SettingForm>
+            <SettingRow label="Address" detail>{change}</SettingRow>
+        </SettingGroup>
     }
     .into_any()
 }
 
-fn rename_form(name: String, slug: String, prompt: Prompt) -> AnyView {
-    let call = prompt.call::<RenameTeam>("Team renamed.");
-    let (problem, team) = (field_errors(move || call.value().get(), &["name", "slug"]), slug.clone());
+fn address_form(slug: String, prompt: Prompt) -> AnyView {
+    let call = prompt.call::<RenameTeam>("Address changed.");
+    let (problem, team) = (field_errors(move || call.value().get(), &["slug"]), hidden("team", slug.clone()));
     view! {
         <CallForm to=call class="stack">
-            <input type="hidden" name="team" value=team/>
+            {team}
             <FormError problem=problem("")/>
-            <Field name="name" label="Team name" value=name maxlength=100 problem=problem("name")/>
             <Field name="slug" label="Name in URLs" value=slug hint="Lower-case letters, digits and hyphens." maxlength=39 problem=problem("slug")/>
             <p>"Old links, tokens and pipelines keep working. No other team can ever get a name in URLs that this one has had."</p>
-            {prompt.buttons("Rename", false, call.pending())}
+            {prompt.buttons("Change", false, call.pending())}
         </CallForm>
     }
     .into_any()
 }
 
-fn state_section(slug: &str, life: &TeamLife, prompt: Prompt) -> AnyView {
-    let ask = |state: TeamState, button: &'static str, done: &'static str| {
-        let fields = vec![("team", slug.to_owned()), ("state", state.as_str().to_owned())];
-        let question = Question { title: format!("{button}?"), text: state.consequence(), button, danger: false, done, fields };
-        let confirm = move |_| prompt.confirm::<SetTeamState>(question.clone());
-        view! { <button type="button" class="button" on:click=confirm>{button} "…"</button> }
-    };
-    let (description, step) = match life.state {
-        TeamState::Active => (
-            "An archived team is read-only. A deleted one is removed after 30 days.",
-            ask(TeamState::Archived, "Archive this team", "Team archived."),
-        ),
-        TeamState::Archived => {
-            ("This team is archived, so it is read-only.", ask(TeamState::Active, "Unarchive this team", "Team unarchived."))
-        }
-        TeamState::Deleted => {
-            ("Until then its admins can read and export it.", ask(TeamState::Active, "Undo the deletion", "The team is back."))
-        }
-    };
-    let slug = slug.to_owned();
-    let delete = move |_| {
-        let slug = slug.clone();
-        prompt.show("Delete this team?", move || delete_form(slug.clone(), prompt));
-    };
-    let delete = (life.state != TeamState::Deleted)
-        .then(|| view! { <button type="button" class="button danger" on:click=delete>"Delete this team…"</button> });
-    let removal = life.removed_at.map(|at| view! { <Notice tone=Tone::Warning>"This team is deleted. It is removed for good on " <Timestamp at record=true/> "."</Notice> });
+fn time_zone_group(team: &Team, zone: String, zones: Vec<String>) -> AnyView {
+    let zones = if zones.is_empty() { vec![zone.clone()] } else { zones };
+    let options: Vec<_> = zones.into_iter().map(|name| (name.clone(), name.replace('_', " "))).collect();
+    let (of, read_only) = (vec![("team", team.slug.clone())], !is_admin(team));
+    let detail = "Due dates and weeks are counted here, and reminders come at 08:00.";
     view! {
-        <section class="card padded stack" aria-label="Archive or delete">
-            <h2>"Archive or delete"</h2>
-            {removal}
-            <p>{description}</p>
-            {life.may_change.then(|| view! { <div class="line">{step} {delete}</div> })}
-        </section>
+        <SettingGroup id="time-zone" title="Dates">
+            <SettingForm to={Call::<SetTimeZone>::new()} of read_only>
+                <SelectRow label="Time zone" detail name="time_zone" value=zone options/>
+            </SettingForm>
+        </SettingGroup>
     }
     .into_any()
 }
 
-fn delete_form(slug: String, prompt: Prompt) -> AnyView {
-    let (call, label) = (prompt.call::<SetTeamState>("Team deleted."), format!("Type {slug} to confirm"));
+fn designs_group(names: GroupData<Names>) -> AnyView {
+    let (slug, on_saved) = (names.team.get_value(), Callback::new(move |()| names.prompt.note_change()));
+    let value = Signal::derive(move || names.value.get().prefix);
+    let detail = Signal::derive(move || match value.get().as_str() {
+        "D" => "Design 12 is called D-12. You could use RFC or ADR.".to_owned(),
+        prefix => format!("Design 12 is called {prefix}-12. D-12 works too."),
+    });
+    let (import, export, of) = (links::import(&slug), links::export_zip(&slug, None), vec![("team", slug.clone())]);
+    let command = format!("quorum sync --team {slug} --commit");
+    let sync = view! { "To keep a git repository in step, run " <code>{command}</code> " in it." }.into_any();
     view! {
-        <CallForm to=call class="stack">
-            <input type="hidden" name="team" value=slug/>
-            <input type="hidden" name="state" value=TeamState::Deleted.as_str()/>
-            <p>{TeamState::Deleted.consequence()}</p>
-            <Field name="confirm" label/>
-            <CallError of=call.value()/>
-            {prompt.buttons("Delete this team", true, call.pending())}
-        </CallForm>
+        <SettingGroup id="designs" title="Designs">
+            <SettingForm to={Call::<SetPrefix>::new()} of read_only=!names.is_admin on_saved>
+                <TextRow label="Prefix" detail name="prefix" value maxlength=11/>
+            </SettingForm>
+            <SettingRow label="Import" detail="A folder of designs, with their numbers and pictures.">
+                <a class="button compact" href=import>"Import an archive"</a>
+            </SettingRow>
+            <SettingRow label="Export" detail="Every design that you can read, with pictures and decisions." more=Some(sync)>
+                <a class="button compact" href=export rel="external" download="">"Export as a zip"</a>
+            </SettingRow>
+        </SettingGroup>
     }
     .into_any()
 }

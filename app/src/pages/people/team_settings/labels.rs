@@ -1,134 +1,137 @@
-//! The merge policies and owners that a team attaches to labels.
+//! A team's labels, with the merge rules and owners that it attaches to them.
 
 use api::labels::{AddLabelOwner, RemoveLabelOwner, SetLabelPolicy};
+use leptos::html::Form;
 use leptos::prelude::*;
 use model::label::Label;
 use model::owner::Owner;
 use model::policy::Policy;
 
-use crate::components::{Call, CallForm, FormError, Icon, PolicyForm, SubmitButton, field_errors};
+use super::group::{GroupData, count, hidden};
+use super::merging::policy_fields;
+use crate::components::{
+    Call, CallError, CallForm, Field, FormDialog, Icon, Prompt, Refetchable, SettingGroup, SettingRow, SubmitButton, field_errors,
+};
+use crate::pages::signing_in::auth::{clear_form, on_success};
 
-/// The calls that the label components share.
-#[derive(Clone, Copy)]
-pub struct LabelActions {
-    policy: Call<SetLabelPolicy>,
-    add_owner: Call<AddLabelOwner>,
-    remove_owner: Call<RemoveLabelOwner>,
-}
+/// The labels that have rules or owners, and the number of designs of each label in use.
+pub(super) type Labels = (Vec<Label>, Vec<(String, usize)>);
 
-impl LabelActions {
-    pub fn new() -> Self {
-        Self { policy: Call::new(), add_owner: Call::new(), remove_owner: Call::new() }
-    }
+type Data = GroupData<Labels>;
 
-    /// Returns a counter that increases with every change.
-    pub fn version(self) -> usize {
-        self.policy.version().get() + self.add_owner.version().get() + self.remove_owner.version().get()
-    }
-}
-
-/// Lists the labels that have a policy or owners, with the forms for admins.
-#[component]
-pub fn LabelList(team: String, labels: Vec<Label>, is_admin: bool, actions: LabelActions) -> impl IntoView {
-    let none = labels.is_empty().then(|| view! { <p class="muted">"No label has rules or owners yet."</p> });
-    let row = |label| view! { <LabelItem team=team.clone() label is_admin actions/> };
-    let rows = labels.into_iter().map(row).collect_view();
-    let forms = is_admin.then(|| {
-        view! {
-            <PolicyForm
-                policy=Policy::default()
-                to=actions.policy
-                of=vec![("team", team.clone())]
-                id="label-approvals"
-                summary="Set merge rules for a label"
-            >
-                <LabelField/>
-            </PolicyForm>
-            <AddLabelOwnerForm team=team.clone() call=actions.add_owner/>
-        }
+pub(super) fn group(data: Data, team_policy: Refetchable<Policy>) -> AnyView {
+    let names = Memo::new(move |_| {
+        let mut names: Vec<_> = data
+            .value
+            .with(|(ruled, used)| ruled.iter().map(|label| &label.name).chain(used.iter().map(|(name, _)| name)).cloned().collect());
+        names.sort();
+        names.dedup();
+        names
     });
+    let form = move |prompt| {
+        let field = view! { <Field name="label" label="Label" hint="Its designs need these rules in place of the team’s." maxlength=40/> };
+        rules_form(data, field.into_any(), team_policy.get(), prompt)
+    };
+    let action =
+        data.is_admin.then(|| view! { <FormDialog name="new-label" label="Add…" title="Add a label" of=data.prompt form/> }.into_any());
     view! {
-        <section class="card padded stack" aria-labelledby="labels">
-            <h2 id="labels">"Labels"</h2>
-            <p>"A label can have its own merge rules and owners. Owners are asked to review every design with that label."</p>
-            {none}
-            <ul class="plain stack">{rows}</ul>
-            {forms}
-        </section>
+        <SettingGroup id="labels" title="Labels" action>
+            <For each=move || names.get() key={String::clone} let:name>{row(data, name, team_policy)}</For>
+            <Show when=move || names.with(Vec::is_empty)>
+                <p class="setting muted">"The labels of designs appear here. Each can have its own owners and merge rules."</p>
+            </Show>
+        </SettingGroup>
     }
     .into_any()
 }
 
-#[component]
-fn LabelField() -> impl IntoView {
-    view! {
-        <label class="field">
-            <span class="label">"Label"</span>
-            <input class="input" name="label" required maxlength="40" autocomplete="off" placeholder="billing"/>
-        </label>
-    }
+fn row(data: Data, name: String, team_policy: Refetchable<Policy>) -> AnyView {
+    let (shown, address, title) = (name.clone(), format!("label-{name}"), format!("Edit the label {name}"));
+    let label = Memo::new(move |_| {
+        let ruled = data.value.with(|(ruled, _)| ruled.iter().find(|label| label.name == name).cloned());
+        ruled.unwrap_or_else(|| Label { name: name.clone(), policy: None, owners: Vec::new() })
+    });
+    let detail = Signal::derive(move || describe(data, label.get()));
+    let form = move |prompt| editor(data, label, team_policy.get(), prompt);
+    let edit = data.is_admin.then(|| view! { <FormDialog name=address label="Edit…" title class="quiet" of=data.prompt form/> });
+    view! { <SettingRow label=shown detail>{edit}</SettingRow> }.into_any()
 }
 
-#[component]
-fn LabelItem(team: String, label: Label, is_admin: bool, actions: LabelActions) -> impl IntoView {
-    let Label { name, policy, owners } = label;
-    let (label, merges) = (format!("#{name}"), policy.map(|policy| format!(" A merge needs {}.", policy.describe())));
-    let hidden_fields = || view! { <input type="hidden" name="team" value=team.clone()/> };
-    let owner = |Owner { id, name: who, .. }: Owner| {
-        let (hidden_fields, remove_label) = (hidden_fields(), format!("Remove {who} as owner of {label}"));
-        if !is_admin {
-            return view! { <li class="chip">{who}</li> }.into_any();
-        }
+/// Those who cannot open the form read all of its rules here.
+fn describe(data: Data, Label { name, policy, owners }: Label) -> String {
+    let designs = data.value.with(|(_, used)| used.iter().find(|(each, _)| *each == name).map_or(0, |(_, designs)| *designs));
+    let rules = policy.map(|policy| if data.is_admin { count(policy.approvals.into(), "approval") } else { policy.describe() });
+    let needs: Vec<_> = owners.into_iter().map(|owner| owner.name).chain(rules).collect();
+    let needs = match needs.split_last() {
+        None => String::new(),
+        Some((only, [])) => format!(" · needs {only}"),
+        Some((last, others)) => format!(" · needs {} and {last}", others.join(", ")),
+    };
+    count(designs, "design") + &needs
+}
+
+fn editor(data: Data, label: Memo<Label>, team_policy: Policy, prompt: Prompt) -> AnyView {
+    let Label { name, policy, .. } = label.get_untracked();
+    let state = if policy.is_some() { "These apply in place of the team’s." } else { "The team’s rules apply until you save others." };
+    let reset = policy.map(|_| {
+        let (call, field) = (prompt.call::<SetLabelPolicy>("The team’s rules apply."), hidden("label", name.clone()));
+        view! { <CallForm to=call>{data.team_field()} {field} <button class="button compact">"Use the team’s rules"</button></CallForm> }
+    });
+    view! {
+        <div class="stack">
+            {owners(data, label)}
+            <div class="line apart"><div><h3>"Before a merge"</h3> <p class="small muted">{state}</p></div> {reset}</div>
+            {rules_form(data, hidden("label", name), policy.unwrap_or(team_policy), prompt)}
+        </div>
+    }
+    .into_any()
+}
+
+fn rules_form(data: Data, label: AnyView, policy: Policy, prompt: Prompt) -> AnyView {
+    let call = prompt.call::<SetLabelPolicy>("Label saved.");
+    view! {
+        <CallForm to=call class="stack">
+            {data.team_field()}
+            {label}
+            {policy_fields(policy)}
+            <CallError of=call.value()/>
+            {prompt.buttons("Save rules", false, call.pending())}
+        </CallForm>
+    }
+    .into_any()
+}
+
+/// Adding and removing take effect at once, and leave the dialog open.
+fn owners(data: Data, label: Memo<Label>) -> AnyView {
+    let (add, remove, form) = (Call::<AddLabelOwner>::new(), Call::<RemoveLabelOwner>::new(), NodeRef::<Form>::new());
+    on_success(remove.value().into(), move |()| data.prompt.note_change());
+    on_success(add.value().into(), move |()| {
+        data.prompt.note_change();
+        clear_form(form);
+    });
+    let chip = move |Owner { id, name, .. }: Owner| {
+        let action = format!("Remove {name} as owner");
         view! {
             <li>
-                <CallForm to=actions.remove_owner>
-                    {hidden_fields}
-                    <input type="hidden" name="owner" value=id.to_string()/>
-                    <button class="chip" aria-label=remove_label>{who} <Icon name="x"/></button>
+                <CallForm to=remove>
+                    {data.team_field()}
+                    {hidden("owner", id.to_string())}
+                    <button class="chip" aria-label=action>{name} <Icon name="x"/></button>
                 </CallForm>
             </li>
         }
-        .into_any()
     };
-    let owned = (!owners.is_empty())
-        .then(|| view! { <ul class="chips" aria-label=format!("Owners of {label}")>{owners.into_iter().map(owner).collect_view()}</ul> });
-    let back = (is_admin && merges.is_some()).then(|| {
-        let (hidden_fields, reset_label) = (hidden_fields(), format!("Use the team’s rules for {label}"));
-        view! {
-            <CallForm to=actions.policy>
-                {hidden_fields}
-                <input type="hidden" name="label" value=name/>
-                <button class="button quiet compact">{reset_label}</button>
-            </CallForm>
-        }
-    });
+    let problem = field_errors(move || add.value().get(), &[])("");
     view! {
-        <li class="stack tight">
-            <p><strong>{label}</strong> {merges}</p>
-            {owned}
-            {back}
-        </li>
-    }
-    .into_any()
-}
-
-#[component]
-fn AddLabelOwnerForm(team: String, call: Call<AddLabelOwner>) -> impl IntoView {
-    let problem = field_errors(move || call.value().get(), &[]);
-    view! {
-        <details class="fold">
-            <summary>"Add label owner"</summary>
-            <CallForm to=call class="stack">
-                <input type="hidden" name="team" value=team/>
-                <FormError problem=problem("")/>
-                <LabelField/>
-                <label class="field">
-                    <span class="label">"E-mail address or @group"</span>
-                    <input class="input" name="who" required autocomplete="off"/>
-                </label>
-                <div class="line"><SubmitButton pending=call.pending()>"Save"</SubmitButton></div>
-            </CallForm>
-        </details>
+        <div><h3>"Owners"</h3> <p class="small muted">"They are asked to review every design with this label."</p></div>
+        <ul class="chips" aria-label="Owners"><For each=move || label.get().owners key={|owner: &Owner| owner.id} children=chip/></ul>
+        <CallError of=remove.value()/>
+        <CallForm to=add class="add-owner" node_ref=form>
+            {data.team_field()}
+            {hidden("label", label.get_untracked().name)}
+            <Field name="who" label="E-mail address or @group" problem/>
+            <SubmitButton pending=add.pending() class="">"Add owner"</SubmitButton>
+        </CallForm>
     }
     .into_any()
 }

@@ -1,46 +1,39 @@
 //! What fills a team's room for pictures, and removing one.
 
 use api::pictures::{ListTeamPictures, PictureDetails, PictureUsage, RemovePicture, StoredPicture};
-use api::teams::GetTeam;
 use leptos::prelude::*;
-use model::role::Permission;
-use model::team::Team;
+use model::error::Result;
+use model::page::Page;
 
-use super::{settings_page, settings_section};
+use super::group::GroupData;
 use crate::backend;
-use crate::components::{Badge, Icon, Pagination, ResourceView, ShowMore, Timestamp, Tone, page_resource};
+use crate::components::{Badge, Icon, Pagination, Prompt, Question, SettingFold, SettingGroup, SettingRow, ShowMore, Timestamp, Tone};
 use crate::pages::links;
 use crate::pages::operating::operator::format_bytes;
-use crate::pages::operating::operator::prompt::{Prompt, Question};
-use crate::pages::params::text_param;
 
-#[component]
-pub fn PictureSettings() -> impl IntoView {
-    let (slug, prompt) = (text_param("team"), Prompt::default());
-    let from = page_resource(
-        move || (slug.get(), prompt.changes()),
-        |(slug, _)| async move {
-            let team = backend::call(GetTeam { team: slug.clone() }).await?;
-            let list = ListTeamPictures { team: slug, after: None };
-            let usage = if team.role.may(Permission::Administer) { Some(backend::call(list).await?) } else { None };
-            Ok((team, usage))
-        },
-    );
-    let render = move |(team, usage): (Team, Option<PictureUsage>)| {
-        settings_section(&team, |team, _| match usage {
-            Some(usage) => list(team, usage, prompt),
-            None => view! { <p class="muted">"Only the team’s admins can list and remove its pictures."</p> }.into_any(),
-        })
-    };
-    settings_page("Pictures", (view! { <ResourceView page=true from render/> }, prompt.view()).into_any())
+pub(super) async fn load(team: String) -> Result<PictureUsage> {
+    backend::call(ListTeamPictures { team, after: None }).await
 }
 
-fn list(team: String, PictureUsage { used, quota, pictures }: PictureUsage, prompt: Prompt) -> AnyView {
-    let usage = format!("Pictures use {} of this team’s {}.", format_bytes(used), format_bytes(quota));
-    if pictures.items.is_empty() {
-        return view! { <p class="muted">{usage + " Those that people add to designs are listed here."}</p> }.into_any();
+pub(super) fn group(data: GroupData<PictureUsage>) -> AnyView {
+    let detail = Signal::derive(move || {
+        data.value.with(|usage| format!("Pictures use {} of this team’s {}.", format_bytes(usage.used), format_bytes(usage.quota)))
+    });
+    let has_any = move || data.value.with(|usage| !usage.pictures.items.is_empty());
+    let list = move || list(data.team, data.value.get().pictures, data.prompt);
+    view! {
+        <SettingGroup id="pictures" title="Pictures">
+            <Show when=has_any fallback=move || view! { <SettingRow label="Storage" detail/> }>
+                <SettingFold label="Storage" detail button="Show…">{list}</SettingFold>
+            </Show>
+            {data.prompt.view()}
+        </SettingGroup>
     }
-    let (team, pages) = (StoredValue::new(team), Pagination::<StoredPicture>::after(pictures.next));
+    .into_any()
+}
+
+fn list(team: StoredValue<String>, pictures: Page<StoredPicture>, prompt: Prompt) -> AnyView {
+    let pages = Pagination::<StoredPicture>::after(pictures.next);
     let fetch = move |after| {
         let list = ListTeamPictures { team: team.get_value(), after: Some(after) };
         Box::pin(async move { backend::call(list).await.map(|usage| usage.pictures) }) as _
@@ -48,8 +41,8 @@ fn list(team: String, PictureUsage { used, quota, pictures }: PictureUsage, prom
     let rows =
         move |pictures: Vec<StoredPicture>| pictures.into_iter().map(|picture| row(team.get_value(), picture, prompt)).collect_view();
     view! {
-        <p>{usage + " The largest come first. A design uses a picture even if only an earlier text or a comment shows it."}</p>
-        <ul class="rows card" aria-label="Pictures">{rows(pictures.items)} {move || rows(pages.more.get())}</ul>
+        <p class="small muted">"The largest come first. A design uses a picture even if only an earlier text or a comment shows it."</p>
+        <ul class="rows pictures" aria-label="Pictures">{rows(pictures.items)} {move || rows(pages.more.get())}</ul>
         <ShowMore pages fetch/>
     }
     .into_any()
@@ -80,7 +73,7 @@ fn row(team: String, StoredPicture { key, size, designs, details }: StoredPictur
             fields: vec![("team", team), ("picture", key)],
         };
         let ask = move |_| prompt.confirm::<RemovePicture>(question.clone());
-        view! { <button type="button" class="button quiet danger" on:click=ask>"Remove"</button> }
+        view! { <button type="button" class="button quiet compact danger" on:click=ask>"Remove…"</button> }
     });
     view! {
         <li>

@@ -12,13 +12,16 @@ use leptos_router::NavigateOptions;
 use leptos_router::hooks::use_navigate;
 use model::error::AppError;
 use model::practice::ChecklistSummary;
-use model::role::Permission;
+use model::team::Team;
 use model::template::{MAX_NAME_CHARS, TemplateText};
 
 use self::dialogs::{ConflictDialog, DeleteButton};
 use self::draft::{TemplateDraft, on_unsaved_changes};
+use super::frame;
+use super::group::is_admin;
 use crate::backend;
 use crate::components::{Call, ChecklistSelect, Field, FormError, Notice, ResourceView, SubmitButton, Toasts, field_errors, page_resource};
+use crate::pages::frame::{TeamFrame, TeamTab};
 use crate::pages::links;
 use crate::pages::params::text_param;
 use crate::pages::signing_in::auth::on_success;
@@ -35,15 +38,15 @@ pub fn TemplateRoute() -> impl IntoView {
     let from = page_resource(
         move || (slug.get(), key.get(), is_stranded()),
         |(team, template, is_stranded)| async move {
-            let is_admin = backend::call(GetTeam { team: team.clone() }).await?.role.may(Permission::Administer);
+            let found = backend::call(GetTeam { team: team.clone() }).await?;
             let checklists = backend::call(ListTeamTemplates { team: team.clone() }).await?.checklists;
             if template == "new" {
-                return Ok((TemplateText { text: FIRST_TEXT.into(), ..TemplateText::default() }, checklists, is_admin));
+                return Ok((TemplateText { text: FIRST_TEXT.into(), ..TemplateText::default() }, checklists, found));
             }
-            if is_stranded && is_admin {
-                return Ok((TemplateText::default(), checklists, is_admin));
+            if is_stranded && is_admin(&found) {
+                return Ok((TemplateText::default(), checklists, found));
             }
-            Ok((backend::call(GetTemplate { team, template }).await?, checklists, is_admin))
+            Ok((backend::call(GetTemplate { team, template }).await?, checklists, found))
         },
     );
     Effect::new(move || {
@@ -52,25 +55,26 @@ pub fn TemplateRoute() -> impl IntoView {
             on_unsaved_changes(&key.get_untracked(), move |_| _ = stranded.try_set(Some(missing)));
         }
     });
-    let render = move |(stored, checklists, is_admin): (TemplateText, Vec<ChecklistSummary>, bool)| {
+    let render = move |(stored, checklists, found): (TemplateText, Vec<ChecklistSummary>, Team)| {
         let (team, title) = (slug.get_untracked(), if stored.key.is_empty() { "New template".to_owned() } else { stored.name.clone() });
-        let (heading, back) = (title.clone(), links::team_settings(&team, "templates"));
+        let (heading, back) = (title.clone(), links::templates(&team));
         let deleted = untrack(is_stranded).then(|| key.get_untracked());
-        let body = if is_admin { view! { <TemplateForm team stored checklists deleted/> }.into_any() } else { read_only(stored.text) };
-        view! {
+        let body =
+            if is_admin(&found) { view! { <TemplateForm team stored checklists deleted/> }.into_any() } else { read_only(stored.text) };
+        let content = view! {
             <Title text=title/>
-            <nav class="crumbs" aria-label="Breadcrumb"><a href=back>"Templates"</a></nav>
-            <h1>{heading}</h1>
-            {body}
-        }
-        .into_any()
+            <div class="stack">
+                <div><nav class="crumbs" aria-label="Breadcrumb"><a href=back>"Templates"</a></nav> <h2>{heading}</h2></div>
+                {body}
+            </div>
+        };
+        frame(&found, "Reviews", content.into_any())
     };
-    view! { <main class="page narrow stack"><ResourceView page=true from render/></main> }
+    view! { <TeamFrame tab=TeamTab::Settings><ResourceView from render/></TeamFrame> }
 }
 
 fn read_only(text: String) -> AnyView {
     view! {
-        <p class="muted">"Only the team’s admins can change its templates."</p>
         <textarea class="input" data-editor="template" aria-label="Text" readonly prop:value=text></textarea>
     }
     .into_any()
@@ -87,7 +91,7 @@ fn TemplateForm(team: String, stored: TemplateText, checklists: Vec<ChecklistSum
     let leave = Callback::new(move |message: &'static str| {
         draft.forget();
         untrack(|| toasts.show(message));
-        navigate(&links::team_settings(&team.get_value(), "templates"), NavigateOptions::default());
+        navigate(&links::templates(&team.get_value()), NavigateOptions::default());
     });
     on_success(save.value().into(), move |_| leave.run("Template saved."));
     let send = Callback::new(move |()| save.send(&draft.to_operation(team.get_value())));

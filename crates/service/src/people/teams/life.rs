@@ -32,7 +32,7 @@ impl Handle<RenameTeam> for Service {
         let grant = self.authorize_admin(caller, &team).await?;
         // The slug is a key of the team's row.
         let mut change = self.change_team(grant, TeamLock::Exclusive).await?;
-        rename(&mut change, grant.team, Some(&name), Some(&slug)).await?;
+        rename(&mut change, grant.team, name.as_deref(), slug.as_deref()).await?;
         change.commit().await
     }
 }
@@ -75,15 +75,21 @@ impl Service {
     /// Removes the teams whose deletion can no longer be undone.
     pub(crate) async fn purge_deleted_teams(&self) -> Result<()> {
         for team in db::team_life::list_deleted_before(&self.db, self.clock.now() - GRACE).await? {
-            self.delete_team_pictures(team).await?;
-            let mut change = self.change_without_role().await?;
-            let entries = db::audit::find_head(&mut *change.tx, team).await?.map_or(0, |(nth, _)| nth);
-            if let Some(slug) = db::team_life::purge(&mut change.tx, team).await? {
-                change.log(Action::TeamPurged, None, &format!("{slug}, with {entries} audit entries"));
-            }
-            change.commit().await?;
+            self.purge_team(team, Actor::default()).await?;
         }
         Ok(())
+    }
+
+    /// Removes a deleted team with all that it holds.
+    pub(crate) async fn purge_team(&self, team: TeamId, actor: Actor) -> Result<()> {
+        self.delete_team_pictures(team).await?;
+        let mut change = self.change_as(actor).await?;
+        change.team_access_changed(team).await?;
+        let entries = db::audit::find_head(&mut *change.tx, team).await?.map_or(0, |(nth, _)| nth);
+        if let Some(slug) = db::team_life::purge(&mut change.tx, team).await? {
+            change.log(Action::TeamPurged, None, &format!("{slug}, with {entries} audit entries"));
+        }
+        change.commit().await
     }
 
     /// Returns the slug that a team has now.
@@ -115,6 +121,12 @@ async fn rename<By>(change: &mut Change<By>, team: TeamId, name: Option<&str>, s
     change.audit_in(team, "team_renamed", json!({ "from": { "name": old.name, "slug": old.slug }, "to": { "name": name, "slug": slug } }));
     change.log(Action::TeamRenamed, None, &format!("“{}” ({}) is now “{name}” ({slug})", old.name, old.slug));
     change.team_access_changed(team).await
+}
+
+/// Deletes a team, in a change that has the whole team.
+pub(crate) async fn mark_deleted(mut change: Change<NoRole>, team: TeamId) -> Result<()> {
+    let slug = db::teams::find_by_id(&mut *change.tx, team).await?.ok_or_else(|| Error::not_found("team"))?.slug;
+    set_state(change, (team, &slug), TeamState::Deleted).await
 }
 
 async fn set_state(mut change: Change<NoRole>, (team, slug): (TeamId, &str), state: TeamState) -> Result<()> {

@@ -1,6 +1,6 @@
 //! A team's merge policy.
 
-use api::teams::SetPolicy;
+use api::teams::{ChangePolicy, SetPolicy};
 use async_trait::async_trait;
 use db::locks::TeamLock;
 use model::account::Caller;
@@ -12,10 +12,34 @@ use crate::{Error, Handle, Result, Service};
 #[async_trait]
 impl Handle<SetPolicy> for Service {
     async fn handle(&self, caller: &Caller, SetPolicy { team: slug, policy }: SetPolicy) -> Result<()> {
-        let grant = self.authorize_admin(caller, &slug).await?;
-        validate_policy(policy)?;
+        self.update_policy(caller, &slug, |before| policy.replacing(before)).await
+    }
+}
+
+#[async_trait]
+impl Handle<ChangePolicy> for Service {
+    async fn handle(&self, caller: &Caller, rules: ChangePolicy) -> Result<()> {
+        let apply = |before: Policy| Policy {
+            approvals: rules.approvals.unwrap_or(before.approvals),
+            cover: rules.cover.unwrap_or(before.cover),
+            changes_block: rules.changes_block.unwrap_or(before.changes_block),
+            threads_block: rules.threads_block.unwrap_or(before.threads_block),
+            owners: rules.owners.unwrap_or(before.owners),
+            architecture: rules.architecture.unwrap_or(before.architecture),
+            comment_days: rules.comment_days.or(before.comment_days),
+            browser_approvals: rules.browser_approvals.or(before.browser_approvals),
+        };
+        self.update_policy(caller, &rules.team, apply).await
+    }
+}
+
+impl Service {
+    /// Reads and writes the policy under one lock, so that two admins' changes of different rules both stay.
+    async fn update_policy(&self, caller: &Caller, slug: &str, apply: impl FnOnce(Policy) -> Policy + Send) -> Result<()> {
+        let grant = self.authorize_admin(caller, slug).await?;
         let mut change = self.change_team(grant, TeamLock::Exclusive).await?;
-        let policy = policy.replacing(db::policies::find_by_team(&mut *change.tx, grant.team).await?);
+        let policy = apply(db::policies::find_by_team(&mut *change.tx, grant.team).await?);
+        validate_policy(policy)?;
         db::policies::update_for_team(&mut change.tx, grant.team, policy).await?;
         change.check_comment_times(grant.team).await?;
         change.audit("policy", json!({ "team": policy }));

@@ -15,7 +15,7 @@ use time::Duration;
 use crate::fixture::{SLUG, TEXT, World, conflict_code, invalid_field};
 
 async fn rename(world: &World, admin: &Caller, team: &str, slug: &str) -> Result<()> {
-    world.service.call(admin, RenameTeam { team: team.into(), name: "Money".into(), slug: slug.into() }).await
+    world.service.call(admin, RenameTeam { team: team.into(), name: Some("Money".into()), slug: Some(slug.into()) }).await
 }
 
 async fn set_state(world: &World, admin: &Caller, state: TeamState) -> Result<()> {

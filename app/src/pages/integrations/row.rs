@@ -2,17 +2,19 @@
 
 use api::integrations::{RemoveConnection, SwitchConnection, TakeOverConnection, TestConnection};
 use leptos::prelude::*;
-use model::integration::{Connection, Delivery, DeliveryState, Purpose};
+use model::integration::{Connection, ConnectionKind, Delivery, DeliveryState, Purpose};
 
 use super::form::{name_form, token_form};
+use super::guide::{guide, secret_steps};
 use super::log::log;
 use super::secret::{inbound_address, renewal_form};
 use super::{Context, hidden_fields};
-use crate::components::{Badge, Call, CallError, CallForm, Icon, Menu, Notice, SubmitButton, Tone};
-use crate::pages::operating::operator::prompt::Question;
+use crate::components::{Badge, Call, CallError, CallForm, Icon, Menu, Notice, Question, SettingFold, SubmitButton, Tone};
 use crate::pages::signing_in::auth::on_success;
 
-pub(super) fn card(page: Context, first: Connection) -> AnyView {
+/// Starts unfolded if there is something to do: test a new connection, or read why one fails.
+pub(super) fn row(page: Context, first: Connection, is_new: bool) -> AnyView {
+    let (open, kind) = (RwSignal::new(is_new || trouble(&first).is_some()), first.kind);
     let (id, title, details) = (first.id, format!("Deliveries to {}", first.label), details(&first));
     let current = Memo::new({
         let first = first.clone();
@@ -33,26 +35,37 @@ pub(super) fn card(page: Context, first: Connection) -> AnyView {
     let show_log = move |_| page.prompt.show(title.clone(), move || log(page, id));
     let result = move || test.value().get()?.ok().map(test_result);
     let fields = hidden_fields(page.fields(id));
+    let (detail, badge) = (Signal::derive(move || current.with(origin)), (move || current.with(badge)).into_any());
+    let show_guide = move |_| page.prompt.show(format!("How to set up: {}", kind.title()), move || steps(kind));
     view! {
-        <section class="card padded stack" aria-label=move || name.get()>
-            <div class="line title"><h3>{move || name.get()}</h3> {move || current.with(badge)} {menu}</div>
-            {move || current.with(origin)}
-            {details}
-            {move || current.with(trouble)}
-            <CallError of=switch.value()/>
-            <CallError of=test.value()/>
-            <div role="status">{result}</div>
-            <div class="line">
-                <CallForm to=test>{fields} <SubmitButton pending=test.pending() class="" needs_script=true>"Send a test"</SubmitButton></CallForm>
-                <button type="button" class="button" on:click=show_log>"Deliveries"</button>
-                <Show when=move || is_on.get() || !is_orphaned.get()>
-                    <button type="button" class="button" on:click=toggle>{move || if is_on.get() { "Switch off" } else { "Switch on" }}</button>
-                </Show>
-                <Show when=move || is_orphaned.get()><button type="button" class="button" on:click=take_over>"Take over…"</button></Show>
-            </div>
+        <section class="connection" aria-label=move || name.get()>
+            <SettingFold label=name detail badge=Some(badge) button="Details…" open>
+                {details}
+                {move || current.with(trouble)}
+                <CallError of=switch.value()/>
+                <CallError of=test.value()/>
+                <div role="status">{result}</div>
+                <div class="line">
+                    <CallForm to=test>{fields} <SubmitButton pending=test.pending() class="compact" needs_script=true>"Send a test"</SubmitButton></CallForm>
+                    <button type="button" class="button compact" on:click=show_log>"Deliveries"</button>
+                    <button type="button" class="button compact" on:click=show_guide>"How to set up"</button>
+                    <Show when=move || is_on.get() || !is_orphaned.get()>
+                        <button type="button" class="button compact" on:click=toggle>{move || if is_on.get() { "Switch off" } else { "Switch on" }}</button>
+                    </Show>
+                    <Show when=move || is_orphaned.get()><button type="button" class="button compact" on:click=take_over>"Take over…"</button></Show>
+                    {menu}
+                </div>
+            </SettingFold>
         </section>
     }
     .into_any()
+}
+
+fn steps(kind: ConnectionKind) -> AnyView {
+    let secret = matches!(kind.purpose(), Purpose::Webhook | Purpose::CodeHost).then(|| {
+        view! { <p>{secret_steps(kind)}</p> <p class="muted">"The secret is shown only once. For a new one, choose Renew secret."</p> }
+    });
+    view! { <div class="stack"><p>{guide(kind).steps}</p> {secret}</div> }.into_any()
 }
 
 fn name_or_place(connection: &Connection) -> String {
@@ -64,14 +77,13 @@ fn place(connection: &Connection) -> String {
 }
 
 /// Says who answers for it, and where it leads if its name does not.
-fn origin(connection: &Connection) -> Option<AnyView> {
+fn origin(connection: &Connection) -> String {
     let sentences = [
         connection.name.as_ref().map(|_| format!("{}.", place(connection))),
         connection.added_by.as_ref().map(|person| format!("Added by {}.", person.name)),
         connection.taken_over_by.as_ref().map(|person| format!("Taken over by {}.", person.name)),
     ];
-    let text = sentences.into_iter().flatten().collect::<Vec<_>>().join(" ");
-    (!text.is_empty()).then(|| view! { <p class="muted">{text}</p> }.into_any())
+    sentences.into_iter().flatten().collect::<Vec<_>>().join(" ")
 }
 
 fn ask_to_take_over(page: Context, connection: &Connection) {
