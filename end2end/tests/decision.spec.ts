@@ -9,7 +9,7 @@ import { LEDGER, open } from '../fixtures/review.ts'
 
 const TEXT = `${LEDGER}\n${'Filler.\n\n'.repeat(30)}## Retries\n\nA repeated payment is harmless for three days.\n`
 const WEEKEND = 'After a long weekend a batch came back on day five.'
-const [SIZE, DISK] = ['Entries have no size limit', 'The disk fills twice as fast']
+const [SIZE, DISK] = ['Entries have no size limit', `The disk fills twice as fast, see https://example.org/${'disk_'.repeat(12)}`]
 
 test('a design is decided with risks and amended twice, and a newcomer learns what holds and why', async ({ team }) => {
   const [ann, fay] = [await team.signInAs('Ann'), await team.signInAs('Fay', 'commenter')]
@@ -54,17 +54,18 @@ test('a design is decided with risks and amended twice, and a newcomer learns wh
   })
 
   await test.step('two amendments leave the first decision on top', async () => {
-    for (const [title, old, words, reason] of [
-      ['Keep keys for seven days', 'three days', 'seven days', WEEKEND],
-      ['Limit entries to 64 KB', 'holds the entries', 'holds entries of up to 64 KB', 'One entry had 40 MB.'],
+    for (const [title, old, words, why, more] of [
+      ['Keep keys for seven days', 'three days', 'seven days', WEEKEND, ''],
+      ['Limit entries to 64 KB', 'holds the entries', 'holds entries of up to 64 KB', 'One entry had 40 MB.', ' It stopped the replica.'],
     ] as const) {
-      await open(page, team, 'read?text=1', (await propose(api, reviewer, title, [old, words])).number)
+      await open(page, team, 'read?text=1', (await propose(api, reviewer, [title, why], [old, words])).number)
       await act(page, 'Merge')
       await expect(button(mergeDialog(page), 'Merge')).toBeEnabled()
       await expect(mergeDialog(page).getByLabel('What changed, and why?')).toBeFocused()
-      await page.keyboard.type(reason)
+      await expect(mergeDialog(page).getByLabel('What changed, and why?')).toHaveValue(why)
+      await page.keyboard.type(more)
       await page.keyboard.press('Control+Enter')
-      await expect(decision(page).getByRole('list', { name: 'Amendments' }).getByRole('listitem').first()).toContainText(reason)
+      await expect(decision(page).getByRole('list', { name: 'Amendments' }).getByRole('listitem').first()).toContainText(why + more)
     }
     await expect(decision(page)).toContainText(SUMMARY)
   })
@@ -80,7 +81,7 @@ test('a design is decided with risks and amended twice, and a newcomer learns wh
     await openRecord(page)
     await expect(page.getByRole('region', { name: 'Risks' }).getByRole('listitem')).toHaveText([
       /Should entries have a size limit\?\s*Retired later by Ann.*They have one now\./,
-      /twice as fast\s*Added at the merge by Ann/,
+      /twice as fast, see \S+\s*Added at the merge by Ann/,
     ])
     const followUp = page.getByRole('region', { name: 'Follow-ups' }).getByRole('listitem')
     await expect(followUp).toHaveText(/^\s*Load test at the peak\s*Fay, due 12 June 2099 · Comment by Fay/)
@@ -154,8 +155,13 @@ async function mergeAmidChanges(
   await page.keyboard.press('Control+Enter')
 }
 
-async function propose(api: RestClient, reviewer: RestClient, title: string, [old, words]: [string, string]): Promise<Proposal> {
-  const proposal = await api.propose(1, title)
+async function propose(
+  api: RestClient,
+  reviewer: RestClient,
+  [title, why]: [string, string],
+  [old, words]: [string, string],
+): Promise<Proposal> {
+  const proposal = await api.propose(1, title, why)
   await api.edit(proposal, old, words)
   await reviewer.review(proposal, await api.send(proposal), 'approve')
   return proposal
@@ -188,6 +194,8 @@ async function askAsNewcomer(page: Page): Promise<void> {
   await button(decision(page), '1 done').click()
   await expect(decision(page).getByText('Fay · done')).toBeVisible()
   await audit(page)
+  await page.setViewportSize({ width: 390, height: 844 })
+  expect(await decision(page).evaluate((card) => card.scrollWidth - card.clientWidth), 'px of a long risk that are cut off').toBe(0)
 }
 
 test('a design leads with its rejection', async ({ team }) => {

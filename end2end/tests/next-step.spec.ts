@@ -46,6 +46,21 @@ test('after "Keep mine" the author sends, and the reviewer sees what that overtu
   await expect(rita.page.locator('.diff :is(del, ins)')).toHaveText(['often', 'once'])
 })
 
+test('an editor who opens a ready design can merge or review it at once', async ({ team }) => {
+  const [ann, bo, rita] = [team.restClient(team.addMember('Ann')), await team.signInAs('Bo'), team.addMember('Rita', 'commenter')]
+  const { proposal } = await ann.createDesign('Ledger', LEDGER)
+  await team.restClient(rita).review(proposal, await ann.send(proposal, rita), 'approve')
+  await open(bo.page, team, '')
+  const buttons = bar(bo.page).locator('.acts > *')
+  await expect(buttons).toHaveText(['Finish review', 'Merge'])
+  await expect(filled(bo.page)).toHaveText('Merge')
+  // Once he is asked, his review comes first.
+  await ann.send(proposal, bo.email)
+  await expect(buttons).toHaveText(['Merge', 'Finish review'])
+  await buttons.first().click()
+  await expect(bo.page.getByRole('dialog', { name: 'Merge revision 1' })).toBeVisible()
+})
+
 test('`e` goes on from the last point into the other changes, and Finish names those that are left', async ({ team }) => {
   const filler = 'It is booked once and checked twice. '.repeat(70)
   const parts = ['Keys', 'Storage', 'Retries', 'Rollout'].map(

@@ -104,7 +104,7 @@ operations! {
         summary: String,
         /// What becomes of open threads. Each has `thread` (its id), `fate` (`risk`, `follow_up` or `dropped`) and optional `words`;
         /// a follow-up also has `person` (an account's id) and `due` (a date). Others stay open, as risks. A resolved thread counts too if
-        /// a meeting concluded it or its answer is `wont_do`; as a risk or a follow-up it is reopened.
+        /// a meeting concluded it, its answer is `wont_do` or it is given `words`; as a risk or a follow-up it is reopened.
         #[serde(default)]
         #[schema(value_type = Vec<Object>)]
         outcomes: Vec<ThreadOutcome>,

@@ -70,7 +70,7 @@ fn FinishPopover(revision: i32, sent: Option<i64>, outline: Refetchable<Vec<Outl
     };
     let changed = Callback::new(move |()| {
         close();
-        focus_first(".review-bar .acts > *");
+        focus_first(".review-bar .acts > :last-child");
         ctx.refresh();
         ctx.margin.threads.refetch();
     });

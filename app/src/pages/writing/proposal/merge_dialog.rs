@@ -40,7 +40,9 @@ struct MergeForm {
 
 impl MergeForm {
     fn new(ctx: &ProposalPageContext, sorting: Sorting) -> Self {
-        let summary = FieldDraft::new(format!("merge {}", ctx.margin.proposal), String::new());
+        // An amendment has said why already.
+        let why = ctx.page.with_untracked(|page| if page.is_design() { String::new() } else { page.why.clone() });
+        let summary = FieldDraft::new(format!("merge {}", ctx.margin.proposal), why);
         let form = Self { summary, sorting, merge: Call::new(), apart: Call::new() };
         let (ctx, on_merged) = (*ctx, open_design(summary));
         Effect::new(move |_| match form.merge.value().get() {

@@ -36,10 +36,9 @@ impl ProposalPage {
         self.next.as_ref().filter(|next| next.is_yours).map(|next| next.step)
     }
 
-    /// Returns the button for the caller's step. Somebody without a step is offered to review, and then to merge.
+    /// Returns the button for the caller's step. Somebody without a step is offered to merge, or else to review.
     pub fn main_action(&self, me: AccountId) -> Option<MainAction> {
         let (is_editor, is_author) = (self.may(Permission::Write), self.is_author(me));
-        let has_judged = self.verdict.is_some_and(|(_, number)| Some(number) == self.newest_revision());
         match (self.state, self.own_step()) {
             (ProposalState::Merged, _) => is_editor.then_some(MainAction::Propose),
             (ProposalState::Closed, _) => is_editor.then_some(MainAction::Reopen),
@@ -52,8 +51,27 @@ impl ProposalPage {
             (_, Some(Step::AskReviewer)) => Some(MainAction::AskReviewer),
             (_, Some(Step::MeetChecks)) => Some(MainAction::ShowChecks),
             (ProposalState::Draft, _) => None,
-            _ if !is_author && !has_judged && self.may(Permission::Discuss) => Some(MainAction::Finish),
-            _ => (self.mergeable && !self.edited).then_some(MainAction::Merge),
+            _ if self.can_merge_now() => Some(MainAction::Merge),
+            _ => self.can_judge(me).then_some(MainAction::Finish),
         }
+    }
+
+    /// Returns the plain button beside the filled one, for somebody who can both review and merge.
+    pub fn second_action(&self, me: AccountId) -> Option<MainAction> {
+        match self.main_action(me)? {
+            MainAction::Finish => self.can_merge_now().then_some(MainAction::Merge),
+            MainAction::Merge => self.can_judge(me).then_some(MainAction::Finish),
+            _ => None,
+        }
+    }
+
+    fn can_merge_now(&self) -> bool {
+        self.mergeable && !self.edited && !self.archived
+    }
+
+    /// Returns whether the newest revision still lacks a verdict that the caller could give.
+    fn can_judge(&self, me: AccountId) -> bool {
+        let has_judged = self.verdict.is_some_and(|(_, number)| Some(number) == self.newest_revision());
+        !self.is_author(me) && !has_judged && self.may(Permission::Discuss)
     }
 }

@@ -33,7 +33,8 @@ pub(super) fn added_risks(risks: &[String]) -> Result<Vec<ThreadOutcome>> {
     risks.iter().map(added).collect()
 }
 
-/// Reopens the resolved points that become risks or follow-ups, so that they move to the accepted text like the others.
+/// Reopens the resolved points that become risks or follow-ups, so that they move to the accepted text like the others. A point
+/// that was given words counts too, because somebody may have resolved it a moment ago, and a decision cannot be completed later.
 pub(super) async fn reopen_unsettled(
     change: &mut Change,
     proposal: ProposalId,
@@ -41,12 +42,12 @@ pub(super) async fn reopen_unsettled(
     given: &[ThreadOutcome],
 ) -> Result<()> {
     let rows = db::threads::list_by_proposal(&mut *change.tx, proposal, MAX_OPEN_THREADS).await?;
-    let is_unsettled = |thread: ThreadId| {
-        let outcome = given.iter().find(|outcome| outcome.thread == thread);
-        outcome.map_or_else(|| conclusions.risk(thread).is_some(), |outcome| outcome.fate != Fate::Dropped)
+    let is_unsettled = |row: &ThreadRow| match given.iter().find(|outcome| outcome.thread == row.id) {
+        Some(outcome) => outcome.fate != Fate::Dropped && (conclusions.is_sorted(row) || !outcome.words.trim().is_empty()),
+        None => conclusions.risk(row.id).is_some(),
     };
     for row in &rows {
-        if row.resolved.is_some() && conclusions.is_sorted(row) && is_unsettled(row.id) {
+        if row.resolved.is_some() && row.proposal.is_some() && row.kind.is_point() && is_unsettled(row) {
             db::threads::reopen(&mut change.tx, row.id).await?;
             // It did not block the merge, and the record must not say so.
             if row.kind == Kind::Blocking {
@@ -57,8 +58,7 @@ pub(super) async fn reopen_unsettled(
     Ok(())
 }
 
-/// Returns an outcome for each open point, oldest first. One that is given for any other thread is ignored, because someone may have
-/// resolved that a moment ago.
+/// Returns an outcome for each open point, oldest first. One that is given for any other thread is ignored.
 pub(super) async fn decide(
     change: &mut Change,
     context: &ProposalContext,

@@ -91,6 +91,27 @@ async fn a_merge_without_outcomes_resolves_no_thread(db: PgPool) {
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn words_for_a_point_that_was_just_resolved_reach_the_decision(db: PgPool) {
+    let world = World::new(db).await;
+    let proposal = world.approved_proposal().await;
+    let risky = world.start_thread(&world.bo, proposal, "twice", Kind::Question).await;
+    let owed = world.start_thread(&world.bo, proposal, "table", Kind::Question).await;
+    let wordless = world.start_thread(&world.bo, proposal, "entries", Kind::Question).await;
+    for thread in [risky, owed, wordless] {
+        world.service.call(&world.bo, ResolveThread { thread, resolved: true }).await.unwrap();
+    }
+    let sorted = vec![
+        outcome(risky, Fate::Risk, "It doubles the disk"),
+        follow_up(owed, &world.cy, "2099-06-12"),
+        outcome(wordless, Fate::Risk, " "),
+    ];
+    world.service.call(&world.ada, merge(proposal, sorted)).await.unwrap();
+    let shown = card(&world, &world.vi).await;
+    assert_eq!(shown.risks.iter().map(|risk| risk.words.as_str()).collect::<Vec<_>>(), ["It doubles the disk"]);
+    assert_eq!(shown.follow_ups.iter().map(|one| (one.words.as_str(), one.done)).collect::<Vec<_>>(), [("Load test", false)]);
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
 async fn a_follow_up_notifies_its_person_and_stays_on_the_design_until_it_is_done(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;

@@ -1,4 +1,4 @@
-//! The page's one filled button.
+//! The page's one filled button, and a plain one beside it for somebody who can both review and merge.
 
 use api::proposals::ReopenProposal;
 use leptos::prelude::*;
@@ -60,7 +60,18 @@ pub(super) fn MainButton() -> impl IntoView {
             }
         })
     };
-    view! { <div class="acts">{button}</div> }.into_any()
+    view! { <div class="acts"><SecondButton/>{button}</div> }.into_any()
+}
+
+#[component]
+fn SecondButton() -> impl IntoView {
+    let (ctx, dialogs) = (expect_context::<ProposalPageContext>(), expect_context::<Dialogs>());
+    let action = Memo::new(move |_| ctx.page.with(|page| page.second_action(ctx.account())));
+    let button = move |action| match action {
+        MainAction::Finish => view! { <FinishButton class="button second" label="Finish review".to_owned()/> }.into_any(),
+        _ => view! { <button type="button" class="button second" on:click=move |_| dialogs.merging.set(true)>"Merge"</button> }.into_any(),
+    };
+    (move || action.get().map(button)).into_any()
 }
 
 /// Opens the verdict's form. From any text but a revision, it leads to the newest revision first.
@@ -69,6 +80,7 @@ pub(super) fn FinishButton(
     #[prop(into)] class: Signal<&'static str>,
     #[prop(into)] label: Signal<String>,
     #[prop(optional)] key: Option<&'static str>,
+    #[prop(optional)] in_menu: bool,
 ) -> impl IntoView {
     let (ctx, dialogs) = (expect_context::<ProposalPageContext>(), expect_context::<Dialogs>());
     let link = move || {
@@ -77,7 +89,7 @@ pub(super) fn FinishButton(
     };
     let on_click = move |event: leptos::ev::MouseEvent| {
         // From the menu it would close with that, and a revision that is still loading cannot be judged yet.
-        if key.is_none() || ctx.on_screen.get_untracked().is_none() {
+        if in_menu || ctx.on_screen.get_untracked().is_none() {
             event.prevent_default();
             dialogs.finishing.set(true);
         }
