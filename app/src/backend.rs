@@ -6,8 +6,10 @@ use std::sync::Arc;
 use api::Operation;
 use async_trait::async_trait;
 use gloo_net::http::Request;
-use leptos::prelude::use_context;
+use leptos::prelude::{document, use_context};
 use model::error::{AppError, Result};
+use model::ids::AccountId;
+use model::sample::PARAMETER;
 use model::theme::Theme;
 use send_wrapper::SendWrapper;
 use serde::de::DeserializeOwned;
@@ -26,6 +28,9 @@ pub trait RequestContext: Send + Sync {
 
     /// Returns the theme from the cookie [`model::theme::COOKIE`].
     fn theme(&self) -> Option<Theme>;
+
+    /// Returns the sample person as whom the page is loaded.
+    fn acting(&self) -> Option<AccountId>;
 
     /// Sets the HTTP status of the page that is being rendered.
     fn set_status(&self, status: u16);
@@ -49,6 +54,19 @@ pub(crate) fn address<O: Operation>() -> &'static str {
     const { O::RPC.expect("a page can only call an operation that has an address under /rpc") }
 }
 
+/// Returns the id of the sample person as whom this page was loaded. It stays the same for as long as the page is open.
+pub(crate) fn acting() -> Option<String> {
+    if cfg!(target_arch = "wasm32") {
+        return document().document_element()?.get_attribute("data-as");
+    }
+    Some(use_context::<Arc<dyn RequestContext>>()?.acting()?.to_string())
+}
+
+/// Makes an operation's address name that person.
+pub(crate) fn with_actor(address: &str) -> String {
+    acting().map_or_else(|| address.into(), |person| format!("{address}?{PARAMETER}={person}"))
+}
+
 pub(crate) fn encode(operation: &impl Operation) -> String {
     // Cannot fail: all keys in operations are strings.
     serde_json::to_string(operation).unwrap_or_default()
@@ -61,7 +79,7 @@ pub(crate) fn decode<T: DeserializeOwned>(bytes: &[u8]) -> Result<T> {
 /// Returns the body of a successful response, or the decoded error.
 pub(crate) async fn post(address: &str, kind: &str, body: String) -> Result<Vec<u8>> {
     let lost = |_| AppError::Connection("Quorum could not be reached. Check your connection and try again.".into());
-    let request = Request::post(address).header("Accept", JSON).header("Content-Type", kind);
+    let request = Request::post(&with_actor(address)).header("Accept", JSON).header("Content-Type", kind);
     let answer = request.body(body).map_err(lost)?.send().await.map_err(lost)?;
     let bytes = answer.binary().await.map_err(lost)?;
     if answer.ok() { Ok(bytes) } else { Err(decode_error(&bytes, answer.status())) }

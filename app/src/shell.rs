@@ -7,7 +7,7 @@ use leptos::prelude::*;
 use leptos_meta::MetaTags;
 use model::theme::Theme;
 
-use crate::backend::RequestContext;
+use crate::backend::{self, RequestContext};
 use crate::routes::App;
 
 /// The built files' names under `/pkg`, each with the hash of its content.
@@ -65,7 +65,7 @@ pub fn shell(options: LeptosOptions, assets: Assets) -> impl IntoView {
     let theme = use_context::<Arc<dyn RequestContext>>().and_then(|request_context| request_context.theme());
     view! {
         <!DOCTYPE html>
-        <html lang="en" data-theme=theme.map(Theme::as_str)>
+        <html lang="en" data-theme=theme.map(Theme::as_str) data-as=backend::acting()>
             <head>
                 <meta charset="utf-8"/>
                 <meta name="viewport" content="width=device-width, initial-scale=1"/>

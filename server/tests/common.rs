@@ -227,7 +227,15 @@ impl Server {
 
 impl Person {
     pub fn caller(&self) -> Caller {
-        Caller { account: self.account, name: self.name.clone(), email: self.email.clone(), operator: false, token: None, address: None }
+        Caller {
+            account: self.account,
+            name: self.name.clone(),
+            email: self.email.clone(),
+            operator: false,
+            token: None,
+            address: None,
+            played_by: None,
+        }
     }
 
     /// Calls an operation.

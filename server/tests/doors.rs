@@ -3,6 +3,7 @@
 //!
 //! These tests check only whether access is granted. The service tests check what happens afterwards.
 
+mod continue_as;
 mod coverage;
 mod data;
 mod events;

@@ -5,12 +5,12 @@ import { deferredEditor, deferredReader, type OnEvent } from "./bridge/deferred.
 import { deferredMeeting } from "./bridge/deferred-meeting.ts";
 import type { SignedInUser } from "./offline/startup.ts";
 import { lockRelease } from "./offline/release-lock.ts";
-import { clearUser, lastUser, storeUser } from "./offline/last-user.ts";
+import { accountsOf, clearUser, lastUser, storeUser } from "./offline/last-user.ts";
 import { EarlyEditor } from "./bridge/early-editor.ts";
 import { FieldDrafts } from "./offline/field-drafts.ts";
 import { installFocusRecovery } from "./viewport/focus-recovery.ts";
 import { installPointerCapture } from "./page/pointer-capture.ts";
-import { whenLoaded } from "./net/chunks.ts";
+import { loadNow, whenLoaded } from "./net/chunks.ts";
 import { listen } from "./net/events.ts";
 import { holdRequestsDuringRenewal } from "./net/session-renewal.ts";
 // Imported eagerly, because sign-out must detect unsent changes even offline.
@@ -23,6 +23,7 @@ import { installEnlargeButtons } from "./reader/lazy-enlarge.ts";
 import { forgetChoices } from "./palette/recent-choices.ts";
 import { onSignOutElsewhere, broadcastSignOut } from "./page/session-expiry.ts";
 import { listenForShortcuts } from "./shortcuts/listen.ts";
+import { installContinueAs } from "./page/continue-as.ts";
 import { installFolds } from "./page/folds.ts";
 import { isSingleKey } from "./shortcuts/single-keys.ts";
 import { installLinkTargets } from "./page/link-targets.ts";
@@ -30,6 +31,7 @@ import { sendBrowserZone } from "./page/browser-zone.ts";
 import { localiseTimes } from "./page/local-times.ts";
 import { shieldComposition } from "./page/composition.ts";
 import { holdBackRouter } from "./page/early-links.ts";
+import { takeSetUpCode } from "./page/set-up-code.ts";
 import { keepFragmentThroughSignIn } from "./page/sign-in-fragment.ts";
 import { enhanceTemplateFields } from "./page/template-fields.ts";
 import { closeMenusOnChoice } from "./page/menus.ts";
@@ -48,6 +50,8 @@ let shownText: ReaderHandle | null = null;
 let early: EarlyEditor | null = null;
 /** The last argument of `arrive`. */
 let userJson = "";
+/** The last argument of `showGuide`. */
+let guidePath = "";
 let resolveCleanup: () => void = () => undefined;
 /** Resolves once disallowed offline copies are removed. */
 const cleanupDone = new Promise<void>((resolve) => (resolveCleanup = resolve));
@@ -96,6 +100,7 @@ const quorum = {
   focusAndReveal,
   reveal,
   holdThroughRedraw,
+  announceChange: (mark: Element): void => void loadNow(() => import("./reader/spoken-change.ts")).then((code) => code?.announceChange(mark)),
   openDialog,
   isSingleKey,
   revealCard,
@@ -150,25 +155,34 @@ const quorum = {
   async showImport(place: HTMLElement, team: string): Promise<void> {
     (await whenLoaded(() => import("./archive/view/page.ts"), true)).showImport(place, team);
   },
+  /** Shows the guide for a page of the user's sample, or removes it if the path is empty. */
+  showGuide(path: string): void {
+    if (path === guidePath) return;
+    guidePath = path;
+    // Code that arrives late must not act on an earlier page.
+    void whenLoaded(() => import("./guide/guide.ts")).then(({ showGuide }) => showGuide(guidePath));
+  },
   /** Creates a passkey or signs with one. The options and the answer are JSON. */
   async askForPasskey(options: string, creates: boolean): Promise<string> {
     return (await import("./page/passkeys.ts")).askForPasskey(options, creates);
   },
   /** Counts an account's changes that exist only on this device or in this page. */
   async unsent(account: string): Promise<number> {
-    return (await countUnsentChanges(account)) + countMemoryOnlyChanges() + drafts.localOnly(account).length;
+    const counts = await Promise.all(accountsOf(account).map(async (own) => (await countUnsentChanges(own)) + drafts.localOnly(own).length));
+    return counts.reduce((sum, count) => sum + count, countMemoryOnlyChanges());
   },
   /** Downloads every text with unsent changes as a file. */
   async download(account: string): Promise<void> {
-    await (await import("./offline/download.ts")).download(account, drafts.localOnly(account));
+    for (const own of accountsOf(account)) await (await import("./offline/download.ts")).download(own, drafts.localOnly(own));
   },
   /** Removes an account's offline copies, drafts and recent choices. Check `unsent` first. */
   async wipe(account: string): Promise<void> {
     forgetChoices(account);
-    drafts.wipe(account);
+    const accounts = accountsOf(account);
+    for (const own of accounts) drafts.wipe(own);
     broadcastSignOut();
     clearUser();
-    await wipeOnSignOut(account);
+    await Promise.all(accounts.map(wipeOnSignOut));
   },
 };
 
@@ -180,6 +194,7 @@ declare global {
 }
 
 window.quorum = quorum;
+takeSetUpCode();
 holdRequestsDuringRenewal();
 shieldComposition();
 syncThemeAcrossTabs();
@@ -195,6 +210,7 @@ installEnlargeButtons();
 keepFragmentThroughSignIn();
 installLinkTargets();
 installFolds();
+installContinueAs();
 enhanceTemplateFields();
 closeMenusOnChoice();
 holdBackRouter();

@@ -4,15 +4,18 @@ mod design_name;
 mod drawer_buttons;
 mod former_slug;
 mod navigation;
+mod page_frame;
+mod sample_strip;
 mod sign_out;
 mod team_crumb;
+mod team_frame;
 
 use api::accounts::{GetMe, NeedsSetUp};
 use leptos::prelude::*;
 use leptos_router::components::{Outlet, Redirect};
 use leptos_router::hooks::use_location;
 use leptos_router::location::Url;
-use model::account::Me;
+use model::account::{Me, Membership};
 use model::error::AppError;
 use model::ids::ProposalId;
 
@@ -20,8 +23,11 @@ pub use self::design_name::DesignName;
 pub use self::drawer_buttons::DrawerButtons;
 use self::former_slug::FollowRename;
 use self::navigation::Navigation;
+pub use self::page_frame::PageFrame;
+use self::sample_strip::sample_strip;
 use self::sign_out::{SignOutState, SignOutWarning};
 pub use self::team_crumb::TeamCrumb;
+pub use self::team_frame::{TeamFrame, TeamTab};
 use crate::backend;
 use crate::components::{ErrorView, PageResource, RoutedPath, live_resource};
 use crate::live::{PageHint, on_hint};
@@ -39,6 +45,11 @@ impl Session {
     /// Returns the user, or [`AppError::SignedOut`].
     pub async fn me(self) -> Result<Me, AppError> {
         self.me.await?.ok_or(AppError::SignedOut)
+    }
+
+    /// Returns what the user is in a team, or `None` if the user cannot read it.
+    pub async fn membership(self, slug: &str) -> Option<Membership> {
+        self.me().await.ok()?.teams.into_iter().find(|team| team.slug == slug)
     }
 }
 
@@ -83,7 +94,8 @@ pub fn Frame() -> impl IntoView {
             match me.await {
                 Ok(Some(me)) => {
                     waiting.0.set(me.waiting);
-                    view! { <FollowRename teams=me.teams.clone()/> <Navigation me/> }.into_any()
+                    let strip = sample_strip(&me);
+                    view! { <FollowRename teams=me.teams.clone()/> {strip} <Navigation me/> }.into_any()
                 }
                 Ok(None) => view! { <SignInRedirect empty=backend::call(NeedsSetUp {  }).await.unwrap_or_default()/> }.into_any(),
                 Err(error) => view! { <ErrorView error/> }.into_any(),

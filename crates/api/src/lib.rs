@@ -27,7 +27,7 @@ pub use library::{architectures, archives, designs, help, labels, maps, pictures
 pub use notifications::{feed, home, inboxes};
 pub use operating::operator;
 pub use operation::Operation;
-pub use people::{accounts, credentials, groups, hand_over, invitations, rules, team_life, teams, time_zones, tokens};
+pub use people::{accounts, credentials, groups, hand_over, invitations, rules, samples, team_life, teams, time_zones, tokens};
 pub use review::{decision_log, practices, reviews, shares, standing};
 pub use signing_in::{identities, sign_ins};
 pub use writing::{conflicts, fields, proposals, texts, timelines, unsent};

@@ -3,7 +3,7 @@
 //! 1. designs, by id: a merge sees every review and thread, or comes before it;
 //! 2. a proposal's document, then the proposal, as an append to the log takes them;
 //! 3. the team;
-//! 4. the caller's membership, then the memberships that the write changes;
+//! 4. the caller's membership, then the memberships that the write changes, and a sample team's mark;
 //! 5. whatever else the rule needs, and last the team's audit log.
 
 use model::ids::{AccountId, ProposalId, TeamId};

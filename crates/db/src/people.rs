@@ -7,6 +7,7 @@ pub mod groups;
 pub mod holdings;
 pub mod invitations;
 pub mod rules;
+pub mod samples;
 pub mod team_life;
 pub mod teams;
 pub mod time_zones;

@@ -20,12 +20,12 @@ mod writing;
 pub use discussion::{anchor, debate, reaction, suggestion, thread, why};
 pub use integrations::{integration, pull_request};
 pub use library::{
-    architecture, architecture_edit, design, file_path, label, lifecycle, map, name_list, origin, owner, picture, policy, references,
-    search, sharing, source, template,
+    architecture, architecture_edit, design, file_path, label, lifecycle, listing, map, name_list, origin, owner, picture, policy,
+    references, search, sharing, source, template,
 };
 pub use notifications::{home, inbox, mailing};
 pub use operating::instance;
-pub use people::{account, erasure, group, hand_over, role, rule, team, team_life, theme, token};
+pub use people::{account, erasure, group, hand_over, role, rule, sample, team, team_life, theme, token};
 pub use review::{
     approval, decision, decision_log, gate, incoming, next_step, outline, practice, request, revision, section, share, status,
 };

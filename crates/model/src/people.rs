@@ -6,6 +6,7 @@ pub mod group;
 pub mod hand_over;
 pub mod role;
 pub mod rule;
+pub mod sample;
 pub mod team;
 pub mod team_life;
 pub mod theme;

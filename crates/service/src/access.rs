@@ -20,6 +20,8 @@ pub(crate) struct Grant {
     /// Whether the team is archived, which makes everybody a viewer.
     is_archived: bool,
     pub token: Option<TokenId>,
+    /// Who really acts, if the account is a sample person.
+    pub played_by: Option<AccountId>,
     /// The design that the caller could read.
     pub design: Option<DesignId>,
     address: Option<IpAddr>,
@@ -111,7 +113,8 @@ fn grant(caller: &Caller, access: Option<TeamAccess>, permission: Permission, su
     }
     require_scope(caller, Scope::needed_for(permission)).and_then(|()| require(role, permission)).inspect_err(|_| log_forbidden(caller))?;
     let token = caller.token.map(|token| token.id);
-    Ok(Grant { account: caller.account, team, role, is_archived, token, design, address: caller.address, permission, subject })
+    let Caller { account, played_by, address, .. } = *caller;
+    Ok(Grant { account, team, role, is_archived, token, played_by, design, address, permission, subject })
 }
 
 /// Only logs it, because a row for each would let anyone fill the database.

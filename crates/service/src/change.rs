@@ -48,6 +48,8 @@ struct Effects {
     security: Vec<NewSecurityEvent>,
     /// The team whose new decision enters the audit log.
     decided: Option<TeamId>,
+    /// Who really acts, for the audit log, if the caller is a sample person.
+    played_by: Option<AccountId>,
     rooms: Vec<ProposalId>,
     access: Vec<AccountId>,
     hints: Vec<Hint>,
@@ -98,6 +100,11 @@ impl<By> Change<By> {
 
     pub(super) fn security_event(&mut self, event: NewSecurityEvent) {
         self.effects.security.push(event);
+    }
+
+    /// Returns the time for the audit log and for security events, which stays true when the sample's past is played.
+    pub fn logged_at(&self) -> OffsetDateTime {
+        self.service.backdating.as_ref().map_or(self.at, |backdating| backdating.real_clock.now())
     }
 
     pub fn queue(&mut self, job: Job) {
@@ -151,16 +158,19 @@ impl<By> Change<By> {
         for (job, at) in effects.jobs {
             db::jobs::insert(&mut *self.tx, job.queue(), &job.payload(), at).await?;
         }
-        let mut lines = Vec::new();
+        if let Some(backdating) = &self.service.backdating {
+            db::samples::loading::mark_inboxes_told(&mut self.tx, backdating.team).await?;
+        }
+        let (mut lines, logged_at) = (Vec::new(), self.logged_at());
         for event in &effects.security {
-            lines.push(db::security_events::insert(&mut self.tx, event, self.at, self.service.is_command).await?);
+            lines.push(db::security_events::insert(&mut self.tx, event, logged_at, self.service.is_command).await?);
         }
         // Last, because the audit log's lock stops every other audited change in the team.
         if let Some(team) = effects.decided {
             audit::append_decisions(&mut self, team).await?;
         }
         for event in effects.audit {
-            audit::append(&mut self, event).await?;
+            audit::append(&mut self, event, effects.played_by).await?;
         }
         let Self { tx, service, .. } = self;
         tx.commit().await?;

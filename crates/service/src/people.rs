@@ -7,5 +7,6 @@ pub(crate) mod erasure;
 pub(crate) mod groups;
 pub(crate) mod hand_over;
 pub(crate) mod rules;
+pub(crate) mod samples;
 pub(crate) mod teams;
 pub(crate) mod tokens;

@@ -8,6 +8,7 @@ use http::request::Parts;
 use http::{HeaderMap, StatusCode};
 use model::account::Caller;
 use model::error::AppError;
+use model::ids::AccountId;
 use service::{Credential, Service};
 
 use super::error::Problem;
@@ -23,6 +24,8 @@ pub struct Bearer(pub Caller);
 pub struct SocketAuth {
     pub caller: Caller,
     pub credential: Credential,
+    /// The sample person whom a browser names. A token names nobody.
+    pub acting: Option<AccountId>,
 }
 
 /// Returns the token in `Authorization: Bearer …`.
@@ -78,7 +81,7 @@ where
         if let Some(secret) = secret {
             let service = Service::from_ref(state);
             let credential = service.socket_credential(&secret).await?;
-            return Ok(Self { caller: service.caller(&credential).await?, credential });
+            return Ok(Self { caller: service.caller(&credential).await?, credential, acting: None });
         }
         let request_context = parts.extensions.get::<Arc<BrowserRequest>>().ok_or(AppError::SignedOut)?;
         let credential = Credential::Session(request_context.client.session.clone());
@@ -88,6 +91,6 @@ where
             // This tells a session that has just been renewed from one that has ended.
             None => request_context.service.caller(&credential).await?,
         };
-        Ok(Self { caller, credential })
+        Ok(Self { caller, credential, acting: request_context.acting })
     }
 }

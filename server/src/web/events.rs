@@ -33,6 +33,7 @@ const MAX_MESSAGE_BYTES: usize = 4 << 10;
 
 /// The close codes and reasons that pages understand.
 const SIGNED_OUT: (u16, &str) = (4401, "signed out");
+const NOT_FOUND: (u16, &str) = (4404, "not found");
 const RESTART: (u16, &str) = (1012, "restart");
 const UNEXPECTED: (u16, &str) = (1003, "this socket only tells");
 const FAULT: (u16, &str) = (1011, "try again");
@@ -51,6 +52,11 @@ pub async fn serve(connection: Upgraded, service: Service, reauthenticate: Reaut
 /// Closes the socket with the "signed out" code.
 pub async fn close_signed_out(connection: Upgraded) {
     close(open_stream(connection).await, SIGNED_OUT).await;
+}
+
+/// Closes the socket as for a document that the caller cannot read.
+pub async fn close_not_found(connection: Upgraded) {
+    close(open_stream(connection).await, NOT_FOUND).await;
 }
 
 async fn open_stream(connection: Upgraded) -> WebSocketStream<TcpStream> {

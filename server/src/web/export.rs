@@ -9,6 +9,7 @@ use axum::response::{IntoResponse, Response};
 use axum::routing::get;
 use axum::{Extension, Router};
 use http::header::{CONTENT_DISPOSITION, CONTENT_TYPE};
+use model::sample::Topic;
 use serde::Deserialize;
 use service::Service;
 
@@ -46,7 +47,7 @@ async fn export_design(
     Path((team, number)): Path<(String, i32)>,
     Query(query): Query<ExportQuery>,
 ) -> Result<Response, Problem> {
-    let caller = context.require_caller()?;
+    let caller = &context.caller_for(Some(Topic::Team(team.clone()))).await?;
     let design = service.call(caller, GetDesign { team: team.clone(), number }).await?;
     let text = match design.proposals.first().filter(|_| design.version == 0) {
         Some(first) => service.export_proposal(caller, first.id, query.as_imported()).await?,
@@ -61,7 +62,7 @@ async fn export_live(
     Path((team, number, proposal)): Path<(String, i32, i32)>,
     Query(query): Query<ExportQuery>,
 ) -> Result<Response, Problem> {
-    let caller = context.require_caller()?;
+    let caller = &context.caller_for(Some(Topic::Team(team.clone()))).await?;
     let page = service.call(caller, GetProposal { team: team.clone(), design: number, number: proposal }).await?;
     let text = service.export_proposal(caller, page.id, query.as_imported()).await?;
     let name = if proposal == 1 { format!("D-{number}.md") } else { format!("D-{number} P-{proposal}.md") };

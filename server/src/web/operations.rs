@@ -12,6 +12,7 @@ use service::{Handle, Service};
 use self::browser::HandleInBrowser;
 use super::request_context::BrowserRequest;
 
+pub mod acting;
 mod browser;
 mod list;
 
@@ -26,6 +27,7 @@ pub struct Entry {
     pub(super) read: fn(&mut dyn erased_serde::Deserializer<'_>) -> erased_serde::Result<Erased>,
     pub(super) write: fn(Erased) -> serde_json::Result<Vec<u8>>,
     pub(super) handler: Handler,
+    input: fn(&Erased) -> Option<serde_json::Value>,
     id: TypeId,
 }
 
@@ -65,6 +67,7 @@ impl Entry {
             read: |from| Ok(Box::new(erased_serde::deserialize::<O>(from)?)),
             write: |output| serde_json::to_vec(&restore::<O::Output>(output)),
             handler,
+            input: |operation| serde_json::to_value(operation.downcast_ref::<O>()?).ok(),
             id: TypeId::of::<O>(),
         }
     }
@@ -78,7 +81,11 @@ impl Entry {
     /// Runs the operation for a browser.
     pub(super) async fn run(&self, request: &BrowserRequest, operation: Erased) -> Result<Erased> {
         match self.handler {
-            Handler::Service(handle) => handle(&request.service, request.require_caller()?, operation).await,
+            Handler::Service(handle) => {
+                let is_acted = request.acting.is_some() && self.rpc.is_some_and(acting::is_acted);
+                let topic = is_acted.then(|| (self.input)(&operation)).flatten().as_ref().and_then(acting::topic_of);
+                handle(&request.service, &request.caller_for(topic).await?, operation).await
+            }
             Handler::Browser(handle) => handle(request, operation).await,
         }
     }

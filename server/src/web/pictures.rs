@@ -13,6 +13,7 @@ use http::header::{CACHE_CONTROL, CONTENT_DISPOSITION, CONTENT_SECURITY_POLICY, 
 use http::{HeaderMap, StatusCode};
 use model::error::AppError;
 use model::picture::{PictureFormat, PictureName};
+use model::sample::Topic;
 use pictures::{Fidelity, PictureError};
 use serde::Deserialize;
 use service::Service;
@@ -58,7 +59,8 @@ async fn add(
     Query(query): Query<UploadQuery>,
     body: Result<Bytes, BytesRejection>,
 ) -> Result<(StatusCode, Json<PictureAdded>), Problem> {
-    let name = service.add_picture(context.require_caller()?, &team, read_body(body)?, query.fidelity()).await?;
+    let caller = context.caller_for(Some(Topic::Team(team.clone()))).await?;
+    let name = service.add_picture(&caller, &team, read_body(body)?, query.fidelity()).await?;
     Ok((StatusCode::CREATED, Json(PictureAdded::from(&name))))
 }
 
@@ -68,7 +70,12 @@ async fn show(
     Path(name): Path<String>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    let (name, bytes) = service.show_picture(context.require_caller()?, &name).await?;
+    let caller = context.require_caller()?;
+    let (name, bytes) = match (service.show_picture(caller, &name).await, context.acting) {
+        // The picture may be in a design that is restricted to the sample person whose page shows it.
+        (Err(_), Some(person)) => service.show_picture(&service.play(caller, person).await?, &name).await?,
+        (shown, _) => shown?,
+    };
     Ok(picture_response(&name, bytes, &headers))
 }
 

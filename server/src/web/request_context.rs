@@ -14,7 +14,9 @@ use leptos::prelude::use_context;
 use leptos_axum::ResponseOptions;
 use model::account::Caller;
 use model::error::{AppError, Result};
+use model::ids::AccountId;
 use model::instance::UntrustedProxy;
+use model::sample::Topic;
 use model::sign_in::PasskeyRequest;
 use model::theme;
 use model::theme::Theme;
@@ -22,6 +24,7 @@ use service::{ClientInfo, SESSION_LIFETIME, Service, SignInStep, SignedIn, sessi
 use tower_sessions::session::Id;
 use tower_sessions::{Expiry, Session};
 
+use super::continue_as::{self, Wish};
 use super::operations::{Entry, Erased};
 use super::state::{AppState, WebConfig};
 use super::{address, cookies, error, proxy_warning, session, turns};
@@ -32,6 +35,8 @@ const USER_AGENT_CHARS: usize = 300;
 /// The context of a browser's request, stored in its extensions.
 pub struct BrowserRequest {
     pub(super) caller: Option<Caller>,
+    /// The sample person whom the request names. [`Self::caller_for`] decides whether that counts.
+    pub(super) acting: Option<AccountId>,
     pub(super) client: ClientInfo,
     untrusted_proxy: Option<IpAddr>,
     theme: Option<Theme>,
@@ -57,13 +62,14 @@ pub async fn attach(State(state): State<AppState>, mut request: Request, next: N
     let Some(session) = request.extensions().get::<Session>().cloned() else { return next.run(request).await };
     let client = client_info(&state, &request);
     let theme = cookies::find(request.headers(), theme::COOKIE).and_then(|word| word.parse().ok());
-    match caller(&state.service, &client).await {
-        Ok(caller) => {
+    let wish = Wish::of(&request);
+    match identify(&state.service, &client, wish).await {
+        Ok((caller, acting)) => {
             if let Some(caller) = &caller {
                 turns::take(&state.service, request.extensions(), caller.account).await;
             }
             let (service, config, cookies) = (state.service, state.config, Mutex::default());
-            let context = BrowserRequest { caller, client, untrusted_proxy, theme, session, service, config, cookies };
+            let context = BrowserRequest { caller, acting, client, untrusted_proxy, theme, session, service, config, cookies };
             request.extensions_mut().insert(Arc::new(context));
             next.run(request).await
         }
@@ -91,11 +97,14 @@ pub fn client_info(state: &AppState, request: &Request) -> ClientInfo {
     }
 }
 
-async fn caller(service: &Service, client: &ClientInfo) -> Result<Option<Caller>> {
+/// Returns who is signed in, and the sample person whom they name.
+async fn identify(service: &Service, client: &ClientInfo, wish: Wish) -> Result<(Option<Caller>, Option<AccountId>)> {
     if client.session.is_empty() {
-        return Ok(None);
+        return Ok((None, None));
     }
-    Ok(service.touch_session(&client.session, &client.address).await?)
+    let Some(caller) = service.touch_session(&client.session, &client.address).await? else { return Ok((None, None)) };
+    let acting = continue_as::named_person(service, &caller, wish).await?;
+    Ok((Some(caller), acting))
 }
 
 #[async_trait]
@@ -106,6 +115,10 @@ impl RequestContext for BrowserRequest {
 
     fn theme(&self) -> Option<Theme> {
         self.theme
+    }
+
+    fn acting(&self) -> Option<AccountId> {
+        self.acting
     }
 
     fn set_status(&self, status: u16) {
@@ -128,6 +141,18 @@ impl RequestContext for BrowserRequest {
 impl BrowserRequest {
     pub(super) fn require_caller(&self) -> Result<&Caller> {
         self.caller.as_ref().ok_or(AppError::SignedOut)
+    }
+
+    /// Returns who acts in a request about `topic`: the sample person whom it names, if it is about the sample team, or else the caller.
+    pub(super) async fn caller_for(&self, topic: Option<Topic>) -> Result<Caller> {
+        let caller = self.require_caller()?;
+        let Some((person, topic)) = self.acting.zip(topic) else { return Ok(caller.clone()) };
+        Ok(self.service.acting_caller(caller, person, &topic).await?)
+    }
+
+    /// Makes this browser load its next pages as a sample person, or as the caller.
+    pub(super) fn load_pages_as(&self, person: Option<AccountId>) {
+        self.cookies.lock().unwrap_or_else(PoisonError::into_inner).push(continue_as::cookie(&self.config.public_url, person));
     }
 
     /// Returns the sender of this request if it forwards for others but is not trusted to.

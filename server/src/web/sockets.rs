@@ -7,7 +7,8 @@ use axum::extract::{Path, Query, State};
 use axum::response::{IntoResponse, Response};
 use axum::routing::get;
 use model::error::AppError;
-use model::ids::ProposalId;
+use model::ids::{AccountId, ProposalId};
+use model::sample::Topic;
 use serde::Deserialize;
 use service::{Credential, Service};
 use uuid::Uuid;
@@ -29,12 +30,19 @@ async fn open_sync(
     auth: Result<SocketAuth, Problem>,
     upgrade: Upgrade,
 ) -> Response {
-    let SocketAuth { caller, credential } = match auth {
+    let SocketAuth { caller, credential, acting } = match auth {
         Ok(auth) => auth,
         Err(problem) => return refuse(upgrade, problem),
     };
     let rooms = service.rooms().clone();
-    sync::upgrade(upgrade, ProposalId(proposal), caller, query, rooms, reauthenticator(service, credential))
+    let reauthenticate = reauthenticator(service, credential, acting.map(|person| (person, Topic::Part(proposal))));
+    let identified = if acting.is_some() { reauthenticate().await } else { Ok(caller) };
+    let caller = match identified {
+        Ok(caller) => caller,
+        Err(AppError::Forbidden(_)) => return upgrade.then(events::close_not_found),
+        Err(error) => return refuse(upgrade, error.into()),
+    };
+    sync::upgrade(upgrade, ProposalId(proposal), caller, query, rooms, reauthenticate)
 }
 
 /// The query string of `/events`.
@@ -57,7 +65,7 @@ async fn open_events(
         Err(problem) => return refuse(upgrade, problem),
     };
     let (service, stop) = (state.service.clone(), state.stop.clone());
-    let reauthenticate = reauthenticator(service.clone(), credential);
+    let reauthenticate = reauthenticator(service.clone(), credential, None);
     // Taken before responding: once the page sees its socket open, it relies on receiving every hint.
     let now = Instant::now();
     let since = now.checked_sub(Duration::from_millis(query.age.into())).unwrap_or(now);
@@ -78,10 +86,15 @@ fn refuse(upgrade: Upgrade, problem: Problem) -> Response {
     upgrade.then(events::close_signed_out)
 }
 
-/// Returns a function that authenticates the caller again with the socket's credential.
-fn reauthenticator(service: Service, credential: Credential) -> sync::Reauthenticate {
+/// Returns a function that authenticates the caller again with the socket's credential, and checks that they can still continue as the
+/// sample person whom the socket names.
+fn reauthenticator(service: Service, credential: Credential, acting: Option<(AccountId, Topic)>) -> sync::Reauthenticate {
     Box::new(move || {
-        let (service, credential) = (service.clone(), credential.clone());
-        Box::pin(async move { Ok(service.caller(&credential).await?) })
+        let (service, credential, acting) = (service.clone(), credential.clone(), acting.clone());
+        Box::pin(async move {
+            let caller = service.caller(&credential).await?;
+            let Some((person, topic)) = acting else { return Ok(caller) };
+            Ok(service.acting_caller(&caller, person, &topic).await?)
+        })
     })
 }

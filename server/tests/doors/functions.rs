@@ -8,6 +8,7 @@ mod leavers;
 mod operator;
 mod people;
 mod pictures;
+mod samples;
 mod work;
 
 use reqwest::Method;
@@ -29,6 +30,7 @@ pub fn rows() -> Vec<Row> {
         integrations::rows(),
         leavers::rows(),
         pictures::rows(),
+        samples::rows(),
     ]
     .into_iter()
     .flatten()

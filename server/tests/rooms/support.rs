@@ -150,7 +150,7 @@ async fn create_person(db: &PgPool, team: TeamId, name: &str, role: &str) -> Cal
             .await
             .unwrap();
     }
-    Caller { account, name: name.into(), email, operator: false, token: None, address: None }
+    Caller { account, name: name.into(), email, operator: false, token: None, address: None, played_by: None }
 }
 
 /// Inserts a proposal's row, without a document.

@@ -1,4 +1,5 @@
 /** Calls to the server during an import, and what their failures mean for it. */
+import { withActor } from "../net/acting.ts";
 import { PROXY_LIMIT } from "../net/proxy-limit.ts";
 import { RpcError, retryAfter, rpc } from "../net/rpc.ts";
 import type { Work } from "./work.ts";
@@ -19,7 +20,7 @@ export function upload(work: Work, picture: BodyInit): Promise<string> {
     let response: Response;
     let body: string;
     try {
-      response = await fetch(`/teams/${work.team}/pictures?exact=true`, { method: "POST", body: picture, signal: work.signal });
+      response = await fetch(withActor(`/teams/${work.team}/pictures?exact=true`), { method: "POST", body: picture, signal: work.signal });
       body = await response.text();
     } catch {
       throw new RpcError("offline");

@@ -5,6 +5,7 @@
 import { applyAwarenessUpdate, encodeAwarenessUpdate, removeAwarenessStates, type Awareness } from "y-protocols/awareness";
 import * as Y from "yjs";
 
+import { withActor } from "../net/acting.ts";
 import type { Refusal } from "../bridge/contract.ts";
 import type { AckLedger } from "./ack-ledger.ts";
 import * as protocol from "./protocol.ts";
@@ -18,6 +19,8 @@ const FIRST_MARKER = 2 ** 32;
 
 export interface ConnectionOptions {
   proposal: string;
+  /** Who writes. */
+  account: string;
   doc: Y.Doc;
   awareness: Awareness;
   /** This device's unacknowledged changes. */
@@ -57,7 +60,7 @@ export class Connection {
     this.#options = options;
     options.awareness.on("update", this.#shareAwareness);
     this.#socket = new ReconnectingSocket({
-      url: () => syncUrl(options.proposal),
+      url: () => syncUrl(options),
       onOpen: () => this.#afterBegin(() => this.#onOpen()),
       onMessage: (bytes) => this.#afterBegin(() => this.#receive(bytes)),
       onLost: () => this.#afterBegin(() => this.#onLost()),
@@ -236,8 +239,8 @@ function bringsVersion(doc: Y.Doc, update: Uint8Array): boolean {
   return clients.size > 0 && [...Y.parseUpdateMeta(update).from.keys()].some((client) => client >= FIRST_MARKER && client < 2 * FIRST_MARKER && !clients.has(client));
 }
 
-function syncUrl(proposal: string): string {
-  const url = new URL(`/sync/${encodeURIComponent(proposal)}?acks=1`, location.href);
+function syncUrl({ proposal, account }: ConnectionOptions): string {
+  const url = new URL(withActor(`/sync/${encodeURIComponent(proposal)}?acks=1`, account), location.href);
   url.protocol = url.protocol === "https:" ? "wss:" : "ws:";
   return url.href;
 }

@@ -42,6 +42,7 @@ export class SharedText {
   readonly #copy: OfflineCopy;
   readonly #emit: Emit;
   readonly #proposal: string;
+  readonly #account: string;
   /** Names the document while it is parked between two editors. Null if it must not outlive this one. */
   #parkingKey: string | null;
   #connection: Connection | null = null;
@@ -63,6 +64,7 @@ export class SharedText {
 
   /** With `keepsUndo`, it goes on with the document of the proposal's last editor, and leaves its own for the next. */
   constructor(options: EditorOptions, emit: Emit, { keepsUndo = false } = {}) {
+    this.#account = options.account;
     this.#parkingKey = keepsUndo ? `${options.account} ${options.proposal}` : null;
     const parked = this.#parkingKey === null ? null : unpark(this.#parkingKey);
     this.doc = parked?.doc ?? new Y.Doc();
@@ -85,7 +87,7 @@ export class SharedText {
       onWritten: this.#refreshStatus,
     });
     this.suggestions = new SuggestionSender({
-      post: (suggested) => postSuggestions(proposal, suggested),
+      post: (suggested) => postSuggestions(proposal, suggested, account),
       reanchor: async (suggested, accepted) => (await whenLoaded(() => import("../suggestions/mode/index.ts"))).reanchor(this.text, suggested, accepted),
       store: new SuggestionStore(account, proposal, () => this.#emitStatus(), label !== null),
       isTextSynced: () => this.#ledger.size === 0,
@@ -211,6 +213,7 @@ export class SharedText {
     // Connects in parallel, since loading the copy takes about as long.
     this.#connection = new Connection({
       proposal: this.#proposal,
+      account: this.#account,
       doc: this.doc,
       awareness: this.awareness,
       ledger: this.#ledger,

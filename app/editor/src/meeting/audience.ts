@@ -1,4 +1,5 @@
 /** The connection to the others on a proposal's page. It carries no text, and the server lists only a few of them. */
+import { withActor } from "../net/acting.ts";
 import { ReconnectingSocket } from "../net/socket.ts";
 import { type Attendee, type OwnState, parseAttendee } from "./attendee.ts";
 import { decodeFrame, encodeState, QUERY } from "./frames.ts";
@@ -14,7 +15,7 @@ export class Audience {
   #state = "{}";
 
   constructor(proposal: string, onChange: () => void) {
-    const url = new URL(`/sync/${encodeURIComponent(proposal)}?presence=1`, location.href);
+    const url = new URL(withActor(`/sync/${encodeURIComponent(proposal)}?presence=1`), location.href);
     url.protocol = url.protocol === "https:" ? "wss:" : "ws:";
     this.#onChange = onChange;
     this.#socket = new ReconnectingSocket({

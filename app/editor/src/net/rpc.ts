@@ -1,4 +1,5 @@
 /** Calls operations (`crates/api`) with the browser's session. */
+import { withActor } from "./acting.ts";
 import { reportProxyLimit } from "./proxy-limit.ts";
 
 /** The failure causes that matter to the user. */
@@ -34,14 +35,14 @@ export interface Page<T> {
 
 /**
  * Calls an operation. `URLSearchParams` are sent as a form and objects as JSON. With `keepalive` the request
- * may outlive the page.
+ * may outlive the page. `account` is who acts, if that is not who the page is.
  */
-export async function rpc<T>(name: string, params: URLSearchParams | object, signal?: AbortSignal, keepalive = false): Promise<T> {
+export async function rpc<T>(name: string, params: URLSearchParams | object, signal?: AbortSignal, keepalive = false, account?: string): Promise<T> {
   const form = params instanceof URLSearchParams;
   const headers = { accept: "application/json", "content-type": form ? "application/x-www-form-urlencoded" : "application/json" };
   let response: Response;
   try {
-    response = await fetch(`/rpc/${name}`, { method: "POST", headers, body: form ? params : JSON.stringify(params), signal: signal ?? null, keepalive });
+    response = await fetch(withActor(`/rpc/${name}`, account), { method: "POST", headers, body: form ? params : JSON.stringify(params), signal: signal ?? null, keepalive });
     if (response.ok) return (await response.json()) as T;
   } catch (error) {
     if (signal?.aborted) throw error;

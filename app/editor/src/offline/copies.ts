@@ -1,4 +1,5 @@
 /** Lists and removes an account's offline copies. */
+import { accountsOf } from "./last-user.ts";
 import { storedAccounts, OfflineStore, wipe, type LabelRow } from "./store.ts";
 
 export interface CopySummary {
@@ -50,8 +51,9 @@ export async function listStoredProposals(account: string): Promise<string[]> {
 
 /** Removes other accounts' fully synced copies. Pass null if no one is signed in. */
 export async function removeOtherAccounts(account: string | null): Promise<void> {
+  const own = account === null ? [] : accountsOf(account);
   for (const other of await storedAccounts()) {
-    if (other === account) continue;
+    if (own.includes(other)) continue;
     const left = await withStore(other, async (store) => {
       await deleteSynced(store);
       return store.countUnsent();

@@ -2,7 +2,9 @@
  * Drafts of multi-line fields, stored until sent or discarded. They go to `localStorage`, which is written synchronously before a page closes, or to the
  * server if the team allows no offline copies or the device is full.
  */
+import { actingAs } from "../net/acting.ts";
 import { rpc } from "../net/rpc.ts";
+import { accountsOf } from "./last-user.ts";
 import { persistOnce } from "./persistence.ts";
 import type { SignedInUser } from "./startup.ts";
 
@@ -44,23 +46,25 @@ export class FieldDrafts {
   setUser(user: SignedInUser): void {
     this.#user = user;
     this.#resolveUser();
-    for (const draft of localDrafts(user.account)) if (!user.teams.includes(draft.team)) this.#enqueue(draft);
+    for (const account of user.sample?.is_private ? accountsOf(user.account) : [user.account]) {
+      for (const draft of localDrafts(account)) if (!user.teams.includes(draft.team)) this.#enqueue(keyOf(account, draft), draft);
+    }
   }
 
   save(draft: FieldDraft): void {
     if (!this.#user) return void this.#userKnown.then(() => this.#user && this.save(draft));
-    const key = keyOf(this.#user.account, draft);
+    const key = keyOf(this.#writerIn(draft.team), draft);
     const isStored = this.#user.teams.includes(draft.team) && writeLocal(key, draft.text);
     if (!isStored) writeLocal(key, "");
     else if (draft.text !== "") persistOnce();
     // An older draft on the server would reappear once this one is gone.
-    if (!isStored || this.#outgoing.get(key)?.text) this.#enqueue({ ...draft, text: isStored ? "" : draft.text });
+    if (!isStored || this.#outgoing.get(key)?.text) this.#enqueue(key, { ...draft, text: isStored ? "" : draft.text });
   }
 
   /** Returns a field's draft, or null. */
   async load(team: string, field: string): Promise<string | null> {
     await this.#userKnown;
-    const key = keyOf(this.#user?.account ?? "", { team, field });
+    const key = keyOf(this.#writerIn(team), { team, field });
     const listed = readLocal(key) === null && !this.#outgoing.has(key) ? (await this.#list(team)).get(field) : undefined;
     if (listed !== undefined && !this.#outgoing.has(key)) this.#outgoing.set(key, { team, field, text: listed });
     return readLocal(key) ?? (this.#outgoing.get(key)?.text || null);
@@ -68,7 +72,7 @@ export class FieldDrafts {
 
   /** Returns the drafts that signing out would lose. */
   localOnly(account: string): FieldDraft[] {
-    const all = [...localDrafts(account), ...this.#unsent()];
+    const all = [...localDrafts(account), ...this.#unsent(account)];
     return [...new Map(all.map((draft) => [keyOf(account, draft), draft])).values()];
   }
 
@@ -87,8 +91,13 @@ export class FieldDrafts {
     this.#user = null;
   }
 
-  #unsent(): FieldDraft[] {
-    return [...this.#waiting].map((key) => this.#outgoing.get(key)!).filter(({ text }) => text !== "");
+  /** Returns the account as which this page writes in a team. */
+  #writerIn(team: string): string {
+    return (team === this.#user?.sample?.team && actingAs()) || (this.#user?.account ?? "");
+  }
+
+  #unsent(account = ""): FieldDraft[] {
+    return [...this.#waiting].filter((key) => key.startsWith(`draft ${account}`)).map((key) => this.#outgoing.get(key)!).filter(({ text }) => text !== "");
   }
 
   #list(team: string): Promise<Map<string, string>> {
@@ -99,8 +108,7 @@ export class FieldDrafts {
     return this.#serverDrafts.get(team)!;
   }
 
-  #enqueue(draft: FieldDraft): void {
-    const key = keyOf(this.#user!.account, draft);
+  #enqueue(key: string, draft: FieldDraft): void {
     this.#outgoing.set(key, draft);
     this.#waiting.add(key);
     this.#schedule(draft.text === "" ? 0 : DEBOUNCE_MS);
@@ -123,7 +131,7 @@ export class FieldDrafts {
 
   async #post(key: string): Promise<void> {
     const draft = this.#outgoing.get(key)!;
-    await rpc("fields/keep", draft, undefined, draft.text.length <= MAX_KEEPALIVE_LENGTH);
+    await rpc("fields/keep", draft, undefined, draft.text.length <= MAX_KEEPALIVE_LENGTH, key.split(" ")[1]);
     if (this.#outgoing.get(key) === draft) this.#waiting.delete(key);
     if (readLocal(key) === draft.text) writeLocal(key, "");
   }

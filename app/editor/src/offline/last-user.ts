@@ -4,14 +4,31 @@ export interface StoredUser {
   /** Also the key of their offline copies. */
   account: string;
   name: string;
+  /** The sample team that they loaded. Its people have copies and drafts of their own on this device. */
+  sample?: StoredSample | null;
+}
+
+/** The fields used from `Sample` in `crates/model/src/people/sample.rs`. */
+export interface StoredSample {
+  team: string;
+  people: { id: string; name: string }[];
+  is_private: boolean;
+}
+
+/** Returns an account, and those of the sample people as whom it can continue. */
+export function accountsOf(account: string): string[] {
+  const user = lastUser();
+  return [account, ...((user?.account === account && user.sample?.people.map(({ id }) => id)) || [])];
 }
 
 /** Other tabs watch this key through `storage` events. */
 export const USER_KEY = "here";
 
-export function storeUser({ account, name }: StoredUser): void {
+export function storeUser({ account, name, sample }: StoredUser): void {
+  // Not who acts, which differs from tab to tab.
+  const shared = sample ? { team: sample.team, people: sample.people, is_private: sample.is_private } : undefined;
   try {
-    localStorage.setItem(USER_KEY, JSON.stringify({ account, name }));
+    localStorage.setItem(USER_KEY, JSON.stringify({ account, name, sample: shared }));
   } catch {
     // Without storage there are no offline copies either.
   }
@@ -28,8 +45,8 @@ export function clearUser(): void {
 /** Returns the last user who signed in and has not signed out. */
 export function lastUser(): StoredUser | null {
   try {
-    const { account, name } = JSON.parse(localStorage.getItem(USER_KEY) ?? "null") as Partial<StoredUser>;
-    return typeof account === "string" && account !== "" ? { account, name: String(name ?? "") } : null;
+    const { account, name, sample } = JSON.parse(localStorage.getItem(USER_KEY) ?? "null") as Partial<StoredUser>;
+    return typeof account === "string" && account !== "" ? { account, name: String(name ?? ""), ...(sample && { sample }) } : null;
   } catch {
     return null;
   }

@@ -3,7 +3,8 @@ import { restoreTheme } from "../ui/color-scheme.ts";
 import { createEl, createIcon } from "../ui/dom.ts";
 import { isProposalPath } from "./urls.ts";
 import { listCopies, type CopySummary } from "./copies.ts";
-import { USER_KEY, lastUser } from "./last-user.ts";
+import { USER_KEY, lastUser, type StoredUser } from "./last-user.ts";
+import { wishedPerson } from "../page/continue-as.ts";
 import { copyList, emptyCard, noStorageNotice, noCopiesCard } from "./copy-list.ts";
 import { openCopy } from "./offline-proposal.ts";
 import { reloadOnce, showOnlineBadge, whenServerReachable } from "./connectivity.ts";
@@ -15,7 +16,7 @@ export async function showOfflinePage(): Promise<void> {
   restoreTheme();
   // When another tab signs in or out, the previous user's data must disappear.
   addEventListener("storage", (event) => (event.key === USER_KEY || event.key === null) && location.reload());
-  const user = lastUser();
+  const user = whoIsHere();
   if (!user) {
     show(main, "On this device", [signedOutCard()]);
     return waitForServer(main);
@@ -31,6 +32,16 @@ export async function showOfflinePage(): Promise<void> {
   if (wanted?.label) return openCopy(main, user, wanted.label);
   show(main, ...listPage(copies));
   waitForServer(main);
+}
+
+/** In the sample team, the page goes on as the person who it was before the network failed. */
+function whoIsHere(): StoredUser | null {
+  const user = lastUser();
+  const sample = user?.sample?.is_private && location.pathname.startsWith(`/teams/${user.sample.team}/`) ? user.sample : null;
+  const person = sample?.people.find(({ id }) => id === wishedPerson());
+  if (!person) return user;
+  document.documentElement.dataset["as"] = person.id;
+  return { account: person.id, name: person.name };
 }
 
 function listPage(copies: readonly CopySummary[]): [string, HTMLElement[]] {

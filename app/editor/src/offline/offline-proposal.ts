@@ -1,4 +1,5 @@
 /** Opens an offline copy in the editor, and returns to the server's page once it is reachable. */
+import { actingAs } from "../net/acting.ts";
 import type { EditorHandle, Mode, PageEvent } from "../bridge/contract.ts";
 import { createEl, createIcon } from "../ui/dom.ts";
 import { openEditor } from "../editor.ts";
@@ -28,7 +29,7 @@ export function openCopy(main: HTMLElement, { account, name }: StoredUser, label
   notices.setAttribute("role", "status");
   line.append(visible, announced);
   const source = createEl("button", "chip", "Source");
-  main.replaceChildren(renderHeader(label), notices, renderBar(label.mode, source, line), renderDesk(place));
+  main.replaceChildren(renderHeader(label, name), notices, renderBar(label.mode, source, line), renderDesk(place));
 
   let last = "";
   const onReconnect = reconnectHandler(notices, () => editor);
@@ -54,7 +55,7 @@ export function openCopy(main: HTMLElement, { account, name }: StoredUser, label
   });
 }
 
-function renderHeader({ title, team, teamName, design, synced }: LabelRow): HTMLElement {
+function renderHeader({ title, team, teamName, design, synced }: LabelRow, name: string): HTMLElement {
   const head = createEl("header", "proposal-head");
   const crumbs = createEl("nav", "crumbs");
   crumbs.setAttribute("aria-label", "Breadcrumb");
@@ -62,6 +63,7 @@ function renderHeader({ title, team, teamName, design, synced }: LabelRow): HTML
   all.href = "/offline";
   crumbs.append(all, createEl("span", "", teamName || team), createEl("span", "", `D-${design}`));
   const about = createEl("p", "small muted");
+  if (actingAs()) about.append(`You are ${name}. `);
   if (synced) about.append("Last synced ", timeElement(synced), ", with your changes. ");
   about.append("Comments, reviews and history need the network.");
   head.append(crumbs, createEl("h1", "", title || "Untitled"), about);

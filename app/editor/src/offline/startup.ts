@@ -1,6 +1,7 @@
 /** Offline housekeeping after page load: removes copies that are no longer allowed and registers the service worker. */
 import type { EditorOptions } from "../bridge/contract.ts";
 import type { FieldDrafts } from "./field-drafts.ts";
+import { accountsOf, type StoredUser } from "./last-user.ts";
 import { removeUnreadable } from "./lost-access.ts";
 import { countUnsentChanges } from "./store.ts";
 import { runWhenIdle } from "../reader/idle.ts";
@@ -8,26 +9,28 @@ import { removeOtherTeams, removeOtherAccounts } from "./copies.ts";
 import { whenLoaded } from "../net/chunks.ts";
 
 /** The signed-in user, as reported by every signed-in page. */
-export interface SignedInUser {
-  account: string;
-  name: string;
+export interface SignedInUser extends StoredUser {
   /** Slugs of their teams that allow offline copies. */
   teams: string[];
 }
 
 /** Runs after the page has loaded. Resolves once disallowed copies are removed. */
 export async function prepareOffline(user: SignedInUser, drafts: FieldDrafts): Promise<void> {
-  const { account, teams } = user;
+  const { account, teams, sample } = user;
+  const accounts = accountsOf(account);
   await pageLoaded();
   // Failures mean that there is no storage, and so nothing to remove.
-  await Promise.allSettled([removeOtherTeams(account, teams), removeOtherAccounts(account)]);
+  await Promise.allSettled([...accounts.map((own) => removeOtherTeams(own, teams)), removeOtherAccounts(account)]);
   void registerServiceWorker().catch(() => undefined);
   // Without an answer, the next page asks again.
-  await removeUnreadable(account, drafts).catch(() => undefined);
+  // Once others have joined the sample, its people keep nothing that the user may not read.
+  for (const own of sample?.is_private ? [account] : accounts) await removeUnreadable(own, drafts).catch(() => undefined);
   // The teams may have changed, so only the latest call sends.
   sending.abort();
   sending = new AbortController();
-  const send = (): unknown => runWhenIdle([async () => (await countUnsentChanges(account)) > 0 && (await loadSync()).sendUnsent(user)]);
+  const played = sample?.is_private ? sample.people.map(({ id, name }) => ({ account: id, name, teams })) : [];
+  const sendFor = (writer: SignedInUser) => async () => (await countUnsentChanges(writer.account)) > 0 && (await loadSync()).sendUnsent(writer);
+  const send = (): unknown => runWhenIdle([user, ...played].map(sendFor));
   addEventListener("online", send, { signal: sending.signal });
   send();
 }

@@ -1,4 +1,5 @@
 /** The picture upload request. */
+import { withActor } from "../net/acting.ts";
 import { isPictureUrl } from "../markdown/picture-address.ts";
 import { PROXY_LIMIT } from "../net/proxy-limit.ts";
 
@@ -35,7 +36,7 @@ export function uploadPicture(file: Blob, { onProgress, signal, exact }: UploadO
     // Unlike `fetch`, XHR reports upload progress.
     const request = new XMLHttpRequest();
     const team = /^\/teams\/[^/]+/.exec(location.pathname)?.[0] ?? "";
-    request.open("POST", `${team}/pictures${exact ? "?exact=true" : ""}`);
+    request.open("POST", withActor(`${team}/pictures${exact ? "?exact=true" : ""}`));
     request.upload.onprogress = ({ loaded, total }) => onProgress?.(total > 0 ? loaded / total : 0);
     request.onload = () => {
       const url = request.status === 201 ? parseUrl(request.responseText) : null;

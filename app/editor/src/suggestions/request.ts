@@ -1,4 +1,5 @@
 /** The request that sends suggestions to the server. */
+import { withActor } from "../net/acting.ts";
 import type { Refusal, SuggestedEdit } from "../bridge/contract.ts";
 import { reportProxyLimit } from "../net/proxy-limit.ts";
 import { whenLoaded } from "../net/chunks.ts";
@@ -47,8 +48,8 @@ const REASONS: Readonly<Record<number, Refusal>> = { 401: "signed-out", 403: "ro
 const PROBLEMS: Readonly<Record<string, SuggestionProblem>> = { 413: "unfit", 422: "unfit", taken: "unfit", "too-many-threads": "crowded" };
 
 /** Sends suggestions and returns their results in order. Throws `RefusedError`, or any other error if a retry may help. */
-export async function postSuggestions(proposal: string, suggested: Suggestion[]): Promise<SuggestResult[]> {
-  const response = await fetch("/rpc/suggestions/suggest", {
+export async function postSuggestions(proposal: string, suggested: Suggestion[], account?: string): Promise<SuggestResult[]> {
+  const response = await fetch(withActor("/rpc/suggestions/suggest", account), {
     method: "POST",
     headers: { "Content-Type": "application/json", Accept: "application/json" },
     body: JSON.stringify({ proposal, suggested }),

@@ -1,7 +1,7 @@
 /** The part of the window in which the text can be seen. */
 
 /** What sticks to the top of the window, above the text. */
-const BARS = ".frame > .bar, .review-bar, .desk-bar, .diff-head";
+const BARS = ".sample-strip, .frame > .bar, .review-bar, .desk-bar, .diff-head";
 /** Narrower windows show the rail as a bottom sheet. In px. */
 const SHEET_WIDTH = 720;
 
@@ -19,7 +19,13 @@ export function readingBand(): Band {
     // A bar that has not reached the top yet covers nothing.
     if (box.top <= top + 1) top = Math.max(top, box.bottom);
   }
-  return { top, bottom: sheetTop() ?? innerHeight };
+  return { top, bottom: sheetTop() ?? guideTop(0) };
+}
+
+/** Returns the top of the sample's guide if it reaches as far left as `x`, or else the window's bottom. */
+export function guideTop(x: number): number {
+  const box = document.querySelector(".guide")?.getBoundingClientRect();
+  return box?.height && box.left <= x ? box.top : innerHeight;
 }
 
 /** Returns the top of the rail if it is shown as a bottom sheet. */

@@ -56,6 +56,13 @@ impl<F: Operation> Call<F> {
         Self { state: CallState { pending: RwSignal::new(false), version: RwSignal::new(0), value } }
     }
 
+    /// Leaves the error of a form without scripts to another call, for a form that each row of a list has.
+    pub fn without_error() -> Self {
+        let call = Self::new();
+        call.state.value.set(None);
+        call
+    }
+
     pub fn pending(self) -> ReadSignal<bool> {
         self.state.pending.read_only()
     }
@@ -125,7 +132,7 @@ fn render_form(
     };
     let class = (!class.is_empty()).then_some(class);
     view! {
-        <form action=address method="post" class=class node_ref=node_ref on:submit=on_submit>
+        <form action=backend::with_actor(address) method="post" class=class node_ref=node_ref on:submit=on_submit>
             {children()}
         </form>
     }

@@ -6,6 +6,7 @@ use leptos_router::hooks::use_location;
 use model::account::{Me, Membership, Person, RecentDesign};
 use model::ids::AccountId;
 use model::invisible::spell_out;
+use model::sample::Sample;
 use model::team_life::TeamState;
 use serde::Serialize;
 
@@ -25,8 +26,9 @@ pub fn Navigation(me: Me) -> impl IntoView {
             let _ = nav.hide_popover();
         }
     });
-    let Me { account, name, operator, teams, waiting, recent, .. } = me;
-    let arrival = DeviceUser::to_json(account, &name, &teams);
+    follow_with_guide(me.sample.as_ref().map(|sample| sample.team.clone()), pathname);
+    let Me { account, name, operator, teams, waiting, recent, sample, .. } = me;
+    let arrival = DeviceUser::to_json(account, &name, &teams, sample.as_ref());
     Effect::new(move || editor::arrive(&arrival));
     let (active, resting): (Vec<_>, Vec<_>) = teams.into_iter().partition(|team| team.state == TeamState::Active);
     let (own, open): (Vec<_>, Vec<_>) = active.into_iter().partition(|team| team.is_member);
@@ -55,7 +57,6 @@ pub fn Navigation(me: Me) -> impl IntoView {
                 <span class="grow">"Home"</span>
                 {(waiting > 0).then(|| view! { <TurnBadge waiting/> })}
             </NavLink>
-            <NavLink href="/decisions".to_owned() icon="scale">"Decisions"</NavLink>
             <div class="teams">
                 {link_group("places", "Teams", own.into_iter().map(team_link).collect())}
                 {link_group("places", "Open teams", open.into_iter().map(team_link).collect())}
@@ -65,18 +66,28 @@ pub fn Navigation(me: Me) -> impl IntoView {
             </div>
             <div class="self">
                 <button type="button" class="place who" popovertarget="account-menu">
-                    <Avatar person=Person { id: Some(account), name: name.clone(), via: None }/>
+                    <Avatar person=Person { id: Some(account), name: name.clone(), via: None } size="small"/>
                     <span class="grow"><span class="aside">"Account: "</span>{name}</span>
                     <Icon name="chevron-down"/>
                 </button>
                 <div class="menu start" id="account-menu" popover="auto" role="group" aria-label="Account">
                     {operator.then(|| view! { <NavLink href="/operator".to_owned() icon="shield">"Operator"</NavLink> })}
                     <NavLink href="/settings".to_owned() icon="settings">"Settings"</NavLink>
+                    <NavLink href="/help".to_owned() icon="book-open">"Help"</NavLink>
                     <SignOutButton account/>
                 </div>
             </div>
         </nav>
     }
+}
+
+/// The guide belongs to the pages of the sample that the user has loaded. `app/editor/src/guide` draws it.
+fn follow_with_guide(sample: Option<String>, pathname: Memo<String>) {
+    Effect::new(move || {
+        let path = pathname.get();
+        let team = path.strip_prefix("/teams/").and_then(|below| below.split('/').next());
+        editor::show_guide(if team.is_some() && team == sample.as_deref() { path.as_str() } else { "" });
+    });
 }
 
 /// The signed-in user, as the offline store needs them.
@@ -86,14 +97,15 @@ struct DeviceUser<'a> {
     name: &'a str,
     /// The teams that allow offline copies.
     teams: Vec<&'a str>,
+    sample: Option<&'a Sample>,
 }
 
 impl<'a> DeviceUser<'a> {
-    fn to_json(account: AccountId, name: &'a str, teams: &'a [Membership]) -> String {
+    fn to_json(account: AccountId, name: &'a str, teams: &'a [Membership], sample: Option<&'a Sample>) -> String {
         // A copy carries the slug that its team had when it was stored.
         let slugs = |team: &'a Membership| team.former_slugs.iter().chain([&team.slug]).map(String::as_str);
         let teams = teams.iter().filter(|team| team.device_copies).flat_map(slugs).collect();
-        serde_json::to_string(&DeviceUser { account, name, teams }).unwrap_or_default()
+        serde_json::to_string(&DeviceUser { account, name, teams, sample }).unwrap_or_default()
     }
 }
 

@@ -59,7 +59,8 @@ pub async fn ends_with(db: impl PgExecutor<'_>, proposal: ProposalId, verb: &str
     Ok(query.fetch_optional(db).await?.flatten().unwrap_or_default())
 }
 
-/// Returns the accounts whose tokens wrote in a proposal, each with the names of those tokens.
+/// Returns the accounts whose tokens wrote in a proposal, each with the names of those tokens, and the sample people as whom
+/// somebody wrote in it, each with that person's name.
 pub async fn list_writing_tokens(db: impl PgExecutor<'_>, proposal: ProposalId) -> sqlx::Result<Vec<(AccountId, String)>> {
     let query = sqlx::query!(
         r#"
@@ -68,6 +69,13 @@ pub async fn list_writing_tokens(db: impl PgExecutor<'_>, proposal: ProposalId) 
         where proposals.id = $1 and history.via is not null and history.account is not null
             and (history.proposal = $1 and history.verb = 'edited' or proposals.number = 1 and history.verb = 'imported')
         group by history.account
+        union
+        select contributions.account, loaders.name
+        from contributions
+        join sample_people on sample_people.account = contributions.account
+        join samples on samples.team = sample_people.team and samples.finished_at < contributions.first_at
+        join accounts as loaders on loaders.id = samples.loader
+        where contributions.document = $1
         "#,
         proposal.0,
     );

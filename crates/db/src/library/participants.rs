@@ -43,7 +43,8 @@ pub async fn find_audience(db: impl PgExecutor<'_>, design: DesignId) -> sqlx::R
         with people as (
             select accounts.id, accounts.name, members.role
             from members
-            join accounts on accounts.id = members.account and accounts.suspended_at is null and accounts.kind = 'person'
+            join accounts on accounts.id = members.account and accounts.suspended_at is null
+                and (accounts.kind = 'person' or sample_team_of(accounts.id) is not null)
             where members.team = (select team from designs where id = $1)
         )
         select teams.name as "team!", teams.open as "is_open!", teams.guests as "allows_guests!", designs.archived_at is not null as "archived!",
@@ -68,7 +69,7 @@ pub async fn search(db: impl PgExecutor<'_>, design: DesignId, caller: AccountId
         from designs
         join members on members.team = designs.team and members.account <> $2
         join accounts on accounts.id = members.account and accounts.suspended_at is null
-            and (accounts.kind = 'person' or fold(accounts.email) = $3)
+            and (accounts.kind = 'person' or sample_team_of(accounts.id) is not null or fold(accounts.email) = $3)
         where designs.id = $1 and (position($3 in fold(accounts.name)) > 0 or position($3 in fold(accounts.email)) = 1)
         order by $3 in (fold(accounts.email), fold(accounts.name)) desc, position($3 in fold(accounts.name)) = 1 desc,
             position(' ' || $3 in fold(accounts.name)) > 0 desc, lower(accounts.name), accounts.id

@@ -74,6 +74,7 @@ pub async fn erase(db: &mut Writer, account: AccountId, traces: &Traces, now: Of
     sqlx::query_file!("src/people/erasure/names.sql", account.0, names, teams, mentions).execute(&mut **db).await?;
     sqlx::query_file!("src/people/erasure/answers.sql", names, mentions, addresses, teams).execute(&mut **db).await?;
     sqlx::query_file!("src/people/erasure/mentions.sql", account.0).execute(&mut **db).await?;
+    sqlx::query_file!("src/people/erasure/samples.sql", account.0, names).execute(&mut **db).await?;
     sqlx::query_file!("src/people/erasure/account.sql", account.0, now).execute(&mut **db).await?;
     // Nobody has edited the comments whose mentions changed, so the feed must not say so.
     sqlx::query!("delete from events where position is null and at = now() and type = 'proposal.discussed'").execute(&mut **db).await?;

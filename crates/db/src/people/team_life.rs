@@ -60,6 +60,7 @@ pub async fn purge(db: &mut Writer, team: TeamId) -> sqlx::Result<Option<String>
     // Decisions refuse to go with their designs, so that nothing else can delete one.
     sqlx::query!("delete from decisions where design in (select id from designs where team = $1)", team.0).execute(&mut **db).await?;
     sqlx::query!("delete from designs where team = $1", team.0).execute(&mut **db).await?;
+    crate::samples::purge(db, team).await?;
     sqlx::query!("delete from events where team = $1", team.0).execute(&mut **db).await?;
     sqlx::query_scalar!("delete from teams where id = $1 returning slug", team.0).fetch_optional(&mut **db).await
 }

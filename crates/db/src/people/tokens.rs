@@ -74,7 +74,15 @@ pub async fn find_caller(
     .await?;
     row.map(|row| {
         let token = Some(UsedToken { id: TokenId(row.token), team: TeamId(row.team), scope: parse_scope(&row.scope)? });
-        let caller = Caller { account: AccountId(row.id), name: row.name, email: row.email, operator: row.operator, token, address: None };
+        let caller = Caller {
+            account: AccountId(row.id),
+            name: row.name,
+            email: row.email,
+            operator: row.operator,
+            token,
+            address: None,
+            played_by: None,
+        };
         Ok((caller, row.used_at))
     })
     .transpose()

@@ -135,7 +135,7 @@ pub async fn list(db: impl PgExecutor<'_>, design: DesignId, before: Option<i32>
     let rows = sqlx::query!(
         r#"
         select decisions.version, versions.title, decisions.merged_at, accounts.id as "by?", accounts.name as "by_name?",
-            case when accounts.erased_at is null then decisions.via end as via,
+            case when accounts.erased_at is null and decisions.via <> all(decisions.erased_names) then decisions.via end as via,
             (select title from proposals where id = decisions.proposal and decisions.version > 1) as "amendment?"
         from decisions
         join versions on versions.design = decisions.design and versions.number = decisions.version
@@ -205,7 +205,7 @@ pub async fn find(db: impl PgExecutor<'_>, design: DesignId, version: i32) -> sq
         r#"
         select versions.title, versions.text, versions.content_hash, decisions.revision, decisions.merged_at,
             without_authors(decisions.why, decisions.erased_names) as "why!",
-            case when accounts.erased_at is null then decisions.via end as via, decisions.erased_names,
+            case when accounts.erased_at is null and decisions.via <> all(decisions.erased_names) then decisions.via end as via, decisions.erased_names,
             versions.pictures as "pictures: Json<PictureMap>", versions.pictures_hash, decisions.imported as "imported: Json<Origin>",
             decisions.authors as "authors: Json<Vec<Person>>", decisions.suggesters as "suggesters: Json<Vec<Person>>",
             decisions.votes as "votes: Json<Vec<Vote>>", decisions.gate as "gate: Json<Vec<gate::StoredRequirement>>",

@@ -59,8 +59,9 @@ pub struct ReviewRow {
     pub after_operator_reset: bool,
     /// Whether the reviewer's account opened for a sign-in on the operator's word alone.
     pub after_operator_link: bool,
-    /// The name of the token that it came by.
+    /// The name of the token that it came by, or of whoever continued as the reviewer.
     pub via: Option<String>,
+    pub is_by_token: bool,
     /// Who dismissed it and why.
     pub dismissed: Option<(Person, String)>,
 }
@@ -70,6 +71,7 @@ pub async fn list(db: impl PgExecutor<'_>, proposal: ProposalId) -> sqlx::Result
     let rows = sqlx::query!(
         r#"
         select reviews.id, reviews.revision, reviews.verdict, reviews.summary, reviews.carried_from, reviews.at, reviews.via, reviews.after_operator_reset,
+            reviews.via is not null and sample_team_of(reviews.account) is null as "is_by_token!",
             reviews.after_operator_link, reviews.withdrawn_at is not null as "withdrawn!", reviews.lapsed_at is not null as "lapsed!",
             reviews.dismissed_at is not null as "dismissed!", coalesce(reviews.dismiss_reason, '') as "dismiss_reason!",
             givers.id as "by?", givers.name as "by_name?", admins.id as "admin?", admins.name as "admin_name?",
@@ -110,6 +112,7 @@ pub async fn list(db: impl PgExecutor<'_>, proposal: ProposalId) -> sqlx::Result
                 carried_from: row.carried_from,
                 at: row.at,
                 via: row.via,
+                is_by_token: row.is_by_token,
                 after_operator_reset: row.after_operator_reset,
                 after_operator_link: row.after_operator_link,
                 dismissed,

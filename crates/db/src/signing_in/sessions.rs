@@ -115,8 +115,15 @@ pub async fn find_caller(db: impl PgExecutor<'_>, id: &[u8], now: OffsetDateTime
     .fetch_optional(db)
     .await?;
     Ok(row.map(|row| {
-        let caller =
-            Caller { account: AccountId(row.id), name: row.name, email: row.email, operator: row.operator, token: None, address: None };
+        let caller = Caller {
+            account: AccountId(row.id),
+            name: row.name,
+            email: row.email,
+            operator: row.operator,
+            token: None,
+            address: None,
+            played_by: None,
+        };
         (caller, row.seen_at)
     }))
 }

@@ -21,7 +21,7 @@ pub struct Person {
     /// `None` for a former member.
     pub id: Option<AccountId>,
     pub name: String,
-    /// As the author of something: the name of the token that it came by.
+    /// As the author of something: the name of the token that it came by, or of whoever continued as this sample person.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub via: Option<String>,
 }
@@ -50,6 +50,8 @@ pub struct Caller {
     pub token: Option<UsedToken>,
     /// Where a browser's request came from, for the record of security events.
     pub address: Option<IpAddr>,
+    /// Who really acts, if the account is a sample person as whom somebody continues.
+    pub played_by: Option<AccountId>,
 }
 
 /// The signed-in user, as the shell around every page shows them.
@@ -67,6 +69,9 @@ pub struct Me {
     /// The designs in which they acted last.
     #[serde(default)]
     pub recent: Vec<RecentDesign>,
+    /// The sample team, if they loaded it.
+    #[serde(default)]
+    pub sample: Option<super::sample::Sample>,
 }
 
 /// A link in the sidebar.

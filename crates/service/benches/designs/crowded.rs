@@ -35,8 +35,15 @@ pub async fn create(db: &PgPool, service: &Service) -> (Caller, ProposalId) {
     let members =
         "insert into members (team, account, role, joined_at) select $1, id, 'admin', now() from unnest($2::uuid[]) as people (id)";
     sqlx::query(members).bind(team.0).bind(&everybody).execute(db).await.expect("members");
-    let author =
-        Caller { account: author, name: "Author".into(), email: "author@example.org".into(), operator: false, token: None, address: None };
+    let author = Caller {
+        account: author,
+        name: "Author".into(),
+        email: "author@example.org".into(),
+        operator: false,
+        token: None,
+        address: None,
+        played_by: None,
+    };
     let policy = Policy { approvals: 10, cover: ApprovalScope::BySection, ..Policy::default() };
     service.call(&author, SetPolicy { team: SLUG.into(), policy }).await.expect("a policy");
     let import = DesignImport { title: "Crowded".into(), markdown: text(0).into_bytes(), restricted: false };

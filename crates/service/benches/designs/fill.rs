@@ -66,6 +66,7 @@ pub async fn fill(db: &PgPool) -> Caller {
         operator: false,
         token: None,
         address: None,
+        played_by: None,
     }
 }
 

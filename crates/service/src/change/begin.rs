@@ -8,6 +8,7 @@ use model::ids::{DesignId, ProposalId, ThreadId};
 
 use super::{Change, Effects, NoRole};
 use crate::access::Grant;
+use crate::people::samples::continue_as;
 use crate::writing::state::{require_not_archived, require_open};
 use crate::{Actor, Error, Result, Service};
 
@@ -123,13 +124,17 @@ impl Service {
 impl<By> Change<By> {
     /// Locks the team and the caller's membership, and checks their role again. A change can go on in another team this way.
     pub async fn confirm(self, grant: Grant, lock: TeamLock) -> Result<Change> {
-        let Self { mut tx, service, effects, .. } = self;
+        let Self { mut tx, service, mut effects, .. } = self;
         db::locks::team(&mut *tx, grant.team, lock).await?;
         db::locks::own_membership(&mut *tx, grant.team, grant.account).await?;
         // A statement of its own, because only a new one sees what was committed while the last one waited.
         let by = grant.recheck(&mut *tx).await?;
         if let Some(token) = by.token {
             db::tokens::sign_rows(&mut tx, token).await?;
+        }
+        if let Some(player) = by.played_by {
+            continue_as::confirm(&mut tx, by.team, player, by.account).await?;
+            effects.played_by = Some(player);
         }
         Ok(Change { tx, at: service.clock.now(), by, actor: by.actor(), service, effects })
     }

@@ -15,6 +15,7 @@ use super::secrets::Secrets;
 use super::{chat, code_hosts};
 use crate::input::identifiers;
 use crate::operating::security_events::Action;
+use crate::people::samples::limits::require_real_team;
 use crate::{Error, Handle, Result, Service};
 
 /// Every event is a row for each of them.
@@ -33,6 +34,7 @@ impl Handle<AddConnection> for Service {
         AddConnection { team, kind, name, url, token, types, requires_design }: AddConnection,
     ) -> Result<NewSecret> {
         let grant = self.authorize_integrations(caller, &team).await?;
+        require_real_team(&self.db, grant.team, "it cannot have connections").await?;
         let name = check_name(&name)?;
         // Chat and e-mail programs put these around an address.
         let url = url.trim().trim_matches(['<', '>', '"', '\'', '`']);

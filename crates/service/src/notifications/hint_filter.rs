@@ -10,17 +10,23 @@ use crate::{Result, Service};
 #[derive(Clone, Debug)]
 pub struct HintFilter {
     account: AccountId,
+    /// The sample people as whom the caller can continue, in this tab or another.
+    played: Vec<AccountId>,
     teams: Vec<TeamId>,
     /// The teams with designs that the caller cannot read.
     hiding: Vec<TeamId>,
 }
 
 impl HintFilter {
+    fn is_own(&self, account: AccountId) -> bool {
+        account == self.account || self.played.contains(&account)
+    }
+
     /// Returns whether a hint is for the caller or one of their teams.
     fn allows(&self, hint: &Hint) -> bool {
         match hint {
             Hint::Proposal { team, .. } | Hint::Threads { team, .. } | Hint::Designs { team } => self.teams.contains(team),
-            Hint::Drafts { account, .. } | Hint::Inbox { account } | Hint::Access { account } => *account == self.account,
+            Hint::Drafts { account, .. } | Hint::Inbox { account } | Hint::Access { account } => self.is_own(*account),
             Hint::All => true,
         }
     }
@@ -28,7 +34,7 @@ impl HintFilter {
     /// Returns whether a hint means that this filter must be loaded again.
     pub fn is_invalidated_by(&self, hint: &Hint) -> bool {
         match hint {
-            Hint::Access { account } => *account == self.account,
+            Hint::Access { account } => self.is_own(*account),
             // The missed hints may include a change of access.
             Hint::All => true,
             _ => false,
@@ -44,14 +50,21 @@ impl Service {
             teams.retain(|(team, _)| *team == token.team);
         }
         let hiding = teams.iter().filter(|(_, hides)| *hides).map(|(team, _)| *team).collect();
-        Ok(HintFilter { account: caller.account, teams: teams.into_iter().map(|(team, _)| team).collect(), hiding })
+        let sample = self.find_sample(caller, None).await?.filter(|sample| sample.is_private);
+        let played = sample.into_iter().flat_map(|sample| sample.people).filter_map(|person| person.id).collect();
+        Ok(HintFilter { account: caller.account, played, teams: teams.into_iter().map(|(team, _)| team).collect(), hiding })
     }
 
     /// Returns whether a caller may receive a hint. Even the id of a restricted proposal is for its readers only.
     pub async fn allows_hint(&self, filter: &HintFilter, hint: &Hint) -> Result<bool> {
         match hint {
             Hint::Proposal { team, id } | Hint::Threads { team, id } if filter.hiding.contains(team) => {
-                Ok(db::access::find_team_by_proposal(&self.db, *id, filter.account).await?.is_some())
+                for reader in [filter.account].iter().chain(&filter.played) {
+                    if db::access::find_team_by_proposal(&self.db, *id, *reader).await?.is_some() {
+                        return Ok(true);
+                    }
+                }
+                Ok(false)
             }
             _ => Ok(filter.allows(hint)),
         }
@@ -70,7 +83,7 @@ mod tests {
         let (me, other) = (AccountId(Uuid::from_u128(1)), AccountId(Uuid::from_u128(2)));
         let (mine, foreign) = (TeamId(Uuid::from_u128(3)), TeamId(Uuid::from_u128(4)));
         let id = ProposalId(Uuid::from_u128(5));
-        let filter = HintFilter { account: me, teams: vec![mine], hiding: Vec::new() };
+        let filter = HintFilter { account: me, played: Vec::new(), teams: vec![mine], hiding: Vec::new() };
         for (hint, allowed) in [
             (Hint::Proposal { team: mine, id }, true),
             (Hint::Proposal { team: foreign, id }, false),

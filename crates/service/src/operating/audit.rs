@@ -42,10 +42,10 @@ impl From<NewHistoryRow> for AuditEvent {
 }
 
 /// Appends an event. Only [`Change::commit`] calls this.
-pub(crate) async fn append<By>(change: &mut Change<By>, event: AuditEvent) -> sqlx::Result<()> {
+pub(crate) async fn append<By>(change: &mut Change<By>, event: AuditEvent, played_by: Option<AccountId>) -> sqlx::Result<()> {
     let mut chain = lock_and_catch_up(change, event.team).await?;
-    let by = event.by.map(|id| json!({ "id": id }));
-    let link = chain.next(&json!({ "did": event.action, "by": by, "what": event.details }), change.at);
+    let by = event.by.map(|id| played_by.map_or_else(|| json!({ "id": id }), |player| json!({ "id": id, "played_by": { "id": player } })));
+    let link = chain.next(&json!({ "did": event.action, "by": by, "what": event.details }), change.logged_at());
     db::audit::insert(&mut change.tx, event.team, &[link]).await
 }
 
@@ -65,7 +65,7 @@ async fn lock_and_catch_up<By>(change: &mut Change<By>, team: TeamId) -> sqlx::R
         }
         let decided = db::audit::load_decisions(&mut *change.tx, &keys).await?;
         let first = chain.newest_number() + 1;
-        let links: Vec<AuditEntry> = decided.iter().map(|decided| chain.next(&decision_entry(decided), change.at)).collect();
+        let links: Vec<AuditEntry> = decided.iter().map(|decided| chain.next(&decision_entry(decided), change.logged_at())).collect();
         db::audit::insert(&mut change.tx, team, &links).await?;
         let logged: Vec<DecisionKey> = decided.iter().map(|decided| decided.key).collect();
         db::audit::mark_recorded(&mut change.tx, &logged, first).await?;

@@ -10,6 +10,7 @@ use model::token::Scope;
 use crate::input::identifiers;
 use crate::people::accounts::insert_account;
 use crate::people::tokens::insert_token;
+use crate::people::samples::limits::require_gate;
 use crate::{Actor, Error, Result, Service};
 
 impl Service {
@@ -93,6 +94,7 @@ impl Service {
         let team = self.team_by_slug(slug).await?;
         let not_found = || Error::missing(format!("There is no D-{number} in the team {slug}."));
         let design = db::access::find_design_by_number(&self.db, team, number, None).await?.ok_or_else(not_found)?;
+        require_gate(&self.db, team).await?;
         self.load_clearance(design, number, version, proposal).await
     }
 

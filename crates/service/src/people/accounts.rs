@@ -80,6 +80,7 @@ impl Service {
         let waiting = db::home::count_needing(&self.db, caller.account).await?;
         // A token is limited to one team.
         let recent = if caller.token.is_none() { db::home::list_recent(&self.db, caller.account).await? } else { Vec::new() };
+        let sample = self.find_sample(caller, None).await?;
         Ok(Me {
             account: caller.account,
             name: caller.name.clone(),
@@ -88,6 +89,7 @@ impl Service {
             teams,
             waiting: waiting.try_into().unwrap_or(u32::MAX),
             recent,
+            sample,
         })
     }
 }

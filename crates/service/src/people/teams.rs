@@ -21,6 +21,7 @@ mod policy;
 mod time_zone;
 
 pub(crate) use invitations::insert_team;
+pub(crate) use life::mark_deleted;
 pub(crate) use membership::{add_member, remove, require_not_erased, set_role, set_suspension};
 pub(crate) use policy::validate_policy;
 

@@ -19,6 +19,7 @@ use crate::input::identifiers;
 use crate::operating::security_events::Action;
 use crate::signing_in::challenges::{Challenge, ChallengeId};
 use crate::signing_in::secrets;
+use crate::people::samples::limits::require_real_person;
 use crate::{Credential, Error, Handle, Result, Service};
 
 /// How stale "last used" may be, so that not every request writes.
@@ -135,6 +136,7 @@ pub(crate) async fn insert_token<By>(
     scope: Scope,
     days: Option<u16>,
 ) -> Result<String> {
+    require_real_person(&mut *change.tx, account).await?;
     let name = identifiers::name("name", name)?;
     if days == Some(0) {
         return Err(Error::invalid("days", "Enter at least one day, or leave this empty for a token that never expires."));

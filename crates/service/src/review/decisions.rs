@@ -23,7 +23,7 @@ use crate::writing::texts::Audience;
 use crate::{Error, Handle, Result, Service};
 
 mod leading;
-mod risks;
+pub(super) mod risks;
 mod standing;
 pub(super) mod words;
 
@@ -156,6 +156,8 @@ impl Service {
             if person.id.is_none_or(|account| !still_there.contains(&account)) {
                 **person = former_member();
             }
+            // Whoever continued as a sample person is named here.
+            person.via = person.via.take().map(|via| mask(&via, "", &row.erased_names));
         }
         let threads: Vec<ThreadId> = row.risks.iter().map(|risk| risk.thread).collect();
         let orphaned = db::threads::filter_orphaned(&self.db, &threads).await?;

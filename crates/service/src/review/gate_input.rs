@@ -93,7 +93,7 @@ pub(crate) async fn load_gate_input(
 /// An approval by token that came before the rule against them counts no more than one after it.
 fn discount_token_approval(review: &mut db::reviews::ReviewRow) {
     let SubmittedVerdict { verdict, outcome, .. } = &mut review.submitted;
-    if review.via.is_some() && (*verdict, *outcome) == (Verdict::Approve, VerdictOutcome::Active) {
+    if review.is_by_token && (*verdict, *outcome) == (Verdict::Approve, VerdictOutcome::Active) {
         *outcome = VerdictOutcome::Ineligible(IneligibleReason::Token);
     }
 }

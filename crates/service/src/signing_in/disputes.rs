@@ -17,6 +17,7 @@ use crate::change::{Change, NoRole};
 use crate::operating::operations::lock_operator;
 use crate::operating::security_events::Action;
 use crate::people::teams::set_suspension;
+use crate::people::samples::limits::require_real_person;
 use crate::{ClientInfo, Error, Handle, Result, Service};
 
 /// The operator's answer to a dispute.
@@ -139,6 +140,7 @@ async fn dismiss(mut change: Change<NoRole>, dispute: DisputeId) -> Result<()> {
 /// Suspends an account, and gives it an address that no mail can reach (RFC 2606).
 async fn release(mut change: Change<NoRole>, account: AccountId) -> Result<()> {
     let before = db::accounts::find_by_id(&mut *change.tx, account).await?.ok_or_else(|| Error::missing("There is no such account."))?;
+    require_real_person(&mut *change.tx, account).await?;
     // First, while the invitations to the address are still the account's.
     set_suspension(&mut change, account, true).await?;
     replace_password(&mut change, account, None, &[]).await?;

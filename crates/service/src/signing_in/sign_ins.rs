@@ -80,7 +80,7 @@ impl Service {
     /// Stands before every use, change and reset of a password.
     pub(crate) async fn may_use_password(&self, account: &Account) -> Result<()> {
         if account.kind != AccountKind::Person {
-            return Err(Error::forbidden("Guests and machines have no password."));
+            return Err(Error::forbidden("Guests, machines and the sample’s people have no password."));
         }
         if account.operator || db::instance::allows_passwords(&self.db).await? { Ok(()) } else { Err(passwords_are_off()) }
     }

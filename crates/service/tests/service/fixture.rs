@@ -250,7 +250,7 @@ pub async fn create_member(db: &PgPool, team: TeamId, name: &str, role: &str) ->
     insert.bind(account.0).bind(&email).bind(name).execute(db).await.unwrap();
     let insert = sqlx::query("insert into members (team, account, role, joined_at) values ($1, $2, $3, now())");
     insert.bind(team.0).bind(account.0).bind(role).execute(db).await.unwrap();
-    Caller { account, name: name.into(), email, operator: false, token: None, address: None }
+    Caller { account, name: name.into(), email, operator: false, token: None, address: None, played_by: None }
 }
 
 /// Returns the code of a conflict error.

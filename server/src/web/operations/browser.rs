@@ -7,6 +7,7 @@ use api::accounts::{
 };
 use api::credentials::{AllowLinking, BeginPasskey, ChangeEmail, RemovePasskey};
 use api::operator::GetInstanceStatus;
+use api::samples::ContinueAs;
 use api::sign_ins::{FinishSignIn, GetPendingIdentity, GetSignInOptions, LinkByCode, LinkByPassword, SendIdentityCode, SignIn};
 use model::account::{BrowserSession, InvitationPreview, Me};
 use model::instance::InstanceStatus;
@@ -22,7 +23,21 @@ pub(super) trait HandleInBrowser<O: Operation> {
 impl HandleInBrowser<GetMe> for BrowserRequest {
     async fn handle(&self, _: GetMe) -> Result<Option<Me>> {
         let Some(caller) = &self.caller else { return Ok(None) };
-        self.service.get_me(caller).await.map(Some)
+        let me = self.service.get_me(caller).await?;
+        let sample = if self.acting.is_some() { self.service.find_sample(caller, self.acting).await? } else { me.sample };
+        Ok(Some(Me { sample, ..me }))
+    }
+}
+
+impl HandleInBrowser<ContinueAs> for BrowserRequest {
+    async fn handle(&self, ContinueAs { account }: ContinueAs) -> Result<()> {
+        let caller = self.require_caller()?;
+        let person = (account != caller.account).then_some(account);
+        if let Some(person) = person {
+            self.service.continue_as(caller, person).await?;
+        }
+        self.load_pages_as(person);
+        Ok(())
     }
 }
 

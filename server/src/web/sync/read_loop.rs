@@ -53,6 +53,9 @@ impl SyncConnection {
     /// every write is authorised again in the transaction that stores it.
     async fn check_credential(&self) -> Option<CloseReason> {
         match timeout(AUTH_TIMEOUT, (self.reauthenticate)()).await {
+            // Continue as has ended, or its team is gone.
+            Ok(Err(AppError::Forbidden(_))) => Some(CloseReason::NOT_FOUND),
+            Ok(Ok(now)) if now.played_by != self.caller.played_by => Some(CloseReason::NOT_FOUND),
             Ok(Ok(now)) if now.account != self.caller.account || now.token != self.caller.token => Some(CloseReason::SIGNED_OUT),
             Ok(Err(AppError::SignedOut)) => Some(CloseReason::SIGNED_OUT),
             // The session has a new id, which the browser connects with at once.

@@ -4,7 +4,7 @@ use api::team_life::MoveDesign;
 use leptos::prelude::*;
 use leptos_router::NavigateOptions;
 use leptos_router::hooks::use_navigate;
-use model::account::Membership;
+use model::account::{Me, Membership};
 use model::lifecycle::{ForeignDesign, MOVE_CONSEQUENCE};
 use model::role::Permission;
 
@@ -21,8 +21,15 @@ pub(super) fn MoveDialog(open: RwSignal<bool>, team: String, number: i32) -> imp
         navigate(&links::design(&there.team, there.number), NavigateOptions::default());
     });
     let form = move || {
-        let mut teams = open.get().then(|| me.get_untracked())??.ok()??.teams;
-        teams.retain(|other| other.slug != team && other.role.may(Permission::Administer));
+        let Me { mut teams, sample, .. } = open.get().then(|| me.get_untracked())??.ok()??;
+        let is_sample = |slug: &str| sample.as_ref().is_some_and(|sample| sample.team == slug);
+        if is_sample(&team) {
+            return Some(
+                view! { <p>"In the sample team one person can give every approval, so its designs cannot move to another team."</p> }
+                    .into_any(),
+            );
+        }
+        teams.retain(|other| other.slug != team && !is_sample(&other.slug) && other.role.may(Permission::Administer));
         Some(move_form(team.clone(), number, teams, call, open))
     };
     view! { <Dialog open title="Move to another team">{form}</Dialog> }

@@ -41,7 +41,7 @@ pub(super) struct ProposalData {
 
 /// Loads the data that all views need, and the initial data of the one that the address leads to.
 pub(super) async fn load_proposal_data(team: String, page: ProposalPage, state: &str, query: ParamsMap) -> Result<ProposalData> {
-    let me = backend::call(GetMe {}).await?.ok_or(AppError::SignedOut)?;
+    let me = backend::call(GetMe {}).await?.ok_or(AppError::SignedOut)?.in_team(&team);
     let threads = backend::call(ListThreads { proposal: page.id }).await?;
     let view =
         PageView::from_url(state, &query, &page).unwrap_or_else(|| landing(Visit { page: &page, threads: &threads, me: me.account }));
@@ -66,6 +66,8 @@ pub(super) struct ProposalPageContext {
     pub has_parts: Memo<bool>,
     /// What the reviewers said of the newest revision as a whole, as HTML, for its authors.
     pub summaries: RwSignal<Vec<(Person, Verdict, String)>>,
+    /// The number of rows in "Decided before".
+    pub decided_before: RwSignal<usize>,
     pub margin: MarginState,
     pub view: Memo<PageView>,
     /// The rendered text, once it has loaded and for as long as it is on the screen.
@@ -110,6 +112,7 @@ impl ProposalPageContext {
             routing,
             has_parts: Memo::new(move |_| is_preloaded || hydrated.get()),
             summaries: RwSignal::default(),
+            decided_before: RwSignal::new(0),
             margin: new_margin(page, threads, account, agreed),
             view,
             on_screen: RwSignal::new(view.get_untracked().reading().filter(|_| initial.has_text)),

@@ -29,6 +29,7 @@ verdicts as materialized (
             when batch.account is not null and not exists (
                 select from members
                 join accounts on accounts.id = members.account and accounts.suspended_at is null
+                    and (accounts.kind = 'person' or not is_resting_sample_person(accounts.id))
                 join proposals on proposals.id = locked.id
                 join designs on designs.id = proposals.design and readable(designs, members.account)
                 where members.team = locked.team and members.account = batch.account and members.role in ('editor', 'admin')

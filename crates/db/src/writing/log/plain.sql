@@ -16,6 +16,7 @@ with locked as materialized (
                 join designs on designs.id = proposals.design and readable(designs, writers.account)
                 join members on members.team = designs.team and members.account = writers.account and members.role in ('editor', 'admin')
                 join accounts on accounts.id = members.account and accounts.suspended_at is null
+                    and (accounts.kind = 'person' or not is_resting_sample_person(accounts.id))
                 where proposals.id = writers.document
             )
         ))

@@ -9,6 +9,7 @@ use model::pull_request::{CodeGate, DesignName, MAX_NAMED, Named};
 use model::role::Permission;
 
 use crate::blocking::run_cpu;
+use crate::people::samples::limits::require_gate;
 use crate::{Handle, Result, Service};
 
 /// Who asks. It finds only designs of that team.
@@ -44,6 +45,7 @@ impl Service {
     }
 
     pub(super) async fn code_gate(&self, asker: Asker<'_>, named: &Named) -> Result<CodeGate> {
+        require_gate(&self.db, asker.team).await?;
         let (links, slug) = (&self.config.links, asker.slug);
         let page = |name: &DesignName| links.design(slug, name.number, name.proposal);
         let url = named.designs.first().map_or_else(|| links.page(&format!("/teams/{slug}")), page);

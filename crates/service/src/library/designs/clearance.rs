@@ -7,6 +7,7 @@ use model::ids::DesignId;
 use model::lifecycle::{Clearance, NamedText, PendingProposal};
 use model::role::Permission;
 
+use crate::people::samples::limits::require_gate;
 use crate::{Error, Handle, Result, Service};
 
 /// Only this many of the newest proposals are considered, because each open one costs a read of its live text.
@@ -15,7 +16,8 @@ const MAX_PROPOSALS: i64 = 20;
 #[async_trait]
 impl Handle<GetClearance> for Service {
     async fn handle(&self, caller: &Caller, GetClearance { team, number, version, proposal }: GetClearance) -> Result<Clearance> {
-        let (_, design) = self.authorize_design(caller, &team, number, Permission::Read).await?;
+        let (grant, design) = self.authorize_design(caller, &team, number, Permission::Read).await?;
+        require_gate(&self.db, grant.team).await?;
         self.load_clearance(design, number, version, proposal).await
     }
 }

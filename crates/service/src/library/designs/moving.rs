@@ -28,6 +28,7 @@ use crate::library::readers::restrict_new;
 use crate::operating::security_events::Action;
 use crate::review::practices::copy_checklist;
 use crate::review::revisions::sections;
+use crate::people::samples::limits::require_real_team;
 use crate::{Error, Handle, Result, Service};
 
 #[async_trait]
@@ -35,8 +36,10 @@ impl Handle<MoveDesign> for Service {
     async fn handle(&self, caller: &Caller, MoveDesign { team, number, to }: MoveDesign) -> Result<ForeignDesign> {
         require_session(caller)?;
         let (here, design) = self.authorize_design(caller, &team, number, Permission::Administer).await?;
+        require_real_team(&self.db, here.team, "its designs cannot move to another team").await?;
         let there = self.authorize_admin(caller, to.trim()).await.ok().filter(|there| there.team != here.team);
         let there = there.ok_or_else(|| Error::invalid("to", "Choose another team of which you are an admin."))?;
+        require_real_team(&self.db, there.team, "a real design cannot move there").await?;
         let version = require_settled(&mut self.change_design(here, design).await?.0, design).await?;
         let from = ForeignDesign { team: self.slug_of(here.team).await?, number };
         let to = self.slug_of(there.team).await?;

@@ -13,6 +13,7 @@ use crate::change::{Change, NoRole};
 use crate::input::identifiers;
 use crate::operating::operations::lock_operator;
 use crate::operating::security_events::Action;
+use crate::people::samples::limits::require_real_person;
 use crate::{Error, Handle, Result, Service};
 
 #[async_trait]
@@ -64,6 +65,7 @@ async fn lock_correctable(change: &mut Change<NoRole>, account: AccountId) -> Re
         return Err(Error::conflict("erased", "This person was erased, so the account cannot get an address."));
     }
     let account = db::accounts::find_by_id(&mut *change.tx, account).await?.ok_or_else(missing)?;
+    require_real_person(&mut *change.tx, account.id).await?;
     if account.kind == AccountKind::Guest {
         return Err(Error::conflict("guest", "A guest is known only by their address. Share a new link with the right one."));
     }

@@ -19,6 +19,7 @@ use crate::operating::audit;
 use crate::operating::audit::MemberEvent;
 use crate::operating::operations::lock_operator;
 use crate::operating::security_events::Action;
+use crate::people::samples::limits::require_possible_role;
 use crate::{Actor, Error, Handle, Result, Service};
 
 #[async_trait]
@@ -64,7 +65,7 @@ impl Handle<SetSuspended> for Service {
 }
 
 impl Service {
-    /// Adds a member or changes their role, for the operator and the sample team. Rules no longer decide about them.
+    /// Adds a member or changes their role, for the operator. Rules no longer decide about them.
     pub(crate) async fn set_member(&self, team: TeamId, account: AccountId, role: Role, actor: Actor) -> Result<()> {
         let member = MemberEvent { team, account, by: actor.account };
         let mut change = self.change_as(actor).await?;
@@ -108,6 +109,7 @@ pub(crate) async fn set_suspension(change: &mut Change<NoRole>, account: Account
 /// Adds a member. Returns false, and changes nothing, if they are one already.
 pub(crate) async fn add_member<By>(change: &mut Change<By>, member: MemberEvent, role: Role) -> Result<bool> {
     require_not_erased(&mut change.tx, member.account).await?;
+    require_possible_role(&mut *change.tx, member.team, member.account, role).await?;
     let added = db::teams::add_member(&mut change.tx, member.team, member.account, role, change.at).await?;
     if added {
         looks::welcome(change, member.team, member.account).await?;
@@ -121,6 +123,7 @@ pub(crate) async fn add_member<By>(change: &mut Change<By>, member: MemberEvent,
 pub(crate) async fn set_role<By>(change: &mut Change<By>, member: MemberEvent, role: Role) -> Result<()> {
     let MemberEvent { team, account, .. } = member;
     let before = lock_member(&mut change.tx, team, account).await?;
+    require_possible_role(&mut *change.tx, team, account, role).await?;
     if !role.may(Permission::Administer) {
         require_another_admin(&mut change.tx, team, account, before).await?;
         // A former admin must not get the role back through an invitation of their own.
