@@ -124,6 +124,10 @@ extern "C" {
     #[wasm_bindgen(js_namespace = ["window", "quorum"])]
     pub fn arrive(arrival: &str);
 
+    /// Shows the guide for a page of the user's sample, or removes it if the path is empty.
+    #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = showGuide)]
+    pub fn show_guide(path: &str);
+
     /// Reports that no one is signed in, which removes offline copies except for unsent changes.
     #[wasm_bindgen(js_namespace = ["window", "quorum"])]
     pub fn nobody();
@@ -151,6 +155,10 @@ extern "C" {
     /// Scrolls to an element, and keeps it there while pictures load.
     #[wasm_bindgen(js_namespace = ["window", "quorum"])]
     pub fn reveal(element: &web_sys::Element);
+
+    /// Tells a screen reader what the change that starts with this mark adds and removes.
+    #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = announceChange)]
+    pub fn announce_change(mark: &web_sys::Element);
 
     /// Keeps the reading position when the content of a rendered text is replaced next.
     #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = holdThroughRedraw)]

@@ -95,7 +95,7 @@ async function createDesign ({ page, keyboard }: Typist): Promise<void> {
   await expect(page.locator('.cm-content[contenteditable="true"]')).toBeVisible()
 }
 
-/** Types at the end, and checks that saving is announced once and not on every key. */
+/** Types at the end, and checks that "Saved" is announced, but not "Saving…". */
 async function write ({ page, keyboard }: Typist, text: string): Promise<void> {
   await page.evaluate(() => {
     const said: string[] = []
@@ -109,7 +109,7 @@ async function write ({ page, keyboard }: Typist, text: string): Promise<void> {
   await saved(page)
   await expect.poll(async () => await exportedText(page)).toContain(text.trim())
   await expect(status(page).getByRole('status')).toHaveText('Saved')
-  expect((await page.evaluate(() => (window as unknown as { said: string[] }).said)).length).toBeLessThan(3)
+  expect(await page.evaluate(() => (window as unknown as { said: string[] }).said)).not.toContain('Saving…')
   await audit(page)
   await keyboard.keys('Escape', 'Tab')
   await expect(editor(page)).not.toBeFocused()

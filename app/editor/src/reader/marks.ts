@@ -1,21 +1,24 @@
 /** Highlights threads' passages in the rendered text, and tells where they are. */
-import type { ReadThread } from "../bridge/contract.ts";
+import type { Emit, ReadThread } from "../bridge/contract.ts";
 import { frameDrawing, lookOf, paint } from "../threads/highlights.ts";
 import { expandRange } from "../ui/dom.ts";
 import { foldOver, startOf, topOfRange } from "./geometry.ts";
+import { PassageLinks } from "./passage-links.ts";
 import { blockOf, locate, type ShownPassage } from "./passages.ts";
 import type { TextSource } from "./text-source.ts";
 
 export class ThreadHighlights {
   readonly #root: HTMLElement;
   readonly #source: TextSource;
+  readonly #links: PassageLinks;
   #passages = new Map<string, ShownPassage>();
   #active = "";
   #current: Element | null = null;
   /** The threads whose passages were opened. Once is enough, so that a reader can close them again. */
   readonly #revealed = new Set<string>();
 
-  constructor(root: HTMLElement, source: TextSource) {
+  constructor(root: HTMLElement, source: TextSource, emit: Emit) {
+    this.#links = new PassageLinks(emit);
     this.#root = root;
     this.#source = source;
   }
@@ -33,6 +36,7 @@ export class ThreadHighlights {
     for (const look of ["open", "blocking", "resolved"] as const) {
       paint(look, passages.flatMap(({ thread, painted }) => (lookOf(thread) === look ? painted : [])));
     }
+    this.#links.set(passages);
     this.setActive(this.#active);
   }
 

@@ -60,7 +60,7 @@ class Reader implements ReaderHandle {
     this.#compared = compared;
     this.#emit = emit;
     const source = new TextSource(root, compared);
-    this.#marks = new ThreadHighlights(root, source);
+    this.#marks = new ThreadHighlights(root, source, emit);
     this.#place = new PlaceKeeper(new RenderedText(root, source, this.#marks, () => selectedRange() ?? this.#selection.draft));
     this.#selection = new SelectionTracker(root, source, emit);
     this.#cursor = new BlockCursor(root);

@@ -52,6 +52,7 @@ export const SHORTCUTS = {
   outdent: { in: "While writing", description: "Indent less", keys: ["Shift-Tab"] },
   leave: { in: "While writing", description: "Move focus out of the text", keys: ["Escape Tab"] },
   bar: { in: "While writing", description: "Go to the selection’s toolbar or a table’s handles", keys: ["Alt-F10"] },
+  openThread: { in: "While writing", description: "Go to the comment at the caret. Escape returns", keys: ["Alt-Enter"] },
   undo: { in: "While writing", description: "Undo", keys: ["Mod-z"] },
   redo: { in: "While writing", description: "Redo", keys: ["Mod-y", "Mod-Shift-z"] },
   find: { in: "While writing", description: "Find and replace", keys: ["Mod-f"] },

@@ -88,7 +88,7 @@ function decorationsFor(state: EditorState, { id, outdated }: OpenSuggestion, ed
       thread: id,
       inserted: fits ? "" : undefined,
       class: fits ? "cm-suggest-del" : "cm-suggest-outdated",
-      attributes: { "data-thread": id },
+      attributes: { "data-thread": id, role: fits ? "deletion" : "mark" },
     });
     return [
       ...(start < end ? [mark.range(start, end)] : []),

@@ -1,11 +1,13 @@
 /** Where threads are anchored in the view: their vertical positions for the margin, and the active thread. */
 import { Facet, StateEffect, StateField, type EditorState, type Extension } from "@codemirror/state";
-import { EditorView, ViewPlugin, type ViewUpdate } from "@codemirror/view";
+import { EditorView, keymap, ViewPlugin, type ViewUpdate } from "@codemirror/view";
 
 import type { Emit } from "../bridge/contract.ts";
 import { drawnBlocks, topInTable, type DrawnBlock } from "../preview/drawn-ranges.ts";
 import { sourcePositionAt } from "../preview/mouse-selection.ts";
+import { SHORTCUTS } from "../shortcuts/registry.ts";
 import type { Look } from "./highlights.ts";
+import { visitCard } from "./visit-card.ts";
 
 /** A thread's passage or a suggested edit, in view offsets. */
 export interface ThreadAnchor {
@@ -41,6 +43,7 @@ export function threadEvents(root: HTMLElement, emit: Emit): Extension {
   return [
     activeThread,
     ViewPlugin.define(() => new LayoutReporter(root, emit)),
+    keymap.of([{ key: SHORTCUTS.openThread.keys[0], run: (view) => visitAtCaret(view, emit) }]),
     EditorView.domEventHandlers({
       click: (event, view) => {
         const thread = threadAt(event);
@@ -56,6 +59,15 @@ export function threadEvents(root: HTMLElement, emit: Emit): Extension {
       },
     }),
   ];
+}
+
+/** Goes to the card of the shortest passage around the caret. */
+function visitAtCaret(view: EditorView, emit: Emit): boolean {
+  const { head } = view.state.selection.main;
+  const anchors = view.state.facet(threadAnchors).flatMap((found) => [...found(view.state)]);
+  const [nearest] = anchors.filter(({ thread, from, to }) => thread !== "" && from <= head && head <= to).sort((a, b) => a.to - a.from - (b.to - b.from));
+  if (nearest) visitCard(nearest.thread, emit, () => view.focus());
+  return nearest !== undefined;
 }
 
 /** A comment comes before the history of the same words. */

@@ -48,7 +48,7 @@ function markOf(thread: { id: string; kind: string; resolved: boolean }): Decora
   return Decoration.mark({
     thread: thread.id,
     class: `cm-thread cm-thread-${thread.kind.replace(/\W/g, "")}${resolved}`,
-    attributes: { "data-thread": thread.id },
+    attributes: { "data-thread": thread.id, role: "mark", "aria-description": "Has a comment. Press Alt Enter to read it." },
   });
 }
 

@@ -118,5 +118,6 @@ fn highlight_change(number: u32) {
             && closed.set_attribute("open", "").is_ok()
         {}
         crate::editor::reveal(&new);
+        crate::editor::announce_change(&new);
     }
 }

@@ -1,7 +1,12 @@
 //! The save status: whether typed text is on the server's disk, in transit, or only on this device.
 
+use std::time::Duration;
+
 use leptos::prelude::*;
 use serde::Deserialize;
+
+/// "Saving" and "Saved" alternate with every word, so "Saved" is announced only after this long without a change.
+const REST: Duration = Duration::from_secs(2);
 
 /// The status that the editor reports.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
@@ -97,23 +102,26 @@ impl SaveState {
     }
 }
 
-/// The status line. Screen readers announce a new status, but not every counted or saved change.
+/// The status line. Screen readers announce a problem at once, and "Saved" when the typing has come to rest.
 #[component]
 pub fn StatusLine(saving: Signal<Option<SaveState>>) -> impl IntoView {
-    let announcement = Memo::new(move |before: Option<&(Option<SaveStatus>, String)>| {
-        let now = saving.get();
-        let status = now.map(|now| now.status);
-        match before {
-            Some(before) if before.0 == status => before.clone(),
-            // "Saving" and "Saved" alternate with every word, so "Saved" is only announced after a problem.
-            Some(before) if matches!(status, Some(SaveStatus::Saving)) => (before.0, before.1.clone()),
-            _ => (status, now.map(SaveState::label).unwrap_or_default()),
+    let (status, spoken) = (Memo::new(move |_| saving.get().map(|state| state.status)), RwSignal::new(String::new()));
+    let speak = move || drop(spoken.try_set(saving.try_get_untracked().flatten().map(SaveState::label).unwrap_or_default()));
+    Effect::new(move |waiting: Option<Option<TimeoutHandle>>| {
+        if let Some(timeout) = waiting.flatten() {
+            timeout.clear();
         }
+        match status.get() {
+            Some(SaveStatus::Saving) => spoken.set(String::new()),
+            Some(SaveStatus::Saved) if spoken.with_untracked(String::is_empty) => return set_timeout_with_handle(speak, REST).ok(),
+            _ => speak(),
+        }
+        None
     });
     view! {
         <span class="status-line" data-tone=move || saving.get().map_or("busy", SaveState::tone)>
             <span aria-hidden="true">{move || saving.get().map(SaveState::label)}</span>
-            <span class="aside" role="status">{move || announcement.get().1}</span>
+            <span class="aside" role="status">{spoken}</span>
         </span>
     }
     .into_any()

@@ -49,7 +49,7 @@ function buildDecorations(state: EditorState): DecorationSet {
     const removed = new SuggestedTextWidget("del", deleted, thread, isActive, deleted === "" ? null : formatAt(state, from));
     const mark = Decoration.mark({
       class: isActive ? "cm-suggest-added cm-suggest-active" : "cm-suggest-added",
-      attributes: { "data-thread": thread },
+      attributes: { "data-thread": thread, role: "insertion" },
     });
     return [
       ...(deleted === "" ? [] : [Decoration.widget({ widget: removed, side: -1 }).range(from)]),

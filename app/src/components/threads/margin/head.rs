@@ -26,7 +26,7 @@ pub(super) fn RailHead() -> impl IntoView {
                 on:click=move |_| margin.sheet_expanded.update(|expanded| *expanded = !*expanded)
             ></button>
             <Show when=has_comments><FilterMenu/></Show>
-            <span class="rail-due muted small">{move || margin.listed.with(|listed| describe_due(listed))}</span>
+            <span class="rail-due muted small" aria-live="polite">{move || margin.listed.with(|listed| describe_due(listed))}</span>
             <Stepper/>
             <Show when=move || margin.may_discuss.get()>
                 <button

@@ -23,8 +23,8 @@ use crate::pages::links;
 /// In narrower windows a card is a sheet at the bottom. In px, as in `style/pages/design.css`.
 const SHEET_WIDTH: f64 = 1100.0;
 
-/// Where a passage is put so that the sheet does not cover it, in px from the window's top.
-const ABOVE_SHEET: i32 = 96;
+/// Where a passage is put so that the sheet does not cover it, in px from the window's top. That is below the bar and the sample's strip.
+const ABOVE_SHEET: i32 = 120;
 
 #[component]
 pub(super) fn DesignMargin(margin: Margin, mount_point: MountPoint) -> impl IntoView {
@@ -127,7 +127,7 @@ fn sync_text(margin: Margin, marks: Memo<Vec<PassageMark>>, open: Memo<Option<Th
             let (from, to) = mark.place?;
             // A passage that only open proposals change is measured but, being empty, not painted.
             let to = if mark.words.is_some() { to } else { from };
-            Some(Passage { id: mark.id, from, to, kind: "question", resolved: !mark.has_open_question })
+            Some(Passage { id: mark.id, from, to, kind: "history", resolved: !mark.has_open_question })
         };
         let json = serde_json::to_string(&marks.get().into_iter().filter_map(passage).collect::<Vec<_>>()).unwrap_or_else(|_| "[]".into());
         mount_point.with_mounted(|text| text.set_threads(&json));

@@ -1,0 +1,23 @@
+/** Takes a keyboard or a screen reader from a passage to its card, and back. */
+import type { Emit } from "../bridge/contract.ts";
+import { focusById } from "../viewport/focus.ts";
+
+let visit: AbortController | null = null;
+
+/** Opens and focuses a thread's card. Escape on the card calls `leave`, unless a form or a menu needs that key. */
+export function visitCard(thread: string, emit: Emit, leave: () => void): void {
+  const id = `thread-${thread}`;
+  emit({ type: "thread", thread });
+  focusById(id);
+  visit?.abort();
+  const current = new AbortController();
+  visit = current;
+  const onKey = ({ key, target }: KeyboardEvent): void => {
+    if (key !== "Escape" || !(target instanceof Element) || !target.closest(`[id="${id}"]`)) return;
+    if (target.closest("textarea, input, dialog") || document.querySelector(":popover-open")) return;
+    current.abort();
+    // The page handles the same key, and may move the focus when the card closes.
+    requestAnimationFrame(leave);
+  };
+  addEventListener("keydown", onKey, { capture: true, signal: current.signal });
+}
