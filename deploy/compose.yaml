@@ -6,7 +6,7 @@
 #   echo QUORUM_HOST=quorum.example.org > .env      # the name that people type; it must lead to ports 80 and 443 of this machine
 #   echo QUORUM_SECRETS_KEY=$(openssl rand -hex 32) >> quorum.env   # for webhooks, chat and code hosts; backups do not contain it
 #   docker compose up -d
-#   docker compose logs quorum                      # shows the one-time code for the first account
+#   docker compose logs quorum                      # shows the link for the first account
 #
 # Other settings go into quorum.env too, one NAME=value a line.
 name: quorum

@@ -16,7 +16,7 @@ impl Clock {
         Self(Arc::new(OffsetDateTime::now_utc))
     }
 
-    /// Creates a custom clock, for tests.
+    /// Creates a custom clock, for tests and for the sample's past.
     pub fn from_fn(now: impl Fn() -> OffsetDateTime + Send + Sync + 'static) -> Self {
         Self(Arc::new(now))
     }

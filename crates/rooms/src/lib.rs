@@ -224,6 +224,15 @@ impl Rooms {
         self.notify_if_open(document, |reply| RoomEvent::State(head.map(|head| head.state), asked_at, reply)).await;
     }
 
+    /// Makes a room apply what other rooms have appended to its log, before it answers the next request.
+    pub async fn catch_up(&self, document: ProposalId) {
+        if let Ok(Some(head)) = db::log::find_head(&self.0.db, document).await {
+            self.notify_if_open(document, |_| RoomEvent::HeadAdvanced(head.seq)).await;
+        }
+        // A room reads the log after a batch of events, so the next request must not be in this batch.
+        self.refresh(document).await;
+    }
+
     /// Rechecks an account's permissions and waits until its peers are closed or downgraded as needed.
     pub async fn access_changed(&self, account: AccountId) {
         let live: Vec<ProposalId> = lock(&self.0.rooms).keys().copied().collect();

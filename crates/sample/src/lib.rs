@@ -1,6 +1,8 @@
-//! The sample team "Payments": six designs in different states and a review in progress, so that a newcomer can try the whole workflow.
+//! The sample team "Payments": ten designs, each with the script of what its people did over the last months.
 
-use model::decision::Fate;
+use std::time::Duration;
+
+use model::review::Verdict;
 use model::thread::Kind;
 
 mod designs;
@@ -9,100 +11,85 @@ pub mod templates;
 /// A design of the sample team. Its number is its position in the list, from 1.
 #[derive(Clone, Copy, Debug)]
 pub struct SampleDesign {
-    pub title: &'static str,
-    /// The reason given in its first proposal.
-    pub why: &'static str,
-    /// The text of its first revision, or of its draft.
+    pub author: Who,
+    /// How long before the loading it was created.
+    pub age: Duration,
+    /// Its first text, whose heading is its title.
     pub markdown: &'static str,
-    /// A second text: the next revision of a review in progress, or the change proposed to an accepted design.
-    pub revised: Option<&'static str>,
-    pub stage: SampleStage,
-    /// Threads on its newest text.
-    pub threads: &'static [SampleThread],
+    /// What happened to it since, oldest first.
+    pub scenes: &'static [Scene],
 }
 
-/// How far a sample design has progressed.
+/// A member of the sample team.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum SampleStage {
-    /// Being written; never sent for review.
-    Draft,
-    /// Revision 1 is `markdown` and got a request for changes; revision 2 is `revised` and waits for a review.
-    InReview {
-        /// What the reviewer of revision 1 said.
-        summary: &'static str,
-        /// What the reviewer raised on revision 1, each with the answer that was sent with revision 2.
-        points: &'static [SamplePoint],
-        /// The note that revision 2 was sent with.
-        note: &'static str,
-        /// The heading paths that the person who loads the sample is asked to read.
-        sections: &'static [&'static [&'static str]],
-    },
-    /// Its revision is approved and ready to merge.
-    Approved {
-        /// What the approving reviewer said.
-        summary: &'static str,
-    },
-    /// Merged.
-    Accepted {
-        /// What the approving reviewer said.
-        summary: &'static str,
-        /// What was decided, and why.
-        decision: &'static str,
-        /// The points that were still open at the merge.
-        left_open: &'static [SampleOutcome],
-    },
-    /// Merged, with an open proposal that would make `revised` its text.
-    ChangeProposed {
-        /// What the approving reviewer said about the accepted text.
-        summary: &'static str,
-        /// What was decided, and why.
-        decision: &'static str,
-        /// The open proposal's title.
+pub enum Who {
+    /// The person who loads the sample.
+    Visitor,
+    Mira,
+    Jonas,
+}
+
+/// What one person did in one sitting.
+#[derive(Clone, Copy, Debug)]
+pub struct Scene {
+    /// How long before the loading it began.
+    pub age: Duration,
+    pub by: Who,
+    pub acts: &'static [Act],
+}
+
+/// One action on a design's newest proposal.
+#[derive(Clone, Copy, Debug)]
+pub enum Act {
+    /// Opens a proposal to amend the accepted text.
+    Propose {
         title: &'static str,
-        /// Why it is proposed.
         why: &'static str,
     },
-    /// Its proposal is closed as rejected.
-    Rejected { reason: &'static str },
+    /// Replaces passages, each of which occurs exactly once.
+    Edit(&'static [(&'static str, &'static str)]),
+    /// Sends the text for review.
+    Send(&'static [Who]),
+    Raise(Point),
+    Reply(Point, &'static str),
+    /// Answers with "Done", which the next [`Act::Send`] publishes.
+    Answer(Point, &'static str),
+    Resolve(Point),
+    Review(Verdict, &'static str),
+    /// Leaves a summary in the Merge dialog, for whoever merges.
+    PrepareMerge(&'static str),
+    /// Merges with a summary, and says what becomes of the open points.
+    Merge(&'static str, &'static [Kept]),
+    Reject(&'static str),
+    /// Retires the risk that a point became, with a reason.
+    Retire(Point, &'static str),
+    Supersede {
+        by: i32,
+        reason: &'static str,
+    },
 }
 
-/// A thread on a passage.
+/// A comment on a passage.
 #[derive(Clone, Copy, Debug)]
-pub struct SampleThread {
+pub struct Point {
     pub kind: Kind,
-    /// The passage, which occurs exactly once in the newest text.
+    /// The passage, which occurs exactly once in the text at that time.
     pub quote: &'static str,
-    /// The comments, alternating between the reviewer, who starts, and the author.
-    pub comments: &'static [&'static str],
-    pub resolved: bool,
-}
-
-/// A point on revision 1 that revision 2 meets.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct SamplePoint {
-    pub kind: Kind,
-    /// The passage, which occurs exactly once in revision 1.
-    pub quote: &'static str,
+    /// Its words, which no other point of the design has.
     pub comment: &'static str,
-    pub answer: &'static str,
 }
 
-/// A reviewer's question that the merge keeps as a risk, or gives as a follow-up to the person who loads the sample.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct SampleOutcome {
-    /// The passage, which occurs exactly once in the text.
-    pub quote: &'static str,
-    pub comment: &'static str,
-    pub fate: Fate,
-    /// The risk or the task, as the decision states it.
-    pub words: &'static str,
-}
-
-impl SampleDesign {
-    /// Returns the text that its threads are on.
-    pub fn newest(&self) -> &'static str {
-        self.revised.unwrap_or(self.markdown)
-    }
+/// A point that outlives its merge.
+#[derive(Clone, Copy, Debug)]
+pub enum Kept {
+    Risk(Point, &'static str),
+    /// `days` counts from the merge.
+    FollowUp {
+        point: Point,
+        task: &'static str,
+        who: Who,
+        days: u8,
+    },
 }
 
 /// Returns the team's designs in the order of their numbers.

@@ -72,6 +72,8 @@ pub struct Service {
     delivery_slots: notifications::outgoing_mail::Slots,
     /// Whether this process is a command, whose log is only a terminal.
     is_command: bool,
+    /// Set in the copy that plays the sample's past.
+    backdating: Option<operating::sample::Backdating>,
 }
 
 /// What signing in and sending e-mail need.
@@ -114,6 +116,7 @@ impl Service {
             mail_slots: notifications::outgoing_mail::Slots::default(),
             delivery_slots: integrations::worker::slots(),
             is_command: false,
+            backdating: None,
         }
     }
 
@@ -181,6 +184,9 @@ impl Service {
         }
         if let Err(error) = self.purge_deleted_teams().await {
             tracing::warn!(%error, "a deleted team is not removed yet");
+        }
+        if let Err(error) = self.remove_abandoned_samples().await {
+            tracing::warn!(%error, "a half-loaded sample is not removed yet");
         }
         if let Err(error) = self.switch_off_given_up().await {
             tracing::warn!(%error, "a failing connection is not switched off yet");

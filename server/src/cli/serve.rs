@@ -85,11 +85,14 @@ async fn listen(address: SocketAddr, flag: &str) -> Result<TcpListener, CliError
     TcpListener::bind(address).await.map_err(failed)
 }
 
-/// Prints the URL and the set-up code on standard output, because they are the command's result and not its log.
+/// Prints the URL and the set-up link on standard output, because they are the command's result and not its log.
 fn announce(url: &PublicUrl, code: Option<&str>) -> Result<(), CliError> {
     print(&format!("Quorum is at {url}"))?;
     if let Some(code) = code {
-        print(&format!("Nobody has an account yet. Open {url}/set-up and enter this one-time code: {code}"))?;
+        // Only letters and digits count in a code, and a browser sends no fragment to any server.
+        let linked: String = code.chars().filter(|character| character.is_ascii_alphanumeric() || *character == '-').collect();
+        // Scripts take the last word of the second line.
+        print(&format!("Nobody has an account yet. Open {url}/set-up#code={linked} or enter this one-time code: {code}"))?;
     }
     Ok(())
 }

@@ -188,6 +188,7 @@ async fn serve_prints_its_address_and_code_and_stops_on_sigterm(db: PgPool) {
     let url = format!("http://127.0.0.1:{port}");
     assert_eq!(first, format!("Quorum is at {url}"));
     let code = second.rsplit(' ').next().expect("a code").to_owned();
+    assert!(second.contains(&format!(" {url}/set-up#code={code} ")), "{second}");
     let browser = crate::common::Browser::new(&url, &url);
     assert_eq!(browser.get("/readyz").await.status, 200);
     assert_eq!(browser.get("/metrics").await.status, 404, "what is counted is not public");

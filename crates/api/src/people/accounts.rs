@@ -20,8 +20,8 @@ operations! {
         time_zone: String,
     } -> (), rpc: "/rpc/accounts/set_up";
 
-    /// Creates the sample team (three accounts, six designs, a review in progress) and returns its slug. Operator only.
-    /// Conflicts: `sample-loaded`.
+    /// Creates the sample team (two invented people, ten designs, a review that waits for the caller) and returns its slug.
+    /// Operator only. Conflicts: `sample-loaded`, if the caller has one.
     LoadSample {} -> String, rpc: "/rpc/accounts/load_sample";
 
     /// Signs this browser out.

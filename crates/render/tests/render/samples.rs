@@ -1,38 +1,12 @@
 //! Checks the sample team and the templates, which are the first texts that a new user reads.
 
-use model::diff::DiffMode;
 use sample::templates;
 
 #[test]
-fn every_sample_shows_tables_code_a_diagram_and_an_architecture() {
-    for design in sample::designs() {
-        for text in [Some(design.markdown), design.revised].into_iter().flatten() {
-            let html = render::document(text).html;
-            for part in ["<table", "<code class=\"language-", "class=\"mermaid-source\"", "language-architecture"] {
-                assert!(html.contains(part), "{}: {part}", design.title);
-            }
-            assert_eq!(render::proposed_title(text).as_deref(), Some(design.title));
-        }
-    }
-}
-
-#[test]
-fn every_sample_thread_quotes_a_unique_passage() {
-    for design in sample::designs() {
-        for thread in design.threads {
-            assert_eq!(design.newest().matches(thread.quote).count(), 1, "{}: {}", design.title, thread.quote);
-            assert!(!thread.comments.is_empty());
-        }
-    }
-}
-
-#[test]
-fn every_revised_sample_differs_in_a_few_places() {
-    for design in sample::designs() {
-        if let Some(revised) = design.revised {
-            let places = render::compare(design.markdown, revised, DiffMode::Rendered).places;
-            assert!((5..60).contains(&places), "{}: {places}", design.title);
-        }
+fn the_samples_show_tables_code_a_diagram_and_an_architecture() {
+    let html: String = sample::designs().iter().map(|design| render::document(design.markdown).html).collect();
+    for part in ["<table", "<code class=\"language-", "class=\"mermaid-source\"", "language-architecture"] {
+        assert!(html.contains(part), "{part}");
     }
 }
 

@@ -1,166 +1,100 @@
-//! The sample team, created through the real use cases so that all its data is genuine.
-//!
-//! It has two extra accounts with random passwords. To sign in as one of them in a second browser, create a password link on the
-//! operator's page.
+//! Loads the sample team: wholly or not at all, and once for each operator.
+
+use std::time::Duration;
 
 use api::accounts::LoadSample;
-use api::designs::CreateProposal;
-use api::inboxes::SetMailing;
-use api::proposals::{CloseProposal, MergeProposal, SendForReview};
-use api::reviews::SubmitReview;
 use async_trait::async_trait;
+use db::samples::loading::{self, LoadingLock};
+use db::teams::TeamRow;
 use model::account::Caller;
-use model::ids::ProposalId;
-use model::mailing::EmailPreference;
-use model::proposal::ClosedAs;
-use model::request::ReadingList;
-use model::review::Verdict;
-use model::role::Role;
-use rooms::{ServerEdit, TextChange};
-use sample::{SampleDesign, SampleOutcome, SamplePoint, SampleStage, designs};
+use model::ids::TeamId;
+use platform::clock::fresh_id;
 
+use self::replay::Cast;
 use crate::access::require_operator;
-use crate::signing_in::secrets;
-use crate::{Actor, DesignImport, Error, Handle, Result, Service};
+use crate::people::teams::insert_team;
+use crate::{Actor, Error, Handle, Result, Service};
 
-mod threads;
+mod past;
+mod replay;
+
+pub(crate) use past::Backdating;
 
 const SLUG: &str = "sample";
 
-/// The members of the sample team.
-struct SampleMembers<'a> {
-    /// The person who loads the sample: an admin, whose review is requested.
-    admin: &'a Caller,
-    /// An editor who writes.
-    author: Caller,
-    /// An editor who reviews.
-    reviewer: Caller,
-}
-
-impl SampleMembers<'_> {
-    /// Returns a request to the reviewer and the admin.
-    fn request(&self, proposal: ProposalId) -> SendForReview {
-        let reviewers = vec![self.reviewer.account.into(), self.admin.account.into()];
-        SendForReview { proposal, reviewers, due: None, editorial: false, note: String::new(), sections: Vec::new() }
-    }
-}
-
-fn review(proposal: ProposalId, revision: i32, verdict: Verdict, summary: &str) -> SubmitReview {
-    SubmitReview { proposal, revision, verdict, summary: summary.into(), sent: None, resolve_own: false }
-}
+/// How often a second request looks whether the first has ended. Loading takes seconds.
+const LOCK_POLL: Duration = Duration::from_millis(200);
 
 #[async_trait]
 impl Handle<LoadSample> for Service {
     async fn handle(&self, caller: &Caller, _: LoadSample) -> Result<String> {
         require_operator(caller)?;
-        if db::teams::find_by_slug(&self.db, SLUG).await?.is_some() {
-            return Err(Error::conflict("sample-loaded", "The sample team already exists."));
-        }
-        let author = self.sample_person("Mira Lindqvist", "mira@sample.invalid").await?;
-        let reviewer = self.sample_person("Jonas Weber", "jonas@sample.invalid").await?;
-        let team = self.create_team_with_admin(SLUG, "Payments (sample)", "", caller.account, Actor::default()).await?;
-        self.set_member(team, author.account, Role::Editor, Actor::default()).await?;
-        self.set_member(team, reviewer.account, Role::Editor, Actor::default()).await?;
-        let members = SampleMembers { admin: caller, author, reviewer };
-        for design in designs() {
-            self.sample_design(&members, design).await?;
-        }
-        Ok(SLUG.into())
+        let (service, caller) = (self.clone(), caller.clone());
+        // A task of its own goes on when the browser leaves, and shutdown waits for it.
+        let loading = self.config.tasks.spawn(async move { service.load_sample(&caller).await });
+        loading.await.map_err(|error| Error::internal(&error))?
     }
 }
 
 impl Service {
-    /// Creates a sample account, or reuses the one from an earlier sample team.
-    async fn sample_person(&self, name: &str, email: &str) -> Result<Caller> {
-        let account = match db::accounts::find_by_email(&self.db, email).await? {
-            Some(account) => account.id,
-            None => self.create_account(name, email, &secrets::link()).await?,
+    async fn load_sample(&self, visitor: &Caller) -> Result<String> {
+        let lock = loop {
+            match loading::try_lock(&self.db).await? {
+                Some(lock) => break lock,
+                None => tokio::time::sleep(LOCK_POLL).await,
+            }
         };
-        let person = Caller { account, name: name.into(), email: email.into(), operator: false, token: None, address: None };
-        // The address does not exist.
-        self.handle(&person, SetMailing { mailing: EmailPreference::Never }).await?;
-        Ok(person)
-    }
-
-    /// Creates a design and advances it to its stage.
-    async fn sample_design(&self, members: &SampleMembers<'_>, design: &SampleDesign) -> Result<()> {
-        let import = DesignImport { title: design.title.into(), markdown: design.markdown.into(), restricted: false };
-        let created = self.import_design(&members.author, SLUG, import).await?;
-        match design.stage {
-            SampleStage::Draft => self.sample_threads(members, created.proposal, design.threads).await,
-            SampleStage::InReview { summary, points, note, sections } => {
-                self.sample_first_round(members, created.proposal, design, (summary, points)).await?;
-                let sections = sections.iter().map(|path| path.iter().map(|heading| (*heading).into()).collect()).collect();
-                let sections = vec![ReadingList { who: members.admin.account.into(), sections }];
-                self.handle(&members.author, SendForReview { note: note.into(), sections, ..members.request(created.proposal) })
-                    .await
-                    .map(drop)
-            }
-            SampleStage::Approved { summary } => {
-                self.sample_threads(members, created.proposal, design.threads).await?;
-                self.sample_approval(members, created.proposal, summary).await.map(drop)
-            }
-            SampleStage::Accepted { summary, decision, left_open } => {
-                self.sample_threads(members, created.proposal, design.threads).await?;
-                self.sample_merge(members, created.proposal, (summary, decision), left_open).await
-            }
-            SampleStage::ChangeProposed { summary, decision, title, why } => {
-                self.sample_merge(members, created.proposal, (summary, decision), &[]).await?;
-                let (change, _) = self
-                    .handle(
-                        &members.author,
-                        CreateProposal { team: SLUG.into(), number: created.number, title: title.into(), why: why.into() },
-                    )
-                    .await?;
-                self.sample_text(members, change, design.newest()).await?;
-                self.sample_threads(members, change, design.threads).await
-            }
-            SampleStage::Rejected { reason } => {
-                self.sample_threads(members, created.proposal, design.threads).await?;
-                let close = CloseProposal { closed_as: Some(ClosedAs::Rejected), ..CloseProposal::new(created.proposal, reason) };
-                self.handle(&members.author, close).await
-            }
+        self.remove_unfinished_samples(&lock).await?;
+        if db::samples::find_by_loader(&self.db, visitor.account, None).await?.is_some() {
+            return Err(Error::conflict("sample-loaded", "The sample team already exists."));
         }
+        let team = self.create_sample_team(visitor).await?;
+        let filled = self.fill_sample_team(&team, visitor).await;
+        if filled.is_err() {
+            self.remove_unfinished_samples(&lock).await?;
+        }
+        filled.map(|()| team.slug)
     }
 
-    /// A first revision with changes requested, and the text of the second.
-    async fn sample_first_round(
-        &self,
-        members: &SampleMembers<'_>,
-        proposal: ProposalId,
-        design: &SampleDesign,
-        (summary, points): (&str, &[SamplePoint]),
-    ) -> Result<()> {
-        let revision = self.handle(&members.author, members.request(proposal)).await?;
-        self.sample_points(members, proposal, points).await?;
-        self.handle(&members.reviewer, review(proposal, revision, Verdict::RequestChanges, summary)).await?;
-        self.sample_text(members, proposal, design.newest()).await?;
-        self.sample_threads(members, proposal, design.threads).await
-    }
-
-    async fn sample_approval(&self, members: &SampleMembers<'_>, proposal: ProposalId, summary: &str) -> Result<i32> {
-        let request = SendForReview { reviewers: vec![members.reviewer.account.into()], ..members.request(proposal) };
-        let revision = self.handle(&members.author, request).await?;
-        self.handle(&members.reviewer, review(proposal, revision, Verdict::Approve, summary)).await?;
-        Ok(revision)
-    }
-
-    async fn sample_merge(
-        &self,
-        members: &SampleMembers<'_>,
-        proposal: ProposalId,
-        (approval, decision): (&str, &str),
-        left_open: &[SampleOutcome],
-    ) -> Result<()> {
-        let outcomes = self.sample_outcomes(members, proposal, left_open).await?;
-        let revision = self.sample_approval(members, proposal, approval).await?;
-        let merge = MergeProposal { summary: decision.into(), outcomes, ..MergeProposal::new(proposal, revision) };
-        self.handle(&members.author, merge).await.map(drop)
-    }
-
-    async fn sample_text(&self, members: &SampleMembers<'_>, proposal: ProposalId, text: &str) -> Result<()> {
-        let edit = ServerEdit { account: Some(members.author.account), cause: None, change: TextChange::Text(text.into()) };
-        self.rooms.edit(proposal, edit).await?;
+    /// Removes what a process left behind that died while it was loading a sample.
+    pub(crate) async fn remove_abandoned_samples(&self) -> Result<()> {
+        if !loading::list_unfinished(&self.db).await?.is_empty()
+            && let Some(lock) = loading::try_lock(&self.db).await?
+        {
+            self.remove_unfinished_samples(&lock).await?;
+        }
         Ok(())
+    }
+
+    async fn remove_unfinished_samples(&self, _: &LoadingLock) -> Result<()> {
+        for team in loading::list_unfinished(&self.db).await? {
+            self.remove_sample(team, Actor::default()).await?;
+        }
+        Ok(())
+    }
+
+    /// Creates the team under the first free slug, already marked as an unfinished sample.
+    async fn create_sample_team(&self, visitor: &Caller) -> Result<TeamRow> {
+        let (mut slug, mut nth) = (SLUG.to_owned(), 1);
+        while db::teams::find_by_slug(&self.db, &slug).await?.is_some() {
+            nth += 1;
+            slug = format!("{SLUG}-{nth}");
+        }
+        let team = TeamRow { id: TeamId(fresh_id()), slug, name: "Payments (sample)".into() };
+        let mut change = self.change_as(visitor).await?;
+        insert_team(&mut change, &team, "", visitor.account).await?;
+        db::samples::insert(&mut change.tx, team.id, visitor.account).await?;
+        change.commit().await?;
+        Ok(team)
+    }
+
+    async fn fill_sample_team(&self, team: &TeamRow, visitor: &Caller) -> Result<()> {
+        let mira = self.add_sample_person(team.id, "Mira Lindqvist", "mira").await?;
+        let jonas = self.add_sample_person(team.id, "Jonas Weber", "jonas").await?;
+        replay::play(self, team, &Cast { visitor: visitor.clone(), mira, jonas }).await?;
+        let mut change = self.change_as(visitor).await?;
+        loading::finish(&mut change.tx, team.id, change.at).await?;
+        change.access_changed(visitor.account);
+        change.commit().await
     }
 }

@@ -130,6 +130,14 @@ impl Service {
         self.insert_design(grant, draft).await
     }
 
+    /// Creates a design as if the caller had typed this text, for the sample.
+    pub(crate) async fn create_written_design(&self, caller: &Caller, team: &str, text: &str) -> Result<NewDesignIds> {
+        let grant = self.authorize_team(caller, team, Permission::Propose).await?;
+        let (title, ImportedFile { text, .. }) = read_import("", text.as_bytes())?;
+        let event = Event::Created { template: String::new() };
+        self.insert_design(grant, DesignDraft { title, text, format: None, kind: None, restricted: false, template_text: None, event }).await
+    }
+
     async fn insert_design(&self, grant: Grant, draft: DesignDraft) -> Result<NewDesignIds> {
         let DesignDraft { title, text, format, kind, restricted, template_text, event } = draft;
         let (state, text) = run_cpu(text.len(), move || (seed(&text), text)).await?;

@@ -55,7 +55,7 @@ impl Service {
         if bool::from(normalise(expected).as_bytes().ct_eq(normalise(code).as_bytes())) {
             return Ok(());
         }
-        Err(Error::invalid("code", "This code is incorrect. Look for it in the server's log, where it was printed at start."))
+        Err(Error::invalid("code", "This code is incorrect, or from an earlier start. Enter the last one that the server printed."))
     }
 
     /// Creates the operator and their team.
@@ -109,7 +109,7 @@ impl Service {
         Err(Error::invalid("code", format!("{problem}{CODE_REQUEST} {email}.")))
     }
 
-    /// Creates an account for the command line or the sample team. The first account becomes the operator.
+    /// Creates an account for the command line. The first account becomes the operator.
     pub async fn create_account(&self, name: &str, email: &str, password: &str) -> Result<AccountId> {
         let person = self.prepare_account((name, email), password, passwords::MIN_ON_COMMAND_LINE).await?;
         let mut change = self.change_without_role().await?;

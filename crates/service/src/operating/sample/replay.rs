@@ -1,0 +1,152 @@
+//! Plays the sample's scripts through the real use cases, so that its hashes, gates and records are genuine.
+
+use std::collections::HashMap;
+
+use api::designs::{ChangeDesignState, CreateProposal};
+use api::fields::SaveFieldDraft;
+use api::proposals::{CloseProposal, MergeProposal, SendForReview};
+use api::reviews::SubmitReview;
+use api::standing::RetireRisk;
+use api::texts::{EditText, TextEdit};
+use api::threads::{AnswerPoint, CommentOnQuote, Reply, ResolveThread};
+use db::teams::TeamRow;
+use model::account::Caller;
+use model::decision::{Fate, ThreadOutcome};
+use model::design::DesignState;
+use model::ids::{ProposalId, RiskId, ThreadId};
+use model::proposal::ClosedAs;
+use model::thread::Outcome;
+use sample::{Act, Kept, Point, Who};
+use time::Duration;
+
+use crate::{Error, Handle, Result, Service};
+
+/// The time between two acts of one scene.
+const PACE: Duration = Duration::minutes(4);
+
+/// The members of the sample team.
+pub(super) struct Cast {
+    pub visitor: Caller,
+    pub mira: Caller,
+    pub jonas: Caller,
+}
+
+impl Cast {
+    fn get(&self, who: Who) -> &Caller {
+        match who {
+            Who::Visitor => &self.visitor,
+            Who::Mira => &self.mira,
+            Who::Jonas => &self.jonas,
+        }
+    }
+}
+
+/// Creates the designs in the order of their numbers, and then plays their scenes in the order of time.
+pub(super) async fn play(service: &Service, team: &TeamRow, cast: &Cast) -> Result<()> {
+    let now = service.clock.now();
+    let (mut designs, mut scenes) = (Vec::new(), Vec::new());
+    for (index, design) in sample::designs().iter().enumerate() {
+        let past = service.backdated(team.id, now - design.age);
+        let created = past.create_written_design(cast.get(design.author), &team.slug, design.markdown).await?;
+        let (number, proposal) = (created.number, created.proposal);
+        designs.push(DesignReplay { team: &team.slug, cast, number, proposal, revision: 0, threads: HashMap::new() });
+        scenes.extend(design.scenes.iter().map(|scene| (index, scene)));
+    }
+    scenes.sort_by_key(|(_, scene)| std::cmp::Reverse(scene.age));
+    for (index, scene) in scenes {
+        let mut at = now - scene.age;
+        for act in scene.acts {
+            designs[index].perform(&service.backdated(team.id, at), cast.get(scene.by), *act).await?;
+            at += PACE;
+        }
+    }
+    Ok(())
+}
+
+/// How far one design's script has come.
+struct DesignReplay<'a> {
+    team: &'a str,
+    cast: &'a Cast,
+    number: i32,
+    /// The newest proposal, and its newest revision.
+    proposal: ProposalId,
+    revision: i32,
+    /// By their first comment.
+    threads: HashMap<&'static str, ThreadId>,
+}
+
+impl DesignReplay<'_> {
+    async fn perform(&mut self, past: &Service, by: &Caller, act: Act) -> Result<()> {
+        let (team, number, proposal, revision) = (self.team.to_owned(), self.number, self.proposal, self.revision);
+        match act {
+            Act::Propose { title, why } => {
+                self.proposal = past.handle(by, CreateProposal { team, number, title: title.into(), why: why.into() }).await?.0;
+            }
+            Act::Edit(edits) => {
+                let edits = edits.iter().map(|&(old, new)| TextEdit { old: old.into(), new: new.into() }).collect();
+                past.edit_backdated(by, EditText { proposal, edits }).await?;
+            }
+            Act::Send(to) => self.revision = past.handle(by, self.request(to)).await?,
+            Act::Raise(Point { kind, quote, comment }) => {
+                let raise = CommentOnQuote { proposal, quote: quote.into(), body: comment.into(), kind: Some(kind) };
+                self.threads.insert(comment, past.handle(by, raise).await?);
+            }
+            Act::Reply(point, body) => past.handle(by, Reply { thread: self.thread(point)?, body: body.into() }).await.map(drop)?,
+            Act::Answer(point, body) => {
+                past.handle(by, AnswerPoint { thread: self.thread(point)?, outcome: Outcome::Done, body: body.into() }).await?;
+            }
+            Act::Resolve(point) => past.handle(by, ResolveThread { thread: self.thread(point)?, resolved: true }).await?,
+            Act::Review(verdict, summary) => {
+                past.handle(by, SubmitReview { proposal, revision, verdict, summary: summary.into(), sent: None, resolve_own: false })
+                    .await?;
+            }
+            Act::PrepareMerge(summary) => self.prepare_merge(past, summary).await?,
+            Act::Merge(summary, kept) => {
+                let outcomes = kept.iter().map(|kept| self.outcome(past, *kept)).collect::<Result<_>>()?;
+                past.handle(by, MergeProposal { summary: summary.into(), outcomes, ..MergeProposal::new(proposal, revision) }).await?;
+            }
+            Act::Reject(reason) => {
+                past.handle(by, CloseProposal { closed_as: Some(ClosedAs::Rejected), ..CloseProposal::new(proposal, reason) }).await?;
+            }
+            Act::Retire(point, reason) => {
+                past.handle(by, RetireRisk { team, number, risk: RiskId(self.thread(point)?.0), reason: reason.into() }).await?;
+            }
+            Act::Supersede { by: successor, reason } => {
+                let (state, successor) = (DesignState::Superseded, Some(successor));
+                past.handle(by, ChangeDesignState { team, number, state, successor, reason: reason.into() }).await?;
+            }
+        }
+        Ok(())
+    }
+
+    fn request(&self, to: &[Who]) -> SendForReview {
+        let reviewers = to.iter().map(|who| self.cast.get(*who).account.into()).collect();
+        SendForReview { proposal: self.proposal, reviewers, due: None, editorial: false, note: String::new(), sections: Vec::new() }
+    }
+
+    /// Saves the summary as everybody's draft of the Merge dialog's field, because the visitor can merge as any of them.
+    async fn prepare_merge(&self, past: &Service, summary: &str) -> Result<()> {
+        for person in [&self.cast.visitor, &self.cast.mira, &self.cast.jonas] {
+            let draft = SaveFieldDraft { team: self.team.into(), field: format!("merge {}", self.proposal), text: summary.into() };
+            past.handle(person, draft).await?;
+        }
+        Ok(())
+    }
+
+    fn outcome(&self, past: &Service, kept: Kept) -> Result<ThreadOutcome> {
+        Ok(match kept {
+            Kept::Risk(point, words) => ThreadOutcome::risk(self.thread(point)?, words.into()),
+            Kept::FollowUp { point, task, who, days } => ThreadOutcome {
+                thread: self.thread(point)?,
+                fate: Fate::FollowUp,
+                words: task.into(),
+                person: Some(self.cast.get(who).account),
+                due: Some((past.clock.now() + Duration::days(days.into())).date().to_string()),
+            },
+        })
+    }
+
+    fn thread(&self, point: Point) -> Result<ThreadId> {
+        self.threads.get(point.comment).copied().ok_or_else(|| Error::not_found("point"))
+    }
+}
