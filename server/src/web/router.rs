@@ -12,8 +12,8 @@ use tower_http::trace::TraceLayer;
 
 use super::state::AppState;
 use super::{
-    assets, body, company_sign_in, error, export, health, help, hooks, mcp, offline, pages, pictures, request_context, rest, rpc,
-    security, session, shared, sockets, trace, turns, unsubscribe,
+    assets, body, company_sign_in, error, export, health, help, hooks, mcp, offline, pages, pictures, request_context, rest, rpc, security,
+    session, shared, sockets, trace, turns, unsubscribe,
 };
 
 /// A smaller response fits in one packet, so compressing it gains nothing.
