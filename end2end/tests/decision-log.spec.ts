@@ -57,7 +57,7 @@ test('a new team is in its creator’s time zone, which an admin can change', as
   const section = page.getByRole('region', { name: 'Dates' })
   await expect(section.getByLabel('Time zone')).toHaveValue('Asia/Tokyo')
   await section.getByLabel('Time zone').selectOption('America/Los_Angeles')
-  await expect(section.getByText('Saved')).toBeVisible()
+  await expect(section.getByText('Saved', { exact: true })).toBeVisible()
   await page.reload()
   await expect(section.getByLabel('Time zone')).toHaveValue('America/Los_Angeles')
   await audit(page)

@@ -103,6 +103,7 @@ test('a folder is corrected and imported with its pictures and links, and a seco
 
   await page.getByRole('link', { name: 'Use queues' }).click()
   await expect(page.getByRole('img', { name: 'Flow' })).toHaveJSProperty('naturalWidth', 120)
+  await expect(page.getByRole('region', { name: 'Decision' })).toContainText('30 Jun 2017 · Imported without votes')
   await expect(page.locator('.prose a[data-broken]')).toHaveText(['a draft'])
   await page.getByRole('link', { name: 'the retries' }).click()
   await expect(page).toHaveURL(/\/designs\/7$/)

@@ -9,7 +9,7 @@ use crate::components::ErrorView;
 pub fn NotFound() -> impl IntoView {
     crate::routes::lazy::mark_hydrated();
     view! {
-        <main class="page">
+        <main class="page framed">
             <a class="brand" href="/">
                 <img src="/favicon.svg" alt="" width="24" height="24"/>
                 "Quorum"

@@ -30,6 +30,7 @@ pub fn page(state: ProposalState, role: Role) -> ProposalPage {
         merged_version: None,
         archived: false,
         imported: false,
+        credit: None,
         role,
         wrote: true,
         asked: false,

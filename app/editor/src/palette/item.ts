@@ -37,7 +37,8 @@ export interface DesignFacts {
   href: string;
   /** Null for a comment. `tone` is the badge's class. */
   status: { label: string; tone: string } | null;
-  year: number;
+  /** Null for an imported design without a date. */
+  year: number | null;
 }
 
 export interface Found {
@@ -46,7 +47,7 @@ export interface Found {
   line: Segment[];
   /** The query's words that it lacks. */
   missing: string[];
-  /** A comment's author. */
+  /** The author of a comment or of an imported design. */
   by?: string;
 }
 

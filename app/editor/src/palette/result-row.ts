@@ -1,4 +1,4 @@
-/** The content of a design's or a comment's row. `app/src/pages/library/team/result_row.rs` draws the same row. */
+/** The content of a design's or a comment's row. */
 import { createEl } from "../ui/dom.ts";
 import type { Found, PaletteItem, Segment } from "./item.ts";
 
@@ -10,7 +10,7 @@ export function renderResult({ before, detail, design, found }: PaletteItem, tit
   const parts: HTMLElement[] = [name];
   if (found && found.line.length + found.missing.length > 0) parts.push(renderLine(found));
   if (design?.status) parts.push(createEl("span", `badge dotted ${design.status.tone}`, design.status.label));
-  if (design) parts.push(createEl("span", "found-date", String(design.year)));
+  if (design) parts.push(createEl("span", "found-date", String(design.year ?? "")));
   return parts.flatMap((part, index) => (index === 0 ? [part] : [" ", part]));
 }
 

@@ -1,5 +1,6 @@
 /** Turns the server's designs and search results into palette items. */
 import { stateLabel } from "../references/cards.ts";
+import { byline, type ImportFacts, importedYear } from "../references/imported.ts";
 import { designName, designUrl } from "../references/names.ts";
 import type { DesignFacts, PaletteItem, Segment } from "./item.ts";
 import { navigate } from "./navigate.ts";
@@ -13,6 +14,7 @@ export interface DesignSummary {
   current: { status: string } | null;
   closed_as: string | null;
   changed: string;
+  imported?: ImportFacts;
 }
 
 /** The fields used from `SearchResults` in `crates/model/src/library/search.rs`. */
@@ -61,22 +63,28 @@ export function designItem(
     before: designName(design.number),
     ...(teams.length > 1 ? { detail: teamName(slug, teams) } : {}),
     icon: "file-text",
-    design: { href, status: { label: status, tone: TONES[status] ?? "" }, year: new Date(at).getFullYear() },
+    design: { href, status: { label: status, tone: TONES[status] ?? "" }, year: yearOf(design, at) },
     href,
     run: () => navigate(href),
   };
+}
+
+/** An imported design keeps its own year until somebody works on it. */
+function yearOf({ imported }: DesignSummary, at: string): number | null {
+  return imported?.is_untouched ? importedYear(imported) : new Date(at).getFullYear();
 }
 
 export function resultItem(result: SearchResult, teams: readonly Team[]): PaletteItem {
   const { comment, link, missing } = result;
   const item = { ...designItem(result.design, result.team, teams, result.at), href: link, run: (): void => navigate(link) };
   const [title, line] = [parseMarks(result.title_html), parseMarks(result.detail_html)];
-  if (!comment) return { ...item, found: { title, line, missing } };
+  const { imported } = result.design;
+  if (!comment) return { ...item, found: { title, line, missing, ...(imported ? { by: byline(imported) } : {}) } };
   return {
     ...item,
     id: `${link} ${result.at}`,
     icon: "message-square",
-    design: { ...item.design, status: null },
+    design: { ...item.design, status: null, year: new Date(result.at).getFullYear() },
     found: { title: [plain("“"), ...title, plain("”")], line: commentLine(comment.is_review, line), missing, by: comment.by.name },
   };
 }

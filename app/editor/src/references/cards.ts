@@ -1,5 +1,6 @@
 /** Fetches and caches summaries of referenced designs, batching lookups into one request. */
 import { rpc } from "../net/rpc.ts";
+import type { ImportFacts } from "./imported.ts";
 
 /** Mirrors `DesignCard` in `crates/model/src/library/design.rs`. */
 export interface DesignCard {
@@ -11,6 +12,7 @@ export interface DesignCard {
   /** That proposal's id and status. */
   status?: [id: string, status: string] | null;
   owner: { name: string };
+  imported?: ImportFacts;
   archived: boolean;
 }
 

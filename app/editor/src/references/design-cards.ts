@@ -4,6 +4,7 @@ import { HoverCard } from "../ui/hover-card.ts";
 import { currentTeam, teamsOnPage } from "../palette/teams.ts";
 import { adoptStyles } from "../ui/style-sheet.ts";
 import { DesignCardCache, proposalLabel, stateLabel, type DesignCard } from "./cards.ts";
+import { byline, importedYear } from "./imported.ts";
 import { parseDesignName, parseDesignUrl } from "./names.ts";
 
 /** The class of a resolved design reference in the editor. */
@@ -62,8 +63,9 @@ function renderCard(card: DesignCard, place: HTMLElement): void {
   head.append(createEl("span", "muted small", `D-${card.number}`), badge(label, TONES[label] ?? ""));
   place.append(createEl("p", "title", card.title));
   const proposal = proposalLabel(card);
-  const facts = place.appendChild(createEl("p", "muted small", `Owner: ${card.owner.name}`));
-  if (proposal !== null && card.state !== "proposed") facts.append(` · Proposal: ${proposal.toLowerCase()}`);
+  const facts = card.imported ? [byline(card.imported), importedYear(card.imported)] : [`Owner: ${card.owner.name}`];
+  if (proposal !== null && card.state !== "proposed") facts.push(`Proposal: ${proposal.toLowerCase()}`);
+  place.append(createEl("p", "muted small", facts.filter(Boolean).join(" · ")));
 }
 
 function badge(text: string, tone: string): HTMLElement {

@@ -111,12 +111,14 @@ fn DesignContent(first: DesignData, changed: Callback<()>) -> impl IntoView {
     let sections: Vec<String> = headings.iter().map(|heading| heading.text.clone()).collect();
     let (notes, linked, decided) = (notes(&team, &design, &open), linked_from(&backlinks), standing.is_decided());
     let requests = design.asking.iter().map(|asker| readers::request(&team, number, asker.clone(), changed)).collect_view();
+    let is_untouched = standing.imported.as_ref().is_some_and(|facts| facts.is_untouched);
     let versions = version_menu(&team, number, &standing);
     let decision = view! { <DecisionCard team=team.clone() number standing moved=design.life.moved_from.is_some()/> }.into_any();
     let source = open.first().or(proposals.items.first()).map(|proposal| (proposal.id, ComparisonSide::Version(design.version)));
     let text = view! { <DesignText text source margin reading/> }.into_any();
     let bar = view! { <DesignBar team=team.clone() design=design.clone() open versions proposing changed/> }.into_any();
-    let side = view! { <DesignSide team=team.clone() design=design.clone() headings minutes decided linked reading/> }.into_any();
+    let side =
+        view! { <DesignSide team=team.clone() design=design.clone() headings minutes decided is_untouched linked reading/> }.into_any();
     let (slug, pull_requests, offer) = (team.clone(), pull_request_list(&design.pull_requests), offer_to_mark(&team, &design, changed));
     view! {
         {bar}

@@ -27,14 +27,16 @@ pub fn FileRoute() -> impl IntoView {
         FileTarget::Kept { path, text, design } => view! { <Kept team path text design/> }.into_any(),
         FileTarget::Missing { path, url } => view! {
             <Title text="This file is not here"/>
-            <nav class="crumbs" aria-label="Breadcrumb"><TeamCrumb slug=team/></nav>
-            <h1>"This file is not here"</h1>
+            <header class="head">
+                <h1>"This file is not here"</h1>
+                <nav class="crumbs" aria-label="Breadcrumb"><TeamCrumb slug=team/> <span>"File"</span></nav>
+            </header>
             <p><code>{path}</code> " did not come along with the team’s archive, or you cannot read it."</p>
             {url.map(|url| view! { <p><a href=url rel="noopener nofollow">"Look for it in the repository"</a></p> })}
         }
         .into_any(),
     };
-    view! { <main class="page narrow stack"><ResourceView page=true from=found render/></main> }.into_any()
+    view! { <main class="page framed sheet"><ResourceView page=true from=found render/></main> }.into_any()
 }
 
 /// Goes on to a design, without a step in the browser's history.
@@ -55,8 +57,11 @@ fn Kept(team: String, path: String, text: RenderedText, design: Option<i32>) -> 
     let parent = design.map(|number| view! { <a href=links::design(&team, number)><DesignName team=team.clone() number/></a> });
     view! {
         <Title text=name.clone()/>
-        <nav class="crumbs" aria-label="Breadcrumb"><TeamCrumb slug=team/> {parent} <span title=path>{name}</span></nav>
-        <Notice>"This file came with the team’s archive. It is no design, and changes only by an import."</Notice>
+        <header class="head">
+            <h1 title=path>{name}</h1>
+            <nav class="crumbs" aria-label="Breadcrumb"><TeamCrumb slug=team/> {parent} <span>"File"</span></nav>
+        </header>
+        <Notice>"This file came with the team’s archive. It is not a design, and only an import changes it."</Notice>
         <div class="prose" node_ref=container inner_html=text.html.inner()></div>
     }
     .into_any()

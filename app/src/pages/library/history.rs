@@ -8,7 +8,7 @@ use model::page::Page;
 use model::sentence::list_names;
 
 use crate::backend;
-use crate::components::{PageResource, Pagination, ResourceView, ShowMore, Timestamp, page_resource};
+use crate::components::{PageResource, Pagination, ResourceView, ShowMore, Timestamp, author_mark, page_resource};
 use crate::pages::frame::{DesignName, TeamCrumb};
 use crate::pages::links;
 use crate::pages::params::{number_param, text_param};
@@ -26,7 +26,7 @@ pub fn DesignHistory() -> impl IntoView {
         },
     );
     view! {
-        <main class="page narrow">
+        <main class="page framed sheet">
             <ResourceView page=true from=first render=|(team, number, page): HistoryData| view! { <HistoryList team number page/> }.into_any()/>
         </main>
     }
@@ -44,12 +44,14 @@ fn HistoryList(team: String, number: i32, page: Page<HistoryEntry>) -> impl Into
     };
     view! {
         <Title text=format!("History of D-{number}")/>
-        <nav class="crumbs" aria-label="Breadcrumb">
-            <TeamCrumb slug=slug/>
-            <a href=back><DesignName team=team.get_value() number/></a>
-            <span>"History"</span>
-        </nav>
-        <h1>{format!("History of D-{number}")}</h1>
+        <header class="head">
+            <h1>"History of " <DesignName team=team.get_value() number/></h1>
+            <nav class="crumbs" aria-label="Breadcrumb">
+                <TeamCrumb slug=slug/>
+                <a href=back><DesignName team=team.get_value() number/></a>
+                <span>"History"</span>
+            </nav>
+        </header>
         <ol class="history">
             {page.items.into_iter().map(entry).collect_view()}
             {move || pages.more.get().into_iter().map(entry).collect_view()}
@@ -60,6 +62,7 @@ fn HistoryList(team: String, number: i32, page: Page<HistoryEntry>) -> impl Into
 }
 
 fn entry(HistoryEntry { who, what, link, timeline, at }: HistoryEntry) -> impl IntoView {
+    let mark = author_mark(who.clone());
     let who = who.map_or_else(|| "Quorum".to_owned(), |who| list_names([&who]));
     let what = match link {
         Some(link) => view! { <a href=link>{what}</a> }.into_any(),
@@ -67,10 +70,9 @@ fn entry(HistoryEntry { who, what, link, timeline, at }: HistoryEntry) -> impl I
     };
     view! {
         <li>
+            <span class="row-mark">{mark}</span>
             <p><strong>{who}</strong> " " {what}</p>
-            <span class="muted small">
-                <Timestamp at/> {timeline.map(|link| view! { " · " <a href=link>"Timeline"</a> })}
-            </span>
+            <span class="muted small">{timeline.map(|link| view! { <a href=link>"Timeline"</a> })} " " <Timestamp at/></span>
         </li>
     }
 }

@@ -19,7 +19,7 @@ pub fn ImportRoute() -> impl IntoView {
     let team = page_resource(move || slug.get(), |team| backend::call(GetTeam { team }));
     view! {
         <Title text="Import an archive"/>
-        <main class="page stack">
+        <main class="page framed sheet">
             <ResourceView page=true from=team render=|team: Team| view! { <Import team/> }.into_any()/>
         </main>
     }
@@ -43,8 +43,10 @@ fn Import(team: Team) -> impl IntoView {
         view! { <Notice>"You need the editor role to import designs. Ask a team admin to change it."</Notice> }.into_any()
     };
     view! {
-        <nav class="crumbs" aria-label="Breadcrumb"><TeamCrumb slug=team.slug/></nav>
-        <h1>"Import an archive"</h1>
+        <header class="head">
+            <h1>"Import an archive"</h1>
+            <nav class="crumbs" aria-label="Breadcrumb"><TeamCrumb slug=team.slug/> <span>"Import"</span></nav>
+        </header>
         {move || failed.get().then(|| view! { <Notice tone=Tone::Warning>"The import could not be loaded. Check your connection and load the page again."</Notice> })}
         {content}
     }

@@ -4,7 +4,6 @@ use api::maps::GetMap;
 use leptos::ev::SubmitEvent;
 use leptos::html;
 use leptos::prelude::*;
-use leptos_meta::Title;
 use leptos_router::NavigateOptions;
 use leptos_router::hooks::{use_navigate, use_query_map};
 use leptos_router::location::Url;
@@ -15,7 +14,7 @@ use model::name_list::NameList;
 
 use crate::backend;
 use crate::components::{EmptyState, Icon, Notice, ResourceView, Tone, page_resource};
-use crate::pages::frame::TeamCrumb;
+use crate::pages::frame::{TeamFrame, TeamTab};
 use crate::pages::links;
 use crate::pages::params::text_param;
 
@@ -42,16 +41,10 @@ pub fn MapRoute() -> impl IntoView {
         None => view! { <EmptyMap/> }.into_any(),
     };
     view! {
-        <Title text="Map"/>
-        <main class="page stack">
-            <nav class="crumbs" aria-label="Breadcrumb">
-                {move || view! { <TeamCrumb slug=team.get()/> }}
-                <span>"Map"</span>
-            </nav>
-            <h1>"Map"</h1>
+        <TeamFrame tab=TeamTab::Map class="map-page">
             <ComponentSearch team component/>
             <ResourceView from=found render/>
-        </main>
+        </TeamFrame>
     }
     .into_any()
 }
@@ -72,7 +65,7 @@ fn ComponentSearch(team: Memo<String>, component: Memo<String>) -> impl IntoView
         }
     };
     view! {
-        <search>
+        <search class="finder">
             <form class="search" method="get" on:submit=on_submit>
                 <label for="component" class="aside">"Find a component"</label>
                 <Icon name="search"/>
@@ -105,13 +98,13 @@ fn MapContent(team: String, map: map::MapView) -> impl IntoView {
     let picture = |svg: String| view! { <div class="map-picture" role="group" aria-label="Diagram" tabindex="0" inner_html=svg></div> };
     let differences = differences.into_iter().map(|says| view! { <Notice tone=Tone::Warning>{says}</Notice> }).collect_view();
     view! {
-        <section class="stack" aria-labelledby="found">
+        <section class="stack map" aria-labelledby="found">
             <h2 id="found">{heading}</h2>
             {says.into_iter().map(|says| view! { <p>{says}</p> }).collect_view()}
             {differences}
             {(!switches.is_empty())
                 .then(|| view! { <div class="chips" role="group" aria-label="Try out">{switches.into_iter().map(switch).collect_view()}</div> })}
-            {(!pictures.is_empty()).then(|| view! { <div class="map-pictures card">{pictures.into_iter().map(picture).collect_view()}</div> })}
+            {(!pictures.is_empty()).then(|| view! { <div class="map-pictures wide">{pictures.into_iter().map(picture).collect_view()}</div> })}
             {(!lists.is_empty()).then(|| view! { <div class="pair">{lists.into_iter().map(|found| map_list(&team, found)).collect_view()}</div> })}
         </section>
     }
@@ -133,7 +126,7 @@ fn map_list(team: &str, map::MapList { title, rows, others }: map::MapList) -> A
     view! {
         <section class="stack tight" aria-label=title>
             <h3>{title.clone()}</h3>
-            <ul class="rows card map-list">{rows.into_iter().map(row).collect_view()}</ul>
+            <ul class="rows map-list">{rows.into_iter().map(row).collect_view()}</ul>
             {(others > 0).then(|| view! { <p class="muted small">{format!("and {others} more")}</p> })}
         </section>
     }

@@ -33,7 +33,7 @@ pub fn DecisionRoute() -> impl IntoView {
         |(team, number, version)| async move { Ok((team.clone(), backend::call(GetDecision { team, number, version }).await?)) },
     );
     view! {
-        <main class="page decision">
+        <main class="page framed decision">
             <ResourceView page=true from=record render=|(team, decision): (String, decision::Decision)| view! { <DecisionRecord team decision/> }.into_any()/>
         </main>
     }
@@ -52,19 +52,19 @@ fn DecisionRecord(team: String, decision: decision::Decision) -> impl IntoView {
     let gate = is_reviewed.then(|| view! { <GatePanel gate=decision.gate.clone() past=true/> });
     let pictures = decision.pictures_hash.clone();
     let pictures =
-        pictures.map(|hash| view! { <div class="wide"><dt>"Pictures hash (SHA-256)"</dt><dd class="mono hash">{hash}</dd></div> });
+        pictures.map(|hash| view! { <div class="long"><dt>"Pictures hash (SHA-256)"</dt><dd class="mono hash">{hash}</dd></div> });
     view! {
         <Title text=format!("Decision: {}", decision.title)/>
         <header class="decision-head">
-            <nav class="crumbs" aria-label="Breadcrumb">
-                <TeamCrumb slug=team.clone()/>
-                <a href=links::design(&team, number)><DesignName team=team.clone() number/></a>
-                <span>"Decision"</span>
-            </nav>
-            <div class="head-row">
+            <div class="head">
                 <h1><span class="muted">"Decision: "</span>{spell_out(&decision.title)}</h1>
                 // Fails only if printing is disabled.
                 <div class="acts"><button type="button" class="button" on:click=move |_| drop(window().print())>"Print"</button></div>
+                <nav class="crumbs" aria-label="Breadcrumb">
+                    <TeamCrumb slug=team.clone()/>
+                    <a href=links::design(&team, number)><DesignName team=team.clone() number/></a>
+                    <span>"Full record"</span>
+                </nav>
             </div>
             {decision.summary.clone().map(|summary| view! { <p class="decision-summary">{spell_out(&summary)}</p> })}
             <dl class="facts">{merge_facts(&team, &decision)} {current_status(&team, &decision)}</dl>
@@ -76,7 +76,7 @@ fn DecisionRecord(team: String, decision: decision::Decision) -> impl IntoView {
         {resolved}
         {gate}
         <PracticesSection asked=decision.practices/>
-        <dl class="facts"><div class="wide"><dt>"Content hash (SHA-256)"</dt><dd class="mono hash">{decision.content_hash}</dd></div>{pictures}</dl>
+        <dl class="facts"><div class="long"><dt>"Content hash (SHA-256)"</dt><dd class="mono hash">{decision.content_hash}</dd></div>{pictures}</dl>
         {decision.architecture.map(|html| view! { <ArchitectureChanges html/> })}
         {decision.changes.map(|html| view! { <TextChanges html/> })}
         <DecisionText html=decision.text.html/>

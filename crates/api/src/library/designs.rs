@@ -4,6 +4,7 @@ use model::decision::{Decision, DecisionSummary, LeadingDecision};
 use model::design::{Backlink, DesignCard, DesignFilter, DesignPage, DesignState, DesignSummary, HistoryEntry, NewDesignIds, Template};
 use model::ids::{OwnerId, ProposalId};
 use model::lifecycle::Clearance;
+use model::listing::{ListQuery, Listing};
 use model::page::Page;
 use model::policy::Policy;
 use model::practice::DesignKind;
@@ -19,11 +20,15 @@ use crate::rest::{Answer, enums};
 use crate::texts::InvisibleCharacters;
 
 pub mod answers;
+pub mod imported;
 pub mod record;
 
 operations! {
     /// Lists a team's designs, 50 per page: most recently changed first, or those that have every word of `filter.search`.
     ListDesigns { team: String, filter: DesignFilter } -> Page<DesignSummary>, rpc: "/rpc/designs/list";
+
+    /// Returns the rows of a team's page: 50 designs, or 20 results if the query has words.
+    BrowseDesigns { team: String, query: ListQuery } -> Listing, rpc: "/rpc/designs/browse";
 
     /// Lists the built-in templates.
     ListTemplates {} -> Vec<Template>, rpc: "/rpc/designs/templates";

@@ -82,7 +82,7 @@ pub struct RelatedItem {
 }
 
 impl From<EarlierDecision> for RelatedItem {
-    fn from(EarlierDecision { number, title, state, closed_as, decision, at, link, score }: EarlierDecision) -> Self {
+    fn from(EarlierDecision { number, title, state, closed_as, decision, at, link, score, .. }: EarlierDecision) -> Self {
         Self { number, title, state: state.as_str(), closed_as: closed_as.map(ClosedAs::as_str), decision, decided: at, link, score }
     }
 }

@@ -1,6 +1,6 @@
 //! The decisions across the caller's teams.
 
-use model::decision_log::{DecisionChart, LogEntry};
+use model::decision_log::{DecisionChart, DecisionFilter, DecisionList, LogEntry};
 use model::page::Page;
 use utoipa::ToSchema;
 
@@ -20,6 +20,18 @@ operations! {
         answer: Answer::json::<Self, DecisionLog>(200, "One page"),
     };
 
-    /// Counts and draws the same decisions for each of the last twelve weeks.
+    /// Lists the same decisions as their page shows them, 50 at a time. An imported one stands at its own date.
+    #[derive(Default)]
+    ListDecisionRows {
+        /// A team's slug. Without it, all of the caller's teams.
+        team: Option<String>,
+        /// Words that a decision's title, summary, number or author must all have.
+        #[serde(default)]
+        search: String,
+        status: Option<DecisionFilter>,
+        after: Option<String>,
+    } -> DecisionList, rpc: "/rpc/decision_log/rows";
+
+    /// Counts and draws the decisions of each of the last twelve weeks, without imported ones.
     GetDecisionChart {} -> DecisionChart, rpc: "/rpc/decision_log/chart";
 }

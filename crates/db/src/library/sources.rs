@@ -1,7 +1,7 @@
 //! The file that each design came from, or is written to.
 
 use model::ids::{DesignId, ProposalId, TeamId};
-use model::origin::Origin;
+use model::origin::{ImportFacts, Origin};
 use model::picture::PictureMap;
 use sqlx::PgExecutor;
 use sqlx::types::Json;
@@ -100,4 +100,10 @@ pub async fn find(db: impl PgExecutor<'_>, design: DesignId) -> sqlx::Result<Opt
 pub async fn find_origin(db: impl PgExecutor<'_>, design: DesignId) -> sqlx::Result<Option<Origin>> {
     let origin = sqlx::query_scalar!(r#"select origin as "origin: Json<Origin>" from sources where design = $1"#, design.0);
     Ok(origin.fetch_optional(db).await?.flatten().map(|origin| origin.0))
+}
+
+/// Returns `None` unless the design came with an archive.
+pub async fn find_import_facts(db: impl PgExecutor<'_>, design: DesignId) -> sqlx::Result<Option<ImportFacts>> {
+    let facts = sqlx::query_scalar!(r#"select import_facts(designs) as "facts: Json<ImportFacts>" from designs where id = $1"#, design.0);
+    Ok(facts.fetch_optional(db).await?.flatten().map(|facts| facts.0))
 }

@@ -2,12 +2,33 @@
 
 use model::decision_log::{LogEntry, Week};
 use model::ids::{AccountId, ProposalId, TeamId};
+use model::origin::ImportFacts;
 use model::sentence::say_date;
 use sqlx::PgExecutor;
+use sqlx::types::Json;
 use time::OffsetDateTime;
 use uuid::Uuid;
 
 use crate::decode::{parse_enum, person};
+
+mod rows;
+
+pub use rows::{DecisionKey, ListedDecision, list_keys, load_rows};
+
+/// Lists the teams of which an account is a member, or only `team` among them.
+pub async fn list_teams(db: impl PgExecutor<'_>, account: AccountId, team: Option<TeamId>) -> sqlx::Result<Vec<Uuid>> {
+    let teams = sqlx::query_scalar!(
+        "
+        select teams.id
+        from members
+        join teams on teams.id = members.team and teams.deleted_at is null
+        where members.account = $1 and ($2::uuid is null or teams.id = $2)
+        ",
+        account.0,
+        team.map(|team| team.0),
+    );
+    teams.fetch_all(db).await
+}
 
 /// Lists the decisions that an account can read in its teams (or in `team` only), newest first, after `after`.
 pub async fn list(
@@ -23,7 +44,8 @@ pub async fn list(
         select log.proposal as "id!", log.version as "version?", log.outcome as "outcome!", log.at as "at!",
             left(coalesce(log.summary, log.why), 4000) as "summary!", proposals.number as "proposal!", proposals.title as "change!",
             designs.number as "design!", designs.title as "title!", teams.slug as "slug!", teams.name as "team!",
-            accounts.id as "by?", accounts.name as "by_name?"
+            accounts.id as "by?", accounts.name as "by_name?",
+            case when log.is_imported then import_facts(designs) end as "imported: Json<ImportFacts>"
         from decision_log as log
         join designs on designs.id = log.design and readable(designs, $1)
         join members on members.team = designs.team and members.account = $1
@@ -57,26 +79,25 @@ pub async fn list(
                 summary: row.summary,
                 by: person(row.by, row.by_name),
                 at: row.at,
+                imported: row.imported.map(|Json(facts)| facts),
             })
         })
         .collect()
 }
 
-/// Counts the same decisions in each of the last `weeks` weeks, oldest first. A week starts on Monday in the time zone of the decision's team.
+/// Counts the decisions that were made in these teams in each of the last `weeks` weeks, oldest first, and gives the median minutes of
+/// all. A week starts on Monday in the time zone of the decision's team.
 pub async fn count_by_week(
     db: impl PgExecutor<'_>,
     account: AccountId,
-    team: Option<TeamId>,
+    teams: &[Uuid],
     now: OffsetDateTime,
     weeks: i32,
-) -> sqlx::Result<Vec<Week>> {
+) -> sqlx::Result<(Vec<Week>, Option<u32>)> {
     let rows = sqlx::query!(
         r#"
         with own as (
-            select teams.id, teams.time_zone
-            from members
-            join teams on teams.id = members.team and teams.deleted_at is null
-            where members.account = $1 and ($2::uuid is null or teams.id = $2)
+            select id, time_zone from teams where id = any($2)
         ), weeks as (
             select (select date_trunc('week', max($3::timestamptz at time zone time_zone))::date from own) - 7 * ago as monday
             from generate_series(0, $4::integer - 1) as ago
@@ -87,12 +108,10 @@ pub async fn count_by_week(
             join designs on designs.id = log.design and readable(designs, $1)
             join own on own.id = designs.team
             left join revisions on revisions.proposal = log.proposal and revisions.number = 1
-                -- an imported design was never sent for review
-                and not exists (select from decisions where design = log.design and version = log.version and imported is not null)
             -- one week more, so that the first is whole in every zone
-            where log.at > $3 - make_interval(weeks => $4 + 1)
+            where log.at > $3 - make_interval(weeks => $4 + 1) and not log.is_imported
         )
-        select weeks.monday as "monday!",
+        select weeks.monday as "monday?",
             count(*) filter (where outcome = 'accepted')::integer as "accepted!",
             count(*) filter (where outcome = 'rejected')::integer as "rejected!",
             count(*) filter (where outcome = 'deferred')::integer as "deferred!",
@@ -100,23 +119,27 @@ pub async fn count_by_week(
         from weeks
         left join decided on decided.monday = weeks.monday
         where weeks.monday is not null
-        group by weeks.monday
-        order by weeks.monday
+        -- the last row is for all weeks
+        group by rollup (weeks.monday)
+        order by weeks.monday nulls last
         "#,
         account.0,
-        team.map(|team| team.0),
+        teams,
         now,
         weeks,
     )
     .fetch_all(db)
     .await?;
     let count = |number: i32| u32::try_from(number).unwrap_or_default();
-    let weeks = rows.into_iter().map(|row| Week {
-        monday: say_date(row.monday),
-        accepted: count(row.accepted),
-        rejected: count(row.rejected),
-        deferred: count(row.deferred),
-        median_minutes: row.median_minutes.map(count),
+    let median_minutes = rows.last().and_then(|all| all.median_minutes).map(count);
+    let weeks = rows.into_iter().filter_map(|row| {
+        Some(Week {
+            monday: say_date(row.monday?),
+            accepted: count(row.accepted),
+            rejected: count(row.rejected),
+            deferred: count(row.deferred),
+            median_minutes: row.median_minutes.map(count),
+        })
     });
-    Ok(weeks.collect())
+    Ok((weeks.collect(), median_minutes))
 }

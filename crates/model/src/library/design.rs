@@ -105,6 +105,9 @@ pub struct DesignSummary {
     /// The last change to its text or to any of these fields.
     #[serde(with = "time::serde::rfc3339")]
     pub changed: OffsetDateTime,
+    /// Set if it came with an archive. Lists then show these authors and this date, and not `owner` and `changed`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub imported: Option<super::origin::ImportFacts>,
     /// In search results, the places that have the words: its title or else its text, a decision, and a thread.
     #[serde(default)]
     pub hits: Vec<SearchHit>,
@@ -234,6 +237,9 @@ pub struct DesignCard {
     /// The person who created it.
     pub owner: Person,
     pub archived: bool,
+    /// Set if it came with an archive.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub imported: Option<super::origin::ImportFacts>,
 }
 
 /// A design whose text refers to another design.

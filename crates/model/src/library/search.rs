@@ -132,6 +132,9 @@ pub struct EarlierDecision {
     /// When it was decided.
     #[serde(with = "time::serde::rfc3339")]
     pub at: OffsetDateTime,
+    /// Whether it was imported without a date, so that `at` is only the time of the import.
+    #[serde(default)]
+    pub is_undated: bool,
     /// An in-app link to the design.
     pub link: String,
     /// How alike the two texts are, from 0 to 1.

@@ -4,7 +4,10 @@ use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 
 use crate::account::Person;
+use crate::design::DesignState;
 use crate::ids::ProposalId;
+use crate::origin::ImportFacts;
+use crate::page::Page;
 
 /// What was decided.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -52,6 +55,67 @@ pub struct LogEntry {
     pub by: Person,
     #[serde(with = "time::serde::rfc3339")]
     pub at: OffsetDateTime,
+    /// Set if an import wrote the decision. `summary` and `by` then describe the import.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub imported: Option<ImportFacts>,
+}
+
+/// The statuses by which the list of decisions is filtered.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum DecisionFilter {
+    /// Also implemented.
+    Accepted,
+    /// Also deferred.
+    Rejected,
+    /// Also withdrawn.
+    Superseded,
+}
+
+impl DecisionFilter {
+    pub const ALL: [Self; 3] = [Self::Accepted, Self::Rejected, Self::Superseded];
+
+    /// Returns the value used in URLs and queries.
+    pub fn as_str(self) -> &'static str {
+        match self {
+            Self::Accepted => "accepted",
+            Self::Rejected => "rejected",
+            Self::Superseded => "superseded",
+        }
+    }
+}
+
+/// One page of the list of decisions.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct DecisionList {
+    pub page: Page<DecisionRow>,
+    /// The number of decisions on all pages.
+    pub total: u32,
+    /// It ignores the filter, and is absent from later pages and where there are too few decisions to draw.
+    pub chart: Option<DecisionChart>,
+}
+
+/// A row of the list of decisions. Each `_html` field is escaped HTML whose only element is `<mark>`.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct DecisionRow {
+    pub id: ProposalId,
+    pub link: String,
+    pub title_html: String,
+    /// Such as "Amends D-12 · Ada King".
+    pub from_html: String,
+    /// `None` if the author of an imported design is unknown.
+    pub author: Option<Person>,
+    pub summary_html: String,
+    /// How many of the risks that it accepted still stand.
+    pub risks: u32,
+    pub outcome: Outcome,
+    /// What has become of an accepted design.
+    pub state: DesignState,
+    /// `None` if it was decided before an import.
+    #[serde(with = "time::serde::rfc3339::option")]
+    pub at: Option<OffsetDateTime>,
+    /// The date that its imported file gave, in words.
+    pub dated: Option<String>,
 }
 
 /// The decisions of one week.
@@ -70,15 +134,17 @@ impl Week {
     pub fn total(&self) -> u32 {
         self.accepted + self.rejected + self.deferred
     }
+}
 
-    /// Returns the median rounded to the unit that suits it, which is "minute", "hour" or "day".
-    pub fn median(&self) -> Option<(u32, &'static str)> {
-        self.median_minutes.map(|minutes| match minutes {
-            0..60 => (minutes, "minute"),
-            60..2880 => ((minutes + 30) / 60, "hour"),
-            _ => ((minutes + 720) / 1440, "day"),
-        })
-    }
+/// Returns a time in the unit that suits it: "under a minute", "1 hour" or "6 days".
+pub fn say_minutes(minutes: u32) -> String {
+    let (count, unit) = match minutes {
+        0 => return "under a minute".to_owned(),
+        1..60 => (minutes, "minute"),
+        60..2880 => ((minutes + 30) / 60, "hour"),
+        _ => ((minutes + 720) / 1440, "day"),
+    };
+    format!("{count} {unit}{}", if count == 1 { "" } else { "s" })
 }
 
 /// The chart and the numbers behind it.
@@ -87,6 +153,9 @@ pub struct DecisionChart {
     pub svg: String,
     /// Oldest first.
     pub weeks: Vec<Week>,
+    /// Of all these weeks together; see [`Week::median_minutes`].
+    #[serde(default)]
+    pub median_minutes: Option<u32>,
 }
 
 #[cfg(test)]
@@ -95,8 +164,7 @@ mod tests {
 
     #[test]
     fn a_median_is_rounded_to_a_unit_that_suits_it() {
-        let said =
-            [59, 60, 100, 2000, 2880, 5100].map(|minutes| Week { median_minutes: Some(minutes), ..Week::default() }.median().unwrap());
-        assert_eq!(said, [(59, "minute"), (1, "hour"), (2, "hour"), (33, "hour"), (2, "day"), (4, "day")]);
+        let said = [0, 59, 60, 100, 2000, 2880, 5100].map(say_minutes);
+        assert_eq!(said, ["under a minute", "59 minutes", "1 hour", "2 hours", "33 hours", "2 days", "4 days"]);
     }
 }

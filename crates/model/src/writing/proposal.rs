@@ -168,6 +168,9 @@ pub struct ProposalPage {
     /// Whether the design came with a byte order mark or line endings other than LF, so that there are two ways to export it.
     #[serde(default)]
     pub imported: bool,
+    /// "Ada · 21 Aug 2025 · Imported", if the proposal came with an archive.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub credit: Option<String>,
     /// Whether only the design's readers can see it. Devices then store no copy.
     pub restricted: bool,
     /// The caller's role in the team.

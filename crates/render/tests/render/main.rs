@@ -11,6 +11,7 @@ mod corpus;
 mod edited_design;
 mod enclosures;
 mod excerpts;
+mod first_sentence;
 mod folds;
 mod for_review;
 mod growth;

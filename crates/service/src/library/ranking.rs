@@ -1,5 +1,7 @@
 //! Ranked search, and the earlier decisions that resemble a proposal. `docs/internals.md` describes the method.
 
+use std::collections::HashMap;
+
 use api::search::{SearchDesigns, SearchTeams};
 use async_trait::async_trait;
 use model::account::Caller;
@@ -21,6 +23,7 @@ mod catch_up;
 mod corrections;
 mod english;
 mod entry;
+pub(crate) mod filter;
 mod indexer;
 mod marks;
 mod matches;
@@ -53,6 +56,15 @@ struct Search<'a> {
     is_exact: bool,
     is_by_design: bool,
     page_size: usize,
+    selection: Option<Selection>,
+}
+
+/// The only designs of one team that a search may find.
+pub(super) struct Selection {
+    /// The place of each in the team's list, by its number.
+    pub places: HashMap<i32, usize>,
+    /// Whether the results come in that order instead of the best first.
+    pub is_ordered: bool,
 }
 
 #[async_trait]
@@ -74,7 +86,8 @@ impl Handle<SearchTeams> for Service {
             }
         }
         let filter = &DesignFilter { search: query, ..DesignFilter::default() };
-        let results = self.search(caller, Search { teams, filter, is_exact: exact, is_by_design: false, page_size: PALETTE_SIZE }).await?;
+        let search = Search { teams, filter, is_exact: exact, is_by_design: false, page_size: PALETTE_SIZE, selection: None };
+        let results = self.search(caller, search).await?;
         Ok(SearchResults { next: None, ..results })
     }
 }
@@ -90,11 +103,23 @@ impl Service {
         is_by_design: bool,
     ) -> Result<SearchResults> {
         let teams = vec![(self.authorize_team(caller, &slug, Permission::Read).await?.team, slug)];
-        self.search(caller, Search { teams, filter, is_exact, is_by_design, page_size: PAGE_SIZE }).await
+        self.search(caller, Search { teams, filter, is_exact, is_by_design, page_size: PAGE_SIZE, selection: None }).await
+    }
+
+    /// Takes the team with its slug. The caller has checked access.
+    pub(super) async fn search_selection(
+        &self,
+        caller: &Caller,
+        team: (TeamId, String),
+        filter: &DesignFilter,
+        is_exact: bool,
+        selection: Option<Selection>,
+    ) -> Result<SearchResults> {
+        self.search(caller, Search { teams: vec![team], filter, is_exact, is_by_design: false, page_size: PAGE_SIZE, selection }).await
     }
 
     async fn search(&self, caller: &Caller, search: Search<'_>) -> Result<SearchResults> {
-        let Search { teams, filter, is_exact, is_by_design, page_size } = search;
+        let Search { teams, filter, is_exact, is_by_design, page_size, selection } = search;
         let skipped = filter.after.as_deref().map(keyset::parse_number).transpose()?;
         let start = usize::try_from(skipped.unwrap_or_default()).unwrap_or_default().min(MAX_RESULTS);
         let end = (start + page_size).min(MAX_RESULTS);
@@ -106,7 +131,10 @@ impl Service {
         let (mut shelves, mut named, mut corrections) = (Vec::new(), Vec::new(), Vec::new());
         let mut budget = if is_by_design { Budget::PROGRAM } else { Budget::PERSON };
         for (place, (team, slug)) in teams.into_iter().enumerate() {
-            let readable = self.load_shelf(caller, team, &slug, filter, &mut budget).await?;
+            let mut readable = self.load_shelf(caller, team, &slug, filter, &mut budget).await?;
+            if let Some(selection) = &selection {
+                readable.designs.iter_mut().for_each(|(number, design)| design.is_wanted &= selection.places.contains_key(number));
+            }
             let number = self.find_design_by_name(caller, team, &typed).await?;
             let number = number.filter(|number| readable.designs.get(number).is_some_and(|design| design.is_wanted));
             named.extend(number.map(|number| Key { shelf: place, number, remark: 0 }));
@@ -122,7 +150,8 @@ impl Service {
             matches = self.look_up(&shelves, &mut query).await?;
         }
         let (candidates, weights) = score::rank(&shelves, &query, &matches);
-        let mut ranking = Ranking { shelves, typed, query, weights, candidates, named, is_by_design };
+        let order = selection.filter(|selection| selection.is_ordered).map(|selection| selection.places);
+        let mut ranking = Ranking { shelves, typed, query, weights, candidates, named, is_by_design, order };
         let readings = self.confirm_phrases(&mut ranking, end).await?;
         let rows = ranking.rows();
         let items = self.load_rows(&ranking, &rows[start.min(rows.len())..end.min(rows.len())], readings).await?;

@@ -4,17 +4,20 @@ use api::decision_log::{GetDecisionChart, GetDecisionLog};
 use async_trait::async_trait;
 use model::account::Caller;
 use model::decision_log::{DecisionChart, LogEntry};
+use model::ids::AccountId;
 use model::page::Page;
 use model::sentence::truncate_quote;
+use uuid::Uuid;
 
 use crate::input::keyset;
 use crate::{Handle, Result, Service};
 
 mod chart;
+mod list;
 
 const PAGE_SIZE: i64 = 50;
 
-/// A quarter, and as many columns as a phone can label.
+/// A quarter.
 const WEEKS: i32 = 12;
 
 /// Two long sentences fit.
@@ -36,8 +39,14 @@ impl Handle<GetDecisionLog> for Service {
 #[async_trait]
 impl Handle<GetDecisionChart> for Service {
     async fn handle(&self, caller: &Caller, _: GetDecisionChart) -> Result<DecisionChart> {
-        let team = caller.token.map(|token| token.team);
-        let weeks = db::decision_log::count_by_week(&self.db, caller.account, team, self.clock.now(), WEEKS).await?;
-        Ok(DecisionChart { svg: chart::draw(&weeks), weeks })
+        let teams = db::decision_log::list_teams(&self.db, caller.account, caller.token.map(|token| token.team)).await?;
+        self.chart_decisions(caller.account, &teams).await
+    }
+}
+
+impl Service {
+    async fn chart_decisions(&self, viewer: AccountId, teams: &[Uuid]) -> Result<DecisionChart> {
+        let (weeks, median_minutes) = db::decision_log::count_by_week(&self.db, viewer, teams, self.clock.now(), WEEKS).await?;
+        Ok(DecisionChart { svg: chart::draw(&weeks), weeks, median_minutes })
     }
 }

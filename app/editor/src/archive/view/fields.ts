@@ -10,7 +10,7 @@ let lastId = 0;
 
 /** "Accepted" for `accepted`. */
 export function stateLabel(state: string): string {
-  return state.charAt(0).toUpperCase() + state.slice(1);
+  return state === "proposed" ? "Draft" : state.charAt(0).toUpperCase() + state.slice(1);
 }
 
 /** Returns the control for one of a row's fields, which writes into the row. */

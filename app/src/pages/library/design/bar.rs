@@ -60,14 +60,20 @@ pub(super) fn DesignBar(
 
 /// Lists the amendments and the first decision. Each keeps its number, because pull requests name that.
 pub(super) fn version_menu(team: &str, number: i32, standing: &Standing) -> AnyView {
-    let amendments = standing.amendments.iter().take(MAX_AMENDMENTS).map(|one| (one.version, spell_out(&one.title), one.at));
-    let versions = amendments.chain(standing.first.iter().map(|first| (1, "First decision".to_owned(), first.at)));
-    let item = |(version, name, at): (i32, String, OffsetDateTime)| {
+    let when = |at: OffsetDateTime| view! { <Timestamp at/> " · " }.into_any();
+    let amendments = standing.amendments.iter().take(MAX_AMENDMENTS).map(|one| (one.version, spell_out(&one.title), when(one.at)));
+    let first = standing.first.iter().map(|first| {
+        let facts = standing.imported.as_ref().filter(|_| first.imported);
+        let date = facts.map_or_else(|| when(first.at), |facts| facts.short_date().map(|date| format!("{date} · ")).into_any());
+        (1, "First decision".to_owned(), date)
+    });
+    let versions = amendments.chain(first);
+    let item = |(version, name, date): (i32, String, AnyView)| {
         view! {
             <a class="amendment" href=links::decision(team, number, version)>
                 <span class="cut">{name}</span>
                 " "
-                <span class="muted small"><Timestamp at/>{format!(" · v{version}")}</span>
+                <span class="muted small">{date}{format!("v{version}")}</span>
             </a>
         }
     };

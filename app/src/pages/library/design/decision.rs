@@ -8,6 +8,7 @@ use leptos::prelude::*;
 use model::decision::{Amendment, FirstDecision, Refusal, Standing};
 use model::ids::ThreadId;
 use model::invisible::spell_out;
+use model::origin::ImportFacts;
 use model::proposal::ClosedAs;
 use model::sentence::list_names;
 
@@ -30,8 +31,8 @@ pub(super) fn DecisionCard(
     /// Whether the design came from another team.
     moved: bool,
 ) -> impl IntoView {
-    let Standing { first, refusal, risks, follow_ups, amendments, can_tick, can_retire } = standing;
-    let Some(first) = first else { return refusal.map(|refusal| card(refusal_view(refusal))).into_any() };
+    let Standing { first, refusal, imported, risks, follow_ups, amendments, can_tick, can_retire } = standing;
+    let Some(first) = first else { return refusal.map(|refusal| card(refusal_view(refusal, imported))).into_any() };
     let (has_risks, has_follow_ups) = (!risks.is_empty(), !follow_ups.is_empty());
     let risks = Risks::new(&team, number, risks, can_retire);
     let lists = (has_risks || has_follow_ups).then(|| {
@@ -40,7 +41,7 @@ pub(super) fn DecisionCard(
         view! { <div class="decision-lists">{risks} {follow_ups}</div> }
     });
     let amendments = (!amendments.is_empty()).then(|| amendment_list(&team, number, amendments));
-    let first = first_view(links::decision(&team, number, 1), first, moved);
+    let first = first_view(links::decision(&team, number, 1), first, imported, moved);
     let dialog = (has_risks && can_retire).then(|| view! { <RetireDialog risks/> });
     let card = card(view! { {first} {lists} {amendments} }.into_any());
     view! { {card} {dialog} }.into_any()
@@ -50,37 +51,57 @@ fn card(content: AnyView) -> AnyView {
     view! { <section id="decision" class="decision-card" aria-label="Decision">{content}</section> }.into_any()
 }
 
-fn first_view(record: String, FirstDecision { summary, approvers, imported, at }: FirstDecision, moved: bool) -> AnyView {
+fn first_view(record: String, first: FirstDecision, facts: Option<ImportFacts>, moved: bool) -> AnyView {
+    let FirstDecision { summary, approvers, imported, at } = first;
+    let (heading, summary) = match facts.filter(|_| imported) {
+        Some(facts) => (imported_heading("Accepted", &facts), facts.summary),
+        None if imported => {
+            let how = if moved { "Moved" } else { "Imported" };
+            (
+                view! { <strong>{how}</strong> <span class="muted">"Accepted before it came here, so it has no votes"</span> }.into_any(),
+                summary,
+            )
+        }
+        None => (view! { <strong>"Decided " <Timestamp at/></strong> }.into_any(), summary),
+    };
     view! {
         <header>
             <span class="decision-mark accepted"><Icon name="circle-check"/></span>
-            {if imported {
-                view! { <strong>{if moved { "Moved" } else { "Imported" }}</strong> <span class="muted">"Accepted before it came here, so it has no votes"</span> }.into_any()
-            } else {
-                view! { <strong>"Decided " <Timestamp at/></strong> }.into_any()
-            }}
+            {heading}
             {(!approvers.is_empty()).then(|| view! { <span class="muted">{format!("Approved by {}", list_names(&approvers))}</span> })}
             <a href=record>"Full record"</a>
         </header>
-        {(!summary.is_empty()).then(|| view! { <p class="decision-summary">{spell_out(&summary)}</p> })}
+        {summary_view(&summary)}
     }
     .into_any()
 }
 
-fn refusal_view(Refusal { closed_as, reason, by, at, imported, .. }: Refusal) -> AnyView {
+fn refusal_view(Refusal { closed_as, reason, by, at, imported, .. }: Refusal, facts: Option<ImportFacts>) -> AnyView {
     let icon = match closed_as {
         ClosedAs::Rejected => "circle-x",
         ClosedAs::Deferred => "clock",
     };
+    let (heading, summary) = if let Some(facts) = facts.filter(|_| imported) {
+        (imported_heading(closed_as.label(), &facts), facts.summary)
+    } else {
+        let (outcome, by) = (format!("{} ", closed_as.label()), format!("by {}", by.name));
+        (view! { <strong>{outcome} <Timestamp at/></strong> <span class="muted">{by}</span> }.into_any(), reason)
+    };
     view! {
-        <header>
-            <span class=format!("decision-mark {}", closed_as.as_str())><Icon name=icon/></span>
-            <strong>{format!("{} ", closed_as.label())} {(!imported).then(|| view! { <Timestamp at/> })}</strong>
-            <span class="muted">{if imported { "before it came here".to_owned() } else { format!("by {}", by.name) }}</span>
-        </header>
-        <p class="decision-summary">{spell_out(&reason)}</p>
+        <header><span class=format!("decision-mark {}", closed_as.as_str())><Icon name=icon/></span> {heading}</header>
+        {summary_view(&summary)}
     }
     .into_any()
+}
+
+/// The file's own authors and date, and never the importer or the day of the import.
+fn imported_heading(outcome: &'static str, facts: &ImportFacts) -> AnyView {
+    let line = spell_out(&facts.credit("Imported without votes"));
+    view! { <strong>{outcome}</strong> <span class="muted">{line}</span> }.into_any()
+}
+
+fn summary_view(summary: &str) -> AnyView {
+    (!summary.is_empty()).then(|| view! { <p class="decision-summary">{spell_out(summary)}</p> }).into_any()
 }
 
 fn amendment_list(team: &str, number: i32, amendments: Vec<Amendment>) -> AnyView {

@@ -24,6 +24,8 @@ pub(super) fn DesignSide(
     minutes: u32,
     /// Whether a decision stands above the text.
     decided: bool,
+    /// Whether nothing has changed since an import, so that its owner is only the importer.
+    is_untouched: bool,
     /// "Linked from 3 designs".
     linked: Option<String>,
     /// The `id` of the heading being read.
@@ -49,7 +51,7 @@ pub(super) fn DesignSide(
             <div class="outline-list"><Outline headings current folds=OutlineState::default() on_choose/></div>
             <div class="design-facts">
                 <a id=OPENER_ID href=link data-noscroll="" on:click=move |_| close()>"Details" <Icon name="chevron-right"/></a>
-                <p>{owner}</p>
+                <p>{(!is_untouched).then_some(owner)}</p>
                 {design.origin.as_ref().map(origin_facts)}
                 <p>{review_date(&design.life)}</p>
                 <p>{linked}</p>

@@ -39,10 +39,12 @@ pub(super) fn DecidedBefore() -> impl IntoView {
     Effect::new(move || {
         if !is_hovered.get() && !has_focus.get() {
             rows.set(related.get());
+            ctx.decided_before.set(related.with(Vec::len));
             has_room.set(!has_cards());
         }
     });
     let count = Memo::new(move |_| rows.with(Vec::len));
+    let closest = move || rows.with(|rows| rows.first().map(|design: &EarlierDecision| spell_out(&design.title)));
     let is_open = Memo::new(move |_| chosen.get().unwrap_or_else(|| has_room.get()));
     Effect::watch(move || is_open.get(), move |_, _, _| margin.relayout.notify(), false);
     view! {
@@ -54,8 +56,10 @@ pub(super) fn DecidedBefore() -> impl IntoView {
                 on:pointerleave=move |_| _ = is_hovered.try_set(false)
             >
                 <button type="button" aria-expanded=move || is_open.get().to_string() on:click=move |_| chosen.set(Some(!is_open.get_untracked()))>
+                    <Icon name="history"/>
                     "Decided before "
                     <span class="muted" hidden=move || is_open.get()>{count}</span>
+                    <span class="muted closest" hidden=move || is_open.get() aria-hidden="true">{closest}</span>
                     <Icon name="chevron-down"/>
                 </button>
                 <ul
@@ -77,7 +81,7 @@ fn row_key(design: &EarlierDecision) -> String {
     [design.link.as_str(), &design.title, &design.decision, design.state.as_str()].join("\n")
 }
 
-fn row(EarlierDecision { number, title, state, closed_as, decision, at, link, .. }: EarlierDecision) -> AnyView {
+fn row(EarlierDecision { number, title, state, closed_as, decision, at, is_undated, link, .. }: EarlierDecision) -> AnyView {
     let badge = match closed_as {
         Some(closed_as) => view! { <Badge dotted=true text=closed_as.label()/> }.into_any(),
         None => view! { <DesignBadge state/> }.into_any(),
@@ -88,7 +92,7 @@ fn row(EarlierDecision { number, title, state, closed_as, decision, at, link, ..
         <li>
             <a class="open" href=link target="_blank" rel="noopener" title=tooltip>{title} <span class="aside">" (opens in a new tab)"</span></a>
             {badge}
-            <span class="year">{at.year()}</span>
+            <span class="year">{(!is_undated).then(|| at.year())}</span>
             <p>{decision}</p>
         </li>
     }

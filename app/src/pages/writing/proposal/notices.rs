@@ -65,7 +65,8 @@ fn StateNotices() -> impl IntoView {
                 }
             });
             let sentences = status_messages(page).into_iter().map(|sentence| view! { <Notice>{sentence}</Notice> });
-            view! { {merged} {closed_notice(page)} {sentences.collect_view()} }
+            let credit = page.credit.as_deref().map(|credit| view! { <p class="small muted">{spell_out(credit)}</p> }.into_any());
+            view! { {credit} {merged} {closed_notice(page)} {sentences.collect_view()} }
         })
     }
 }

@@ -11,6 +11,7 @@ use time::OffsetDateTime;
 use utoipa::ToSchema;
 use uuid::Uuid;
 
+use super::imported::ImportedDesign;
 use crate::rest::{all, enums};
 use crate::reviews::answers::GateState;
 
@@ -76,6 +77,7 @@ impl From<DesignSummary> for DesignItem {
             overdue: summary.overdue,
             changed: summary.changed,
             hits: summary.hits.into_iter().map(DesignHit::from).collect(),
+            imported: summary.imported.map(Into::into),
             decision: None,
             missing: None,
         }
@@ -110,6 +112,9 @@ pub struct DesignItem {
     changed: OffsetDateTime,
     /// When searching, the places that have the words: its title or else its text, a decision, and a thread. Otherwise empty.
     hits: Vec<DesignHit>,
+    /// Only for a design that came with an archive.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    imported: Option<ImportedDesign>,
     /// With `query`: its founding decision, or why it was rejected or deferred, if somebody wrote that.
     #[serde(skip_serializing_if = "Option::is_none")]
     decision: Option<String>,

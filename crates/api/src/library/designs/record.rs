@@ -9,6 +9,7 @@ use time::OffsetDateTime;
 use utoipa::ToSchema;
 use uuid::Uuid;
 
+use super::imported::ImportedDesign;
 use crate::pull_requests::PullRequestItem;
 use crate::rest::{PersonRef, all, enums};
 use crate::reviews::answers::GateState;
@@ -286,10 +287,12 @@ pub struct LoggedDecision {
     by: String,
     #[serde(with = "time::serde::rfc3339")]
     at: OffsetDateTime,
+    /// Null unless an import wrote the decision. `summary` and `by` then describe the import.
+    imported: Option<ImportedDesign>,
 }
 
 impl From<LogEntry> for LoggedDecision {
-    fn from(LogEntry { design, title, proposal, version, outcome, summary, by, at, .. }: LogEntry) -> Self {
-        Self { design, title, proposal, version, outcome, summary, by: by.name, at }
+    fn from(LogEntry { design, title, proposal, version, outcome, summary, by, at, imported, .. }: LogEntry) -> Self {
+        Self { design, title, proposal, version, outcome, summary, by: by.name, at, imported: imported.map(Into::into) }
     }
 }

@@ -2,8 +2,10 @@
 
 use model::design::DesignCard;
 use model::ids::{AccountId, ProposalId, TeamId};
+use model::origin::ImportFacts;
 use model::status::Status;
 use sqlx::PgExecutor;
+use sqlx::types::Json;
 use uuid::Uuid;
 
 use crate::decode::{parse_enum, person};
@@ -15,6 +17,7 @@ struct CardRow {
     archived: bool,
     owner: Option<Uuid>,
     owner_name: Option<String>,
+    imported: Option<Json<ImportFacts>>,
     proposal_id: Option<Uuid>,
     proposal: Option<i32>,
     proposal_state: Option<String>,
@@ -31,6 +34,7 @@ impl CardRow {
             status: self.proposal_id.map(ProposalId).zip(open.map(|state| Status::of(state, None))),
             owner: person(self.owner, self.owner_name),
             archived: self.archived,
+            imported: self.imported.map(|Json(facts)| facts),
         })
     }
 }
@@ -41,6 +45,7 @@ pub async fn list_cards(db: impl PgExecutor<'_>, team: TeamId, reader: AccountId
         CardRow,
         r#"
         select designs.number, designs.title, designs.state, designs.archived_at is not null as "archived!",
+            import_facts(designs) as "imported: Json<ImportFacts>",
             owners.id as "owner?", owners.name as "owner_name?",
             open.id as "proposal_id?", open.number as "proposal?", open.state as "proposal_state?"
         from designs
@@ -79,17 +84,18 @@ pub async fn search_cards(
         CardRow,
         r#"
         select found.number as "number!", found.title as "title!", found.state as "state!", false as "archived!",
+            (select import_facts(designs) from designs where id = found.id) as "imported: Json<ImportFacts>",
             owners.id as "owner?", owners.name as "owner_name?",
             open.id as "proposal_id?", open.number as "proposal?", open.state as "proposal_state?"
         from (
-            select id, number, title, state, owner, changed_at
+            select id, number, title, state, owner, active_at
             from designs
             where team = $1 and archived_at is null and readable(designs, $5)
                 and (
                     starts_with(number::text, $2)
                     or not exists (select from unnest($3::text[]) as word where position(word in fold(title)) = 0)
                 )
-            order by number::text is not distinct from $2 desc, starts_with(number::text, $2) is true desc, changed_at desc, id desc
+            order by number::text is not distinct from $2 desc, starts_with(number::text, $2) is true desc, active_at desc, id desc
             limit $4
         ) as found
         left join accounts as owners on owners.id = found.owner
@@ -101,7 +107,7 @@ pub async fn search_cards(
             limit 1
         ) as open on true
         order by found.number::text is not distinct from $2 desc, starts_with(found.number::text, $2) is true desc,
-            found.changed_at desc, found.id desc
+            found.active_at desc, found.id desc
         "#,
         team.0,
         number,

@@ -3,6 +3,7 @@
 use model::account::Person;
 use model::design::{CurrentProposal, DesignSummary};
 use model::ids::{AccountId, DesignId, ProposalId};
+use model::origin::ImportFacts;
 use model::proposal::{ClosedAs, ProposalState};
 use model::review::Verdict;
 use model::status::Status;
@@ -60,6 +61,7 @@ struct SummaryRow {
     proposal_state: Option<String>,
     current: Option<Json<CurrentJson>>,
     closed_as: Option<String>,
+    imported: Option<Json<ImportFacts>>,
     open_threads: i64,
     reviewers: Option<Json<Vec<ReviewerJson>>>,
 }
@@ -82,6 +84,7 @@ impl SummaryRow {
             archived: self.archived,
             overdue: self.overdue,
             changed: self.changed_at,
+            imported: self.imported.map(|Json(facts)| facts),
             hits: Vec::new(),
         })
     }
@@ -94,7 +97,7 @@ pub async fn load_summaries(db: impl PgExecutor<'_>, designs: &[Uuid], at: Offse
         SummaryRow,
         r#"
         select designs.id, designs.number, designs.title, designs.state, designs.changed_at, designs.labels,
-            designs.archived_at is not null as "archived!",
+            designs.archived_at is not null as "archived!", import_facts(designs) as "imported: Json<ImportFacts>",
             designs.review_by is not null and designs.review_by < ($2::timestamptz at time zone teams.time_zone)::date as "overdue!",
             owners.id as "owner?", owners.name as "owner_name?",
             open.number as "proposal?", open.state as "proposal_state?",

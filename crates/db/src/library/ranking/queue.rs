@@ -6,7 +6,7 @@ use uuid::Uuid;
 
 use crate::Writer;
 
-/// Lists designs to index: those that have changed, and then those that never were, the most recently changed first.
+/// Lists designs to index: those that have changed, those that never were, and those that an earlier release indexed.
 pub async fn list_due(db: impl PgExecutor<'_>, limit: i64) -> sqlx::Result<Vec<DesignId>> {
     let designs = sqlx::query_scalar!(
         r#"
@@ -18,6 +18,8 @@ pub async fn list_due(db: impl PgExecutor<'_>, limit: i64) -> sqlx::Result<Vec<D
             order by changed_at desc
             limit $1
         )
+        union all
+        (select design from search_texts where first_sentence is null limit $1)
         "#,
         limit,
     );
@@ -85,7 +87,8 @@ pub async fn claim(db: &mut Writer, design: DesignId) -> sqlx::Result<Claim> {
     let row = sqlx::query!(
         r#"
         with taken as (delete from search_queue where design = $1 returning is_text)
-        select (select bool_or(is_text) from taken) as is_text, exists (select from search_texts where design = $1) as "is_indexed!"
+        select (select bool_or(is_text) from taken) as is_text,
+            exists (select from search_texts where design = $1 and first_sentence is not null) as "is_indexed!"
         "#,
         design.0,
     );

@@ -91,6 +91,8 @@ pub struct DecisionLine {
     pub opening: String,
     /// The date that its imported file gave; see [`model::origin::Origin::date`].
     pub dated: Option<String>,
+    /// Whether an import decided it, and the file gave no date.
+    pub is_undated: bool,
 }
 
 pub async fn list_decision_lines(db: impl PgExecutor<'_>, team: TeamId, numbers: &[i32]) -> sqlx::Result<Vec<DecisionLine>> {
@@ -98,7 +100,8 @@ pub async fn list_decision_lines(db: impl PgExecutor<'_>, team: TeamId, numbers:
         r#"
         select designs.id, designs.number, designs.title, designs.state, decided.closed_as as "closed_as?", decided.at as "at?",
             decided.words as "words?", (select opening from search_texts where design = designs.id) as "opening?",
-            (select origin ->> 'date' from sources where design = designs.id) as "dated?"
+            (select origin ->> 'date' from sources where design = designs.id) as "dated?",
+            (designs.dated_at is null and decided.at <= designs.imported_at) is true as "is_undated!"
         from designs
         left join lateral (
             select closed_as, at, nullif(coalesce(summary, why), '') as words
@@ -127,6 +130,7 @@ pub async fn list_decision_lines(db: impl PgExecutor<'_>, team: TeamId, numbers:
             words: row.words,
             opening: row.opening.unwrap_or_default(),
             dated: row.dated,
+            is_undated: row.is_undated,
         })
     });
     lines.collect()

@@ -29,6 +29,7 @@ pub struct DesignEntry {
     pub length: i32,
     pub norm: f64,
     pub opening: String,
+    pub first_sentence: String,
     pub texts: Vec<IndexedText>,
     pub terms: Vec<Term>,
 }
@@ -49,11 +50,11 @@ pub async fn upsert_design(db: &mut Writer, design: &DesignSource, entry: &Desig
     let (stems, digests): (Vec<&str>, Vec<i64>) = entry.terms.iter().map(|term| (term.stem.as_str(), term.digest())).unzip();
     sqlx::query!(
         "
-        insert into search_texts (design, team, number, length, norm, opening, texts, stems, digests)
-        values ($1, $2, $3, $4, $5, $6, $7, $8, $9)
+        insert into search_texts (design, team, number, length, norm, opening, texts, stems, digests, first_sentence)
+        values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)
         on conflict (design) do update
         set length = excluded.length, norm = excluded.norm, opening = excluded.opening, texts = excluded.texts, stems = excluded.stems,
-            digests = excluded.digests
+            digests = excluded.digests, first_sentence = excluded.first_sentence
         ",
         design.id.0,
         design.team.0,
@@ -64,6 +65,7 @@ pub async fn upsert_design(db: &mut Writer, design: &DesignSource, entry: &Desig
         Json(&entry.texts) as _,
         &stems as &[&str],
         &digests,
+        entry.first_sentence,
     )
     .execute(&mut **db)
     .await?;

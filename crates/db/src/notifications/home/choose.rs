@@ -75,9 +75,11 @@ pub async fn list_open(
             from wanted
             -- `offset 0` makes it look each up, instead of reading all proposals
             join lateral (
-                select id, design, state, due from proposals where id = wanted.id and state in ('draft', 'in_review') offset 0
+                select id, number, design, state, due from proposals where id = wanted.id and state in ('draft', 'in_review') offset 0
             ) as proposals on true
             join designs on designs.id = proposals.design and designs.team = any($2) and designs.archived_at is null and readable(designs, $1)
+            -- an imported draft waits for nobody until somebody writes in it
+            where designs.imported_at is null or proposals.number > 1 or proposals.state <> 'draft' or head(proposals.id) > 1
         )
         select id as "id!", (select count(*) from open) as "total!" from (
             (select id from open order by changed_at desc, id limit $3)
@@ -123,6 +125,7 @@ pub async fn list_open_in_teams(
             from designs
             join proposals on proposals.design = designs.id and proposals.state in ('draft', 'in_review')
             where designs.archived_at is null and readable(designs, $1)
+                and (designs.imported_at is null or proposals.number > 1 or proposals.state <> 'draft' or head(proposals.id) > 1)
         )
         select chosen.id as "id!", chosen.is_recent as "is_recent!" from (
             (
@@ -172,7 +175,7 @@ pub async fn list_open_in_teams(
     Ok((rows.into_iter().map(|row| ProposalId(row.id)).collect(), more))
 }
 
-/// Lists the proposals that were merged, rejected or deferred last.
+/// Lists the proposals that were merged, rejected or deferred last. What an import or a move brought was not decided here.
 pub async fn list_decided(db: impl PgExecutor<'_>, scope: Scope<'_>) -> sqlx::Result<Vec<ProposalId>> {
     let ids = sqlx::query_scalar!(
         r#"
@@ -181,6 +184,7 @@ pub async fn list_decided(db: impl PgExecutor<'_>, scope: Scope<'_>) -> sqlx::Re
                 select decisions.proposal, decisions.merged_at as at
                 from decisions
                 join designs on designs.id = decisions.design and designs.team = any($2) and designs.archived_at is null and readable(designs, $1)
+                where decisions.imported is null
                 order by decisions.merged_at desc
                 limit $3
             )
@@ -189,7 +193,7 @@ pub async fn list_decided(db: impl PgExecutor<'_>, scope: Scope<'_>) -> sqlx::Re
                 select proposals.id, proposals.closed_at
                 from proposals
                 join designs on designs.id = proposals.design and designs.team = any($2) and designs.archived_at is null and readable(designs, $1)
-                where proposals.closed_as is not null
+                where proposals.closed_as is not null and (proposals.closed_at <= designs.imported_at) is not true
                 order by proposals.closed_at desc
                 limit $3
             )

@@ -28,7 +28,13 @@ pub async fn list_recent(db: impl PgExecutor<'_>, account: AccountId) -> sqlx::R
         from (
             select design, max(at) as at
             from (
-                (select design, at from history where account = $1 order by at desc limit 50)
+                (
+                    select design, at from history
+                    -- importing an archive is no work on its designs
+                    where account = $1 and at is distinct from (select imported_at from designs where id = history.design)
+                    order by at desc
+                    limit 50
+                )
                 union all
                 (select (select design from proposals where id = reviews.proposal), at from reviews where account = $1 order by at desc limit 20)
             ) as acts

@@ -2,10 +2,12 @@
 
 use model::ids::{AccountId, DesignId, ProposalId};
 use model::lifecycle::is_retired;
+use model::origin::ImportFacts;
 use model::proposal::ProposalPage;
 use model::revision::RevisionSummary;
 use model::role::Role;
 use sqlx::PgExecutor;
+use sqlx::types::Json;
 
 use crate::decode::{parse_enum, person};
 use crate::versions::VersionText;
@@ -34,6 +36,7 @@ pub async fn find_page(db: impl PgExecutor<'_>, proposal: ProposalId, viewer: Ac
             merged_version: row.merged_version,
             archived: row.archived,
             imported: row.imported,
+            credit: row.facts.map(|Json(facts)| facts.credit("Imported")),
             restricted: row.restricted,
             role,
             wrote: row.wrote,

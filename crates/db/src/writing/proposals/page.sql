@@ -4,6 +4,7 @@ select proposals.number, proposals.title, proposals.why, proposals.state, propos
     designs.id as design, designs.number as design_number, designs.title as design_title, designs.version,
     designs.archived_at is not null as "archived!", designs.restricted, designs.imported is not null as "imported!",
     designs.title_follows, designs.state as design_state,
+    case when proposals.number = 1 and designs.imported_at is not null then import_facts(designs) end as "facts: Json<ImportFacts>",
     makers.id as "by?", makers.name as "by_name?", holders.id as "holder?", holders.name as "holder_name?",
     exists (select from contributions where contributions.document = proposals.id and contributions.account = $2) as "wrote!",
     exists (select from asked where asked.proposal = proposals.id and asked.account = $2) as "asked!",

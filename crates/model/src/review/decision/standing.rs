@@ -6,6 +6,7 @@ use time::OffsetDateTime;
 use super::{FollowUp, Refusal};
 use crate::account::Person;
 use crate::ids::{RiskId, ThreadId};
+use crate::origin::ImportFacts;
 
 /// All of a design's decisions, added up. Empty while nothing is decided.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -14,6 +15,9 @@ pub struct Standing {
     pub first: Option<FirstDecision>,
     /// Set while nothing is accepted or open, and a proposal was rejected or deferred.
     pub refusal: Option<Refusal>,
+    /// Set if the design came with an archive.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub imported: Option<ImportFacts>,
     /// Those of every merge, retired ones too. Oldest first.
     pub risks: Vec<Risk>,
     /// Those of every merge, done ones too. Earliest date first.

@@ -20,6 +20,12 @@ const MAX_STEMS: usize = 50_000;
 /// As much as a row's second line can show.
 pub(super) const MAX_LINE_CHARS: usize = 240;
 
+/// The list of decisions shows a sentence whole, but not one that runs on for a page.
+const MAX_SENTENCE_CHARS: usize = 400;
+
+/// The first sentence is within so many bytes, even after a template's long comments or an embedded picture.
+const MAX_START_BYTES: usize = 500_000;
+
 /// A shorter paragraph is more likely a date or a status than a sentence.
 const MIN_OPENING_BYTES: usize = 50;
 
@@ -104,7 +110,14 @@ pub(super) fn of_design(title: &str, sources: &[(TextPlace, String)]) -> DesignE
     let terms = counter.into_terms();
     let length = terms.iter().map(|term| i32::from(term.count)).sum();
     let norm = terms.iter().map(|term| vector_weight(term.count).powi(2)).sum::<f64>().sqrt();
-    DesignEntry { length, norm, opening: opening.unwrap_or_default(), texts, terms }
+    DesignEntry { length, norm, opening: opening.unwrap_or_default(), first_sentence: first_sentence(sources), texts, terms }
+}
+
+/// Reads the accepted text or, without one, the first of the proposals.
+fn first_sentence(sources: &[(TextPlace, String)]) -> String {
+    let text = sources.iter().find(|(place, _)| !matches!(place, TextPlace::Decision(_) | TextPlace::Refusal(_)));
+    let sentence = text.and_then(|(_, text)| render::first_sentence(&text[..text.floor_char_boundary(MAX_START_BYTES)]));
+    truncate_quote(&sentence.unwrap_or_default(), MAX_SENTENCE_CHARS)
 }
 
 /// Keeps the lines that are new, each under its heading.

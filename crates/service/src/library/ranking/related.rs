@@ -63,6 +63,7 @@ impl Handle<ListRelatedDesigns> for Service {
             let line = lines.iter().find(|line| line.number == number)?;
             Some(EarlierDecision {
                 at: decided_at(line)?,
+                is_undated: line.is_undated,
                 number,
                 title: line.title.clone(),
                 state: line.state,

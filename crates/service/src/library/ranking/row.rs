@@ -60,7 +60,7 @@ impl RowWriter<'_> {
         row
     }
 
-    /// Shows the decision, unless the passage has far more of the words, so that a row never hides why it was found.
+    /// Shows the decision or an imported design's first sentence, unless the passage has far more of the words and so explains the result.
     /// An amendment may have outdated the first decision, so then today's words come first.
     fn describe_design(&self, row: &mut SearchResult, title: &Marked, passage: Option<&Passage>, opening: &str, is_amended: bool) {
         let mut marker = Marker::new(self.query);
@@ -68,15 +68,18 @@ impl RowWriter<'_> {
         let gain = |line: &Marked| title.found.and(line.found).weight(self.weights) - title.found.weight(self.weights);
         let (by_decision, by_passage) = (decision.as_ref().map_or(0.0, gain), passage.map_or(0.0, |passage| gain(&passage.line)));
         let hit = passage.map(|passage| self.passage_hit(&row.link, passage));
+        let summary = row.design.imported.as_ref().filter(|facts| !facts.summary.is_empty()).map(|facts| marker.mark(&facts.summary));
+        let summary = summary.filter(|summary| decision.is_none() && 2.0 * gain(summary) >= by_passage);
         row.title_html = title.to_html();
-        row.detail_html = match (&decision, passage) {
-            (_, Some(passage)) if is_amended && by_passage > 0.0 && matches!(passage.place, TextPlace::Accepted) => {
+        row.detail_html = match (&decision, passage, summary) {
+            (_, Some(passage), _) if is_amended && by_passage > 0.0 && matches!(passage.place, TextPlace::Accepted) => {
                 self.passage_html(&mut marker, passage)
             }
-            (Some(decision), _) if 2.0 * by_decision >= by_passage => {
+            (Some(decision), ..) if 2.0 * by_decision >= by_passage => {
                 format!("{}{}", if is_amended { "Amended since: " } else { "" }, decision.excerpt(self.weights).to_html())
             }
-            (_, Some(passage)) if by_passage > 0.0 || passage.kind == LineKind::Prose => self.passage_html(&mut marker, passage),
+            (.., Some(summary)) => summary.excerpt(self.weights).to_html(),
+            (_, Some(passage), _) if by_passage > 0.0 || passage.kind == LineKind::Prose => self.passage_html(&mut marker, passage),
             _ => marker.mark(opening).excerpt(self.weights).to_html(),
         };
         let by_title = SearchHit { kind: HitKind::Title, snippet: row.title_html.clone(), link: row.link.clone() };

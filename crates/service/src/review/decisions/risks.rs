@@ -5,7 +5,7 @@ use async_trait::async_trait;
 use db::decisions::DecisionBrief;
 use db::decode::former_member;
 use model::account::Caller;
-use model::decision::{Fate, MAX_WORDS, OpenRisk, Risk};
+use model::decision::{Fate, MAX_WORDS, OpenRisk, Risk, ThreadOutcome};
 use model::erasure::mask;
 use model::ids::{DesignId, RiskId, ThreadId};
 use model::role::Permission;
@@ -85,10 +85,18 @@ fn stored_risks(decision: &DecisionBrief) -> Vec<Risk> {
         at: *at,
         retired: None,
     };
-    let fate = |point: &OpenRisk| outcome(point.thread).map_or_else(|| Fate::default_for(point.kind), |outcome| outcome.fate);
+    let added_by = if *imported { "" } else { merger.name.as_str() };
+    let describe =
+        |(id, point): (ThreadId, Option<&OpenRisk>)| risk(id, point.map_or(added_by, |point| point.by.as_str()), point.is_some());
+    accepted_risks(open, outcomes).into_iter().map(describe).collect()
+}
+
+/// Returns the id of each risk of a decision, with its point unless the merge added the risk.
+pub(crate) fn accepted_risks<'a>(open: &'a [OpenRisk], outcomes: &[ThreadOutcome]) -> Vec<(ThreadId, Option<&'a OpenRisk>)> {
+    let outcome = |point: &OpenRisk| outcomes.iter().find(|outcome| outcome.thread == point.thread);
+    let fate = |point: &OpenRisk| outcome(point).map_or_else(|| Fate::default_for(point.kind), |outcome| outcome.fate);
     // The record lists the newest thread first.
     let raised = open.iter().rev().filter(|point| point.kind.is_point() && fate(point) == Fate::Risk);
     let added = outcomes.iter().filter(|outcome| open.iter().all(|point| point.thread != outcome.thread));
-    let added_by = if *imported { "" } else { merger.name.as_str() };
-    raised.map(|point| risk(point.thread, &point.by, true)).chain(added.map(|outcome| risk(outcome.thread, added_by, false))).collect()
+    raised.map(|point| (point.thread, Some(point))).chain(added.map(|outcome| (outcome.thread, None))).collect()
 }

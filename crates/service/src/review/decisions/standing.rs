@@ -42,14 +42,16 @@ impl Handle<DescribeStanding> for Service {
 impl Service {
     pub(crate) async fn load_standing(&self, grant: Grant, design: DesignId) -> Result<Standing> {
         let decisions = db::decisions::list_briefs(&self.db, design, None).await?;
+        let imported = db::sources::find_import_facts(&self.db, design).await?;
         let Some((first, later)) = decisions.split_first() else {
-            return Ok(Standing { refusal: db::decisions::find_refusal(&self.db, design).await?, ..Standing::default() });
+            return Ok(Standing { refusal: db::decisions::find_refusal(&self.db, design).await?, imported, ..Standing::default() });
         };
         let approvers = self.load_approvers(first).await?;
         let is_writable = db::designs::find(&self.db, design).await?.is_some_and(|design| !design.archived);
         Ok(Standing {
             first: Some(FirstDecision { summary: first.summary.clone(), approvers, imported: first.imported, at: first.at }),
             refusal: None,
+            imported,
             risks: self.load_risks(design, &decisions).await?,
             follow_ups: self.load_follow_ups(design, None).await?,
             amendments: later.iter().rev().map(amendment).collect(),

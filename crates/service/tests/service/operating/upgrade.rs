@@ -133,3 +133,29 @@ async fn format_0061_stops_the_connections_of_leavers_and_masks_erased_authors(d
     let reasons: Vec<String> = sqlx::query_scalar(reasons).fetch_all(&world.db).await.unwrap();
     assert_eq!(reasons, ["Changed in the file Bo.md, by Ada, Bo Lee and former member."]);
 }
+
+/// Two designs that Di imported in format 0069. Only the file of D-1 had a date.
+const IMPORTED: &str = "
+    insert into designs (id, team, number, title, owner, created_at, changed_at)
+    select gen_random_uuid(), teams.id, number, 'Ledger', accounts.id, made, now()
+    from teams, accounts, (values (1, timestamptz '2017-06-30 12:00Z'), (2, now())) as files (number, made)
+    where slug = 'payments' and accounts.name = 'Di';
+    insert into sources (design, team, path, origin)
+    select id, team, number || '.md', jsonb_build_object(
+        'path', number || '.md', 'status', '', 'date', case number when 1 then '2017-06-30' end, 'authors', '[]'::jsonb
+    ) from designs;
+    insert into history (id, team, design, account, verb, at) select id, team, id, owner, 'imported', now() from designs;
+";
+
+#[sqlx::test(migrations = false)]
+async fn imports_of_format_0069_get_their_own_dates(db: PgPool) {
+    sqlx::raw_sql("drop schema public cascade; create schema public").execute(&db).await.unwrap();
+    db::MIGRATIONS.run_to(69, &db).await.unwrap();
+    let world = World::new(db).await;
+    sqlx::raw_sql(IMPORTED).execute(&world.db).await.unwrap();
+
+    db::MIGRATIONS.run(&world.db).await.unwrap();
+    let years = "select extract(year from active_at)::integer from designs order by number";
+    assert_eq!(sqlx::query_scalar::<_, i32>(years).fetch_all(&world.db).await.unwrap(), [2017, 1970]);
+    assert_eq!(world.service.get_me(&world.di).await.unwrap().recent.len(), 0);
+}

@@ -1,11 +1,13 @@
 //! The log of decisions and its numbers by week.
 
-use api::decision_log::{GetDecisionChart, GetDecisionLog};
+use std::collections::HashSet;
+
+use api::decision_log::{GetDecisionChart, GetDecisionLog, ListDecisionRows};
 use api::proposals::{CloseProposal, MergeProposal, ReopenProposal};
 use api::readers::SetRestricted;
 use api::time_zones::SetTimeZone;
 use model::account::Caller;
-use model::decision_log::{Outcome, Week};
+use model::decision_log::{DecisionFilter, Outcome, Week};
 use model::proposal::ClosedAs;
 use sqlx::PgPool;
 use time::macros::datetime;
@@ -93,5 +95,40 @@ async fn pages_list_decisions_of_the_same_moment_once_each(db: PgPool) {
     let mut numbers: Vec<i32> = first.items.iter().chain(&second.items).map(|entry| entry.design).collect();
     numbers.sort_unstable();
     assert_eq!((first.items.len(), second.next, numbers), (50, None, (1..=60).collect()));
+    let rows = |after| world.service.call(&world.vi, ListDecisionRows { after, ..ListDecisionRows::default() });
+    let first = rows(None).await.unwrap();
+    let second = rows(first.page.next).await.unwrap();
+    let links: HashSet<String> = first.page.items.into_iter().chain(second.page.items).map(|row| row.link).collect();
+    assert_eq!((first.total, links.len(), second.page.next), (60, 60, None));
     assert_eq!(invalid_field(world.service.call(&world.vi, GetDecisionLog { after: Some("x".into()) }).await), "after");
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn the_list_is_filtered_and_has_a_chart_from_five_decisions(db: PgPool) {
+    let world = World::new(db).await;
+    let tuesday = world.at(MONDAY + Duration::DAY);
+    let list = |search: &str, status| {
+        tuesday.service.call(&world.vi, ListDecisionRows { team: Some(SLUG.into()), search: search.into(), status, after: None })
+    };
+    for summary in ["Keep keys <for> a week.", "One key is enough.", "Yes.", "Yes."] {
+        accept(&world, 6, summary).await;
+    }
+    assert_eq!(list("", None).await.unwrap().chart, None);
+    let close = CloseProposal { closed_as: Some(ClosedAs::Deferred), ..CloseProposal::new(world.draft_proposal().await, "No keys yet.") };
+    tuesday.service.call(&world.ada, close).await.unwrap();
+    assert_eq!(list("", None).await.unwrap().chart.unwrap().median_minutes, Some(6 * 24 * 60));
+
+    for (search, status, total) in [
+        ("", None, 5),
+        ("keys", None, 3),
+        ("key", Some(DecisionFilter::Accepted), 2),
+        ("", Some(DecisionFilter::Rejected), 1),
+        ("", Some(DecisionFilter::Superseded), 0),
+        ("D-2", None, 1),
+        ("ada enough", None, 1),
+        ("keys redis", None, 0),
+    ] {
+        assert_eq!(list(search, status).await.unwrap().total, total, "{search} {status:?}");
+    }
+    assert_eq!(list("week", None).await.unwrap().page.items[0].summary_html, "Keep keys &lt;for&gt; a <mark>week</mark>.");
 }

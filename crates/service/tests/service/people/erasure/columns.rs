@@ -93,7 +93,7 @@ const COPIES: &str = "
     revisions: architecture_errors pictures sections state title
     search_passages: heading
     search_sections: words
-    search_texts: opening stems texts
+    search_texts: first_sentence opening stems texts
     snapshots: state
     sources: pictures text
     suggested_edits: original original_after original_before surroundings surroundings

@@ -1,0 +1,22 @@
+//! What REST says of a design that came with an archive.
+
+use model::origin::ImportFacts;
+use serde::Serialize;
+use utoipa::ToSchema;
+
+/// What an imported design's own file says.
+#[derive(Serialize, ToSchema)]
+pub struct ImportedDesign {
+    /// The names of its authors, as far as they are known.
+    authors: Vec<String>,
+    /// `2017`, `2017-06` or `2017-06-30`; null if it is unknown.
+    date: Option<String>,
+    /// Its first sentence, as plain text. It may be empty, and is so for some seconds after the import.
+    summary: String,
+}
+
+impl From<ImportFacts> for ImportedDesign {
+    fn from(ImportFacts { authors, date, summary, .. }: ImportFacts) -> Self {
+        Self { authors: authors.into_iter().map(|author| author.name).collect(), date, summary }
+    }
+}

@@ -1,0 +1,165 @@
+//! The list of decisions as pages show it: the keys of all rows, and then everything about the rows of one page.
+
+use model::account::Person;
+use model::decision::{OpenRisk, ThreadOutcome};
+use model::decision_log::{DecisionFilter, Outcome};
+use model::design::DesignState;
+use model::ids::{AccountId, ProposalId};
+use model::origin::ImportFacts;
+use sqlx::PgExecutor;
+use sqlx::types::Json;
+use time::OffsetDateTime;
+use uuid::Uuid;
+
+use crate::decode::{parse_enum, person};
+
+pub struct DecisionKey {
+    pub proposal: Uuid,
+    /// An imported decision has its own date, or else 1970.
+    pub at: OffsetDateTime,
+    /// What a search looks through.
+    pub words: String,
+}
+
+/// Lists the decisions that an account can read in these teams, newest first. Their words are empty unless `with_words`.
+pub async fn list_keys(
+    db: impl PgExecutor<'_>,
+    account: AccountId,
+    teams: &[Uuid],
+    status: Option<DecisionFilter>,
+    with_words: bool,
+) -> sqlx::Result<Vec<DecisionKey>> {
+    sqlx::query_as!(
+        DecisionKey,
+        r#"
+        select log.proposal as "proposal!",
+            case when log.is_imported and designs.imported_at is not null then coalesce(designs.dated_at, 'epoch') else log.at end as "at!",
+            case when $4 then (
+                select concat_ws(
+                    ' · ', designs.title, proposals.title, 'D-' || designs.number, teams.prefix || '-' || designs.number,
+                    sources.origin ->> 'name',
+                    case when proposals.number = 1 and designs.imported_at is not null then sources.origin ->> 'authors'
+                        else (select name from accounts where id = proposals.created_by) end,
+                    case when log.is_imported and designs.imported_at is not null
+                        then (select first_sentence from search_texts where design = designs.id)
+                        else left(coalesce(log.summary, log.why), 2000) end
+                )
+                from proposals
+                join teams on teams.id = designs.team
+                left join sources on sources.design = designs.id
+                where proposals.id = log.proposal
+            ) else '' end as "words!"
+        from decision_log as log
+        join designs on designs.id = log.design and readable(designs, $1)
+        where designs.team = any($2) and ($3::text is null or $3 = case
+            when log.outcome <> 'accepted' then 'rejected'
+            when designs.state in ('superseded', 'withdrawn') then 'superseded'
+            else 'accepted'
+        end)
+        order by 2 desc, 1 desc
+        "#,
+        account.0,
+        teams,
+        status.map(DecisionFilter::as_str),
+        with_words,
+    )
+    .fetch_all(db)
+    .await
+}
+
+pub struct ListedDecision {
+    pub id: ProposalId,
+    /// The team's slug.
+    pub slug: String,
+    /// The team's name.
+    pub team: String,
+    /// The letters before the team's numbers.
+    pub prefix: String,
+    /// The design's number.
+    pub design: i32,
+    /// The proposal's number.
+    pub proposal: i32,
+    /// The design's, or for a change to an accepted text the proposal's.
+    pub title: String,
+    pub is_change: bool,
+    pub version: Option<i32>,
+    pub outcome: Outcome,
+    pub state: DesignState,
+    /// The number and title of the design that supersedes it, if the viewer can read that.
+    pub successor: Option<(i32, String)>,
+    /// The start of its summary or reason, as Markdown.
+    pub summary: String,
+    /// Who opened the proposal.
+    pub by: Person,
+    /// Set for the proposal that came with an archive.
+    pub facts: Option<ImportFacts>,
+    /// Whether an import or a move wrote the decision.
+    pub is_imported: bool,
+    /// The threads that were still open.
+    pub open: Vec<OpenRisk>,
+    pub outcomes: Vec<ThreadOutcome>,
+    pub retired_risks: i64,
+    pub at: OffsetDateTime,
+}
+
+/// Loads the decisions of these proposals, in the order given.
+#[expect(clippy::too_many_lines, reason = "it is one query")]
+pub async fn load_rows(db: impl PgExecutor<'_>, viewer: AccountId, proposals: &[Uuid]) -> sqlx::Result<Vec<ListedDecision>> {
+    let rows = sqlx::query!(
+        r#"
+        select proposals.id as "id!", proposals.number as "proposal!", teams.slug as "slug!", teams.name as "team!",
+            coalesce(teams.prefix, 'D') as "prefix!", designs.number as "design!", designs.state as "state!",
+            coalesce(log.version > 1, proposals.base > 0) as "is_change!",
+            case when coalesce(log.version > 1, proposals.base > 0) then proposals.title else designs.title end as "title!",
+            log.version as "version?", log.outcome as "outcome!", log.at as "at!", log.is_imported as "is_imported!",
+            left(coalesce(log.summary, log.why, ''), 4000) as "summary!",
+            successors.number as "successor?", successors.title as "successor_title?",
+            accounts.id as "by?", accounts.name as "by_name?",
+            case when proposals.number = 1 then import_facts(designs) end as "facts: Json<ImportFacts>",
+            coalesce(decisions.risks, '[]') as "open!: Json<Vec<OpenRisk>>",
+            coalesce(decisions.outcomes, '[]') as "outcomes!: Json<Vec<ThreadOutcome>>",
+            (select count(*) from retired_risks where design = designs.id and version = log.version) as "retired_risks!"
+        from unnest($2::uuid[]) with ordinality as wanted (id, place)
+        join proposals on proposals.id = wanted.id
+        join designs on designs.id = proposals.design and readable(designs, $1)
+        join teams on teams.id = designs.team
+        -- `offset 0` makes it look each up, instead of reading the whole log
+        cross join lateral (
+            select version, outcome, at, is_imported, summary, why from decision_log where design = designs.id and proposal = proposals.id offset 0
+        ) as log
+        left join decisions on decisions.design = designs.id and decisions.version = log.version
+        left join designs as successors on successors.id = designs.successor and readable(successors, $1)
+        left join accounts on accounts.id = proposals.created_by
+        order by wanted.place
+        "#,
+        viewer.0,
+        proposals,
+    )
+    .fetch_all(db)
+    .await?;
+    let decisions = rows.into_iter().map(|row| {
+        Ok(ListedDecision {
+            id: ProposalId(row.id),
+            slug: row.slug,
+            team: row.team,
+            prefix: row.prefix,
+            design: row.design,
+            proposal: row.proposal,
+            title: row.title,
+            is_change: row.is_change,
+            version: row.version,
+            outcome: parse_enum(&row.outcome)?,
+            state: parse_enum(&row.state)?,
+            successor: row.successor.zip(row.successor_title),
+            summary: row.summary,
+            by: person(row.by, row.by_name),
+            facts: row.facts.map(|Json(facts)| facts),
+            is_imported: row.is_imported,
+            open: row.open.0,
+            outcomes: row.outcomes.0,
+            retired_risks: row.retired_risks,
+            at: row.at,
+        })
+    });
+    decisions.collect()
+}

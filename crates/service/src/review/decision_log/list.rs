@@ -1,0 +1,101 @@
+//! The list of decisions as its page shows it: filtered, counted, and with imported ones at their own dates.
+
+use api::decision_log::ListDecisionRows;
+use async_trait::async_trait;
+use db::decision_log::{DecisionKey, ListedDecision};
+use model::account::Caller;
+use model::decision_log::{DecisionList, DecisionRow, Outcome, Week};
+use model::design::DesignState;
+use model::origin::ImportFacts;
+use model::page::Page;
+use model::role::Permission;
+use model::sentence::truncate_quote;
+use uuid::Uuid;
+
+use super::PAGE_SIZE;
+use crate::blocking::run_cpu;
+use crate::input::keyset;
+use crate::library::ranking::filter::WordFilter;
+use crate::people::account_limits::Cost;
+use crate::review::decisions::risks::accepted_risks;
+use crate::{Handle, Result, Service};
+
+/// Fewer decisions in twelve weeks make no picture.
+const MIN_CHARTED: u32 = 5;
+
+/// As long as a merge's summary can be.
+const MAX_SUMMARY_CHARS: usize = 2_000;
+
+#[async_trait]
+impl Handle<ListDecisionRows> for Service {
+    async fn handle(&self, caller: &Caller, ListDecisionRows { team, search, status, after }: ListDecisionRows) -> Result<DecisionList> {
+        let teams = match &team {
+            Some(slug) => vec![self.authorize_team(caller, slug, Permission::Read).await?.team.0],
+            None => db::decision_log::list_teams(&self.db, caller.account, caller.token.map(|token| token.team)).await?,
+        };
+        let (after, filter) = (after.as_deref().map(keyset::parse_time).transpose()?, WordFilter::new(&search));
+        if !filter.is_empty() {
+            self.charge(caller, Cost::Search)?;
+        }
+        let mut keys = db::decision_log::list_keys(&self.db, caller.account, &teams, status, !filter.is_empty()).await?;
+        let (keys, filter) = run_cpu(keys.iter().map(|key| key.words.len()).sum(), move || {
+            filter.retain(&mut keys, |key: &DecisionKey| key.words.as_str());
+            (keys, filter)
+        })
+        .await?;
+        let total = u32::try_from(keys.len()).unwrap_or(u32::MAX);
+        let later: Vec<DecisionKey> = keys.into_iter().filter(|key| after.is_none_or(|after| (key.at, key.proposal) < after)).collect();
+        let (keys, next) = keyset::page(later, PAGE_SIZE, |last| keyset::time_cursor(last.at, last.proposal));
+        let proposals: Vec<Uuid> = keys.iter().map(|key| key.proposal).collect();
+        let decisions = db::decision_log::load_rows(&self.db, caller.account, &proposals).await?;
+        let items = decisions.iter().map(|decision| write_row(decision, &filter, teams.len() > 1)).collect();
+        let chart = if after.is_none() { Some(self.chart_decisions(caller.account, &teams).await?) } else { None };
+        let chart = chart.filter(|chart| chart.weeks.iter().map(Week::total).sum::<u32>() >= MIN_CHARTED);
+        Ok(DecisionList { page: Page { items, next }, total, chart })
+    }
+}
+
+fn write_row(decision: &ListedDecision, filter: &WordFilter, names_team: bool) -> DecisionRow {
+    let ListedDecision { prefix, design, is_change, outcome, state, by, facts, .. } = decision;
+    let decided_before = facts.as_ref().filter(|_| decision.is_imported);
+    let (author, byline) = match facts {
+        Some(facts) => (facts.authors.first().cloned(), facts.byline()),
+        None => (Some(by.clone()), Some(by.name.clone())),
+    };
+    let place = match (is_change, outcome) {
+        (false, _) => format!("{prefix}-{design}"),
+        (true, Outcome::Accepted) => format!("Amends {prefix}-{design}"),
+        (true, _) => format!("Proposed for {prefix}-{design}"),
+    };
+    let from: Vec<String> = [Some(place), byline, names_team.then(|| decision.team.clone())].into_iter().flatten().collect();
+    let summary = match (&decision.successor, decided_before) {
+        (Some((number, title)), _) if decision.version == Some(1) => format!("Superseded by {prefix}-{number}, {title}"),
+        (_, Some(facts)) => facts.summary.clone(),
+        _ => truncate_quote(&render::strip_markup(&decision.summary), MAX_SUMMARY_CHARS),
+    };
+    let risks = u32::try_from(accepted_risks(&decision.open, &decision.outcomes).len()).unwrap_or(u32::MAX);
+    DecisionRow {
+        id: decision.id,
+        link: address(decision),
+        title_html: filter.mark(&decision.title),
+        from_html: filter.mark(&from.join(" · ")),
+        author,
+        summary_html: filter.mark(&summary),
+        risks: risks.saturating_sub(u32::try_from(decision.retired_risks).unwrap_or_default()),
+        outcome: *outcome,
+        // Nobody has said that an amendment is implemented.
+        state: if *is_change && *state == DesignState::Implemented { DesignState::Accepted } else { *state },
+        at: decided_before.is_none().then_some(decision.at),
+        dated: decided_before.and_then(ImportFacts::short_date),
+    }
+}
+
+/// A design's page leads with its first decision, so only a later one needs a page of its own.
+fn address(ListedDecision { slug, design, proposal, is_change, version, .. }: &ListedDecision) -> String {
+    let design = format!("/teams/{slug}/designs/{design}");
+    match version {
+        Some(version) if *is_change => format!("{design}/decisions/{version}"),
+        None if *is_change || *proposal > 1 => format!("{design}/proposals/{proposal}"),
+        _ => design,
+    }
+}

@@ -1,0 +1,101 @@
+//! What a design that came with an archive shows, and what it counts for.
+
+use api::archives::ImportFile;
+use api::decision_log::{GetDecisionChart, ListDecisionRows};
+use api::designs::ListProposals;
+use api::home::GetHome;
+use api::search::SearchTeams;
+use api::standing::GetStanding;
+use model::account::Caller;
+use model::decision_log::Week;
+use model::origin::ImportFacts;
+use serde_json::{Value, json};
+use sqlx::PgPool;
+
+use crate::fixture::{SLUG, World, read};
+
+const SENTENCE: &str = "Two tables drift apart.";
+
+/// Imports D-1 to D-5, as Di.
+async fn import_archive(world: &World) {
+    sqlx::query("update accounts set email_confirmed_at = now()").execute(&world.db).await.unwrap();
+    let known = json!([{ "name": "A. Lovelace", "email": world.ada.email }, { "name": "Bo" }]);
+    let files = [
+        ("accepted", json!("2017-06-30"), known),
+        ("implemented", Value::Null, json!([])),
+        ("rejected", json!("2019"), json!([{ "name": "Owen" }])),
+        ("deferred", Value::Null, json!([])),
+        ("proposed", json!("2018-03"), json!([{ "name": "Owen" }])),
+    ];
+    for (state, date, authors) in files {
+        let file = json!({
+            "team": SLUG, "path": format!("{state}.md"), "fingerprint": state, "title": format!("Ledger {state}"), "state": state,
+            "text": format!("# Ledger\n\nStatus: {state}\n\n{SENTENCE} We want one.\n"), "date": date, "authors": authors,
+        });
+        world.service.call(&world.di, read::<ImportFile>(file).unwrap()).await.unwrap();
+    }
+    // An import's own indexing once moved its drafts to the top.
+    sqlx::query("update designs set changed_at = imported_at where version = 0").execute(&world.db).await.unwrap();
+    index(world).await;
+}
+
+async fn index(world: &World) {
+    while world.service.rank_due_designs().await.unwrap() > 0 {}
+}
+
+async fn facts(world: &World, number: i32) -> ImportFacts {
+    world.service.call(&world.vi, GetStanding { team: SLUG.into(), number }).await.unwrap().imported.unwrap()
+}
+
+async fn home_rows(world: &World, who: &Caller) -> usize {
+    let mine = world.service.call(who, GetHome { all_teams: false, rows: 0 }).await.unwrap();
+    mine.rows.len() + world.service.call(who, GetHome { all_teams: true, rows: 0 }).await.unwrap().rows.len()
+}
+
+async fn by_activity(world: &World) -> Vec<i32> {
+    sqlx::query_scalar("select number from designs order by active_at desc, number").fetch_all(&world.db).await.unwrap()
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn an_imported_design_shows_its_own_author_date_and_first_sentence(db: PgPool) {
+    let world = World::new(db).await;
+    import_archive(&world).await;
+    let ids: Vec<_> = facts(&world, 1).await.authors.iter().map(|author| author.id).collect();
+    assert_eq!(ids, [Some(world.ada.account), None], "a name alone matches no account");
+
+    let list = world.service.call(&world.vi, ListDecisionRows { team: Some(SLUG.into()), ..ListDecisionRows::default() }).await.unwrap();
+    let rows = list.page.items;
+    assert!(rows.iter().all(|row| row.summary_html == SENTENCE && row.at.is_none()), "{rows:#?}");
+    let mut shown: Vec<_> = rows.iter().map(|row| (row.from_html.as_str(), row.dated.as_deref())).collect();
+    shown[2..].sort_unstable();
+    assert_eq!(shown, [("D-3 · Owen", Some("2019")), ("D-1 · Ada and Bo", Some("30 Jun 2017")), ("D-2", None), ("D-4", None)]);
+
+    let search = read::<SearchTeams>(json!({ "teams": [SLUG], "query": "ledger" })).unwrap();
+    let found = world.service.call(&world.vi, search).await.unwrap();
+    assert_eq!(found.items.iter().map(|result| result.detail_html.as_str()).collect::<Vec<_>>(), [SENTENCE; 5]);
+
+    sqlx::query("update search_texts set first_sentence = null").execute(&world.db).await.unwrap();
+    index(&world).await;
+    assert_eq!(facts(&world, 5).await.summary, SENTENCE, "what an earlier release indexed is indexed again");
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn an_import_is_no_activity_until_somebody_writes(db: PgPool) {
+    let world = World::new(db).await;
+    import_archive(&world).await;
+    assert_eq!(by_activity(&world).await, [3, 5, 1, 2, 4]);
+    for who in [&world.di, &world.ada, &world.vi] {
+        let me = world.service.get_me(who).await.unwrap();
+        assert_eq!((home_rows(&world, who).await, me.waiting, me.recent.len()), (0, 0, 0), "{}", who.name);
+    }
+    let chart = world.service.call(&world.di, GetDecisionChart {}).await.unwrap();
+    assert_eq!(chart.weeks.iter().map(Week::total).sum::<u32>(), 0);
+    let told: i64 = sqlx::query_scalar("select count(*) from inbox").fetch_one(&world.db).await.unwrap();
+    assert_eq!(told, 0);
+
+    let draft = world.service.call(&world.ada, ListProposals { team: SLUG.into(), number: 5, after: None }).await.unwrap().items[0].id;
+    world.write(&world.ada, draft, "More words.").await;
+    assert_eq!(home_rows(&world, &world.ada).await, 2);
+    world.send(draft).await.unwrap();
+    assert_eq!((by_activity(&world).await[0], facts(&world, 5).await.is_untouched), (5, false));
+}
