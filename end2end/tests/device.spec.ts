@@ -191,7 +191,7 @@ test('turning off offline copies removes them and stores no more, without losing
   await hydrated(admin.page)
   const devices = admin.page.getByRole('region', { name: 'Offline copies' })
   await devices.getByRole('switch').uncheck()
-  await expect(devices.getByText('Saved')).toBeVisible()
+  await expect(devices.getByText('Saved', { exact: true })).toBeVisible()
 
   // Any next page removes the copies.
   await page.goto('/settings')

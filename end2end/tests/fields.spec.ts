@@ -66,7 +66,7 @@ test('the server stores unsent text when the team has turned off offline copies'
   await admin.page.waitForURL('**/settings/access#devices')
   const devices = admin.page.getByRole('region', { name: 'Offline copies' })
   await devices.getByRole('switch').uncheck()
-  await expect(devices.getByText('Saved')).toBeVisible()
+  await expect(devices.getByText('Saved', { exact: true })).toBeVisible()
   const { page } = await openAsReviewer(team, 'review')
   await openVerdict(page)
   const kept = page.waitForResponse('**/rpc/fields/keep')

@@ -10,7 +10,7 @@ test('an admin sets the merge rules for the team and for one design', async ({ t
   await open(page, `/teams/${team.slug}/settings/reviews`)
   const rules = page.getByRole('region', { name: 'Before a merge' })
   await rules.getByLabel('Approvals needed').selectOption('2')
-  await expect(rules.getByText('Saved')).toBeVisible()
+  await expect(rules.getByText('Saved', { exact: true })).toBeVisible()
 
   const merging = page.getByRole('region', { name: 'Merging' })
   await open(page, `/teams/${team.slug}/designs/1?details=open`)

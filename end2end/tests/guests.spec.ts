@@ -94,7 +94,7 @@ async function openReview (team: TestTeam): Promise<{ page: Page, rita: string, 
   await hydrated(page)
   await page.getByRole('switch', { name: /guests$/ }).click()
   await page.getByRole('button', { name: 'Allow guests' }).click()
-  await expect(page.getByText('Saved')).toBeVisible()
+  await expect(page.getByText('Saved', { exact: true })).toBeVisible()
   await page.goto(`/teams/${team.slug}/designs/1/proposals/1/review`)
   await hydrated(page)
   await openShare(page)

@@ -34,11 +34,7 @@ pub(super) fn integrations(team: String, first: Connections, is_sample: bool) ->
     let (has_key, slug, prompt) = (first.has_key, team.clone(), Prompt::default());
     let known = StoredValue::new(first.items.iter().map(|connection| connection.id).collect::<Vec<_>>());
     let list = Refetchable::new(first, move || backend::call(ListConnections { team: slug.clone() }));
-    Effect::new(move || {
-        if prompt.changes() > 0 {
-            list.refetch();
-        }
-    });
+    prompt.on_change(move || list.refetch());
     let page = Context { team: StoredValue::new(team), list, prompt };
     let row = move |connection: Connection| {
         let is_new = known.with_value(|known| !known.contains(&connection.id));

@@ -11,7 +11,7 @@ use web_sys::{Element, HtmlInputElement, HtmlSelectElement};
 
 use super::form::Target;
 use crate::backend;
-use crate::components::Toasts;
+use crate::components::{Toasts, is_hydrating};
 
 /// Long enough to be seen after a look elsewhere, and short enough not to pile up.
 const SAVED_DURATION: Duration = Duration::from_secs(5);
@@ -71,10 +71,10 @@ impl Saver {
         let values = ArcStoredValue::new(Values { wanted: stored.clone(), stored, ..Values::default() });
         let saver = Self { id, name, status, ask, target, values, toasts: expect_context() };
         let follower = saver.clone();
-        let is_hydrating = Owner::current_shared_context().is_some_and(|page| page.during_hydration());
+        let was_rendered = is_hydrating();
         Effect::new(move |before: Option<()>| match (value.get(), before) {
             (value, Some(())) => follower.follow(value),
-            (_, None) if is_hydrating => follower.catch_up(),
+            (_, None) if was_rendered => follower.catch_up(),
             // Leptos may have reused the element of another row, with what was chosen in it.
             (value, None) => follower.show(&value),
         });

@@ -31,6 +31,11 @@ pub fn SubmitButton(
     }
 }
 
+/// Whether the view that is being built takes over elements that the server rendered.
+pub fn is_hydrating() -> bool {
+    Owner::current_shared_context().is_some_and(|page| page.during_hydration())
+}
+
 /// Returns a signal that is false on the server and becomes true after hydration.
 pub fn use_hydrated() -> Signal<bool> {
     let ready = RwSignal::new(false);

@@ -28,7 +28,7 @@ use serde::{Deserialize, Serialize};
 use self::group::{GroupData, is_admin};
 pub use self::template_editor::TemplateRoute;
 use crate::backend;
-use crate::components::{Prompt, ResourceView, SettingsFrame, SettingsSection, page_resource, reveal_first};
+use crate::components::{Prompt, ResourceView, SettingsFrame, SettingsSection, is_hydrating, page_resource, reveal_first};
 use crate::pages::frame::{TeamFrame, TeamTab};
 use crate::pages::integrations::integrations;
 use crate::pages::links;
@@ -72,10 +72,11 @@ fn settings_page(section: Signal<String>) -> AnyView {
             Section::Integrations { .. } => "Integrations",
             Section::Moved(place) => return moved::redirect(&team.slug, place),
         };
-        // The router looks for the anchor before the groups have arrived.
+        // The router looks for the anchor before the groups have arrived. On a page from the server, the browser has found it.
+        let is_followed = !is_hydrating() && untrack(|| page.changes()) == 0;
         Effect::new(move || {
             let group: String = hash.get_untracked().chars().filter(|each| each.is_ascii_lowercase() || *each == '-').collect();
-            if !group.is_empty() && untrack(|| page.changes()) == 0 {
+            if is_followed && !group.is_empty() {
                 reveal_first(format!(".setting-group[id='{group}']"));
             }
         });
@@ -138,5 +139,5 @@ fn frame(team: &Team, current: &'static str, groups: AnyView) -> AnyView {
     let section = |(section, name, about)| SettingsSection { href: links::team_settings(&team.slug, section), name, about };
     let sections: Vec<_> = offered.map(section).collect();
     let note = (!is_admin(team)).then(|| view! { <p class="small muted">"Only the admins of an active team can change its settings."</p> });
-    view! { <SettingsFrame label="Team settings" sections current>{groups} {note}</SettingsFrame> }.into_any()
+    view! { <SettingsFrame label="Team settings" sections current>{note} {groups}</SettingsFrame> }.into_any()
 }

@@ -101,7 +101,7 @@ fn time_zone_group(team: &Team, zone: String, zones: Vec<String>) -> AnyView {
     let zones = if zones.is_empty() { vec![zone.clone()] } else { zones };
     let options: Vec<_> = zones.into_iter().map(|name| (name.clone(), name.replace('_', " "))).collect();
     let (of, read_only) = (vec![("team", team.slug.clone())], !is_admin(team));
-    let detail = "Due dates and weeks are counted here, and reminders come at 08:00.";
+    let detail = "For due dates, weeks, and the reminders at 08:00.";
     view! {
         <SettingGroup id="time-zone" title="Dates">
             <SettingForm to={Call::<SetTimeZone>::new()} of read_only>
@@ -125,7 +125,7 @@ fn designs_group(names: GroupData<Names>) -> AnyView {
     view! {
         <SettingGroup id="designs" title="Designs">
             <SettingForm to={Call::<SetPrefix>::new()} of read_only=!names.is_admin on_saved>
-                <TextRow label="Prefix" detail name="prefix" value maxlength=11/>
+                <TextRow label="Prefix" detail name="prefix" value maxlength=11 placeholder="D"/>
             </SettingForm>
             <SettingRow label="Import" detail="A folder of designs, with their numbers and pictures.">
                 <a class="button compact" href=import>"Import an archive"</a>

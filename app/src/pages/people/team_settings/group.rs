@@ -31,11 +31,7 @@ impl<T: Clone + PartialEq + Send + Sync + 'static> GroupData<T> {
     pub fn new<F: Future<Output = Result<T>> + 'static>(team: &Team, first: T, fetch: fn(String) -> F) -> Self {
         let (slug, prompt) = (team.slug.clone(), Prompt::default());
         let value = Refetchable::new(first, move || fetch(slug.clone()));
-        Effect::new(move || {
-            if prompt.changes() > 0 {
-                value.refetch();
-            }
-        });
+        prompt.on_change(move || value.refetch());
         Self { team: StoredValue::new(team.slug.clone()), is_admin: is_admin(team), value, prompt }
     }
 
