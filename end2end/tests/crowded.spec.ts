@@ -128,7 +128,7 @@ test('a phone shows the whole status, and a due date on one line', async ({ team
   for (const { page } of [ann, rita]) {
     await page.setViewportSize(PHONE)
     await page.goto('/')
-    const due = page.locator('.home .when')
+    const due = page.locator('.home .row-when')
     await expect(due).toContainText('Due ')
     expect(await linesOf(due)).toBe(1)
     expect(await due.evaluate((element) => element.scrollWidth - element.clientWidth)).toBe(0)

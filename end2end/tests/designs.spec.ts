@@ -1,7 +1,7 @@
 // Designs: creating, importing, renaming, archiving and deleting them, proposing and closing changes, and decisions.
 import type { Page } from '@playwright/test'
 import { expect, test } from '../fixtures/quorum.ts'
-import { rows } from '../fixtures/design-list.ts'
+import { filterBy, rows } from '../fixtures/design-list.ts'
 import { bar, editor, exportedText, hydrated, importDesign, openDetails, saved, status, typeAtEnd } from '../fixtures/proposal.ts'
 import type { Design, RestClient } from '../fixtures/program.ts'
 
@@ -118,8 +118,8 @@ test('a design is renamed in place, archived, restored, and deleted unless it ha
   await page.goto(`/teams/${team.slug}`)
   await hydrated(page)
   await expect(rows(page)).toHaveText([/Decided/])
-  await page.getByRole('link', { name: 'Archived' }).click()
-  await expect(rows(page)).toHaveText([/Before.*Archived/])
+  await filterBy(page, 'Archived')
+  await expect(rows(page)).toHaveText([/Before/])
   await rows(page).getByRole('link', { name: 'Before' }).click()
   await (await openDetails(page)).getByRole('button', { name: 'Unarchive' }).click()
   await expect(page.getByText('The design is archived')).toHaveCount(0)
@@ -235,7 +235,7 @@ test('a superseded design and its successor link to each other, and the successo
   await expect(page.getByText('Re-check by 31 January 2020')).toBeVisible()
   await page.goto(`/teams/${team.slug}`)
   await hydrated(page)
-  await page.getByRole('group', { name: 'Filters' }).getByRole('link', { name: 'Re-check overdue' }).click()
+  await filterBy(page, 'Re-check overdue')
   await expect(page).toHaveURL(/\?overdue=1$/)
   await expect(rows(page)).toHaveText([/One ledger.*Re-check overdue/])
 

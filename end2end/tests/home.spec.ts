@@ -21,6 +21,10 @@ async function requestThreeReviews(team: TestTeam): Promise<{ api: RestClient; r
 const entry = (page: Page, section: string, title: string): Locator =>
   page.getByRole('region', { name: section }).getByRole('link', { name: new RegExp(title) })
 
+/** A proposal's row in a section. */
+const row = (page: Page, section: string, title: string): Locator =>
+  page.getByRole('region', { name: section }).getByRole('listitem').filter({ hasText: title })
+
 test('turns are marked as done by keyboard, one after another, and that can be undone', async ({ team }) => {
   const {
     rita: { page },
@@ -55,9 +59,9 @@ test('a stuck review is nudged, and its row moves to Ready when the reviewer app
   await stuck.getByRole('button', { name: 'Nudge' }).click()
   await expect(stuck).toContainText('Nudged')
   await rita.page.goto('/')
-  await expect(entry(rita.page, 'Needs you', 'Ledger')).toContainText('Ann nudged you to review revision 1')
+  await expect(row(rita.page, 'Needs you', 'Ledger')).toContainText('Ann nudged you to review revision 1')
   await team.restClient(rita.email).review(proposal, 1, 'approve')
-  await expect(entry(ann.page, 'Ready', 'Ledger')).toContainText('Rita approved revision 1 · Next: merge it')
+  await expect(row(ann.page, 'Ready', 'Ledger')).toContainText('Rita approved revision 1 · Next: merge it')
   await expect(stuck).toHaveCount(0)
   await ann.page.getByRole('link', { name: 'Merge…' }).click()
   await expect(ann.page.getByRole('dialog', { name: 'Merge revision 1' })).toBeVisible()
@@ -90,7 +94,7 @@ test('a proposal can be watched from its checks and from its design’s page', a
   await expect(page.getByRole('button', { name: 'Stop watching' })).toBeVisible()
   await page.goto('/')
   await hydrated(page)
-  await expect(entry(page, 'Waiting', 'Ledger')).toContainText('Waiting for Rita')
+  await expect(row(page, 'Waiting', 'Ledger')).toContainText('Waiting for Rita')
   await api.close(ledger!.proposal, 'Later.')
   await expect(entry(page, 'Waiting', 'Ledger')).toHaveCount(0)
 

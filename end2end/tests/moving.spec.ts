@@ -25,21 +25,18 @@ test('the focus stays in the navigation, or goes where the page puts it', async 
   await expect(page.getByLabel('Title')).toBeFocused()
 })
 
-test('the current tab is announced and is visible on a phone', async ({ team }) => {
+test('a team’s tab is announced, keeps the focus and is visible on a phone', async ({ team }) => {
   const { page } = await openAsAnn(team, '/settings/access')
-  const tabs = page.getByRole('navigation', { name: 'Team settings' })
+  const tabs = page.getByRole('navigation', { name: 'Team', exact: true })
   await page.setViewportSize({ width: 320, height: 800 })
   await page.reload()
   await hydrated(page)
-  await expect(tabs.getByRole('link', { name: 'Access' })).toBeInViewport({ ratio: 0.9 })
-  await tabs.getByRole('link', { name: 'Labels' }).press('Enter')
-  await page.waitForURL(/\/labels$/)
-  await expect(announcements(page)).toHaveText([/^Labels/])
-  await expect(page.locator('#content')).toBeFocused()
-  // Its neighbours are visible too.
-  await tabs.getByRole('link', { name: 'Devices' }).click()
-  await expect(tabs.getByRole('link', { name: 'Access' })).toBeInViewport({ ratio: 0.5 })
-  expect(await page.evaluate(() => scrollY)).toBe(0)
+  await expect(tabs.getByRole('link', { name: 'Settings' })).toBeInViewport({ ratio: 0.9 })
+  const before = await tabs.boundingBox()
+  await tabs.getByRole('link', { name: 'Designs' }).press('Enter')
+  await expect(announcements(page)).toHaveText([/^Designs in /])
+  await expect(tabs.getByRole('link', { name: 'Designs' })).toBeFocused()
+  expect(await tabs.boundingBox()).toEqual(before)
 })
 
 test('a proposal’s mode keeps the focus when it is chosen', async ({ team }) => {
@@ -65,7 +62,7 @@ test('a loading indicator shows while a page’s code loads', async ({ team }) =
 
 test('a loading indicator shows during a refetch, and the old content stays', async ({ team }) => {
   const { page } = await openAsAnn(team, '')
-  const release = await delayRequests(page, '**/rpc/designs/list')
+  const release = await delayRequests(page, '**/rpc/designs/browse')
   await page.getByRole('link', { name: 'Accepted' }).click()
   await expect(page.locator('#content')).toHaveAttribute('aria-busy', 'true')
   await expect(page.getByRole('main').getByRole('link', { name: 'Ledger' })).toBeVisible()

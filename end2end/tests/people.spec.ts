@@ -1,5 +1,6 @@
 // Team members and their roles.
 import type { Locator, Page } from '@playwright/test'
+import { openDialog } from '../fixtures/dialogs.ts'
 import { takeAccess } from '../fixtures/disruptions.ts'
 import { expect, test } from '../fixtures/quorum.ts'
 import { hydrated } from '../fixtures/proposal.ts'
@@ -12,6 +13,7 @@ test('an invitation is created, copied, listed without its link and revoked', as
   const { page, context } = await team.signInAs('Ada Admin', 'admin')
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
   await openPeople(page, team.slug)
+  await openDialog(page, 'Invite someone')
   await page.getByLabel('E-mail (optional)').fill('nia@example.org')
   await page.getByLabel('Role', { exact: true }).selectOption('Viewer')
   await page.getByRole('button', { name: 'Create invitation link' }).click()
@@ -23,6 +25,7 @@ test('an invitation is created, copied, listed without its link and revoked', as
   const open = page.getByRole('region', { name: 'Open invitations' })
   await expect(open).toContainText('nia@example.org')
   await expect(open).toContainText('Viewer, invited by Ada Admin')
+  await expect(page.getByLabel('Invitation link')).toHaveValue(link)
   // The link is shown only once.
   await page.reload()
   await hydrated(page)
@@ -42,9 +45,10 @@ test('a new role and a removal take effect on open pages, and a refused change i
   await vera.page.goto(`/teams/${team.slug}`)
   await hydrated(vera.page)
   await expect(vera.page.getByRole('heading', { name: 'No designs yet' })).toBeVisible()
-  await expect(vera.page.getByRole('link', { name: /^(New design|Start from a template|Import Markdown)$/ })).toHaveCount(0)
+  await expect(vera.page.getByRole('main').getByText(/^(New design|Import)$/)).toHaveCount(0)
   await openPeople(admin.page, team.slug)
   await admin.page.getByLabel('Role of Vera').selectOption('Editor')
+  await expect(row(admin.page, 'Vera').getByRole('status')).toHaveText('Saved')
   await expect(vera.page.getByRole('link', { name: 'New design' })).toBeVisible()
   await team.restClient(vera.email).createDesign('A design', '# A design\n')
   await openPeople(admin.page, team.slug)
@@ -89,7 +93,7 @@ test('a viewer is offered no change, except to leave the team', async ({ team })
   await openPeople(page, team.slug)
   await expect(row(page, 'Ed')).toContainText('Editor')
   await expect(main.getByRole('combobox')).toHaveCount(0)
-  await expect(main.getByText('Invite someone')).toHaveCount(0)
+  await expect(main.getByText('Invite…')).toHaveCount(0)
   await expect(main.getByText('Open invitations')).toHaveCount(0)
   await expect(main.getByRole('button')).toHaveText(['']) // only her own menu, for leaving the team
   await page.getByRole('button', { name: 'More about Vera' }).click()

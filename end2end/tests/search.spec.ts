@@ -24,7 +24,7 @@ test('a word leads to its passage and to its thread, before and after the merge'
 
   await page.goto(`/teams/${team.slug}?q=redis`)
   await hydrated(page)
-  await expect(page.locator('.found mark')).toHaveText(['Redis', 'Redis'])
+  await expect(page.locator('.results mark')).toHaveText(['Redis', 'Redis'])
   await page.getByRole('link', { name: `“${OBJECTION}”` }).click()
   await expect(page).toHaveURL(/\/designs\/\d+/)
   await expect(comment).toBeInViewport()
@@ -83,6 +83,11 @@ test('a draft meets what was decided before, but nothing changes under the point
 
   await api.comment(proposal, 'Nothing yet', 'Still true?')
   await expect(rows).toHaveCount(0)
+  await expect(before.getByRole('button')).toContainText(/Refunds by e-mail link|Cache replicas/)
   await before.getByRole('button', { name: 'Decided before 2', expanded: false }).click()
   await expect(rows).toHaveCount(2)
+
+  await page.setViewportSize({ width: 390, height: 844 })
+  await page.getByRole('button', { name: /2 decided before$/ }).click()
+  await expect(rows.first()).toBeInViewport()
 })

@@ -11,7 +11,7 @@ import { markdownLanguage } from "../src/markdown/language.ts";
 import { listPeople, type Presence } from "../src/presence/people.ts";
 import * as protocol from "../src/document/protocol.ts";
 import { decodePosition, encodePosition } from "../src/document/relative-position.ts";
-import { formatAgo } from "../src/page/relative-time.ts";
+import { formatAgo, formatShort } from "../src/page/relative-time.ts";
 import "./support/stopped-clock.ts";
 
 function run(command: typeof breakLine, doc: string, from: number, to = from): string {
@@ -99,4 +99,10 @@ test("times are formatted", () => {
   assert.equal(formatAgo(now - 3 * 86_400_000, now), "3 d ago");
   assert.equal(formatAgo(now - 8 * 86_400_000, now), null);
   assert.equal(formatAgo(now + 86_400_000, now), null);
+  const noon = new Date(2026, 10, 26, 12).getTime();
+  const hoursAgo = [0, 0.1, 1.5, 11, 13, 37, 6 * 24, 7 * 24, -24];
+  assert.deepEqual(
+    hoursAgo.map((hours) => formatShort(noon - hours * 3_600_000, noon)),
+    ["Now", "6 min", "1 hour", "11 hours", "Yesterday", "Tuesday", "Friday", null, null],
+  );
 });

@@ -13,6 +13,5 @@ pub mod menu;
 pub mod notice;
 pub mod secret;
 pub mod spinner;
-pub mod tabs;
 pub mod timestamp;
 pub mod toast;

@@ -6,6 +6,7 @@ pub mod design;
 pub mod file_path;
 pub mod label;
 pub mod lifecycle;
+pub mod listing;
 pub mod map;
 pub mod name_list;
 pub mod origin;

@@ -13,12 +13,13 @@ mod ranked;
 
 use std::time::{Duration, Instant};
 
-use api::designs::ListDesigns;
+use api::designs::{BrowseDesigns, ListDesigns};
 use api::home::GetHome;
 use api::inboxes::GetInbox;
 use api::reviews::GetGate;
 use model::design::{DesignFilter, DesignState};
 use model::inbox::InboxList;
+use model::listing::{ListQuery, Sort, StatusFilter};
 use model::proposal::ProposalState;
 use platform::clock::Clock;
 use service::{Links, Passwords, Service, ServiceConfig};
@@ -76,6 +77,7 @@ async fn measure(db: &PgPool) -> bool {
         };
         within_target &= time_query(&question, LIST_TARGET, list).await;
     }
+    within_target &= time_team_page(&service, &caller).await;
     for (question, all_teams) in [("home: mine", false), ("home: all my teams", true)] {
         let home = async || service.call(&caller, GetHome { all_teams, rows: 0 }).await.expect("an answer").rows.len();
         within_target &= time_query(question, LIST_TARGET, home).await;
@@ -150,4 +152,16 @@ fn list_queries() -> Vec<(String, DesignFilter)> {
         search("qqqq"),
         ("search “the”, in review".into(), DesignFilter { search: "the".into(), proposal: Some(ProposalState::InReview), ..none() }),
     ]
+}
+
+async fn time_team_page(service: &Service, caller: &model::account::Caller) -> bool {
+    let sorted = Sort::ALL.map(|sort| (sort.label(), ListQuery { sort: Some(sort), ..ListQuery::default() }));
+    let filtered = StatusFilter::ALL.map(|status| (status.label(), ListQuery { status: Some(status), ..ListQuery::default() }));
+    let mut within_target = true;
+    for (name, query) in sorted.into_iter().chain(filtered) {
+        let request = BrowseDesigns { team: fill::SLUG.into(), query };
+        let page = async || service.call(caller, request.clone()).await.expect("an answer").page.items.len();
+        within_target &= time_query(&format!("team page: {name}"), LIST_TARGET, page).await;
+    }
+    within_target
 }

@@ -1,5 +1,5 @@
 /** Shows every `<time datetime>` in the user's time zone. The server writes UTC, and the text is replaced only after hydration, which compares it. */
-import { formatAge, formatAgo, formatDate, formatDateTime, formatRecord } from "./relative-time.ts";
+import { formatAge, formatAgo, formatDate, formatDateTime, formatRecord, formatShort } from "./relative-time.ts";
 
 const REFRESH_MS = 30_000;
 
@@ -31,7 +31,8 @@ function localise(time: HTMLTimeElement): void {
   if (Number.isNaN(then)) return;
   const now = Date.now();
   const isRecord = time.dateTime.includes(" ");
-  const text = isRecord ? formatRecord(then) : ((time.closest(".thread") ? formatAge : formatAgo)(then, now) ?? formatDate(then, now));
+  const formatRecent = time.closest(".row-when") ? formatShort : time.closest(".thread") ? formatAge : formatAgo;
+  const text = isRecord ? formatRecord(then) : (formatRecent(then, now) ?? formatDate(then, now));
   const title = formatDateTime(then);
   if (time.title !== title) time.title = title;
   if (time.textContent === text) return;

@@ -12,6 +12,8 @@ export function announceNavigation(): void {
   let title = pageTitle();
   let proposal = shownProposal();
   let timer: ReturnType<typeof setTimeout> | undefined;
+  let isByTab = false;
+  addEventListener("click", ({ target }) => (isByTab = target instanceof Element && target.closest(".tabs") !== null), { capture: true });
 
   const check = (): void => {
     const tab = document.querySelector<HTMLAnchorElement>(".tabs [aria-current=page]");
@@ -19,7 +21,7 @@ export function announceNavigation(): void {
     // Another state of the same proposal is not another page.
     if (proposal !== undefined && proposal === shownProposal()) [path, title] = [location.pathname, pageTitle()];
     if (location.pathname !== path) {
-      if (document.activeElement === document.body) focusPage();
+      if (document.activeElement?.matches("body, .tabs")) focusPage(isByTab ? tab : null);
       // The tabs of a page may share its title.
       const text = pageTitle() !== title ? document.title : tab?.pathname === location.pathname ? tab.textContent : "";
       // The new page has not rendered yet.
@@ -50,8 +52,8 @@ function pageTitle(): string {
   return document.title.replace(/^\(\d+\) /, "");
 }
 
-/** Focuses the page's autofocus element, or its content as the skip link does. */
-function focusPage(): void {
-  const wanted = document.querySelector<HTMLElement>("main [autofocus]") ?? document.getElementById("content");
+/** Focuses the page's autofocus element, or the tab that led here, or its content as the skip link does. */
+function focusPage(tab: HTMLElement | null): void {
+  const wanted = document.querySelector<HTMLElement>("main [autofocus]") ?? tab ?? document.getElementById("content");
   focusInPlace(wanted);
 }

@@ -24,6 +24,19 @@ export function formatAge(then: number, now: number): string | null {
   return formatAgo(then, now)?.replace(/^just | ago$/, "") ?? null;
 }
 
+/** Returns "Now", "5 min", "2 hours", "Yesterday" or "Monday" for a list's row, or null for times in the future or over six days old. */
+export function formatShort(then: number, now: number): string | null {
+  const passed = now - then;
+  if (passed < -MINUTE) return null;
+  if (passed < MINUTE) return "Now";
+  if (passed < HOUR) return `${Math.floor(passed / MINUTE)} min`;
+  // Rounded, because a day on which the clocks change is not 24 hours long.
+  const days = Math.round((new Date(now).setHours(0, 0, 0, 0) - new Date(then).setHours(0, 0, 0, 0)) / DAY);
+  if (days === 0 || passed < 6 * HOUR) return passed < 2 * HOUR ? "1 hour" : `${Math.floor(passed / HOUR)} hours`;
+  if (days === 1) return "Yesterday";
+  return days < 7 ? new Intl.DateTimeFormat(LOCALE, { weekday: "long" }).format(then) : null;
+}
+
 /** Formats a date in the user's time zone, with the year if it is not the current one. */
 export function formatDate(then: number, now: number, timeZone?: string): string {
   const zone = timeZone === undefined ? {} : { timeZone };

@@ -11,8 +11,10 @@ export function installFocusRecovery(): void {
     const [last] = path;
     if (!last || document.activeElement !== document.body) return;
     if (last.isConnected) {
-      // A button loses focus while disabled for a request, and gets it back afterwards.
-      if (last.matches(FOCUSABLE) && records.some(({ type, target }) => type === "attributes" && target === last)) (last as HTMLElement).focus({ preventScroll: true });
+      // A button loses focus while disabled for a request, and a row when its list is reordered. Both get it back.
+      const tookFocus = ({ type, target, removedNodes }: MutationRecord): boolean =>
+        type === "attributes" ? target === last : [...removedNodes].includes(last.closest(".listing > li") as Node);
+      if (last.matches(FOCUSABLE) && records.some(tookFocus)) (last as HTMLElement).focus({ preventScroll: true });
       return;
     }
     const record = records.find(({ target, removedNodes }) => target.isConnected && [...removedNodes].some((node) => path.includes(node as Element)));

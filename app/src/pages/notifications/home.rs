@@ -4,12 +4,12 @@ mod broken;
 mod done;
 mod head;
 mod row;
+mod sample_link;
 
 use std::time::Duration;
 
 use api::home::GetHome;
 use leptos::prelude::*;
-use leptos_meta::Title;
 use leptos_router::hooks::use_query_map;
 use model::account::Person;
 use model::home::{FIRST_ROWS, Home, HomeRow, Section};
@@ -18,9 +18,12 @@ use model::sentence::list_names;
 use self::done::{LastDone, UndoNotice};
 use self::head::HomeHead;
 use self::row::ProposalRow;
+use self::sample_link::SampleLink;
 use crate::backend;
-use crate::components::{EmptyState, Refetchable, ResourceView, page_resource};
+use crate::components::{EmptyState, Refetchable, ResourceView, Rows, page_resource};
 use crate::live::{PageHint, on_hint};
+use crate::pages::frame::PageFrame;
+use crate::pages::library::new_design::{NewDesign, NewDesignDialog};
 
 /// Changes to proposals without a row are collected for this long, because every open Home hears of all of a team's.
 const OTHERS_DELAY: Duration = Duration::from_secs(5);
@@ -32,12 +35,11 @@ pub fn HomeRoute() -> impl IntoView {
     let rows = Memo::new(move |_| query.with(|query| query.get("rows")).and_then(|rows| rows.parse().ok()).unwrap_or(FIRST_ROWS));
     let first = page_resource(move || (all_teams.get(), rows.get()), |(all_teams, rows)| backend::call(GetHome { all_teams, rows }));
     let render = move |first| view! { <Work first all_teams=all_teams.get_untracked() rows=rows.get_untracked()/> }.into_any();
+    let dialog = NewDesign::default();
+    let beside = view! { <HomeHead all_teams dialog/> }.into_any();
     view! {
-        <Title text="Home"/>
-        <main class="page home">
-            <HomeHead all_teams/>
-            <ResourceView from=first render/>
-        </main>
+        <PageFrame title="Home" class="home" beside><ResourceView from=first render/></PageFrame>
+        <NewDesignDialog dialog/>
     }
 }
 
@@ -49,7 +51,8 @@ fn Work(first: Home, all_teams: bool, rows: u32) -> impl IntoView {
     let last_done: LastDone = RwSignal::new(None);
     let ask = Memo::new(move |_| home.with(|home| (!home.has_team).then(|| home.ask.clone())));
     let more = format!("/?{}rows={}", if all_teams { "teams=all&" } else { "" }, rows.max(FIRST_ROWS).saturating_mul(2));
-    let sections = move |sections: &[Section]| sections.iter().map(|&section| view! { <Rows home section last_done/> }).collect_view();
+    let sections =
+        move |sections: &[Section]| sections.iter().map(|&section| view! { <HomeSection home section last_done/> }).collect_view();
     view! {
         <UndoNotice last_done/>
         {broken::notice(home)}
@@ -59,6 +62,7 @@ fn Work(first: Home, all_teams: bool, rows: u32) -> impl IntoView {
             <p class="more" hidden=move || !home.with(|home| home.more)><a class="button" href=more data-noscroll="">"Show more"</a></p>
             {sections(&[Section::Decided])}
         </div>
+        <SampleLink is_empty=Signal::derive(move || home.with(|home| home.rows.is_empty()))/>
     }
     .into_any()
 }
@@ -83,7 +87,7 @@ fn keep_current(home: Refetchable<Home>) {
 
 /// One section. Rows keep their elements across updates, so that they lose neither the focus nor a click.
 #[component]
-fn Rows(home: Refetchable<Home>, section: Section, last_done: LastDone) -> impl IntoView {
+fn HomeSection(home: Refetchable<Home>, section: Section, last_done: LastDone) -> impl IntoView {
     let rows = Memo::new(move |_| home.with(|home| home.rows.iter().filter(|row| row.section == section).cloned().collect::<Vec<_>>()));
     let count = move || rows.with(Vec::len);
     let row = move |initial: HomeRow| {
@@ -108,9 +112,9 @@ fn Rows(home: Refetchable<Home>, section: Section, last_done: LastDone) -> impl 
     view! {
         <section aria-label=section.name() hidden=move || count() == 0 && (empty.is_none() || is_contradicted())>
             <header><h2>{section.name()}</h2> {beside}</header>
-            <ul class="rows linked" hidden=move || count() == 0>
-                <For each=move || rows.get() key=|row| row.proposal children=row/>
-            </ul>
+            <div hidden=move || count() == 0>
+                <Rows label=section.name()><For each=move || rows.get() key=|row| row.proposal children=row/></Rows>
+            </div>
             {move || empty.filter(|_| count() == 0).map(|text| view! { <p class="none muted">{text}</p> })}
         </section>
     }

@@ -8,6 +8,7 @@ mod facts;
 mod reviews;
 mod sentences;
 mod turns;
+mod waiting;
 
 pub use button::MainAction;
 pub use facts::{GivenVerdict, Obstacle, OpenPoints, StepFacts, Viewer};

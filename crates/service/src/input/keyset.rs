@@ -1,5 +1,7 @@
 //! Cursors for keyset pagination. A cursor is the opaque sort key of the last row of a page. Pure.
 
+use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine};
+use db::designs::SortKey;
 use time::OffsetDateTime;
 use uuid::Uuid;
 
@@ -52,6 +54,23 @@ pub(crate) fn parse_rank(cursor: &str) -> Result<(f32, Uuid)> {
     parse(cursor, |key| u32::from_str_radix(key, 16).ok().map(f32::from_bits).filter(|rank| rank.is_finite()))
 }
 
+/// Encodes a design's place in any order of a team's list.
+pub(crate) fn design_cursor(SortKey { number, active_at, title }: &SortKey) -> String {
+    format!("{number}.{}.{}", active_at.unix_timestamp_nanos() / 1000, BASE64_URL_SAFE_NO_PAD.encode(title))
+}
+
+/// Decodes a [`design_cursor`].
+pub(crate) fn parse_design(cursor: &str) -> Result<SortKey> {
+    let read = || {
+        let [number, micros, title]: [&str; 3] = cursor.split('.').collect::<Vec<_>>().try_into().ok()?;
+        let active_at = OffsetDateTime::from_unix_timestamp_nanos(micros.parse::<i128>().ok()?.checked_mul(1000)?).ok()?;
+        let title = String::from_utf8(BASE64_URL_SAFE_NO_PAD.decode(title).ok()?).ok()?;
+        // PostgreSQL has neither such times nor such texts.
+        (active_at.year() >= 0 && !title.contains('\0')).then_some(SortKey { number: number.parse().ok()?, active_at, title })
+    };
+    read().ok_or_else(invalid_cursor)
+}
+
 /// Decodes a cursor that is a number.
 pub(crate) fn parse_number(cursor: &str) -> Result<i32> {
     cursor.parse().map_err(|_| invalid_cursor())
@@ -85,7 +104,7 @@ mod tests {
 
         #[test]
         fn no_cursor_causes_a_panic(cursor in ".{0,60}") {
-            let _ = (parse_time(&cursor), parse_rank(&cursor), parse_number(&cursor), parse_key(&cursor));
+            let _ = (parse_time(&cursor), parse_rank(&cursor), parse_number(&cursor), parse_key(&cursor), parse_design(&cursor));
         }
     }
 }

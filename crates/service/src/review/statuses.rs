@@ -16,6 +16,9 @@ use crate::{Result, Service};
 /// One list evaluates no more gates. The others keep their last result until the next time that a list shows them.
 const MAX_GATES: usize = 16;
 
+/// A filter would leave out a ready proposal whose gate it has not evaluated, so it evaluates more.
+const MAX_GATES_TO_FILTER: usize = 128;
+
 /// A result is used no longer, because a stamp misses what changes outside the team, such as the time or a suspension.
 const MAX_AGE: Duration = Duration::MINUTE;
 
@@ -58,12 +61,26 @@ impl Readiness {
 
 impl Service {
     /// Returns the status of each proposal that still exists. The caller has checked access.
-    async fn statuses(&self, proposals: &[ProposalId]) -> Result<HashMap<ProposalId, Status>> {
+    pub(crate) async fn statuses(&self, proposals: &[ProposalId]) -> Result<HashMap<ProposalId, Status>> {
         Ok(self.standings(proposals).await?.into_iter().map(|(proposal, (status, _))| (proposal, status)).collect())
+    }
+
+    /// Does the same for all that a list is filtered by.
+    pub(crate) async fn statuses_to_filter(&self, proposals: &[ProposalId]) -> Result<HashMap<ProposalId, Status>> {
+        let standings = self.standings_within(proposals, MAX_GATES_TO_FILTER).await?;
+        Ok(standings.into_iter().map(|(proposal, (status, _))| (proposal, status)).collect())
     }
 
     /// Also returns what keeps each newest revision from its merge.
     pub(crate) async fn standings(&self, proposals: &[ProposalId]) -> Result<HashMap<ProposalId, (Status, Option<Obstacle>)>> {
+        self.standings_within(proposals, MAX_GATES).await
+    }
+
+    async fn standings_within(
+        &self,
+        proposals: &[ProposalId],
+        max_gates: usize,
+    ) -> Result<HashMap<ProposalId, (Status, Option<Obstacle>)>> {
         if proposals.is_empty() {
             return Ok(HashMap::new());
         }
@@ -78,7 +95,7 @@ impl Service {
         }
         // First those never evaluated, then those that changed, then the oldest.
         outdated.sort_by_key(|(last, ..)| *last);
-        for (_, proposal, stamp) in outdated.into_iter().take(MAX_GATES) {
+        for (_, proposal, stamp) in outdated.into_iter().take(max_gates) {
             let (ready, obstacle) = self.evaluate_gate(proposal).await?;
             self.readiness.remember(proposal, Evaluated { ready, obstacle, stamp, at: now });
         }

@@ -1,20 +1,13 @@
-//! Conversion between a design filter and the URL's query.
+//! Reads what the list's address asks for.
 
-use leptos_router::location::Url;
 use leptos_router::params::ParamsMap;
 use model::design::DesignFilter;
+use model::listing::{ListQuery, Sort, StatusFilter};
 
-/// Ends a query whose words must not be corrected.
-pub const EXACT: &str = "&exact=1";
-
-pub fn is_exact(query: &ParamsMap) -> bool {
-    query.get_str("exact") == Some("1")
-}
-
-/// Parses a filter, ignoring invalid values.
-pub fn from_query(query: &ParamsMap) -> DesignFilter {
+/// Ignores invalid values. No control sets `state` or `proposal`, but links have them.
+pub fn from_query(query: &ParamsMap) -> ListQuery {
     let word = |name| query.get_str(name).filter(|word| !word.is_empty());
-    DesignFilter {
+    let filter = DesignFilter {
         search: word("q").unwrap_or_default().to_owned(),
         state: word("state").and_then(|word| word.parse().ok()),
         proposal: word("proposal").and_then(|word| word.parse().ok()),
@@ -22,23 +15,19 @@ pub fn from_query(query: &ParamsMap) -> DesignFilter {
         mine: word("mine").is_some(),
         overdue: word("overdue").is_some(),
         archived: word("archived").is_some(),
-        after: None,
+        after: word("after").map(Into::into),
+    };
+    ListQuery {
+        filter,
+        status: StatusFilter::ALL.into_iter().find(|status| word("status") == Some(status.as_str())),
+        sort: Sort::ALL.into_iter().find(|sort| word("sort") == Some(sort.as_str())),
+        exact: word("exact") == Some("1"),
     }
 }
 
-/// Formats a filter as a query. It always starts with `?`, so that a link replaces the current query.
-pub fn to_query(filter: &DesignFilter) -> String {
-    let mut parts = Vec::new();
-    if !filter.search.is_empty() {
-        parts.push(format!("q={}", Url::escape(&filter.search)));
-    }
-    parts.extend(filter.state.map(|state| format!("state={}", state.as_str())));
-    parts.extend(filter.proposal.map(|state| format!("proposal={}", state.as_str())));
-    parts.extend(filter.label.as_ref().map(|label| format!("label={}", Url::escape(label))));
-    parts.extend(filter.mine.then(|| "mine=1".to_owned()));
-    parts.extend(filter.overdue.then(|| "overdue=1".to_owned()));
-    parts.extend(filter.archived.then(|| "archived=1".to_owned()));
-    format!("?{}", parts.join("&"))
+/// Returns whether anything but the search words leaves designs out.
+pub fn is_filtered(query: &ListQuery) -> bool {
+    query.status.is_some() || DesignFilter { search: String::new(), after: None, ..query.filter.clone() } != DesignFilter::default()
 }
 
 #[cfg(test)]
@@ -48,8 +37,12 @@ mod tests {
 
     use super::*;
 
+    fn parse(query: &'static str) -> ListQuery {
+        from_query(&query.split('&').filter_map(|pair| pair.split_once('=')).collect())
+    }
+
     #[test]
-    fn a_filter_round_trips_through_the_query() {
+    fn every_parameter_is_read() {
         let filter = DesignFilter {
             search: "ledger".into(),
             state: Some(DesignState::Accepted),
@@ -60,18 +53,14 @@ mod tests {
             archived: true,
             after: None,
         };
-        let query: ParamsMap = to_query(&filter)
-            .trim_start_matches('?')
-            .split('&')
-            .filter_map(|pair| pair.split_once('='))
-            .map(|(name, value)| (name.to_owned(), value.to_owned()))
-            .collect();
-        assert_eq!(from_query(&query), filter);
+        assert_eq!(
+            parse("q=ledger&state=accepted&proposal=in_review&label=billing&mine=1&overdue=1&archived=1&status=ready&sort=title&exact=1"),
+            ListQuery { filter, status: Some(StatusFilter::Ready), sort: Some(Sort::Title), exact: true }
+        );
     }
 
     #[test]
-    fn an_unknown_state_is_ignored() {
-        let query: ParamsMap = [("state", "perhaps"), ("q", "")].into_iter().collect();
-        assert_eq!(from_query(&query), DesignFilter::default());
+    fn unknown_values_are_ignored() {
+        assert_eq!(parse("state=perhaps&status=perhaps&sort=luck&q="), ListQuery::default());
     }
 }

@@ -1,72 +1,44 @@
-//! One design in a list.
+//! One design or found comment in the list.
 
 use leptos::prelude::*;
-use model::design::{CurrentProposal, DesignState, DesignSummary};
 use model::invisible::spell_out;
+use model::listing::{ListedRow, RowNote, RowStatus, When, Words};
 
-use crate::components::{Avatar, Badge, DesignBadge, Icon, ReviewerAvatars, StatusBadge, Timestamp};
-use crate::pages::frame::DesignName;
-use crate::pages::library::lifecycle::RecheckOverdue;
-use crate::pages::links;
+use crate::components::{DesignBadge, Icon, Row, RowTime, StatusBadge, author_mark};
 
-/// Shows the number, title, states, reviewers with their verdicts, open threads, owner and last change.
-#[component]
-pub fn DesignListItem(team: String, line: DesignSummary) -> impl IntoView {
-    let DesignSummary { number, title, state, current, owner, reviewers, open_threads, labels, archived, overdue, changed, .. } = line;
-    let threads = format!("{open_threads} open comment{}", if open_threads == 1 { "" } else { "s" });
-    let tooltip = threads.clone();
-    let open = links::design(&team, number);
-    let label = |label: String| {
-        let address = links::labelled(&team, &label);
-        view! { <a class="above" href=address><Badge text=format!("#{label}")/></a> }
+pub(super) fn listed_row(row: ListedRow) -> AnyView {
+    let ListedRow { link, author, title, from, is_restricted, line, notes, status, when, .. } = row;
+    let (mark, status) = match status {
+        Some(RowStatus::Design(state)) => (author_mark(author), view! { <DesignBadge state/> }.into_any()),
+        Some(RowStatus::Proposal(status)) => (author_mark(author), view! { <StatusBadge status/> }.into_any()),
+        None => (view! { <Icon name="message-square"/> }.into_any(), ().into_any()),
     };
-    let owned = format!("Owner: {}", owner.name);
-    view! {
-        <li>
-            <span class="number"><DesignName team=team.clone() number/></span>
-            <div class="what">
-                <a class="open" href=open>{spell_out(&title)}</a>
-            </div>
-            <span class="states">
-                {states(&team, number, state, current)}
-                {labels.into_iter().map(label).collect_view()}
-                {overdue.then(|| view! { <RecheckOverdue/> })}
-                {archived.then(|| view! { <Badge text="Archived"/> })}
-            </span>
-            <span class="asked"><ReviewerAvatars people=reviewers/></span>
-            <span class="threads" title=tooltip>
-                {(open_threads > 0)
-                    .then(|| {
-                        view! {
-                            <Icon name="message-square"/>
-                            <span aria-hidden="true">{open_threads}</span>
-                            <span class="aside">{threads}</span>
-                        }
-                    })}
-            </span>
-            <span class="owner">
-                <Avatar person=owner size="small"/>
-                <span class="aside">{owned}</span>
-            </span>
-            <span class="changed"><Timestamp at=changed/></span>
-        </li>
+    let lock = is_restricted.then(|| view! { <span role="img" aria-label="Restricted" title="Restricted"><Icon name="lock"/></span> });
+    let (title, from) = (words(title), (lock, spell_out(&from)).into_any());
+    let line = (words(line), notes.into_iter().map(|one| (" ", note(one))).collect_view()).into_any();
+    let when = match when {
+        When::At(at) => view! { <RowTime at/> }.into_any(),
+        When::Dated(date) => date.into_any(),
+    };
+    view! { <Row link mark title from line status when/> }.into_any()
+}
+
+fn words(words: Words) -> AnyView {
+    match words {
+        Words::Plain(text) => view! { <span>{spell_out(&text)}</span> }.into_any(),
+        // The server has escaped it, except for its marks.
+        Words::Marked(html) => view! { <span class="snippet" inner_html=html></span> }.into_any(),
     }
 }
 
-/// A proposed design has its proposal's status. Any other has its own state, and names the change that is open.
-fn states(team: &str, design: i32, state: DesignState, current: Option<CurrentProposal>) -> AnyView {
-    let Some(CurrentProposal { number, title, status, .. }) = current else { return view! { <DesignBadge state/> }.into_any() };
-    if state == DesignState::Proposed {
-        return view! { <StatusBadge status/> }.into_any();
+fn note(note: RowNote) -> AnyView {
+    match note {
+        RowNote::Plain(text) => view! { <span>{text}</span> }.into_any(),
+        RowNote::Link(text, href) => view! { <a class="above" href=href>{text}</a> }.into_any(),
+        RowNote::RecheckOverdue => view! { <span class="overdue">"Re-check overdue"</span> }.into_any(),
+        RowNote::Missing(words) => {
+            let word = |(index, word): (usize, String)| view! { {if index == 0 { "Missing: " } else { ", " }} <s>{word}</s> };
+            view! { <span class="found-missing">{words.into_iter().enumerate().map(word).collect_view()}</span> }.into_any()
+        }
     }
-    view! {
-        <DesignBadge state/>
-        <a class="above change" href=links::proposal(team, design, number, "")>
-            // A first proposal has its design's title.
-            <span class="small muted">{(number > 1).then(|| spell_out(&title))}</span>
-            " "
-            <StatusBadge status/>
-        </a>
-    }
-    .into_any()
 }

@@ -1,4 +1,4 @@
-//! Home's heading, the choice of whose work it lists, and "New design".
+//! What stands beside Home's heading: the choice of whose work it lists, and "New design".
 
 use leptos::prelude::*;
 use model::account::Membership;
@@ -6,23 +6,19 @@ use model::role::Permission;
 
 use crate::components::Icon;
 use crate::pages::frame::Session;
-use crate::pages::library::new_design::{NewDesign, NewDesignDialog};
+use crate::pages::library::new_design::NewDesign;
 use crate::pages::links;
 
 #[component]
-pub(super) fn HomeHead(all_teams: Memo<bool>) -> impl IntoView {
-    let (session, dialog) = (expect_context::<Session>(), NewDesign::default());
+pub(super) fn HomeHead(all_teams: Memo<bool>, dialog: NewDesign) -> impl IntoView {
+    let session = expect_context::<Session>();
     let new_design = move || Suspend::new(async move { new_design(dialog, session.me().await.map(|me| me.teams).unwrap_or_default()) });
     view! {
-        <header class="head">
-            <h1>"Home"</h1>
-            <nav class="segments" aria-label="Whose work">
-                <a href="/" aria-current=move || (!all_teams.get()).then_some("page")>"Mine"</a>
-                <a href="/?teams=all" aria-current=move || all_teams.get().then_some("page")>"All my teams"</a>
-            </nav>
-            <Transition>{new_design}</Transition>
-        </header>
-        <NewDesignDialog dialog/>
+        <nav class="segments" aria-label="Whose work">
+            <a href="/" aria-current=move || (!all_teams.get()).then_some("page")>"Mine"</a>
+            <a href="/?teams=all" aria-current=move || all_teams.get().then_some("page")>"All my teams"</a>
+        </nav>
+        <Transition>{new_design}</Transition>
     }
 }
 

@@ -9,7 +9,7 @@ use model::ids::ProposalId;
 use model::invisible::spell_out;
 
 use super::done::{DoneButton, LastDone};
-use crate::components::{Avatar, Call, CallForm, StatusBadge, Timestamp, Toasts};
+use crate::components::{Call, CallForm, Row, RowTime, StatusBadge, Toasts, author_mark};
 use crate::pages::frame::MergeWanted;
 
 #[component]
@@ -17,34 +17,30 @@ pub(super) fn ProposalRow(row: Memo<HomeRow>, last_done: LastDone) -> impl IntoV
     let (proposal, by, section) = row.with_untracked(|row| (row.proposal, row.by.clone(), row.section));
     let action = Memo::new(move |_| row.with(|row| row.action));
     let turn = Memo::new(move |_| row.with(|row| row.turn));
-    view! {
-        <li>
-            <Avatar person=by/>
-            <a class="open" href=move || row.with(|row| row.link.clone())>
-                <span>
-                    <strong>{move || row.with(|row| spell_out(&row.title))}</strong>
-                    " "
-                    <span class="small muted">{move || row.with(|row| spell_out(&row.place))}</span>
-                </span>
-                <span class="small muted" class:asks=section == Section::NeedsYou>
-                    // The counter includes these rows too.
-                    {move || (section == Section::Ready && turn.get()).then(|| view! { <b>"Your turn · "</b> })}
-                    {move || row.with(|row| spell_out(&row.sentence))}
-                </span>
-            </a>
-            <span class="state">{move || view! { <StatusBadge status=row.with(|row| row.status)/> }}</span>
-            <span class="when small muted">{move || row.with(when)}</span>
-            <div class="does">
-                {move || turn.get().then(|| view! { <DoneButton proposal last_done/> })}
-                {move || action.get().map(|action| action_button(action, proposal, row))}
-            </div>
-        </li>
+    let link = Signal::derive(move || row.with(|row| row.link.clone()));
+    let name = Signal::derive(move || row.with(|row| spell_out(&format!("{} {} {}", row.title, row.place, row.sentence))));
+    let title = (move || row.with(|row| spell_out(&row.title))).into_any();
+    let from = (move || row.with(|row| spell_out(&row.place))).into_any();
+    let line = view! {
+        <span class:asks=section == Section::NeedsYou>
+            // The counter includes these rows too.
+            {move || (section == Section::Ready && turn.get()).then(|| view! { <b>"Your turn · "</b> })}
+            {move || row.with(|row| spell_out(&row.sentence))}
+        </span>
     }
-    .into_any()
+    .into_any();
+    let status = (move || view! { <StatusBadge status=row.with(|row| row.status)/> }).into_any();
+    let actions = view! {
+        {move || turn.get().then(|| view! { <DoneButton proposal last_done/> })}
+        {move || action.get().map(|action| action_button(action, proposal, row))}
+    }
+    .into_any();
+    let (mark, when) = (author_mark(Some(by)), (move || row.with(when)).into_any());
+    view! { <Row link name mark title from line status when actions/> }
 }
 
 fn when(row: &HomeRow) -> AnyView {
-    let Some((words, urgency)) = row.deadline.clone() else { return view! { <Timestamp at=row.at/> }.into_any() };
+    let Some((words, urgency)) = row.deadline.clone() else { return view! { <RowTime at=row.at/> }.into_any() };
     let class = match urgency {
         Urgency::Later => "",
         Urgency::Soon => "soon",

@@ -34,6 +34,8 @@ pub(super) struct Ranking {
     pub named: Vec<Key>,
     /// Whether a design and its remarks share one row.
     pub is_by_design: bool,
+    /// The place of each design by its number, if the best are not to come first.
+    pub order: Option<HashMap<i32, usize>>,
 }
 
 impl Ranking {
@@ -43,7 +45,12 @@ impl Ranking {
         let named = self.named.iter().map(|&key| Candidate { key, words: best + 1.0, phrases: 0 });
         let all = named.chain(self.candidates.iter().copied().filter(|candidate| !self.named.contains(&candidate.key)));
         let mut seen = HashSet::new();
-        all.filter(|candidate| !self.is_by_design || seen.insert((candidate.key.shelf, candidate.key.number))).collect()
+        let mut rows: Vec<Candidate> =
+            all.filter(|candidate| !self.is_by_design || seen.insert((candidate.key.shelf, candidate.key.number))).collect();
+        if let Some(order) = &self.order {
+            rows.sort_by_cached_key(|row| (order.get(&row.key.number).copied(), !row.key.is_design()));
+        }
+        rows
     }
 
     pub fn totals(&self, rows: &[Candidate]) -> Vec<TeamTotal> {

@@ -1,0 +1,6 @@
+//! What Home, a team's designs, search results and decisions are listed with.
+
+pub mod live_rows;
+pub mod query;
+pub mod row;
+pub mod search_field;

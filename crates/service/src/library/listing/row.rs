@@ -1,0 +1,152 @@
+//! Writes the rows of a team's page. Pure.
+
+use std::collections::HashMap;
+
+use db::designs::{DesignLine, TeamFacts};
+use model::account::Person;
+use model::design::{DesignState, DesignSummary};
+use model::ids::ProposalId;
+use model::listing::{ListedRow, RowNote, RowStatus, StatusFilter, When, Words};
+use model::next_step::StepFacts;
+use model::proposal::ProposalState;
+use model::search::SearchResult;
+use model::sentence::truncate_quote;
+use model::status::Status;
+use time::OffsetDateTime;
+
+use crate::notifications::links::proposal_address;
+
+/// More than the widest row shows.
+const MAX_LINE_CHARS: usize = 200;
+
+pub(super) struct RowWriter<'a> {
+    pub slug: &'a str,
+    pub team: &'a TeamFacts,
+}
+
+impl RowWriter<'_> {
+    /// `statuses` are those of the proposals in review.
+    pub fn design(
+        &self,
+        mut design: DesignSummary,
+        line: &DesignLine,
+        statuses: &HashMap<ProposalId, Status>,
+        steps: &HashMap<ProposalId, StepFacts>,
+    ) -> ListedRow {
+        if let Some(current) = &mut design.current {
+            current.status = statuses.get(&current.id).copied().unwrap_or(current.status);
+        }
+        let is_untouched = design.imported.as_ref().is_some_and(|imported| imported.is_untouched);
+        let waiting = || {
+            let current = design.current.as_ref().filter(|current| !(is_untouched && current.status == Status::Draft))?;
+            Some(steps.get(&current.id)?.waits_for(current.status, line.due, self.team.today))
+        };
+        let superseded = line.successor.zip(line.successor_title.as_ref());
+        let words = superseded
+            .map(|(number, title)| format!("Superseded by {}, {title}", self.name(number)))
+            .or_else(waiting)
+            .or_else(|| line.decision.as_deref().map(render::strip_markup))
+            .or_else(|| line.first_sentence.clone());
+        let row = self.plain(&design, line, design.changed);
+        let note = match design.state {
+            DesignState::Proposed => None,
+            _ => open_proposals(&row.link, line, statuses).or_else(|| amended(line.amendments).filter(|_| superseded.is_none())),
+        };
+        ListedRow {
+            line: Words::Plain(truncate_quote(&words.unwrap_or_default(), MAX_LINE_CHARS)),
+            notes: note.into_iter().chain(design.overdue.then_some(RowNote::RecheckOverdue)).collect(),
+            ..row
+        }
+    }
+
+    pub fn result(&self, result: SearchResult, line: &DesignLine) -> ListedRow {
+        let SearchResult { design, comment, title_html, detail_html, missing, link, at, .. } = result;
+        let missing = (!missing.is_empty()).then_some(RowNote::Missing(missing));
+        let row = ListedRow { link, ..self.plain(&design, line, at) };
+        let Some(comment) = comment else {
+            let superseded = line.successor.map(|number| RowNote::Plain(format!("Superseded by {}.", self.name(number))));
+            let notes = superseded.into_iter().chain(missing).collect();
+            return ListedRow { title: Words::Marked(title_html), line: Words::Marked(detail_html), notes, ..row };
+        };
+        let place = match (comment.is_review, detail_html.as_str()) {
+            (true, _) => "Summary of a review".to_owned(),
+            (false, "") => "Comment on the whole text".to_owned(),
+            (false, quote) => format!("Comment on “{quote}”"),
+        };
+        ListedRow {
+            // The replies of one thread share a link.
+            key: format!("{} {}", row.link, at.unix_timestamp_nanos()),
+            from: format!("{} · {}", self.name(design.number), comment.by.name),
+            author: Some(comment.by),
+            title: Words::Marked(format!("“{title_html}”")),
+            line: Words::Marked(place),
+            notes: missing.into_iter().collect(),
+            status: None,
+            when: When::At(at),
+            ..row
+        }
+    }
+
+    /// Returns a design's row without its second line.
+    fn plain(&self, design: &DesignSummary, line: &DesignLine, at: OffsetDateTime) -> ListedRow {
+        let (author, byline): (Option<Person>, Option<String>) = match &design.imported {
+            Some(imported) => (imported.authors.first().cloned(), imported.byline()),
+            None => (Some(design.owner.clone()), Some(design.owner.name.clone())),
+        };
+        let (name, untouched) = (self.name(design.number), design.imported.as_ref().filter(|imported| imported.is_untouched));
+        ListedRow {
+            link: format!("/teams/{}/designs/{}", self.slug, design.number),
+            author,
+            title: Words::Plain(design.title.clone()),
+            from: byline.map_or_else(|| name.clone(), |byline| format!("{name} · {byline}")),
+            key: name,
+            is_restricted: line.restricted,
+            line: Words::Plain(String::new()),
+            notes: Vec::new(),
+            status: Some(status(design)),
+            when: untouched.map_or(When::At(at), |imported| When::Dated(imported.short_date().unwrap_or_default())),
+        }
+    }
+
+    fn name(&self, number: i32) -> String {
+        format!("{}-{number}", self.team.prefix)
+    }
+}
+
+fn status(design: &DesignSummary) -> RowStatus {
+    match (design.closed_as, &design.current) {
+        (Some(_), _) => RowStatus::Proposal(Status::of(ProposalState::Closed, design.closed_as)),
+        (None, Some(current)) if design.state == DesignState::Proposed => RowStatus::Proposal(current.status),
+        _ => RowStatus::Design(design.state),
+    }
+}
+
+/// Counts them by their filters, so that the row shows why it passes one. A single proposal is linked to directly.
+fn open_proposals(design: &str, line: &DesignLine, statuses: &HashMap<ProposalId, Status>) -> Option<RowNote> {
+    let link = match line.proposals.0.as_slice() {
+        [] => return None,
+        [only] => proposal_address(design, only.number),
+        _ => format!("{design}?details=open"),
+    };
+    let all = line.proposals.0.iter().map(|open| statuses.get(&open.id).copied().unwrap_or(Status::of(open.state, None)));
+    let all: Vec<StatusFilter> = all.map(StatusFilter::of).collect();
+    let mut parts = Vec::new();
+    for (filter, words) in [(StatusFilter::Ready, "ready"), (StatusFilter::InReview, "in review"), (StatusFilter::Draft, "in draft")] {
+        match all.iter().filter(|one| **one == filter).count() {
+            0 => {}
+            count if !parts.is_empty() => parts.push(format!("{count} {words}")),
+            1 => parts.push(format!("1 proposal {words}")),
+            count => parts.push(format!("{count} proposals {words}")),
+        }
+    }
+    Some(RowNote::Link(parts.join(", "), link))
+}
+
+fn amended(count: i64) -> Option<RowNote> {
+    Some(RowNote::Plain(match count {
+        0 => return None,
+        1 => "Amended once.".to_owned(),
+        2 => "Amended twice.".to_owned(),
+        _ => format!("Amended {count} times."),
+    }))
+}
