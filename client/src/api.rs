@@ -108,7 +108,7 @@ impl Api {
             serde_json::from_slice(&body).unwrap_or_else(|_| Error::new("http", format!("The server answered {}.", head.status)));
         // The server's own advice is about the header, which is not the user's concern here.
         if error.code == "signed-out" && error.detail.contains("Authorization") {
-            error.detail = format!("The token is unknown, revoked or expired. Create one at {}/settings#tokens.", self.server);
+            error.detail = format!("The token is unknown, revoked or expired. Create one at {}/settings/tokens.", self.server);
         }
         Err(Error { status: Some(head.status.as_u16()), ..error })
     }

@@ -1,5 +1,6 @@
 // Where e-mail is set up, an address is confirmed by a mailed code.
 import { call, REFUSED, test } from '../fixtures/company.ts'
+import { openDialog } from '../fixtures/dialogs.ts'
 import { hydrated } from '../fixtures/proposal.ts'
 import { expect, PASSWORD } from '../fixtures/quorum.ts'
 
@@ -25,13 +26,17 @@ test('a new address takes the password and a code, and the old address is told',
   const next = `ann.new@${team.slug}.example.org`
   await page.goto('/settings')
   await hydrated(page)
-  const address = page.getByRole('region', { name: 'E-mail address' })
+  const [you, address] = [page.getByRole('region', { name: 'You', exact: true }), await openDialog(page, 'Change e-mail address')]
   await address.getByLabel('New address').fill(next)
   await address.getByLabel('Your password').fill(PASSWORD)
   await address.getByRole('button', { name: 'Change address' }).click()
+  await expect(address.getByLabel('Code', { exact: true })).toBeFocused()
+  // The code is still asked for after the dialog was closed.
+  await page.keyboard.press('Escape')
+  await expect(you).toContainText(`${email}, `)
+  await openDialog(page, 'Change e-mail address')
   await address.getByLabel('Code', { exact: true }).fill(await mail.takeCode(next))
-  await expect(address).toContainText(`You sign in as ${email}.`)
   await address.getByRole('button', { name: 'Confirm address' }).click()
-  await expect(address).toContainText(`You sign in as ${next}.`)
+  await expect(you).toContainText(`${next}, confirmed`)
   await mail.take(email, /ann\.new@/)
 })

@@ -1,6 +1,7 @@
 // A program finishes a round of review with a person, by each of its three doors.
 import { Client } from '@modelcontextprotocol/client'
 import { StdioClientTransport } from '@modelcontextprotocol/client/stdio'
+import { openDialog } from '../fixtures/dialogs.ts'
 import { client, commandLine } from '../fixtures/agents/command-line.ts'
 import { generated } from '../fixtures/agents/generated.ts'
 import { callTool, mcp } from '../fixtures/agents/mcp.ts'
@@ -88,11 +89,14 @@ for (const [door, connect] of Object.entries({ 'the command line': commandLine, 
 
 test('a new token shows how to connect, and works with the tools on standard input', async ({ team }) => {
   const { page } = await team.signInAs('Ann')
-  await page.goto('/settings')
+  await page.goto('/settings/tokens')
   await hydrated(page)
+  await openDialog(page, 'Add a token')
   await page.getByLabel('What is it for?').fill('laptop agent')
   await page.getByLabel('Access', { exact: true }).selectOption('agent')
   await page.getByRole('button', { name: 'Create token' }).click()
+  // The list is fetched again behind the dialog, which keeps the token.
+  await expect(page.getByRole('region', { name: 'API tokens' }).getByRole('listitem')).toContainText(['laptop agent'])
   const token = await page.getByLabel('Token', { exact: true }).inputValue()
   await expect(page.getByRole('group', { name: 'Claude Code' })).toContainText(`${team.url}/mcp --header "Authorization: Bearer ${token}"`)
 

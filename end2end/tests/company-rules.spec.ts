@@ -1,5 +1,6 @@
 // Rules turn a provider's groups into roles, and take them away again.
 import type { Page } from '@playwright/test'
+import { openDialog } from '../fixtures/dialogs.ts'
 import { takeAccess } from '../fixtures/disruptions.ts'
 import { arrive, hire, test, tokenStatus } from '../fixtures/company.ts'
 import { writeUrl } from '../fixtures/device.ts'
@@ -45,7 +46,7 @@ async function openRules (team: TestTeam): Promise<Page> {
 }
 
 async function addRule (page: Page, group: string, role: string): Promise<void> {
-  const form = page.getByRole('region', { name: 'New rule' })
+  const form = await openDialog(page, 'Add a rule')
   await form.getByLabel('Group at the provider').fill(group)
   await form.getByLabel('Role').selectOption(role)
   await form.getByRole('button', { name: 'Add rule' }).click()

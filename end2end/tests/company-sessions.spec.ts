@@ -20,7 +20,7 @@ test.describe('with copies on the device', () => {
     expect((await page.request.get(`/teams/${team.slug}/designs/1/proposals/1/export`, { maxRedirects: 0 })).ok()).toBe(false)
 
     await page.goto('/settings')
-    await expect(page.getByRole('heading', { name: 'Settings' })).toBeVisible()
+    await expect(page.getByRole('heading', { name: 'Your account' })).toBeVisible()
     expect(provider.formsShown).toBe(1)
     expect(await storedCopies(page)).toEqual(['Ledger: 0'])
 
@@ -66,14 +66,14 @@ test('while the provider is away a session is extended once, and the operator is
   }
 
   await comeBackLater()
-  await expect(page.getByRole('heading', { name: 'Settings' })).toBeVisible()
+  await expect(page.getByRole('heading', { name: 'Your account' })).toBeVisible()
   expect(quorum.command('provider', 'list')).toContain('The provider cannot be reached')
   await comeBackLater()
   await expect(page.getByRole('alert')).toHaveText('Acme cannot be reached. Try again in a few minutes.')
 
   await provider.start()
   await page.getByRole('link', { name: 'Try again' }).click()
-  await expect(page.getByRole('heading', { name: 'Settings' })).toBeVisible()
+  await expect(page.getByRole('heading', { name: 'Your account' })).toBeVisible()
   expect(provider.formsShown).toBe(1)
 })
 

@@ -50,7 +50,7 @@ test('a new address that the provider does not vouch for needs a code, and no ad
   const { page } = await arrive(team, 'Bo', '/settings')
   await askForCode(page)
   await enterCode(page, await mail.takeCode(email))
-  await expect(page.getByRole('heading', { name: 'Settings' })).toBeVisible()
+  await expect(page.getByRole('heading', { name: 'Your account' })).toBeVisible()
 
   const dot = await arrive(team, 'Dot')
   await expect(dot.page.getByRole('alert')).toContainText('Acme did not send your e-mail address (the claim “email”).')

@@ -1,5 +1,6 @@
 // What pages say of e-mails that the mail server refuses, or that a restored copy holds back.
 import { test } from '../fixtures/company.ts'
+import { openDialog } from '../fixtures/dialogs.ts'
 import { hydrated } from '../fixtures/proposal.ts'
 import { expect, PASSWORD } from '../fixtures/quorum.ts'
 
@@ -9,13 +10,14 @@ test('a refusal appears beside the invitation and in the settings, without a rel
   mail.unknown.add(typo)
   await page.goto(`/teams/${team.slug}/people`)
   await hydrated(page)
+  await openDialog(page, 'Invite someone')
   await page.getByLabel('E-mail').fill(typo)
   await page.getByRole('button', { name: 'Create invitation link' }).click()
   await expect(page.getByRole('region', { name: 'Open invitations' })).toContainText('The mail server refused the e-mail.')
 
   await page.goto('/settings')
   await hydrated(page)
-  const address = page.getByRole('region', { name: 'E-mail address' })
+  const address = await openDialog(page, 'Change e-mail address')
   await address.getByLabel('New address').fill(typo)
   await address.getByLabel('Your password').fill(PASSWORD)
   await address.getByRole('button', { name: 'Change address' }).click()

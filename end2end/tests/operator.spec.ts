@@ -8,7 +8,7 @@ import { audit, expect, signIn, type TestTeam } from '../fixtures/quorum.ts'
 test('the operator tests a provider, and sees who is affected before turning passwords off', async ({ team, provider }) => {
   const ann = team.addMember('Ann')
   const page = await openAsOperator(team, '/operator/sign-in')
-  const acme = page.getByRole('region', { name: 'Acme' })
+  const acme = page.getByRole('listitem').filter({ hasText: 'Acme' })
   await acme.getByRole('button', { name: 'Test' }).click()
   await expect(acme).toContainText(`Acme answers as ${provider.issuer} and has 1 key.`)
   await audit(page)
@@ -69,7 +69,7 @@ test('the operator sees someone’s groups and who depends on a provider, and li
   await (await arrive(team, 'Ann')).page.close()
   const page = await openAsOperator(team, '/operator/sign-in')
   const dialog = page.getByRole('dialog')
-  await page.getByRole('region', { name: 'Acme' }).getByRole('button', { name: 'Remove' }).click()
+  await page.getByRole('listitem').filter({ hasText: 'Acme' }).getByRole('button', { name: 'Remove' }).click()
   await expect(dialog.getByRole('list', { name: 'People who will be locked out' })).toContainText(email)
 
   await page.goto(`/operator/accounts?q=${email}`)

@@ -1,5 +1,6 @@
 // A passkey as the second factor, with Chromium's virtual authenticator.
 import type { Page } from '@playwright/test'
+import { openDialog } from '../fixtures/dialogs.ts'
 import { hydrated } from '../fixtures/proposal.ts'
 import { audit, expect, PASSWORD, signIn, test } from '../fixtures/quorum.ts'
 
@@ -35,6 +36,7 @@ test('a passkey is added and asked for, and only the operator’s link helps whe
   await signIn(page, EMAIL)
   await hydrated(page)
   const passkeys = page.getByRole('region', { name: 'Passkeys' })
+  await openDialog(page, 'Add a passkey')
   await passkeys.getByLabel('Which device is it on?').fill('Laptop')
   await passkeys.getByLabel('Your password').first().fill(PASSWORD)
   await passkeys.getByRole('button', { name: 'Add passkey' }).click()
@@ -46,7 +48,7 @@ test('a passkey is added and asked for, and only the operator’s link helps whe
   await signIn(page, EMAIL)
   await expect(passkeys.getByRole('listitem')).toContainText(['Laptop'])
   expect(await signatures()).toBe(before + 1)
-  await expect(page).toHaveURL(`${server.url}/settings#passkeys`)
+  await expect(page).toHaveURL(`${server.url}/settings/security#passkeys`)
 
   // A mailbox alone must not open the account, so a mailed link leaves the passkey in place.
   await browser.send('WebAuthn.clearCredentials', key)
@@ -72,9 +74,9 @@ test('a passkey is added and asked for, and only the operator’s link helps whe
 
 test('on an IP address, where browsers refuse passkeys, none is offered', async ({ team }) => {
   const { page } = await team.signInAs('Ann')
-  await page.goto('/settings')
+  await page.goto('/settings/security')
   await expect(page.getByText('Passkeys need a host name')).toBeVisible()
-  await expect(page.getByRole('button', { name: 'Add passkey' })).toHaveCount(0)
+  await expect(page.getByRole('button', { name: 'Add a passkey' })).toHaveCount(0)
 })
 
 async function setPassword (page: Page, link: string): Promise<void> {

@@ -25,7 +25,7 @@ test('the browser is asked once there is a copy, and again only from Settings', 
   await expect(device).toContainText('This browser has not agreed')
   expect(browser.asked).toBe(1)
 
-  const ask = device.getByRole('button', { name: 'Ask the browser to keep it' })
+  const ask = device.getByRole('button', { name: 'Ask the browser' })
   await ask.click()
   await expect(device).toContainText('This browser declined')
   browser.agrees = true

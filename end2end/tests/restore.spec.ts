@@ -51,6 +51,7 @@ test('text written after the backup comes back, and approvals wait until an admi
   await expect.poll(() => exportedText(ben.page)).toBe('# Ledger\n\nIn the backup. By Ann. By Ben.')
 
   // The design that the backup lacks is still on Ann's device.
+  await ann.page.getByText('Stored texts').click()
   const downloading = ann.page.waitForEvent('download')
   await ann.page.getByRole('button', { name: 'Download “Cache”' }).click()
   expect(await readFile(await (await downloading).path(), 'utf8')).toBe('# Cache\n\nIt forgets.\n')

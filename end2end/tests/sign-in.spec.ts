@@ -1,5 +1,6 @@
 // Signing in and out: passwords, sessions and single-use links.
 import type { Locator, Page, Request } from '@playwright/test'
+import { openDialog } from '../fixtures/dialogs.ts'
 import { endSession } from '../fixtures/disruptions.ts'
 import { openAccountMenu } from '../fixtures/account-menu.ts'
 import { expect, PASSWORD, signIn, test, type Visitor } from '../fixtures/quorum.ts'
@@ -87,9 +88,9 @@ test('changing the password ends every other session', async ({ team }) => {
   const ann = await team.signInAs('Ann')
   const elsewhere = await signInElsewhere(team.visit, ann.email)
 
-  const [hints] = await Promise.all([ann.page.waitForEvent('websocket'), ann.page.goto('/settings')])
+  const [hints] = await Promise.all([ann.page.waitForEvent('websocket'), ann.page.goto('/settings/security')])
   await hydrated(ann.page)
-  const form = ann.page.getByRole('region', { name: 'Password' })
+  const form = await openDialog(ann.page, 'Change password')
   await changePassword(form, 'not the password', NEW_PASSWORD)
   await expect(form.getByText('Your current password is incorrect.')).toBeVisible()
   await expect(form.getByLabel('Current password')).toHaveAttribute('aria-invalid', 'true')
@@ -109,11 +110,11 @@ test('changing the password ends every other session', async ({ team }) => {
     await route.fulfill({ response })
   })
   await endSession(elsewhere.context, () => changePassword(form, PASSWORD, NEW_PASSWORD))
-  await expect(form.getByText('Password changed. Your other sessions have ended.')).toBeVisible()
+  await expect(ann.page.getByText('Password changed. Your other sessions have ended.')).toBeVisible()
   expect(meanwhile.filter((url) => url.includes('/rpc/'))).toEqual([])
 
   await ann.page.reload()
-  await expect(ann.page.getByRole('heading', { name: 'Settings' })).toBeVisible()
+  await expect(ann.page.getByRole('heading', { name: 'Your account' })).toBeVisible()
   await elsewhere.page.reload()
   await elsewhere.page.waitForURL(/\/sign-in/)
   await signIn(elsewhere.page, ann.email, NEW_PASSWORD)
@@ -122,7 +123,7 @@ test('changing the password ends every other session', async ({ team }) => {
 test('sessions are listed and can be ended', async ({ team }) => {
   const ann = await team.signInAs('Ann')
   const elsewhere = await signInElsewhere(team.visit, ann.email)
-  await ann.page.goto('/settings')
+  await ann.page.goto('/settings/security')
   await hydrated(ann.page)
   const sessions = ann.page.getByRole('region', { name: 'Where you are signed in' }).getByRole('listitem')
   await expect(sessions).toHaveCount(2)
@@ -231,6 +232,7 @@ async function setPassword (page: Page, link: string, password: string): Promise
 async function createInvitation ({ page }: Visitor, slug: string, role: string): Promise<string> {
   await page.goto(`/teams/${slug}/people`)
   await hydrated(page)
+  await openDialog(page, 'Invite someone')
   await page.getByLabel('Role', { exact: true }).selectOption(role)
   await page.getByRole('button', { name: 'Create invitation link' }).click()
   return await page.getByLabel('Invitation link').inputValue()

@@ -5,3 +5,5 @@ pub mod call_error;
 pub mod checklist_select;
 pub mod field;
 pub mod field_draft;
+pub mod form_dialog;
+pub mod prompt;

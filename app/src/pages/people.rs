@@ -1,4 +1,4 @@
-//! A team's people: members, invitations, groups and rules.
+//! A team's people, in three sections: members, groups and rules.
 
 mod groups;
 pub mod hand_over;
@@ -6,197 +6,95 @@ mod invitations;
 mod invite;
 mod leavers;
 mod member;
+mod members;
 mod rules;
 pub mod settings;
 pub mod team_settings;
 
-use api::accounts::GetMe;
 use api::groups::ListGroups;
-use api::hand_over::ListLeavers;
-use api::invitations::InvitePeople as InviteAction;
-use api::rules::HandToRules;
-use api::teams::{ChangeRole, GetTeam, ListMembers, RemoveMember, RevokeInvitation};
+use api::rules::ListRules;
+use api::teams::GetTeam;
 use leptos::prelude::*;
 use leptos_meta::Title;
 use leptos_router::NavigateOptions;
 use leptos_router::hooks::{use_location, use_navigate};
-use model::account::{Me, Person};
-use model::error::AppError;
+use model::error::{AppError, Result};
 use model::group::Group;
-use model::page::Page;
-use model::role::{Permission, Role};
-use model::team::{Member, Team};
+use model::page::DIALOG_PARAMETER;
+use model::role::Permission;
+use model::rule::TeamRules;
+use model::team::Team;
+use serde::{Deserialize, Serialize};
 
-use self::groups::{GroupActions, GroupList};
-use self::invitations::Invitations;
-use self::invite::InviteForm;
-use self::member::MemberRow;
-pub use self::rules::RulesRoute;
+use super::frame::{TeamFrame, TeamTab};
 use super::links;
-use super::operating::operator::prompt::Prompt;
 use super::params::text_param;
-use super::signing_in::auth::{hard_navigate, on_success};
 use crate::backend;
-use crate::components::{Call, FormError, Icon, LiveList, ResourceView, ShowMore, Tab, Tabs, field_errors, page_resource};
+use crate::components::{ResourceView, SettingsFrame, SettingsSection, page_resource};
 
-/// The calls that the page's components share.
-#[derive(Clone, Copy)]
-struct MemberActions {
-    change_role: Call<ChangeRole>,
-    /// For removing, suspending and handing over.
-    prompt: Prompt,
-    /// Removes the current user.
-    leave: Call<RemoveMember>,
-    hand_over: Call<HandToRules>,
-    invite: Call<InviteAction>,
-    revoke: Call<RevokeInvitation>,
+/// A section's first data.
+#[derive(Clone, Serialize, Deserialize)]
+enum Section {
+    Members(Box<members::Members>),
+    Groups(Vec<Group>),
+    Rules(TeamRules),
 }
 
-impl MemberActions {
-    fn new() -> Self {
-        Self {
-            change_role: Call::new(),
-            prompt: Prompt::default(),
-            leave: Call::new(),
-            hand_over: Call::new(),
-            invite: Call::new(),
-            revoke: Call::new(),
-        }
-    }
-
-    /// Returns a counter that increases with every change to the member list.
-    fn version(self) -> usize {
-        self.change_role.version().get() + self.prompt.changes() + self.hand_over.version().get()
-    }
-
-    /// Returns the error of a failed action on a member.
-    fn error(self) -> Signal<Option<String>> {
-        let answers =
-            [field_errors(move || self.change_role.value().get(), &[])(""), field_errors(move || self.hand_over.value().get(), &[])("")];
-        Signal::derive(move || answers.iter().find_map(Signal::get))
-    }
-}
-
+/// The sections share one route, because every route adds to the wasm that all pages load.
 #[component]
 pub fn People() -> impl IntoView {
-    let slug = text_param("team");
-    let actions = MemberActions::new();
-    redirect_fragments(slug);
-    let first = page_resource(
-        move || (slug.get(), actions.version()),
-        |(slug, _)| async move {
-            let me = backend::call(GetMe {}).await?.ok_or(AppError::SignedOut)?;
-            let team = backend::call(GetTeam { team: slug.clone() }).await?;
-            let leavers =
-                if team.role.may(Permission::Administer) { backend::call(ListLeavers { team: slug.clone() }).await? } else { Vec::new() };
-            Ok((me, team, leavers, backend::call(ListMembers { team: slug, after: None }).await?))
-        },
-    );
-    // A user who left the team can no longer see this page.
-    on_success(actions.leave.value().into(), |()| hard_navigate("/"));
-    let rows = LiveList::default();
-    let fetch = move |after| Box::pin(backend::call(ListMembers { team: slug.get_untracked(), after: Some(after) })) as _;
-    let render = move |(me, team, leavers, page): (Me, Team, Vec<Person>, Page<Member>)| {
-        rows.set_first_page(&format!("{}{}", team.slug, actions.version()), page, |a: &Member, b| a.account == b.account);
-        view! {
-            <MemberList me team leavers rows actions/>
-            <ShowMore pages=rows.pages fetch/>
-        }
-        .into_any()
-    };
-    view! {
-        <Title text="People"/>
-        <main class="page narrow stack">
-            <ResourceView page=true from=first render/>
-            {actions.prompt.view()}
-        </main>
-    }
+    let (slug, section) = (text_param("team"), text_param("section"));
+    redirect_anchors(slug, section);
+    let from = page_resource(move || (slug.get(), section.get()), |(slug, section)| load(slug, section));
+    let on_own_role = Callback::new(move |()| from.refetch());
+    let render = move |(team, section): (Team, Section)| frame(team, section, on_own_role);
+    view! { <TeamFrame tab=TeamTab::People><ResourceView from render/></TeamFrame> }
 }
 
-#[component]
-fn MemberList(me: Me, team: Team, leavers: Vec<Person>, rows: LiveList<Member>, actions: MemberActions) -> impl IntoView {
-    // Not a `StoredValue`: during a refetch this runs once more for rows whose owner is already disposed.
-    let slug = team.slug.clone();
+async fn load(slug: String, section: String) -> Result<(Team, Section)> {
+    let team = backend::call(GetTeam { team: slug.clone() }).await?;
+    let section = match section.as_str() {
+        "" => Section::Members(Box::new(members::load(slug, team.role.may(Permission::Administer)).await?)),
+        "groups" => Section::Groups(backend::call(ListGroups { team: slug }).await?),
+        "rules" => Section::Rules(backend::call(ListRules { team: slug }).await?),
+        _ => return Err(AppError::not_found("page")),
+    };
+    Ok((team, section))
+}
+
+fn frame(team: Team, section: Section, on_own_role: Callback<()>) -> AnyView {
     let is_admin = team.role.may(Permission::Administer);
-    let visitors = team.open.then(|| view! { <p class="muted">"This team is open: everyone who can sign in can also read it."</p> });
-    let members = move || {
-        let one = |member| view! { <MemberRow team=slug.clone() role=team.role open=team.open me=me.clone() member actions/> };
-        rows.get().into_iter().map(one).collect_view()
+    let mut sections = vec![
+        SettingsSection { href: links::people(&team.slug), name: "Members", about: if is_admin { "Roles, invitations" } else { "Roles" } },
+        SettingsSection { href: links::groups(&team.slug), name: "Groups", about: "For reviews and mentions" },
+    ];
+    sections.extend(is_admin.then(|| SettingsSection {
+        href: links::rules(&team.slug),
+        name: "Rules",
+        about: "Roles from company sign-in",
+    }));
+    let team_name = team.name.clone();
+    let (current, content) = match section {
+        Section::Members(first) => ("Members", members::section(&team, *first, on_own_role)),
+        Section::Groups(first) => ("Groups", groups::section(team.slug, first, is_admin)),
+        Section::Rules(first) => ("Rules", rules::section(team.slug, first)),
     };
-    view! {
-        <header class="head">
-            <h1>{format!("People in {}", team.name)}</h1>
-            {is_admin.then(|| view! { <a class="button primary" href="#invite"><Icon name="plus"/>"Invite someone"</a> })}
-        </header>
-        <PeopleTabs team=team.slug.clone() is_admin/>
-        {visitors}
-        <RolesExplained/>
-        <FormError problem=actions.error()/>
-        {leavers::without_successor(&team.slug, leavers, actions.prompt)}
-        <ul class="rows card people">{members}</ul>
-        {is_admin.then(|| view! { <InviteForm team=team.slug.clone() actions/> <Invitations team=team.slug.clone() actions/> })}
-    }
+    let title = (current != "Members").then(|| view! { <Title text=format!("{current} in {team_name}")/> });
+    view! { {title} <SettingsFrame label="People" sections current>{content}</SettingsFrame> }.into_any()
 }
 
-#[component]
-pub fn TeamGroups() -> impl IntoView {
-    let (slug, actions) = (text_param("team"), GroupActions::new());
-    let first = page_resource(
-        move || (slug.get(), actions.version()),
-        |(slug, _)| async move { Ok((backend::call(GetTeam { team: slug.clone() }).await?, backend::call(ListGroups { team: slug }).await?)) },
-    );
-    let render = move |(team, groups): (Team, Vec<Group>)| {
-        let is_admin = team.role.may(Permission::Administer);
-        view! {
-            <header class="head"><h1>{format!("People in {}", team.name)}</h1></header>
-            <PeopleTabs team=team.slug.clone() is_admin/>
-            <GroupList team=team.slug groups is_admin actions/>
-        }
-        .into_any()
-    };
-    view! {
-        <Title text="Groups"/>
-        <main class="page narrow stack"><ResourceView page=true from=first render/></main>
-    }
-}
-
-#[component]
-fn PeopleTabs(team: String, is_admin: bool) -> impl IntoView {
-    let (members, groups, rules) = (links::people(&team), links::groups(&team), links::rules(&team));
-    view! {
-        <Tabs label="People">
-            <Tab href=members>"Members"</Tab>
-            <Tab href=groups>"Groups"</Tab>
-            {is_admin.then(|| view! { <Tab href=rules>"Rules"</Tab> })}
-        </Tabs>
-    }
-}
-
-/// Redirects links to groups and team settings that are fragments of the members page. Only the browser sees the fragment.
-fn redirect_fragments(team: Memo<String>) {
+/// Redirects links to anchors of the members page whose targets are elsewhere. Only the browser sees the anchor.
+fn redirect_anchors(team: Memo<String>, section: Memo<String>) {
     let (hash, navigate) = (use_location().hash, use_navigate());
     Effect::new(move |_| {
         let (team, hash) = (team.get_untracked(), hash.get());
         let to = match hash.trim_start_matches('#') {
+            _ if !section.with(String::is_empty) => return,
             subject @ ("merging" | "labels" | "practices" | "devices") => links::team_settings(&team, subject),
+            "invite" => format!("{}?{DIALOG_PARAMETER}=invite", links::people(&team)),
             place if place.starts_with("group") => format!("{}#{place}", links::groups(&team)),
             _ => return,
         };
         navigate(&to, NavigateOptions { replace: true, ..NavigateOptions::default() });
     });
-}
-
-#[component]
-fn RolesExplained() -> impl IntoView {
-    let line = |role: Role| view! { <li><strong>{role.title()}</strong> " " {role.description()} "."</li> };
-    view! {
-        <details class="roles">
-            <summary>"What each role can do"</summary>
-            <ul>{Role::ALL.map(line).into_iter().collect_view()}</ul>
-        </details>
-    }
-}
-
-fn is_me(me: &Me, member: &Member) -> bool {
-    me.account == member.account
 }

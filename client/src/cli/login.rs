@@ -61,13 +61,13 @@ pub fn logout(Logout { address, .. }: &Logout) -> Result<Output> {
 
 fn ask_for_token(server: &PublicUrl) -> Result<String> {
     let typed = if std::io::stdin().is_terminal() {
-        let prompt = format!("Create a token at {server}/settings#tokens and paste it here: ");
+        let prompt = format!("Create a token at {server}/settings/tokens and paste it here: ");
         rpassword::prompt_password(prompt).map_err(|error| Error::usage(format!("The token cannot be read: {error}.")))?
     } else {
         io::read_text(Path::new("-"))?.text
     };
     let token = Some(typed.trim().to_owned()).filter(|token| !token.is_empty());
-    token.ok_or_else(|| Error::usage(format!("No token was given. Create one at {server}/settings#tokens.")))
+    token.ok_or_else(|| Error::usage(format!("No token was given. Create one at {server}/settings/tokens.")))
 }
 
 /// Newest first. A user without a home folder has none.

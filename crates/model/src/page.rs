@@ -2,6 +2,9 @@
 
 use serde::{Deserialize, Serialize};
 
+/// The query parameter that names the dialog which a page shows, also without scripts.
+pub const DIALOG_PARAMETER: &str = "dialog";
+
 /// A page of a list, and the cursor of the next page.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Page<T> {

@@ -20,7 +20,7 @@ const CONFIRM_FORM: &str = r#"<p>Quorum e-mails you when it is your turn.</p>
 <form method="post"><input type="hidden" name="List-Unsubscribe" value="One-Click"/><button class="button primary large wide">Unsubscribe</button></form>"#;
 
 const DONE: &str = r#"<p role="status">You are unsubscribed. Anything that needs you still appears on Home.</p>
-<p><a href="/settings">Change e-mail settings</a></p>"#;
+<p><a href="/settings/notifications">Change e-mail settings</a></p>"#;
 
 pub fn routes() -> Router<AppState> {
     Router::new().route("/mail/stop/{key}", get(confirm).post(unsubscribe))
@@ -34,7 +34,7 @@ async fn unsubscribe(State(state): State<AppState>, Path(key): Path<String>) -> 
     match state.service.unsubscribe(&key).await {
         Ok(()) => plain::card(&state, StatusCode::OK, TITLE, DONE),
         Err(error) => {
-            plain::card(&state, status(&error.0), TITLE, &format!(r#"{}<p><a href="/settings">Settings</a></p>"#, plain::alert(&error)))
+            plain::card(&state, status(&error.0), TITLE, &format!(r#"{}<p><a href="/settings/notifications">E-mail settings</a></p>"#, plain::alert(&error)))
         }
     }
 }

@@ -59,4 +59,8 @@ async fn a_form_without_scripts_returns_to_its_page_which_shows_the_error(db: Pg
     assert!(ada.browser.get(failed.trim_start_matches(&server.url)).await.text.contains(&message), "{failed}");
     assert_eq!(submit(&failed, "Ada King").await, page);
     assert_eq!(ada.browser.signed_in_name().await.as_deref(), Some("Ada King"));
+
+    let in_dialog = format!("{page}&dialog=name");
+    assert!(submit(&in_dialog, " ").await.starts_with(&in_dialog), "an error is shown in the form's dialog");
+    assert_eq!(submit(&in_dialog, "Ada").await, page);
 }

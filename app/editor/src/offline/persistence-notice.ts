@@ -1,29 +1,27 @@
-/** The line in the settings that says whether the browser may evict our storage. */
+/** The row in the settings that says whether the browser may evict our storage. */
 import { createEl } from "../ui/dom.ts";
 import { focusInPlace } from "../viewport/focus.ts";
 import { isPersistent, persist } from "./persistence.ts";
+import { settingRow } from "./setting-row.ts";
 
+const LABEL = "Keeping the copies";
 const GRANTED = "This browser has agreed to keep Quorum’s copies and unsent changes until you remove them.";
 const RISK = "It may delete copies and unsent changes when it runs short of space, or after some time without a visit.";
 
-export async function persistenceNotice(): Promise<HTMLElement> {
-  if (await isPersistent()) return createEl("p", "", GRANTED);
-  const text = createEl("p", "", `This browser has not agreed to keep Quorum’s data. ${RISK}`);
+export async function persistenceRow(): Promise<HTMLElement> {
+  if (await isPersistent()) return settingRow("div", LABEL, createEl("span", "detail", GRANTED));
+  const text = createEl("span", "detail", `This browser has not agreed to keep Quorum’s data. ${RISK}`);
   text.setAttribute("aria-live", "polite");
   text.tabIndex = -1;
-  const ask = createEl("button", "button", "Ask the browser to keep it");
+  const ask = createEl("button", "button compact", "Ask the browser");
   ask.type = "button";
-  const actions = createEl("div", "line");
-  actions.append(ask);
   ask.addEventListener("click", () => {
     void persist().then((granted) => {
       text.textContent = granted ? GRANTED : `This browser declined to keep Quorum’s data. ${RISK} Some browsers agree once you bookmark Quorum or use it often.`;
       if (!granted) return;
       focusInPlace(text);
-      actions.remove();
+      ask.remove();
     });
   });
-  const notice = createEl("div", "stack");
-  notice.append(text, actions);
-  return notice;
+  return settingRow("div", LABEL, text, ask);
 }

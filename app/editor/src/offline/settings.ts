@@ -1,14 +1,16 @@
-/** The "This device" section of the settings, which lists and removes offline copies. */
-import { createEl, createIcon } from "../ui/dom.ts";
+/** The rows under "This device" in the settings, which list and remove offline copies. */
+import { createEl } from "../ui/dom.ts";
 import { openDialog } from "../viewport/dialogs.ts";
+import { focusInPlace } from "../viewport/focus.ts";
 import { download, downloadCopy } from "./download.ts";
 import { wipe } from "./store.ts";
 import { listCopies, removeSynced, type CopySummary } from "./copies.ts";
 import { copyList, noStorageNotice } from "./copy-list.ts";
 import { pluralise, formatSize } from "./labels.ts";
-import { persistenceNotice } from "./persistence-notice.ts";
+import { persistenceRow } from "./persistence-notice.ts";
+import { settingRow } from "./setting-row.ts";
 
-/** Renders the section into `place`, with an optional status message. */
+/** Renders the rows into `place`, with an optional status message. */
 export async function showDevice(place: HTMLElement, account: string, message = ""): Promise<void> {
   let copies: CopySummary[];
   try {
@@ -17,20 +19,35 @@ export async function showDevice(place: HTMLElement, account: string, message = 
     place.replaceChildren(noStorageNotice());
     return;
   }
-  const persistence = await persistenceNotice();
-  const status = createEl("p", "small muted", message);
-  status.setAttribute("role", "status");
+  const persistence = await persistenceRow();
+  const detail = createEl("span", "detail", `${copies.length === 0 ? "Nothing on this device yet." : summary(copies)} ${message}`.trim());
+  detail.tabIndex = -1;
   if (copies.length === 0) {
-    place.replaceChildren(createEl("p", "muted", "Nothing on this device yet."), status, persistence);
-    return;
+    place.replaceChildren(settingRow("div", "Offline copies", detail), persistence);
+  } else {
+    const remove = button("button compact", "Remove…");
+    remove.setAttribute("aria-label", "Remove copies from this device");
+    remove.addEventListener("click", () => void removeCopies(place, account, copies));
+    place.replaceChildren(settingRow("div", "Offline copies", detail, remove), copiesFold(account, copies), persistence);
   }
-  const remove = button("button danger", "Remove copies from this device");
-  remove.prepend(createIcon("trash-2"));
-  remove.addEventListener("click", () => void removeCopies(place, account, copies));
-  const actions = createEl("div", "line");
-  actions.append(remove, status);
-  const list = copyList(copies, (label) => void downloadCopy(account, label));
-  place.replaceChildren(createEl("p", "", summary(copies)), list, actions, persistence);
+  // The button that had the focus is gone, and the line says what has happened.
+  if (message !== "") focusInPlace(detail);
+}
+
+/** The list starts open if it holds changes that are nowhere else. */
+function copiesFold(account: string, copies: readonly CopySummary[]): HTMLElement {
+  const toggle = createEl("span", "button quiet compact");
+  toggle.dataset["closed"] = "Show";
+  toggle.setAttribute("aria-hidden", "true");
+  const detail = createEl("span", "detail", "They open without a network. Signing out removes them.");
+  const offline = createEl("a", "small", "Open the offline page");
+  offline.href = "/offline";
+  offline.rel = "external";
+  const [fold, body] = [createEl("details", "setting-fold"), createEl("div", "stack tight")];
+  body.append(copyList(copies, (label) => void downloadCopy(account, label)), offline);
+  fold.append(settingRow("summary", "Stored texts", detail, toggle), body);
+  fold.open = totalUnsent(copies) > 0;
+  return fold;
 }
 
 /** "3 texts, 120 KB. 2 changes are not on the server." */
@@ -45,10 +62,9 @@ function totalUnsent(copies: readonly CopySummary[]): number {
   return copies.reduce((sum, copy) => sum + copy.unsent, 0);
 }
 
-/** Removes synced copies immediately, but asks first if there are unsent changes. */
 async function removeCopies(place: HTMLElement, account: string, copies: readonly CopySummary[]): Promise<void> {
   const unsent = totalUnsent(copies);
-  const choice = unsent === 0 ? "sent" : await confirmRemoval(account, unsent);
+  const choice = await confirmRemoval(account, unsent);
   if (choice === "") return;
   await (choice === "all" ? wipe(account) : removeSynced(account));
   const left = choice === "sent" && unsent > 0;
@@ -57,17 +73,19 @@ async function removeCopies(place: HTMLElement, account: string, copies: readonl
 
 /** Resolves to "" (cancel), "sent" (remove synced copies) or "all" (also remove unsent changes). */
 function confirmRemoval(account: string, unsent: number): Promise<string> {
-  const title = "Remove unsent changes?";
-  const dialog = createEl("dialog", "dialog wide");
+  const title = unsent === 0 ? "Remove offline copies?" : "Remove unsent changes?";
+  const dialog = createEl("dialog", unsent === 0 ? "dialog" : "dialog wide");
   dialog.setAttribute("aria-label", title);
   const [head, body, actions] = [createEl("header"), createEl("div", "body stack"), createEl("div", "actions")];
   head.append(createEl("h2", "", title));
-  const many = unsent === 1 ? "One change is only on this device. If you remove all, it is lost." : `${unsent} changes are only on this device. If you remove all, they are lost.`;
-  body.append(createEl("p", "", `${many} To keep your changes, open each text online and wait for “Saved”.`), actions);
-  const files = button("button", "Download the texts");
-  files.addEventListener("click", () => void download(account));
-  actions.append(closeButton(dialog, "button", "Cancel", ""), files, closeButton(dialog, "button danger", "Remove all", "all"));
-  actions.append(closeButton(dialog, "button primary", "Remove synced copies", "sent"));
+  body.append(createEl("p", "", consequence(unsent)), actions);
+  actions.append(closeButton(dialog, "button", "Cancel", ""));
+  if (unsent > 0) {
+    const files = button("button", "Download the texts");
+    files.addEventListener("click", () => void download(account));
+    actions.append(files, closeButton(dialog, "button danger", "Remove all", "all"));
+  }
+  actions.append(closeButton(dialog, "button primary", unsent === 0 ? "Remove copies" : "Remove synced copies", "sent"));
   dialog.append(head, body);
   document.body.append(dialog);
   openDialog(dialog);
@@ -77,6 +95,12 @@ function confirmRemoval(account: string, unsent: number): Promise<string> {
       resolve(dialog.returnValue);
     });
   });
+}
+
+function consequence(unsent: number): string {
+  if (unsent === 0) return "Everything is on the server too. A text is stored again when you next open it.";
+  const many = unsent === 1 ? "One change is only on this device. If you remove all, it is lost." : `${unsent} changes are only on this device. If you remove all, they are lost.`;
+  return `${many} To keep your changes, open each text online and wait for “Saved”.`;
 }
 
 function closeButton(dialog: HTMLDialogElement, className: string, text: string, choice: string): HTMLButtonElement {

@@ -1,6 +1,10 @@
 //! A paginated list that refreshes while it is shown: the first page updates in place and the rows from "Show more" stay.
 
+use std::future::Future;
+
 use leptos::prelude::*;
+use leptos::task::spawn_local;
+use model::error::AppError;
 use model::page::Page;
 
 use crate::components::Pagination;
@@ -46,11 +50,45 @@ impl<T: Clone + Send + Sync + 'static> LiveList<T> {
                 rows.splice(..0, pushed);
             });
         } else {
-            self.query.set_value(query.into());
-            self.pages.more.set(Vec::new());
-            self.pages.next.set(page.next);
+            return self.replace(query, page);
         }
         self.first.set(page.items);
+    }
+
+    /// Shows these rows alone.
+    pub fn replace(self, query: &str, page: Page<T>) {
+        self.query.set_value(query.into());
+        self.pages.more.set(Vec::new());
+        self.pages.next.set(page.next);
+        self.first.set(page.items);
+    }
+
+    /// Fetches as many rows again as are shown, so that a change far down does not shorten the list. Browser only.
+    pub fn reload<F>(self, fetch: impl Fn(Option<String>) -> F + 'static)
+    where
+        F: Future<Output = Result<Page<T>, AppError>> + 'static,
+    {
+        let (query, count) = (self.query.get_value(), untrack(|| self.get().len()));
+        spawn_local(async move {
+            let mut all = Page::<T>::default();
+            loop {
+                match fetch(all.next.take()).await {
+                    Ok(page) => {
+                        all.items.extend(page.items);
+                        all.next = page.next;
+                    }
+                    Err(error) => return drop(self.pages.error.try_set(Some(error))),
+                }
+                if all.next.is_none() || all.items.len() >= count {
+                    break;
+                }
+            }
+            // The page may have been left, or show another query.
+            if self.query.try_get_value().as_ref() == Some(&query) {
+                self.pages.error.set(None);
+                self.replace(&query, all);
+            }
+        });
     }
 
     /// Removes the rows that match `gone`.

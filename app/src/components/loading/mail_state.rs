@@ -8,7 +8,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use super::resource::PageResource;
-use crate::components::{Badge, Tone};
+use crate::components::{Badge, Refetchable, Tone};
 
 const POLL_INTERVAL: Duration = Duration::from_secs(2);
 
@@ -20,6 +20,17 @@ where
     Effect::new(move || {
         if resource.get().is_some_and(|result| result.as_ref().is_ok_and(is_queued))
             && let Ok(timer) = set_timeout_with_handle(move || resource.refetch(), POLL_INTERVAL)
+        {
+            on_cleanup(move || timer.clear());
+        }
+    });
+}
+
+/// Does the same for a [`Refetchable`], whose e-mails `deliveries` lists.
+pub fn poll_while_queued<T: Clone + PartialEq + Send + Sync + 'static>(data: Refetchable<T>, deliveries: fn(&T) -> Vec<Delivery>) {
+    Effect::new(move || {
+        if data.with(deliveries).contains(&Delivery::Queued)
+            && let Ok(timer) = set_interval_with_handle(move || data.refetch(), POLL_INTERVAL)
         {
             on_cleanup(move || timer.clear());
         }

@@ -18,7 +18,7 @@ pub struct Pagination<T: Send + Sync + 'static> {
     pub more: RwSignal<Vec<T>>,
     pub(super) next: RwSignal<Option<String>>,
     busy: RwSignal<bool>,
-    error: RwSignal<Option<AppError>>,
+    pub(super) error: RwSignal<Option<AppError>>,
 }
 
 impl<T: Send + Sync + 'static> Clone for Pagination<T> {

@@ -1,11 +1,10 @@
-//! The operator's pages, with one tab per section. The server refuses their data to everyone else.
+//! The operator's seven sections. The server refuses their data to everyone else.
 
 mod accounts;
 mod events;
 mod guests;
 mod mail;
 mod passwords;
-pub(crate) mod prompt;
 mod provider_form;
 mod providers;
 mod status;
@@ -15,62 +14,50 @@ use leptos::prelude::*;
 use leptos_meta::Title;
 use model::error::AppError;
 
-use crate::components::{ErrorView, PageResource, ResourceView, Tab, Tabs};
+use crate::components::{ErrorView, SettingRow, SettingsFrame, SettingsSection};
+use crate::pages::frame::PageFrame;
 use crate::pages::params::text_param;
 
-const TABS: [(&str, &str); 7] = [
-    ("/operator", "Status"),
-    ("/operator/accounts", "Accounts"),
-    ("/operator/teams", "Teams"),
-    ("/operator/sign-in", "Sign-in"),
-    ("/operator/guests", "Guests"),
-    ("/operator/mail", "E-mail"),
-    ("/operator/events", "Security events"),
+/// The part of the address after `/operator/`, the name, what the section holds, and its view.
+type Section = (&'static str, &'static str, &'static str, fn() -> AnyView);
+
+const SECTIONS: [Section; 7] = [
+    ("", "Status", "Version, backups, warnings", status::section),
+    ("accounts", "Accounts", "Suspend, reset, erase", accounts::section),
+    ("teams", "Teams", "New teams, admins, pictures", teams::section),
+    ("sign-in", "Sign-in", "Providers, passwords", providers::section),
+    ("guests", "Guests", "Links that still work", guests::section),
+    ("mail", "E-mail", "Queue, failures, a test", mail::section),
+    ("events", "Security events", "Sign-ins, changes of access", events::section),
 ];
 
 /// The sections share one route, because every route adds to the wasm that all pages load.
 #[component]
 pub fn OperatorRoute() -> impl IntoView {
-    let section = text_param("section");
-    let content = move || match section.get().as_str() {
-        "" => view! { <status::StatusSection/> }.into_any(),
-        "accounts" => view! { <accounts::AccountsSection/> }.into_any(),
-        "teams" => view! { <teams::TeamsSection/> }.into_any(),
-        "sign-in" => view! { <providers::SignInSection/> }.into_any(),
-        "guests" => view! { <guests::GuestsSection/> }.into_any(),
-        "mail" => view! { <mail::MailSection/> }.into_any(),
-        "events" => view! { <events::EventsSection/> }.into_any(),
-        _ => view! { <ErrorView error=AppError::not_found("page") page=true/> }.into_any(),
+    let slug = text_param("section");
+    let section = move || slug.with(|slug| SECTIONS.into_iter().find(|(each, ..)| *each == slug.as_str()));
+    let current = Signal::derive(move || section().map_or("", |(_, name, ..)| name));
+    let content = move || match section() {
+        Some((_, name, _, render)) => view! { <Title text=format!("{name} · Operator")/> {untrack(render)} }.into_any(),
+        None => view! { <ErrorView error=AppError::not_found("page")/> }.into_any(),
     };
-    view! { <main class="page narrow stack operator">{content}</main> }
-}
-
-/// Renders a section below the shared heading and tabs, once its data has loaded.
-fn section<T: Clone + Send + Sync + 'static>(
-    title: &'static str,
-    from: PageResource<T>,
-    content: impl Fn(T) -> AnyView + Clone + Send + Sync + 'static,
-) -> AnyView {
-    let render = move |data: T| below_tabs(content(data));
+    let link = |(slug, name, about, _): Section| {
+        let href = format!("/operator/{slug}").trim_end_matches('/').to_owned();
+        SettingsSection { href, name, about }
+    };
+    let sections = Vec::from(SECTIONS.map(link));
     view! {
-        <Title text=format!("{title} · Operator")/>
-        <ResourceView page=true from render/>
+        <PageFrame title="Operator" class="operator">
+            <p class="page-about">"These settings apply to this whole Quorum."</p>
+            <SettingsFrame label="Operator" sections current>{content}</SettingsFrame>
+        </PageFrame>
     }
-    .into_any()
 }
 
-fn below_tabs(content: AnyView) -> AnyView {
-    view! {
-        <header class="head"><h1>"Operator"</h1></header>
-        <Tabs label="Operator">{TABS.map(|(href, name)| view! { <Tab href=href.to_owned()>{name}</Tab> }).collect_view()}</Tabs>
-        {content}
-    }
-    .into_any()
-}
-
-/// One entry of a list with the class `facts`.
-fn fact(name: &'static str, value: impl IntoView) -> AnyView {
-    view! { <div><dt>{name}</dt><dd>{value}</dd></div> }.into_any()
+/// A row that only shows a value.
+fn fact(label: &'static str, value: impl IntoView) -> AnyView {
+    let value = value.into_any();
+    view! { <SettingRow label><span class="value">{value}</span></SettingRow> }.into_any()
 }
 
 /// Formats a number with a noun whose plural ends in "s".

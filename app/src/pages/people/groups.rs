@@ -1,168 +1,141 @@
-//! A team's groups. Everyone can see them, and admins can change them.
+//! The section Groups. Everyone can see a team's groups, and admins can change them.
 
-use api::groups::{AddGroupMember, CreateGroup, RemoveGroup, RemoveGroupMember, RenameGroup};
+use api::groups::{AddGroupMember, CreateGroup, ListGroups, RemoveGroup, RemoveGroupMember, RenameGroup};
+use leptos::html::Form;
 use leptos::prelude::*;
 use model::account::Person;
 use model::group::Group;
 use model::ids::GroupId;
 use model::sentence::join_with_others;
 
-use crate::components::{Call, CallForm, Field, FormError, Icon, SubmitButton, field_errors};
+use crate::backend;
+use crate::components::{
+    Call, CallError, CallForm, Field, FormDialog, FormError, Icon, Prompt, Refetchable, SettingFold, SettingForm, SettingGroup,
+    SubmitButton, TextRow, field_errors, loaded_section,
+};
+use crate::pages::signing_in::auth::{clear_form, on_success};
 
-/// The calls and form state that the group components share.
-#[derive(Clone, Copy)]
-pub struct GroupActions {
-    create: Call<CreateGroup>,
-    rename: Call<RenameGroup>,
-    remove: Call<RemoveGroup>,
-    add_member: Call<AddGroupMember>,
-    remove_member: Call<RemoveGroupMember>,
-    /// The name typed for a new group, stored here because the form re-renders after an error.
-    new_name: RwSignal<String>,
-    /// The group being edited, which stays expanded when the list reloads.
-    expanded: RwSignal<Option<GroupId>>,
+pub fn section(team: String, first: Vec<Group>, is_admin: bool) -> AnyView {
+    let slug = team.clone();
+    loaded_section(first, move || backend::call(ListGroups { team: slug.clone() }), |groups, prompt| render(team, groups, is_admin, prompt))
 }
 
-impl GroupActions {
-    pub fn new() -> Self {
-        let (create, new_name) = (Call::<CreateGroup>::new(), RwSignal::new(String::new()));
-        Effect::new(move |_| {
-            if matches!(create.value().get(), Some(Ok(()))) {
-                new_name.set(String::new());
-            }
-        });
-        Self {
-            create,
-            new_name,
-            rename: Call::new(),
-            remove: Call::new(),
-            add_member: Call::new(),
-            remove_member: Call::new(),
-            expanded: RwSignal::new(None),
-        }
-    }
-
-    /// Returns a counter that increases with every change.
-    pub fn version(self) -> usize {
-        let groups = self.create.version().get() + self.rename.version().get() + self.remove.version().get();
-        groups + self.add_member.version().get() + self.remove_member.version().get()
-    }
-
-    /// Returns the error of a failed action on an existing group.
-    fn error(self) -> Signal<Option<String>> {
-        let answers = [
-            field_errors(move || self.rename.value().get(), &[])(""),
-            field_errors(move || self.remove.value().get(), &[])(""),
-            field_errors(move || self.add_member.value().get(), &[])(""),
-            field_errors(move || self.remove_member.value().get(), &[])(""),
-        ];
-        Signal::derive(move || answers.iter().find_map(Signal::get))
-    }
-}
-
-/// Lists the groups, with the form that creates one for admins.
-#[component]
-pub fn GroupList(team: String, groups: Vec<Group>, is_admin: bool, actions: GroupActions) -> impl IntoView {
-    let none = groups.is_empty().then(|| view! { <p class="muted">"No groups yet."</p> });
-    let row = |group| view! { <GroupItem team=team.clone() group is_admin actions/> };
-    let rows = groups.into_iter().map(row).collect_view();
+fn render(team: String, groups: Refetchable<Vec<Group>>, is_admin: bool, prompt: Prompt) -> AnyView {
+    let action = is_admin.then(|| {
+        let team = team.clone();
+        let form = move |prompt: Prompt| creation_form(team.clone(), prompt);
+        view! { <FormDialog name="group" label="Add…" title="Add a group" of=prompt form/> }.into_any()
+    });
+    let show = move |first: Group| {
+        // A removed group keeps its first state until its row has gone.
+        let group = Memo::new(move |_| groups.with(|groups| groups.iter().find(|group| group.id == first.id).unwrap_or(&first).clone()));
+        row(team.clone(), group, is_admin, prompt)
+    };
     view! {
-        <section class="card padded stack" aria-labelledby="groups">
-            <h2 id="groups">"Groups"</h2>
-            <p>"When you ask a group to review, any member can review for it."</p>
-            <FormError problem=actions.error()/>
-            {none}
-            <ul class="plain stack">{rows}</ul>
-            {is_admin.then(|| view! { <CreateGroupForm team=team.clone() actions/> })}
-        </section>
+        <SettingGroup id="groups" title="Groups" about="When you ask a group to review, any member can review for it." action>
+            {move || groups.with(Vec::is_empty).then(|| view! { <p class="setting muted">"No groups yet."</p> })}
+            <ul class="plain"><For each=move || groups.get() key=|group: &Group| group.id children=show/></ul>
+        </SettingGroup>
     }
+    .into_any()
 }
 
-#[component]
-fn CreateGroupForm(team: String, actions: GroupActions) -> impl IntoView {
-    let problem = field_errors(move || actions.create.value().get(), &["name"]);
+fn creation_form(team: String, prompt: Prompt) -> AnyView {
+    let call = prompt.call::<CreateGroup>("Group created.");
+    let problem = field_errors(move || call.value().get(), &["name"]);
     view! {
-        <CallForm to=actions.create class="stack">
+        <CallForm to=call class="stack">
             <input type="hidden" name="team" value=team/>
             <FormError problem=problem("")/>
-            <Field
-                name="name"
-                id="new-group"
-                label="New group"
-                hint="A short name without the @, like security."
-                problem=problem("name")
-                draft=actions.new_name
-                maxlength=40
-            />
-            <div class="line"><SubmitButton pending=actions.create.pending() class="">"Create group"</SubmitButton></div>
+            <Field name="name" id="new-group" label="Name" hint="A short name without the @, like security." problem=problem("name") maxlength=40/>
+            {prompt.buttons("Create group", false, call.pending())}
         </CallForm>
     }
+    .into_any()
 }
 
-/// A group with its members, and the edit form for admins.
-#[component]
-fn GroupItem(team: String, group: Group, is_admin: bool, actions: GroupActions) -> impl IntoView {
-    let (id, name) = (group.id, format!("@{}", group.name));
-    let everybody: Vec<String> = group.members.iter().map(|member| member.name.clone()).collect();
-    let members = if everybody.is_empty() { "No members.".into() } else { join_with_others(everybody, 0) };
+/// The row follows its group, so that its dialog stays open through each change.
+fn row(team: String, group: Memo<Group>, is_admin: bool, prompt: Prompt) -> AnyView {
+    let id = group.with_untracked(|group| group.id);
+    let members = move || {
+        let names: Vec<String> = group.with(|group| group.members.iter().map(|member| member.name.clone()).collect());
+        if names.is_empty() { "No members".to_owned() } else { join_with_others(names, 0) }
+    };
+    let edit = is_admin.then(|| {
+        let (name, title) = (format!("group-{id}"), Signal::derive(move || group.with(|group| format!("Edit @{}", group.name))));
+        // Outside the dialog, which may be closed before a new name is saved.
+        let on_renamed = Callback::new(move |()| prompt.note_change());
+        let form = move |prompt: Prompt| {
+            view! { <div class="stack">{members_form(&team, group, prompt)} {group_rows(&team, group, on_renamed, prompt)}</div> }
+                .into_any()
+        };
+        view! { <FormDialog name label="Edit…" title class="quiet" of=prompt form/> }.into_any()
+    });
     view! {
-        <li class="stack tight" id=format!("group-{id}")>
-            <p><strong>{name.clone()}</strong> " " <span class="muted">{members}</span></p>
-            {is_admin
-                .then(|| {
-                    view! {
-                        <details class="fold" open=actions.expanded.get_untracked() == Some(id)>
-                            <summary on:click=move |_| actions.expanded.set(Some(id))>{format!("Edit {name}")}</summary>
-                            <EditGroup team group name actions/>
-                        </details>
-                    }
-                })}
+        <li class="setting setting-item" id=format!("group-{id}")>
+            <div class="what"><span>{move || group.with(|group| format!("@{}", group.name))}</span> <span class="detail">{members}</span></div>
+            <div class="controls">{edit}</div>
         </li>
     }
     .into_any()
 }
 
-#[component]
-fn EditGroup(team: String, group: Group, name: String, actions: GroupActions) -> impl IntoView {
-    let Group { id, name: short, members } = group;
-    let hidden_fields = || {
-        view! {
-            <input type="hidden" name="team" value=team.clone()/>
-            <input type="hidden" name="group" value=id.to_string()/>
-        }
+fn hidden_fields(team: &str, group: GroupId) -> AnyView {
+    let team = team.to_owned();
+    view! { <input type="hidden" name="team" value=team/> <input type="hidden" name="group" value=group.to_string()/> }.into_any()
+}
+
+fn members_form(team: &str, group: Memo<Group>, prompt: Prompt) -> AnyView {
+    let (add, remove, form) = (prompt.row_call::<AddGroupMember>(), prompt.row_call::<RemoveGroupMember>(), NodeRef::<Form>::new());
+    on_success(add.value().into(), move |()| clear_form(form));
+    let (fields, team) = (hidden_fields(team, group.with_untracked(|group| group.id)), team.to_owned());
+    let members = move || {
+        let Group { id, name, members } = group.get();
+        let chip = |Person { id: account, name: who, .. }: Person| {
+            let (fields, label) = (hidden_fields(&team, id), format!("Remove {who} from @{name}"));
+            view! {
+                <li>
+                    <CallForm to=remove>
+                        {fields}
+                        <input type="hidden" name="account" value=account.map(|account| account.to_string())/>
+                        <button class="chip" aria-label=label>{who} <Icon name="x"/></button>
+                    </CallForm>
+                </li>
+            }
+        };
+        members.into_iter().map(chip).collect_view()
     };
-    let member = |Person { id: account, name: who, .. }: Person| {
-        let (hidden_fields, label) = (hidden_fields(), format!("Remove {who} from {name}"));
-        view! {
-            <li>
-                <CallForm to=actions.remove_member>
-                    {hidden_fields}
-                    <input type="hidden" name="account" value=account.map(|account| account.to_string())/>
-                    <button class="chip" aria-label=label>{who} <Icon name="x"/></button>
-                </CallForm>
-            </li>
-        }
-    };
-    let members = members.into_iter().map(member).collect_view();
-    let (of_coming, of_renamed, of_removed) = (hidden_fields(), hidden_fields(), hidden_fields());
-    let (coming, renamed, removed) = (format!("Add someone to {name}"), format!("New name for {name}"), format!("Remove {name}"));
     view! {
-        <div class="stack">
-            <ul class="chips" aria-label=format!("Members of {name}")>{members}</ul>
-            <CallForm to=actions.add_member class="line">
-                {of_coming}
-                <input class="input" type="email" name="email" required placeholder="E-mail address" aria-label=coming/>
+        <CallForm to=add class="field" node_ref=form>
+            {fields}
+            <label for="group-member">"Add a member"</label>
+            <div class="beside">
+                <input class="input" id="group-member" type="email" name="email" required placeholder="E-mail address"/>
                 <button class="button">"Add"</button>
-            </CallForm>
-            <CallForm to=actions.rename class="line">
-                {of_renamed}
-                <input class="input" name="name" required maxlength="40" value=short aria-label=renamed/>
-                <button class="button">"Rename"</button>
-            </CallForm>
-            <CallForm to=actions.remove>
-                {of_removed}
-                <button class="button quiet danger">{removed}</button>
-            </CallForm>
+            </div>
+        </CallForm>
+        <CallError of=add.value()/>
+        <CallError of=remove.value()/>
+        <ul class="chips" aria-label="Members">{members}</ul>
+    }
+    .into_any()
+}
+
+fn group_rows(team: &str, group: Memo<Group>, on_saved: Callback<()>, prompt: Prompt) -> AnyView {
+    let (id, value) = (group.with_untracked(|group| group.id), Signal::derive(move || group.with(|group| group.name.clone())));
+    let (rename, of) = (Call::<RenameGroup>::new(), vec![("team", team.to_owned()), ("group", id.to_string())]);
+    let (remove, fields) = (prompt.call::<RemoveGroup>("Group removed."), hidden_fields(team, id));
+    view! {
+        <div>
+            <SettingForm to=rename of on_saved><TextRow label="Name" name="name" value maxlength=40/></SettingForm>
+            <SettingFold label="Remove the group" button="Remove…">
+                <CallForm to=remove class="stack tight">
+                    {fields}
+                    <p>"Its members stay in the team. This cannot be undone."</p>
+                    <div><SubmitButton class="danger" pending=remove.pending()>"Remove group"</SubmitButton></div>
+                </CallForm>
+            </SettingFold>
+            <CallError of=remove.value()/>
         </div>
     }
     .into_any()

@@ -9,8 +9,7 @@ use model::error::Result;
 use model::hand_over::{ErasurePlan, Holdings};
 use model::ids::AccountId;
 
-use crate::components::{Call, CallError, CallForm, Field, Notice, Skeleton, Tone};
-use crate::pages::operating::operator::prompt::{Prompt, Question};
+use crate::components::{Call, CallError, CallForm, Field, Notice, Prompt, Question, Skeleton, Tone};
 
 /// Hands over in one team. With a `removal`, which says what follows, it also takes them out of it.
 pub fn team_form(team: String, account: AccountId, removal: Option<String>, prompt: Prompt) -> AnyView {

@@ -1,89 +1,57 @@
 //! A team's open invitations.
 
 use api::invitations::ResendInvitation;
-use api::teams::ListInvitations;
+use api::teams::RevokeInvitation;
 use leptos::prelude::*;
 use model::ids::InvitationId;
 use model::mailing::Delivery;
 use model::team::Invitation;
 
-use super::MemberActions;
 use super::invite::invitation_link;
-use crate::backend;
-use crate::components::{
-    Call, CallError, CallForm, FormError, Icon, ResourceView, Timestamp, delivery_badge, field_errors, page_resource, refetch_while_queued,
-};
-use crate::pages::operating::operator::prompt::Prompt;
-use crate::pages::signing_in::auth::on_success;
+use crate::components::{Call, CallError, CallForm, Prompt, SettingGroup, SettingItem, Timestamp, delivery_badge};
 
 /// Renders nothing if there are none.
-#[component]
-pub fn Invitations(team: String, actions: MemberActions) -> impl IntoView {
-    let (slug, prompt, resent) = (StoredValue::new(team), Prompt::default(), RwSignal::new(0));
-    let open = page_resource(
-        move || actions.invite.version().get() + actions.revoke.version().get() + resent.get(),
-        move |_| backend::call(ListInvitations { team: slug.get_value() }),
-    );
-    refetch_while_queued(open, |open| open.iter().any(|invitation| invitation.mail == Some(Delivery::Queued)));
-    let problem = field_errors(move || actions.revoke.value().get(), &[]);
-    let render = move |invitations: Vec<Invitation>| {
-        if invitations.is_empty() {
-            return ().into_any();
-        }
-        view! {
-            <section class="stack tight" aria-labelledby="invitations">
-                <h2 id="invitations">"Open invitations"</h2>
-                <ul class="rows card">
-                    {invitations.into_iter().map(|invitation| view! { <InvitationItem team=slug.get_value() invitation actions prompt resent/> }).collect_view()}
-                </ul>
-            </section>
-        }
-        .into_any()
+pub fn group(team: String, invitations: Memo<Vec<Invitation>>, prompt: Prompt) -> AnyView {
+    let revoke = prompt.row_call::<RevokeInvitation>();
+    let list = move || {
+        let rows: Vec<_> = invitations.get().into_iter().map(|invitation| row(team.clone(), invitation, revoke, prompt)).collect();
+        (!rows.is_empty())
+            .then(|| view! { <SettingGroup id="invitations" title="Open invitations"><ul class="plain">{rows}</ul></SettingGroup> })
     };
-    view! {
-        <FormError problem=problem("")/>
-        <ResourceView from=open render/>
-        {prompt.view()}
-    }
+    view! { <CallError of=revoke.value()/> {list} }.into_any()
 }
 
-#[component]
-fn InvitationItem(team: String, invitation: Invitation, actions: MemberActions, prompt: Prompt, resent: RwSignal<usize>) -> impl IntoView {
+fn row(team: String, invitation: Invitation, revoke: Call<RevokeInvitation>, prompt: Prompt) -> AnyView {
     let Invitation { id, email, role, by, expires, mail } = invitation;
     let target = (team.clone(), id, email.clone());
     let choose = move |_| {
         let target = target.clone();
-        prompt.show("Send the invitation again?", move || resend_form(target.clone(), prompt, resent));
+        prompt.show("Send the invitation again?", move || resending(target.clone(), prompt));
     };
+    let (label, badges) = (email.unwrap_or_else(|| "Anyone with the link".into()), mail.map(delivery_badge).into_any());
+    let detail = view! {
+        {role.title()} ", invited by " {by} ", expires " <Timestamp at=expires/>
+        {mail.and_then(Delivery::problem).map(|problem| view! { <p>{problem}</p> })}
+    }
+    .into_any();
     view! {
-        <li>
-            <Icon name="link"/>
-            <div class="grow">
-                <p>{email.unwrap_or_else(|| "Anyone with the link".into())} " " {mail.map(delivery_badge)}</p>
-                <p class="small muted">{role.title()} ", invited by " {by} ", expires " <Timestamp at=expires/></p>
-                {mail.and_then(Delivery::problem).map(|problem| view! { <p class="small">{problem}</p> })}
-            </div>
-            <button type="button" class="button quiet" on:click=choose>"Send again"</button>
-            <CallForm to=actions.revoke>
+        <SettingItem label badges detail>
+            <button type="button" class="button compact quiet" on:click=choose>"Send again…"</button>
+            <CallForm to=revoke>
                 <input type="hidden" name="team" value=team/>
                 <input type="hidden" name="invitation" value=id.to_string()/>
-                <button type="submit" class="button quiet danger">"Revoke"</button>
+                <button class="button compact quiet danger">"Revoke"</button>
             </CallForm>
-        </li>
+        </SettingItem>
     }
+    .into_any()
 }
 
-/// The link replaces the form, so the dialog stays open.
-fn resend_form((team, id, email): (String, InvitationId, Option<String>), prompt: Prompt, resent: RwSignal<usize>) -> AnyView {
+fn resending((team, id, email): (String, InvitationId, Option<String>), prompt: Prompt) -> AnyView {
     let call = Call::<ResendInvitation>::new();
-    on_success(call.value().into(), move |_| resent.update(|count| *count += 1));
-    let link = Memo::new(move |_| call.value().get().and_then(Result::ok));
-    let content = move || {
-        if let Some(link) = link.get() {
-            return invitation_link(email.as_deref(), link);
-        }
-        let mail = email.as_ref().map(|email| format!(" If this server can send e-mail, {email} gets a new one."));
-        let team = team.clone();
+    let mail = email.as_ref().map(|email| format!(" If this server can send e-mail, {email} gets a new one."));
+    let form = move || {
+        let (team, mail) = (team.clone(), mail.clone());
         view! {
             <CallForm to=call class="stack">
                 <input type="hidden" name="team" value=team/>
@@ -95,5 +63,5 @@ fn resend_form((team, id, email): (String, InvitationId, Option<String>), prompt
         }
         .into_any()
     };
-    content.into_any()
+    prompt.with_secret(call.value(), form, move |link| invitation_link(email.as_deref(), link))
 }

@@ -3,8 +3,7 @@
 use leptos::prelude::*;
 use model::account::Person;
 
-use crate::components::{Notice, Tone};
-use crate::pages::operating::operator::prompt::Prompt;
+use crate::components::{Notice, Prompt, Tone};
 use crate::pages::people::hand_over::team_form;
 
 pub fn without_successor(team: &str, leavers: Vec<Person>, prompt: Prompt) -> AnyView {

@@ -1,76 +1,68 @@
 //! A member's row, with the actions on them.
 
-use api::teams::SetSuspended;
+use api::rules::HandToRules;
+use api::teams::{ChangeRole, RemoveMember, SetSuspended};
 use leptos::prelude::*;
 use model::account::{Me, Person};
 use model::ids::AccountId;
-use model::role::{Permission, Role};
+use model::role::Role;
 use model::team::{Member, MemberSource};
 
-use super::{MemberActions, is_me};
-use crate::components::{Avatar, Badge, CallError, CallForm, Icon, Menu, Timestamp, Tone, submit_on_change, use_hydrated};
-use crate::pages::people::hand_over::{reactivation_question, suspend_form, team_form};
+use super::hand_over::{reactivation_question, suspend_form, team_form};
+use crate::components::{
+    Avatar, Badge, Call, CallError, CallForm, Icon, Menu, Prompt, SelectRow, SettingForm, SettingItem, Timestamp, Tone,
+};
+use crate::pages::signing_in::auth::{hard_navigate, on_success};
 
-#[component]
-pub fn MemberRow(team: String, role: Role, open: bool, me: Me, member: Member, actions: MemberActions) -> impl IntoView {
-    let person = Person { id: Some(member.account), name: member.name.clone(), via: None };
-    let is_self = is_me(&me, &member);
-    let is_admin = role.may(Permission::Administer);
-    let source = match member.source {
-        MemberSource::Rule => Some("Added by a rule"),
-        MemberSource::AdminDespiteRules => Some("Added by hand"),
-        MemberSource::Admin => None,
-    };
-    let id = format!("person-{}", member.account);
-    view! {
-        <li id=id>
-            <Avatar person size="large"/>
-            <div class="grow">
-                <p class="line">
-                    <strong>{member.name.clone()}</strong>
-                    {is_self.then(|| view! { <Badge text="You"/> })}
-                    {member.suspended.then(|| view! { <Badge tone=Tone::Danger text="Suspended"/> })}
-                    {source.map(|text| view! { <Badge text/> })}
-                </p>
-                <p class="small muted">{member.email.clone()} " · joined " <Timestamp at=member.joined/></p>
-            </div>
-            {if is_admin && member.source != MemberSource::Rule {
-                view! { <RoleSelect team=team.clone() member=member.clone() actions/> }.into_any()
-            } else {
-                view! { <span class="muted">{member.role.title()}</span> }.into_any()
-            }}
-            {(is_admin || is_self).then(|| view! { <MemberMenu team open me member is_admin actions/> })}
-        </li>
-    }
+/// What the rows of a team's members share.
+#[derive(Clone)]
+pub struct MemberList {
+    pub team: String,
+    pub is_admin: bool,
+    pub is_open: bool,
+    pub me: Me,
+    pub prompt: Prompt,
+    pub to_rules: Call<HandToRules>,
+    pub on_own_role: Callback<()>,
 }
 
-#[component]
-fn RoleSelect(team: String, member: Member, actions: MemberActions) -> impl IntoView {
-    let ready = use_hydrated();
-    let current_role = member.role;
-    let option = move |role: Role| view! { <option value=role.as_str() selected=role == current_role>{role.title()}</option> };
-    view! {
-        <CallForm to=actions.change_role>
-            <input type="hidden" name="team" value=team/>
-            <input type="hidden" name="account" value=member.account.to_string()/>
-            <select class="input compact" name="role" aria-label=format!("Role of {}", member.name) on:change=submit_on_change>
-                {Role::ALL.map(option).into_iter().collect_view()}
-            </select>
-            <Show when=move || !ready.get()>
-                <button type="submit" class="button">"Save"</button>
-            </Show>
-        </CallForm>
-    }
+pub fn member_row(member: Member, list: &MemberList) -> AnyView {
+    let is_self = list.me.account == member.account;
+    let is_invented = list.me.sample.iter().flat_map(|sample| &sample.people).any(|person| person.id == Some(member.account));
+    let badges = [
+        (is_self, Tone::Plain, "You"),
+        (is_invented, Tone::Plain, "Sample"),
+        (member.suspended, Tone::Danger, "Suspended"),
+        (member.source == MemberSource::Rule, Tone::Plain, "Added by a rule"),
+        (member.source == MemberSource::AdminDespiteRules, Tone::Plain, "Added by hand"),
+    ];
+    let badges =
+        badges.into_iter().filter(|(shown, ..)| *shown).map(|(_, tone, text)| view! { <Badge tone text/> }).collect_view().into_any();
+    let extra = (list.is_admin && member.source != MemberSource::Rule).then(|| role_form(&member, list));
+    let role = extra.is_none().then(|| view! { <span class="muted">{member.role.title()}</span> });
+    let menu = (list.is_admin || is_self).then(|| menu(&member, list));
+    let Member { account, name: label, email, joined, .. } = member;
+    let person = Person { id: Some(account), name: label.clone(), via: None };
+    let (id, mark) = (format!("person-{account}"), view! { <Avatar person size="large"/> }.into_any());
+    let detail = view! { {email} <span class="joined">" · joined " <Timestamp at=joined/></span> }.into_any();
+    view! { <SettingItem id mark label badges detail extra>{role} {menu}</SettingItem> }.into_any()
 }
 
-#[component]
-fn MemberMenu(team: String, open: bool, me: Me, member: Member, is_admin: bool, actions: MemberActions) -> impl IntoView {
-    let (is_self, prompt) = (is_me(&me, &member), actions.prompt);
-    let Member { account, name, suspended, source, .. } = member;
-    let to_rules = (is_admin && source == MemberSource::AdminDespiteRules).then(|| {
+fn role_form(member: &Member, list: &MemberList) -> AnyView {
+    let (call, of) = (Call::<ChangeRole>::without_error(), vec![("team", list.team.clone()), ("account", member.account.to_string())]);
+    let options = Vec::from(Role::ALL.map(|role| (role.as_str().to_owned(), role.title().to_owned())));
+    let (label, value) = (format!("Role of {}", member.name), member.role.as_str());
+    let on_saved = if list.me.account == member.account { list.on_own_role } else { Callback::new(|()| ()) };
+    view! { <SettingForm to=call of on_saved><SelectRow label name="role" value options/></SettingForm> }.into_any()
+}
+
+fn menu(member: &Member, list: &MemberList) -> AnyView {
+    let Member { account, name, suspended, source, .. } = member.clone();
+    let (is_self, prompt, team, call) = (list.me.account == account, list.prompt, list.team.clone(), list.to_rules);
+    let to_rules = (list.is_admin && source == MemberSource::AdminDespiteRules).then(|| {
         let team = team.clone();
         view! {
-            <CallForm to=actions.hand_over>
+            <CallForm to=call>
                 <input type="hidden" name="team" value=team/>
                 <input type="hidden" name="account" value=account.to_string()/>
                 <button type="submit"><Icon name="list-checks"/> "Let the rules decide"</button>
@@ -78,13 +70,13 @@ fn MemberMenu(team: String, open: bool, me: Me, member: Member, is_admin: bool, 
         }
     });
     let by_rule = if source == MemberSource::Rule { " While a rule matches, the next company sign-in undoes this." } else { "" };
-    let (slug, text) = (team.clone(), format!("{}{by_rule}", consequence(is_self, open)));
-    let hand_over = is_admin.then(|| {
+    let (slug, text) = (team.clone(), format!("{}{by_rule}", consequence(is_self, list.is_open)));
+    let hand_over = list.is_admin.then(|| {
         prompt.item("users", "Hand over their work", format!("Hand over the work of {name}"), move || {
             team_form(slug.clone(), account, None, prompt)
         })
     });
-    let suspend = (me.operator && !is_self).then(|| {
+    let suspend = (list.me.operator && !is_self).then(|| {
         if suspended {
             let question = reactivation_question(account, &name);
             let ask = move |_| prompt.confirm::<SetSuspended>(question.clone());
@@ -93,22 +85,26 @@ fn MemberMenu(team: String, open: bool, me: Me, member: Member, is_admin: bool, 
         prompt.item("lock", "Suspend account", format!("Suspend {name}?"), move || suspend_form(account, prompt))
     });
     let remove = if is_self {
-        prompt.item("log-out", "Leave the team", "Leave the team?".into(), move || leave_form(team.clone(), account, text.clone(), actions))
+        prompt.item("log-out", "Leave the team", "Leave the team?".into(), move || leave_form(team.clone(), account, text.clone(), prompt))
     } else {
         let form = move || team_form(team.clone(), account, Some(text.clone()), prompt);
         prompt.item("log-out", "Remove from the team", format!("Remove {name}?"), form)
     };
-    view! { <Menu id=format!("member-{account}") label=format!("More about {name}")>{to_rules} {hand_over} {suspend} {remove}</Menu> }
+    let (id, label) = (format!("member-{account}"), format!("More about {name}"));
+    view! { <Menu id label>{to_rules} {hand_over} {suspend} {remove}</Menu> }.into_any()
 }
 
-fn leave_form(team: String, account: AccountId, text: String, actions: MemberActions) -> AnyView {
+fn leave_form(team: String, account: AccountId, text: String, prompt: Prompt) -> AnyView {
+    let call = Call::<RemoveMember>::new();
+    // A user who left the team can no longer see this page.
+    on_success(call.value().into(), |()| hard_navigate("/"));
     view! {
-        <CallForm to=actions.leave class="stack">
+        <CallForm to=call class="stack">
             <input type="hidden" name="team" value=team/>
             <input type="hidden" name="account" value=account.to_string()/>
             <p>{text}</p>
-            <CallError of=actions.leave.value()/>
-            {actions.prompt.buttons("Leave", true, actions.leave.pending())}
+            <CallError of=call.value()/>
+            {prompt.buttons("Leave", true, call.pending())}
         </CallForm>
     }
     .into_any()

@@ -1,117 +1,67 @@
-//! The rules that turn a provider's groups into members. Only admins see them.
+//! The section Rules, which turn a provider's groups into members. Only admins see it.
 
 use api::rules::{AddRule, ListRules, RemoveRule};
-use api::teams::GetTeam;
-use leptos::html::Form;
 use leptos::prelude::*;
-use leptos_meta::Title;
 use model::role::Role;
 use model::rule::{Rule, RuleMiss, TeamRules};
-use model::sign_in::ProviderLink;
-use model::team::Team;
 
-use super::PeopleTabs;
 use crate::backend;
 use crate::components::{
-    Call, CallError, CallForm, Field, FormError, Notice, ResourceView, SubmitButton, Tone, field_errors, page_resource,
+    CallForm, Field, FormDialog, FormError, Notice, Prompt, Question, Refetchable, SettingGroup, SettingItem, Tone, field_errors,
+    item_list, loaded_section,
 };
-use crate::pages::params::text_param;
-use crate::pages::signing_in::auth::on_success;
 
-#[component]
-pub fn RulesRoute() -> impl IntoView {
-    let slug = text_param("team");
-    let from = page_resource(
-        move || slug.get(),
-        |slug| async move { Ok((backend::call(GetTeam { team: slug.clone() }).await?, backend::call(ListRules { team: slug }).await?)) },
-    );
-    let changed = Callback::new(move |()| from.refetch());
-    let render = move |(team, rules): (Team, TeamRules)| {
-        view! {
-            <header class="head"><h1>{format!("People in {}", team.name)}</h1></header>
-            <PeopleTabs team=team.slug.clone() is_admin=true/>
-            <RuleList team=team.slug rules changed/>
-        }
-        .into_any()
-    };
-    view! {
-        <Title text="Rules"/>
-        <main class="page narrow stack"><ResourceView page=true from render/></main>
-    }
+pub fn section(team: String, first: TeamRules) -> AnyView {
+    let slug = team.clone();
+    loaded_section(first, move || backend::call(ListRules { team: slug.clone() }), |rules, prompt| render(team, rules, prompt))
 }
 
-#[component]
-fn RuleList(team: String, rules: TeamRules, changed: Callback<()>) -> impl IntoView {
-    let TeamRules { rules, providers, groups, misses } = rules;
-    let remove = Call::<RemoveRule>::new();
-    on_success(remove.value().into(), move |()| changed.run(()));
-    let list = if rules.is_empty() {
-        view! { <p class="muted">"No rules yet."</p> }.into_any()
-    } else {
-        let rows = rules.into_iter().map(|rule| rule_row(team.clone(), rule, &misses, remove)).collect_view();
-        view! { <ul class="rows card rules">{rows}</ul> }.into_any()
+fn render(team: String, data: Refetchable<TeamRules>, prompt: Prompt) -> AnyView {
+    let has_providers = data.with_untracked(|rules| !rules.providers.is_empty());
+    let action = has_providers.then(|| {
+        let team = team.clone();
+        let form = move |prompt: Prompt| add_form(team.clone(), data.with_untracked(Clone::clone), prompt);
+        view! { <FormDialog name="rule" label="Add…" title="Add a rule" of=prompt form/> }.into_any()
+    });
+    let empty = if has_providers { "No rules yet." } else { "No rules yet. Rules need company sign-in: ask the operator to set it up." };
+    let list = move || {
+        let TeamRules { rules, misses, .. } = data.get();
+        item_list(rules.into_iter().map(|rule| row(team.clone(), rule, &misses, prompt)).collect(), empty)
     };
-    let form = if providers.is_empty() {
-        view! { <p class="muted">"Rules need company sign-in. Ask the operator to set it up."</p> }.into_any()
-    } else {
-        view! { <AddRuleForm team providers groups changed/> }.into_any()
-    };
-    view! {
-        <section class="stack" aria-labelledby="rules">
-            <h2 id="rules">"Rules"</h2>
-            <p>
-                "At each company sign-in, people get the highest role that a rule gives them. \
-                 They leave the team when no rule matches any more. Rules do not change members who were added by hand."
-            </p>
-            <CallError of=remove.value()/>
-            {list}
-        </section>
-        {form}
-    }
-    .into_any()
+    let about = "At each company sign-in, people get the highest role that a rule gives them. \
+                 They leave the team when no rule matches any more. Rules do not change members who were added by hand.";
+    view! { <SettingGroup id="rules" title="Rules" about action>{list}</SettingGroup> }.into_any()
 }
 
-fn rule_row(team: String, rule: Rule, misses: &[RuleMiss], remove: Call<RemoveRule>) -> AnyView {
+fn row(team: String, rule: Rule, misses: &[RuleMiss], prompt: Prompt) -> AnyView {
     let Rule { id, provider, value, role, group } = rule;
-    let who = if value == "*" { format!("Everyone at {provider}") } else { format!("“{value}” at {provider}") };
-    let result = group.map_or_else(|| role.title().to_owned(), |group| format!("{}, joins @{group}", role.title()));
-    let miss = misses.iter().find(|miss| miss.rule == id).map(|miss| {
+    let label = if value == "*" { format!("Everyone at {provider}") } else { format!("“{value}” at {provider}") };
+    let detail = group.map_or_else(|| role.title().to_owned(), |group| format!("{}, joins @{group}", role.title())).into_any();
+    let extra = misses.iter().find(|miss| miss.rule == id).map(|miss| {
         let (tone, text) = match &miss.sent_as {
             Some(sent) => {
                 (Tone::Warning, format!("{provider} sends “{sent}”, which this rule misses: capitals count. Add a rule for “{sent}”."))
             }
             None => (Tone::Plain, format!("{provider} has sent this group for nobody yet. The operator can see what it sends.")),
         };
-        view! { <Notice tone>{text}</Notice> }
+        view! { <Notice tone>{text}</Notice> }.into_any()
     });
-    let label = format!("Remove the rule for {who}");
-    view! {
-        <li>
-            <div class="grow">
-                <p><strong>{who}</strong></p>
-                <p class="small muted">{result}</p>
-                {miss}
-            </div>
-            <CallForm to=remove>
-                <input type="hidden" name="team" value=team/>
-                <input type="hidden" name="rule" value=id.to_string()/>
-                <button class="button quiet danger" aria-label=label>"Remove"</button>
-            </CallForm>
-        </li>
-    }
-    .into_any()
+    let question = Question {
+        title: format!("Remove the rule for {label}"),
+        text: "People who are members by this rule alone leave the team at their next company sign-in.",
+        button: "Remove rule",
+        danger: true,
+        done: "Rule removed.",
+        fields: vec![("team", team), ("rule", id.to_string())],
+    };
+    let (name, title) = (format!("rule-{id}"), question.title.clone());
+    let form = move |prompt: Prompt| prompt.question::<RemoveRule>(question.clone());
+    view! { <SettingItem label detail extra><FormDialog name label="Remove…" title class="quiet" of=prompt form/></SettingItem> }.into_any()
 }
 
-#[component]
-fn AddRuleForm(team: String, providers: Vec<ProviderLink>, groups: Vec<String>, changed: Callback<()>) -> impl IntoView {
-    let (add, form) = (Call::<AddRule>::new(), NodeRef::<Form>::new());
-    on_success(add.value().into(), move |()| {
-        if let Some(form) = form.get_untracked() {
-            form.reset();
-        }
-        changed.run(());
-    });
-    let problem = field_errors(move || add.value().get(), &["value"]);
+fn add_form(team: String, TeamRules { providers, groups, .. }: TeamRules, prompt: Prompt) -> AnyView {
+    let call = prompt.call::<AddRule>("Rule added.");
+    let problem = field_errors(move || call.value().get(), &["value"]);
     let providers = providers.into_iter().map(|provider| (provider.slug, provider.name)).collect();
     // The lowest role comes first, so that it is the default.
     let roles = [Role::Viewer, Role::Commenter, Role::Editor, Role::Admin]
@@ -121,27 +71,22 @@ fn AddRuleForm(team: String, providers: Vec<ProviderLink>, groups: Vec<String>, 
     let groups = groups.into_iter().map(|name| (name.clone(), format!("@{name}")));
     let groups = std::iter::once((String::new(), "No group".to_owned())).chain(groups).collect();
     view! {
-        <section class="card padded stack" aria-labelledby="new-rule">
-            <h2 id="new-rule">"New rule"</h2>
-            <CallForm to=add class="stack" node_ref=form>
-                <input type="hidden" name="team" value=team/>
-                <FormError problem=problem("")/>
-                <div class="pair">
-                    {select("rule[provider]", "Provider", providers)}
-                    <Field
-                        name="rule[value]"
-                        id="rule-value"
-                        label="Group at the provider"
-                        hint="As the provider sends it, capitals included, or * for everyone."
-                        problem=problem("value")
-                        maxlength=500
-                    />
-                    {select("rule[role]", "Role", roles)}
-                    {select("rule[group]", "Also add to", groups)}
-                </div>
-                <div class="line"><SubmitButton pending=add.pending()>"Add rule"</SubmitButton></div>
-            </CallForm>
-        </section>
+        <CallForm to=call class="stack">
+            <input type="hidden" name="team" value=team/>
+            <FormError problem=problem("")/>
+            <Field
+                name="rule[value]"
+                id="rule-value"
+                label="Group at the provider"
+                hint="As the provider sends it, capitals included, or * for everyone."
+                problem=problem("value")
+                maxlength=500
+            />
+            {select("rule[provider]", "Provider", providers)}
+            {select("rule[role]", "Role", roles)}
+            {select("rule[group]", "Also add to", groups)}
+            {prompt.buttons("Add rule", false, call.pending())}
+        </CallForm>
     }
     .into_any()
 }
@@ -152,7 +97,7 @@ fn select(name: &'static str, label: &'static str, options: Vec<(String, String)
     view! {
         <div class="field">
             <label for=name>{label}</label>
-            <select class="input" id=name name=name>{options}</select>
+            <select class="input full" id=name name=name>{options}</select>
         </div>
     }
     .into_any()

@@ -1,79 +1,92 @@
-//! Account settings: name, e-mail, direct messages, theme, offline copies, ways to sign in, sessions, API tokens and security events.
+//! Account settings, in four sections: profile, notifications, security and tokens.
 
 mod address;
-mod chat;
 mod device;
 mod events;
-mod identity;
-mod mail;
+mod notifications;
 mod passkeys;
 mod password;
+mod profile;
 mod providers;
+mod security;
 mod sessions;
 mod theme;
 mod tokens;
 
-use api::accounts::GetMe;
-use api::credentials::GetAccountSecurity;
-use api::inboxes::GetChatting;
 use leptos::prelude::*;
 use leptos_meta::Title;
-use model::account::Me;
+use leptos_router::NavigateOptions;
+use leptos_router::hooks::{use_location, use_navigate};
 use model::error::AppError;
-use model::mailing::Chatting;
-use model::sign_in::AccountSecurity;
 
-use self::address::AddressSection;
-use self::chat::ChatSection;
-use self::device::OfflineCopiesSection;
-use self::events::OwnEvents;
-use self::identity::NameSection;
-use self::mail::EmailSection;
-use self::passkeys::Passkeys;
-use self::password::ChangePasswordForm;
-use self::providers::Providers;
-use self::sessions::Sessions;
-use self::theme::ThemeChooser;
-use self::tokens::Tokens;
-use crate::backend;
-use crate::components::{ResourceView, page_resource};
+use crate::components::{ErrorView, SettingsFrame, SettingsSection};
+use crate::pages::frame::PageFrame;
+use crate::pages::params::text_param;
 
+struct Section {
+    /// The part of the address after `/settings/`.
+    slug: &'static str,
+    name: &'static str,
+    about: &'static str,
+    /// Links to `/settings#ANCHOR` lead here.
+    anchors: &'static [&'static str],
+    view: fn() -> AnyView,
+}
+
+static SECTIONS: [Section; 4] = [
+    Section { slug: "", name: "Profile", about: "Name, address, theme, this device", anchors: &[], view: profile::section },
+    Section {
+        slug: "notifications",
+        name: "Notifications",
+        about: "E-mail, direct messages",
+        anchors: &["mail", "chat"],
+        view: notifications::section,
+    },
+    Section {
+        slug: "security",
+        name: "Security",
+        about: "Password, passkeys, sign-ins",
+        anchors: &["password", "passkeys", "providers", "sessions", "events"],
+        view: security::section,
+    },
+    Section { slug: "tokens", name: "Tokens", about: "For scripts, pipelines and agents", anchors: &["tokens"], view: tokens::section },
+];
+
+impl Section {
+    fn href(&self) -> String {
+        format!("/settings/{}", self.slug).trim_end_matches('/').to_owned()
+    }
+}
+
+/// The sections share one route, because every route adds to the wasm that all pages load.
 #[component]
 pub fn Settings() -> impl IntoView {
-    // Fetched once. The frame's copy reloads on every hint, and the re-render would remove a token that is shown only once.
-    let account = page_resource(|| (), |()| load_account());
-    let render = |(me, initial, chatting)| view! { <SettingsSections me initial chatting/> }.into_any();
+    let slug = text_param("section");
+    redirect_anchors();
+    let section = move || slug.with(|slug| SECTIONS.iter().find(|section| section.slug == slug.as_str()));
+    let current = Signal::derive(move || section().map_or("", |section| section.name));
+    let content = move || match section() {
+        Some(section) => view! { <Title text=format!("{} · Your account", section.name)/> {untrack(section.view)} }.into_any(),
+        None => view! { <ErrorView error=AppError::not_found("page")/> }.into_any(),
+    };
+    let link = |section: &Section| SettingsSection { href: section.href(), name: section.name, about: section.about };
+    let sections: Vec<_> = SECTIONS.iter().map(link).collect();
     view! {
-        <Title text="Settings"/>
-        <main class="page narrow stack loose settings">
-            <header class="head"><h1>"Settings"</h1></header>
-            <ResourceView from=account render/>
-        </main>
+        <PageFrame title="Your account">
+            <p class="page-about">"These settings apply in all your teams."</p>
+            <SettingsFrame label="Account settings" sections current>{content}</SettingsFrame>
+        </PageFrame>
     }
 }
 
-async fn load_account() -> Result<(Me, AccountSecurity, Option<Chatting>), AppError> {
-    let me = backend::call(GetMe {}).await?.ok_or(AppError::SignedOut)?;
-    Ok((me, backend::call(GetAccountSecurity {}).await?, backend::call(GetChatting {}).await?))
-}
-
-#[component]
-fn SettingsSections(me: Me, initial: AccountSecurity, chatting: Option<Chatting>) -> impl IntoView {
-    let AccountSecurity { uses_password, providers, tokens_asleep, sends_mail, .. } = initial;
-    // The address and the passkeys reload on their own, so that the forms around them keep their input.
-    let security = page_resource(|| (), |()| backend::call(GetAccountSecurity {}));
-    let teams = me.teams.iter().filter(|team| team.is_member).cloned().collect::<Vec<_>>();
-    view! {
-        <NameSection me=me.clone()/>
-        {view! { <AddressSection security uses_password/> }.into_any()}
-        <EmailSection/>
-        {chatting.map(|chatting| view! { <ChatSection chatting sends_mail/> }.into_any())}
-        <ThemeChooser/>
-        <OfflineCopiesSection account=me.account/>
-        {uses_password.then(|| view! { <ChangePasswordForm/> <Passkeys security/> }.into_any())}
-        {(!providers.is_empty()).then(|| view! { <Providers providers uses_password/> }.into_any())}
-        <Sessions/>
-        <Tokens teams asleep=tokens_asleep/>
-        <OwnEvents/>
-    }
+/// Takes a link to an anchor of `/settings` to the anchor's section. Only the browser sees the anchor.
+fn redirect_anchors() {
+    let (location, navigate) = (use_location(), use_navigate());
+    Effect::new(move || {
+        let hash = location.hash.get();
+        let section = SECTIONS.iter().find(|section| section.anchors.contains(&hash.trim_start_matches('#')));
+        if let Some(section) = section.filter(|_| location.pathname.get() == "/settings") {
+            navigate(&format!("{}{hash}", section.href()), NavigateOptions { replace: true, ..NavigateOptions::default() });
+        }
+    });
 }

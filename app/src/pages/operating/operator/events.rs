@@ -7,12 +7,12 @@ use model::error::AppError;
 use model::page::Page;
 use model::sign_in::{EventFilter, SecurityEvent};
 
-use super::section;
 use crate::backend;
-use crate::components::{EmptyState, Icon, Notice, Pagination, ShowMore, Timestamp, Tone, page_resource};
+use crate::components::{
+    Icon, Notice, Pagination, ResourceView, SettingGroup, SettingItem, ShowMore, Timestamp, Tone, item_list, page_resource,
+};
 
-#[component]
-pub fn EventsSection() -> impl IntoView {
+pub fn section() -> AnyView {
     let query = use_query_map();
     let filter = Memo::new(move |_| {
         let field = |name: &str| query.with(|query| query.get(name)).unwrap_or_default();
@@ -28,9 +28,10 @@ pub fn EventsSection() -> impl IntoView {
             Ok(page) => list(page, filter),
             Err(error) => view! { <Notice tone=Tone::Danger>{error.to_string()}</Notice> }.into_any(),
         };
-        (filter_form(filter.get_untracked(), actions), list).into_any()
+        let form = filter_form(filter.get_untracked(), actions);
+        view! { <SettingGroup id="events" title="Security events">{form} {list}</SettingGroup> }.into_any()
     };
-    section("Security events", first, render)
+    view! { <ResourceView from=first render/> }.into_any()
 }
 
 /// A plain form, so that the filter is in the address, and the export takes what the fields say.
@@ -42,7 +43,7 @@ fn filter_form(filter: EventFilter, actions: Vec<(String, String)>) -> AnyView {
     };
     let options = [(String::new(), "All".to_owned())].into_iter().chain(actions).map(option).collect_view();
     let field = |name: &'static str, kind: &'static str, label: &'static str, value: String| {
-        view! { <label class="field"><span class="label">{label}</span><input class="input" type=kind name=name value=value/></label> }
+        view! { <label class="field"><span class="label">{label}</span><input class="input compact" type=kind name=name value=value/></label> }
     };
     let fields = vec![
         field("person", "search", "Name or e-mail", person),
@@ -52,11 +53,11 @@ fn filter_form(filter: EventFilter, actions: Vec<(String, String)>) -> AnyView {
     ];
     view! {
         <form class="event-filter" role="search" action="/operator/events">
-            <label class="field"><span class="label">"Action"</span><select class="input" name="action">{options}</select></label>
+            <label class="field"><span class="label">"Action"</span><select class="input compact" name="action">{options}</select></label>
             {fields}
             <div class="line">
-                <button type="submit" class="button">"Filter"</button>
-                <button type="submit" class="button" formaction="/operator/events.csv"><Icon name="download"/> "Export as CSV"</button>
+                <button type="submit" class="button compact">"Filter"</button>
+                <button type="submit" class="button compact quiet" formaction="/operator/events.csv"><Icon name="download"/> "Export as CSV"</button>
             </div>
         </form>
     }
@@ -65,13 +66,12 @@ fn filter_form(filter: EventFilter, actions: Vec<(String, String)>) -> AnyView {
 
 fn list(page: Page<SecurityEvent>, filter: Memo<EventFilter>) -> AnyView {
     if page.items.is_empty() {
-        let text = "Sign-ins and changes of access are listed here. Try fewer filters.";
-        return view! { <EmptyState icon="shield" title="No security events found" text/> }.into_any();
+        return item_list(Vec::new(), "No security events found. Try fewer filters.");
     }
     let pages = Pagination::<SecurityEvent>::after(page.next);
     let fetch = move |after| Box::pin(backend::call(FindEvents { filter: filter.get_untracked(), after: Some(after) })) as _;
     view! {
-        <ul class="rows card" aria-label="Security events">
+        <ul class="plain" aria-label="Security events">
             {page.items.into_iter().map(row).collect_view()}
             {move || pages.more.get().into_iter().map(row).collect_view()}
         </ul>
@@ -84,14 +84,6 @@ fn row(event: SecurityEvent) -> AnyView {
     let SecurityEvent { text, actor, subject, address, at, .. } = event;
     let actor = actor.filter(|actor| Some(actor) != subject.as_ref()).map(|actor| format!("by {actor}"));
     let details: Vec<String> = [subject, actor, address.map(|address| format!("from {address}"))].into_iter().flatten().collect();
-    view! {
-        <li>
-            <div class="grow">
-                <p>{text}</p>
-                <p class="small muted">{details.join(" · ")}</p>
-            </div>
-            <span class="small muted"><Timestamp at/></span>
-        </li>
-    }
-    .into_any()
+    let detail = details.join(" · ").into_any();
+    view! { <SettingItem label=text detail><span class="small muted"><Timestamp at/></span></SettingItem> }.into_any()
 }

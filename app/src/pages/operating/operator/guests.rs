@@ -4,24 +4,17 @@ use api::operator::{ListLiveShares, RevokeLiveShare};
 use leptos::prelude::*;
 use model::instance::LiveShare;
 
-use super::prompt::{Prompt, Question};
-use super::section;
 use crate::backend;
-use crate::components::{EmptyState, Icon, Timestamp, page_resource};
+use crate::components::{Prompt, Question, Refetchable, SettingGroup, SettingItem, Timestamp, item_list, section_view};
 
-#[component]
-pub fn GuestsSection() -> impl IntoView {
-    let prompt = Prompt::default();
-    let shares = page_resource(move || prompt.changes(), |_| backend::call(ListLiveShares {}));
-    let render = move |shares: Vec<LiveShare>| {
-        if shares.is_empty() {
-            let text = "Links that teams give to guests are listed here until they expire.";
-            return view! { <EmptyState icon="link" title="No guest links" text/> }.into_any();
-        }
-        view! { <ul class="rows card" aria-label="Guest links">{shares.into_iter().map(|share| row(share, prompt)).collect_view()}</ul> }
-            .into_any()
-    };
-    (section("Guests", shares, render), prompt.view())
+pub fn section() -> AnyView {
+    section_view(|| backend::call(ListLiveShares {}), render)
+}
+
+fn render(shares: Refetchable<Vec<LiveShare>>, prompt: Prompt) -> AnyView {
+    let empty = "No guest links. Links that teams give to guests are listed here until they expire.";
+    let list = move || item_list(shares.get().into_iter().map(|share| row(share, prompt)).collect(), empty);
+    view! { <SettingGroup id="guests" title="Guest links">{list}</SettingGroup> }.into_any()
 }
 
 fn row(share: LiveShare, prompt: Prompt) -> AnyView {
@@ -35,18 +28,8 @@ fn row(share: LiveShare, prompt: Prompt) -> AnyView {
         fields: vec![("share", id.to_string())],
     };
     let revoke = move |_| prompt.confirm::<RevokeLiveShare>(question.clone());
-    view! {
-        <li>
-            <Icon name="link"/>
-            <div class="grow">
-                <p>
-                    <strong>{email.unwrap_or_else(|| "Anyone with the link".into())}</strong>
-                    {format!(" can {} D-{design} in {team}", kind.verb())}
-                </p>
-                <p class="small muted">"Shared by " {by} ", expires " <Timestamp at=expires/></p>
-            </div>
-            <button type="button" class="button quiet danger" on:click=revoke>"Revoke"</button>
-        </li>
-    }
-    .into_any()
+    let label = format!("{} can {} D-{design} in {team}", email.as_deref().unwrap_or("Anyone with the link"), kind.verb());
+    let detail = view! { "Shared by " {by} ", expires " <Timestamp at=expires/> }.into_any();
+    view! { <SettingItem label detail><button type="button" class="button compact quiet" on:click=revoke>"Revoke…"</button></SettingItem> }
+        .into_any()
 }

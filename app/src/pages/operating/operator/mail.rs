@@ -5,27 +5,29 @@ use leptos::prelude::*;
 use model::instance::{Incident, InstanceStatus};
 use model::mailing::{Delivery, MailReport, Outbox};
 
-use super::{fact, section};
+use super::fact;
 use crate::backend;
 use crate::components::{
-    Call, CallError, CallForm, EmptyState, Notice, SubmitButton, Timestamp, Tone, delivery_badge, page_resource, refetch_while_queued,
+    Call, CallError, CallForm, Notice, ResourceView, SettingGroup, SettingItem, SettingRow, SubmitButton, Timestamp, Tone, delivery_badge,
+    page_resource, refetch_while_queued,
 };
 
-#[component]
-pub fn MailSection() -> impl IntoView {
+pub fn section() -> AnyView {
     let (test, allow) = (Call::<SendTestMail>::new(), Call::<AllowMail>::new());
     let status = page_resource(move || test.version().get() + allow.version().get(), |_| backend::call(GetInstanceStatus {}));
     refetch_while_queued(status, |status| status.outbox.unsent.iter().any(|mail| mail.delivery == Delivery::Queued));
-    section("E-mail", status, move |status| render(status, test, allow))
+    let render = move |status: InstanceStatus| render(status, test, allow);
+    view! { <ResourceView from=status render/> }.into_any()
 }
 
 fn render(status: InstanceStatus, call: Call<SendTestMail>, allow: Call<AllowMail>) -> AnyView {
     if !status.sends_mail {
-        let text = "Quorum sends no invitations, notifications or password links until a mail server is named in its configuration.";
+        let detail = "Quorum sends no invitations, notifications or password links until a mail server is named in its configuration.";
         // The pause also holds back connections, which need no mail server.
         let paused = status.outbox.paused.then(|| pause_notice(allow));
-        return view! { {paused} <EmptyState icon="mail" title="E-mail is not set up" text/> }.into_any();
+        return view! { {paused} <SettingGroup id="mail" title="Outgoing e-mail"><SettingRow label="E-mail is not set up" detail/></SettingGroup> }.into_any();
     }
+    let mail_queue = status.mail_queue;
     let Outbox { paused, waiting, unsent, test } = status.outbox;
     let last_error = match status.mail_error {
         Some(Incident { text, at }) => view! { <Timestamp at/> ": " {text} }.into_any(),
@@ -41,19 +43,18 @@ fn render(status: InstanceStatus, call: Call<SendTestMail>, allow: Call<AllowMai
     let outcome = move || (was_asked && !call.pending().get()).then(|| view! { <Notice tone>{outcome}</Notice> });
     view! {
         {paused.then(|| pause_notice(allow))}
-        <section class="card padded stack" aria-labelledby="mail">
-            <h2 id="mail">"Outgoing e-mail"</h2>
-            <dl class="facts">
-                {fact("E-mails waiting", waiting.to_string())}
-                {fact("People with unsent notifications", status.mail_queue.to_string())}
-                {fact("Last error", last_error)}
-            </dl>
+        <SettingGroup id="mail" title="Outgoing e-mail">
+            {fact("E-mails waiting", waiting.to_string())}
+            {fact("People with unsent notifications", mail_queue.to_string())}
+            <SettingRow label="Last error" more=Some(last_error)/>
+            <SettingRow label="Test" detail="Shows whether the mail server takes an e-mail to your address.">
+                <CallForm to=call>
+                    <SubmitButton pending=call.pending() class="compact" needs_script=true>"Send me a test e-mail"</SubmitButton>
+                </CallForm>
+            </SettingRow>
             <CallError of=call.value()/>
             <div role="status">{outcome}</div>
-            <CallForm to=call>
-                <SubmitButton pending=call.pending() class="" needs_script=true>"Send me a test e-mail"</SubmitButton>
-            </CallForm>
-        </section>
+        </SettingGroup>
         {(!unsent.is_empty()).then(|| unsent_list(unsent))}
     }
     .into_any()
@@ -80,20 +81,10 @@ fn pause_notice(allow: Call<AllowMail>) -> AnyView {
 
 fn unsent_list(unsent: Vec<MailReport>) -> AnyView {
     let row = |MailReport { what, to, delivery, at, error }| {
-        view! {
-            <li>
-                <div class="grow">
-                    <p>{format!("{what} for {to} ")} {delivery_badge(delivery)}</p>
-                    <p class="small muted"><Timestamp at/> {error.map(|error| format!(" · {error}"))}</p>
-                </div>
-            </li>
-        }
+        let (label, badges) = (format!("{what} for {to}"), delivery_badge(delivery));
+        let detail = view! { <Timestamp at/> {error.map(|error| format!(" · {error}"))} }.into_any();
+        view! { <SettingItem label badges detail/> }
     };
-    view! {
-        <section class="stack tight" aria-labelledby="unsent">
-            <h2 id="unsent">"Not sent"</h2>
-            <ul class="rows card">{unsent.into_iter().map(row).collect_view()}</ul>
-        </section>
-    }
-    .into_any()
+    let rows = unsent.into_iter().map(row).collect_view();
+    view! { <SettingGroup id="unsent" title="Not sent"><ul class="plain">{rows}</ul></SettingGroup> }.into_any()
 }

@@ -4,45 +4,38 @@ use api::operator::AllowPasswords;
 use leptos::prelude::*;
 use model::instance::SignInStatus;
 
-use super::prompt::{Prompt, Question};
-use crate::components::{CallError, CallForm};
+use crate::components::{CallError, CallForm, FormDialog, Prompt, Question, SettingGroup, SettingRow};
 
 pub fn password_settings(status: &SignInStatus, prompt: Prompt) -> AnyView {
-    let (description, control) = if !status.passwords {
+    let (detail, control) = if !status.passwords {
         ("Passwords are off. Only operators can use one, at /sign-in?password.", allow_button(prompt))
     } else if status.providers.is_empty() {
         ("Everybody can sign in with a password. To turn passwords off, add a provider first.", ().into_any())
     } else {
         ("Everybody can sign in with a password.", turn_off_button(status, prompt))
     };
-    view! {
-        <section class="card padded stack" aria-labelledby="passwords">
-            <h2 id="passwords">"Passwords"</h2>
-            <p>{description}</p>
-            {control}
-        </section>
-    }
-    .into_any()
+    view! { <SettingGroup id="passwords" title="Passwords"><SettingRow label="Signing in with a password" detail>{control}</SettingRow></SettingGroup> }
+        .into_any()
 }
 
 fn allow_button(prompt: Prompt) -> AnyView {
     let question = Question {
-        title: "Allow passwords?".into(),
+        title: "Allow passwords".into(),
         text: "Everybody who has a password can sign in with it again, even if your provider no longer lets them in.",
         button: "Allow passwords",
         danger: false,
         done: "Passwords allowed.",
         fields: vec![("allowed", true.to_string())],
     };
-    let ask = move |_| prompt.confirm::<AllowPasswords>(question.clone());
-    view! { <div><button type="button" class="button" on:click=ask>"Allow passwords"</button></div> }.into_any()
+    let title = question.title.clone();
+    let form = move |prompt: Prompt| prompt.question::<AllowPasswords>(question.clone());
+    view! { <FormDialog name="allow-passwords" label="Allow…" title of=prompt form/> }.into_any()
 }
 
 fn turn_off_button(status: &SignInStatus, prompt: Prompt) -> AnyView {
     let (people, tokens) = (status.unlinked.clone(), status.tokens.clone());
-    let form = move || turn_off_form(people.clone(), tokens.clone(), prompt);
-    let ask = move |_| prompt.show("Turn off passwords?", form.clone());
-    view! { <div><button type="button" class="button" on:click=ask>"Turn off passwords"</button></div> }.into_any()
+    let form = move |prompt: Prompt| turn_off_form(people.clone(), tokens.clone(), prompt);
+    view! { <FormDialog name="turn-off-passwords" label="Turn off…" title="Turn off passwords" of=prompt form/> }.into_any()
 }
 
 fn turn_off_form(people: Vec<String>, tokens: Vec<String>, prompt: Prompt) -> AnyView {

@@ -4,8 +4,7 @@ use api::operator::SaveProvider;
 use leptos::prelude::*;
 use model::instance::ProviderSettings;
 
-use super::prompt::Prompt;
-use crate::components::{CallForm, Field, FormError, field_errors};
+use crate::components::{CallForm, Field, FormError, Prompt, field_errors};
 
 const FIELDS: &[&str] = &["slug", "name", "issuer", "client_id", "secret", "domains", "groups_claim"];
 

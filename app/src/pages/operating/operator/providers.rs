@@ -6,89 +6,86 @@ use leptos::prelude::*;
 use model::instance::{Incident, ProviderStatus, SignInStatus};
 
 use super::passwords::{affected, password_settings};
-use super::prompt::Prompt;
 use super::provider_form::provider_form;
-use super::{fact, section};
 use crate::backend;
-use crate::components::{Call, CallError, CallForm, CopyButton, Icon, Notice, ResourceView, SubmitButton, Timestamp, Tone, page_resource};
+use crate::components::{
+    Call, CallError, CallForm, CopyButton, FormDialog, Notice, Prompt, Refetchable, ResourceView, SettingGroup, SettingItem, SubmitButton,
+    Timestamp, Tone, item_list, page_resource, section_view,
+};
 
-#[component]
-pub fn SignInSection() -> impl IntoView {
-    let prompt = Prompt::default();
-    let status = page_resource(move || prompt.changes(), |_| backend::call(GetSignInStatus {}));
-    (section("Sign-in", status, move |status| render(status, prompt)), prompt.view())
+pub fn section() -> AnyView {
+    section_view(|| backend::call(GetSignInStatus {}), render)
 }
 
-fn render(status: SignInStatus, prompt: Prompt) -> AnyView {
-    let passwords = password_settings(&status, prompt);
-    let taken: Vec<String> = status.providers.iter().map(|provider| provider.settings.slug.clone()).collect();
-    let add = move |_| {
-        let taken = taken.clone();
-        prompt.show("Add a provider", move || provider_form(None, taken.clone(), prompt));
+fn render(status: Refetchable<SignInStatus>, prompt: Prompt) -> AnyView {
+    let form = move |prompt: Prompt| {
+        let taken = status.with_untracked(|status| status.providers.iter().map(|provider| provider.settings.slug.clone()).collect());
+        provider_form(None, taken, prompt)
     };
-    let empty = status.providers.is_empty().then(|| {
-        view! { <p class="card padded muted">"No providers yet. Add your company’s OpenID Connect provider."</p> }
-    });
+    let action = view! { <FormDialog name="provider" label="Add…" title="Add a provider" of=prompt form/> }.into_any();
+    let list = move || {
+        let rows = status.get().providers.into_iter().map(|provider| row(provider, prompt)).collect();
+        item_list(rows, "No providers yet. Add your company’s OpenID Connect provider.")
+    };
     view! {
-        <section class="stack" aria-labelledby="providers">
-            <div class="line apart">
-                <h2 id="providers">"Company sign-in"</h2>
-                <button type="button" class="button primary" on:click=add><Icon name="plus"/>"Add provider"</button>
-            </div>
-            {empty}
-            {status.providers.into_iter().map(|provider| card(provider, prompt)).collect_view()}
-        </section>
-        {passwords}
+        <SettingGroup id="providers" title="Company sign-in" action=Some(action)>{list}</SettingGroup>
+        {move || password_settings(&status.get(), prompt)}
     }
     .into_any()
 }
 
-fn card(provider: ProviderStatus, prompt: Prompt) -> AnyView {
-    let ProviderStatus { settings, redirect_uri, succeeded, problem, warning } = provider;
-    let (slug, name, issuer) = (settings.slug.clone(), settings.name.clone(), settings.issuer.clone());
-    let domains = if settings.domains.is_empty() { "None listed".into() } else { settings.domains.clone() };
-    let (title, removed) = (format!("Remove {name}?"), slug.clone());
+fn row(provider: ProviderStatus, prompt: Prompt) -> AnyView {
+    let test = Call::<TestProvider>::new();
+    let (detail, extra) = (details(&provider), Some(notices(&provider, test)));
+    let (label, slug) = (provider.settings.name.clone(), provider.settings.slug.clone());
+    let (question, removed) = (format!("Remove {label}?"), slug.clone());
     let remove = move |_| {
         let slug = removed.clone();
-        prompt.show(title.clone(), move || removal_form(slug.clone(), prompt));
+        prompt.show(question.clone(), move || removal_form(slug.clone(), prompt));
     };
-    let edit = move |_| {
-        let settings = settings.clone();
-        prompt.show(format!("Edit {}", settings.name), move || provider_form(Some(settings.clone()), Vec::new(), prompt));
-    };
+    let (name, title, settings) = (format!("provider-{slug}"), format!("Edit {label}"), provider.settings);
+    let form = move |prompt: Prompt| provider_form(Some(settings.clone()), Vec::new(), prompt);
+    view! {
+        <SettingItem label detail extra>
+            <CallForm to=test>
+                <input type="hidden" name="slug" value=slug/>
+                <SubmitButton pending=test.pending() class="compact quiet" needs_script=true>"Test"</SubmitButton>
+            </CallForm>
+            <FormDialog name label="Edit…" title class="quiet" of=prompt form/>
+            <button type="button" class="button compact quiet" on:click=remove>"Remove…"</button>
+        </SettingItem>
+    }
+    .into_any()
+}
+
+fn details(provider: &ProviderStatus) -> AnyView {
+    let (issuer, domains) = (provider.settings.issuer.clone(), &provider.settings.domains);
+    let domains = if domains.is_empty() { "No domains listed".to_owned() } else { format!("Allowed domains: {domains}") };
+    let used = provider.succeeded.map_or_else(|| "never used".into_any(), |at| view! { "last sign-in " <Timestamp at/> }.into_any());
+    view! { <p>{issuer}</p> <p>{domains} " · " {used}</p> }.into_any()
+}
+
+/// What takes the row's whole width: the redirect URI, warnings and the result of a test.
+fn notices(provider: &ProviderStatus, test: Call<TestProvider>) -> AnyView {
+    let ProviderStatus { redirect_uri, succeeded, problem, warning, .. } = provider.clone();
     let problem = problem.map(|Incident { text, at }| {
         let tone = if succeeded.is_some_and(|succeeded| succeeded > at) { Tone::Plain } else { Tone::Warning };
         view! { <Notice tone>"Last problem, " <Timestamp at/> ": " {text}</Notice> }
     });
-    let test = Call::<TestProvider>::new();
-    // `try_get`, because a refetch disposes of the call before it replaces the card.
+    // `try_get`, because a refetch disposes of the call before it replaces the row.
     let found = move || test.value().try_get()??.ok().map(|text| view! { <Notice tone=Tone::Success>{text}</Notice> });
-    let (label, copied) = (name.clone(), redirect_uri.clone());
+    let text = redirect_uri.clone();
     view! {
-        <section class="card padded stack" aria-label=label>
-            <h3>{name}</h3>
-            <dl class="facts">
-                {fact("Issuer", issuer)}
-                {fact("Allowed domains", domains)}
-                {fact("Last sign-in", succeeded.map_or_else(|| "Never".into_any(), |at| view! { <Timestamp at/> }.into_any()))}
-                <div class="wide">
-                    <dt>"Redirect URI to register with the provider"</dt>
-                    <dd class="line"><code>{redirect_uri}</code> <CopyButton text=copied/></dd>
-                </div>
-            </dl>
+        <div class="below stack tight">
+            <div>
+                <p class="detail">"Redirect URI to register with the provider"</p>
+                <div class="secret"><code>{redirect_uri}</code> <CopyButton text/></div>
+            </div>
             {warning.map(|text| view! { <Notice tone=Tone::Warning>{text}</Notice> })}
             {problem}
             <CallError of=test.value()/>
             <div role="status">{found}</div>
-            <div class="line">
-                <CallForm to=test>
-                    <input type="hidden" name="slug" value=slug/>
-                    <SubmitButton pending=test.pending() class="" needs_script=true>"Test"</SubmitButton>
-                </CallForm>
-                <button type="button" class="button" on:click=edit>"Edit"</button>
-                <button type="button" class="button quiet danger" on:click=remove>"Remove"</button>
-            </div>
-        </section>
+        </div>
     }
     .into_any()
 }

@@ -4,13 +4,13 @@ use api::operator::GetInstanceStatus;
 use leptos::prelude::*;
 use model::instance::{InstanceStatus, LostPicture, LostPictures, Restore, UntrustedProxy};
 
-use super::{count, fact, format_bytes, section};
+use super::{count, fact, format_bytes};
 use crate::backend;
-use crate::components::{Notice, Timestamp, Tone, page_resource};
+use crate::components::{Notice, ResourceView, SettingGroup, SettingItem, Timestamp, Tone, page_resource};
 
-#[component]
-pub fn StatusSection() -> impl IntoView {
-    section("Status", page_resource(|| (), |()| backend::call(GetInstanceStatus {})), render)
+pub fn section() -> AnyView {
+    let from = page_resource(|| (), |()| backend::call(GetInstanceStatus {}));
+    view! { <ResourceView from render/> }.into_any()
 }
 
 fn proxy_warning(UntrustedProxy { address, setting }: UntrustedProxy) -> impl IntoView {
@@ -45,18 +45,18 @@ fn lost_pictures(LostPictures { count: number, first }: LostPictures) -> AnyView
     let rows = first.into_iter().map(|LostPicture { team, name, designs }| {
         let place = designs.iter().fold(team, |place, number| format!("{place} · D-{number}"));
         let name = name.unwrap_or_else(|| "A picture of a restricted design".into());
-        view! { <li><p>{place}</p><p class="small muted file-name">{name}</p></li> }
+        view! { <SettingItem label=place detail=name.into_any()/> }
     });
+    let rows = rows.collect_view();
     view! {
-        <section class="card padded stack" aria-label="Lost pictures">
-            <h2>{count(number, "lost picture")}</h2>
+        <SettingGroup id="lost-pictures" title=count(number, "lost picture")>
             <Notice tone=Tone::Warning>
                 "Backups lack pictures whose files are missing or damaged. Check that the picture store is in place. Then upload each file again "
                 "in its team, take them from a backup with " <code>"quorum picture repair FILE"</code> ", or remove them in the team’s settings. "
                 <code>"quorum picture verify"</code> " names all of them."
             </Notice>
-            <ul class="plain stack tight">{rows.collect_view()}</ul>
-        </section>
+            <ul class="plain">{rows}</ul>
+        </SettingGroup>
     }
     .into_any()
 }
@@ -66,7 +66,7 @@ fn render(status: InstanceStatus) -> AnyView {
     let reminder = lacks_passkey.then(|| {
         view! {
             <Notice tone=Tone::Warning>
-                "Only a password protects your operator account. " <a href="/settings">"Add a passkey in Settings"</a> "."
+                "Only a password protects your operator account. " <a href="/settings/security">"Add a passkey"</a> "."
             </Notice>
         }
     });
@@ -89,19 +89,16 @@ fn render(status: InstanceStatus) -> AnyView {
         {proxy}
         {failures}
         {lost}
-        <section class="card padded stack" aria-labelledby="instance">
-            <h2 id="instance">"This Quorum"</h2>
-            <dl class="facts">
-                {fact("Version", version)}
-                {fact("Database schema", schema.to_string())}
-                {fact("Database size", format_bytes(database_bytes.unsigned_abs()))}
-                {fact("Last backup", backup)}
-                {last_restore}
-                {fact("Picture store", picture_store)}
-                {fact("Failing jobs", failing_jobs.to_string())}
-                {fact("E-mail", if sends_mail { "Set up" } else { "Not set up" })}
-            </dl>
-        </section>
+        <SettingGroup id="instance" title="This Quorum">
+            {fact("Version", version)}
+            {fact("Database schema", schema.to_string())}
+            {fact("Database size", format_bytes(database_bytes.unsigned_abs()))}
+            {fact("Last backup", backup)}
+            {last_restore}
+            {fact("Picture store", picture_store)}
+            {fact("Failing jobs", failing_jobs.to_string())}
+            {fact("E-mail", if sends_mail { "Set up" } else { "Not set up" })}
+        </SettingGroup>
     }
     .into_any()
 }

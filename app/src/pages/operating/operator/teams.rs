@@ -5,55 +5,49 @@ use api::teams::CreateTeam;
 use leptos::prelude::*;
 use model::instance::TeamSummary;
 
-use super::prompt::Prompt;
-use super::{count, format_bytes, section};
+use super::{count, format_bytes};
 use crate::backend;
-use crate::components::{Badge, CallForm, Field, FormError, Icon, Tone, field_errors, page_resource};
+use crate::components::{
+    Badge, CallForm, Field, FormDialog, FormError, Prompt, Refetchable, SettingGroup, SettingItem, Tone, field_errors, item_list,
+    section_view,
+};
 
-#[component]
-pub fn TeamsSection() -> impl IntoView {
-    let prompt = Prompt::default();
-    let teams = page_resource(move || prompt.changes(), |_| backend::call(ListAllTeams {}));
-    let create = move |_| prompt.show("New team", move || team_form(prompt));
-    let render = move |(teams, quota): (Vec<TeamSummary>, u64)| {
-        view! {
-            <div class="line apart">
-                <p class="muted">"Being an operator does not let you read a team’s designs."</p>
-                <button type="button" class="button primary" on:click=create><Icon name="plus"/>"New team"</button>
-            </div>
-            <ul class="rows card" aria-label="Teams">{teams.into_iter().map(|team| row(team, quota, prompt)).collect_view()}</ul>
-        }
-        .into_any()
+pub fn section() -> AnyView {
+    section_view(|| backend::call(ListAllTeams {}), render)
+}
+
+fn render(data: Refetchable<(Vec<TeamSummary>, u64)>, prompt: Prompt) -> AnyView {
+    let action = view! {
+        <div class="line">
+            <a class="button compact quiet" href="/set-up">"Load the sample…"</a>
+            <FormDialog name="team" label="New team…" title="New team" of=prompt form=team_form/>
+        </div>
     };
-    (section("Teams", teams, render), prompt.view())
+    let list = move || {
+        let (teams, quota) = data.get();
+        item_list(teams.into_iter().map(|team| row(team, quota, prompt)).collect(), "No teams yet.")
+    };
+    let about = "Being an operator does not let you read a team’s designs.";
+    view! { <SettingGroup id="teams" title="Teams" about action=Some(action.into_any())>{list}</SettingGroup> }.into_any()
 }
 
 fn row(team: TeamSummary, quota: u64, prompt: Prompt) -> AnyView {
-    let TeamSummary { slug, name, open, state, admins, members, picture_bytes } = team;
-    let pictures = format_bytes(picture_bytes.unsigned_abs());
-    let details = format!("{slug} · {} · pictures: {pictures} of {}", count(members, "member"), format_bytes(quota));
-    let title = format!("Add an admin to {name}");
-    let add_admin = move |_| {
-        let slug = slug.clone();
-        prompt.show(title.clone(), move || admin_form(slug.clone(), prompt));
-    };
-    view! {
-        <li>
-            <div class="grow">
-                <p class="line">
-                    <strong>{name}</strong>
-                    {open.then(|| view! { <Badge text="Open"/> })}
-                    {(state == "archived").then(|| view! { <Badge text="Archived"/> })}
-                    {(state == "deleted").then(|| view! { <Badge tone=Tone::Danger text="Deleted"/> })}
-                    {admins.is_empty().then(|| view! { <Badge tone=Tone::Warning text="No admin"/> })}
-                </p>
-                <p class="small muted">{details}</p>
-                {(!admins.is_empty()).then(|| view! { <p class="small muted">"Admins: " {admins.join(", ")}</p> })}
-            </div>
-            <button type="button" class="button" on:click=add_admin>"Add admin"</button>
-        </li>
+    let TeamSummary { slug, name: label, open, state, admins, members, picture_bytes } = team;
+    let badges = view! {
+        {open.then(|| view! { <Badge text="Open"/> })}
+        {(state == "archived").then(|| view! { <Badge text="Archived"/> })}
+        {(state == "deleted").then(|| view! { <Badge tone=Tone::Danger text="Deleted"/> })}
+        {admins.is_empty().then(|| view! { <Badge tone=Tone::Warning text="No admin"/> })}
     }
-    .into_any()
+    .into_any();
+    let pictures = format_bytes(picture_bytes.unsigned_abs());
+    let facts = format!("{slug} · {} · pictures: {pictures} of {}", count(members, "member"), format_bytes(quota));
+    let admins = (!admins.is_empty()).then(|| format!("Admins: {}", admins.join(", ")));
+    let detail = view! { {facts} {admins.map(|admins| view! { <p>{admins}</p> })} }.into_any();
+    let (name, title) = (format!("admin-{slug}"), format!("Add admin to {label}"));
+    let form = move |prompt: Prompt| admin_form(slug.clone(), prompt);
+    view! { <SettingItem label badges detail><FormDialog name label="Add admin…" title class="quiet" of=prompt form/></SettingItem> }
+        .into_any()
 }
 
 fn team_form(prompt: Prompt) -> AnyView {

@@ -1,116 +1,106 @@
 //! The user's e-mail address: confirming and changing it.
 
 use api::credentials::{ChangeEmail, ConfirmEmail, SendEmailCode};
-use leptos::html::Form;
 use leptos::prelude::*;
-use model::mailing::{Delivery, MailReport};
+use model::mailing::MailReport;
 use model::sign_in::AccountSecurity;
 
 use crate::components::{
-    Badge, Call, CallForm, Field, FormError, Notice, PageResource, PasswordField, ResourceView, SubmitButton, Tone, field_errors,
-    refetch_while_queued,
+    Call, CallError, CallForm, Field, FormDialog, FormError, Notice, PasswordField, Prompt, Toasts, Tone, field_errors,
 };
-use crate::pages::frame::Session;
-use crate::pages::signing_in::auth::{CodeField, clear_form, on_success};
+use crate::pages::signing_in::auth::{CodeField, on_success};
 
-#[derive(Clone, Copy, PartialEq)]
-enum Step {
-    Start,
-    AwaitsCode,
-    Done(&'static str),
+/// The first step of a dialog, which sets the signal once a code has been sent.
+type FirstStep = fn(Prompt, RwSignal<bool>) -> AnyView;
+
+pub fn address_row(security: Memo<AccountSecurity>, prompt: Prompt) -> AnyView {
+    let detail = move || security.with(|it| format!("{}, {}", it.email, if it.confirmed { "confirmed" } else { "not confirmed" }));
+    let can_confirm = Memo::new(move |_| security.with(|it| it.sends_mail && (!it.confirmed || it.by_operator)));
+    let dialog = move |name: &'static str, label: &'static str, title: &'static str, first: FirstStep| {
+        // Outside the dialog, so that the code can still be entered after the dialog was closed.
+        let awaits_code = RwSignal::new(false);
+        let form = move |prompt: Prompt| {
+            (move || if awaits_code.get() { code_form(prompt, awaits_code, security) } else { first(prompt, awaits_code) }).into_any()
+        };
+        view! { <FormDialog name label title of=prompt form/> }.into_any()
+    };
+    let confirm = move || can_confirm.get().then(|| dialog("confirm-address", "Confirm…", "Confirm e-mail address", send_form));
+    let change = security.with_untracked(|it| it.uses_password).then(|| dialog("address", "Change…", "Change e-mail address", change_form));
+    view! {
+        <div class="setting" id="address">
+            <div class="what"><span>"E-mail address"</span> <span class="detail">{detail}</span></div>
+            <div class="controls">{confirm} {change}</div>
+            {move || security.with(mail_problems)}
+        </div>
+    }
+    .into_any()
 }
 
-#[component]
-pub fn AddressSection(security: PageResource<AccountSecurity>, uses_password: bool) -> impl IntoView {
-    let session = expect_context::<Session>();
-    let step = RwSignal::new(Step::Start);
-    Effect::new(move || match step.get() {
-        Step::Start => {}
-        Step::AwaitsCode => security.refetch(),
-        Step::Done(_) => {
-            security.refetch();
-            session.me.refetch();
+/// Says which of the last e-mails did not reach the user.
+pub fn mail_problems(security: &AccountSecurity) -> Vec<AnyView> {
+    let notice = |MailReport { what, to, delivery, .. }: &MailReport| {
+        let text = format!("{what} for {to}: {}", delivery.problem()?);
+        Some(view! { <Notice tone=Tone::Warning><p role="status">{text}</p></Notice> }.into_any())
+    };
+    security.unsent_mail.iter().filter_map(notice).collect()
+}
+
+fn send_form(prompt: Prompt, awaits_code: RwSignal<bool>) -> AnyView {
+    let call = Call::<SendEmailCode>::new();
+    on_success(call.value().into(), move |()| {
+        prompt.note_change();
+        awaits_code.set(true);
+    });
+    view! {
+        <CallForm to=call class="stack">
+            <p>"You get a code by e-mail, and enter it here."</p>
+            <CallError of=call.value()/>
+            {prompt.script_buttons("Send me a code", call.pending())}
+        </CallForm>
+    }
+    .into_any()
+}
+
+fn change_form(prompt: Prompt, awaits_code: RwSignal<bool>) -> AnyView {
+    let (call, toasts) = (Call::<ChangeEmail>::new(), expect_context::<Toasts>());
+    on_success(call.value().into(), move |needs_code| {
+        prompt.note_change();
+        if needs_code {
+            awaits_code.set(true);
+        } else {
+            toasts.show("Address changed.");
+            prompt.close();
         }
     });
-    refetch_while_queued(security, |security| security.unsent_mail.iter().any(|mail| mail.delivery == Delivery::Queued));
-    let send = Call::<SendEmailCode>::new();
-    on_success(send.value().into(), move |()| step.set(Step::AwaitsCode));
-    let problem = field_errors(move || send.value().get(), &[]);
-    let render = move |security| view! { <CurrentAddress security send/> }.into_any();
-    let progress = move || match step.get() {
-        Step::Start => None,
-        Step::AwaitsCode => Some(view! { <CodeForm step/> }.into_any()),
-        Step::Done(message) => Some(view! { <Notice tone=Tone::Success><p role="status">{message}</p></Notice> }.into_any()),
-    };
+    let problem = field_errors(move || call.value().get(), &["email", "password"]);
     view! {
-        <section class="stack" aria-labelledby="address">
-            <h2 id="address">"E-mail address"</h2>
-            <ResourceView from=security render/>
+        <CallForm to=call class="stack">
             <FormError problem=problem("")/>
-            {uses_password.then(|| view! { <ChangeAddressForm step/> })}
-            {progress}
-        </section>
+            <Field name="email" label="New address" kind="email" autocomplete="email" problem=problem("email")/>
+            <PasswordField name="password" label="Your password" autocomplete="current-password" problem=problem("password")/>
+            {prompt.script_buttons("Change address", call.pending())}
+        </CallForm>
     }
+    .into_any()
 }
 
-#[component]
-fn CurrentAddress(security: AccountSecurity, send: Call<SendEmailCode>) -> impl IntoView {
-    let (tone, text) = if security.confirmed { (Tone::Success, "Confirmed") } else { (Tone::Plain, "Not confirmed") };
-    let button = move || {
-        view! {
-            <CallForm to=send>
-                <SubmitButton class="" pending=send.pending() needs_script=true>"Send me a code"</SubmitButton>
-            </CallForm>
-        }
-    };
-    view! {
-        <p class="line"><span>{format!("You sign in as {}.", security.email)}</span> <Badge tone text/></p>
-        {(security.sends_mail && (!security.confirmed || security.by_operator)).then(button)}
-        {security.unsent_mail.into_iter().filter_map(mail_problem).collect_view()}
-    }
-}
-
-fn mail_problem(MailReport { what, to, delivery, .. }: MailReport) -> Option<AnyView> {
-    let text = format!("{what} for {to}: {}", delivery.problem()?);
-    Some(view! { <Notice tone=Tone::Warning><p role="status">{text}</p></Notice> }.into_any())
-}
-
-#[component]
-fn ChangeAddressForm(step: RwSignal<Step>) -> impl IntoView {
-    let (action, form) = (Call::<ChangeEmail>::new(), NodeRef::<Form>::new());
-    on_success(action.value().into(), move |needs_code| {
-        clear_form(form);
-        step.set(if needs_code { Step::AwaitsCode } else { Step::Done("Address changed.") });
+fn code_form(prompt: Prompt, awaits_code: RwSignal<bool>, security: Memo<AccountSecurity>) -> AnyView {
+    let (call, toasts) = (Call::<ConfirmEmail>::new(), expect_context::<Toasts>());
+    on_success(call.value().into(), move |()| {
+        toasts.show("Address confirmed.");
+        prompt.note_change();
+        prompt.close();
+        awaits_code.set(false);
     });
-    let problem = field_errors(move || action.value().get(), &["email", "password"]);
+    let problem = field_errors(move || call.value().get(), &["code"]);
     view! {
-        <CallForm to=action node_ref=form>
-            <div class="stack">
-                <FormError problem=problem("")/>
-                <Field name="email" label="New address" kind="email" autocomplete="email" problem=problem("email")/>
-                <PasswordField name="password" id="address-password" label="Your password" autocomplete="current-password" problem=problem("password")/>
-                <div class="line">
-                    <SubmitButton class="" pending=action.pending() needs_script=true>"Change address"</SubmitButton>
-                </div>
-            </div>
+        <CallForm to=call class="stack">
+            <FormError problem=problem("")/>
+            {move || security.with(mail_problems)}
+            <CodeField problem=problem("code")/>
+            <p class="small muted">"No code, or the wrong address? " <button type="button" class="link" on:click=move |_| awaits_code.set(false)>"Start again"</button></p>
+            {prompt.buttons("Confirm address", false, call.pending())}
         </CallForm>
     }
-}
-
-#[component]
-fn CodeForm(step: RwSignal<Step>) -> impl IntoView {
-    let action = Call::<ConfirmEmail>::new();
-    on_success(action.value().into(), move |()| step.set(Step::Done("Address confirmed.")));
-    let problem = field_errors(move || action.value().get(), &["code"]);
-    view! {
-        <CallForm to=action>
-            <div class="stack">
-                <FormError problem=problem("")/>
-                <CodeField problem=problem("code")/>
-                <div class="line">
-                    <SubmitButton pending=action.pending()>"Confirm address"</SubmitButton>
-                </div>
-            </div>
-        </CallForm>
-    }
+    .into_any()
 }

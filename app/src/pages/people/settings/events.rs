@@ -6,45 +6,26 @@ use model::page::Page;
 use model::sign_in::SecurityEvent;
 
 use crate::backend;
-use crate::components::{Pagination, ResourceView, ShowMore, Timestamp, page_resource};
+use crate::components::{Pagination, SettingGroup, SettingItem, ShowMore, Timestamp, item_list};
 
-#[component]
-pub fn OwnEvents() -> impl IntoView {
-    let first = page_resource(|| (), |()| backend::call(ListOwnEvents { after: None }));
-    let render = |page: Page<SecurityEvent>| {
-        if page.items.is_empty() {
-            return view! { <p class="muted">"Your sign-ins and changes to your access will appear here."</p> }.into_any();
-        }
-        let pages = Pagination::after(page.next);
+pub fn group(first: Memo<Page<SecurityEvent>>) -> AnyView {
+    let list = move || {
+        let Page { items, next } = first.get();
+        let pages = Pagination::<SecurityEvent>::after(next);
         let fetch = |after: String| Box::pin(backend::call(ListOwnEvents { after: Some(after) })) as _;
-        view! {
-            <ul class="rows card">
-                {page.items.into_iter().map(event_line).collect_view()}
-                {move || pages.more.get().into_iter().map(event_line).collect_view()}
-            </ul>
-            <ShowMore pages fetch/>
-        }
-        .into_any()
+        let rows = move || {
+            let rows = items.iter().cloned().chain(pages.more.get()).map(row).collect();
+            item_list(rows, "Your sign-ins and changes to your access will appear here.")
+        };
+        view! { {rows} <ShowMore pages fetch/> }
     };
-    view! {
-        <section class="stack" aria-labelledby="events">
-            <h2 id="events">"Security events"</h2>
-            <ResourceView from=first render/>
-        </section>
-    }
+    view! { <SettingGroup id="events" title="Security events">{list}</SettingGroup> }.into_any()
 }
 
-fn event_line(event: SecurityEvent) -> AnyView {
+fn row(event: SecurityEvent) -> AnyView {
     let SecurityEvent { text, actor, address, at, .. } = event;
     let actor = actor.map(|actor| format!(" · by {actor}")).unwrap_or_default();
     let address = address.map(|address| format!(" · {address}")).unwrap_or_default();
-    view! {
-        <li>
-            <div class="grow">
-                <p>{text}</p>
-                <p class="small muted"><Timestamp at/> {format!("{actor}{address}")}</p>
-            </div>
-        </li>
-    }
-    .into_any()
+    let detail = view! { <Timestamp at/> {format!("{actor}{address}")} }.into_any();
+    view! { <SettingItem label=text detail/> }.into_any()
 }

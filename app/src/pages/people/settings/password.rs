@@ -1,31 +1,32 @@
-//! The form that changes the user's password.
+//! Changing the user's password.
 
 use api::accounts::ChangePassword;
 use leptos::prelude::*;
 use model::account::PASSWORD_HINT;
 
-use crate::components::{Call, CallForm, FormError, Notice, PasswordField, SubmitButton, Tone, field_errors};
+use crate::components::{CallForm, FormDialog, FormError, PasswordField, Prompt, SettingGroup, SettingRow, field_errors};
 
-#[component]
-pub fn ChangePasswordForm() -> impl IntoView {
-    let action = Call::<ChangePassword>::new();
-    let problem = field_errors(move || action.value().get(), &["current", "new"]);
+pub fn group(prompt: Prompt) -> AnyView {
     view! {
-        <section class="stack" aria-labelledby="password">
-            <h2 id="password">"Password"</h2>
-            <CallForm to=action>
-                <div class="stack">
-                    <FormError problem=problem("")/>
-                    <PasswordField name="current" label="Current password" autocomplete="current-password" problem=problem("current")/>
-                    <PasswordField name="new" label="New password" autocomplete="new-password" hint=PASSWORD_HINT problem=problem("new")/>
-                    <div class="line">
-                        <SubmitButton class="" pending=action.pending()>"Change password"</SubmitButton>
-                    </div>
-                </div>
-            </CallForm>
-            <Show when=move || matches!(action.value().get(), Some(Ok(())))>
-                <Notice tone=Tone::Success><p role="status">"Password changed. Your other sessions have ended."</p></Notice>
-            </Show>
-        </section>
+        <SettingGroup id="password" title="Signing in">
+            <SettingRow label="Password" detail="Changing it signs you out everywhere else.">
+                <FormDialog name="password" label="Change…" title="Change password" of=prompt form=change_form/>
+            </SettingRow>
+        </SettingGroup>
     }
+    .into_any()
+}
+
+fn change_form(prompt: Prompt) -> AnyView {
+    let call = prompt.call::<ChangePassword>("Password changed. Your other sessions have ended.");
+    let problem = field_errors(move || call.value().get(), &["current", "new"]);
+    view! {
+        <CallForm to=call class="stack">
+            <FormError problem=problem("")/>
+            <PasswordField name="current" label="Current password" autocomplete="current-password" problem=problem("current")/>
+            <PasswordField name="new" label="New password" autocomplete="new-password" hint=PASSWORD_HINT problem=problem("new")/>
+            {prompt.buttons("Change password", false, call.pending())}
+        </CallForm>
+    }
+    .into_any()
 }

@@ -4,45 +4,32 @@ use api::credentials::AllowLinking;
 use leptos::prelude::*;
 use model::sign_in::ProviderLink;
 
-use crate::components::{Badge, Call, CallForm, FormError, PasswordField, Tone, field_errors, use_hydrated};
+use crate::components::{Call, CallForm, FormDialog, FormError, PasswordField, Prompt, SettingGroup, SettingItem, field_errors};
 use crate::pages::signing_in::auth::{hard_navigate, on_success};
 
-#[component]
-pub fn Providers(providers: Vec<(ProviderLink, bool)>, uses_password: bool) -> impl IntoView {
-    let unlinked: Vec<_> = providers.iter().filter(|(_, is_linked)| !is_linked).map(|(provider, _)| provider.clone()).collect();
-    let line = |(provider, is_linked): (ProviderLink, bool)| {
-        let (tone, text) = if is_linked { (Tone::Success, "Linked") } else { (Tone::Plain, "Not linked") };
-        view! { <li><span class="grow">{provider.name}</span> <Badge tone text/></li> }
+pub fn group(providers: Vec<(ProviderLink, bool)>, uses_password: bool) -> AnyView {
+    let row = |(ProviderLink { slug, name: label }, is_linked): (ProviderLink, bool)| {
+        let (name, title) = (format!("link-{slug}"), format!("Link {label}"));
+        let form = move |prompt: Prompt| link_form(slug.clone(), prompt);
+        let link = (uses_password && !is_linked).then(|| view! { <FormDialog name label="Link…" title form/> }.into_any());
+        let detail = (if is_linked { "Linked" } else { "Not linked" }).into_any();
+        view! { <SettingItem label detail>{link}</SettingItem> }.into_any()
     };
-    view! {
-        <section class="stack" aria-labelledby="providers">
-            <h2 id="providers">"Company sign-in"</h2>
-            <ul class="rows card">{providers.into_iter().map(line).collect_view()}</ul>
-            {(uses_password && !unlinked.is_empty()).then(|| view! { <LinkForm unlinked/> })}
-        </section>
-    }
+    let rows = providers.into_iter().map(row).collect_view();
+    view! { <SettingGroup id="providers" title="Company sign-in"><ul class="plain">{rows}</ul></SettingGroup> }.into_any()
 }
 
-#[component]
-fn LinkForm(unlinked: Vec<ProviderLink>) -> impl IntoView {
-    let (action, ready) = (Call::<AllowLinking>::new(), use_hydrated());
-    let chosen = StoredValue::new(String::new());
-    on_success(action.value().into(), move |()| hard_navigate(&format!("/sign-in/with/{}?link&next=/settings", chosen.get_value())));
-    let problem = field_errors(move || action.value().get(), &["password"]);
-    let button = move |ProviderLink { slug, name }| {
-        view! {
-            <button type="submit" class="button" disabled=move || !ready.get() on:click=move |_| chosen.set_value(slug.clone())>
-                {format!("Link {name}")}
-            </button>
-        }
-    };
+fn link_form(slug: String, prompt: Prompt) -> AnyView {
+    let call = Call::<AllowLinking>::new();
+    on_success(call.value().into(), move |()| hard_navigate(&format!("/sign-in/with/{slug}?link&next=/settings/security")));
+    let problem = field_errors(move || call.value().get(), &["password"]);
     view! {
-        <CallForm to=action>
-            <div class="stack">
-                <FormError problem=problem("")/>
-                <PasswordField name="password" id="link-password" label="Your password" autocomplete="current-password" problem=problem("password")/>
-                <div class="line">{unlinked.into_iter().map(button).collect_view()}</div>
-            </div>
+        <CallForm to=call class="stack">
+            <p>"Enter your Quorum password, then sign in at the provider. You come back here afterwards."</p>
+            <FormError problem=problem("")/>
+            <PasswordField name="password" id="link-password" label="Your password" autocomplete="current-password" problem=problem("password")/>
+            {prompt.script_buttons("Continue", call.pending())}
         </CallForm>
     }
+    .into_any()
 }

@@ -1,67 +1,46 @@
 //! The user's active sessions.
 
-use api::accounts::{EndOtherSessions, EndSession, ListSessions};
+use api::accounts::{EndOtherSessions, EndSession};
 use leptos::prelude::*;
 use model::account::BrowserSession;
 
-use crate::backend;
-use crate::components::{
-    Badge, Call, CallForm, FormError, Icon, Notice, ResourceView, SubmitButton, Timestamp, Tone, field_errors, page_resource,
-};
+use crate::components::{Badge, Call, CallError, CallForm, Prompt, SettingGroup, SettingItem, SubmitButton, Timestamp, Toasts, Tone};
+use crate::pages::signing_in::auth::on_success;
 
 /// Lists the sessions, each with a button that ends it. The current session ends by signing out.
-#[component]
-pub fn Sessions() -> impl IntoView {
-    let end = Call::<EndSession>::new();
-    let end_others = Call::<EndOtherSessions>::new();
-    let sessions = page_resource(move || end.version().get() + end_others.version().get(), |_| backend::call(ListSessions {}));
-    let problem = field_errors(move || end.value().get(), &[]);
-    let others_problem = field_errors(move || end_others.value().get(), &[]);
-    let render = move |sessions: Vec<BrowserSession>| {
-        let lines = sessions.into_iter().map(|session| view! { <SessionItem session end/> }).collect_view();
-        view! { <ul class="rows card">{lines}</ul> }.into_any()
+pub fn group(sessions: Memo<Vec<BrowserSession>>, prompt: Prompt) -> AnyView {
+    let (end, end_others, toasts) = (prompt.row_call::<EndSession>(), prompt.row_call::<EndOtherSessions>(), expect_context::<Toasts>());
+    on_success(end_others.value().into(), move |()| toasts.show("Your other sessions have ended."));
+    let action = view! {
+        <CallForm to=end_others><SubmitButton class="compact" pending=end_others.pending()>"Sign out everywhere else"</SubmitButton></CallForm>
     };
     view! {
-        <section class="stack" aria-labelledby="sessions">
-            <h2 id="sessions">"Where you are signed in"</h2>
-            <FormError problem=problem("")/>
-            <ResourceView from=sessions render/>
-            <FormError problem=others_problem("")/>
-            <CallForm to=end_others>
-                <SubmitButton class="" pending=end_others.pending()>"Sign out everywhere else"</SubmitButton>
-            </CallForm>
-            <Show when=move || matches!(end_others.value().get(), Some(Ok(())))>
-                <Notice tone=Tone::Success><p role="status">"Your other sessions have ended."</p></Notice>
-            </Show>
-        </section>
+        <SettingGroup id="sessions" title="Where you are signed in" action=Some(action.into_any())>
+            <CallError of=end.value()/>
+            <CallError of=end_others.value()/>
+            <ul class="plain">{move || sessions.get().into_iter().map(|session| row(session, end)).collect_view()}</ul>
+        </SettingGroup>
     }
+    .into_any()
 }
 
-#[component]
-fn SessionItem(session: BrowserSession, end: Call<EndSession>) -> impl IntoView {
+fn row(session: BrowserSession, end: Call<EndSession>) -> AnyView {
     let BrowserSession { key, user_agent, address, since, seen, current } = session;
-    let browser = browser_name(&user_agent);
-    view! {
-        <li>
-            <Icon name="monitor"/>
-            <div class="grow">
-                <p class="line">
-                    <span title=user_agent>{browser}</span>
-                    {current.then(|| view! { <Badge tone=Tone::Success text="This browser"/> })}
-                </p>
-                <p class="small muted">{address} " · signed in " <Timestamp at=since/> " · last seen " <Timestamp at=seen/></p>
-            </div>
-            {(!current)
-                .then(|| {
-                    view! {
-                        <CallForm to=end>
-                            <input type="hidden" name="key" value=key/>
-                            <button type="submit" class="button quiet danger">"End session"</button>
-                        </CallForm>
-                    }
-                })}
-        </li>
-    }
+    let label = browser_name(&user_agent);
+    let badges = current.then(|| view! { <Badge tone=Tone::Success text="This browser"/> }).into_any();
+    let detail =
+        view! { <span title=user_agent>{address} " · signed in " <Timestamp at=since/> " · last seen " <Timestamp at=seen/></span> }
+            .into_any();
+    let button = (!current).then(|| {
+        view! {
+            <CallForm to=end>
+                <input type="hidden" name="key" value=key/>
+                <button class="button compact quiet danger">"End session"</button>
+            </CallForm>
+        }
+        .into_any()
+    });
+    view! { <SettingItem label badges detail>{button}</SettingItem> }.into_any()
 }
 
 /// Returns a name such as "Firefox on Linux". User agents name other browsers too, so the order matters.

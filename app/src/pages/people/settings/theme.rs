@@ -3,41 +3,38 @@
 use leptos::prelude::*;
 use model::theme::Theme;
 
-use crate::components::{Icon, use_hydrated};
+use crate::components::{SettingRow, use_hydrated};
 use crate::editor;
 
 /// The choice is stored in this browser by a script, so the buttons are disabled until hydration.
 #[component]
-pub fn ThemeChooser() -> impl IntoView {
+pub fn ThemeRow() -> impl IntoView {
     let ready = use_hydrated();
     let chosen = RwSignal::new(None::<Theme>);
     Effect::new(move || chosen.set(root_theme()));
-    let choice = move |theme: Option<Theme>, icon: &'static str, label: &'static str| {
+    let choice = move |theme: Option<Theme>, label: &'static str| {
         view! {
             <button
                 type="button"
-                class="chip"
-                aria-pressed=move || (chosen.get() == theme).to_string()
+                aria-pressed=move || (ready.get() && chosen.get() == theme).to_string()
                 disabled=move || !ready.get()
                 on:click=move |_| {
                     editor::set_theme(theme.map_or("system", Theme::as_str));
                     chosen.set(theme);
                 }
             >
-                <Icon name=icon/>
                 {label}
             </button>
         }
     };
     view! {
-        <section class="stack" aria-labelledby="look">
-            <h2 id="look">"Theme"</h2>
-            <div class="chips" role="group" aria-labelledby="look">
-                {choice(None, "monitor", "Same as system")}
-                {choice(Some(Theme::Light), "sun", "Light")}
-                {choice(Some(Theme::Dark), "moon", "Dark")}
+        <SettingRow label="Theme">
+            <div class="segments" id="look" role="group" aria-label="Theme">
+                {choice(None, "System")}
+                {choice(Some(Theme::Light), "Light")}
+                {choice(Some(Theme::Dark), "Dark")}
             </div>
-        </section>
+        </SettingRow>
     }
 }
 

@@ -1,117 +1,116 @@
-//! API tokens: creating, listing and revoking them.
+//! The section Tokens: creating, listing and revoking API tokens.
 
+mod connect;
+
+use api::accounts::GetMe;
+use api::credentials::GetAccountSecurity;
 use api::tokens::{CreateToken, ListTokens, RevokeToken};
 use leptos::prelude::*;
 use model::account::Membership;
+use model::error::{AppError, Result};
 use model::role::Role;
 use model::token::{ApiToken, Scope};
 
 use self::connect::ConnectLines;
 use crate::backend;
 use crate::components::{
-    Badge, Call, CallForm, Field, FormError, Icon, Notice, OneTimeSecret, ResourceView, SubmitButton, Timestamp, Tone, field_errors,
-    page_resource,
+    Badge, Call, CallForm, Field, FormDialog, FormError, Notice, OneTimeSecret, Prompt, Question, Refetchable, SettingGroup, SettingItem,
+    Timestamp, Tone, field_errors, item_list, section_view,
 };
 
-mod connect;
+/// The tokens, the user's teams, and whether the tokens wait for a company sign-in.
+type Tokens = (Vec<ApiToken>, Vec<Membership>, bool);
 
-#[component]
-pub fn Tokens(teams: Vec<Membership>, asleep: bool) -> impl IntoView {
-    let create = Call::<CreateToken>::new();
-    let revoke = Call::<RevokeToken>::new();
-    let tokens = page_resource(move || create.version().get() + revoke.version().get(), |_| backend::call(ListTokens {}));
-    let problem = field_errors(move || revoke.value().get(), &[]);
-    let render = move |tokens: Vec<ApiToken>| {
-        if tokens.is_empty() {
-            return view! { <p class="muted">"No tokens yet."</p> }.into_any();
-        }
-        let lines = tokens.into_iter().map(|token| view! { <TokenItem token revoke/> }).collect_view();
-        view! { <ul class="rows card">{lines}</ul> }.into_any()
-    };
+pub fn section() -> AnyView {
+    section_view(load, render)
+}
+
+async fn load() -> Result<Tokens> {
+    let me = backend::call(GetMe {}).await?.ok_or(AppError::SignedOut)?;
+    let teams = me.teams.into_iter().filter(|team| team.is_member).collect();
+    Ok((backend::call(ListTokens {}).await?, teams, backend::call(GetAccountSecurity {}).await?.tokens_asleep))
+}
+
+fn render(data: Refetchable<Tokens>, prompt: Prompt) -> AnyView {
+    let (_, teams, are_asleep) = data.with_untracked(Clone::clone);
+    let empty = if teams.is_empty() { "Join a team to create a token." } else { "No tokens yet." };
+    let action = (!teams.is_empty()).then(|| {
+        let form = move |prompt: Prompt| creation(teams.clone(), prompt);
+        view! { <FormDialog name="token" label="Add…" title="Add a token" of=prompt form/> }.into_any()
+    });
+    let list = move || item_list(data.get().0.into_iter().map(|token| row(token, prompt)).collect(), empty);
+    let about = "A token lets a script or a coding agent work in one team as you. An agent’s token can never approve or merge.";
     let paused = "Your tokens are paused. They work again after your next company sign-in.";
-    let form = if teams.is_empty() {
-        view! { <p class="muted">"Join a team to create a token."</p> }.into_any()
-    } else {
-        view! { <NewTokenForm teams create/> }.into_any()
+    view! {
+        <SettingGroup id="tokens" title="API tokens" about action>
+            {are_asleep.then(|| view! { <Notice tone=Tone::Warning>{paused}</Notice> })}
+            {list}
+        </SettingGroup>
+    }
+    .into_any()
+}
+
+fn row(token: ApiToken, prompt: Prompt) -> AnyView {
+    let ApiToken { id, name: label, hint, team, scope, created, expires, used } = token;
+    let badges = view! { <Badge text=scope.as_str()/> }.into_any();
+    let detail = view! {
+        <span class="mono">{hint} "…"</span> " · " {team} " · created " <Timestamp at=created/>
+        {used.map_or_else(|| " · never used".into_any(), |at| view! { " · last used " <Timestamp at/> }.into_any())}
+        {expires.map(|at| view! { " · expires " <Timestamp at/> })}
+    }
+    .into_any();
+    let question = Question {
+        title: format!("Revoke {label}"),
+        text: "Every program that uses this token loses access. This cannot be undone.",
+        button: "Revoke token",
+        danger: true,
+        done: "Token revoked.",
+        fields: vec![("token", id.to_string())],
     };
-    view! {
-        <section class="stack" aria-labelledby="tokens">
-            <h2 id="tokens">"API tokens"</h2>
-            <p class="muted">"A token lets a script or a coding agent work in one team as you. An agent’s token can never approve or merge."</p>
-            {asleep.then(|| view! { <Notice tone=Tone::Warning>{paused}</Notice> })}
-            <FormError problem=problem("")/>
-            <ResourceView from=tokens render/>
-            {form}
-        </section>
-    }
+    let (name, title) = (format!("token-{id}"), question.title.clone());
+    let form = move |prompt: Prompt| prompt.question::<RevokeToken>(question.clone());
+    view! { <SettingItem label badges detail><FormDialog name label="Revoke…" title class="quiet" of=prompt form/></SettingItem> }
+        .into_any()
 }
 
-#[component]
-fn TokenItem(token: ApiToken, revoke: Call<RevokeToken>) -> impl IntoView {
-    let ApiToken { id, name, hint, team, scope, created, expires, used } = token;
-    view! {
-        <li>
-            <Icon name="key-round"/>
-            <div class="grow">
-                <p class="line">
-                    <strong>{name}</strong>
-                    <span class="mono muted">{hint} "…"</span>
-                    <Badge text=scope.as_str()/>
-                </p>
-                <p class="small muted">
-                    {team} " · created " <Timestamp at=created/>
-                    {used.map_or_else(|| " · never used".into_any(), |at| view! { " · last used " <Timestamp at/> }.into_any())}
-                    {expires.map(|at| view! { " · expires " <Timestamp at/> })}
-                </p>
-            </div>
-            <CallForm to=revoke>
-                <input type="hidden" name="token" value=id.to_string()/>
-                <button type="submit" class="button quiet danger">"Revoke"</button>
-            </CallForm>
-        </li>
-    }
+fn creation(teams: Vec<Membership>, prompt: Prompt) -> AnyView {
+    let call = Call::<CreateToken>::new();
+    let show = |secret: String| {
+        view! {
+            <OneTimeSecret text=secret.clone() label="Token">"Copy the token now: it is not shown again."</OneTimeSecret>
+            <ConnectLines token=secret/>
+        }
+        .into_any()
+    };
+    prompt.with_secret(call.value(), move || creation_form(teams.clone(), call, prompt), show)
 }
 
-#[component]
-fn NewTokenForm(teams: Vec<Membership>, create: Call<CreateToken>) -> impl IntoView {
-    let problem = field_errors(move || create.value().get(), &["name"]);
+fn creation_form(teams: Vec<Membership>, call: Call<CreateToken>, prompt: Prompt) -> AnyView {
+    let problem = field_errors(move || call.value().get(), &["name"]);
     let is_admin = teams.iter().any(|team| team.role == Role::Admin);
     let team = |team: Membership| view! { <option value=team.slug>{team.name}</option> };
     view! {
-        <CallForm to=create>
-            <div class="card padded stack">
-                <h3>"New token"</h3>
-                <FormError problem=problem("")/>
-                <Field name="name" id="token-name" label="What is it for?" hint="Others see this name beside what it does. For example: laptop agent." maxlength=100 problem=problem("name")/>
-                <div class="pair">
-                    <TokenSelect name="team" label="Team">{teams.into_iter().map(team).collect_view()}</TokenSelect>
-                    <TokenSelect name="scope" label="Access">
-                        <option value=Scope::Read.as_str()>"Read only"</option>
-                        <option value=Scope::Draft.as_str()>"Read, comment and draft"</option>
-                        <option value=Scope::Agent.as_str()>"Agent: draft, send and answer"</option>
-                        <option value=Scope::Write.as_str()>"Write, approve and merge"</option>
-                        {is_admin.then(|| view! { <option value=Scope::Admin.as_str()>"Admin: write, import, labels and hooks"</option> })}
-                    </TokenSelect>
-                    <TokenSelect name="days" label="Expires after">
-                        <option value="30">"30 days"</option>
-                        <option value="90">"90 days"</option>
-                        <option value="365" selected=true>"1 year"</option>
-                        <option value="">"Never"</option>
-                    </TokenSelect>
-                </div>
-                <div class="line">
-                    <SubmitButton class="" pending=create.pending() needs_script=true>"Create token"</SubmitButton>
-                </div>
-                {move || {
-                    let secret = create.value().get()?.ok()?;
-                    Some(view! {
-                        <OneTimeSecret text=secret.clone() label="Token">"Copy the token now: it is not shown again."</OneTimeSecret>
-                        <ConnectLines token=secret/>
-                    })
-                }}
-            </div>
+        <CallForm to=call class="stack">
+            <FormError problem=problem("")/>
+            <Field name="name" id="token-name" label="What is it for?" hint="Others see this name beside what it does. For example: laptop agent." maxlength=100 problem=problem("name")/>
+            <TokenSelect name="team" label="Team">{teams.into_iter().map(team).collect_view()}</TokenSelect>
+            <TokenSelect name="scope" label="Access">
+                <option value=Scope::Read.as_str()>"Read only"</option>
+                <option value=Scope::Draft.as_str()>"Read, comment and draft"</option>
+                <option value=Scope::Agent.as_str()>"Agent: draft, send and answer"</option>
+                <option value=Scope::Write.as_str()>"Write, approve and merge"</option>
+                {is_admin.then(|| view! { <option value=Scope::Admin.as_str()>"Admin: write, import, labels and hooks"</option> })}
+            </TokenSelect>
+            <TokenSelect name="days" label="Expires after">
+                <option value="30">"30 days"</option>
+                <option value="90">"90 days"</option>
+                <option value="365" selected=true>"1 year"</option>
+                <option value="">"Never"</option>
+            </TokenSelect>
+            {prompt.script_buttons("Create token", call.pending())}
         </CallForm>
     }
+    .into_any()
 }
 
 #[component]
@@ -120,7 +119,7 @@ fn TokenSelect(name: &'static str, label: &'static str, children: Children) -> i
     view! {
         <div class="field">
             <label for=id.clone()>{label}</label>
-            <select class="input" id=id name=name>{children()}</select>
+            <select class="input full" id=id name=name>{children()}</select>
         </div>
     }
 }

@@ -65,7 +65,7 @@ pub(super) fn compose(items: &[Item], links: &Links, key: Uuid) -> Option<Email>
             next: None,
         });
     }
-    let (settings, unsubscribe) = (links.page("/settings"), links.unsubscribe(key));
+    let (settings, unsubscribe) = (links.page("/settings/notifications"), links.unsubscribe(key));
     Some(Email::recurring(
         spell_out(&subject),
         spell_out(&plain(&paragraphs, &settings, &unsubscribe)),

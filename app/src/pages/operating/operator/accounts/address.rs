@@ -5,8 +5,7 @@ use leptos::prelude::*;
 use model::ids::AccountId;
 use model::instance::AccountSummary;
 
-use crate::components::{CallError, CallForm, Field, Icon};
-use crate::pages::operating::operator::prompt::Prompt;
+use crate::components::{CallError, CallForm, Field, Icon, Prompt};
 
 pub fn address_item(account: &AccountSummary, prompt: Prompt) -> AnyView {
     let (id, email, title) = (account.id, account.email.clone(), format!("Correct the address of {}", account.name));
@@ -25,7 +24,7 @@ fn address_form(account: AccountId, email: String, prompt: Prompt) -> AnyView {
             <Field name="email" label="E-mail" kind="email" value=email maxlength=254/>
             <p>"The old address is told if this server sends e-mail. The links, codes and invitations that were sent there stop working."</p>
             <p>
-                "Ask them to sign in and confirm the new address in Settings. If a password link or a mailed code opens the account \
+                "Ask them to sign in and confirm the new address under Settings → Profile. If a password link or a mailed code opens the account \
                  before that, its later approvals are marked."
             </p>
             <label class="choice">

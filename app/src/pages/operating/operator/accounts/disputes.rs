@@ -6,10 +6,9 @@ use leptos::prelude::*;
 use model::ids::AccountId;
 use model::instance::AddressDispute;
 
-use crate::components::{Notice, Timestamp, Tone};
-use crate::pages::operating::operator::prompt::{Prompt, Question};
+use crate::components::{Notice, Prompt, Question, Timestamp, Tone};
 
-pub fn dispute_card(dispute: AddressDispute, prompt: Prompt) -> AnyView {
+pub fn dispute_notice(dispute: AddressDispute, prompt: Prompt) -> AnyView {
     let AddressDispute { id, email, account, holder, provider, subject, name, verified, at } = dispute;
     let same_person = Question {
         title: format!("Give this person the account of {holder}?"),
@@ -30,26 +29,28 @@ pub fn dispute_card(dispute: AddressDispute, prompt: Prompt) -> AnyView {
     let release = release_question(account, &email);
     let doubt = (!verified).then(|| {
         let text = format!("{provider} has not verified that this address is theirs.");
-        view! { <Notice tone=Tone::Warning>{text}</Notice> }
+        view! { <p><strong>{text}</strong></p> }
     });
     let (title, name) = (format!("Who has {email}?"), name.unwrap_or_else(|| "Someone".into()));
-    let label = title.clone();
+    let (label, subject) = (title.clone(), format!("Subject at {provider}: {subject} · "));
     view! {
-        <section class="card padded stack" aria-label=label>
-            <h2>{title}</h2>
-            <div class="grow">
-                <p>
-                    <strong>{name}</strong> {format!(" came from {provider} with this address. The account of ")} <strong>{holder}</strong>
-                    " has it already, and signs in another way. Find out whether they are the same person."
-                </p>
-                <p class="small muted">{format!("Subject at {provider}: {subject} · ")} <Timestamp at/></p>
-            </div>
-            {doubt}
-            <div class="line">
-                {button::<ReleaseAddress>("button", release, prompt)}
-                {button::<ConfirmSamePerson>("button", same_person, prompt)}
-                {button::<DismissDispute>("button quiet", dismissal, prompt)}
-            </div>
+        <section aria-label=label>
+            <Notice tone=Tone::Warning>
+                <div class="stack tight">
+                    <h2>{title}</h2>
+                    <p>
+                        <strong>{name}</strong> {format!(" came from {provider} with this address. The account of ")} <strong>{holder}</strong>
+                        " has it already, and signs in another way. Find out whether they are the same person."
+                    </p>
+                    {doubt}
+                    <p class="small">{subject} <Timestamp at/></p>
+                    <div class="line">
+                        {button::<ReleaseAddress>(release, prompt)}
+                        {button::<ConfirmSamePerson>(same_person, prompt)}
+                        {button::<DismissDispute>(dismissal, prompt)}
+                    </div>
+                </div>
+            </Notice>
         </section>
     }
     .into_any()
@@ -67,8 +68,8 @@ pub fn release_question(account: AccountId, email: &str) -> Question {
     }
 }
 
-fn button<F: Operation>(class: &'static str, question: Question, prompt: Prompt) -> AnyView {
+fn button<F: Operation>(question: Question, prompt: Prompt) -> AnyView {
     let label = question.button;
     let ask = move |_| prompt.confirm::<F>(question.clone());
-    view! { <button type="button" class=class on:click=ask>{label}</button> }.into_any()
+    view! { <button type="button" class="button compact" on:click=ask>{label}</button> }.into_any()
 }

@@ -7,8 +7,9 @@ use model::provider::LinkedIdentity;
 use model::sign_in::ProviderLink;
 
 use crate::backend;
-use crate::components::{Call, CallForm, Field, FormError, Icon, Menu, Notice, ResourceView, Timestamp, Tone, field_errors, page_resource};
-use crate::pages::operating::operator::prompt::Prompt;
+use crate::components::{
+    Call, CallForm, Field, FormError, Icon, Menu, Notice, Prompt, ResourceView, Timestamp, Tone, field_errors, page_resource,
+};
 
 pub fn identities_item(account: &AccountSummary, prompt: Prompt) -> AnyView {
     item(account, true, prompt)

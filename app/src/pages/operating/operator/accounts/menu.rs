@@ -10,8 +10,7 @@ use model::instance::AccountSummary;
 use super::address::address_item;
 use super::disputes::release_question;
 use super::identities::identities_item;
-use crate::components::{Call, CallError, CallForm, Icon, Menu, OneTimeSecret};
-use crate::pages::operating::operator::prompt::{Prompt, Question};
+use crate::components::{Call, CallError, CallForm, Icon, Menu, OneTimeSecret, Prompt, Question};
 use crate::pages::people::hand_over::{erase_form, reactivation_question, suspend_form};
 
 pub fn account_menu(account: &AccountSummary, prompt: Prompt) -> AnyView {
@@ -101,18 +100,10 @@ fn reset_item(account: &AccountSummary, prompt: Prompt) -> AnyView {
     view! { <button type="button" on:click=open><Icon name="key-round"/> "Create password reset link"</button> }.into_any()
 }
 
-/// The link replaces the form, so the dialog stays open.
 fn reset_form(account: AccountId, prompt: Prompt) -> AnyView {
     let call = Call::<CreateResetLink>::new();
-    let link = Memo::new(move |_| call.value().get().and_then(Result::ok).map(|link| link.link));
-    let content = move || match link.get() {
-        Some(text) => view! {
-            <OneTimeSecret text label="Password reset link">
-                "Send them this link to set a new password. It works once and is not shown again."
-            </OneTimeSecret>
-        }
-        .into_any(),
-        None => view! {
+    let form = move || {
+        view! {
             <CallForm to=call class="stack">
                 <input type="hidden" name="account" value=account.to_string()/>
                 <p>"Whoever has the link can set a new password. Using it also removes the account’s passkeys."</p>
@@ -120,7 +111,15 @@ fn reset_form(account: AccountId, prompt: Prompt) -> AnyView {
                 {prompt.buttons("Create link", false, call.pending())}
             </CallForm>
         }
-        .into_any(),
+        .into_any()
     };
-    content.into_any()
+    prompt.with_secret(call.value(), form, |created| {
+        let text = created.link;
+        view! {
+            <OneTimeSecret text label="Password reset link">
+                "Send them this link to set a new password. It works once and is not shown again."
+            </OneTimeSecret>
+        }
+        .into_any()
+    })
 }
