@@ -1,23 +1,123 @@
-// An empty database: the first visitor needs the code that the server printed, and can load the sample team.
-import { expect, collectErrors, test } from '../fixtures/quorum.ts'
-import { hydrated } from '../fixtures/proposal.ts'
+// The first visit: from the printed link to a merged review and an open "Why?", led by the guide alone.
+import type { Locator, Page } from '@playwright/test'
+import { continueAs } from '../fixtures/continue-as.ts'
+import { Hands } from '../fixtures/hands.ts'
+import { mergeDialog } from '../fixtures/merge.ts'
+import { button } from '../fixtures/points.ts'
+import { bar, hydrated } from '../fixtures/proposal.ts'
+import { audit, collectErrors, expect, test } from '../fixtures/quorum.ts'
 import { setUp } from '../fixtures/sample.ts'
+import type { Servers } from '../fixtures/servers.ts'
 
-test('the first account is created with the code from the log and can load the sample team', async ({ servers }) => {
-  const empty = await servers.start()
-  const context = await servers.newContext({ baseURL: empty.url })
-  const page = await context.newPage()
-  const consoleErrors: string[] = []
-  collectErrors(page, consoleErrors)
-  await page.goto('/')
-  await page.waitForURL(/\/set-up$/)
-  await hydrated(page)
+const MAX_GESTURES = 20
 
-  await setUp(page, 'WRONG-CODE', 'Fay First', 'fay@example.org')
-  await expect(page.getByRole('alert').or(page.locator('[aria-invalid=true]')).first()).toBeVisible()
-  await setUp(page, empty.setUpCode(), 'Fay First', 'fay@example.org')
-  await page.getByRole('button', { name: /Load the sample team/ }).click()
-  await page.waitForURL(/\/teams\//)
-  await expect(page.getByRole('main').getByRole('listitem')).toHaveCount(6)
-  expect(consoleErrors.filter((text) => !/status of (403|422)/.test(text))).toEqual([])
+/** Somebody who never scrolls, and clicks only what is in plain sight. */
+class Visitor {
+  gestures = 0
+  readonly errors: string[] = []
+  readonly guide: Locator
+  readonly #hands: Hands
+
+  constructor(readonly page: Page) {
+    this.guide = page.getByRole('region', { name: 'Your first review' })
+    this.#hands = new Hands(page)
+    collectErrors(page, this.errors)
+  }
+
+  static async arrive(servers: Servers, viewport: { width: number; height: number }): Promise<Visitor> {
+    const server = await servers.start()
+    const visitor = new Visitor(await (await servers.newContext({ baseURL: server.url, viewport })).newPage())
+    await visitor.page.goto(server.setUpLink())
+    await hydrated(visitor.page)
+    await setUp(visitor.page, 'Nora New', 'nora@example.org')
+    await visitor.page.waitForURL(/\/teams\/sample\/designs\/2/)
+    await hydrated(visitor.page)
+    return visitor
+  }
+
+  async click(target: Locator, moves = false): Promise<void> {
+    this.gestures++
+    await this.#hands.click(target, { moves })
+  }
+
+  async expectStep(words: string | RegExp): Promise<void> {
+    const step = this.guide.locator('[aria-current=step]')
+    await expect(step).toContainText(words)
+    await this.#hands.screen.expectSeen(step)
+  }
+
+  async checkPoints(): Promise<void> {
+    for (let checked = 0; checked < 3; checked++) {
+      await this.expectStep(`${checked} of 3`)
+      await this.click(this.page.locator('.thread[data-active=true]').getByRole('button', { name: 'Satisfied' }), true)
+    }
+  }
+
+  async approveAndMerge(): Promise<void> {
+    const review = this.page.getByRole('region', { name: 'Your review' })
+    await this.expectStep('Choose Finish review')
+    await this.click(button(bar(this.page), 'Finish review'))
+    await this.click(review.getByRole('radio', { name: /^Approve/ }))
+    await this.click(button(review, 'Approve'))
+    await this.expectStep('Choose Merge')
+    await this.click(button(bar(this.page), 'Merge'))
+    await expect(mergeDialog(this.page).getByLabel('What was decided, and why?')).not.toHaveValue('')
+    await this.click(button(mergeDialog(this.page), 'Merge'), true)
+  }
+
+  async openWhy(): Promise<void> {
+    await this.expectStep('Open a “Why?”')
+    await this.click(this.page.getByRole('button', { name: /^Why\?/ }).first(), true)
+    await this.#hands.screen.expectSeen(this.page.getByRole('region', { name: 'Why?' }))
+    await this.expectStep('Write your own design')
+  }
+}
+
+test('the guide leads from the printed link to a merged review and a "Why?"', async ({ servers }) => {
+  const visitor = await Visitor.arrive(servers, { width: 1440, height: 900 })
+  const { page, guide } = visitor
+  await visitor.expectStep('Mira has answered them')
+  await expect(guide.locator(':focus')).toHaveCount(0)
+  await audit(page)
+  await visitor.checkPoints()
+  await expect(page.getByRole('status').filter({ hasText: 'Done: Check your three answered points. Next: Approve.' })).toHaveCount(1)
+  await visitor.approveAndMerge()
+  await visitor.openWhy()
+  expect(visitor.gestures).toBeLessThanOrEqual(MAX_GESTURES)
+
+  await test.step('the ticks survive a reload, and ⋯ brings a closed guide back', async () => {
+    await visitor.click(button(guide, 'Close the guide'))
+    await page.reload()
+    await hydrated(page)
+    await visitor.click(button(bar(page), 'More about this design'))
+    await expect(guide).toHaveCount(0)
+    await visitor.click(button(bar(page), 'Show the guide'))
+    await expect(guide.locator('[data-state=done]')).toHaveCount(4)
+  })
+
+  await test.step('the last step opens New design in the own team, and ends the guide', async () => {
+    await visitor.click(guide.getByRole('link', { name: 'Write your own design' }), true)
+    await expect(page.getByRole('dialog', { name: /^New design/ })).toBeVisible()
+    expect(page.url()).not.toContain('/sample/')
+    await page.goBack()
+    await expect(page.locator(':root')).toHaveAttribute('data-guide', 'closed')
+  })
+  expect(visitor.errors).toEqual([])
+})
+
+test('on a phone the guide covers nothing, and finds the way back after a detour', async ({ servers }) => {
+  const visitor = await Visitor.arrive(servers, { width: 390, height: 844 })
+  const { page, guide } = visitor
+  await expect(guide.getByRole('listitem')).toHaveCount(1)
+  await page.goto('/teams/sample')
+  await visitor.click(guide.getByRole('link', { name: 'Back to your first review' }), true)
+  await visitor.expectStep('Mira has answered them')
+  await continueAs(page, 'Jonas')
+  await visitor.expectStep('Choose Nora at the top')
+  await continueAs(page, 'Nora')
+  await visitor.checkPoints()
+  await visitor.approveAndMerge()
+  await visitor.openWhy()
+  expect(visitor.gestures).toBeLessThanOrEqual(MAX_GESTURES)
+  expect(visitor.errors).toEqual([])
 })

@@ -1,6 +1,6 @@
 /** Brings the cards beside the text into the window without moving the text. */
 import { isHolding } from "./pin.ts";
-import { type Band, isOnScreen, readingBand, sheetTop } from "./screen.ts";
+import { type Band, guideTop, isOnScreen, readingBand, sheetTop } from "./screen.ts";
 import { revealInList, scrollList } from "./scroll.ts";
 
 /** How much of the neighbouring cards stays visible, in px. */
@@ -58,7 +58,8 @@ export function lowestTopOf(card: HTMLElement): number {
 
 /** The margin's head and foot stay in the window, over the cards. */
 function roomFor(card: Element): Band {
-  const { top, bottom } = readingBand();
+  const { top, bottom: bandBottom } = readingBand();
+  const bottom = Math.min(bandBottom, guideTop(card.getBoundingClientRect().right));
   const [head, foot] = [".rail-head", ".rail-foot"].map((part) => card.closest(".rail")?.querySelector(part)?.getBoundingClientRect());
   return { top: Math.max(top, head?.bottom ?? 0) + GAP, bottom: (foot?.height ? Math.min(bottom, foot.top) : bottom) - GAP };
 }

@@ -65,6 +65,7 @@ pub(super) fn DesignActions(
         <Menu id="design-menu" label="More about this design">
             <ShareItem/>
             <a href=details data-noscroll=""><Icon name="info"/>"Details"</a>
+            <button type="button" class="to-guide"><Icon name="list-checks"/>"Show the guide"</button>
             {export}{lifecycle_items}{manage}
         </Menu>
         <CallError of=archive.value()/>

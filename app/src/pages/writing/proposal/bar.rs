@@ -104,10 +104,15 @@ fn Status() -> impl IntoView {
     .into_any()
 }
 
-/// Opens the rail where it is a drawer.
+/// Opens the rail where it is a drawer, and says what the drawer hides.
 #[component]
 fn ThreadsButton() -> impl IntoView {
-    let margin = expect_context::<ProposalPageContext>().margin;
+    let ctx = expect_context::<ProposalPageContext>();
+    let margin = ctx.margin;
+    let decided = move || {
+        let count = Some(ctx.decided_before.get()).filter(|count| *count > 0 && ctx.newest_revision() == 0)?;
+        Some(view! { <span class="decided-count"><Icon name="history"/>{count}<span>" decided before"</span></span> })
+    };
     let open =
         move || margin.threads.with(|all| all.iter().filter(|thread| thread.resolved.is_none()).count()) + margin.conflicts.get() as usize;
     let toggle = move |_| {
@@ -128,6 +133,7 @@ fn ThreadsButton() -> impl IntoView {
             <Icon name="message-square"/>
             <span class="aside">"Comments "</span>
             {move || Some(open()).filter(|open| *open > 0)}
+            {decided}
         </button>
     }
     .into_any()

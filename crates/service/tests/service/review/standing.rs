@@ -215,7 +215,7 @@ async fn a_merge_lists_what_was_concluded_or_declined_even_if_it_is_resolved(db:
 
     let follow_up = ThreadOutcome { fate: Fate::FollowUp, words: "Ask again".into(), ..points[5].outcome.clone() };
     let settle = |thread| ThreadOutcome { fate: Fate::Dropped, ..ThreadOutcome::risk(thread, String::new()) };
-    let outcomes = vec![follow_up, settle(plain), settle(nit), settle(parked), settle(settled), ThreadOutcome::risk(done, "Late".into())];
+    let outcomes = vec![follow_up, settle(plain), settle(nit), settle(parked), settle(settled), ThreadOutcome::risk(done, String::new())];
     world.service.call(&world.ada, MergeProposal { outcomes, ..MergeProposal::new(proposal, 1) }).await.unwrap();
     let Standing { risks, follow_ups, .. } = standing(&world, &world.vi).await;
     assert_eq!(risks.iter().map(|risk| (risk.words.as_str(), risk.retired.is_some())).collect::<Vec<_>>(), [("Old apps pay twice", false)]);

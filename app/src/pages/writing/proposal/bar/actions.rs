@@ -40,7 +40,7 @@ pub fn ActionItems() -> impl IntoView {
             <button type="button" on:click=move |_| dialogs.sending.set(true)><Icon name="send"/>{move || ctx.with_visit(send_label)}</button>
         </Show>
         <Show when=move || ctx.margin.may_discuss.get() && in_review() && is_other(MainAction::Finish)>
-            <FinishButton class="to-review" label="Review…".to_owned()/>
+            <FinishButton class="to-review" label="Review…".to_owned() in_menu=true/>
         </Show>
         <Show when=move || may_change() && in_review() && is_other(MainAction::Merge)>
             <button type="button" on:click=move |_| dialogs.merging.set(true)><Icon name="git-merge"/>"Merge"</button>
@@ -65,6 +65,7 @@ pub fn ActionItems() -> impl IntoView {
         <Show when=move || ctx.page.with(|page| page.is_design() && page.may(Permission::Write))>
             <button type="button" on:click=move |_| dialogs.renaming.set(true)><Icon name="pencil"/>"Rename"</button>
         </Show>
+        <button type="button" class="to-guide"><Icon name="list-checks"/>"Show the guide"</button>
         <a href=export(false) rel="external" download=""><Icon name="download"/>"Export as Markdown"</a>
         {ctx.page.with_untracked(|page| page.imported).then(|| view! {
             <a href=export(true) rel="external" download=""><Icon name="download"/>"Export as imported"</a>
