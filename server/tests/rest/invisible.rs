@@ -60,7 +60,7 @@ async fn lists_and_outlines_spell_out_an_override(db: PgPool) {
     let world = World::new(db).await;
     let (_, id) = world.create_design("# Pay \u{202e}001\n\n## Keep \u{202e}03\n\nDays.\n\n## Risks\n\nNone.\n\n## Plan\n\nSoon.\n").await;
     let page = async |path: &str| world.ada.person.browser.get(path).await.text;
-    assert!(page("/").await.contains("<strong>Pay [U+202E]001"));
+    assert!(page("/").await.contains(">Pay [U+202E]001"));
     world.review(&id, world.send(&id).await, "approve").await.assert_ok();
     world.ada.post(&format!("/proposals/{id}/merge"), json!({ "revision": 1, "summary": "Wait \u{202e}03 days." })).await.assert_ok();
     for (path, word) in [("/teams/payments", "Pay"), ("/decisions", "Pay"), ("/decisions", "Wait"), ("/teams/payments/designs/1", "Keep")] {

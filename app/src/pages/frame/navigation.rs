@@ -40,15 +40,12 @@ pub fn Navigation(me: Me) -> impl IntoView {
             </button>
             <Brand/>
             <SearchButton/>
-            {(waiting > 0)
-                .then(|| {
-                    view! {
-                        <a class="button quiet square waits" href="/" title="Home">
-                            <Icon name="inbox"/>
-                            <TurnBadge waiting/>
-                        </a>
-                    }
-                })}
+            {(waiting > 0).then(|| view! {
+                <a class="button quiet square waits" href="/" title="Home">
+                    <Icon name="inbox"/>
+                    <TurnBadge waiting/>
+                </a>
+            })}
         </header>
         <nav class="navigation" id="navigation" popover="auto" aria-label="Main" data-account=account.to_string() node_ref=element>
             <Brand/>

@@ -103,7 +103,6 @@ pub struct ListedDecision {
 }
 
 /// Loads the decisions of these proposals, in the order given.
-#[expect(clippy::too_many_lines, reason = "it is one query")]
 pub async fn load_rows(db: impl PgExecutor<'_>, viewer: AccountId, proposals: &[Uuid]) -> sqlx::Result<Vec<ListedDecision>> {
     let rows = sqlx::query!(
         r#"
