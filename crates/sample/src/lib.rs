@@ -63,6 +63,7 @@ pub enum Act {
     Reject(&'static str),
     /// Retires the risk that a point became, with a reason.
     Retire(Point, &'static str),
+    /// Stands alone in its scene, which is played after the successor's.
     Supersede {
         by: i32,
         reason: &'static str,

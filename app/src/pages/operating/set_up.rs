@@ -79,7 +79,7 @@ fn FirstAccount(set_up: Call<SetUpAction>, wants_sample: NodeRef<Input>) -> impl
                     </div>
                     <label class="choice sample-choice">
                         <input type="checkbox" checked=true node_ref=wants_sample/>
-                        <span>"Start with a sample review" <span class="hint">"Three minutes, in a separate team that you can remove."</span></span>
+                        <span>"Start with a sample review" <span class="hint">"Three minutes, in a team of its own."</span></span>
                     </label>
                     <input type="hidden" name="time_zone" data-browser-zone=""/>
                     <SubmitButton class="primary large wide" pending>"Set up"</SubmitButton>

@@ -23,7 +23,7 @@ pub(super) const FRAUD_CHECKS: SampleDesign = SampleDesign {
             &[
                 Propose {
                     title: "Refuse payments that were not checked",
-                    why: "Somebody noticed that we accept payments while the check is slow, and took €8,400 in ten minutes.",
+                    why: "Somebody found that a slow check lets payments through. It cost us €8,400.",
                 },
                 Edit(&[
                     ("accepts the payment and checks it later", "refuses the payment and asks the customer to try again"),

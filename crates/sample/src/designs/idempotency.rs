@@ -9,7 +9,7 @@ use crate::{Point, SampleDesign};
 
 const A_DAY: Point = question("for 24 hours", "Is a day enough? Friday’s failed batches are sent again on Monday.");
 const REDIS: Point = blocking("in Redis", "If Redis fails over between the booking and this write, the retry pays twice.");
-const SWEEPER: Point = question("releases it after 60 seconds", "The processor may take 90 s. Is 60 too early?");
+const SWEEPER: Point = question("sweeper releases it within 60 seconds", "The processor may take 90 s. Is 60 too early?");
 
 pub(super) const IDEMPOTENCY: SampleDesign = SampleDesign {
     author: Mira,
@@ -34,11 +34,11 @@ pub(super) const IDEMPOTENCY: SampleDesign = SampleDesign {
                 Edit(&[
                     ("24 hours", "three days"),
                     ("in Redis", "in the ledger’s database"),
-                    ("after the ledger has booked", "in the transaction that books"),
-                    ("releases it after 60 seconds", "asks the processor after two minutes"),
+                    ("once we have booked", "in the transaction that books"),
+                    ("releases it within 60 seconds", "asks the processor after two minutes"),
                 ]),
-                Answer(A_DAY, "Three days now, which covers a weekend."),
-                Answer(REDIS, "Moved. One commit covers both."),
+                Answer(A_DAY, "Three days now."),
+                Answer(REDIS, "One commit covers both now."),
                 Answer(SWEEPER, "Yes. It now waits, then asks."),
                 Send(&[Visitor, Jonas]),
                 PrepareMerge(

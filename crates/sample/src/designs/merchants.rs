@@ -32,13 +32,7 @@ pub(super) const INSTANT_PAYOUTS: SampleDesign = SampleDesign {
     markdown: include_str!("../../designs/instant-payouts.md"),
     scenes: &[
         scene(days(21), Jonas, &[Send(&[Mira])]),
-        scene(
-            days(12),
-            Jonas,
-            &[Reject(
-                "Only 40 of 9,000 merchants would pay the fee, and we need 600. We will look again if the network drops its minimum.",
-            )],
-        ),
+        scene(days(12), Jonas, &[Reject("Only 40 of 9,000 merchants would pay the fee, and we need 600 to break even.")]),
     ],
 };
 
@@ -49,6 +43,6 @@ pub(super) const SETTLEMENT: SampleDesign = SampleDesign {
     scenes: &[
         scene(days(56), Mira, &[Send(&[Jonas])]),
         scene(days(53), Jonas, &[Review(Approve, "I ran both for a week, and no report differs by a cent.")]),
-        scene(days(51), Mira, &[Merge("Reports read from a replica, because a quarter of an hour’s delay hurts nobody.", &[])]),
+        scene(days(52), Mira, &[Merge("Reports read from a replica, because a quarter of an hour’s delay hurts nobody.", &[])]),
     ],
 };

@@ -85,7 +85,9 @@ impl Handle<SendForReview> for Service {
             let answered = if caller.token.is_none() { publish_answers(&mut change, &context, &detail).await? } else { Vec::new() };
             wishes::save(&mut change, (proposal, number), note, &sections, answered).await?;
             change.commit().await?;
-            self.precompute_comparison(caller, proposal, number);
+            if self.backdating.is_none() {
+                self.precompute_comparison(caller, proposal, number);
+            }
             return Ok(number);
         }
         Err(Error::conflict("base-moved", "A new amendment is being applied to this text. Check it, then send again."))

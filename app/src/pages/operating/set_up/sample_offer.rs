@@ -38,7 +38,8 @@ pub(super) fn SampleOffer(load: Call<LoadSample>) -> impl IntoView {
             <p>"In the sample team, you asked Mira to change three things in her design. She has answered, and now it is your turn."</p>
             <Show when=move || !pending.get()><CallError of=load.value()/></Show>
             <CallForm to=load>
-                <SubmitButton class="primary large wide" pending><span role="status">{label}</span></SubmitButton>
+                <SubmitButton class="primary large wide" pending>{label}</SubmitButton>
+                <p class="visually-hidden" role="status">{move || pending.get().then(label)}</p>
             </CallForm>
             <a class="button large quiet" href="/" rel="external" hidden=move || pending.get()>"Not now"</a>
         </AuthLayout>

@@ -10,19 +10,24 @@ use api::standing::RetireRisk;
 use api::texts::{EditText, TextEdit};
 use api::threads::{AnswerPoint, CommentOnQuote, Reply, ResolveThread};
 use db::teams::TeamRow;
+use futures::future::join_all;
 use model::account::Caller;
 use model::decision::{Fate, ThreadOutcome};
 use model::design::DesignState;
 use model::ids::{ProposalId, RiskId, ThreadId};
 use model::proposal::ClosedAs;
 use model::thread::Outcome;
-use sample::{Act, Kept, Point, Who};
-use time::Duration;
+use sample::{Act, Kept, Point, Scene, Who};
+use time::{Duration, OffsetDateTime};
+use tokio::sync::Semaphore;
 
 use crate::{Error, Handle, Result, Service};
 
 /// The time between two acts of one scene.
 const PACE: Duration = Duration::minutes(4);
+
+/// The longest script is a third of the work, so more would end no sooner.
+const MAX_SIDE_BY_SIDE: u32 = 3;
 
 /// The members of the sample team.
 pub(super) struct Cast {
@@ -41,32 +46,35 @@ impl Cast {
     }
 }
 
-/// Creates the designs in the order of their numbers, and then plays their scenes in the order of time.
+/// Creates the designs in the order of their numbers, and then plays their scripts side by side.
 pub(super) async fn play(service: &Service, team: &TeamRow, cast: &Cast) -> Result<()> {
     let now = service.clock.now();
-    let (mut designs, mut scenes) = (Vec::new(), Vec::new());
-    for (index, design) in sample::designs().iter().enumerate() {
+    let mut designs = Vec::new();
+    for design in sample::designs() {
         let past = service.backdated(team.id, now - design.age);
         let created = past.create_written_design(cast.get(design.author), &team.slug, design.markdown).await?;
-        let (number, proposal) = (created.number, created.proposal);
-        designs.push(DesignReplay { team: &team.slug, cast, number, proposal, revision: 0, threads: HashMap::new() });
-        scenes.extend(design.scenes.iter().map(|scene| (index, scene)));
+        let (number, proposal, scenes) = (created.number, created.proposal, design.scenes);
+        designs.push(DesignReplay { team, cast, scenes, number, proposal, revision: 0, threads: HashMap::new() });
     }
-    scenes.sort_by_key(|(_, scene)| std::cmp::Reverse(scene.age));
-    for (index, scene) in scenes {
-        let mut at = now - scene.age;
-        for act in scene.acts {
-            designs[index].perform(&service.backdated(team.id, at), cast.get(scene.by), *act).await?;
-            at += PACE;
+    // A quarter of the pool, because a script can need two connections and other requests go on.
+    let turns = Semaphore::new((service.db.options().get_max_connections() / 4).clamp(1, MAX_SIDE_BY_SIDE) as usize);
+    // A design can be superseded only once its successor is accepted, so those scenes come in a second pass.
+    for may_supersede in [false, true] {
+        let mut scripts = Vec::new();
+        for design in &mut designs {
+            scripts.push(design.play(service, now, may_supersede, &turns));
         }
+        join_all(scripts).await.into_iter().collect::<Result<()>>()?;
     }
     Ok(())
 }
 
 /// How far one design's script has come.
 struct DesignReplay<'a> {
-    team: &'a str,
+    team: &'a TeamRow,
     cast: &'a Cast,
+    /// Those that are still to come.
+    scenes: &'static [Scene],
     number: i32,
     /// The newest proposal, and its newest revision.
     proposal: ProposalId,
@@ -76,8 +84,24 @@ struct DesignReplay<'a> {
 }
 
 impl DesignReplay<'_> {
+    async fn play(&mut self, service: &Service, now: OffsetDateTime, may_supersede: bool, turns: &Semaphore) -> Result<()> {
+        let _turn = turns.acquire().await;
+        let cast = self.cast;
+        while let [scene, later @ ..] = self.scenes
+            && (may_supersede || !matches!(scene.acts, [Act::Supersede { .. }]))
+        {
+            let mut at = now - scene.age;
+            for act in scene.acts {
+                self.perform(&service.backdated(self.team.id, at), cast.get(scene.by), *act).await?;
+                at += PACE;
+            }
+            self.scenes = later;
+        }
+        Ok(())
+    }
+
     async fn perform(&mut self, past: &Service, by: &Caller, act: Act) -> Result<()> {
-        let (team, number, proposal, revision) = (self.team.to_owned(), self.number, self.proposal, self.revision);
+        let (team, number, proposal, revision) = (self.team.slug.clone(), self.number, self.proposal, self.revision);
         match act {
             Act::Propose { title, why } => {
                 self.proposal = past.handle(by, CreateProposal { team, number, title: title.into(), why: why.into() }).await?.0;
@@ -127,7 +151,7 @@ impl DesignReplay<'_> {
     /// Saves the summary as everybody's draft of the Merge dialog's field, because the visitor can merge as any of them.
     async fn prepare_merge(&self, past: &Service, summary: &str) -> Result<()> {
         for person in [&self.cast.visitor, &self.cast.mira, &self.cast.jonas] {
-            let draft = SaveFieldDraft { team: self.team.into(), field: format!("merge {}", self.proposal), text: summary.into() };
+            let draft = SaveFieldDraft { team: self.team.slug.clone(), field: format!("merge {}", self.proposal), text: summary.into() };
             past.handle(person, draft).await?;
         }
         Ok(())

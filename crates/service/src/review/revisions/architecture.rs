@@ -14,7 +14,7 @@ pub(super) struct ArchitectureSummary {
     pub errors: Option<Vec<String>>,
     /// The owner and name of each component that changes, or whose dependencies change: `@payments` and `ledger`.
     pub touched: Vec<(String, String)>,
-    /// A short summary of the changes; `None` if there are none.
+    /// A short summary of the changes; `None` if there are none, or if the previous revision had the same architecture.
     pub changes: Option<String>,
 }
 
@@ -22,9 +22,20 @@ impl Service {
     /// Analyses a text's architecture and compares it with the accepted one.
     pub(super) async fn summarise_architecture(&self, proposal: ProposalId, text: &str) -> Result<ArchitectureSummary> {
         let accepted = db::proposals::find_base_version(&self.db, proposal).await?.map(|(_, version)| version.text).unwrap_or_default();
+        let previous = db::revisions::find_latest(&self.db, proposal).await?.map(|revision| revision.text).filter(|old| old != text);
         let text = text.to_owned();
-        run_cpu(accepted.len() + text.len(), move || ArchitectureSummary::new(&accepted, &text)).await
+        run_cpu(accepted.len() + text.len() + previous.as_ref().map_or(0, String::len), move || {
+            let mut summary = ArchitectureSummary::new(&accepted, &text);
+            // A second round would read the first round's changes as new ones.
+            summary.changes.take_if(|_| previous.is_some_and(|previous| has_same_architecture(&previous, &text)));
+            summary
+        })
+        .await
     }
+}
+
+fn has_same_architecture(one: &str, other: &str) -> bool {
+    ModelComparison::new(&parse_model(one).model, &parse_model(other).model).is_empty()
 }
 
 impl ArchitectureSummary {

@@ -96,6 +96,7 @@ async fn finish_second_round(world: &World, visitor: &Caller) {
     let home = world.service.call(visitor, GetHome { all_teams: false, rows: 0 }).await.unwrap();
     let open: Vec<_> = home.rows.iter().filter(|row| row.section != Section::Decided).map(|row| (row.section, row.proposal)).collect();
     assert_eq!(open, [(Section::NeedsYou, proposal)]);
+    assert_eq!(world.your_turn(visitor).await.iter().filter(|turn| turn.ends_with("asked you to review revision 2")).count(), 1);
     let drafts = world.service.call(visitor, ListFieldDrafts { team: TEAM.into() }).await.unwrap();
     assert_eq!(drafts.iter().map(|(field, _)| field.clone()).collect::<Vec<_>>(), [format!("merge {proposal}")]);
 
