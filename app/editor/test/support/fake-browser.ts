@@ -43,7 +43,7 @@ export const page = new EventTarget();
 Object.assign(globalThis, {
   addEventListener: page.addEventListener.bind(page),
   removeEventListener: page.removeEventListener.bind(page),
-  document: Object.assign(new EventTarget(), { documentElement: { style: {} } }),
+  document: Object.assign(new EventTarget(), { documentElement: { style: {}, dataset: {} } }),
   location: new URL("http://quorum.example/"),
   WebSocket: FakeSocket,
 });
