@@ -44,10 +44,12 @@ fn strip(sample: &Sample, team: String, loader: &Person, is_own_page: bool) -> A
         (false, true) => "",
         (false, false) => " · Continue as ",
     };
+    // A phone has no room for the title beside the longer sentences.
+    let title_class = if place.is_empty() && !has_ended { "name" } else { "name optional" };
     let (slug, removal) = (sample.team.clone(), format!("/teams/{}/remove-sample", sample.team));
     view! {
         <aside class="sample-strip" aria-label="Sample team" data-team=slug data-team-id=team data-loader=id_of(loader)>
-            <b class="name">"Sample team"</b>
+            <b class=title_class>"Sample" <span>" team"</span></b>
             <span class="hint">{hint}</span>
             <a href=removal aria-label="Remove the sample…"><Icon name="trash-2"/> <span>"Remove…"</span></a>
             <form action={backend::address::<ContinueAs>()} method="post">
