@@ -21,7 +21,8 @@ pub(super) fn MoveDialog(open: RwSignal<bool>, team: String, number: i32) -> imp
         navigate(&links::design(&there.team, there.number), NavigateOptions::default());
     });
     let form = move || {
-        let Me { mut teams, sample, .. } = open.get().then(|| me.get_untracked())??.ok()??;
+        // Under a Suspense even `get_untracked` subscribes to a resource, and each notification would then reset the choice.
+        let Me { mut teams, sample, .. } = open.get().then(|| untrack(|| me.get()))??.ok()??;
         let is_sample = |slug: &str| sample.as_ref().is_some_and(|sample| sample.team == slug);
         if is_sample(&team) {
             return Some(
