@@ -7,7 +7,7 @@ import { elementOf } from "./geometry.ts";
 import type { ShownPassage } from "./passages.ts";
 
 /** The blocks that hold words directly. */
-const TEXT_BLOCK = "p, h1, h2, h3, h4, h5, h6, td, th, li, dt, dd, summary, pre, div";
+const TEXT_BLOCK = "p, h1, h2, h3, h4, h5, h6, td, th, li, dt, dd, summary, pre, div, .block";
 const INNER_BLOCK = ":scope > :is(ul, ol, p, pre, div, blockquote, .block)";
 /** Enough to tell two passages of one paragraph apart. */
 const QUOTED_WORDS = 8;
