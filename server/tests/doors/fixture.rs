@@ -80,7 +80,7 @@ impl Fixture {
 
     pub async fn on(server: Server) -> Self {
         let team = server.create_team(SLUG).await;
-        // Uses the sample team's slug, so that the sample counts as loaded and no test really loads it.
+        // Uses the sample team's slug, so that loading the sample has to find another.
         let other_team = server.create_team("sample").await;
         let ada = server.create_member(team, "ada", Role::Editor).await;
         let (proposal, mut ids) = create_data(&server, team, &ada).await;

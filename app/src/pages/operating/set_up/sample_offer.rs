@@ -39,7 +39,7 @@ pub(super) fn SampleOffer(load: Call<LoadSample>) -> impl IntoView {
             <Show when=move || !pending.get()><CallError of=load.value()/></Show>
             <CallForm to=load>
                 <SubmitButton class="primary large wide" pending>{label}</SubmitButton>
-                <p class="visually-hidden" role="status">{move || pending.get().then(label)}</p>
+                <p class="aside" role="status">{move || pending.get().then(label)}</p>
             </CallForm>
             <a class="button large quiet" href="/" rel="external" hidden=move || pending.get()>"Not now"</a>
         </AuthLayout>
