@@ -53,7 +53,9 @@ test('a draft meets what was decided before, but nothing changes under the point
   const reject = async (title: string, text: string, reason: string): Promise<void> => {
     const { proposal } = await api.createDesign(title, `# ${title}\n\n${text}\n`)
     await api.close(proposal, reason, 'rejected')
-    await expect.poll(async () => await (await page.request.get(`/teams/${team.slug}?q=${text.split(' ')[0]}`)).text()).toContain(reason)
+    await expect
+      .poll(async () => await (await page.request.get(`/teams/${team.slug}?q=${reason.split(' ')[1]}`)).text())
+      .toContain('1 result')
   }
   await reject('Refunds by e-mail link', links, 'A forwarded link would let anybody move money.')
   await reject('Cache replicas', zones, 'Too costly for what it saves.')
