@@ -28,7 +28,7 @@ export function navigationItems(teams: readonly Team[]): PaletteItem[] {
       linkItem({ label: "People", href: `/teams/${team.slug}/people`, icon: "users", ...about(team) }),
       linkItem({ label: "Team settings", href: `/teams/${team.slug}/settings/general`, icon: "scale", ...about(team), keywords: `merging labels templates checklists practices access guests devices integrations ${team.name}` }),
     ]),
-    linkItem({ label: "Settings", href: "/settings", icon: "settings", keywords: "profile account name address theme notifications password passkeys sessions tokens" }),
+    linkItem({ label: "Settings", href: "/settings", icon: "settings", keywords: "profile password tokens sessions account passkeys notifications" }),
     linkItem({ label: "Help", href: "/help", icon: "book-open", keywords: "manual guide documentation docs how" }),
   ];
 }
