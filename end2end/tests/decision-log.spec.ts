@@ -6,7 +6,9 @@ async function moveToTokyo({ page, context }: Visitor): Promise<void> {
   await (await context.newCDPSession(page)).send('Emulation.setTimezoneOverride', { timezoneId: 'Asia/Tokyo' })
 }
 
-test('a team’s decisions are searched and filtered, get a chart at five, and lead to a record in the reader’s time zone', async ({ team }) => {
+test('a team’s decisions are searched and filtered, get a chart at five, and lead to a record in the reader’s time zone', async ({
+  team,
+}) => {
   const vera = await team.signInAs('Vera', 'viewer')
   const { page } = vera
   await moveToTokyo(vera)

@@ -7,7 +7,9 @@ const BYTES = 50_000
 
 if (command === 'write') {
   // The manual is prose with headings, tables and code, as designs are. Each design starts at another paragraph of it.
-  const paragraphs = ['using', 'rules', 'operations', 'internals'].flatMap((page) => readFileSync(`docs/${page}.md`, 'utf8').split('\n\n')).filter((text) => !text.startsWith('!['))
+  const paragraphs = ['using', 'rules', 'operations', 'internals']
+    .flatMap((page) => readFileSync(`docs/${page}.md`, 'utf8').split('\n\n'))
+    .filter((text) => !text.startsWith('!['))
   for (let number = 1; number <= Number(count); number++) {
     let text = `# Design number ${number}\n\nStatus: Accepted\n`
     for (let at = number; text.length < BYTES; at++) text += `\n${paragraphs[at % paragraphs.length]}\n`
