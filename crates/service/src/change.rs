@@ -167,7 +167,7 @@ impl<By> Change<By> {
         }
         // Last, because the audit log's lock stops every other audited change in the team.
         if let Some(team) = effects.decided {
-            audit::append_decisions(&mut self, team).await?;
+            audit::append_decisions(&mut self, team, effects.played_by).await?;
         }
         for event in effects.audit {
             audit::append(&mut self, event, effects.played_by).await?;

@@ -32,10 +32,10 @@ async fn only_the_loader_continues_and_only_as_the_people_of_that_sample(db: PgP
         (&nora.browser, jonas, "done", "done"),
         (&nora.browser, nora.account, "done", "done"),
         (&nora.browser, olive.account, "forbidden", "forbidden"),
-        (&nora.browser, olives_mira, "forbidden", "forbidden"),
+        (&nora.browser, olives_mira, "forbidden", "done"),
         (&nora.browser, unmarked, "forbidden", "forbidden"),
         (&olive.browser, jonas, "forbidden", "forbidden"),
-        (&olive.browser, nora.account, "forbidden", "forbidden"),
+        (&olive.browser, nora.account, "forbidden", "hidden"),
         (&olive.browser, olives_mira, "done", "hidden"),
         (&nobody, jonas, "signed out", "signed out"),
     ] {
@@ -49,12 +49,15 @@ async fn a_call_is_a_sample_persons_only_if_it_names_them_and_concerns_a_design_
     let scene = Scene::new(db).await;
     let (nora, jonas) = (&scene.nora, scene.jonas);
     let named = |function: &str| format!("{function}?as={jonas}");
+    let (olives, _) = scene::sample(&scene.server, "sample-2", &scene.server.create_account("olive").await, "mira").await;
+    scene.server.add_member(olives, nora, Role::Editor).await;
     // The cookie decides only as whom pages are loaded.
     nora.rpc("sample/continue_as", &[("account", &jonas.to_string())]).await.assert_ok();
     for (function, team, owner) in [
         (named("designs/import"), "sample", jonas),
         ("designs/import".into(), "sample", nora.account),
         (named("designs/import"), "own", nora.account),
+        (named("designs/import"), "sample-2", nora.account),
     ] {
         nora.rpc(&function, &[("team", team), ("title", "New"), ("markdown", "# New\n")]).await.assert_ok();
         assert_eq!(
@@ -67,7 +70,7 @@ async fn a_call_is_a_sample_persons_only_if_it_names_them_and_concerns_a_design_
     assert_eq!(scene.ask("select account::text from tokens").await, nora.account.to_string());
     nora.rpc(&named("teams/rename"), &[("team", "sample"), ("name", "Renamed"), ("slug", "sample")]).await.assert_ok();
     let me: Me = nora.rpc(&named("accounts/me"), &[]).await.json();
-    assert_eq!((me.account, me.teams.len(), me.clone().in_team("own").account), (nora.account, 2, nora.account));
+    assert_eq!((me.account, me.teams.len(), me.clone().in_team("own").account), (nora.account, 3, nora.account));
     assert_eq!(me.in_team("sample").account, jonas);
 
     let token = scene.server.create_token(nora, scene.team, Scope::Write).await;

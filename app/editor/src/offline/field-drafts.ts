@@ -4,7 +4,7 @@
  */
 import { actingAs } from "../net/acting.ts";
 import { rpc } from "../net/rpc.ts";
-import { accountsOf } from "./last-user.ts";
+import { playableBy } from "./last-user.ts";
 import { persistOnce } from "./persistence.ts";
 import type { SignedInUser } from "./startup.ts";
 
@@ -46,7 +46,7 @@ export class FieldDrafts {
   setUser(user: SignedInUser): void {
     this.#user = user;
     this.#resolveUser();
-    for (const account of user.sample?.is_private ? accountsOf(user.account) : [user.account]) {
+    for (const account of [user.account, ...playableBy(user)]) {
       for (const draft of localDrafts(account)) if (!user.teams.includes(draft.team)) this.#enqueue(keyOf(account, draft), draft);
     }
   }

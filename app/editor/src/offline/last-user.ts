@@ -6,6 +6,8 @@ export interface StoredUser {
   name: string;
   /** The sample team that they loaded. Its people have copies and drafts of their own on this device. */
   sample?: StoredSample | null;
+  /** The people of samples that are gone. What they left on this device is the user's until sign-out. */
+  former?: string[];
 }
 
 /** The fields used from `Sample` in `crates/model/src/people/sample.rs`. */
@@ -15,10 +17,19 @@ export interface StoredSample {
   is_private: boolean;
 }
 
-/** Returns an account, and those of the sample people as whom it can continue. */
+/** Returns an account, and those of the sample people as whom it can or could continue. */
 export function accountsOf(account: string): string[] {
   const user = lastUser();
-  return [account, ...((user?.account === account && user.sample?.people.map(({ id }) => id)) || [])];
+  return user?.account === account ? [account, ...peopleOf(user.sample), ...(user.former ?? [])] : [account];
+}
+
+/** Returns the accounts as which the user can continue now. */
+export function playableBy({ sample }: StoredUser): string[] {
+  return sample?.is_private ? peopleOf(sample) : [];
+}
+
+function peopleOf(sample: StoredUser["sample"]): string[] {
+  return sample?.people.map(({ id }) => id) ?? [];
 }
 
 /** Other tabs watch this key through `storage` events. */
@@ -27,8 +38,9 @@ export const USER_KEY = "here";
 export function storeUser({ account, name, sample }: StoredUser): void {
   // Not who acts, which differs from tab to tab.
   const shared = sample ? { team: sample.team, people: sample.people, is_private: sample.is_private } : undefined;
+  const former = accountsOf(account).filter((id) => id !== account && !peopleOf(sample).includes(id));
   try {
-    localStorage.setItem(USER_KEY, JSON.stringify({ account, name, sample: shared }));
+    localStorage.setItem(USER_KEY, JSON.stringify({ account, name, sample: shared, ...(former.length > 0 && { former }) }));
   } catch {
     // Without storage there are no offline copies either.
   }
@@ -45,8 +57,8 @@ export function clearUser(): void {
 /** Returns the last user who signed in and has not signed out. */
 export function lastUser(): StoredUser | null {
   try {
-    const { account, name, sample } = JSON.parse(localStorage.getItem(USER_KEY) ?? "null") as Partial<StoredUser>;
-    return typeof account === "string" && account !== "" ? { account, name: String(name ?? ""), ...(sample && { sample }) } : null;
+    const { account, name, sample, former } = JSON.parse(localStorage.getItem(USER_KEY) ?? "null") as Partial<StoredUser>;
+    return typeof account === "string" && account !== "" ? { account, name: String(name ?? ""), ...(sample && { sample }), ...(former && { former }) } : null;
   } catch {
     return null;
   }

@@ -1,7 +1,7 @@
 /** Offline housekeeping after page load: removes copies that are no longer allowed and registers the service worker. */
 import type { EditorOptions } from "../bridge/contract.ts";
 import type { FieldDrafts } from "./field-drafts.ts";
-import { accountsOf, type StoredUser } from "./last-user.ts";
+import { accountsOf, playableBy, type StoredUser } from "./last-user.ts";
 import { removeUnreadable } from "./lost-access.ts";
 import { countUnsentChanges } from "./store.ts";
 import { runWhenIdle } from "../reader/idle.ts";
@@ -23,8 +23,8 @@ export async function prepareOffline(user: SignedInUser, drafts: FieldDrafts): P
   await Promise.allSettled([...accounts.map((own) => removeOtherTeams(own, teams)), removeOtherAccounts(account)]);
   void registerServiceWorker().catch(() => undefined);
   // Without an answer, the next page asks again.
-  // Once others have joined the sample, its people keep nothing that the user may not read.
-  for (const own of sample?.is_private ? [account] : accounts) await removeUnreadable(own, drafts).catch(() => undefined);
+  // Once others have joined the sample, or it is gone, its people keep nothing that the user may not read.
+  for (const own of accounts.filter((id) => !playableBy(user).includes(id))) await removeUnreadable(own, drafts).catch(() => undefined);
   // The teams may have changed, so only the latest call sends.
   sending.abort();
   sending = new AbortController();

@@ -1,5 +1,5 @@
 /** Searches the designs of the user's teams as they type. */
-import { rpc, RpcError, type Page, type RpcFailure } from "../net/rpc.ts";
+import { rpc, RpcError, type RpcFailure } from "../net/rpc.ts";
 import type { PaletteItem } from "./item.ts";
 import { allResultsItems, designItem, resultItem, type DesignSummary, type SearchResults } from "./results.ts";
 import type { Team } from "./teams.ts";
@@ -51,7 +51,7 @@ export class DesignSearch {
 
   /** Fetches the recently changed designs. A failure is left to the first search to report. */
   async loadRecent(signal: AbortSignal): Promise<void> {
-    const list = async ({ slug }: Team) => (await rpc<Page<DesignSummary>>("designs/list", { team: slug, filter: {} }, signal)).items.map((design) => designItem(design, slug, this.#teams));
+    const list = async ({ slug }: Team) => (await rpc<DesignSummary[]>("designs/active", { team: slug }, signal)).map((design) => designItem(design, slug, this.#teams));
     const lists = await Promise.all(this.#teams.slice(0, MAX_RECENT_TEAMS).map((team) => list(team).catch(() => [])));
     for (const item of lists.flat()) this.#known.set(item.id, item);
     this.#onChange();

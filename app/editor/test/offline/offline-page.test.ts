@@ -5,7 +5,7 @@ import * as Y from "yjs";
 import type { CopyLabel } from "../../src/bridge/contract.ts";
 import { editorUrl, isProposalPath } from "../../src/offline/urls.ts";
 import { lockRelease } from "../../src/offline/release-lock.ts";
-import { clearUser, lastUser, storeUser } from "../../src/offline/last-user.ts";
+import { accountsOf, clearUser, lastUser, storeUser } from "../../src/offline/last-user.ts";
 import { formatSize, statusTone, statusLabel } from "../../src/offline/labels.ts";
 import { countMemoryOnlyChanges, memoryOnlyTexts, registerOpenText } from "../../src/offline/memory-only.ts";
 
@@ -51,6 +51,11 @@ test("the last user is remembered until sign-out, and is null without storage", 
   storeUser({ account: "a", name: "Ada" });
   storeUser({ account: "b", name: "Bo" });
   assert.deepEqual(lastUser(), { account: "b", name: "Bo" });
+  const sampleOf = (id: string) => ({ team: "sample", people: [{ id, name: id }], is_private: true });
+  for (const sample of [sampleOf("mira"), null, sampleOf("jonas"), sampleOf("jonas")]) storeUser({ account: "b", name: "Bo", sample });
+  assert.deepEqual(accountsOf("b"), ["b", "jonas", "mira"], "the people of a removed sample are kept");
+  storeUser({ account: "a", name: "Ada" });
+  assert.deepEqual(accountsOf("a"), ["a"]);
   stored.set("here", "{");
   assert.equal(lastUser(), null);
   clearUser();

@@ -35,18 +35,23 @@ async fn load(team: String) -> Result<Option<Removal>, AppError> {
     }
 }
 
-fn question(team: String, Removal { added, others }: &Removal, call: Call<RemoveSample>) -> AnyView {
+fn question(team: String, Removal { added, others, was_shared }: &Removal, call: Call<RemoveSample>) -> AnyView {
     let lead = match (others.is_empty(), added.len()) {
         (true, 1) => "Your own design goes with it:",
         (true, _) => "Your own designs go with it:",
         (false, _) => "What was added since goes with it:",
+    };
+    let fate = if *was_shared {
+        "Other people have been in this team, so it is deleted like any other: for 30 days its admins can still read it, export it and undo this in its settings. Then it is gone for good."
+    } else {
+        "The team, its designs and its invented people are deleted at once and for good."
     };
     let back = format!("/teams/{team}");
     let warnings = (warning(lead, added), warning("These members lose the team and all that they wrote there:", others));
     view! {
         <CallForm to=call class="stack">
             <input type="hidden" name="team" value=team/>
-            <p>"The team, its designs and its invented people are deleted at once and for good. Your other teams stay as they are, and an operator can load a fresh sample."</p>
+            <p>{fate} " Your other teams stay as they are, and an operator can load a fresh sample."</p>
             {warnings}
             <CallError of=call.value()/>
             <div class="actions">

@@ -27,6 +27,9 @@ operations! {
     /// Lists a team's designs, 50 per page: most recently changed first, or those that have every word of `filter.search`.
     ListDesigns { team: String, filter: DesignFilter } -> Page<DesignSummary>, rpc: "/rpc/designs/list";
 
+    /// Lists the 50 designs of a team with the latest activity. An import is no activity.
+    ListActiveDesigns { team: String } -> Vec<DesignSummary>, rpc: "/rpc/designs/active";
+
     /// Returns the rows of a team's page: 50 designs, or 20 results if the query has words.
     BrowseDesigns { team: String, query: ListQuery } -> Listing, rpc: "/rpc/designs/browse";
 

@@ -10,6 +10,6 @@ operations! {
     /// Says what removing the sample team would take with it. Role: admin.
     PlanSampleRemoval { team: String } -> Removal, rpc: "/rpc/sample/plan_removal";
 
-    /// Removes the sample team and its invented people at once and for good. Role: admin.
+    /// Removes the sample team and its invented people at once and for good, or deletes a shared one as any other team. Role: admin.
     RemoveSample { team: String } -> (), rpc: "/rpc/sample/remove";
 }

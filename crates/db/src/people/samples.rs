@@ -120,7 +120,12 @@ pub async fn plan_removal(db: impl PgExecutor<'_>, team: TeamId) -> sqlx::Result
                 select accounts.name from members join accounts on accounts.id = members.account
                 where members.team = samples.team and accounts.id <> samples.loader and sample_team_of(accounts.id) is null
                 order by lower(accounts.name)
-            ) as "others!"
+            ) as "others!",
+            -- Guests and the readers of an open team are no members.
+            samples.was_shared or exists (
+                select from threads join comments on comments.thread = threads.id
+                where threads.team = samples.team and comments.author <> samples.loader and sample_team_of(comments.author) is null
+            ) as "was_shared!"
         from samples
         where samples.team = $1
         "#,

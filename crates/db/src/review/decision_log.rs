@@ -13,7 +13,7 @@ use crate::decode::{parse_enum, person};
 
 mod rows;
 
-pub use rows::{DecisionKey, ListedDecision, list_keys, load_rows};
+pub use rows::{DecisionKey, KeyRange, ListedDecision, list_keys, load_rows};
 
 /// Lists the teams of which an account is a member, or only `team` among them.
 pub async fn list_teams(db: impl PgExecutor<'_>, account: AccountId, team: Option<TeamId>) -> sqlx::Result<Vec<Uuid>> {

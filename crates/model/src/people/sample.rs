@@ -64,4 +64,6 @@ pub struct Removal {
     pub added: Vec<String>,
     /// The names of its real members, but for the loader.
     pub others: Vec<String>,
+    /// Whether another real person has ever joined or commented. Deleting the team can then be undone, as for any other.
+    pub was_shared: bool,
 }

@@ -14,6 +14,8 @@ use crate::role::Role;
 use crate::section::Heading;
 use crate::status::Status;
 
+pub mod why;
+
 /// The number of the proposal that a design is created with.
 pub const FIRST_PROPOSAL: i32 = 1;
 

@@ -43,19 +43,19 @@ impl From<NewHistoryRow> for AuditEvent {
 
 /// Appends an event. Only [`Change::commit`] calls this.
 pub(crate) async fn append<By>(change: &mut Change<By>, event: AuditEvent, played_by: Option<AccountId>) -> sqlx::Result<()> {
-    let mut chain = lock_and_catch_up(change, event.team).await?;
-    let by = event.by.map(|id| played_by.map_or_else(|| json!({ "id": id }), |player| json!({ "id": id, "played_by": { "id": player } })));
+    let mut chain = lock_and_catch_up(change, event.team, None).await?;
+    let by = event.by.map(|id| actor_entry(Some(id), played_by));
     let link = chain.next(&json!({ "did": event.action, "by": by, "what": event.details }), change.logged_at());
     db::audit::insert(&mut change.tx, event.team, &[link]).await
 }
 
 /// Appends the decisions that the log lacks. Only [`Change::commit`] calls this.
-pub(crate) async fn append_decisions<By>(change: &mut Change<By>, team: TeamId) -> sqlx::Result<()> {
-    lock_and_catch_up(change, team).await.map(drop)
+pub(crate) async fn append_decisions<By>(change: &mut Change<By>, team: TeamId, played_by: Option<AccountId>) -> sqlx::Result<()> {
+    lock_and_catch_up(change, team, played_by).await.map(drop)
 }
 
 /// Locks the log and appends the team's decisions that it lacks, including those that are older than the log.
-async fn lock_and_catch_up<By>(change: &mut Change<By>, team: TeamId) -> sqlx::Result<AuditChain> {
+async fn lock_and_catch_up<By>(change: &mut Change<By>, team: TeamId, played_by: Option<AccountId>) -> sqlx::Result<AuditChain> {
     db::audit::lock(&mut *change.tx, team).await?;
     let mut chain = AuditChain::after(team, db::audit::find_head(&mut *change.tx, team).await?);
     loop {
@@ -65,7 +65,8 @@ async fn lock_and_catch_up<By>(change: &mut Change<By>, team: TeamId) -> sqlx::R
         }
         let decided = db::audit::load_decisions(&mut *change.tx, &keys).await?;
         let first = chain.newest_number() + 1;
-        let links: Vec<AuditEntry> = decided.iter().map(|decided| chain.next(&decision_entry(decided), change.logged_at())).collect();
+        let entries = decided.iter().map(|decided| decision_entry(decided, played_by.filter(|_| decided.by.id == change.actor.account)));
+        let links: Vec<AuditEntry> = entries.map(|entry| chain.next(&entry, change.logged_at())).collect();
         db::audit::insert(&mut change.tx, team, &links).await?;
         let logged: Vec<DecisionKey> = decided.iter().map(|decided| decided.key).collect();
         db::audit::mark_recorded(&mut change.tx, &logged, first).await?;
@@ -75,8 +76,12 @@ async fn lock_and_catch_up<By>(change: &mut Change<By>, team: TeamId) -> sqlx::R
 /// The `did` of an entry that holds a decision.
 const MERGED: &str = "merged";
 
-fn decision_entry(AuditedDecision { by, fields: details, .. }: &AuditedDecision) -> Value {
-    json!({ "did": MERGED, "by": { "id": by.id }, "what": names::withhold(details) })
+fn decision_entry(AuditedDecision { by, fields: details, .. }: &AuditedDecision, played_by: Option<AccountId>) -> Value {
+    json!({ "did": MERGED, "by": actor_entry(by.id, played_by), "what": names::withhold(details) })
+}
+
+fn actor_entry(id: Option<AccountId>, played_by: Option<AccountId>) -> Value {
+    played_by.map_or_else(|| json!({ "id": id }), |player| json!({ "id": id, "played_by": { "id": player } }))
 }
 
 /// The member that an event concerns, and who caused it.

@@ -70,10 +70,13 @@ impl Service {
         change.commit().await
     }
 
-    /// Refuses what would leave a team without an admin, or the instance without its operator.
+    /// Refuses what would leave a team without an admin, the instance without its operator, or a sample without who really acted.
     async fn find_to_erase(&self, account: AccountId) -> Result<Account> {
         let found = db::accounts::find_by_id(&self.db, account).await?.ok_or_else(|| Error::missing("There is no such account."))?;
         require_not_erased(&mut *self.db.acquire().await?, account).await?;
+        if db::samples::find_home(&self.db, account).await?.is_some() {
+            return Err(Error::conflict("sample", "This person was invented for the sample team. To delete them, remove the sample."));
+        }
         if found.operator {
             return Err(Error::conflict("operator", "This person is an operator. Another operator must remove them as one first."));
         }

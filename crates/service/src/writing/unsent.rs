@@ -11,6 +11,7 @@ use model::account::Caller;
 use model::diff::{Comparison, DiffMode};
 use model::ids::{ProposalId, ThreadId};
 use model::picture::PictureMap;
+use model::proposal::why::{AFTER_CLOSING, AFTER_MERGE, UNSAVED};
 use model::proposal::{ProposalPage, ProposalState};
 use model::role::Permission;
 use model::suggestion::{SuggestedEdit, SuggestionInput, SuggestionSaveResult};
@@ -118,8 +119,8 @@ fn preview_error(error: PreviewError) -> Error {
 /// Returns the new proposal's description.
 fn why(from: &ProposalPage) -> String {
     match from.state {
-        ProposalState::Merged => "Changes that arrived after the text was merged.".into(),
-        ProposalState::Closed => "Changes that arrived after the text was closed.".into(),
-        ProposalState::Draft | ProposalState::InReview => "Changes that could not be saved where they were written.".into(),
+        ProposalState::Merged => AFTER_MERGE.into(),
+        ProposalState::Closed => AFTER_CLOSING.into(),
+        ProposalState::Draft | ProposalState::InReview => UNSAVED.into(),
     }
 }

@@ -56,6 +56,7 @@ pub static OPERATIONS: &[Entry] = &[
     Entry::of::<api::designs::ListDecisions>(),
     Entry::of::<api::designs::ListDesigns>(),
     Entry::of::<api::designs::BrowseDesigns>(),
+    Entry::of::<api::designs::ListActiveDesigns>(),
     Entry::of::<api::designs::ListProposals>(),
     Entry::of::<api::designs::ListTemplates>(),
     Entry::of::<api::designs::QueryDesigns>(),

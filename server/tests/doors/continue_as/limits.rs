@@ -2,6 +2,7 @@
 
 use model::role::Role;
 use model::sample::Removal;
+use model::team_life::TeamState;
 use model::token::Scope;
 use reqwest::Method;
 use serde_json::json;
@@ -31,6 +32,7 @@ async fn a_sample_person_gets_no_way_in_and_no_other_place(db: PgPool) {
     }
     let service = &server.service;
     for (command, result) in [
+        ("account erase", service.erase(scene.jonas, &service::Heirs::default(), service::Actor::default()).await),
         ("account reset", service.set_password(scene.jonas, "a long enough password").await),
         ("team add", service.ensure_member("own", EMAIL, Role::Viewer).await),
         ("token create", service.create_member_token(EMAIL, "sample", "script", Scope::Read, None).await.map(drop)),
@@ -85,16 +87,28 @@ async fn the_loader_removes_the_sample_in_one_step_and_can_load_it_again(db: PgP
     assert!(nora.rpc("sample/plan_removal", &team).await.json::<Removal>().added.is_empty());
 
     nora.rpc("designs/import", &[team[0], ("title", "Mine"), ("markdown", "# Mine\n")]).await.assert_ok();
+    nora.rpc("sample/remove", &team).await.assert_ok();
+    for (table, left) in [("teams", 0), ("team_slugs", 0), ("designs", 0), ("samples", 0), ("sample_people", 0), ("accounts", 1)] {
+        assert_eq!(server.count_rows(table).await, left, "{table}");
+    }
+    assert_eq!(load().await, "sample");
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn removing_a_sample_that_was_shared_can_be_undone_even_after_loading_another(db: PgPool) {
+    let scene = Scene::new(db).await;
+    let (server, nora, team) = (&scene.server, &scene.nora, [("team", "sample")]);
+    server.make_operator(nora).await;
     let bo = server.create_account("bo").await;
     server.service.ensure_member("sample", &bo.email, Role::Admin).await.unwrap();
-    let Removal { added, others } = nora.rpc("sample/plan_removal", &team).await.json();
-    assert!(matches!(&added[..], [one] if one.ends_with(" Mine")) && others == ["bo"], "{added:?} {others:?}");
+    let Removal { added, others, was_shared } = nora.rpc("sample/plan_removal", &team).await.json();
+    assert!(matches!(&added[..], [one] if one.ends_with(" Ledger")) && others == ["bo"] && was_shared, "{added:?} {others:?}");
     assert_eq!(classify(&bo.rpc("sample/remove", &team).await), "conflict not-your-sample");
     assert!(!bo.browser.get("/teams/sample").await.text.contains("sample-strip"));
 
     nora.rpc("sample/remove", &team).await.assert_ok();
-    for (table, left) in [("teams", 0), ("team_slugs", 0), ("designs", 0), ("samples", 0), ("sample_people", 0), ("accounts", 2)] {
-        assert_eq!(server.count_rows(table).await, left, "{table}");
-    }
-    assert_eq!(load().await, "sample");
+    assert_eq!(classify(&nora.rpc("sample/plan_removal", &team).await), "hidden");
+    assert_eq!(nora.rpc("accounts/load_sample", &[]).await.json::<String>(), "sample-2");
+    server.service.set_team_state("sample", TeamState::Active).await.unwrap();
+    assert!(bo.browser.get("/teams/sample").await.text.contains("Ledger"));
 }

@@ -38,6 +38,8 @@ async fn a_played_review_counts_and_names_its_player_until_they_are_erased(db: P
     assert!(record.matches(r#""name":"jonas","via":"nora""#).count() >= 2, "the vote and the merge: {record}");
     assert_eq!(scene.ask(SIGNED).await, "nora");
     assert_eq!(scene.ask("select entry::jsonb #>> '{by,id}' from audit where entry like '%continued_as%'").await, nora.account.to_string());
+    let merger = "select concat_ws(' ', entry::jsonb #>> '{by,id}', entry::jsonb #>> '{by,played_by,id}') from audit where entry::jsonb ->> 'did' = 'merged'";
+    assert_eq!(scene.ask(merger).await, format!("{jonas} {}", nora.account));
 
     let bo = server.create_member(scene.team, "bo", Role::Admin).await;
     server.add_member(scene.own_team, &bo, Role::Admin).await;

@@ -45,6 +45,7 @@ fn proposal(ids: &FixtureIds) -> Body {
 
 fn designs_read() -> Vec<Row> {
     vec![
+        function("designs/active", Read, "shows Kestrel ledger", |ids| Body::Json(json!({ "team": ids.slug }))),
         function("designs/browse", Read, "shows Kestrel ledger", |ids| Body::Json(json!({ "team": ids.slug, "query": {} }))),
         function("designs/list", Read, "shows Kestrel ledger", |ids| Body::Json(json!({ "team": ids.slug, "filter": {} }))),
         function("search/designs", Read, "shows Kestrel ledger", |ids| {

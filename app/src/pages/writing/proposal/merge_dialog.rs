@@ -15,6 +15,7 @@ use model::account::Person;
 use model::decision::MAX_SUMMARY;
 use model::error::AppError;
 use model::gate::{Gate, RequirementName, RequirementStatus};
+use model::proposal::why::suits_summary;
 use model::proposal::{MergeResult, ProposalPage};
 use model::review::{ReviewBoard, ReviewStatus, Verdict};
 use model::sentence::list_names;
@@ -41,7 +42,8 @@ struct MergeForm {
 impl MergeForm {
     fn new(ctx: &ProposalPageContext, sorting: Sorting) -> Self {
         // An amendment has said why already.
-        let why = ctx.page.with_untracked(|page| if page.is_design() { String::new() } else { page.why.clone() });
+        let why =
+            ctx.page.with_untracked(|page| if page.is_design() || !suits_summary(&page.why) { String::new() } else { page.why.clone() });
         let summary = FieldDraft::new(format!("merge {}", ctx.margin.proposal), why);
         let form = Self { summary, sorting, merge: Call::new(), apart: Call::new() };
         let (ctx, on_merged) = (*ctx, open_design(summary));

@@ -12,10 +12,13 @@ with matching as (
             limit 1
         ))
         and ($7::text is null or $7 = any(labels))
-        -- An import belongs to its authors, not to whoever brought it.
+        -- An import belongs to its authors, not to whoever brought it, and to an owner whom somebody has chosen since.
         and (not $8 or case
-            when changed_at <= imported_at then import_facts(designs) -> 'authors' @> jsonb_build_array(jsonb_build_object('id', $2::uuid))
-            else owner = $2
+            when imported_at is null then owner = $2
+            when owner = $2 and exists (
+                select from history where design = designs.id and verb in ('owner_set', 'handed_over') and detail ->> 'account' = $2::uuid::text
+            ) then true
+            else import_facts(designs) -> 'authors' @> jsonb_build_array(jsonb_build_object('id', $2::uuid))
         end)
         and (not $9 or review_by < (select ($10::timestamptz at time zone time_zone)::date from teams where id = $1))
         -- $12 are the designs with an open proposal of the status $11. The cases mirror `model::listing::RowStatus`.

@@ -1,4 +1,4 @@
-//! The list of decisions as pages show it: the keys of all rows, and then everything about the rows of one page.
+//! The list of decisions as pages show it: the keys of the rows, and then everything about those of one page.
 
 use model::account::Person;
 use model::decision::{OpenRisk, ThreadOutcome};
@@ -21,50 +21,33 @@ pub struct DecisionKey {
     pub words: String,
 }
 
-/// Lists the decisions that an account can read in these teams, newest first. Their words are empty unless `with_words`.
+/// The part of the list that [`list_keys`] reads.
+pub enum KeyRange<'a> {
+    /// The keys after a cursor, without their words.
+    Page { after: Option<(OffsetDateTime, Uuid)>, limit: i64 },
+    /// The keys whose words may contain all of these runs of lower-case letters.
+    Containing(&'a [&'a str]),
+}
+
+/// Lists the decisions that an account can read in these teams, newest first, with the number of those on all pages.
 pub async fn list_keys(
     db: impl PgExecutor<'_>,
     account: AccountId,
     teams: &[Uuid],
     status: Option<DecisionFilter>,
-    with_words: bool,
-) -> sqlx::Result<Vec<DecisionKey>> {
-    sqlx::query_as!(
-        DecisionKey,
-        r#"
-        select log.proposal as "proposal!",
-            case when log.is_imported and designs.imported_at is not null then coalesce(designs.dated_at, 'epoch') else log.at end as "at!",
-            case when $4 then (
-                select concat_ws(
-                    ' · ', designs.title, proposals.title, 'D-' || designs.number, teams.prefix || '-' || designs.number,
-                    sources.origin ->> 'name',
-                    case when proposals.number = 1 and designs.imported_at is not null then sources.origin ->> 'authors'
-                        else (select name from accounts where id = proposals.created_by) end,
-                    case when log.is_imported and designs.imported_at is not null
-                        then (select first_sentence from search_texts where design = designs.id)
-                        else left(coalesce(log.summary, log.why), 2000) end
-                )
-                from proposals
-                join teams on teams.id = designs.team
-                left join sources on sources.design = designs.id
-                where proposals.id = log.proposal
-            ) else '' end as "words!"
-        from decision_log as log
-        join designs on designs.id = log.design and readable(designs, $1)
-        where designs.team = any($2) and ($3::text is null or $3 = case
-            when log.outcome <> 'accepted' then 'rejected'
-            when designs.state in ('superseded', 'withdrawn') then 'superseded'
-            else 'accepted'
-        end)
-        order by 2 desc, 1 desc
-        "#,
-        account.0,
-        teams,
-        status.map(DecisionFilter::as_str),
-        with_words,
-    )
-    .fetch_all(db)
-    .await
+    range: KeyRange<'_>,
+) -> sqlx::Result<(Vec<DecisionKey>, i64)> {
+    let (patterns, after, limit) = match range {
+        KeyRange::Page { after, limit } => (None, after, Some(limit)),
+        KeyRange::Containing(runs) => (Some(runs.iter().map(|run| format!("%{run}%")).collect::<Vec<_>>()), None, None),
+    };
+    let (after_at, after_id) = after.unzip();
+    let status = status.map(DecisionFilter::as_str);
+    let query =
+        sqlx::query_file!("src/review/decision_log/keys.sql", account.0, teams, status, patterns.as_deref(), after_at, after_id, limit);
+    let rows = query.fetch_all(db).await?;
+    let total = rows.first().map_or(0, |row| row.total);
+    Ok((rows.into_iter().map(|row| DecisionKey { proposal: row.proposal, at: row.at, words: row.words }).collect(), total))
 }
 
 pub struct ListedDecision {

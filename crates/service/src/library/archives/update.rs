@@ -8,6 +8,7 @@ use model::account::Caller;
 use model::error::AppError;
 use model::ids::{DesignId, ProposalId};
 use model::picture::PictureMap;
+use model::proposal::why::FROM_FILE;
 use model::role::Permission;
 use model::sentence::join_with_others;
 use model::token::Scope;
@@ -139,8 +140,6 @@ impl Service {
         Ok(Updated { proposal: Some(context.number), conflicts: 0 })
     }
 }
-
-const FROM_FILE: &str = "Changed in the file ";
 
 impl FileChange<'_> {
     fn describe(&self) -> String {

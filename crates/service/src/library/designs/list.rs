@@ -1,11 +1,13 @@
 //! Lists or searches a team's designs.
 
 use api::designs::answers::DesignListing;
-use api::designs::{ListDesigns, QueryDesigns};
+use api::designs::{ListActiveDesigns, ListDesigns, QueryDesigns};
 use async_trait::async_trait;
+use db::designs::Browse;
 use model::account::Caller;
 use model::design::{DesignFilter, DesignSummary};
 use model::ids::TeamId;
+use model::listing::ListQuery;
 use model::page::Page;
 use model::role::Permission;
 use uuid::Uuid;
@@ -38,6 +40,20 @@ impl Handle<ListDesigns> for Service {
         let mut page = self.list_designs(caller, &team, &filter).await?;
         self.add_statuses(&mut page.items).await?;
         Ok(page)
+    }
+}
+
+#[async_trait]
+impl Handle<ListActiveDesigns> for Service {
+    async fn handle(&self, caller: &Caller, ListActiveDesigns { team }: ListActiveDesigns) -> Result<Vec<DesignSummary>> {
+        let team = self.authorize_team(caller, &team, Permission::Read).await?.team;
+        let (query, at) = (ListQuery::default(), self.clock.now());
+        let browse = Browse { team, viewer: caller.account, query: &query, by_proposal: &[], at };
+        let (listed, _) = db::designs::list_matching(&self.db, &browse, None, Some(PAGE_SIZE)).await?;
+        let ids: Vec<Uuid> = listed.into_iter().map(|(id, _)| id).collect();
+        let mut designs = db::designs::load_summaries(&self.db, &ids, at).await?;
+        self.add_statuses(&mut designs).await?;
+        Ok(designs)
     }
 }
 

@@ -16,13 +16,19 @@ use crate::operating::audit::{self, MemberEvent};
 use crate::{Error, Result, Service};
 
 impl Service {
-    /// Returns who acts in a request that names `person`: that person in a sample team, and anywhere else the caller. Fails if the caller
-    /// cannot continue as them, because what was meant to be one person's must never become another's.
+    /// Returns who acts in a request that names `person`: that person in their sample team, and anywhere else the caller. Fails if the
+    /// caller cannot continue as them, because what was meant to be one person's must never become another's.
     pub async fn acting_caller(&self, caller: &Caller, person: AccountId, topic: &Topic) -> Result<Caller> {
-        if person == caller.account || db::samples::find_team(&self.db, topic).await?.is_none() {
+        if person == caller.account {
             return Ok(caller.clone());
         }
-        self.play(caller, person).await
+        let Some(team) = db::samples::find_team(&self.db, topic).await? else { return Ok(caller.clone()) };
+        let is_meant = match db::samples::find_home(&self.db, person).await? {
+            Some(home) => home == team,
+            // An old tab may name a person of a removed sample, whose address the new sample has now.
+            None => db::samples::is_loader(&self.db, team, caller.account).await?,
+        };
+        if is_meant { self.play(caller, person).await } else { Ok(caller.clone()) }
     }
 
     /// Returns the caller as an invented person, who is a member of the sample team and reads no other.

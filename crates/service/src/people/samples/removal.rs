@@ -1,4 +1,4 @@
-//! Removes the sample team at once, without the 30 days in which deleting another team can be undone.
+//! Removes the sample team at once. One that was shared is deleted as any other team, which can be undone for 30 days.
 
 use api::samples::{PlanSampleRemoval, RemoveSample};
 use async_trait::async_trait;
@@ -6,6 +6,7 @@ use model::account::Caller;
 use model::ids::TeamId;
 use model::role::{Permission, Role};
 use model::sample::Removal;
+use model::team_life::TeamState;
 use sqlx::PgConnection;
 
 use crate::access::{require, require_session};
@@ -17,6 +18,9 @@ use crate::{Actor, Error, Handle, Result, Service};
 impl Handle<PlanSampleRemoval> for Service {
     async fn handle(&self, caller: &Caller, PlanSampleRemoval { team }: PlanSampleRemoval) -> Result<Removal> {
         let team = self.authorize_loader(caller, &team).await?;
+        if db::team_life::find_state(&self.db, team).await?.0 == TeamState::Deleted {
+            return Err(Error::not_found("team"));
+        }
         Ok(db::samples::plan_removal(&self.db, team).await?)
     }
 }
@@ -27,6 +31,9 @@ impl Handle<RemoveSample> for Service {
         let team = self.authorize_loader(caller, &team).await?;
         let mut change = self.change_whole_team(team, caller.into()).await?;
         require_loader(&mut change.tx, team, caller).await?;
+        if db::samples::plan_removal(&mut *change.tx, team).await?.was_shared {
+            return mark_deleted(change, team).await;
+        }
         self.delete_and_purge(change, team).await
     }
 }

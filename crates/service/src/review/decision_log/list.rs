@@ -2,7 +2,7 @@
 
 use api::decision_log::ListDecisionRows;
 use async_trait::async_trait;
-use db::decision_log::{DecisionKey, ListedDecision};
+use db::decision_log::{DecisionKey, KeyRange, ListedDecision};
 use model::account::Caller;
 use model::decision_log::{DecisionList, DecisionRow, Outcome, Week};
 use model::design::DesignState;
@@ -34,17 +34,23 @@ impl Handle<ListDecisionRows> for Service {
             None => db::decision_log::list_teams(&self.db, caller.account, caller.token.map(|token| token.team)).await?,
         };
         let (after, filter) = (after.as_deref().map(keyset::parse_time).transpose()?, WordFilter::new(&search));
-        if !filter.is_empty() {
+        let (later, total, filter) = if filter.is_empty() {
+            let range = KeyRange::Page { after, limit: PAGE_SIZE + 1 };
+            let (keys, total) = db::decision_log::list_keys(&self.db, caller.account, &teams, status, range).await?;
+            (keys, u32::try_from(total).unwrap_or(u32::MAX), filter)
+        } else {
             self.charge(caller, Cost::Search)?;
-        }
-        let mut keys = db::decision_log::list_keys(&self.db, caller.account, &teams, status, !filter.is_empty()).await?;
-        let (keys, filter) = run_cpu(keys.iter().map(|key| key.words.len()).sum(), move || {
-            filter.retain(&mut keys, |key: &DecisionKey| key.words.as_str());
-            (keys, filter)
-        })
-        .await?;
-        let total = u32::try_from(keys.len()).unwrap_or(u32::MAX);
-        let later: Vec<DecisionKey> = keys.into_iter().filter(|key| after.is_none_or(|after| (key.at, key.proposal) < after)).collect();
+            let letters = filter.required_letters();
+            let (mut keys, _) =
+                db::decision_log::list_keys(&self.db, caller.account, &teams, status, KeyRange::Containing(&letters)).await?;
+            run_cpu(keys.iter().map(|key| key.words.len()).sum(), move || {
+                filter.retain(&mut keys, |key: &DecisionKey| key.words.as_str());
+                let total = u32::try_from(keys.len()).unwrap_or(u32::MAX);
+                keys.retain(|key| after.is_none_or(|after| (key.at, key.proposal) < after));
+                (keys, total, filter)
+            })
+            .await?
+        };
         let (keys, next) = keyset::page(later, PAGE_SIZE, |last| keyset::time_cursor(last.at, last.proposal));
         let proposals: Vec<Uuid> = keys.iter().map(|key| key.proposal).collect();
         let decisions = db::decision_log::load_rows(&self.db, caller.account, &proposals).await?;

@@ -5,6 +5,7 @@ use async_trait::async_trait;
 use model::account::Caller;
 use model::gate::{Gate, GateFacts};
 use model::proposal::MergeResult;
+use model::proposal::why::AFTER_REVISION;
 use model::revision::ComparisonSide;
 use model::role::Permission;
 
@@ -44,7 +45,7 @@ impl Handle<MergeRevisionOnly> for Service {
         let from = from.ok_or_else(|| Error::not_found("proposal"))?;
         let base = self.load_side(proposal, ComparisonSide::Revision(revision)).await?.markdown;
         let edited = self.load_side(proposal, later).await?.markdown;
-        let why = format!("Edits made after revision {revision}, which was merged without them.");
+        let why = format!("{AFTER_REVISION}{revision}, which was merged without them.");
         let draft = ProposalDraft { title: &from.title, why: &why, changes: Some(InitialChanges { base, edited }), pictures };
         let OpenedProposal { number, .. } = self.fork_proposal(grant, from.design, draft).await?;
         merged.map(|merged| MergeResult { rest: Some(number), ..merged })

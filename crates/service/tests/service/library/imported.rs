@@ -2,7 +2,8 @@
 
 use api::archives::ImportFile;
 use api::decision_log::{GetDecisionChart, ListDecisionRows};
-use api::designs::ListProposals;
+use api::designs::{BrowseDesigns, ListActiveDesigns, ListProposals, SetLabels};
+use api::hand_over::SetDesignOwner;
 use api::home::GetHome;
 use api::search::SearchTeams;
 use api::standing::GetStanding;
@@ -84,6 +85,8 @@ async fn an_import_is_no_activity_until_somebody_writes(db: PgPool) {
     let world = World::new(db).await;
     import_archive(&world).await;
     assert_eq!(by_activity(&world).await, [3, 5, 1, 2, 4]);
+    let active = world.service.call(&world.vi, ListActiveDesigns { team: SLUG.into() }).await.unwrap();
+    assert_eq!(active.iter().map(|design| design.number).collect::<Vec<_>>(), [3, 5, 1, 4, 2]);
     for who in [&world.di, &world.ada, &world.vi] {
         let me = world.service.get_me(who).await.unwrap();
         assert_eq!((home_rows(&world, who).await, me.waiting, me.recent.len()), (0, 0, 0), "{}", who.name);
@@ -98,4 +101,21 @@ async fn an_import_is_no_activity_until_somebody_writes(db: PgPool) {
     assert_eq!(home_rows(&world, &world.ada).await, 2);
     world.send(draft).await.unwrap();
     assert_eq!((by_activity(&world).await[0], facts(&world, 5).await.is_untouched), (5, false));
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn an_import_is_mine_for_its_authors_and_a_chosen_owner_but_never_for_the_importer(db: PgPool) {
+    let world = World::new(db).await;
+    import_archive(&world).await;
+    world.service.call(&world.di, SetLabels { team: SLUG.into(), number: 1, labels: vec!["money".into()] }).await.unwrap();
+    sqlx::query("update designs set changed_at = imported_at + interval '1 day'").execute(&world.db).await.unwrap();
+    world.service.call(&world.di, SetDesignOwner { team: SLUG.into(), number: 2, email: world.cy.email.clone() }).await.unwrap();
+    index(&world).await;
+    for (who, expected) in [(&world.ada, &["D-1"][..]), (&world.cy, &["D-2"]), (&world.di, &[])] {
+        for search in ["", "ledger"] {
+            let browse = read::<BrowseDesigns>(json!({ "team": SLUG, "query": { "filter": { "mine": true, "search": search } } })).unwrap();
+            let rows = world.service.call(who, browse).await.unwrap().page.items;
+            assert_eq!(rows.iter().map(|row| &row.from[..3]).collect::<Vec<_>>(), expected, "{} {search}", who.name);
+        }
+    }
 }

@@ -100,6 +100,7 @@ async fn pages_list_decisions_of_the_same_moment_once_each(db: PgPool) {
     let second = rows(first.page.next).await.unwrap();
     let links: HashSet<String> = first.page.items.into_iter().chain(second.page.items).map(|row| row.link).collect();
     assert_eq!((first.total, links.len(), second.page.next), (60, 60, None));
+    assert_eq!(second.total, 60);
     assert_eq!(invalid_field(world.service.call(&world.vi, GetDecisionLog { after: Some("x".into()) }).await), "after");
 }
 
@@ -110,7 +111,7 @@ async fn the_list_is_filtered_and_has_a_chart_from_five_decisions(db: PgPool) {
     let list = |search: &str, status| {
         tuesday.service.call(&world.vi, ListDecisionRows { team: Some(SLUG.into()), search: search.into(), status, after: None })
     };
-    for summary in ["Keep keys <for> a week.", "One key is enough.", "Yes.", "Yes."] {
+    for summary in ["Keep keys <for> a week.", "One key is enough.", "Retry once.", "A résumé."] {
         accept(&world, 6, summary).await;
     }
     assert_eq!(list("", None).await.unwrap().chart, None);
@@ -125,10 +126,26 @@ async fn the_list_is_filtered_and_has_a_chart_from_five_decisions(db: PgPool) {
         ("", Some(DecisionFilter::Rejected), 1),
         ("", Some(DecisionFilter::Superseded), 0),
         ("D-2", None, 1),
+        ("retries", None, 1),
+        ("resume", None, 1),
         ("ada enough", None, 1),
         ("keys redis", None, 0),
     ] {
         assert_eq!(list(search, status).await.unwrap().total, total, "{search} {status:?}");
     }
     assert_eq!(list("week", None).await.unwrap().page.items[0].summary_html, "Keep keys &lt;for&gt; a <mark>week</mark>.");
+}
+
+#[test]
+fn only_a_short_reason_that_a_person_wrote_starts_a_summary() {
+    for (why, suits) in [
+        ("One table is enough.", true),
+        ("é".repeat(2000).as_str(), true),
+        ("é".repeat(2001).as_str(), false),
+        ("Changed in the file cache.md, by Ada King.", false),
+        ("Edits made after revision 2, which was merged without them.", false),
+        ("Changes that arrived after the text was merged.", false),
+    ] {
+        assert_eq!(model::proposal::why::suits_summary(why), suits, "{why}");
+    }
 }
