@@ -1,7 +1,7 @@
 # `make run` serves Quorum on http://127.0.0.1:3000; `make test` proves what it does. The work is in make/: one script each,
 # with its parts in a folder.
 
-.PHONY: run test check format audit prove browser engines release package operations dev cluster queries bench fuzz looks
+.PHONY: run test check format audit prove browser engines release package operations dev cluster queries bench fuzz looks pictures
 
 run:      ; @PORT=$(PORT) bash make/run.sh
 test:     ; @ONLY=$(ONLY) IN=$(IN) bash make/test.sh
@@ -19,4 +19,5 @@ cluster:  ; @PORT=$(PORT) bash make/cluster.sh
 queries:  ; @bash make/queries.sh
 bench:    ; @bash make/bench.sh
 fuzz:     ; @bash make/fuzz.sh $(SECONDS)
-looks:    ; @UPDATE=$(UPDATE) bash make/looks.sh
+looks:    ; @bash make/looks.sh
+pictures: ; @bash make/looks.sh pictures

@@ -45,9 +45,14 @@ const MEMBER: Screenshot[] = [
   ['settings-notifications', '/settings/notifications'],
   ['settings-security', '/settings/security'],
   ['settings-tokens', '/settings/tokens'],
+  ['rules', '/teams/sample/people/rules'],
+  ['import', '/teams/platform/import'],
+  ['remove-sample', '/teams/sample/remove-sample'],
+  ['operator', '/operator'],
+  ...['accounts', 'teams', 'sign-in', 'guests', 'mail', 'events'].map((section): Screenshot => [`operator-${section}`, `/operator/${section}`]),
   ['design', `${D}/1`],
   ['why', `${D}/1`, async (page) => {
-    await page.getByRole('button', { name: /^Why\? Is this the old/ }).click()
+    await page.getByRole('button', { name: /^Why\?/ }).first().click()
     await expect(page.getByRole('region', { name: 'Why?' })).toBeVisible()
   }],
   ['design-details', `${D}/5?details=open`],
