@@ -2,7 +2,7 @@
 import type { Locator, Page } from '@playwright/test'
 import { openDialog } from '../fixtures/dialogs.ts'
 import { takeAccess } from '../fixtures/disruptions.ts'
-import { expect, test } from '../fixtures/quorum.ts'
+import { delayRequests, expect, test } from '../fixtures/quorum.ts'
 import { hydrated } from '../fixtures/proposal.ts'
 
 /** Rejected requests show up as console errors. */
@@ -16,7 +16,13 @@ test('an invitation is created, copied, listed without its link and revoked', as
   await openDialog(page, 'Invite someone')
   await page.getByLabel('E-mail (optional)').fill('nia@example.org')
   await page.getByLabel('Role', { exact: true }).selectOption('Viewer')
+  // A dialog that is closed during its request opens again with the link.
+  const answer = await delayRequests(page, '**/rpc/**')
   await page.getByRole('button', { name: 'Create invitation link' }).click()
+  await page.getByRole('button', { name: 'Cancel' }).click()
+  await expect(page.getByRole('dialog')).toHaveCount(0)
+  answer()
+  await expect(page.getByLabel('Invitation link')).toBeVisible()
   const link = await page.getByLabel('Invitation link').inputValue()
   await page.getByRole('button', { name: 'Copy' }).click()
   await expect(page.getByText('Copied.')).toBeVisible()
@@ -36,6 +42,18 @@ test('an invitation is created, copied, listed without its link and revoked', as
   const { page: late } = await team.visit()
   await late.goto(link)
   await expect(late.getByText('This invitation has been used, has expired or was revoked.')).toBeVisible()
+
+  // The invitations of an admin end with their role.
+  const { page: other } = await team.signInAs('Di', 'admin')
+  await openPeople(other, team.slug)
+  await (await openDialog(other, 'Invite someone')).getByRole('button', { name: 'Create invitation link' }).click()
+  await expect(other.getByLabel('Invitation link')).toBeVisible()
+  await openPeople(page, team.slug)
+  await expect(open).toContainText('invited by Di')
+  await page.getByLabel('Role of Di').focus()
+  await page.getByLabel('Role of Di').selectOption('Editor')
+  await expect(open).toHaveCount(0)
+  await expect(page.getByLabel('Role of Di')).toBeFocused()
 })
 
 test('a new role and a removal take effect on open pages, and a refused change is not shown', async ({ team }) => {

@@ -1,5 +1,6 @@
 // A team's settings: rows that save themselves, with scripts, before they have loaded, and without them.
 import type { Locator, Page } from '@playwright/test'
+import { openDialog } from '../fixtures/dialogs.ts'
 import { hydrated } from '../fixtures/proposal.ts'
 import { audit, delayRequests, expect, test } from '../fixtures/quorum.ts'
 
@@ -11,8 +12,8 @@ const BROWSER = 'Approvals come from a browser, not from a token'
 const OPEN = 'Everyone who can sign in can read this team'
 
 test('a row saves itself, and undoes nothing of another admin', async ({ team }) => {
-  team.allowErrors(/status of 422/)
-  const [{ page }, { page: other }] = [await team.signInAs('Ada', 'admin'), await team.signInAs('Di', 'admin')]
+  team.allowErrors(/status of 422|ERR_FAILED/)
+  const [{ page }, { page: other, email }] = [await team.signInAs('Ada', 'admin'), await team.signInAs('Di', 'admin')]
   for (const each of [other, page]) {
     await each.goto(`/teams/${team.slug}/settings/reviews`)
     await hydrated(each)
@@ -46,12 +47,31 @@ test('a row saves itself, and undoes nothing of another admin', async ({ team })
     await expect(other.getByRole('switch', { name: OWNERS })).not.toBeChecked()
   })
 
+  await test.step('a label with only an owner has no rules of its own, and a failed return to the team’s rules says so', async () => {
+    const adding = await openDialog(page, 'Add an owner to a label')
+    await adding.getByLabel('Label', { exact: true }).fill('billing')
+    await adding.getByLabel('E-mail address or @group').fill(email)
+    await page.keyboard.press('Enter')
+    await expect(row(page, 'billing').getByText('0 designs · needs Di', { exact: true })).toBeVisible()
+    await (await openDialog(page, 'Edit the label billing')).getByRole('button', { name: 'Save rules' }).click()
+    await expect(row(page, 'billing')).toContainText('needs Di and 3 approvals')
+    const editing = await openDialog(page, 'Edit the label billing')
+    await page.route('**/rpc/labels/*', (route) => route.abort(), { times: 1 })
+    await editing.getByRole('button', { name: 'Use the team’s rules' }).click()
+    await expect(editing.getByRole('alert')).toBeVisible()
+    await page.keyboard.press('Escape')
+  })
+
   await test.step('a text is saved on leaving, restored by Escape, and put back when it is refused', async () => {
     await page.getByRole('link', { name: 'General' }).click()
     const prefix = page.getByLabel('Prefix')
     await prefix.fill('rfc')
     await page.keyboard.press('Tab')
     await saved(page, 'Prefix')
+    await expect(prefix).toHaveValue('RFC')
+    await prefix.fill('rfc')
+    await expect(row(page, 'Prefix').getByRole('status')).toBeEmpty()
+    await page.keyboard.press('Enter')
     await expect(prefix).toHaveValue('RFC')
     await prefix.fill('adr')
     await page.keyboard.press('Escape')
@@ -61,6 +81,18 @@ test('a row saves itself, and undoes nothing of another admin', async ({ team })
     await expect(row(page, 'Prefix').getByRole('alert')).toContainText('Use up to ten letters')
     await expect(prefix).toHaveValue('RFC')
     await expect(prefix).toBeFocused()
+  })
+
+  await test.step('a late answer does not call newer text saved', async () => {
+    const [answer, prefix] = [await delayRequests(page, '**/rpc/**'), page.getByLabel('Prefix')]
+    await prefix.fill('adr')
+    await page.keyboard.press('Enter')
+    await page.keyboard.type('x')
+    answer()
+    await expect(row(page, 'Prefix')).toContainText('ADR-12')
+    expect(await row(page, 'Prefix').getByRole('status').textContent()).toBe('')
+    await expect(prefix).toHaveValue('adrx')
+    await page.keyboard.press('Escape')
   })
 
   await test.step('widening access and archiving ask first', async () => {
@@ -80,7 +112,7 @@ test('a row saves itself, and undoes nothing of another admin', async ({ team })
     await page.getByRole('button', { name: 'Archive this team' }).click()
     await page.getByRole('dialog').getByRole('button', { name: 'Archive this team' }).click()
     await expect(page.getByText('This team is archived', { exact: true })).toBeVisible()
-    await expect(row(page, 'Prefix')).toContainText('RFC')
+    await expect(row(page, 'Prefix')).toContainText('ADR')
     await expect(page.getByRole('textbox')).toHaveCount(0)
   })
 })
@@ -95,19 +127,34 @@ test('settings are saved without scripts, and when changed before scripts have l
   await rules.getByRole('switch', { name: OWNERS }).uncheck()
   await rules.getByRole('switch', { name: BROWSER }).check()
   await rules.getByRole('button', { name: 'Save' }).click()
-  await plain.getByRole('button', { name: 'Add a label' }).click()
+  await plain.getByRole('button', { name: 'Add rules to a label' }).click()
   await plain.getByRole('textbox', { name: 'Label' }).fill('billing')
   await plain.getByRole('button', { name: 'Save rules' }).click()
   await expect(row(plain, 'billing')).toContainText('0 designs · needs 2 approvals')
+  await plain.getByRole('link', { name: 'Access' }).click()
+  await expect(plain.getByText('Open this team to everyone? Everyone who can sign in will be able to read')).toBeVisible()
+  await plain.getByRole('link', { name: 'Reviews' }).click()
 
   const load = await delayRequests(page, '**/*.wasm')
   await page.goto(`/teams/${team.slug}/settings/reviews`, { waitUntil: 'commit' })
   await expect(page.getByRole('switch', { name: OWNERS })).not.toBeChecked()
   await expect(page.getByRole('switch', { name: BROWSER })).toBeChecked()
-  await expect(page.getByRole('button', { name: 'Save' })).toHaveCount(0)
+  // Save appears when scripts fail to start. Until then it takes no room.
+  const form = page.getByRole('region', { name: 'Before a merge' }).locator('form')
+  const save = form.getByRole('button', { name: 'Save' })
+  await expect(save).toBeVisible()
+  const early = await form.evaluate((element: HTMLElement) => {
+    const button = element.querySelector('.save') as HTMLElement
+    button.style.animationDelay = '1000s'
+    const seen = { height: element.offsetHeight, visibility: getComputedStyle(button).visibility }
+    button.style.animationDelay = ''
+    return seen
+  })
   await page.getByRole('switch', { name: POINTS }).uncheck()
   load()
   await saved(page, POINTS)
+  await expect(save).toHaveCount(0)
+  expect(early).toEqual({ height: await form.evaluate((element: HTMLElement) => element.offsetHeight), visibility: 'hidden' })
   await plain.reload()
   await expect(rules.getByRole('switch', { name: POINTS })).not.toBeChecked()
 })

@@ -49,7 +49,8 @@ fn render(name: String, (label, class): (String, &'static str), title: Signal<St
     };
     // Until scripts run, the styles show the dialog and this link in place of its buttons that close it.
     let way_back = is_asked.then(|| view! { <a class="button quiet square way-back" href=page aria-label="Close"><Icon name="x"/></a> });
-    let content = move || open.get().then(|| untrack(|| form.run()));
+    let has_content = prompt.has_content();
+    let content = move || has_content.get().then(|| untrack(|| form.run()));
     view! {
         <form class="opener" on:submit=show>
             <button class=format!("button compact {class}") name=DIALOG_PARAMETER value=name aria-haspopup="dialog" aria-label=move || title.get()>

@@ -2,7 +2,6 @@
 
 use api::Operation;
 use leptos::prelude::*;
-use model::error::Result;
 
 use crate::components::{Call, CallError, CallForm, Dialog, Icon, SubmitButton, Toasts, focus_first};
 use crate::pages::signing_in::auth::on_success;
@@ -11,6 +10,8 @@ use crate::pages::signing_in::auth::on_success;
 #[derive(Clone, Copy, Default)]
 pub struct Prompt {
     pub(super) open: RwSignal<bool>,
+    /// Whether a request for a secret is under way.
+    awaits_secret: RwSignal<bool>,
     title: RwSignal<String>,
     content: RwSignal<ViewFn>,
     pub(super) changes: RwSignal<usize>,
@@ -33,9 +34,15 @@ pub struct Question {
 
 impl Prompt {
     pub fn view(self) -> AnyView {
-        // The content is removed on closing, so that no typed text, error or secret is left for the next time.
-        let content = move || self.open.get().then(|| untrack(|| self.content.get().run()));
+        let has_content = self.has_content();
+        let content = move || has_content.get().then(|| self.content.get()).map(|content| untrack(|| content.run()));
         view! { <Dialog open=self.open title=self.title>{content}</Dialog> }.into_any()
+    }
+
+    /// The content is removed on closing, so that no typed text, error or secret is left for the next time. A form that waits for a
+    /// secret stays, because the answer would have nowhere to go.
+    pub(super) fn has_content(self) -> Memo<bool> {
+        Memo::new(move |_| self.open.get() || self.awaits_secret.get())
     }
 
     /// Returns the number of changes made so far, for refetching.
@@ -58,8 +65,10 @@ impl Prompt {
     }
 
     pub fn show(self, title: impl Into<String>, content: impl Fn() -> AnyView + Send + Sync + 'static) {
-        self.title.set(title.into());
-        self.content.set(content.into());
+        if !self.awaits_secret.get_untracked() {
+            self.title.set(title.into());
+            self.content.set(content.into());
+        }
         self.open.set(true);
     }
 
@@ -99,12 +108,21 @@ impl Prompt {
     }
 
     /// Shows `form` until its call returns something that is shown only once. That takes the form's place until the user is done with it.
+    /// A dialog that was closed meanwhile opens again with the answer.
     pub fn with_secret<T: Clone + PartialEq + Send + Sync + 'static>(
         self,
-        response: ReadSignal<Option<Result<T>>>,
+        call: Call<impl Operation<Output = T>>,
         form: impl Fn() -> AnyView + Send + Sync + 'static,
         show: impl Fn(T) -> AnyView + Send + Sync + 'static,
     ) -> AnyView {
+        let (response, pending) = (call.value(), call.pending());
+        let follow = move |is_pending: bool| {
+            if !is_pending {
+                self.open.set(true);
+            }
+            self.awaits_secret.set(is_pending);
+        };
+        Effect::watch(move || pending.get(), move |is_pending, _, _| follow(*is_pending), false);
         on_success(response.into(), move |_| {
             self.note_change();
             focus_first("dialog[open] .body button");

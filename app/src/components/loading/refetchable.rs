@@ -14,6 +14,8 @@ pub struct Refetchable<T: Send + Sync + 'static> {
     value: RwSignal<T>,
     /// The error of the last fetch.
     error: RwSignal<Option<AppError>>,
+    /// Fires when a fetch brings the value that is already there.
+    confirmed: Trigger,
     /// Counts fetches, so that a slow older response never overwrites a newer one.
     fetch: StoredValue<(u32, Fetch<T>)>,
 }
@@ -32,11 +34,17 @@ impl<T: Clone + PartialEq + Send + Sync + 'static> Refetchable<T> {
         F: Future<Output = Result<T>> + 'static,
     {
         let fetch: Fetch<T> = Box::new(move || Box::pin(fetch()));
-        Self { value: RwSignal::new(first), error: RwSignal::new(None), fetch: StoredValue::new((0, fetch)) }
+        Self { value: RwSignal::new(first), error: RwSignal::new(None), confirmed: Trigger::new(), fetch: StoredValue::new((0, fetch)) }
     }
 
     pub fn get(self) -> T {
         self.value.get()
+    }
+
+    /// Also tracks a fetch that changes nothing, for a field whose typed text the server has tidied into the old value.
+    pub fn get_confirmed(self) -> T {
+        self.confirmed.track();
+        self.get()
     }
 
     pub fn with<U>(self, part: impl FnOnce(&T) -> U) -> U {
@@ -82,8 +90,10 @@ impl<T: Clone + PartialEq + Send + Sync + 'static> Refetchable<T> {
                 self.error.try_set(answer.as_ref().err().cloned());
             }
             let Ok(answer) = answer else { return };
-            if newest && self.value.try_with_untracked(|current| *current != answer) == Some(true) {
-                self.value.try_set(answer);
+            match self.value.try_with_untracked(|current| *current == answer).filter(|_| newest) {
+                Some(true) => self.confirmed.notify(),
+                Some(false) => self.value.set(answer),
+                None => {}
             }
         });
     }

@@ -88,6 +88,12 @@ pub fn TextRow(
         return read_only(label, detail, value);
     }
     let (id, about, pressed, left) = (saver.id.clone(), detail_id(&saver), saver.clone(), saver.clone());
+    let status = saver.status;
+    let on_input = move |_| {
+        if matches!(status.get_untracked(), Status::Saved(_)) {
+            status.set(Status::Quiet);
+        }
+    };
     let control = view! {
         <input
             class="input compact"
@@ -99,6 +105,7 @@ pub fn TextRow(
             placeholder=placeholder
             autocomplete="off"
             aria-describedby=about
+            on:input=on_input
             on:keydown=move |event| commit_or_restore(&pressed, &event)
             on:blur=move |_| left.commit()
         />
@@ -187,6 +194,8 @@ fn row(label: String, detail: Signal<String>, saver: Saver, controls: AnyView) -
         _ => None,
     };
     let failure = Signal::derive(move || if let Status::Failed(error) = status.get() { Some(Err::<(), _>(error)) } else { None });
+    // Without scripts no dialog can ask, so the styles show the question above Save.
+    let consequence = saver.ask_ahead().map(|ask| view! { <p class="consequence">{format!("{} {}", ask.title, ask.text)}</p> });
     view! {
         <div class="setting">
             <div class="what"><label for=id>{label}</label> <div id=about>{second_line(detail)}</div></div>
@@ -194,6 +203,7 @@ fn row(label: String, detail: Signal<String>, saver: Saver, controls: AnyView) -
             <CallError of=failure/>
             {saver.ask.map(|ask| question(ask, saver))}
         </div>
+        {consequence}
     }
     .into_any()
 }

@@ -17,8 +17,8 @@ pub(super) struct Target {
     pub on_saved: Option<Callback<()>>,
 }
 
-/// Holds the rows that one operation saves. A row sends `of` and its own field alone, so that it cannot undo somebody else's change of
-/// another row. An operation with several rows therefore has optional fields.
+/// Holds the rows that one operation saves. With scripts, a row sends `of` and its own field alone, so that it cannot undo somebody
+/// else's change of another row. An operation with several rows therefore has optional fields. Without scripts, Save sends every row.
 #[component]
 pub fn SettingForm<F: Operation>(
     /// Names the operation, and brings the error of a form that was sent without scripts.

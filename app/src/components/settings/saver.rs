@@ -85,6 +85,11 @@ impl Saver {
         self.target.read_only
     }
 
+    /// Returns the question, unless the row already has the value that needs it.
+    pub fn ask_ahead(&self) -> Option<AskFirst> {
+        self.ask.filter(|ask| ask.when != self.values.read_value().stored)
+    }
+
     /// Whether the control shows something that has not been sent.
     pub fn is_edited(&self) -> bool {
         self.element().is_some_and(|element| read(&element) != self.values.read_value().wanted)
@@ -165,13 +170,15 @@ impl Saver {
     fn succeed(&self) {
         self.values.write_value().saves += 1;
         let (status, saved) = (self.status, Status::Saved(self.values.read_value().saves));
-        // A question or an unsent choice that came meanwhile matters more.
+        // A question, an unsent choice or text that came meanwhile matters more.
         let replace = move |from: &Status, to: Status| {
             if status.try_with_untracked(|now| now == from) == Some(true) {
                 status.set(to);
             }
         };
-        replace(&Status::Quiet, saved.clone());
+        if !self.is_edited() {
+            replace(&Status::Quiet, saved.clone());
+        }
         set_timeout(move || replace(&saved, Status::Quiet), SAVED_DURATION);
         if let Some(on_saved) = self.target.on_saved {
             on_saved.try_run(());

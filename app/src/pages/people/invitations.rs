@@ -63,5 +63,5 @@ fn resending((team, id, email): (String, InvitationId, Option<String>), prompt: 
         }
         .into_any()
     };
-    prompt.with_secret(call.value(), form, move |link| invitation_link(email.as_deref(), link))
+    prompt.with_secret(call, form, move |link| invitation_link(email.as_deref(), link))
 }

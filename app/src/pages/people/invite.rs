@@ -10,7 +10,7 @@ use crate::components::{Call, CallError, CallForm, FormDialog, Notice, OneTimeSe
 pub fn button(team: String, prompt: Prompt) -> AnyView {
     let form = move |prompt: Prompt| {
         let (call, team) = (Call::<InvitePeople>::new(), team.clone());
-        prompt.with_secret(call.value(), move || invite_form(team.clone(), call, prompt), |invited| outcome(invited).into_any())
+        prompt.with_secret(call, move || invite_form(team.clone(), call, prompt), |invited| outcome(invited).into_any())
     };
     view! { <FormDialog name="invite" label="Invite…" title="Invite someone" of=prompt form/> }.into_any()
 }

@@ -24,6 +24,7 @@ pub struct MemberList {
     pub prompt: Prompt,
     pub to_rules: Call<HandToRules>,
     pub on_own_role: Callback<()>,
+    pub on_other_role: Callback<()>,
 }
 
 pub fn member_row(member: Member, list: &MemberList) -> AnyView {
@@ -52,7 +53,7 @@ fn role_form(member: &Member, list: &MemberList) -> AnyView {
     let (call, of) = (Call::<ChangeRole>::without_error(), vec![("team", list.team.clone()), ("account", member.account.to_string())]);
     let options = Vec::from(Role::ALL.map(|role| (role.as_str().to_owned(), role.title().to_owned())));
     let (label, value) = (format!("Role of {}", member.name), member.role.as_str());
-    let on_saved = if list.me.account == member.account { list.on_own_role } else { Callback::new(|()| ()) };
+    let on_saved = if list.me.account == member.account { list.on_own_role } else { list.on_other_role };
     view! { <SettingForm to=call of on_saved><SelectRow label name="role" value options/></SettingForm> }.into_any()
 }
 

@@ -49,7 +49,9 @@ fn render(team: &Team, data: Refetchable<Members>, prompt: Prompt, on_own_role: 
     poll_while_queued(data, |(.., invitations)| invitations.iter().filter_map(|invitation| invitation.mail).collect());
 
     let to_rules = prompt.row_call::<HandToRules>();
-    let list = MemberList { team: team.slug.clone(), is_admin, is_open: team.open, me, prompt, to_rules, on_own_role };
+    // Demoting an admin revokes their invitations. The members are not reloaded, which would take the select's focus.
+    let on_other_role = Callback::new(move |()| data.refetch());
+    let list = MemberList { team: team.slug.clone(), is_admin, is_open: team.open, me, prompt, to_rules, on_own_role, on_other_role };
     let about = if team.open { "This team is open: everyone who can sign in can also read it." } else { "" };
     let action = is_admin.then(|| invite::button(team.slug.clone(), prompt));
     // Holds the error of a role that was saved without scripts.

@@ -82,7 +82,7 @@ fn creation(teams: Vec<Membership>, prompt: Prompt) -> AnyView {
         }
         .into_any()
     };
-    prompt.with_secret(call.value(), move || creation_form(teams.clone(), call, prompt), show)
+    prompt.with_secret(call, move || creation_form(teams.clone(), call, prompt), show)
 }
 
 fn creation_form(teams: Vec<Membership>, call: Call<CreateToken>, prompt: Prompt) -> AnyView {

@@ -67,7 +67,7 @@ pub(super) fn groups(team: &Team, General { names, zone, zones, pictures, life }
 fn name_group(names: GroupData<Names>) -> AnyView {
     let (slug, on_saved) = (names.team.get_value(), Callback::new(move |()| names.prompt.note_change()));
     let (of, detail) = (vec![("team", slug.clone())], links::designs(&slug));
-    let value = Signal::derive(move || names.value.get().team);
+    let value = Signal::derive(move || names.value.get_confirmed().team);
     let form = move |prompt| address_form(slug.clone(), prompt);
     let change =
         names.is_admin.then(|| view! { <FormDialog name="address" label="Change…" title="Change the address" of=names.prompt form/> });
@@ -114,7 +114,7 @@ fn time_zone_group(team: &Team, zone: String, zones: Vec<String>) -> AnyView {
 
 fn designs_group(names: GroupData<Names>) -> AnyView {
     let (slug, on_saved) = (names.team.get_value(), Callback::new(move |()| names.prompt.note_change()));
-    let value = Signal::derive(move || names.value.get().prefix);
+    let value = Signal::derive(move || names.value.get_confirmed().prefix);
     let detail = Signal::derive(move || match value.get().as_str() {
         "D" => "Design 12 is called D-12. You could use RFC or ADR.".to_owned(),
         prefix => format!("Design 12 is called {prefix}-12. D-12 works too."),

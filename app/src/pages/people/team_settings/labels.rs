@@ -10,7 +10,8 @@ use model::policy::Policy;
 use super::group::{GroupData, count, hidden};
 use super::merging::policy_fields;
 use crate::components::{
-    Call, CallError, CallForm, Field, FormDialog, Icon, Prompt, Refetchable, SettingGroup, SettingRow, SubmitButton, field_errors,
+    Call, CallError, CallForm, Field, FormDialog, FormError, Icon, Prompt, Refetchable, SettingGroup, SettingRow, SubmitButton,
+    field_errors,
 };
 use crate::pages::signing_in::auth::{clear_form, on_success};
 
@@ -28,12 +29,7 @@ pub(super) fn group(data: Data, team_policy: Refetchable<Policy>) -> AnyView {
         names.dedup();
         names
     });
-    let form = move |prompt| {
-        let field = view! { <Field name="label" label="Label" hint="Its designs need these rules in place of the team’s." maxlength=40/> };
-        rules_form(data, field.into_any(), team_policy.get(), prompt)
-    };
-    let action =
-        data.is_admin.then(|| view! { <FormDialog name="new-label" label="Add…" title="Add a label" of=data.prompt form/> }.into_any());
+    let action = data.is_admin.then(|| add_buttons(data, team_policy));
     view! {
         <SettingGroup id="labels" title="Labels" action>
             <For each=move || names.get() key={String::clone} let:name>{row(data, name, team_policy)}</For>
@@ -41,6 +37,38 @@ pub(super) fn group(data: Data, team_policy: Refetchable<Policy>) -> AnyView {
                 <p class="setting muted">"The labels of designs appear here. Each can have its own owners and merge rules."</p>
             </Show>
         </SettingGroup>
+    }
+    .into_any()
+}
+
+/// Owners and rules are added apart, so that a label with only owners keeps following the team's rules.
+fn add_buttons(data: Data, team_policy: Refetchable<Policy>) -> AnyView {
+    let owner = move |prompt| owner_form(data, prompt);
+    let rules = move |prompt| {
+        let field = view! { <Field name="label" label="Label" hint="Its designs need these rules in place of the team’s." maxlength=40/> };
+        rules_form(data, field.into_any(), team_policy.get(), prompt)
+    };
+    view! {
+        <div class="line">
+            <FormDialog name="new-owner" label="Add an owner…" title="Add an owner to a label" of=data.prompt form=owner/>
+            <FormDialog name="new-rules" label="Add rules…" title="Add rules to a label" of=data.prompt form=rules/>
+        </div>
+    }
+    .into_any()
+}
+
+fn owner_form(data: Data, prompt: Prompt) -> AnyView {
+    let call = prompt.call::<AddLabelOwner>("Owner added.");
+    let problem = field_errors(move || call.value().get(), &["label", "who"]);
+    let hint = "They are asked to review every design with this label.";
+    view! {
+        <CallForm to=call class="stack">
+            {data.team_field()}
+            <FormError problem=problem("")/>
+            <Field name="label" label="Label" maxlength=40 problem=problem("label")/>
+            <Field name="who" label="E-mail address or @group" hint problem=problem("who")/>
+            {prompt.buttons("Add owner", false, call.pending())}
+        </CallForm>
     }
     .into_any()
 }
@@ -73,14 +101,18 @@ fn describe(data: Data, Label { name, policy, owners }: Label) -> String {
 fn editor(data: Data, label: Memo<Label>, team_policy: Policy, prompt: Prompt) -> AnyView {
     let Label { name, policy, .. } = label.get_untracked();
     let state = if policy.is_some() { "These apply in place of the team’s." } else { "The team’s rules apply until you save others." };
+    let call = prompt.call::<SetLabelPolicy>("The team’s rules apply.");
+    // Without scripts the form of the rules shows the error, because both forms call one operation.
+    let answer = Signal::derive(move || call.value().get().filter(|_| call.version().get() > 0));
     let reset = policy.map(|_| {
-        let (call, field) = (prompt.call::<SetLabelPolicy>("The team’s rules apply."), hidden("label", name.clone()));
+        let field = hidden("label", name.clone());
         view! { <CallForm to=call>{data.team_field()} {field} <button class="button compact">"Use the team’s rules"</button></CallForm> }
     });
     view! {
         <div class="stack">
             {owners(data, label)}
             <div class="line apart"><div><h3>"Before a merge"</h3> <p class="small muted">{state}</p></div> {reset}</div>
+            <CallError of=answer/>
             {rules_form(data, hidden("label", name), policy.unwrap_or(team_policy), prompt)}
         </div>
     }

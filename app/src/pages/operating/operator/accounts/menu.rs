@@ -113,7 +113,7 @@ fn reset_form(account: AccountId, prompt: Prompt) -> AnyView {
         }
         .into_any()
     };
-    prompt.with_secret(call.value(), form, |created| {
+    prompt.with_secret(call, form, |created| {
         let text = created.link;
         view! {
             <OneTimeSecret text label="Password reset link">
