@@ -44,7 +44,10 @@ test('an invitation is created, copied, listed without its link and revoked', as
   await expect(late.getByText('This invitation has been used, has expired or was revoked.')).toBeVisible()
 
   // The invitations of an admin end with their role.
-  const { page: other } = await team.signInAs('Di', 'admin')
+  const { page: other } = await team.signInAs('Di')
+  await openPeople(page, team.slug)
+  await page.getByLabel('Role of Di').selectOption('Admin')
+  await expect(row(page, 'Di').getByRole('status')).toHaveText('Saved')
   await openPeople(other, team.slug)
   await (await openDialog(other, 'Invite someone')).getByRole('button', { name: 'Create invitation link' }).click()
   await expect(other.getByLabel('Invitation link')).toBeVisible()
