@@ -1,4 +1,4 @@
--- The schema after migrations/0069_risks.sql. `make queries` writes this file; only a new migration changes the schema.
+-- The schema after migrations/0071_imported.sql. `make queries` writes this file; only a new migration changes the schema.
 -- In the spelling of PostgreSQL 15.
 
 CREATE FUNCTION accepted_pictures(of_design uuid, up_to integer) RETURNS jsonb
@@ -99,6 +99,13 @@ CREATE TABLE designs (
     moved_to uuid,
     title_follows boolean DEFAULT false NOT NULL,
     checklist uuid,
+    imported_at timestamp with time zone,
+    dated_at timestamp with time zone,
+    active_at timestamp with time zone GENERATED ALWAYS AS (
+CASE
+    WHEN (changed_at <= imported_at) THEN COALESCE(dated_at, '1970-01-01 00:00:00+00'::timestamp with time zone)
+    ELSE changed_at
+END) STORED NOT NULL,
     CONSTRAINT designs_check CHECK (((successor IS NULL) OR ((state = 'superseded'::text) AND (successor <> id)))),
     CONSTRAINT designs_check1 CHECK (((review_by IS NULL) OR (state = ANY (ARRAY['accepted'::text, 'implemented'::text])))),
     CONSTRAINT designs_kind_check CHECK ((kind = ANY (ARRAY['new_service'::text, 'data_migration'::text, 'api_change'::text, 'incident_follow_up'::text]))),
@@ -381,6 +388,39 @@ CREATE FUNCTION hold_pictures(holder uuid, writer uuid, words text) RETURNS void
     on conflict do nothing
 $$;
 
+CREATE FUNCTION import_facts(design designs) RETURNS jsonb
+    LANGUAGE sql STABLE
+    AS $_$
+    select jsonb_build_object(
+        'authors', (
+            select coalesce(jsonb_agg(jsonb_build_object('id', known.id, 'name', coalesce(known.name, author.name)) order by nth), '[]')
+            from jsonb_array_elements_text(origin -> 'authors') with ordinality as author (name, nth)
+            -- Anybody can have any name, so only those count whom the import took for authors.
+            left join lateral (
+                select accounts.id, accounts.name
+                from accounts
+                where (accounts.name = author.name or author.name = any(accounts.other_names)) and accounts.id in (
+                    select (member ->> 'id')::uuid
+                    from decisions, jsonb_array_elements(decisions.authors) as member
+                    where decisions.design = sources.design and decisions.imported is not null
+                    union all
+                    select contributions.account
+                    from proposals
+                    join contributions on contributions.document = proposals.id and contributions.first_seq <= 1
+                    where proposals.design = sources.design and proposals.number = 1
+                )
+                limit 1
+            ) as known on true
+            where author.name <> ''
+        ),
+        'date', origin -> 'date',
+        'summary', coalesce((select first_sentence from search_texts where search_texts.design = sources.design), ''),
+        'is_untouched', ($1).changed_at <= ($1).imported_at
+    )
+    from sources
+    where sources.design = ($1).id and ($1).imported_at is not null
+$_$;
+
 CREATE FUNCTION index_closing() RETURNS trigger
     LANGUAGE plpgsql
     AS $$
@@ -484,6 +524,30 @@ CREATE FUNCTION is_open_on(pull pull_requests, repository text, repository_id bi
         and coalesce(case when $2 like '%/%' then pull.repository_id = $3 end, pull.repository = $2)
 $_$;
 
+CREATE TABLE samples (
+    team uuid NOT NULL,
+    loader uuid,
+    finished_at timestamp with time zone,
+    was_shared boolean DEFAULT false NOT NULL
+);
+
+CREATE FUNCTION is_private_sample(sample samples) RETURNS boolean
+    LANGUAGE sql STABLE
+    AS $$
+    select exists (
+        select from teams
+        join members on members.team = teams.id and members.account = sample.loader
+        join accounts on accounts.id = members.account and accounts.suspended_at is null
+        where teams.id = sample.team and teams.archived_at is null and not teams.open and not teams.guests
+    ) and not exists (
+        select from members
+        where team = sample.team and account <> sample.loader and account not in (select account from sample_people where team = sample.team)
+    ) and not (
+        -- A former member may have hidden a design from the loader, and an invented reader must not open it.
+        sample.was_shared and exists (select from designs where team = sample.team and not readable(designs, sample.loader))
+    )
+$$;
+
 CREATE FUNCTION is_reader(design uuid, account uuid) RETURNS boolean
     LANGUAGE sql STABLE
     AS $$
@@ -505,6 +569,12 @@ CREATE FUNCTION is_reassigned(account uuid) RETURNS boolean
     )
 $$;
 
+CREATE FUNCTION is_resting_sample_person(person uuid) RETURNS boolean
+    LANGUAGE sql STABLE
+    AS $$
+    select exists (select from sample_people join samples using (team) where account = person and not is_private_sample(samples))
+$$;
+
 CREATE FUNCTION is_restricted_picture(team uuid, hash bytea) RETURNS boolean
     LANGUAGE sql STABLE
     AS $$
@@ -522,6 +592,12 @@ CREATE FUNCTION is_same_mailbox(one text, other text) RETURNS boolean
     AS $$
     select a in (b, regexp_replace(b, '\+[^@]*@', '@')) or b = regexp_replace(a, '\+[^@]*@', '@')
     from lower(replace(one, '"', '')) as a, lower(replace(other, '"', '')) as b
+$$;
+
+CREATE FUNCTION is_sample_team(of_team uuid) RETURNS boolean
+    LANGUAGE sql STABLE
+    AS $$
+    select exists (select from samples where team = of_team)
 $$;
 
 CREATE FUNCTION keep_browser_approvals() RETURNS trigger
@@ -579,6 +655,18 @@ CREATE FUNCTION main_proposal(of_design uuid) RETURNS uuid
     LANGUAGE sql STABLE
     AS $$
     select id from proposals where design = of_design order by merged_version nulls last, state = 'closed', number limit 1
+$$;
+
+CREATE FUNCTION mark_imported() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+begin
+    update designs
+    set imported_at = new.at, dated_at = case when origin ->> 'date' is not null then created_at end
+    from sources
+    where designs.id = new.design and sources.design = new.design and origin is not null and not origin ? 'moved';
+    return null;
+end
 $$;
 
 CREATE FUNCTION note_written() RETURNS trigger
@@ -762,6 +850,14 @@ begin
 end
 $$;
 
+CREATE FUNCTION refuse_for_sample() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+begin
+    raise check_violation using constraint = tg_name, message = format('%s: not possible in a sample team', tg_name);
+end
+$$;
+
 CREATE FUNCTION release_pictures() RETURNS trigger
     LANGUAGE plpgsql
     AS $$
@@ -830,6 +926,37 @@ CREATE FUNCTION reviews_waiting_for(person uuid) RETURNS SETOF uuid
                     and num_nonnulls(withdrawn_at, dismissed_at, lapsed_at) = 0
             )
     )
+$$;
+
+CREATE FUNCTION sample_changed() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+declare
+    changed uuid;
+    is_stranger boolean := false;
+begin
+    if tg_table_name = 'teams' then
+        changed := new.id;
+    else
+        changed := coalesce(new.team, old.team);
+        is_stranger := tg_op = 'INSERT' and not exists (select from sample_people where account = new.account)
+            and not exists (select from samples where team = changed and loader = new.account);
+    end if;
+    update samples set was_shared = was_shared or is_stranger where team = changed;
+    if found then
+        insert into changes (account)
+        select account from sample_people where team = changed
+        union all
+        select loader from samples where team = changed and loader is not null;
+    end if;
+    return null;
+end
+$$;
+
+CREATE FUNCTION sample_team_of(person uuid) RETURNS uuid
+    LANGUAGE sql STABLE
+    AS $$
+    select team from sample_people where account = person
 $$;
 
 CREATE FUNCTION search_query(words text, pairs text) RETURNS tsquery
@@ -1399,7 +1526,8 @@ CREATE VIEW decision_log AS
     decisions.merged_at AS at,
     decisions.merged_by AS account,
     decisions.summary,
-    without_authors(decisions.why, decisions.erased_names) AS why
+    without_authors(decisions.why, decisions.erased_names) AS why,
+    (decisions.imported IS NOT NULL) AS is_imported
    FROM decisions
 UNION ALL
  SELECT proposals.design,
@@ -1409,7 +1537,10 @@ UNION ALL
     proposals.closed_at AS at,
     proposals.closed_by AS account,
     proposals.close_reason AS summary,
-    proposals.why
+    proposals.why,
+    ((starts_with(proposals.close_reason, 'Imported from '::text) IS TRUE) AND (EXISTS ( SELECT
+           FROM designs
+          WHERE ((designs.id = proposals.design) AND (proposals.closed_at <= designs.imported_at))))) AS is_imported
    FROM proposals
   WHERE (proposals.closed_as IS NOT NULL);
 
@@ -1912,6 +2043,11 @@ CREATE TABLE rules (
     CONSTRAINT rules_role_check CHECK ((role = ANY (ARRAY['viewer'::text, 'commenter'::text, 'editor'::text, 'admin'::text])))
 );
 
+CREATE TABLE sample_people (
+    account uuid NOT NULL,
+    team uuid NOT NULL
+);
+
 CREATE TABLE schema_stop (
     one boolean DEFAULT true NOT NULL,
     migration bigint NOT NULL,
@@ -1994,7 +2130,8 @@ CREATE TABLE search_texts (
     opening text NOT NULL,
     texts jsonb NOT NULL,
     stems text[] NOT NULL,
-    digests bigint[] NOT NULL
+    digests bigint[] NOT NULL,
+    first_sentence text
 );
 
 CREATE TABLE security_events (
@@ -2417,6 +2554,12 @@ ALTER TABLE ONLY revisions
 ALTER TABLE ONLY rules
     ADD CONSTRAINT rules_pkey PRIMARY KEY (id);
 
+ALTER TABLE ONLY sample_people
+    ADD CONSTRAINT sample_people_pkey PRIMARY KEY (account);
+
+ALTER TABLE ONLY samples
+    ADD CONSTRAINT samples_pkey PRIMARY KEY (team);
+
 ALTER TABLE ONLY schema_stop
     ADD CONSTRAINT schema_stop_pkey PRIMARY KEY (one);
 
@@ -2524,6 +2667,8 @@ CREATE INDEX deliveries_direct ON deliveries USING btree (subject, nth) WHERE (t
 CREATE INDEX deliveries_due ON deliveries USING btree (connection, due_at, "position", nth) WHERE (state = 'waiting'::text);
 
 CREATE INDEX deliveries_log ON deliveries USING btree (connection, nth);
+
+CREATE INDEX designs_active ON designs USING btree (team, active_at DESC, id DESC);
 
 CREATE INDEX designs_archived ON designs USING btree (team, changed_at DESC, id DESC) WHERE (archived_at IS NOT NULL);
 
@@ -2641,6 +2786,10 @@ CREATE INDEX reviews_proposal ON reviews USING btree (proposal, at);
 
 CREATE INDEX rules_provider ON rules USING btree (provider, value);
 
+CREATE INDEX sample_people_team ON sample_people USING btree (team);
+
+CREATE INDEX samples_loader ON samples USING btree (loader);
+
 CREATE UNIQUE INDEX search_passages_comment ON search_passages USING btree (comment) WHERE (comment IS NOT NULL);
 
 CREATE UNIQUE INDEX search_passages_design ON search_passages USING btree (design, ordinal);
@@ -2658,6 +2807,8 @@ CREATE INDEX search_remarks_design ON search_remarks USING btree (design);
 CREATE INDEX search_sections_titles ON search_sections USING gin (words) WHERE (ordinal = 0);
 
 CREATE INDEX search_sections_words ON search_sections USING gin (words);
+
+CREATE INDEX search_texts_outdated ON search_texts USING btree (design) WHERE (first_sentence IS NULL);
 
 CREATE INDEX search_texts_team ON search_texts USING btree (team, number) INCLUDE (length, norm);
 
@@ -2711,6 +2862,8 @@ CREATE TRIGGER accounts_other_names BEFORE UPDATE OF name, other_names, erased_a
 
 CREATE TRIGGER accounts_review AFTER UPDATE OF suspended_at ON accounts FOR EACH ROW EXECUTE FUNCTION reviewers_changed();
 
+CREATE TRIGGER accounts_sample BEFORE UPDATE OF email, password_hash, operator, kind ON accounts FOR EACH ROW WHEN (((old.kind = 'machine'::text) AND (sample_team_of(old.id) IS NOT NULL) AND (new.erased_at IS NULL) AND ((((new.email IS DISTINCT FROM old.email) OR (new.password_hash IS DISTINCT FROM old.password_hash)) OR (new.operator IS DISTINCT FROM old.operator)) OR (new.kind IS DISTINCT FROM old.kind)))) EXECUTE FUNCTION refuse_for_sample();
+
 CREATE TRIGGER answers_events AFTER INSERT ON answers FOR EACH ROW WHEN ((NOT new.taken_over)) EXECUTE FUNCTION checklist_event();
 
 CREATE TRIGGER checkpoints_pictures AFTER INSERT ON checkpoints FOR EACH ROW WHEN ((strpos(new.text, '/pictures/'::text) > 0)) EXECUTE FUNCTION pictures_written();
@@ -2722,6 +2875,8 @@ CREATE TRIGGER comments_pictures AFTER INSERT OR UPDATE OF body ON comments FOR 
 CREATE TRIGGER comments_ranking AFTER INSERT OR DELETE OR UPDATE OF body ON comments FOR EACH ROW EXECUTE FUNCTION queue_remark();
 
 CREATE TRIGGER comments_search AFTER INSERT OR UPDATE OF body ON comments FOR EACH ROW EXECUTE FUNCTION index_comment();
+
+CREATE TRIGGER connections_sample BEFORE INSERT ON connections FOR EACH ROW WHEN (is_sample_team(new.team)) EXECUTE FUNCTION refuse_for_sample();
 
 CREATE TRIGGER connections_statuses AFTER UPDATE OF off, secrets ON connections FOR EACH ROW WHEN ((new.off IS NULL)) EXECUTE FUNCTION connection_statuses();
 
@@ -2749,6 +2904,8 @@ CREATE TRIGGER designs_ranking AFTER INSERT OR UPDATE OF title, archived_at ON d
 
 CREATE TRIGGER designs_review AFTER UPDATE OF restricted ON designs FOR EACH ROW EXECUTE FUNCTION reviewers_changed();
 
+CREATE TRIGGER designs_sample BEFORE UPDATE OF moved_to ON designs FOR EACH ROW WHEN (((new.moved_to IS NOT NULL) AND is_sample_team(new.team))) EXECUTE FUNCTION refuse_for_sample();
+
 CREATE TRIGGER designs_statuses AFTER DELETE ON designs FOR EACH ROW EXECUTE FUNCTION deletion_statuses();
 
 CREATE TRIGGER documents_changed AFTER DELETE OR UPDATE OF state ON documents FOR EACH ROW EXECUTE FUNCTION document_changed();
@@ -2766,6 +2923,10 @@ CREATE TRIGGER group_members_changed AFTER INSERT OR DELETE ON group_members FOR
 CREATE TRIGGER group_members_review AFTER INSERT OR DELETE ON group_members FOR EACH ROW EXECUTE FUNCTION reviewers_changed();
 
 CREATE TRIGGER history_events AFTER INSERT ON history FOR EACH ROW EXECUTE FUNCTION history_event();
+
+CREATE TRIGGER history_imported AFTER INSERT ON history FOR EACH ROW WHEN ((new.verb = 'imported'::text)) EXECUTE FUNCTION mark_imported();
+
+CREATE TRIGGER identities_sample BEFORE INSERT ON identities FOR EACH ROW WHEN ((sample_team_of(new.account) IS NOT NULL)) EXECUTE FUNCTION refuse_for_sample();
 
 CREATE TRIGGER inbox_chat BEFORE INSERT OR UPDATE OF at, done_at ON inbox FOR EACH ROW EXECUTE FUNCTION queue_chat();
 
@@ -2791,7 +2952,15 @@ CREATE TRIGGER members_left_connections AFTER DELETE ON members FOR EACH ROW WHE
 
 CREATE TRIGGER members_review AFTER INSERT OR DELETE OR UPDATE OF role ON members FOR EACH ROW EXECUTE FUNCTION reviewers_changed();
 
+CREATE TRIGGER members_sample AFTER INSERT OR DELETE ON members FOR EACH ROW EXECUTE FUNCTION sample_changed();
+
+CREATE TRIGGER members_sample_person BEFORE INSERT OR UPDATE OF role ON members FOR EACH ROW WHEN (((sample_team_of(new.account) IS NOT NULL) AND ((new.team <> sample_team_of(new.account)) OR (new.role = 'admin'::text)))) EXECUTE FUNCTION refuse_for_sample();
+
 CREATE TRIGGER owners_review AFTER INSERT OR DELETE ON owners FOR EACH ROW EXECUTE FUNCTION reviewers_changed();
+
+CREATE TRIGGER passkeys_sample BEFORE INSERT ON passkeys FOR EACH ROW WHEN ((sample_team_of(new.account) IS NOT NULL)) EXECUTE FUNCTION refuse_for_sample();
+
+CREATE TRIGGER password_resets_sample BEFORE INSERT ON password_resets FOR EACH ROW WHEN ((sample_team_of(new.account) IS NOT NULL)) EXECUTE FUNCTION refuse_for_sample();
 
 CREATE TRIGGER proposals_pictures AFTER INSERT OR UPDATE OF why ON proposals FOR EACH ROW WHEN ((strpos(new.why, '/pictures/'::text) > 0)) EXECUTE FUNCTION pictures_written();
 
@@ -2827,6 +2996,8 @@ CREATE TRIGGER sessions_changed AFTER DELETE ON sessions FOR EACH ROW EXECUTE FU
 
 CREATE TRIGGER sessions_renewed AFTER UPDATE OF id ON sessions FOR EACH ROW EXECUTE FUNCTION account_changed();
 
+CREATE TRIGGER sessions_sample BEFORE INSERT ON sessions FOR EACH ROW WHEN ((sample_team_of(new.account) IS NOT NULL)) EXECUTE FUNCTION refuse_for_sample();
+
 CREATE TRIGGER suggested_edits_pictures AFTER INSERT OR UPDATE OF replacement ON suggested_edits FOR EACH ROW WHEN ((strpos(new.replacement, '/pictures/'::text) > 0)) EXECUTE FUNCTION pictures_written();
 
 CREATE TRIGGER suggestions_events AFTER INSERT ON suggestions FOR EACH ROW EXECUTE FUNCTION discussion_event();
@@ -2841,6 +3012,8 @@ CREATE TRIGGER teams_comment_days BEFORE UPDATE OF policy ON teams FOR EACH ROW 
 
 CREATE TRIGGER teams_gates AFTER UPDATE OF policy ON teams FOR EACH ROW EXECUTE FUNCTION queue_gates('id');
 
+CREATE TRIGGER teams_sample AFTER UPDATE OF open, guests, archived_at ON teams FOR EACH ROW EXECUTE FUNCTION sample_changed();
+
 CREATE TRIGGER teams_slug AFTER INSERT OR UPDATE OF slug ON teams FOR EACH ROW EXECUTE FUNCTION claim_slug();
 
 CREATE TRIGGER threads_events AFTER UPDATE OF resolved_at ON threads FOR EACH ROW WHEN (((old.resolved_at IS NULL) <> (new.resolved_at IS NULL))) EXECUTE FUNCTION discussion_event();
@@ -2850,6 +3023,8 @@ CREATE TRIGGER threads_kind_events AFTER UPDATE OF kind ON threads FOR EACH ROW 
 CREATE TRIGGER threads_ranking AFTER DELETE ON threads FOR EACH ROW EXECUTE FUNCTION queue_remark();
 
 CREATE TRIGGER tokens_changed AFTER DELETE OR UPDATE OF revoked_at ON tokens FOR EACH ROW EXECUTE FUNCTION account_changed();
+
+CREATE TRIGGER tokens_sample BEFORE INSERT ON tokens FOR EACH ROW WHEN ((sample_team_of(new.account) IS NOT NULL)) EXECUTE FUNCTION refuse_for_sample();
 
 CREATE TRIGGER updates_pictures AFTER INSERT ON updates FOR EACH ROW WHEN (((length(new.bytes) > 64) AND (POSITION(('\x2f70696374757265732f'::bytea) IN (new.bytes)) > 0))) EXECUTE FUNCTION pictures_written();
 
@@ -3200,6 +3375,18 @@ ALTER TABLE ONLY rules
 
 ALTER TABLE ONLY rules
     ADD CONSTRAINT rules_team_fkey FOREIGN KEY (team) REFERENCES teams(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY sample_people
+    ADD CONSTRAINT sample_people_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY sample_people
+    ADD CONSTRAINT sample_people_team_fkey FOREIGN KEY (team) REFERENCES samples(team) ON DELETE CASCADE;
+
+ALTER TABLE ONLY samples
+    ADD CONSTRAINT samples_loader_fkey FOREIGN KEY (loader) REFERENCES accounts(id) ON DELETE SET NULL;
+
+ALTER TABLE ONLY samples
+    ADD CONSTRAINT samples_team_fkey FOREIGN KEY (team) REFERENCES teams(id) ON DELETE CASCADE;
 
 ALTER TABLE ONLY search_passages
     ADD CONSTRAINT search_passages_comment_fkey FOREIGN KEY (comment) REFERENCES comments(id) ON DELETE CASCADE;

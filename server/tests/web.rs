@@ -5,5 +5,5 @@ mod offline;
 mod openapi;
 mod pages;
 mod rpc;
-mod team_settings;
 mod security;
+mod team_settings;

@@ -90,7 +90,7 @@ impl Block {
             Event::InlineHtml(html) if html.starts_with("<br") => "\n",
             event => plain_text(event).unwrap_or_default(),
         };
-        if !is_in(is_aside) {
+        if !is_in(|tag| is_aside(*tag)) {
             self.text.push_str(words);
             self.is_item = is_in(|tag| *tag == TagEnd::Item);
             self.has_own_words |= words.contains(char::is_alphabetic) && !is_in(|tag| matches!(tag, TagEnd::Link | TagEnd::Emphasis));
@@ -102,7 +102,7 @@ fn is_inline(tag: TagEnd) -> bool {
     matches!(tag, TagEnd::Emphasis | TagEnd::Strong | TagEnd::Strikethrough | TagEnd::Link | TagEnd::Image)
 }
 
-fn is_aside(tag: &TagEnd) -> bool {
+fn is_aside(tag: TagEnd) -> bool {
     use TagEnd::{BlockQuote, CodeBlock, FootnoteDefinition, Image, Strikethrough, Table};
     matches!(tag, BlockQuote(_) | CodeBlock | FootnoteDefinition | Image | Strikethrough | Table)
 }

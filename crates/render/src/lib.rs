@@ -56,8 +56,8 @@ mod write;
 
 pub use compare::excerpt::Excerpt;
 pub use diff::{Hunk, likeness, unified_diff};
-pub use help::HelpPictures;
 pub use first_sentence::first_sentence;
+pub use help::HelpPictures;
 pub use invisible::{InvisibleRun, invisible_runs};
 pub use lines::{Line, LineKind, plain_lines};
 pub use mentions::{link_mentions, strip_mentions};

@@ -33,8 +33,11 @@ async fn confirm(State(state): State<AppState>) -> Response {
 async fn unsubscribe(State(state): State<AppState>, Path(key): Path<String>) -> Response {
     match state.service.unsubscribe(&key).await {
         Ok(()) => plain::card(&state, StatusCode::OK, TITLE, DONE),
-        Err(error) => {
-            plain::card(&state, status(&error.0), TITLE, &format!(r#"{}<p><a href="/settings/notifications">E-mail settings</a></p>"#, plain::alert(&error)))
-        }
+        Err(error) => plain::card(
+            &state,
+            status(&error.0),
+            TITLE,
+            &format!(r#"{}<p><a href="/settings/notifications">E-mail settings</a></p>"#, plain::alert(&error)),
+        ),
     }
 }

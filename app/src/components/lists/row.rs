@@ -23,7 +23,7 @@ pub fn Rows(
 pub fn Row(
     /// Where a click anywhere on the row leads.
     #[prop(into)]
-    link: Signal<String>,
+    href: Signal<String>,
     /// The link's accessible name, where the title does not say what the link is for.
     #[prop(optional)]
     name: Option<Signal<String>>,
@@ -42,7 +42,7 @@ pub fn Row(
         <li>
             <span class="row-mark">{mark}</span>
             <div class="row-name">
-                <a class="open" href=move || link.get() aria-label=move || name.map(|name| name.get())>{title}</a>
+                <a class="open" href=move || href.get() aria-label=move || name.map(|name| name.get())>{title}</a>
                 " "
                 <span class="row-from">{from}</span>
             </div>

@@ -9,8 +9,8 @@ use model::token::Scope;
 
 use crate::input::identifiers;
 use crate::people::accounts::insert_account;
-use crate::people::tokens::insert_token;
 use crate::people::samples::limits::require_gate;
+use crate::people::tokens::insert_token;
 use crate::{Actor, Error, Result, Service};
 
 impl Service {

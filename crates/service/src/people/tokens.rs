@@ -17,9 +17,9 @@ use crate::access::require_session;
 use crate::change::Change;
 use crate::input::identifiers;
 use crate::operating::security_events::Action;
+use crate::people::samples::limits::require_real_person;
 use crate::signing_in::challenges::{Challenge, ChallengeId};
 use crate::signing_in::secrets;
-use crate::people::samples::limits::require_real_person;
 use crate::{Credential, Error, Handle, Result, Service};
 
 /// How stale "last used" may be, so that not every request writes.

@@ -16,8 +16,8 @@ use crate::access::require_operator;
 use crate::change::{Change, NoRole};
 use crate::operating::operations::lock_operator;
 use crate::operating::security_events::Action;
-use crate::people::teams::set_suspension;
 use crate::people::samples::limits::require_real_person;
+use crate::people::teams::set_suspension;
 use crate::{ClientInfo, Error, Handle, Result, Service};
 
 /// The operator's answer to a dispute.

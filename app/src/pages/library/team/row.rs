@@ -20,7 +20,7 @@ pub(super) fn listed_row(row: ListedRow) -> AnyView {
         When::At(at) => view! { <RowTime at/> }.into_any(),
         When::Dated(date) => date.into_any(),
     };
-    view! { <Row link mark title from line status when/> }.into_any()
+    view! { <Row href=link mark title from line status when/> }.into_any()
 }
 
 fn words(words: Words) -> AnyView {

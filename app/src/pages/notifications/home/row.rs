@@ -17,7 +17,7 @@ pub(super) fn ProposalRow(row: Memo<HomeRow>, last_done: LastDone) -> impl IntoV
     let (proposal, by, section) = row.with_untracked(|row| (row.proposal, row.by.clone(), row.section));
     let action = Memo::new(move |_| row.with(|row| row.action));
     let turn = Memo::new(move |_| row.with(|row| row.turn));
-    let link = Signal::derive(move || row.with(|row| row.link.clone()));
+    let href = Signal::derive(move || row.with(|row| row.link.clone()));
     let name = Signal::derive(move || row.with(|row| spell_out(&format!("{} {} {}", row.title, row.place, row.sentence))));
     let title = (move || row.with(|row| spell_out(&row.title))).into_any();
     let from = (move || row.with(|row| spell_out(&row.place))).into_any();
@@ -36,7 +36,7 @@ pub(super) fn ProposalRow(row: Memo<HomeRow>, last_done: LastDone) -> impl IntoV
     }
     .into_any();
     let (mark, when) = (author_mark(Some(by)), (move || row.with(when)).into_any());
-    view! { <Row link name mark title from line status when actions/> }
+    view! { <Row href name mark title from line status when actions/> }
 }
 
 fn when(row: &HomeRow) -> AnyView {

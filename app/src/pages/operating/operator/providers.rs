@@ -74,12 +74,12 @@ fn notices(provider: &ProviderStatus, test: Call<TestProvider>) -> AnyView {
     });
     // `try_get`, because a refetch disposes of the call before it replaces the row.
     let found = move || test.value().try_get()??.ok().map(|text| view! { <Notice tone=Tone::Success>{text}</Notice> });
-    let text = redirect_uri.clone();
+    let copied = redirect_uri.clone();
     view! {
         <div class="below stack tight">
             <div>
                 <p class="detail">"Redirect URI to register with the provider"</p>
-                <div class="secret"><code>{redirect_uri}</code> <CopyButton text/></div>
+                <div class="secret"><code>{redirect_uri}</code> <CopyButton text=copied/></div>
             </div>
             {warning.map(|text| view! { <Notice tone=Tone::Warning>{text}</Notice> })}
             {problem}

@@ -19,5 +19,5 @@ pub(super) fn decision_row(row: DecisionRow) -> AnyView {
     let line = view! { {marked(summary_html)} {risks} }.into_any();
     let when = at.map_or_else(|| dated.into_any(), |at| view! { <RowTime at/> }.into_any());
     let (mark, title, from) = (author_mark(author), marked(title_html), marked(from_html));
-    view! { <Row link mark title from line status when/> }.into_any()
+    view! { <Row href=link mark title from line status when/> }.into_any()
 }

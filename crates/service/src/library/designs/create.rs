@@ -135,7 +135,8 @@ impl Service {
         let grant = self.authorize_team(caller, team, Permission::Propose).await?;
         let (title, ImportedFile { text, .. }) = read_import("", text.as_bytes())?;
         let event = Event::Created { template: String::new() };
-        self.insert_design(grant, DesignDraft { title, text, format: None, kind: None, restricted: false, template_text: None, event }).await
+        self.insert_design(grant, DesignDraft { title, text, format: None, kind: None, restricted: false, template_text: None, event })
+            .await
     }
 
     async fn insert_design(&self, grant: Grant, draft: DesignDraft) -> Result<NewDesignIds> {

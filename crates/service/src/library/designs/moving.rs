@@ -26,9 +26,9 @@ use crate::library::designs::seed;
 use crate::library::history::Event;
 use crate::library::readers::restrict_new;
 use crate::operating::security_events::Action;
+use crate::people::samples::limits::require_real_team;
 use crate::review::practices::copy_checklist;
 use crate::review::revisions::sections;
-use crate::people::samples::limits::require_real_team;
 use crate::{Error, Handle, Result, Service};
 
 #[async_trait]

@@ -123,7 +123,7 @@ fn status(design: &DesignSummary) -> RowStatus {
 
 /// Counts them by their filters, so that the row shows why it passes one. A single proposal is linked to directly.
 fn open_proposals(design: &str, line: &DesignLine, statuses: &HashMap<ProposalId, Status>) -> Option<RowNote> {
-    let link = match line.proposals.0.as_slice() {
+    let address = match line.proposals.0.as_slice() {
         [] => return None,
         [only] => proposal_address(design, only.number),
         _ => format!("{design}?details=open"),
@@ -139,7 +139,7 @@ fn open_proposals(design: &str, line: &DesignLine, statuses: &HashMap<ProposalId
             count => parts.push(format!("{count} proposals {words}")),
         }
     }
-    Some(RowNote::Link(parts.join(", "), link))
+    Some(RowNote::Link(parts.join(", "), address))
 }
 
 fn amended(count: i64) -> Option<RowNote> {
