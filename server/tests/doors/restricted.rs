@@ -47,8 +47,9 @@ const LEAVE: &str = "/rpc/teams/remove_member";
 /// Returns every row. Those that would undo the scene come last.
 fn every_row() -> Vec<Row> {
     let all = [rows::indirect(), rows::tabs(), rest::rows(), pages::rows(), other_routes::rows(), functions::rows()];
-    // `mcp.rs` does the same for each tool.
-    let mut all: Vec<Row> = all.into_iter().flatten().filter(|row| row.endpoint != "/mcp").collect();
+    // `mcp.rs` does the same for each tool. Loading the sample writes designs of its own, in a new team.
+    let left_out = ["/mcp", "/rpc/accounts/load_sample"];
+    let mut all: Vec<Row> = all.into_iter().flatten().filter(|row| !left_out.contains(&row.endpoint.as_str())).collect();
     all.sort_by_key(|row| ["/rpc/readers/restrict", "/rpc/teams/open", LEAVE].iter().position(|last| *last == row.endpoint));
     all
 }
