@@ -57,7 +57,7 @@ pub use settings::saver::AskFirst;
 pub use settings::section::{loaded_section, section_view};
 pub use share::{ShareButton, ShareItem, SharePanel, SharePopover};
 pub use threads::card::{KindTag, first_words, kind_choice, kind_name};
-pub use threads::margin::{MarginState, Permissions, ReadingAt, Selection, ThreadFilter, ThreadRail, ThreadedText};
+pub use threads::margin::{MarginState, Permissions, ReadingAt, Selection, ThreadFilter, ThreadRail, ThreadedText, load_initial_diffs};
 pub use threads::suggested_edit::suggested_edits;
 pub use ui::avatar::{Avatar, via_token};
 pub use ui::badge::{Badge, DesignBadge, StatusBadge, Tone};

@@ -22,6 +22,7 @@ test('a visitor reviews their own design as Jonas, merges it and removes the sam
   await typeAtEnd(page, '\nEvery payment is exported once. A second run skips it.')
   await saved(page)
   await sendForReview(page, 'Jonas')
+  await expect(page.locator('.toast', { hasText: 'To review it, continue as Jonas at the top.' })).toBeVisible()
   const design = page.url().replace(/\/(write|read|review)\b.*/, '')
   const own = await context.newPage()
   await own.goto(`${design}/write`)
@@ -29,7 +30,7 @@ test('a visitor reviews their own design as Jonas, merges it and removes the sam
 
   await continueAs(page, 'Jonas')
   await comment(page, 'exported once', 'What if the run dies halfway?', { blocking: true })
-  await expect(card(page, 'dies halfway')).toContainText('via Nora Novak')
+  await expect(card(page, 'dies halfway')).toContainText(/Jonas Weber\s*via Nora Novak/)
   const form = await compose(page, 'A second run')
   await form.getByLabel('Your comment').fill('Only Jonas has typed this')
 
@@ -62,6 +63,7 @@ test('a visitor reviews their own design as Jonas, merges it and removes the sam
   await continueAs(page, 'Nora')
   await expect(editor(page)).toContainText('It resumes after a crash.')
   await card(page, 'dies halfway').getByLabel('Your answer').fill('It resumes.')
+  expect(await page.evaluate(() => scrollY), 'the passage was in sight').toBe(0)
   await button(card(page, 'dies halfway'), 'Done').click()
   await sendForReview(page)
 

@@ -4,7 +4,7 @@ import { continueAs } from '../fixtures/continue-as.ts'
 import { Hands } from '../fixtures/hands.ts'
 import { mergeDialog } from '../fixtures/merge.ts'
 import { button } from '../fixtures/points.ts'
-import { bar, hydrated } from '../fixtures/proposal.ts'
+import { bar, hydrated, openSendDialog, saved } from '../fixtures/proposal.ts'
 import { audit, collectErrors, expect, test } from '../fixtures/quorum.ts'
 import { setUp } from '../fixtures/sample.ts'
 import type { Servers } from '../fixtures/servers.ts'
@@ -73,11 +73,20 @@ class Visitor {
   }
 }
 
+/** Runs in the page, and counts the hints in the first frame in which one can type. */
+async function countFirstHints(): Promise<number> {
+  while (!document.querySelector('.cm-content[contenteditable=true]')) await new Promise(requestAnimationFrame)
+  return document.querySelectorAll('.cm-hint').length
+}
+
 test('the guide leads from the printed link to a merged review and a "Why?"', async ({ servers }) => {
   const visitor = await Visitor.arrive(servers, { width: 1440, height: 900 })
   const { page, guide } = visitor
   await visitor.expectStep('Mira has answered them')
   await expect(guide.locator(':focus')).toHaveCount(0)
+  expect(await page.evaluate(() => scrollY), 'the first passage was in sight').toBe(0)
+  const served = await (await page.request.get(page.url())).text()
+  expect(served.match(/aria-label="What changed here"/g), 'the cards come with their diffs').toHaveLength(3)
   await audit(page)
   await visitor.checkPoints()
   await expect(page.getByRole('status').filter({ hasText: 'Done: Check your three answered points. Next: Approve.' })).toHaveCount(1)
@@ -96,11 +105,27 @@ test('the guide leads from the printed link to a merged review and a "Why?"', as
   })
 
   await test.step('the last step opens New design in the own team, and ends the guide', async () => {
-    await visitor.click(guide.getByRole('link', { name: 'Write your own design' }), true)
+    await expect(guide.getByRole('link', { name: 'Try a whole review here' })).toHaveAttribute('href', '/teams/sample/designs/new')
+    await visitor.click(guide.getByRole('link', { name: 'start for real in your team' }), true)
     await expect(page.getByRole('dialog', { name: /^New design/ })).toBeVisible()
     expect(page.url()).not.toContain('/sample/')
     await page.goBack()
     await expect(page.locator(':root')).toHaveAttribute('data-guide', 'closed')
+  })
+
+  await test.step('a template has its hints from the start, and whoever is alone in a team is told so', async () => {
+    await page.goForward()
+    await page.getByLabel('Title').fill('Trial length')
+    await page.getByRole('radio', { name: /^Decision/ }).check()
+    const hintsAtFirst = page.evaluate(countFirstHints)
+    await page.getByRole('button', { name: /Create/ }).click()
+    expect(await hintsAtFirst).toBeGreaterThan(0)
+    await saved(page)
+    const dialog = await openSendDialog(page)
+    await expect(dialog).toContainText('Nobody else in this team can review yet. Invite a colleague')
+    await button(dialog, 'Send for review').click()
+    await button(bar(page), 'Ask a reviewer').click()
+    await expect(page.getByRole('searchbox', { name: 'Reviewers' })).toBeFocused()
   })
   expect(visitor.errors).toEqual([])
 })

@@ -15,6 +15,7 @@ import { placeInitialCaret } from "./document/initial-caret.ts";
 import type { PeopleBar } from "./presence/index.ts";
 import { activateThread, threadEvents } from "./threads/anchors.ts";
 import { localCaret, PresenceTracker } from "./presence/tracker.ts";
+import { hints } from "./plugins/hints.ts";
 import { PreviewSwitch } from "./preview/index.ts";
 import { goToLine } from "./preview/open-link.ts";
 import { selectionEvents } from "./threads/selection.ts";
@@ -186,6 +187,8 @@ class Editor implements EditorHandle {
       this.#plugins.of([]),
       textEditing(),
       this.#preview.extension,
+      // Not with the other plugins, because a hint that came late would move the text.
+      hints,
       wheelAnchor,
       this.#binding.extension,
       localCaret(text, awareness),

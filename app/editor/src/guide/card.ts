@@ -65,7 +65,7 @@ export class GuideCard {
     this.#fold.setAttribute("aria-expanded", String(isOpen));
   }
 
-  #draw(row: Element, { state, title, count, hint, link, shortcut, href }: Step, number: number): void {
+  #draw(row: Element, { state, title, count, hint, link, otherLink, shortcut, href }: Step, number: number): void {
     const mark = createEl("span", "guide-mark");
     mark.setAttribute("aria-hidden", "true");
     mark.append(state === "done" ? createIcon("check") : state === "skipped" ? "–" : String(number));
@@ -78,6 +78,7 @@ export class GuideCard {
     row.setAttribute("aria-current", "step");
     const advice = createEl("p", "", hint);
     if (link) advice.append(" ", createLink(link.label, link.href));
+    if (otherLink) advice.append(", or ", createLink(otherLink.label, otherLink.href), ".");
     if (shortcut) advice.append(" ", createShortcut(shortcut.label, shortcut.presses));
     row.append(createEl("span", "guide-count", count), advice);
   }

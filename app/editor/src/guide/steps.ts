@@ -13,13 +13,15 @@ export interface Step {
   hint: string;
   /** Follows the hint, if the step is taken on another page. */
   link?: { label: string; href: string };
+  /** Follows `link`, as a choice of the same weight. */
+  otherLink?: { label: string; href: string };
   /** Follows the hint in narrow windows, and presses the page's control that matches `presses`. */
   shortcut?: { label: string; presses: string };
   /** Makes the title a link. */
   href?: string;
 }
 
-type Advice = Pick<Step, "hint" | "link" | "shortcut">;
+type Advice = Pick<Step, "hint" | "link" | "otherLink" | "shortcut">;
 
 export function listSteps(visit: Visit, review: Review, memory: Memory): Step[] {
   const isOver = review.state === "merged" || review.state === "gone";
@@ -52,6 +54,8 @@ export function listSteps(visit: Visit, review: Review, memory: Memory): Step[] 
   ];
   const current = steps.find(({ state }) => state === "open");
   if (current) current.state = "current";
+  // A linked title would outweigh one of the two ways.
+  if (current?.otherLink) delete current.href;
   return steps;
 }
 
@@ -110,5 +114,9 @@ function adviseWhy(visit: Visit, { state }: Review): Advice {
 /** Alone in a new team, nobody could review the design. */
 function adviseWriting({ slug, ownTeam }: Visit): Advice {
   if (!ownTeam) return { hint: "You have no other team to write in, so it starts in the sample." };
-  return { hint: "It starts in your own team.", link: { label: "Or write it here, with reviewers", href: `/teams/${slug}/designs/new` } };
+  return {
+    hint: "",
+    link: { label: "Try a whole review here", href: `/teams/${slug}/designs/new` },
+    otherLink: { label: "start for real in your team", href: `/teams/${ownTeam}/designs/new` },
+  };
 }

@@ -18,7 +18,6 @@ import { analyseButtons } from "./analyse-sequence.ts";
 import { brokenLinks } from "./broken-links.ts";
 import { drawnMarks } from "./drawn-marks.ts";
 import { printWhole } from "./print.ts";
-import { hints } from "./hints.ts";
 import { designLinks } from "./design-links.ts";
 import { loadLookups } from "./load-lookups.ts";
 import { menuStyle } from "./menu-style.ts";
@@ -30,7 +29,7 @@ import { pictureReplacing } from "./replace-picture.ts";
 import { selectionBar } from "./selection-bar.ts";
 import { whoWroteButton, type AuthorshipSource } from "./who-wrote.ts";
 
-/** Returns the `/`, `@` and `D-` menus, smart paste, uploading and replacing pictures, lookups, paragraph, table and list editing, toolbars, authorship, design links, template hints, "Analyse this", marks in drawn blocks and printing. A template has no `source`. */
+/** Returns the `/`, `@` and `D-` menus, smart paste, uploading and replacing pictures, lookups, paragraph, table and list editing, toolbars, authorship, design links, "Analyse this", marks in drawn blocks and printing. A template has no `source`. */
 export function plugins(source: (AuthorshipSource & { shared: SharedText }) | null): Extension {
   const whoWrote = source ? [whoWroteButton(source)] : [];
   return [
@@ -43,7 +42,7 @@ export function plugins(source: (AuthorshipSource & { shared: SharedText }) | nu
     menuStyle,
     // Must run before the paste is handled as text.
     pictureUploads,
-    source ? [pictureReplacing(source.proposal), loadLookups(source.proposal), hints, analyseButtons(source.proposal)] : [],
+    source ? [pictureReplacing(source.proposal), loadLookups(source.proposal), analyseButtons(source.proposal)] : [],
     rowTransfer,
     smartPaste,
     selectionBar(whoWrote),

@@ -44,7 +44,7 @@ test("the current step says what to do, whatever the visitor did before", () => 
     [merged, "xxx>.", /in the margin/],
     [{ state: "merged" }, "--x>.", /in the margin/],
     [GONE, "--->.", /\/teams\/sample\/decisions$/],
-    [{ ...merged, hasOpenedWhy: true }, "xxxx>", /own team.*\/teams\/own\/designs\/new$/],
+    [{ ...merged, hasOpenedWhy: true }, "xxxx>", /^ \/teams\/sample\/designs\/new \/teams\/own\/designs\/new$/],
     [{ ...merged, hasOpenedWhy: true, ownTeam: null }, "xxxx>", /no other team.*\/teams\/sample\/designs\/new$/],
   ];
   for (const [facts, marks, advice] of cases) {
@@ -52,7 +52,10 @@ test("the current step says what to do, whatever the visitor did before", () => 
     const steps = listSteps(all, all, all);
     const current = steps.find(({ state }) => state === "current");
     assert.equal(steps.map(({ state }) => MARKS[state]).join(""), marks, JSON.stringify(facts));
-    assert.match(`${current?.hint} ${current?.href ?? current?.link?.href}`, advice);
+    assert.match(
+      [current?.hint, current?.href ?? current?.link?.href, ...(current?.otherLink ? [current.otherLink.href] : [])].join(" "),
+      advice,
+    );
   }
 });
 

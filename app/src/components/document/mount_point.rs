@@ -117,11 +117,13 @@ impl MountPoint {
             margin.scroll_target.set(None);
             margin.position.forget();
             let is_beside = untrack(|| margin.is_beside());
+            let (is_gentle, before) = (margin.gentle_target.try_update_value(Option::take).flatten() == Some(target), window().scroll_y());
             // At once too, because the next key may come before the next frame.
             untrack(|| self.with_mounted(|mounted| mounted.scroll_to_thread(&target.to_string(), -1)));
+            let stays = is_gentle && window().scroll_y() == before;
             // In a list the passage comes level with the card, once that has opened.
             request_animation_frame(move || {
-                let y = if is_beside { -1 } else { editor::reveal_card(&format!("thread-{target}"), -1) };
+                let y = if is_beside || stays { -1 } else { editor::reveal_card(&format!("thread-{target}"), -1) };
                 untrack(|| self.with_mounted(|mounted| mounted.scroll_to_thread(&target.to_string(), y)));
                 margin.relayout.notify();
             });

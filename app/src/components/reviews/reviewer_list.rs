@@ -33,7 +33,7 @@ pub fn ReviewerList(
         }
     };
     let body = if reviewers.is_empty() {
-        view! { <p class="muted">"No reviewers yet. Choose them in “Send for review”."</p> }.into_any()
+        view! { <p class="muted">"No reviewers yet."</p> }.into_any()
     } else {
         view! { <ul class="plain">{reviewers.into_iter().map(row).collect_view()}</ul> }.into_any()
     };

@@ -35,6 +35,7 @@ use self::head::RailHead;
 use self::listing::Group;
 use self::pins::Pins;
 pub use self::pins::point_mark;
+pub use self::places::load_initial_diffs;
 pub use self::state::{MarginState, Permissions, ReadingAt, Selection, ThreadedText};
 use super::card::ThreadCard;
 use super::conflicts::ConflictCards;

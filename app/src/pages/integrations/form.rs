@@ -6,15 +6,24 @@ use model::ids::ConnectionId;
 use model::integration::{ConnectionKind, EVENT_TYPES, Purpose};
 
 use super::guide::{Guide, guide};
-use super::secret::call_for_secret;
+use super::secret::form_for_secret;
 use super::{Context, hidden_fields};
-use crate::components::{CallForm, Field, FormError, field_errors};
+use crate::components::{Call, CallForm, Field, FormError, field_errors};
 
 pub(super) fn add_form(page: Context, kind: ConnectionKind) -> AnyView {
-    let (call, choices) = match kind.purpose() {
-        Purpose::Webhook => (call_for_secret::<AddConnection>(page), Some(event_choices())),
-        Purpose::CodeHost => (call_for_secret(page), Some(choice("requires_design", "true", "Fail pull requests that name no design"))),
-        Purpose::Channel | Purpose::DirectMessages => (page.prompt.call("Connection added. Send a test to try it."), None),
+    match kind.purpose() {
+        Purpose::Webhook | Purpose::CodeHost => form_for_secret(page, move |call| connection_form(page, kind, call)),
+        Purpose::Channel | Purpose::DirectMessages => {
+            connection_form(page, kind, page.prompt.call("Connection added. Send a test to try it."))
+        }
+    }
+}
+
+fn connection_form(page: Context, kind: ConnectionKind, call: Call<AddConnection>) -> AnyView {
+    let choices = match kind.purpose() {
+        Purpose::Webhook => Some(event_choices()),
+        Purpose::CodeHost => Some(choice("requires_design", "true", "Fail pull requests that name no design")),
+        Purpose::Channel | Purpose::DirectMessages => None,
     };
     let problem = field_errors(move || call.value().get(), &["name", "url", "token"]);
     let Guide { steps, address: (label, hint), is_address_optional, token } = guide(kind);

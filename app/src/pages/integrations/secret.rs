@@ -8,28 +8,22 @@ use model::integration::{Connection, NewSecret};
 
 use super::guide::secret_steps;
 use super::{Context, hidden_fields};
-use crate::components::{Call, CallError, CallForm, CopyButton, OneTimeSecret, focus_first};
-use crate::pages::signing_in::auth::on_success;
+use crate::components::{Call, CallError, CallForm, CopyButton, OneTimeSecret};
 
-/// Creates the call of a form in the dialog. On success the secret takes the form's place.
-pub(super) fn call_for_secret<F: Operation<Output = NewSecret>>(page: Context) -> Call<F> {
+/// Shows `form` until its call returns the secret.
+pub(super) fn form_for_secret<F: Operation<Output = NewSecret>>(
+    page: Context,
+    form: impl Fn(Call<F>) -> AnyView + Send + Sync + 'static,
+) -> AnyView {
     let call = Call::<F>::new();
-    on_success(call.value().into(), move |new| {
-        page.list.refetch();
-        page.prompt.show("Copy the secret", move || secret_view(new.clone()));
-        focus_first("dialog[open] .notice .button");
-    });
-    call
+    page.prompt.with_secret(call, move || form(call), secret_view)
 }
 
 fn secret_view(NewSecret { connection, secret }: NewSecret) -> AnyView {
     view! {
-        <form method="dialog" class="stack">
-            <p>{secret_steps(connection.kind)}</p>
-            {inbound_address(&connection)}
-            <OneTimeSecret text=secret.unwrap_or_default() label="Secret">"Copy the secret now. It is not shown again."</OneTimeSecret>
-            <div class="actions"><button class="button primary">"Done"</button></div>
-        </form>
+        <p>{secret_steps(connection.kind)}</p>
+        <OneTimeSecret text=secret.unwrap_or_default() label="Secret">"Copy the secret now. It is not shown again."</OneTimeSecret>
+        {inbound_address(&connection)}
     }
     .into_any()
 }
@@ -48,14 +42,15 @@ pub(super) fn inbound_address(connection: &Connection) -> Option<AnyView> {
 }
 
 pub(super) fn renewal_form(page: Context, connection: ConnectionId) -> AnyView {
-    let call = call_for_secret::<RenewSecret>(page);
-    view! {
-        <CallForm to=call class="stack">
-            {hidden_fields(page.fields(connection))}
-            <p>"You get a new secret. The current one keeps working for 24 hours, so that you can change it on the other side."</p>
-            <CallError of=call.value()/>
-            {page.prompt.buttons("Renew secret", false, call.pending())}
-        </CallForm>
-    }
-    .into_any()
+    form_for_secret(page, move |call: Call<RenewSecret>| {
+        view! {
+            <CallForm to=call class="stack">
+                {hidden_fields(page.fields(connection))}
+                <p>"You get a new secret. The current one keeps working for 24 hours, so that you can change it on the other side."</p>
+                <CallError of=call.value()/>
+                {page.prompt.buttons("Renew secret", false, call.pending())}
+            </CallForm>
+        }
+        .into_any()
+    })
 }

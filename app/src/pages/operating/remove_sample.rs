@@ -46,6 +46,8 @@ fn question(team: String, Removal { added, others, was_shared }: &Removal, call:
     } else {
         "The team, its designs and its invented people are deleted at once and for good."
     };
+    let export =
+        (!added.is_empty()).then_some(view! { <p>"To keep a design’s text, first open it and choose ⋯, then Export as Markdown."</p> });
     let back = format!("/teams/{team}");
     let warnings = (warning(lead, added), warning("These members lose the team and all that they wrote there:", others));
     view! {
@@ -53,6 +55,7 @@ fn question(team: String, Removal { added, others, was_shared }: &Removal, call:
             <input type="hidden" name="team" value=team/>
             <p>{fate} " Your other teams stay as they are, and an operator can load a fresh sample."</p>
             {warnings}
+            {export}
             <CallError of=call.value()/>
             <div class="actions">
                 <SubmitButton pending=call.pending() class="danger primary">"Remove the sample"</SubmitButton>

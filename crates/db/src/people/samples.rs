@@ -112,7 +112,10 @@ pub async fn plan_removal(db: impl PgExecutor<'_>, team: TeamId) -> sqlx::Result
         r#"
         select
             array(
-                select concat_ws(' ', 'D-' || number, case when readable(designs, samples.loader) then title end) from designs
+                select concat_ws(
+                    ' ', coalesce(teams.prefix, 'D') || '-' || number, case when readable(designs, samples.loader) then title end
+                )
+                from designs join teams on teams.id = designs.team
                 where designs.team = samples.team and coalesce(designs.imported_at, designs.created_at) > samples.finished_at
                 order by number
             ) as "added!",

@@ -10,6 +10,7 @@ use super::edit_history::EditHistoryDialog;
 use super::line::KindTag;
 use super::passage::ThreadPassage;
 use super::reactions::ReactionList;
+use crate::backend;
 use crate::components::forms::field_draft::on_stored_draft;
 use crate::components::threads::margin::MarginState;
 use crate::components::ui::focus::{focus_after_render, focus_field};
@@ -36,11 +37,13 @@ pub(super) fn CommentView(comment: Comment, thread: Memo<Thread>) -> impl IntoVi
     let edited = Memo::new(move |_| now.with(|now| now.edited.is_some()));
     let html = Memo::new(move |_| now.with(|now| now.html.clone()));
     let body = move || now.with_untracked(|now| now.body.clone());
+    // "You via Nora" would puzzle Nora, who continues as somebody else.
+    let says_you = mine && (by.via.is_none() || backend::acting().is_none());
     view! {
         <li class="comment" class:mine=mine id=format!("comment-{id}") tabindex="-1">
             <div class="comment-head">
                 <Avatar person=by.clone() size="small"/>
-                <strong>{if mine { "You".to_owned() } else { by.name }}</strong>
+                <strong class:you=says_you>{if says_you { "You".to_owned() } else { by.name }}</strong>
                 {via_token(by.via)}
                 {starts.then_some(move || view! { <KindTag kind=thread.with(|thread| thread.kind)/> })}
                 {outcome.map(|outcome| view! { <span class="badge tag outcome" data-outcome=outcome.as_str()>{outcome.label()}</span> })}

@@ -23,6 +23,8 @@ pub fn open_first_point() {
         margin.active.set(margin.first_pending());
         // A reload, a link to a passage and a user who has scrolled already each have a place of their own.
         if is_asked || (hash.with_untracked(String::is_empty) && window().scroll_y().is_ok_and(|y| y < 1.0)) {
+            // A drawer may be about to cover the passage.
+            margin.gentle_target.set_value(margin.first_pending().filter(|_| !margin.is_drawer.get_untracked()));
             margin.scroll_target.set(margin.first_pending());
         }
     });

@@ -3,13 +3,26 @@
 use api::threads::{DiffPoints, PlaceThreads};
 use leptos::prelude::*;
 use leptos::task::spawn_local;
-use model::ids::ThreadId;
+use model::ids::{ProposalId, ThreadId};
 use model::revision::ComparisonSide;
 use model::suggestion::SuggestionState;
-use model::thread::{Anchor, PointState, Round, Thread, ThreadPlace};
+use model::thread::{Anchor, PointDiff, PointState, Round, Thread, ThreadPlace};
 
 use super::state::{MarginState, ThreadedText};
 use crate::backend;
+
+/// More than a window shows. The other points' diffs come later, so that the text does not wait for them.
+const INITIAL_DIFFS: usize = 20;
+
+/// Loads the diffs that come with the page, so that the cards do not grow under the pointer. [`track_places`] makes up for a failure.
+pub async fn load_initial_diffs(proposal: ProposalId, to: ComparisonSide, threads: &[Thread], round: Round) -> Vec<PointDiff> {
+    let mut threads = points_to_compare(threads, round);
+    threads.truncate(INITIAL_DIFFS);
+    if threads.is_empty() {
+        return Vec::new();
+    }
+    backend::call(DiffPoints { proposal, to, threads }).await.unwrap_or_default()
+}
 
 /// Fetches both again when the threads or the text change. After a failure the threads stay where they were.
 pub fn track_places() {

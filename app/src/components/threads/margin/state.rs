@@ -132,6 +132,8 @@ pub struct MarginState {
     pub hovered: RwSignal<Option<ThreadId>>,
     /// The thread that the text should scroll to.
     pub scroll_target: RwSignal<Option<ThreadId>>,
+    /// That thread again, if the text should stay where it is as long as the passage is in sight.
+    pub gentle_target: StoredValue<Option<ThreadId>>,
     /// The point that the list opened with, until the points' order in the shown text is known.
     pub opening: RwSignal<Option<Opening>>,
     pub filter: RwSignal<ThreadFilter>,
@@ -197,6 +199,7 @@ impl MarginState {
             writing_in,
             hovered: RwSignal::default(),
             scroll_target: RwSignal::default(),
+            gentle_target: StoredValue::default(),
             opening: RwSignal::default(),
             filter,
             as_list: RwSignal::new(false),

@@ -21,6 +21,13 @@ pub(super) struct Request {
     pub wanted: Option<i32>,
 }
 
+impl Request {
+    /// Whether the page takes the place of another design's or proposal's, as after a merge.
+    pub fn follows_another(&self) -> bool {
+        self.turn > 0
+    }
+}
+
 /// Tells the addresses that the open page answers itself from those that need another page.
 #[derive(Clone, Copy)]
 pub(super) struct Routing {

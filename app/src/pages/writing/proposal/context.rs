@@ -15,7 +15,7 @@ use model::proposal::{ProposalPage, ProposalState, RenderedText};
 use model::review::Verdict;
 use model::revision::ComparisonSide;
 use model::role::Permission;
-use model::thread::Thread;
+use model::thread::{PointDiff, Thread};
 use serde::{Deserialize, Serialize};
 
 use super::address::{Routing, name_proposal, use_address};
@@ -24,7 +24,9 @@ use super::landing::{Visit, has_points_in_hand, landing, round};
 use super::mode::{EditorMode, can_edit_text};
 use super::view::{PageView, Reading};
 use crate::backend;
-use crate::components::{MarginState, Permissions, Refetchable, SaveState, ThreadFilter, ThreadedText, Toasts, use_hydrated};
+use crate::components::{
+    MarginState, Permissions, Refetchable, SaveState, ThreadFilter, ThreadedText, Toasts, load_initial_diffs, use_hydrated,
+};
 use crate::live::{PageHint, on_hint};
 use crate::pages::links;
 use crate::routes::lazy::add_preload_headers;
@@ -36,6 +38,7 @@ pub(super) struct ProposalData {
     me: Me,
     page: ProposalPage,
     threads: Vec<Thread>,
+    diffs: Vec<PointDiff>,
     given: InitialData,
 }
 
@@ -48,8 +51,12 @@ pub(super) async fn load_proposal_data(team: String, page: ProposalPage, state: 
     for chunk in view.chunks() {
         add_preload_headers(chunk);
     }
+    let diffs = match view.reading().and_then(Reading::revision).and(page.newest_revision()) {
+        Some(newest) => load_initial_diffs(page.id, ComparisonSide::Revision(newest), &threads, round(&page, me.account)).await,
+        None => Vec::new(),
+    };
     let initial = InitialData::load(view, query, page.id).await;
-    Ok(ProposalData { team, me, page, threads, given: initial })
+    Ok(ProposalData { team, me, page, threads, diffs, given: initial })
 }
 
 /// The context of an open proposal page.
@@ -89,7 +96,7 @@ pub(super) struct ProposalPageContext {
 
 impl ProposalPageContext {
     pub fn new(first: ProposalData, routing: Routing) -> Self {
-        let ProposalData { team, me, page, threads, given: initial } = first;
+        let ProposalData { team, me, page, threads, diffs, given: initial } = first;
         let (id, design, number, slug, account) = (page.id, page.design_number, page.number, team.clone(), me.account);
         let page = Refetchable::new(page, move || backend::call(GetProposal { team: slug.clone(), design, number }));
         let threads = Refetchable::new(threads, move || backend::call(ListThreads { proposal: id }));
@@ -127,6 +134,7 @@ impl ProposalPageContext {
         if let Some(Reading { from, to, .. }) = view.get_untracked().reading() {
             ctx.margin.shown.set(ThreadedText { from, to });
         }
+        ctx.margin.diffs.set(diffs);
         untrack(|| ctx.arrange_rail(false));
         name_proposal(&ctx, place, Memo::new(move |_| named.get().is_none()));
         Effect::watch(move || view.get(), move |_, _, _| ctx.on_screen.set(None), false);

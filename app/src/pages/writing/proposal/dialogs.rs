@@ -19,6 +19,8 @@ pub(super) struct Dialogs {
     pub renaming: RwSignal<bool>,
     /// Asks for the verdict's popover, which opens once a revision is on the screen.
     pub finishing: RwSignal<bool>,
+    /// Asks for the field in the checks that adds a reviewer.
+    pub adding_reviewer: RwSignal<bool>,
     /// Asks to start a meeting, or to take one over.
     pub presenting: RwSignal<bool>,
     /// Asks for the first conflict, which is shown once the live text is on the screen.
@@ -34,6 +36,7 @@ impl Dialogs {
             details: RwSignal::new(false),
             renaming: RwSignal::new(false),
             finishing: RwSignal::new(false),
+            adding_reviewer: RwSignal::new(false),
             presenting: RwSignal::new(false),
             finding_conflict: RwSignal::new(false),
         }

@@ -9,6 +9,7 @@ use api::proposals::{GetMergeChoices, MergeProposal, MergeRevisionOnly};
 use api::reviews::GetReviewBoard;
 use leptos::ev::{KeyboardEvent, SubmitEvent};
 use leptos::prelude::*;
+use leptos::task::spawn_local;
 use leptos_router::NavigateOptions;
 use leptos_router::hooks::use_navigate;
 use model::account::Person;
@@ -28,6 +29,7 @@ use super::dialogs::Dialogs;
 use crate::backend;
 use crate::components::{Call, CallError, Dialog, FieldDraft, GatePanel, Skeleton, SubmitButton, Toasts, reveal_first, submit_on_enter};
 use crate::pages::links;
+use crate::routes::proposal_parts;
 
 /// What the person enters, and the two ways to send it.
 #[derive(Clone, Copy)]
@@ -179,6 +181,12 @@ fn who_answered(board: &ReviewBoard) -> String {
 fn open_design(summary: FieldDraft) -> Callback<MergeResult> {
     let (ctx, open, toasts) = (expect_context::<ProposalPageContext>(), expect_context::<Dialogs>().merging, expect_context::<Toasts>());
     let navigate = use_navigate();
+    Effect::new(move || {
+        if open.get() {
+            // Fetches only the accepted page's code, so that the merge does not wait for that.
+            spawn_local(async { drop(proposal_parts::accepted_data(String::new(), 0).await) });
+        }
+    });
     Callback::new(move |MergeResult { rest, .. }| {
         summary.discard();
         open.set(false);

@@ -7,11 +7,11 @@ use model::request::{Candidate, Party};
 
 use super::context::ProposalPageContext;
 use crate::backend;
-use crate::components::{Avatar, CallError, Icon, focus_first};
+use crate::components::{Avatar, CallError, Icon, Notice, Tone, focus_first};
 use crate::pages::links;
 
 /// Where the focus goes when a chosen or removed name takes its button along.
-const SEARCH_FIELD: &str = ":is(dialog[open], :popover-open) .chooser input";
+pub(super) const SEARCH_FIELD: &str = ":is(dialog[open], :popover-open) .chooser input";
 
 /// Searches while `open`, and adds the chosen person or group to `chosen`.
 #[component]
@@ -46,17 +46,15 @@ pub(super) fn ReviewerPicker(
             return None;
         }
         let text = if like.with_untracked(|like| !like.trim().is_empty()) {
-            "No other reviewer has that name. Viewers cannot review.".into_any()
+            "No other reviewer has that name. Viewers cannot review."
         } else if !chosen.with(Vec::is_empty) || listed.is_some_and(|listed| !listed.with(Vec::is_empty)) {
             return None;
         } else if ctx.page.with_untracked(|page| page.restricted) {
-            "Only people who can see this restricted design can review it. Add them under Share.".into_any()
+            "Only people who can see this restricted design can review it. Add them under Share."
         } else {
-            let people = ctx.team.with_value(|team| links::people(team));
-            view! { "No one else in this team can review yet. An admin can invite others under " <a href=people>"People"</a> "." }
-                .into_any()
+            return Some(alone_notice(&ctx));
         };
-        Some(view! { <p class="small muted" role="status">{text}</p> })
+        Some(view! { <p class="small muted" role="status">{text}</p> }.into_any())
     };
     let choose = move |candidate: Candidate| {
         chosen.update(|chosen| chosen.push(candidate));
@@ -75,6 +73,24 @@ pub(super) fn ReviewerPicker(
             </ul>
             <CallError of=find.value()/>
             {empty_message}
+        </div>
+    }
+    .into_any()
+}
+
+/// Says that nobody could answer a request, and what to do about that.
+fn alone_notice(ctx: &ProposalPageContext) -> AnyView {
+    let invite = if ctx.margin.is_admin.get_untracked() {
+        view! { <a href=ctx.team.with_value(|team| links::people(team))>"Invite a colleague"</a> " under People." }.into_any()
+    } else {
+        "Ask an admin to invite a colleague.".into_any()
+    };
+    let sample =
+        ctx.me.with_value(|me| me.sample.as_ref().filter(|sample| sample.is_private).map(|sample| links::new_design(&sample.team)));
+    let trial = sample.map(|new| view! { " To try a whole review alone, " <a href=new>"write a design in the sample"</a> "." });
+    view! {
+        <div role="status">
+            <Notice tone=Tone::Warning><strong>"Nobody else in this team can review yet. "</strong> {invite} {trial}</Notice>
         </div>
     }
     .into_any()

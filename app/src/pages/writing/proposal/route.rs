@@ -41,6 +41,8 @@ pub fn DocumentRoute() -> impl IntoView {
 
 fn document_view(request: Request, routing: Routing) -> AnyView {
     let query = use_location().query.get_untracked();
+    // Tells the style sheet to keep the frame's sidebar away while the page loads.
+    let marker = request.follows_another().then(|| view! { <div class="next-design" hidden></div> });
     let first = page_resource(|| (), move |()| load(request.clone(), query.clone()));
     let changed = Callback::new(move |()| first.refetch());
     let show = move || async move {
@@ -55,7 +57,7 @@ fn document_view(request: Request, routing: Routing) -> AnyView {
             Err(error) => view! { <main class="page"><ErrorView error page=true/></main> }.into_any(),
         })
     };
-    view! { <AsyncView show/> }.into_any()
+    view! { <AsyncView show/> {marker} }.into_any()
 }
 
 async fn load(Request { place, wanted, .. }: Request, query: ParamsMap) -> Result<Document> {

@@ -42,6 +42,18 @@ impl Request {
     }
 }
 
+/// The sample's invented reviewers never answer by themselves.
+fn advise_continuing(ctx: &ProposalPageContext, chosen: RwSignal<Vec<Candidate>>, board: Board) -> Option<String> {
+    let sample = ctx.me.with_value(|me| me.sample.clone())?;
+    if !sample.is_private || sample.acting.is_some() || ctx.team.with_value(|team| *team != sample.team) {
+        return None;
+    }
+    let mut asked: Vec<_> = chosen.with_untracked(|chosen| chosen.iter().map(|one| one.who.person()).collect());
+    board.with_untracked(|board| asked.extend(board.iter().flat_map(|board| &board.reviewers).map(|one| one.person.id)));
+    let reviewer = sample.people.iter().find(|person| asked.contains(&person.id)).or(sample.people.first())?;
+    Some(format!(" To review it, continue as {} at the top.", reviewer.name.split(' ').next()?))
+}
+
 #[component]
 pub(crate) fn SendDialog() -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
@@ -56,18 +68,18 @@ pub(crate) fn SendDialog() -> impl IntoView {
         let (note, sections) = (note.text.get_untracked(), lists.get_untracked());
         async move { backend::call(SendForReview { proposal, reviewers, due: due?, editorial, note, sections }).await }
     });
+    let board = new_board(&ctx, None);
     Effect::new(move |_| {
         if let Some(Ok(revision)) = send.value().get() {
             open.set(false);
+            toasts.show(format!("Revision {revision} is in review.{}", advise_continuing(&ctx, chosen, board).unwrap_or_default()));
             request.clear();
-            toasts.show(format!("Revision {revision} is in review."));
             ctx.refresh();
             ctx.margin.threads.refetch();
         }
     });
     // Pending changes would be missing from the revision. `try_get`, because this runs once more after the page is disposed.
     let waiting = Memo::new(move |_| ctx.save_state.try_get().flatten().is_some_and(|saving| saving.pending > 0));
-    let board = new_board(&ctx, None);
     let leftovers = Refetchable::new(Vec::new(), move || backend::call(ListLeftovers { proposal }));
     let outline = load_while_open(&ctx, board, leftovers, open, waiting);
     let label = Signal::derive(move || ctx.with_visit(send_label));

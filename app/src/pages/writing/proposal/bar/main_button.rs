@@ -51,7 +51,9 @@ pub(super) fn MainButton() -> impl IntoView {
             }
             MainAction::AskReviewer | MainAction::ShowChecks => {
                 let label = if shown == MainAction::AskReviewer { "Ask a reviewer" } else { "See what is left" };
-                view! { <button type="button" class="button primary" popovertarget="checks" data-key="f">{label}</button> }.into_any()
+                let ask = move |_| dialogs.adding_reviewer.set(shown == MainAction::AskReviewer);
+                view! { <button type="button" class="button primary" popovertarget="checks" data-key="f" on:click=ask>{label}</button> }
+                    .into_any()
             }
             MainAction::Reopen => view! { <ReopenButton/> }.into_any(),
             MainAction::Propose => {

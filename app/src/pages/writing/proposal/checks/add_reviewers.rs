@@ -5,8 +5,9 @@ use leptos::prelude::*;
 use model::ids::ProposalId;
 use model::request::Candidate;
 
-use crate::components::{Call, CallError, Icon};
-use crate::pages::writing::proposal::reviewer_picker::ReviewerPicker;
+use crate::components::{Call, CallError, Icon, focus_first};
+use crate::pages::writing::proposal::dialogs::Dialogs;
+use crate::pages::writing::proposal::reviewer_picker::{ReviewerPicker, SEARCH_FIELD};
 
 /// A collapsed form.
 #[component]
@@ -24,6 +25,15 @@ pub(super) fn AddReviewersForm(
                 fold.set_open(false);
             }
             changed.run(());
+        }
+    });
+    let is_wanted = expect_context::<Dialogs>().adding_reviewer;
+    Effect::new(move |_| {
+        if let Some(fold) = fold.get().filter(|_| is_wanted.get()) {
+            is_wanted.set(false);
+            fold.set_open(true);
+            open.set(true);
+            focus_first(SEARCH_FIELD);
         }
     });
     let send = move |_| ask.send(&AddReviewers { proposal, reviewers: chosen.get_untracked().iter().map(|one| one.who).collect() });
