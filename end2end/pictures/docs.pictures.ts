@@ -1,10 +1,9 @@
 // Takes the pictures of the README and the manual from the sample team: `make pictures`.
 import { readdirSync, statSync } from 'node:fs'
 import type { Page } from '@playwright/test'
-import { Hands } from '../fixtures/hands.ts'
 import { mergeDialog } from '../fixtures/merge.ts'
 import { button } from '../fixtures/points.ts'
-import { act, bar, hydrated, saved } from '../fixtures/proposal.ts'
+import { act, bar, editor, hydrated, saved } from '../fixtures/proposal.ts'
 import { expect } from '../fixtures/quorum.ts'
 import { test } from '../fixtures/sample.ts'
 import { openShare } from '../fixtures/share.ts'
@@ -58,7 +57,9 @@ test('a draft with a table, and Share', async ({ sample: { page } }) => {
   await open(page, `${DESIGNS}/3/write`, 700)
   await saved(page)
   await expect(button(page, 'Decided before')).toBeVisible()
-  await new Hands(page).select('A second person')
+  await editor(page)
+    .getByRole('cell', { name: 'Nobody' })
+    .dblclick({ position: { x: 30, y: 16 } })
   await expect(page.getByRole('toolbar', { name: 'Selection', exact: true })).toBeVisible()
   await takeStill(page, 'grid')
   await open(page, `${DESIGNS}/9`, 560)
@@ -67,13 +68,16 @@ test('a draft with a table, and Share', async ({ sample: { page } }) => {
 })
 
 test('a failure that a change causes, and Merge', async ({ sample: { page } }) => {
-  await open(page, `${DESIGNS}/5/proposals/2`, 675)
+  await open(page, `${DESIGNS}/5/proposals/2`, 650)
   await expect(page.getByText(/With this change/).first()).toBeVisible()
   await takeStill(page, 'failure')
   await open(page, `${DESIGNS}/4`)
   await act(page, 'Merge')
+  await mergeDialog(page)
+    .getByLabel('What was decided, and why?')
+    .fill('We send each event until the merchant confirms it. Polling would be simpler, but most merchants would not do it.')
   await button(mergeDialog(page), 'Risk').click()
-  await page.keyboard.type('A merchant who never answers keeps our queue long for three days.')
+  await page.keyboard.type('The disk can fill up over a long weekend.')
   await takeStill(page, 'merge')
 })
 
