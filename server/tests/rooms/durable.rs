@@ -102,7 +102,7 @@ async fn a_database_that_drops_every_connection_loses_nothing_acknowledged(db: P
     let server = Server::start(&world).await;
     let mut ada = Client::open_synced(&server, &world, &world.ada).await;
     let mut expected = String::new();
-    for round in 0..5u32 {
+    for _ in 0..5 {
         for word in ["alpha ", "beta "] {
             ada.insert(u32::try_from(expected.len()).unwrap(), word).await;
             expected.push_str(word);
@@ -115,8 +115,13 @@ async fn a_database_that_drops_every_connection_loses_nothing_acknowledged(db: P
         .execute(&mut killer)
         .await
         .unwrap();
-        ada.wait_saved().await;
-        assert_eq!(ada.acked, u64::from(round + 1) * 2 + 1);
+        ada.until(|ada| ada.acked == ada.sent || ada.closed.is_some()).await;
+        // A room that loses its connection while it reads its log again asks its peers to come back.
+        if let Some(code) = ada.closed {
+            assert_eq!(code, 4509);
+            ada = Client::open_with(&server, world.document, &world.ada, ada.doc.clone(), true).await;
+            ada.until(|ada| ada.step1_received > 0 && ada.acked == ada.sent).await;
+        }
     }
     let world = world.restarted().await;
     assert_eq!(world.text().await, expected);
