@@ -131,6 +131,9 @@ test('two admins who edit one template overwrite nothing unseen', async ({ team 
     await click(ada.page, 'Delete template…')
     await click(ada.page, 'Delete')
     await ada.page.waitForURL(/templates$/)
+    // Each page load asks which drafts are about something lost, and removes those.
+    await Promise.all([di.page.waitForResponse(/readers\/stored/).then((answer) => answer.finished()), di.page.reload()])
+    await expect(editor(di.page)).toBeVisible()
     await di.page.reload()
     await expect(di.page.getByText('Somebody deleted this template. Your text is still here')).toBeVisible()
     await expect(editor(di.page)).toContainText('And more. Unsaved.')

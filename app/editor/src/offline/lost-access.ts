@@ -45,6 +45,8 @@ function ifLost(subject: Subject, remove: () => void): Stored {
 
 /** A field's name ends with what it is about: the id of a proposal, thread or comment, or a design's number. */
 function draftSubject({ team, field }: FieldDraft): Subject {
+  // A template belongs to no design, so the server would call its id lost.
+  if (field.startsWith("template ")) return { team, design: null };
   const id = / ([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})$/.exec(field)?.[1];
   return id === undefined ? { team, design: toNumber(/ (\d{1,9})$/.exec(field)?.[1]) } : { id };
 }
