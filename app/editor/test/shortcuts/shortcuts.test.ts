@@ -40,8 +40,8 @@ test("the keys that click a proposal's buttons are all listed", () => {
 
 test("every listed writing shortcut is bound", () => {
   const editor = bound([...markdownKeys, ...formatKeys, ...yUndoManagerKeymap, ...searchKeymap, ...defaultKeymap]);
-  // Exceptions: a slash is text, Escape then Tab is CodeMirror's, and the toolbar and the link field load later and take their keys from the registry.
-  const elsewhere = ["insert", "leave", "bar", "link"];
+  // Exceptions: a slash is text, Escape then Tab is CodeMirror's, and the toolbar, the link field and the threads take their keys from the registry.
+  const elsewhere = ["insert", "leave", "bar", "link", "openThread"];
   for (const [name, { in: place, keys }] of ALL) {
     if (place !== "While writing" || elsewhere.includes(name)) continue;
     for (const key of keys) assert.ok(editor.includes(key), `${name}: ${key}`);
