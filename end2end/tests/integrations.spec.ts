@@ -34,11 +34,15 @@ test('an admin adds a webhook, learns why it fails, and sends a delivery again',
   await page.getByLabel('proposal.merged').check()
   await audit(page)
   // The dialog is closed during the request, and comes back with the secret.
-  await page.route('**/rpc/integrations/add', async (route) => {
-    await page.keyboard.press('Escape')
-    await expect(page.getByRole('dialog')).toBeHidden()
-    await route.continue()
-  }, { times: 1 })
+  await page.route(
+    '**/rpc/integrations/add',
+    async (route) => {
+      await page.keyboard.press('Escape')
+      await expect(page.getByRole('dialog')).toBeHidden()
+      await route.continue()
+    },
+    { times: 1 },
+  )
   await press('Add')
   const secret = page.getByLabel('Secret', { exact: true })
   await expect(secret).toHaveValue(/^whsec_/)
