@@ -2,20 +2,11 @@
 import { execFileSync, spawn, type ChildProcess } from 'node:child_process'
 import path from 'node:path'
 import type { BrowserContext, CDPSession, Page } from '@playwright/test'
-import { test, type Person, type TestTeam } from '../../fixtures/quorum.ts'
+import { test, type TestTeam } from '../../fixtures/quorum.ts'
 import { hydrated, saved } from '../../fixtures/proposal.ts'
+import { call, inNewContext, longText, printRow, repeat, RUNS } from './common.ts'
 
-const RUNS = Number(process.env['RUNS'] ?? 5)
 const KEYS = 60
-
-/** Generates mixed Markdown of the given size. */
-function longText (kilobytes: number): string {
-  const section = (n: number): string => `## Section ${n}\n\nThe ledger writes every entry **twice** and reads it *once*; see [the reason](https://example.org/${n}), \`code\`, and note[^${n}].\n\n` +
-    `- one\n- two\n  - [x] three\n\n> [!NOTE]\n> Nothing is lost.\n\n| a | b |\n|---|---|\n| ${n} | x |\n\n\`\`\`rust\nfn book(amount: u64) -> u64 { amount * ${n} }\n\`\`\`\n\n[^${n}]: Because.\n\n`
-  let text = '# Ledger\n\n'
-  for (let n = 1; text.length < kilobytes * 1000; n++) text += section(n)
-  return text
-}
 
 test('key press to paint', async ({ team }) => {
   const ann = await team.signInAs('Ann')
@@ -211,19 +202,6 @@ test('the cost of 500 threads', async ({ team }) => {
   }
 })
 
-/** Calls an operation as the pages do. */
-async function call<T> (team: TestTeam, person: Person, operation: string, data: object): Promise<T> {
-  const answer = await person.context.request.post(`/rpc/${operation}`, { data, headers: { origin: team.url } })
-  if (!answer.ok()) throw new Error(`${operation}: ${answer.status()} ${await answer.text()}`)
-  return await answer.json() as T
-}
-
-async function repeat<T> (measure: () => Promise<T>): Promise<T[]> {
-  const results: T[] = []
-  for (let run = 0; run < RUNS; run++) results.push(await measure())
-  return results
-}
-
 /** Types characters as CodeMirror transactions and times each until `dispatch` returns and until the next frame ends. */
 async function timeTyping (page: Page, place: 'start' | 'middle' | 'end'): Promise<{ dispatched: number[], painted: number[] }> {
   return await page.evaluate(async ([place, keys]) => {
@@ -262,15 +240,6 @@ interface Opening {
   time: number
   /** The cumulative layout shift. */
   shift: number
-}
-
-/** Runs a function in a new browser context for the person, with an empty cache. */
-async function inNewContext<T> (team: TestTeam, person: Person, act: (context: BrowserContext) => Promise<T>): Promise<T> {
-  const { context } = await team.visit()
-  await context.addCookies(await person.context.cookies())
-  const result = await act(context)
-  await context.close()
-  return result
 }
 
 /** Opens a page and times how long an element takes to appear and be painted. */
@@ -343,10 +312,4 @@ async function heap (session: CDPSession): Promise<number> {
   await session.send('Performance.enable')
   const { metrics } = await session.send('Performance.getMetrics')
   return metrics.find(({ name }) => name === 'JSHeapUsedSize')!.value / 1e6
-}
-
-function printRow (what: string, values: number[], digits = 1): void {
-  const sorted = [...values].sort((a, b) => a - b)
-  const at = (share: number): string => sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))]!.toFixed(digits).padStart(8)
-  console.log(`${what.padEnd(58)} median ${at(0.5)}   p95 ${at(0.95)}   (${values.length})`)
 }
