@@ -8,7 +8,7 @@ import { viewOverlay, baseText, toView } from "../document/base-text.ts";
 import { activeThread, threadAnchors, type ThreadAnchor } from "./anchors.ts";
 import { decodePosition } from "../document/relative-position.ts";
 import { Edit, type FollowedRange } from "./follow.ts";
-import { ACTIVE_BACKGROUND, BLOCKING_LINE, lookOf, OPEN_BACKGROUND, RESOLVED_LINE, type Look } from "./highlights.ts";
+import { lookOf, type Look } from "./highlights.ts";
 
 /** The debounce delay before unresolved passages are looked up again. */
 const RESOLVE_MS = 300;
@@ -134,8 +134,8 @@ function chooseRange(anchored: FollowedRange | null, followed: FollowedRange | u
 }
 
 const threadTheme = EditorView.baseTheme({
-  ".cm-thread": { backgroundColor: OPEN_BACKGROUND, textUnderlineOffset: "4px", cursor: "pointer" },
-  ".cm-thread-blocking": { textDecoration: BLOCKING_LINE },
-  ".cm-thread-resolved": { backgroundColor: "transparent", textDecoration: RESOLVED_LINE },
-  ".cm-thread-active": { backgroundColor: ACTIVE_BACKGROUND },
+  ".cm-thread": { backgroundColor: "var(--passage-open)", textUnderlineOffset: "4px", cursor: "pointer" },
+  ".cm-thread-blocking": { textDecoration: "var(--blocking-line)" },
+  ".cm-thread-resolved": { backgroundColor: "transparent", textDecoration: "var(--resolved-line)" },
+  ".cm-thread-active": { backgroundColor: "var(--passage-active)" },
 });
