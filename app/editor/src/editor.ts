@@ -21,6 +21,7 @@ import { goToLine } from "./preview/open-link.ts";
 import { selectionEvents } from "./threads/selection.ts";
 import { SharedText } from "./document/shared-text.ts";
 import { anchoredDispatch } from "./viewport/edit-anchor.ts";
+import { reachIntoWindow } from "./viewport/first-text.ts";
 import { wheelAnchor } from "./viewport/wheel-anchor.ts";
 import { SuggestionMarks } from "./suggestions/marks.ts";
 import { baseText } from "./document/base-text.ts";
@@ -60,6 +61,7 @@ class Editor implements EditorHandle {
   readonly #view: EditorView;
   readonly #place: EditorPlace;
   readonly #blocked: BlockedNotice;
+  readonly #untilReady: Extension;
   readonly #pauses = new Pauses(() => this.#emit({ type: "paused" }));
   readonly #access = new Compartment();
   readonly #plugins = new Compartment();
@@ -76,6 +78,7 @@ class Editor implements EditorHandle {
     this.#emit = emit;
     this.#proposal = options.proposal;
     this.#blocked = new BlockedNotice(root);
+    this.#untilReady = reachIntoWindow(root);
     this.#shared = new SharedText(options, (event) => this.#forwardEvent(event), { keepsUndo: true });
     const { text, awareness } = this.#shared;
     this.#threads = new ThreadMarks(text, () => this.#place.onThreads());
@@ -291,6 +294,7 @@ class Editor implements EditorHandle {
         autocapitalize: "sentences",
         tabindex: "0",
       }),
+      this.#ready ? [] : this.#untilReady,
       writable ? placeholder(PLACEHOLDERS[mode]) : [],
     ];
   }
