@@ -3,6 +3,7 @@ import { syncThemeAcrossTabs, setTheme } from "./ui/color-scheme.ts";
 import type { EditorHandle, EditorOptions, ReaderHandle, ReaderOptions } from "./bridge/contract.ts";
 import { deferredEditor, deferredReader, type OnEvent } from "./bridge/deferred.ts";
 import { deferredMeeting } from "./bridge/deferred-meeting.ts";
+import { loadEditor, loadReader, preloadTextCode } from "./bridge/text-code.ts";
 import type { SignedInUser } from "./offline/startup.ts";
 import { lockRelease } from "./offline/release-lock.ts";
 import { accountsOf, clearUser, lastUser, storeUser } from "./offline/last-user.ts";
@@ -56,14 +57,11 @@ let resolveCleanup: () => void = () => undefined;
 /** Resolves once disallowed offline copies are removed. */
 const cleanupDone = new Promise<void>((resolve) => (resolveCleanup = resolve));
 const drafts = new FieldDrafts();
-/** Kept once loaded, because even a repeated `import()` can take until after the next paint. */
-let editorCode: typeof import("./editor.ts") | undefined;
-let readerCode: typeof import("./reader/index.ts") | undefined;
 
 function mount(element: HTMLElement, options: string, onEvent: OnEvent): EditorHandle {
   const parsed = JSON.parse(options) as EditorOptions;
   return deferredEditor(async (emit) => {
-    const { openEditor } = (editorCode ??= await whenLoaded(() => import("./editor.ts")));
+    const { openEditor } = await whenLoaded(loadEditor);
     // Preloaded so that unsent changes can be downloaded offline.
     void whenLoaded(() => import("./offline/download.ts"));
     return () => openEditor(element, parsed, emit);
@@ -88,7 +86,7 @@ const quorum = {
   mountReader(element: HTMLElement, options: string, onEvent: OnEvent) {
     const parsed = JSON.parse(options) as ReaderOptions;
     shownText = deferredReader(async (emit) => {
-      const { openReader } = (readerCode ??= await whenLoaded(() => import("./reader/index.ts")));
+      const { openReader } = await whenLoaded(loadReader);
       return () => openReader(element, parsed, emit);
     }, onEvent);
     return shownText;
@@ -214,6 +212,7 @@ installContinueAs();
 enhanceTemplateFields();
 closeMenusOnChoice();
 holdBackRouter();
+preloadTextCode();
 early = EarlyEditor.mountIn(document, mount);
 editor = early?.handle ?? null;
 if (document.documentElement.hasAttribute("data-offline")) void whenLoaded(() => import("./offline/offline-page.ts")).then(({ showOfflinePage }) => showOfflinePage());
