@@ -57,7 +57,9 @@ pub use settings::saver::AskFirst;
 pub use settings::section::{loaded_section, section_view};
 pub use share::{ShareButton, ShareItem, SharePanel, SharePopover};
 pub use threads::card::{KindTag, first_words, kind_choice, kind_name};
-pub use threads::margin::{MarginState, Permissions, ReadingAt, Selection, ThreadFilter, ThreadRail, ThreadedText, load_initial_diffs};
+pub use threads::margin::{
+    MarginState, Permissions, ReadingAt, Selection, ThreadFilter, ThreadRail, ThreadedText, load_initial_diffs, load_places,
+};
 pub use threads::suggested_edit::suggested_edits;
 pub use ui::avatar::{Avatar, via_token};
 pub use ui::badge::{Badge, DesignBadge, StatusBadge, Tone};
@@ -66,7 +68,7 @@ pub use ui::copy::CopyButton;
 pub use ui::dialog::Dialog;
 pub use ui::empty_state::EmptyState;
 pub use ui::focus::{focus_field, focus_first, focus_id, reveal_first};
-pub use ui::icon::Icon;
+pub use ui::icon::{Icon, Sprite};
 pub use ui::keys::submit_on_enter;
 pub use ui::menu::Menu;
 pub use ui::notice::Notice;

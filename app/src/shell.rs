@@ -8,6 +8,7 @@ use leptos_meta::MetaTags;
 use model::theme::Theme;
 
 use crate::backend::{self, RequestContext};
+use crate::components::Sprite;
 use crate::routes::App;
 
 /// The built files' names under `/pkg`, each with the hash of its content.
@@ -21,6 +22,8 @@ pub struct Assets {
     pub style: String,
     /// `inter-latin-<hash>.woff2`: the main font of the interface.
     pub font: String,
+    /// `icons-<hash>.svg`: the sprite.
+    pub icons: String,
     /// `parts.<hash>.<part>.bin`: the lazily loaded wasm chunks.
     pub parts: Vec<String>,
     /// The editor's scripts.
@@ -63,9 +66,13 @@ impl Assets {
 /// Module scripts run in document order, so `window.quorum` exists before the application starts.
 pub fn shell(options: LeptosOptions, assets: Assets) -> impl IntoView {
     let theme = use_context::<Arc<dyn RequestContext>>().and_then(|request_context| request_context.theme());
+    let icons = format!("/pkg/{}", assets.icons);
+    provide_context(Sprite(icons.clone()));
+    // The module's script imports this one, which the browser would otherwise learn a round trip later.
+    let part_loader = format!("/pkg/{}.js", assets.wasm.replacen("app", "parts", 1));
     view! {
         <!DOCTYPE html>
-        <html lang="en" data-theme=theme.map(Theme::as_str) data-as=backend::acting()>
+        <html lang="en" data-theme=theme.map(Theme::as_str) data-as=backend::acting() data-icons=icons>
             <head>
                 <meta charset="utf-8"/>
                 <meta name="viewport" content="width=device-width, initial-scale=1"/>
@@ -74,6 +81,7 @@ pub fn shell(options: LeptosOptions, assets: Assets) -> impl IntoView {
                 <link rel="stylesheet" href=format!("/pkg/{}", assets.style)/>
                 <script type="module" nonce=use_nonce() src=format!("/pkg/{}", assets.frame)></script>
                 <HydrationScripts options/>
+                <link rel="modulepreload" nonce=use_nonce() href=part_loader/>
                 <MetaTags/>
             </head>
             <body>
@@ -91,7 +99,8 @@ mod tests {
     fn a_chunk_links_its_wasm_file_and_the_editor_links_its_scripts() {
         let [wasm, frame, style, font] = ["app.1f", "frame-1.js", "style-1.css", "inter-latin-1.woff2"].map(String::from);
         let parts = vec!["parts.1f.library.bin".into(), "parts.1f.review.bin".into()];
-        let assets = Assets { wasm, frame, style, font, parts, editor: vec!["frame-1.js".into(), "editor-1.js".into()] };
+        let assets =
+            Assets { wasm, frame, style, font, icons: String::new(), parts, editor: vec!["frame-1.js".into(), "editor-1.js".into()] };
         assert_eq!(assets.links("review"), ["</pkg/parts.1f.review.bin>; rel=preload; as=fetch; crossorigin"]);
         assert_eq!(assets.links(EDITOR), ["</pkg/frame-1.js>; rel=modulepreload", "</pkg/editor-1.js>; rel=modulepreload"]);
         assert!(assets.links("none").is_empty());

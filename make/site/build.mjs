@@ -5,7 +5,7 @@
 //   target/site/pkg/parts.<hash>.js, parts.<hash>.<part>.bin              the Rust code that only some pages need (app/src/routes)
 //   target/site/pkg/architecture.<hash>.js, architecture.<hash>_bg.wasm   the editor's architecture worker (crates/architecture/browser)
 //   target/site/pkg/frame-<hash>.js, …                                    the TypeScript code (app/editor)
-//   target/site/pkg/style-<hash>.css, fonts/, icons.svg                   style/ and public/
+//   target/site/pkg/style-<hash>.css, fonts/, icons-<hash>.svg            style/ and public/
 //   target/site/service-worker.js, pkg/offline.html                       offline support
 //   target/site.stamp                                                     changes with any of the above, so that the server embeds them again
 //
@@ -99,12 +99,18 @@ const fixed = part('public files', files('public'), () => files('public').filter
   fs.copyFileSync(file, to)
   return to
 }))
+// Under a name without a hash, the browser would ask the server again for every new icon.
+const icons = part('the icons', ['public/icons.svg'], () => {
+  const to = `${pkg}/icons-${digest(fs.readFileSync('public/icons.svg'))}.svg`
+  fs.copyFileSync('public/icons.svg', to)
+  return [to]
+})
 
 // Last, because it lists all other files.
 const offlineFiles = offline(site, pkg, dev)
 for (const file of offlineFiles) compress(file)
 
 // Written only when it differs, because the server's build watches it.
-const stamp = JSON.stringify([wasm, architecture, script, diagrams, style, fixed, offlineFiles.map((file) => [file, digest(fs.readFileSync(file))])], null, 2)
+const stamp = JSON.stringify([wasm, architecture, script, diagrams, style, fixed, icons, offlineFiles.map((file) => [file, digest(fs.readFileSync(file))])], null, 2)
 const at = 'target/site.stamp'
 if (!fs.existsSync(at) || fs.readFileSync(at, 'utf8') !== stamp) fs.writeFileSync(at, stamp)

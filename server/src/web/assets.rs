@@ -67,6 +67,7 @@ impl Site {
             style: named("style-", ".css"),
             // This sorts before `inter-latin-ext-`, because a hash has no lower-case letters.
             font: named("inter-latin-", ".woff2"),
+            icons: named("icons-", ".svg"),
             parts: self.parts(),
             editor: self.text("pkg/editor.json").and_then(|names| serde_json::from_str(&names).ok()).unwrap_or_default(),
         }

@@ -31,6 +31,6 @@ export function createIcon(name: string): SVGElement {
   const svg = document.createElementNS(namespace, "svg");
   setAttrs(svg, { class: "icon", viewBox: "0 0 24 24", "aria-hidden": "true" });
   const use = svg.appendChild(document.createElementNS(namespace, "use"));
-  use.setAttribute("href", `/icons.svg#${name}`);
+  use.setAttribute("href", `${document.documentElement.dataset["icons"] ?? "/icons.svg"}#${name}`);
   return svg;
 }

@@ -3,6 +3,7 @@
 mod accept_all;
 mod announcer;
 mod attach;
+mod batches;
 mod composer;
 mod deep_links;
 mod filter;
@@ -35,14 +36,10 @@ use self::head::RailHead;
 use self::listing::Group;
 use self::pins::Pins;
 pub use self::pins::point_mark;
-pub use self::places::load_initial_diffs;
+pub use self::places::{load_initial_diffs, load_places};
 pub use self::state::{MarginState, Permissions, ReadingAt, Selection, ThreadedText};
 use super::card::ThreadCard;
 use super::conflicts::ConflictCards;
-use crate::components::use_hydrated;
-
-/// Only this many cards of a group are rendered before hydration, because the text waits for the server to render them.
-const INITIAL_CARDS: usize = 100;
 
 /// Expects a [`MarginState`] in the context.
 #[component]
@@ -110,9 +107,9 @@ pub fn ThreadRail(
 #[component]
 fn ThreadCards(group: Group) -> impl IntoView {
     let margin = expect_context::<MarginState>();
-    let hydrated = use_hydrated();
+    let limit = batches::use_card_limit();
     let ids = move || {
-        let limit = if hydrated.get() { usize::MAX } else { INITIAL_CARDS };
+        let limit = limit.get();
         margin.listed.with(|listed| listed.iter().filter(|one| one.group == group).take(limit).map(|one| one.id).collect::<Vec<_>>())
     };
     let card = move |id| margin.threads.with_untracked(|all| all.iter().find(|thread| thread.id == id).cloned());

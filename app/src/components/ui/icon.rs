@@ -2,6 +2,17 @@
 
 use leptos::prelude::*;
 
+/// The sprite's address, which the shell puts into the server's context and into `data-icons`.
+#[derive(Clone)]
+pub struct Sprite(pub String);
+
+fn sprite_address() -> Option<String> {
+    if cfg!(target_arch = "wasm32") {
+        return document().document_element()?.get_attribute("data-icons");
+    }
+    use_context().map(|Sprite(address)| address)
+}
+
 /// A decorative icon. Its meaning must be given by nearby text or an `aria-label`.
 #[component]
 pub fn Icon(
@@ -9,9 +20,10 @@ pub fn Icon(
     #[prop(into)]
     name: Signal<&'static str>,
 ) -> impl IntoView {
+    let sprite = sprite_address().unwrap_or_else(|| "/icons.svg".into());
     view! {
         <svg class="icon" viewBox="0 0 24 24" aria-hidden="true">
-            <use href=move || format!("/icons.svg#{}", name.get())></use>
+            <use href=move || format!("{sprite}#{}", name.get())></use>
         </svg>
     }
 }

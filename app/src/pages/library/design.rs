@@ -26,6 +26,7 @@ mod state_dialog;
 
 use api::designs::{GetDesign, ListBacklinks, ListProposals, ReadAccepted};
 use api::standing::GetStanding;
+use futures::future::join4;
 use leptos::prelude::*;
 use model::decision::Standing;
 use model::design;
@@ -91,16 +92,20 @@ const PAGE_SIZE: usize = 50;
 
 /// Loads a design that has an accepted text.
 pub async fn load_design(team: String, number: i32) -> Result<PackedDesign> {
-    let mut design = backend::call(GetDesign { team: team.clone(), number }).await?;
+    let (design, text, backlinks, standing) = join4(
+        backend::call(GetDesign { team: team.clone(), number }),
+        backend::call(ReadAccepted { team: team.clone(), number }),
+        backend::call(ListBacklinks { team: team.clone(), number, after: None }),
+        backend::call(GetStanding { team: team.clone(), number }),
+    )
+    .await;
+    let (mut design, mut text, backlinks, standing) = (design?, text?, backlinks?, standing?);
     let proposals = if design.proposals.len() < PAGE_SIZE {
         Page { items: std::mem::take(&mut design.proposals), next: None }
     } else {
         backend::call(ListProposals { team: team.clone(), number, after: None }).await?
     };
-    let mut text = backend::call(ReadAccepted { team: team.clone(), number }).await?;
     let html = std::mem::take(&mut text.html);
-    let backlinks = backend::call(ListBacklinks { team: team.clone(), number, after: None }).await?;
-    let standing = backend::call(GetStanding { team: team.clone(), number }).await?;
     let data = DesignData { team, design, text, standing, proposals, backlinks };
     Ok(PackedDesign { json: serde_json::to_string(&data).unwrap_or_default(), html })
 }

@@ -9,6 +9,7 @@ mod checks;
 pub(crate) mod close_dialog;
 mod conflict_notice;
 mod context;
+mod data;
 mod decided_before;
 mod details;
 mod dialogs;
@@ -43,7 +44,8 @@ use model::error::AppError;
 
 use self::address::Routing;
 use self::bar::ReviewBar;
-use self::context::{ProposalData, ProposalPageContext};
+use self::context::ProposalPageContext;
+use self::data::ProposalData;
 use self::details::DesignDetails;
 use self::dialogs::Dialogs;
 use self::notices::Notices;

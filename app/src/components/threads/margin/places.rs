@@ -24,6 +24,13 @@ pub async fn load_initial_diffs(proposal: ProposalId, to: ComparisonSide, thread
     backend::call(DiffPoints { proposal, to, threads }).await.unwrap_or_default()
 }
 
+/// Returns the threads' places in a text, sorted by thread.
+pub async fn load_places(proposal: ProposalId, ThreadedText { from, to }: ThreadedText) -> Option<Vec<ThreadPlace>> {
+    let mut places = backend::call(PlaceThreads { proposal, from, to }).await.ok()?;
+    places.sort_unstable_by_key(|place| place.thread);
+    Some(places)
+}
+
 /// Fetches both again when the threads or the text change. After a failure the threads stay where they were.
 pub fn track_places() {
     let margin = expect_context::<MarginState>();
@@ -38,7 +45,7 @@ pub fn track_places() {
     Effect::new(move || {
         margin.paused.track();
         let (proposal, shown, round) = (margin.proposal, margin.shown.get(), margin.round.get());
-        let ThreadedText { from, to } = shown;
+        let to = shown.to;
         let (has_passages, points) = margin.threads.with(|all| (all.iter().any(has_passage), points_to_compare(all, round)));
         // Beside an older text too, a point is checked against the newest revision.
         let compared = margin.newest_revision.get().filter(|_| to != ComparisonSide::Live).map_or(to, ComparisonSide::Revision);
@@ -49,7 +56,7 @@ pub fn track_places() {
             return;
         }
         spawn_local(async move {
-            if let Some(places) = backend::call(PlaceThreads { proposal, from, to }).await.ok().filter(|_| is_current()) {
+            if let Some(places) = load_places(proposal, shown).await.filter(|_| is_current()) {
                 apply_places(&margin, shown, places);
             }
             if !points.is_empty()
@@ -82,8 +89,7 @@ fn points_to_compare(threads: &[Thread], round: Round) -> Vec<ThreadId> {
         .collect()
 }
 
-fn apply_places(margin: &MarginState, shown: ThreadedText, mut places: Vec<ThreadPlace>) {
-    places.sort_unstable_by_key(|place| place.thread);
+fn apply_places(margin: &MarginState, shown: ThreadedText, places: Vec<ThreadPlace>) {
     let places = (Some(shown), places);
     if margin.places.with_untracked(|before| *before == places) {
         return;

@@ -1,63 +1,30 @@
 //! The state that the parts of a proposal's page share.
 
-use api::accounts::GetMe;
 use api::proposals::{CompareSides, GetProposal, ReadProposal};
 use api::threads::ListThreads;
 use leptos::html::Div;
 use leptos::prelude::*;
-use leptos_router::params::ParamsMap;
 use model::account::{Me, Membership, Person};
 use model::diff::{Comparison, DiffMode};
-use model::error::{AppError, Result};
+use model::error::Result;
 use model::ids::AccountId;
 use model::next_step::MainAction;
 use model::proposal::{ProposalPage, ProposalState, RenderedText};
 use model::review::Verdict;
 use model::revision::ComparisonSide;
 use model::role::Permission;
-use model::thread::{PointDiff, Thread};
-use serde::{Deserialize, Serialize};
+use model::thread::Thread;
 
 use super::address::{Routing, name_proposal, use_address};
+use super::data::ProposalData;
 use super::initial_data::InitialData;
 use super::landing::{Visit, has_points_in_hand, landing, round};
 use super::mode::{EditorMode, can_edit_text};
 use super::view::{PageView, Reading};
 use crate::backend;
-use crate::components::{
-    MarginState, Permissions, Refetchable, SaveState, ThreadFilter, ThreadedText, Toasts, load_initial_diffs, use_hydrated,
-};
+use crate::components::{MarginState, Permissions, Refetchable, SaveState, ThreadFilter, ThreadedText, Toasts, use_hydrated};
 use crate::live::{PageHint, on_hint};
 use crate::pages::links;
-use crate::routes::lazy::add_preload_headers;
-
-/// The data that the page is first rendered with.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub(super) struct ProposalData {
-    team: String,
-    me: Me,
-    page: ProposalPage,
-    threads: Vec<Thread>,
-    diffs: Vec<PointDiff>,
-    given: InitialData,
-}
-
-/// Loads the data that all views need, and the initial data of the one that the address leads to.
-pub(super) async fn load_proposal_data(team: String, page: ProposalPage, state: &str, query: ParamsMap) -> Result<ProposalData> {
-    let me = backend::call(GetMe {}).await?.ok_or(AppError::SignedOut)?.in_team(&team);
-    let threads = backend::call(ListThreads { proposal: page.id }).await?;
-    let view =
-        PageView::from_url(state, &query, &page).unwrap_or_else(|| landing(Visit { page: &page, threads: &threads, me: me.account }));
-    for chunk in view.chunks() {
-        add_preload_headers(chunk);
-    }
-    let diffs = match view.reading().and_then(Reading::revision).and(page.newest_revision()) {
-        Some(newest) => load_initial_diffs(page.id, ComparisonSide::Revision(newest), &threads, round(&page, me.account)).await,
-        None => Vec::new(),
-    };
-    let initial = InitialData::load(view, query, page.id).await;
-    Ok(ProposalData { team, me, page, threads, diffs, given: initial })
-}
 
 /// The context of an open proposal page.
 #[derive(Clone, Copy)]
@@ -96,7 +63,7 @@ pub(super) struct ProposalPageContext {
 
 impl ProposalPageContext {
     pub fn new(first: ProposalData, routing: Routing) -> Self {
-        let ProposalData { team, me, page, threads, diffs, given: initial } = first;
+        let ProposalData { team, me, page, threads, diffs, places, initial } = first;
         let (id, design, number, slug, account) = (page.id, page.design_number, page.number, team.clone(), me.account);
         let page = Refetchable::new(page, move || backend::call(GetProposal { team: slug.clone(), design, number }));
         let threads = Refetchable::new(threads, move || backend::call(ListThreads { proposal: id }));
@@ -104,7 +71,7 @@ impl ProposalPageContext {
         let (agreed, address) = (RwSignal::new(false), use_address(place));
         // The page is not tracked, so that a new revision does not replace the one being reviewed.
         let named = Memo::new(move |_| address.with(|(state, query)| page.with_untracked(|page| PageView::from_url(state, query, page))));
-        let land = move || page.with_untracked(|page| threads.with_untracked(|threads| landing(Visit { page, threads, me: account })));
+        let land = move || page.with_untracked(|page| landing(page, account));
         let view = Memo::new(move |_| named.get().unwrap_or_else(land));
         let suggesting = Memo::new(move |before: Option<&Option<bool>>| match view.get() {
             PageView::Edit => address.with(|(_, query)| EditorMode::suggesting_from_query(query)),
@@ -133,6 +100,9 @@ impl ProposalPageContext {
         };
         if let Some(Reading { from, to, .. }) = view.get_untracked().reading() {
             ctx.margin.shown.set(ThreadedText { from, to });
+            if let Some(places) = places {
+                ctx.margin.places.set((Some(ThreadedText { from, to }), places));
+            }
         }
         ctx.margin.diffs.set(diffs);
         untrack(|| ctx.arrange_rail(false));
@@ -202,8 +172,12 @@ impl ProposalPageContext {
             }
         };
         Effect::watch(move || ctx.margin.paused.track(), move |(), _, _| on_pause(), false);
-        // The initial data is only valid until hydration.
-        Effect::new(move || ctx.initial.set_value(InitialData::default()));
+        // The initial data is valid only for the first view. A rendered text comes with a lazy part, and so takes its data later.
+        Effect::new(move |before: Option<()>| {
+            if ctx.view.get().reading().is_none() || before.is_some() {
+                ctx.forget_initial();
+            }
+        });
         let id = ctx.margin.proposal.0;
         on_hint(move |hint| {
             let (frame, threads) = match hint {
@@ -225,6 +199,10 @@ impl ProposalPageContext {
     pub fn refresh(&self) {
         self.page.refetch();
         self.reviews_stale.try_set(true);
+    }
+
+    pub fn forget_initial(&self) {
+        self.initial.set_value(InitialData::default());
     }
 
     /// Returns a rendered text from the initial data, or fetches it.

@@ -5,6 +5,7 @@
 
 use api::proposals::{GetOutline, ReadProposal};
 use api::reviews::GetReviewBoard;
+use futures::future::join;
 use leptos_router::params::ParamsMap;
 use model::diff::DiffMode;
 use model::error::Result;
@@ -59,16 +60,20 @@ impl InitialData {
 /// Loads a rendered text with what stands around it. The browser fetches what fails here.
 pub(crate) async fn load_reading(proposal: ProposalId, Reading { from, to, view }: Reading) -> InitialData {
     let mut initial = InitialData::default();
-    let length = if let Some(from) = from {
-        initial.comparison.insert(InitialComparison::fetch(proposal, (from, to, view)).await).html_length()
-    } else {
-        let (_, text) = initial.text.insert((to, backend::call(ReadProposal { proposal, side: to }).await));
-        text.as_ref().ok().map(|text| text.html.len())
+    let text = async {
+        if let Some(from) = from {
+            initial.comparison.insert(InitialComparison::fetch(proposal, (from, to, view)).await).html_length()
+        } else {
+            let (_, text) = initial.text.insert((to, backend::call(ReadProposal { proposal, side: to }).await));
+            text.as_ref().ok().map(|text| text.html.len())
+        }
     };
+    let (length, board) = join(text, backend::call(GetReviewBoard { proposal })).await;
     initial.has_text = length.is_some();
-    let is_short = length.is_some_and(|length| length < LONG_HTML);
-    let outline = if is_short { backend::call(GetOutline { proposal, from, to }).await.ok() } else { None };
-    let surroundings: Surroundings = (backend::call(GetReviewBoard { proposal }).await.ok(), outline);
+    // In the browser, the outline would cost the text another round trip.
+    let has_outline = cfg!(feature = "ssr") && length.is_some_and(|length| length < LONG_HTML);
+    let outline = if has_outline { backend::call(GetOutline { proposal, from, to }).await.ok() } else { None };
+    let surroundings: Surroundings = (board.ok(), outline);
     initial.beside = serde_json::to_string(&surroundings).ok();
     initial
 }

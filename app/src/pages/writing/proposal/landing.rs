@@ -21,15 +21,13 @@ pub(super) fn round(page: &ProposalPage, me: AccountId) -> Round {
 }
 
 /// Returns the view for an address that names none.
-pub(super) fn landing(visit: Visit<'_>) -> PageView {
-    if matches!(visit.page.main_action(visit.me), Some(MainAction::Answer | MainAction::Send | MainAction::ResolveConflicts))
-        && visit.page.can_write()
-    {
+pub(super) fn landing(page: &ProposalPage, me: AccountId) -> PageView {
+    if matches!(page.main_action(me), Some(MainAction::Answer | MainAction::Send | MainAction::ResolveConflicts)) && page.can_write() {
         PageView::Edit
-    } else if visit.page.state == ProposalState::Draft {
+    } else if page.state == ProposalState::Draft {
         PageView::Read(Reading::plain(ComparisonSide::Live))
     } else {
-        PageView::Read(Reading::for_review(visit.page))
+        PageView::Read(Reading::for_review(page))
     }
 }
 
@@ -101,8 +99,8 @@ mod tests {
             (ProposalPage { state: ProposalState::Closed, ..author() }, all_changes, Some(Reopen)),
             (ProposalPage { state: ProposalState::Merged, ..author() }, all_changes, Some(Propose)),
         ] {
-            let visit = Visit { page: &page, threads: &[], me: AccountId(uuid::Uuid::nil()) };
-            assert_eq!((landing(visit).path().as_str(), page.main_action(visit.me)), (path, action), "{page:?}");
+            let me = AccountId(uuid::Uuid::nil());
+            assert_eq!((landing(&page, me).path().as_str(), page.main_action(me)), (path, action), "{page:?}");
         }
     }
 

@@ -48,6 +48,7 @@ fn TextFrame(reading: Reading, changes: u32, is_commentable: bool, children: Chi
     let ctx = expect_context::<ProposalPageContext>();
     let (page, may_discuss, me) = (ctx.page, ctx.margin.may_discuss, ctx.account());
     Effect::new(move || {
+        ctx.forget_initial();
         ctx.on_screen.set(Some(reading));
         ctx.margin.changes.set(changes);
         ctx.margin.uncovered.set(Vec::new());

@@ -1,24 +1,27 @@
 //! The route of a design and its proposals. Until the first merge the design's address shows its first proposal, and then its accepted text.
 
+use api::accounts::GetMe;
 use api::archives::FindNamedDesign;
 use api::proposals::GetProposal;
+use futures::future::join;
 use leptos::prelude::*;
+use leptos::task::spawn_local;
 use leptos_router::hooks::use_location;
 use leptos_router::params::ParamsMap;
-use model::error::Result;
+use model::error::{AppError, Result};
 use model::proposal::FIRST_PROPOSAL;
 use serde::{Deserialize, Serialize};
 
 use super::ProposalContent;
 use super::address::{Request, Routing, name_accepted};
-use super::context::{ProposalData, load_proposal_data};
+use super::data::{ProposalData, load_proposal_data};
 use super::place::Place;
 use crate::backend;
 use crate::components::{AsyncView, ErrorView, or_error, page_resource};
 use crate::pages::library::design::PackedDesign;
 use crate::pages::library::file::redirect;
 use crate::routes::lazy::add_preload_headers;
-use crate::routes::proposal_parts::{accepted_data, accepted_page};
+use crate::routes::proposal_parts::{accepted_data, accepted_page, preload_review};
 
 #[derive(Clone, Serialize, Deserialize)]
 enum Document {
@@ -66,9 +69,16 @@ async fn load(Request { place, wanted, .. }: Request, query: ParamsMap) -> Resul
         return Ok(Document::Named(team.clone(), backend::call(FindNamedDesign { team, name }).await?));
     }
     let design = name.parse().unwrap_or(0);
-    let page = backend::call(GetProposal { team: team.clone(), design, number: wanted.unwrap_or(FIRST_PROPOSAL) }).await?;
+    if cfg!(target_arch = "wasm32") {
+        // Compiled while the server answers. A failure is reported when a part is shown.
+        spawn_local(async { drop(preload_review().await) });
+    }
+    let page = backend::call(GetProposal { team: team.clone(), design, number: wanted.unwrap_or(FIRST_PROPOSAL) });
+    let (page, me) = join(page, backend::call(GetMe {})).await;
+    let page = page?;
     if wanted.is_some() || page.is_design() {
-        return Ok(Document::Proposal(Box::new(load_proposal_data(team, page, &view, query).await?)));
+        let me = me?.ok_or(AppError::SignedOut)?.in_team(&team);
+        return Ok(Document::Proposal(Box::new(load_proposal_data(team, me, page, &view, query).await?)));
     }
     add_preload_headers("library");
     let loading = accepted_data(team, design).await?;

@@ -1,0 +1,35 @@
+//! Renders many cards over several frames, so that neither the text nor a key waits for all of them.
+
+use std::time::Duration;
+
+use leptos::prelude::*;
+
+use super::state::MarginState;
+use crate::components::is_hydrating;
+
+/// The server renders only this many cards of a group, because the text waits for them.
+const SERVED_CARDS: usize = 100;
+/// More than a window shows.
+const BATCH: usize = 12;
+
+/// Returns how many cards to render. The number only grows, and always takes in the active card.
+pub fn use_card_limit() -> Memo<usize> {
+    let margin = expect_context::<MarginState>();
+    let reached = RwSignal::new(if cfg!(feature = "ssr") || is_hydrating() { SERVED_CARDS } else { BATCH });
+    let limit = Memo::new(move |before: Option<&usize>| {
+        let active = margin.active.get().and_then(|active| margin.number_of(active));
+        reached.get().max(active.max(before.copied()).unwrap_or_default())
+    });
+    Effect::new(move || {
+        let rendered = limit.get();
+        margin.relayout.notify();
+        if rendered < margin.listed.with_untracked(Vec::len) {
+            // Just after a frame, so that the next frame places the new cards before it paints them.
+            request_animation_frame(move || set_timeout(move || _ = reached.try_set(rendered + BATCH), Duration::ZERO));
+        } else if rendered != usize::MAX {
+            // Under a limit, a new thread would push out the last card and what is typed in that card.
+            reached.set(usize::MAX);
+        }
+    });
+    limit
+}
