@@ -2,6 +2,7 @@
 
 use model::error::AppError;
 
+mod batch;
 pub mod decode;
 mod discussion;
 mod integrations;
@@ -25,8 +26,8 @@ pub use notifications::{events, home, inbox, mailing, outgoing_mail, quotes};
 pub use operating::{audit, backup, changes, check, connection, idempotency_keys, instance, jobs, restores, schema, security_events};
 pub use people::{access, accounts, erasure, groups, holdings, invitations, rules, samples, team_life, teams, time_zones, tokens};
 pub use review::{
-    comment_times, decision_log, decisions, next_steps, overrides, practices, reading_lists, request_notes, review_requests, reviews,
-    revisions, shares, statuses, viewed,
+    comment_times, decision_log, decisions, gates, next_steps, overrides, practices, reading_lists, request_notes, review_requests,
+    reviews, revisions, shares, statuses, viewed,
 };
 pub use signing_in::{challenges, disputes, identities, passkeys, password_resets, providers, rate_limits, sessions};
 pub use writer::Writer;

@@ -3,6 +3,7 @@
 pub mod comment_times;
 pub mod decision_log;
 pub mod decisions;
+pub mod gates;
 pub mod next_steps;
 pub mod overrides;
 pub mod practices;

@@ -13,7 +13,7 @@ use crate::Writer;
 mod list;
 mod turns;
 
-pub use list::{count_blocking_by_creator, count_open, filter_orphaned, list_by_ids, list_by_proposal};
+pub use list::{count_open, filter_orphaned, list_by_ids, list_by_proposal};
 pub use turns::{assign, confirm_resolved, list_own_points, mark_answered, reopen, resolve};
 
 pub struct NewThreadRow<'a> {

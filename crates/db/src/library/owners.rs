@@ -1,5 +1,7 @@
 //! Owners of design sections, and the review requests sent to them.
 
+use std::collections::HashMap;
+
 use model::error::AppError;
 use model::ids::{AccountId, DesignId, GroupId, OwnerId, ProposalId, TeamId};
 use model::owner::Owner;
@@ -8,40 +10,46 @@ use sqlx::PgExecutor;
 use time::OffsetDateTime;
 use uuid::Uuid;
 
+use crate::batch::{column, group};
 use crate::{DbError, OnConstraint, Writer};
 
 /// Lists the owners of a design and of its labels, ordered by heading and name. Only accounts that may review can act for an owner.
 pub async fn list_by_design(db: impl PgExecutor<'_>, design: DesignId) -> sqlx::Result<Vec<Owner>> {
+    Ok(list_by_designs(db, &[design]).await?.remove(&design).unwrap_or_default())
+}
+
+/// Does the same for many different designs.
+pub async fn list_by_designs(db: impl PgExecutor<'_>, designs: &[DesignId]) -> sqlx::Result<HashMap<DesignId, Vec<Owner>>> {
     let rows = sqlx::query!(
         r#"
-        select owners.id, coalesce(owners.heading, '#' || owners.label) as "heading!", owners.label is not null as "label!",
-            coalesce(accounts.name, '@' || groups.name) as "name!",
-            array(
-                select eligible.account
-                from eligible
-                where eligible.team = designs.team and readable(designs, eligible.account) and (eligible.account = owners.account or exists (
-                    select from group_members where group_members."group" = owners."group" and group_members.account = eligible.account
-                ))
-            ) as "accounts!"
-        from designs
-        join owners on owners.design = designs.id or owners.team = designs.team and owners.label = any(designs.labels)
-        left join accounts on accounts.id = owners.account
-        left join groups on groups.id = owners."group"
-        where designs.id = $1
-        order by lower(coalesce(owners.heading, '#' || owners.label)), coalesce(accounts.name, '@' || groups.name), owners.id
+        select wanted.id as "design!", found.* from unnest((select $1::uuid[])) as wanted (id), lateral (
+            select owners.id, coalesce(owners.heading, '#' || owners.label) as "heading!", owners.label is not null as "label!",
+                coalesce(accounts.name, '@' || groups.name) as "name!",
+                array(
+                    select eligible.account
+                    from eligible
+                    where eligible.team = designs.team and readable(designs, eligible.account) and (eligible.account = owners.account or exists (
+                        select from group_members where group_members."group" = owners."group" and group_members.account = eligible.account
+                    ))
+                ) as "accounts!"
+            from designs
+            join owners on owners.design = designs.id or owners.team = designs.team and owners.label = any(designs.labels)
+            left join accounts on accounts.id = owners.account
+            left join groups on groups.id = owners."group"
+            where designs.id = wanted.id
+            offset 0
+        ) as found
+        order by lower("heading!"), "name!", found.id
         "#,
-        design.0,
+        &column(designs, |design| design.0),
     )
     .fetch_all(db)
     .await?;
-    let owners = rows.into_iter().map(|row| Owner {
-        id: OwnerId(row.id),
-        heading: row.heading,
-        label: row.label,
-        name: row.name,
-        accounts: row.accounts.into_iter().map(AccountId).collect(),
+    let owners = rows.into_iter().map(|row| {
+        let accounts = row.accounts.into_iter().map(AccountId).collect();
+        (DesignId(row.design), Owner { id: OwnerId(row.id), heading: row.heading, label: row.label, name: row.name, accounts })
     });
-    Ok(owners.collect())
+    Ok(group(owners))
 }
 
 /// Lists the numbers of the first ten designs in which a group owns a section or label. Skips archived designs, which cannot be changed.

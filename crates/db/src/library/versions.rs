@@ -1,14 +1,10 @@
 //! Read-only queries for the texts of accepted versions and revisions. Merging and "Send for review" write them.
 
-use model::approval::AcceptedSnapshot;
 use model::ids::{DesignId, ProposalId};
 use model::picture::PictureMap;
-use model::section::Section;
 use sqlx::PgExecutor;
 use sqlx::types::Json;
 use time::OffsetDateTime;
-
-use crate::revisions::Stored;
 
 /// The title and text of a version or revision.
 pub struct VersionText {
@@ -42,26 +38,6 @@ pub async fn find_by_number(db: impl PgExecutor<'_>, design: DesignId, number: i
     )
     .fetch_optional(db)
     .await
-}
-
-/// Loads the titles and sections of these versions, for comparison with a revision.
-pub async fn load_outlines(db: impl PgExecutor<'_>, design: DesignId, numbers: &[i32]) -> sqlx::Result<Vec<Stored<AcceptedSnapshot>>> {
-    let rows = sqlx::query!(
-        r#"
-        select number, title, sections as "sections: Json<Vec<Section>>", coalesce((sections -> 0 -> 'rules')::int, 1) as "rules!"
-        from versions
-        where design = $1 and number = any($2)
-        "#,
-        design.0,
-        numbers,
-    )
-    .fetch_all(db)
-    .await?;
-    let stored = rows.into_iter().map(|row| Stored {
-        snapshot: AcceptedSnapshot { version: row.number, title: row.title, sections: row.sections.0 },
-        rules: row.rules,
-    });
-    Ok(stored.collect())
 }
 
 /// Returns a version's Yjs state, from which proposals are forked.

@@ -5,6 +5,7 @@ use sqlx::PgExecutor;
 use time::{OffsetDateTime, UtcOffset};
 
 use crate::Writer;
+use crate::batch::column;
 
 /// Lists the zones that a team can have, by name.
 pub async fn list(db: impl PgExecutor<'_>) -> sqlx::Result<Vec<String>> {
@@ -34,20 +35,22 @@ pub async fn find_by_member(db: impl PgExecutor<'_>, account: AccountId) -> sqlx
     .await
 }
 
-/// Returns a team's zone, and its offset at a time.
-pub async fn find_offset(db: impl PgExecutor<'_>, team: TeamId, at: OffsetDateTime) -> sqlx::Result<(String, UtcOffset)> {
-    let row = sqlx::query!(
+/// Returns each team's zone and its offset at that time, in the order given.
+pub async fn list_offsets(db: impl PgExecutor<'_>, wanted: &[(TeamId, OffsetDateTime)]) -> sqlx::Result<Vec<(String, UtcOffset)>> {
+    let rows = sqlx::query!(
         r#"
-        select time_zone, extract(epoch from ($2::timestamptz at time zone time_zone) - ($2 at time zone 'UTC'))::integer as "seconds!"
-        from teams
-        where id = $1
+        select time_zone as "time_zone!",
+            extract(epoch from (wanted.at at time zone time_zone) - (wanted.at at time zone 'UTC'))::integer as "seconds!"
+        from unnest($1::uuid[], $2::timestamptz[]) with ordinality as wanted (team, at, place),
+            coalesce((select time_zone from teams where id = wanted.team), 'UTC') as time_zone
+        order by wanted.place
         "#,
-        team.0,
-        at,
+        &column(wanted, |(team, _)| team.0),
+        &column(wanted, |(_, at)| *at),
     )
-    .fetch_one(db)
+    .fetch_all(db)
     .await?;
-    Ok((row.time_zone, UtcOffset::from_whole_seconds(row.seconds).unwrap_or(UtcOffset::UTC)))
+    Ok(rows.into_iter().map(|row| (row.time_zone, UtcOffset::from_whole_seconds(row.seconds).unwrap_or(UtcOffset::UTC))).collect())
 }
 
 /// Sets a team's zone, and moves the reminders that are still to come to the same hour there. The team must be locked.

@@ -1,34 +1,10 @@
 //! Gate requirements that an admin has overridden for a revision.
 
-use model::gate::{Override, RequirementName};
+use model::gate::RequirementName;
 use model::ids::{AccountId, ProposalId};
-use sqlx::PgExecutor;
 use time::OffsetDateTime;
 
 use crate::Writer;
-use crate::decode::{parse_enum, person};
-
-pub async fn list_by_revision(
-    db: impl PgExecutor<'_>,
-    proposal: ProposalId,
-    revision: i32,
-) -> sqlx::Result<Vec<(RequirementName, Override)>> {
-    let rows = sqlx::query!(
-        r#"
-        select overrides.requirement, overrides.reason, overrides.at, accounts.id as "by?", accounts.name as "by_name?"
-        from overrides
-        left join accounts on accounts.id = overrides.account
-        where overrides.proposal = $1 and overrides.revision = $2
-        "#,
-        proposal.0,
-        revision,
-    )
-    .fetch_all(db)
-    .await?;
-    rows.into_iter()
-        .map(|row| Ok((parse_enum(&row.requirement)?, Override { by: person(row.by, row.by_name), reason: row.reason, at: row.at })))
-        .collect()
-}
 
 pub async fn insert(
     db: &mut Writer,

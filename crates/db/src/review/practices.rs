@@ -1,13 +1,12 @@
 //! The practice questions that teams ask about designs, and the answers of proposals.
 
 use model::ids::{AccountId, ChecklistId, DesignId, ProposalId, TeamId};
-use model::practice::{Answer, AnswerChoice, Checklists};
+use model::practice::{AnswerChoice, Checklists};
 use sqlx::PgExecutor;
 use sqlx::types::Json;
 use time::OffsetDateTime;
 
 use crate::Writer;
-use crate::decode::{parse_enum, person};
 
 /// Returns a team's checklists.
 pub async fn find_by_team(db: impl PgExecutor<'_>, team: TeamId) -> sqlx::Result<Checklists> {
@@ -44,35 +43,8 @@ pub async fn is_in_use(db: impl PgExecutor<'_>, team: TeamId, checklist: Checkli
     query.fetch_one(db).await
 }
 
-/// Lists a proposal's answers with their question ids, newest first.
-pub async fn list_answers(db: impl PgExecutor<'_>, proposal: ProposalId) -> sqlx::Result<Vec<(String, Answer)>> {
-    let rows = sqlx::query!(
-        r#"
-        select answers.question, answers.choice, answers.reason, answers.evidence, answers.at, answers.taken_over,
-            accounts.id as "by?", accounts.name as "by_name?"
-        from answers
-        left join accounts on accounts.id = answers.account
-        where answers.proposal = $1
-        order by answers.nth desc
-        "#,
-        proposal.0,
-    )
-    .fetch_all(db)
-    .await?;
-    rows.into_iter()
-        .map(|row| {
-            let answer = Answer {
-                by: person(row.by, row.by_name),
-                at: row.at,
-                choice: parse_enum(&row.choice)?,
-                reason: row.reason,
-                evidence: row.evidence,
-                link: None,
-                taken_over: row.taken_over,
-            };
-            Ok((row.question, answer))
-        })
-        .collect()
+pub async fn count_answers(db: impl PgExecutor<'_>, proposal: ProposalId) -> sqlx::Result<i64> {
+    sqlx::query_scalar!(r#"select count(*) as "count!" from answers where proposal = $1"#, proposal.0).fetch_one(db).await
 }
 
 pub struct NewAnswer<'a> {

@@ -1,5 +1,7 @@
 //! Reviews and review requests. A review's row only changes when it is withdrawn, is dismissed or expires.
 
+use std::collections::HashMap;
+
 use model::account::Person;
 use model::approval::{IneligibleReason, SubmittedVerdict, VerdictOutcome};
 use model::ids::{AccountId, ProposalId, ReviewId};
@@ -10,6 +12,7 @@ use time::OffsetDateTime;
 use uuid::Uuid;
 
 use crate::Writer;
+use crate::batch::{column, group};
 use crate::decode::{parse_enum, person};
 
 pub struct NewReview<'a> {
@@ -68,57 +71,65 @@ pub struct ReviewRow {
 
 /// Lists all reviews of a proposal, oldest first. The rules need all of them, because each can supersede earlier reviews.
 pub async fn list(db: impl PgExecutor<'_>, proposal: ProposalId) -> sqlx::Result<Vec<ReviewRow>> {
+    Ok(list_by_proposals(db, &[proposal]).await?.remove(&proposal).unwrap_or_default())
+}
+
+/// Does the same for many different proposals.
+pub async fn list_by_proposals(db: impl PgExecutor<'_>, proposals: &[ProposalId]) -> sqlx::Result<HashMap<ProposalId, Vec<ReviewRow>>> {
     let rows = sqlx::query!(
         r#"
-        select reviews.id, reviews.revision, reviews.verdict, reviews.summary, reviews.carried_from, reviews.at, reviews.via, reviews.after_operator_reset,
-            reviews.via is not null and sample_team_of(reviews.account) is null as "is_by_token!",
-            reviews.after_operator_link, reviews.withdrawn_at is not null as "withdrawn!", reviews.lapsed_at is not null as "lapsed!",
-            reviews.dismissed_at is not null as "dismissed!", coalesce(reviews.dismiss_reason, '') as "dismiss_reason!",
-            givers.id as "by?", givers.name as "by_name?", admins.id as "admin?", admins.name as "admin_name?",
-            -- what counted in a merged proposal is in its decision
-            case when reviews.verdict = 'approve' and proposals.state <> 'merged' then barred(designs, reviews.account) end as barred
-        from reviews
-        join proposals on proposals.id = reviews.proposal
-        join designs on designs.id = proposals.design
-        left join accounts as givers on givers.id = reviews.account
-        left join accounts as admins on admins.id = reviews.dismissed_by
-        where reviews.proposal = $1
-        order by reviews.at, reviews.id
+        select wanted.id as "proposal!", found.* from unnest((select $1::uuid[])) as wanted (id), lateral (
+            select reviews.id, reviews.revision, reviews.verdict, reviews.summary, reviews.carried_from, reviews.at, reviews.via, reviews.after_operator_reset,
+                reviews.via is not null and sample_team_of(reviews.account) is null as "is_by_token!",
+                reviews.after_operator_link, reviews.withdrawn_at is not null as "withdrawn!", reviews.lapsed_at is not null as "lapsed!",
+                reviews.dismissed_at is not null as "dismissed!", coalesce(reviews.dismiss_reason, '') as "dismiss_reason!",
+                givers.id as "by?", givers.name as "by_name?", admins.id as "admin?", admins.name as "admin_name?",
+                -- what counted in a merged proposal is in its decision
+                case when reviews.verdict = 'approve' and proposals.state <> 'merged' then barred(designs, reviews.account) end as barred
+            from reviews
+            join proposals on proposals.id = reviews.proposal
+            join designs on designs.id = proposals.design
+            left join accounts as givers on givers.id = reviews.account
+            left join accounts as admins on admins.id = reviews.dismissed_by
+            where reviews.proposal = wanted.id
+            offset 0
+        ) as found
+        order by found.at, found.id
         "#,
-        proposal.0,
+        &column(proposals, |proposal| proposal.0),
     )
     .fetch_all(db)
     .await?;
-    rows.into_iter()
-        .map(|row| {
-            let outcome = match (row.withdrawn, row.dismissed, row.lapsed) {
-                (true, ..) => VerdictOutcome::Withdrawn,
-                (_, true, _) => VerdictOutcome::Dismissed,
-                (_, _, true) => VerdictOutcome::ReviewerLeft,
-                _ => row
-                    .barred
-                    .as_deref()
-                    .map(parse_enum::<IneligibleReason>)
-                    .transpose()?
-                    .map_or(VerdictOutcome::Active, VerdictOutcome::Ineligible),
-            };
-            let submitted =
-                SubmittedVerdict { by: person(row.by, row.by_name), revision: row.revision, verdict: parse_enum(&row.verdict)?, outcome };
-            let dismissed = row.dismissed.then(|| (person(row.admin, row.admin_name), row.dismiss_reason));
-            Ok(ReviewRow {
-                id: ReviewId(row.id),
-                submitted,
-                summary: row.summary,
-                carried_from: row.carried_from,
-                at: row.at,
-                via: row.via,
-                is_by_token: row.is_by_token,
-                after_operator_reset: row.after_operator_reset,
-                after_operator_link: row.after_operator_link,
-                dismissed,
-            })
-        })
-        .collect()
+    let reviews = rows.into_iter().map(|row| {
+        let outcome = match (row.withdrawn, row.dismissed, row.lapsed) {
+            (true, ..) => VerdictOutcome::Withdrawn,
+            (_, true, _) => VerdictOutcome::Dismissed,
+            (_, _, true) => VerdictOutcome::ReviewerLeft,
+            _ => row
+                .barred
+                .as_deref()
+                .map(parse_enum::<IneligibleReason>)
+                .transpose()?
+                .map_or(VerdictOutcome::Active, VerdictOutcome::Ineligible),
+        };
+        let submitted =
+            SubmittedVerdict { by: person(row.by, row.by_name), revision: row.revision, verdict: parse_enum(&row.verdict)?, outcome };
+        let dismissed = row.dismissed.then(|| (person(row.admin, row.admin_name), row.dismiss_reason));
+        let review = ReviewRow {
+            id: ReviewId(row.id),
+            submitted,
+            summary: row.summary,
+            carried_from: row.carried_from,
+            at: row.at,
+            via: row.via,
+            is_by_token: row.is_by_token,
+            after_operator_reset: row.after_operator_reset,
+            after_operator_link: row.after_operator_link,
+            dismissed,
+        };
+        Ok((ProposalId(row.proposal), review))
+    });
+    Ok(group(reviews.collect::<sqlx::Result<Vec<_>>>()?))
 }
 
 pub async fn find_proposal(db: impl PgExecutor<'_>, review: ReviewId) -> sqlx::Result<Option<ProposalId>> {
@@ -173,23 +184,6 @@ pub async fn upsert_requests(
     .execute(&mut **db)
     .await?;
     Ok(())
-}
-
-/// Lists the reviewers that the latest revision is waiting for, in the order requested.
-pub async fn list_awaited(db: impl PgExecutor<'_>, proposal: ProposalId) -> sqlx::Result<Vec<Person>> {
-    let rows = sqlx::query!(
-        "
-        select people.id, people.name
-        from awaited
-        join accounts as people on people.id = awaited.account
-        where awaited.proposal = $1
-        order by awaited.since, people.id
-        ",
-        proposal.0,
-    )
-    .fetch_all(db)
-    .await?;
-    Ok(rows.into_iter().map(|row| person(Some(row.id), Some(row.name))).collect())
 }
 
 /// Lists all requested reviewers in the order requested, once per reason.

@@ -1,15 +1,18 @@
 //! Revisions, which "Send for review" writes once. Only their notes can change.
 
+use std::collections::HashMap;
+
 use model::account::Person;
-use model::approval::{EditorialRevision, RevisionSnapshot};
 use model::ids::{AccountId, ProposalId};
 use model::picture::PictureMap;
 use model::section::Section;
 use sqlx::PgExecutor;
 use sqlx::types::Json;
 use time::OffsetDateTime;
+use uuid::Uuid;
 
 use crate::Writer;
+use crate::batch::column;
 use crate::decode::person;
 
 /// The rules by which sections are found and hashed, which the first stored section names. Rules 2 added HTML headings and enclosures,
@@ -81,6 +84,7 @@ pub async fn insert(db: &mut Writer, new: NewRevision<'_>) -> sqlx::Result<()> {
 }
 
 pub struct RevisionRow {
+    proposal: Uuid,
     pub number: i32,
     pub title: String,
     pub text: String,
@@ -95,84 +99,34 @@ pub struct RevisionRow {
     pub base: i32,
     /// Architecture errors that are not fixed or accepted. `None` if the text has no architecture.
     pub architecture_errors: Option<Vec<String>>,
+    /// Whether the log has grown since. The text may still be the same.
+    pub has_later_edits: bool,
 }
 
 /// Returns a proposal's latest revision, or `None` if it was never sent.
 pub async fn find_latest(db: impl PgExecutor<'_>, proposal: ProposalId) -> sqlx::Result<Option<RevisionRow>> {
-    sqlx::query_as!(
+    Ok(load_latest(db, &[proposal]).await?.remove(&proposal))
+}
+
+/// Does the same for many.
+pub async fn load_latest(db: impl PgExecutor<'_>, proposals: &[ProposalId]) -> sqlx::Result<HashMap<ProposalId, RevisionRow>> {
+    let rows = sqlx::query_as!(
         RevisionRow,
         r#"
-        select number, title, text, content_hash, pictures as "pictures: _", pictures_hash, seq, base, architecture_errors
-        from revisions
-        where proposal = $1
-        order by number desc
-        limit 1
+        select wanted.id as "proposal!", found.* from unnest((select $1::uuid[])) as wanted (id), lateral (
+            select number, title, text, content_hash, pictures as "pictures: _", pictures_hash, seq, base, architecture_errors,
+                coalesce((select head from logs where logs.id = wanted.id) <> seq, false) as "has_later_edits!"
+            from revisions
+            where proposal = wanted.id
+            order by number desc
+            limit 1
+        ) as found
         "#,
-        proposal.0,
-    )
-    .fetch_optional(db)
-    .await
-}
-
-/// Lists the revisions whose approvals could count for the latest revision, oldest first: those with the same title and text, plus, if
-/// `approved` is set, those that have an approval.
-pub async fn list_for_approvals(
-    db: impl PgExecutor<'_>,
-    proposal: ProposalId,
-    approved: bool,
-) -> sqlx::Result<Vec<Stored<RevisionSnapshot>>> {
-    let rows = sqlx::query!(
-        r#"
-        select number, base, title, encode(content_hash, 'hex') as "content_hash!", sections as "sections: Json<Vec<Section>>",
-            coalesce((sections -> 0 -> 'rules')::int, 1) as "rules!"
-        from revisions
-        where proposal = $1
-            and (
-                content_hash = (select content_hash from revisions where proposal = $1 order by number desc limit 1)
-                or $2 and number in (select revision from reviews where proposal = $1 and verdict = 'approve')
-            )
-        order by number
-        "#,
-        proposal.0,
-        approved,
+        &column(proposals, |proposal| proposal.0),
     )
     .fetch_all(db)
     .await?;
-    Ok(rows
-        .into_iter()
-        .map(|row| Stored {
-            snapshot: RevisionSnapshot {
-                number: row.number,
-                base: row.base,
-                title: row.title,
-                content_hash: row.content_hash,
-                sections: row.sections.0,
-            },
-            rules: row.rules,
-        })
-        .collect())
-}
-
-/// Lists the editorial revisions since the last non-editorial revision, oldest first. One on a newer accepted version than the revision
-/// before it is never editorial: the same words may now undo that version.
-pub async fn list_editorial(db: impl PgExecutor<'_>, proposal: ProposalId) -> sqlx::Result<Vec<EditorialRevision>> {
-    let rows = sqlx::query!(
-        r#"
-        select revisions.number, accounts.id as "by?", accounts.name as "by_name?"
-        from revisions
-        left join accounts on accounts.id = revisions.created_by
-        where revisions.proposal = $1
-            and revisions.number > (select max(number) from revisions where proposal = $1 and not editorial)
-            and revisions.number > (
-                select min(number) from revisions where proposal = $1 and base = (select max(base) from revisions where proposal = $1)
-            )
-        order by revisions.number
-        "#,
-        proposal.0,
-    )
-    .fetch_all(db)
-    .await?;
-    Ok(rows.into_iter().map(|row| EditorialRevision { number: row.number, by: person(row.by, row.by_name) }).collect())
+    Ok(rows.into_iter().map(|row| (ProposalId(row.proposal), row)).collect())
 }
 
 /// A revision's text and Yjs state.

@@ -1,5 +1,7 @@
 //! The proposal that a use case works on, together with its design.
 
+use std::collections::HashMap;
+
 use model::account::Person;
 use model::ids::{AccountId, DesignId, ProposalId, TeamId};
 use model::picture::PictureMap;
@@ -10,6 +12,7 @@ use sqlx::types::Json;
 use time::Date;
 
 use crate::Writer;
+use crate::batch::column;
 use crate::decode::{parse_enum, person};
 
 /// A proposal and the relevant fields of its design.
@@ -45,44 +48,55 @@ pub struct ProposalContext {
 
 /// Loads the context without locking.
 pub async fn find(db: impl PgExecutor<'_>, proposal: ProposalId) -> sqlx::Result<Option<ProposalContext>> {
-    let row = sqlx::query!(
+    Ok(load(db, &[proposal]).await?.remove(&proposal))
+}
+
+/// Does the same for many.
+pub async fn load(db: impl PgExecutor<'_>, proposals: &[ProposalId]) -> sqlx::Result<HashMap<ProposalId, ProposalContext>> {
+    let rows = sqlx::query!(
         r#"
-        select proposals.number, proposals.why, proposals.state, proposals.due, proposals.base, proposals.merged_version,
-            proposals.held_at is not null as "held!",
-            accepted_pictures(proposals.design, proposals.base) || proposals.pictures as "pictures!: Json<PictureMap>",
-            accounts.id as "by?", accounts.name as "by_name?",
-            designs.id as design, designs.team, designs.title, coalesce(designs.checklist::text, designs.kind) as kind,
-            designs.version, designs.archived_at is not null as "archived!"
-        from proposals
-        join designs on designs.id = proposals.design
-        left join accounts on accounts.id = proposals.created_by
-        where proposals.id = $1
+        select wanted.id as "proposal!", found.* from unnest((select $1::uuid[])) as wanted (id), lateral (
+            select proposals.number, proposals.why, proposals.state, proposals.due, proposals.base, proposals.merged_version,
+                proposals.held_at is not null as "held!",
+                accepted_pictures(proposals.design, proposals.base) || proposals.pictures as "pictures!: Json<PictureMap>",
+                accounts.id as "by?", accounts.name as "by_name?",
+                designs.id as design, designs.team, designs.title, coalesce(designs.checklist::text, designs.kind) as kind,
+                designs.version, designs.archived_at is not null as "archived!"
+            from proposals
+            join designs on designs.id = proposals.design
+            left join accounts on accounts.id = proposals.created_by
+            where proposals.id = wanted.id
+            offset 0
+        ) as found
         "#,
-        proposal.0,
+        &column(proposals, |proposal| proposal.0),
     )
-    .fetch_optional(db)
+    .fetch_all(db)
     .await?;
-    row.map(|row| {
-        Ok(ProposalContext {
-            proposal,
-            number: row.number,
-            why: row.why,
-            state: parse_enum(&row.state)?,
-            held: row.held,
-            due: row.due,
-            base: row.base,
-            merged_version: row.merged_version,
-            pictures: row.pictures.0,
-            by: person(row.by, row.by_name),
-            design: DesignId(row.design),
-            team: TeamId(row.team),
-            title: row.title,
-            kind: row.kind.as_deref().map(parse_enum).transpose()?,
-            version: row.version,
-            archived: row.archived,
+    rows.into_iter()
+        .map(|row| {
+            let proposal = ProposalId(row.proposal);
+            let context = ProposalContext {
+                proposal,
+                number: row.number,
+                why: row.why,
+                state: parse_enum(&row.state)?,
+                held: row.held,
+                due: row.due,
+                base: row.base,
+                merged_version: row.merged_version,
+                pictures: row.pictures.0,
+                by: person(row.by, row.by_name),
+                design: DesignId(row.design),
+                team: TeamId(row.team),
+                title: row.title,
+                kind: row.kind.as_deref().map(parse_enum).transpose()?,
+                version: row.version,
+                archived: row.archived,
+            };
+            Ok((proposal, context))
         })
-    })
-    .transpose()
+        .collect()
 }
 
 /// Moves a draft proposal into review.

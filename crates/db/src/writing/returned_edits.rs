@@ -7,6 +7,7 @@ use time::OffsetDateTime;
 
 use crate::Writer;
 use crate::decode::person;
+use crate::gates::{self, Wanted};
 use crate::log::deletion_client;
 
 /// A document that was restored from a backup.
@@ -79,25 +80,7 @@ pub struct Sender {
 
 /// Lists the senders of the edits that have no authors yet, ordered by name.
 pub async fn list_senders(db: impl PgExecutor<'_>, document: ProposalId) -> sqlx::Result<Vec<Sender>> {
-    let rows = sqlx::query!(
-        r#"
-        select accounts.id as "id?", accounts.name as "name?", accounts.email as "email?", max(returned_edits.seq) as "last_seq!",
-            case when bool_or(outsiders is not null) then array_remove(array_agg(distinct outsider), null) end as outsiders
-        from returned_edits
-        left join unnest(returned_edits.outsiders) as outsider on true
-        left join accounts on accounts.id = returned_edits.account
-        where returned_edits.document = $1 and not returned_edits.named
-        group by accounts.id, returned_edits.outsiders is null
-        order by lower(accounts.name), accounts.id
-        "#,
-        document.0,
-    )
-    .fetch_all(db)
-    .await?;
-    Ok(rows
-        .into_iter()
-        .map(|row| Sender { person: person(row.id, row.name), email: row.email, last_seq: row.last_seq, outsiders: row.outsiders })
-        .collect())
+    Ok(gates::find(db, Wanted::without_revision(document)).await?.senders)
 }
 
 /// Makes these distinct accounts authors from the first edit without authors on, and marks those edits as named up to `seq`.

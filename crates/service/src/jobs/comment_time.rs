@@ -7,7 +7,7 @@ use model::proposal::ProposalState;
 
 use super::Job;
 use crate::change::Change;
-use crate::review::gate_input::load_gate_input;
+use crate::review::gate_input::gate_input_as_revised;
 use crate::review::reviews::authors;
 use crate::{Result, Service};
 
@@ -35,7 +35,7 @@ impl Service {
         let newest = db::revisions::find_latest(&mut *change.tx, proposal).await?;
         let Some(newest) = newest.filter(|_| context.state == ProposalState::InReview) else { return Ok(()) };
         let (reason, team, at) = (InboxReason::CommentTime, context.team, change.at);
-        let facts = load_gate_input(&mut change.tx, &context, Some(&newest), true, None, at).await?.facts;
+        let facts = gate_input_as_revised(&mut change.tx, &context, &newest, at).await?.facts;
         let end = facts.comment_time_end();
         let Some(passed) = end.filter(|end| *end <= at) else {
             // An earlier notice is no longer true.

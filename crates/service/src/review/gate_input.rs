@@ -1,21 +1,19 @@
-//! Loads everything that a proposal's gate depends on, so that the page and the merge evaluate the same rows.
+//! Loads everything that a proposal's gate depends on, so that lists, the page and the merge evaluate the same rows.
 
 use db::context::ProposalContext;
 use db::revisions::RevisionRow;
-use model::approval::{IneligibleReason, SubmittedVerdict, VerdictOutcome};
-use model::gate::{CommentTimeFacts, Gate, GateFacts};
-use model::ids::{AccountId, ProposalId};
-use model::policy::ApprovalScope;
-use model::practice::QuestionStatus;
+use model::gate::{Gate, GateFacts};
+use model::ids::ProposalId;
 use model::proposal::ProposalState;
-use model::review::Verdict;
 use sqlx::PgConnection;
-use time::{OffsetDateTime, UtcOffset};
+use time::OffsetDateTime;
 
-use super::practices::question_statuses;
 use super::revisions::has_content;
-use super::snapshots;
 use crate::{Error, Result, Service};
+
+mod load;
+
+pub(crate) use load::load_gate_inputs;
 
 /// A proposal's revisions, reviews and rules.
 pub(crate) struct GateInput {
@@ -32,88 +30,25 @@ impl GateInput {
     }
 }
 
-/// Loads the gate's input. The caller says whether the text equals the newest revision, and gives the status of the questions.
-pub(crate) async fn load_gate_input(
-    db: &mut PgConnection,
-    context: &ProposalContext,
-    newest: Option<&RevisionRow>,
+/// A proposal whose gate is wanted.
+#[derive(Clone, Copy)]
+pub(crate) struct Candidate<'a> {
+    context: &'a ProposalContext,
+    newest: Option<&'a RevisionRow>,
+    /// The text that the checklist's questions are about.
+    text: &'a str,
     text_as_revised: bool,
-    practices: Option<Vec<QuestionStatus>>,
-    now: OffsetDateTime,
-) -> Result<GateInput> {
-    let proposal = context.proposal;
-    let mut reviews = db::reviews::list(&mut *db, proposal).await?;
-    let (authors, overrides) = match newest {
-        Some(newest) => {
-            let authors = db::authors::list_up_to(&mut *db, proposal, newest.seq).await?;
-            (authors, db::overrides::list_by_revision(&mut *db, proposal, newest.number).await?)
-        }
-        None => Default::default(),
-    };
-    let policy = db::policies::find_by_design(&mut *db, context.design).await?.policy;
-    if policy.needs_browser() && context.state != ProposalState::Merged {
-        reviews.iter_mut().for_each(discount_token_approval);
-    }
-    let editorial = db::revisions::list_editorial(&mut *db, proposal).await?;
-    let owners = db::owners::list_by_design(&mut *db, context.design).await?;
-    let by_section = policy.cover == ApprovalScope::BySection;
-    let (revisions, accepted) = snapshots::load(&mut *db, context, by_section, by_section || !owners.is_empty()).await?;
-    let senders = db::returned_edits::list_senders(&mut *db, proposal).await?;
-    let mut facts = GateFacts {
-        policy,
-        accepted,
-        editorial,
-        owners,
-        state: context.state,
-        merged_version: context.merged_version,
-        revisions,
-        verdicts: reviews.iter().map(|review| review.submitted.clone()).collect::<Vec<SubmittedVerdict>>(),
-        after_operator_reset: (0..reviews.len()).filter(|index| reviews[*index].after_operator_reset).collect(),
-        after_operator_link: (0..reviews.len()).filter(|index| reviews[*index].after_operator_link).collect(),
-        authors: authors.iter().filter_map(|author| author.id).collect::<Vec<AccountId>>(),
-        returned_by: senders.iter().filter(|sender| sender.outsiders.is_none()).map(|sender| sender.person.clone()).collect(),
-        outsiders: senders.iter().find_map(|sender| sender.outsiders.clone()),
-        conflicts: db::conflicts::find_facts(&mut *db, proposal).await?,
-        comment_time: None,
-        awaited_reviewers: db::reviews::list_awaited(&mut *db, proposal).await?,
-        blocking: db::threads::count_blocking_by_creator(&mut *db, proposal).await?,
-        practices,
-        architecture_errors: newest.and_then(|newest| newest.architecture_errors.clone()),
-        overrides,
-        text_as_revised,
-        base: context.base,
-        version: context.version,
-    };
-    if let Some(newest) = newest.filter(|_| policy.comment_time().is_some()) {
-        add_comment_time(db, context, &mut facts, (newest, &reviews), now).await?;
-    }
-    Ok(GateInput { facts, reviews, senders })
 }
 
-/// An approval by token that came before the rule against them counts no more than one after it.
-fn discount_token_approval(review: &mut db::reviews::ReviewRow) {
-    let SubmittedVerdict { verdict, outcome, .. } = &mut review.submitted;
-    if review.is_by_token && (*verdict, *outcome) == (Verdict::Approve, VerdictOutcome::Active) {
-        *outcome = VerdictOutcome::Ineligible(IneligibleReason::Token);
+impl<'a> Candidate<'a> {
+    /// Takes the live text to equal the newest revision.
+    pub fn as_revised(context: &'a ProposalContext, newest: &'a RevisionRow) -> Self {
+        Self { context, newest: Some(newest), text: &newest.text, text_as_revised: true }
     }
 }
 
-/// Adds the times that the time for comments depends on.
-async fn add_comment_time(
-    db: &mut PgConnection,
-    context: &ProposalContext,
-    facts: &mut GateFacts,
-    (newest, reviews): (&RevisionRow, &[db::reviews::ReviewRow]),
-    now: OffsetDateTime,
-) -> sqlx::Result<()> {
-    let sent = db::revisions::find_sender(&mut *db, context.proposal, newest.number).await?.map_or(now, |(_, at)| at);
-    let submitted = reviews.iter().map(|review| review.at).collect();
-    facts.comment_time = Some(CommentTimeFacts { now, sent, submitted, time_zone: "UTC".into(), offset: UtcOffset::UTC });
-    // Summer time can begin or end in between, so the offset is known only once the end is.
-    if let Some((end, times)) = facts.comment_time_end().zip(facts.comment_time.as_mut()) {
-        (times.time_zone, times.offset) = db::time_zones::find_offset(db, context.team, end).await?;
-    }
-    Ok(())
+async fn load_gate_input(db: &mut PgConnection, candidate: Candidate<'_>, now: OffsetDateTime) -> Result<GateInput> {
+    load_gate_inputs(db, &[candidate], now).await?.remove(&candidate.context.proposal).ok_or_else(|| Error::not_found("proposal"))
 }
 
 /// Loads the gate's input as if the live text equalled the newest revision, without reading the live text.
@@ -123,11 +58,20 @@ pub(crate) async fn gate_input_as_revised(
     newest: &RevisionRow,
     now: OffsetDateTime,
 ) -> Result<GateInput> {
-    let practices = question_statuses(db, context, &newest.text).await?;
-    load_gate_input(db, context, Some(newest), true, practices, now).await
+    load_gate_input(db, Candidate::as_revised(context, newest), now).await
 }
 
 impl Service {
+    /// Loads each of these proposals that has a revision, once, with its newest.
+    pub(super) async fn load_revised(&self, proposals: &[ProposalId]) -> Result<Vec<(ProposalContext, RevisionRow)>> {
+        if proposals.is_empty() {
+            return Ok(Vec::new());
+        }
+        let contexts = db::context::load(&self.db, proposals).await?;
+        let mut newest = db::revisions::load_latest(&self.db, proposals).await?;
+        Ok(contexts.into_iter().filter_map(|(proposal, context)| Some((context, newest.remove(&proposal)?))).collect())
+    }
+
     /// Loads the gate's input for the current live text.
     pub(crate) async fn current_gate_input(&self, proposal: ProposalId) -> Result<GateInput> {
         let live = self.live_text(proposal).await?;
@@ -138,8 +82,8 @@ impl Service {
             Some(newest) => context.state == ProposalState::Merged || has_content(newest, &context, &live).await?,
             None => false,
         };
-        let practices = question_statuses(&mut db, &context, &live).await?;
-        load_gate_input(&mut db, &context, newest.as_ref(), same, practices, self.clock.now()).await
+        let candidate = Candidate { context: &context, newest: newest.as_ref(), text: &live, text_as_revised: same };
+        load_gate_input(&mut db, candidate, self.clock.now()).await
     }
 
     /// Reads the committed live text. Call it before taking a connection, because the room may need one itself.

@@ -53,13 +53,7 @@ impl Service {
         let (rows, standings) =
             tokio::join!(db::next_steps::load(&self.db, proposals, viewer, self.clock.now()), self.standings(proposals));
         let (rows, standings) = (rows?, standings?);
-        let readings: Vec<_> = rows
-            .iter()
-            .filter(|row| self.edited_texts.get(row).is_none())
-            .take(MAX_TEXTS)
-            .map(|row| self.compare_with_revision(row))
-            .collect();
-        try_join_all(readings).await?;
+        self.compare_with_revisions(&rows).await?;
         let mut rows: HashMap<ProposalId, StepRow> = rows.into_iter().map(|row| (row.proposal, row)).collect();
         let progress = standings.into_iter().map(|(proposal, (status, obstacle))| {
             let facts = rows.remove(&proposal).map(|row| StepFacts {
@@ -72,11 +66,16 @@ impl Service {
         Ok(progress.collect())
     }
 
-    async fn compare_with_revision(&self, row: &StepRow) -> Result<()> {
-        let context = db::context::find(&self.db, row.proposal).await?;
-        let Some((context, newest)) = context.zip(db::revisions::find_latest(&self.db, row.proposal).await?) else { return Ok(()) };
-        if let Some(is_edited) = self.read_edited(&context, &newest).await? {
-            self.edited_texts.remember(row, is_edited);
+    async fn compare_with_revisions(&self, rows: &[StepRow]) -> Result<()> {
+        let unknown: Vec<_> =
+            rows.iter().filter(|row| self.edited_texts.get(row).is_none()).take(MAX_TEXTS).map(|row| row.proposal).collect();
+        let revised = self.load_revised(&unknown).await?;
+        let readings: Vec<_> = revised.iter().map(|(context, newest)| self.read_edited(context, newest)).collect();
+        let results = try_join_all(readings).await?;
+        for ((context, _), is_edited) in revised.iter().zip(results) {
+            if let Some((row, is_edited)) = rows.iter().find(|row| row.proposal == context.proposal).zip(is_edited) {
+                self.edited_texts.remember(row, is_edited);
+            }
         }
         Ok(())
     }

@@ -2,12 +2,11 @@
 
 use api::practices::{AddQuestion, ChooseQuestions, GetChecklist, ListQuestions, RemoveQuestion};
 use async_trait::async_trait;
-use db::context::ProposalContext;
+use db::gates::{GateRows, Wanted};
 use model::account::Caller;
 use model::practice::{Checklist, Checklists, DesignKind, Question, QuestionStatus};
 use model::role::Permission;
 use platform::clock::fresh_id;
-use sqlx::PgConnection;
 
 use self::evidence::EvidenceTargets;
 use crate::blocking::run_cpu;
@@ -66,8 +65,9 @@ impl Handle<GetChecklist> for Service {
         self.authorize_proposal(caller, proposal, Permission::Read).await?;
         let text = self.rooms.read(proposal).await?.text;
         let context = db::context::find(&self.db, proposal).await?.ok_or_else(|| Error::not_found("proposal"))?;
-        let mut connection = self.db.acquire().await?;
-        let Some(asked) = question_statuses(&mut connection, &context, &text).await? else { return Ok(Checklist::default()) };
+        let Some(kind) = context.kind else { return Ok(Checklist::default()) };
+        let rows = db::gates::find(&self.db, Wanted::without_revision(proposal)).await?;
+        let asked = question_statuses(&rows, kind, &text).await?;
         run_cpu(text.len(), move || {
             let places = EvidenceTargets::new(&text);
             Checklist { asked: places.add_links(asked), places: places.names() }
@@ -76,16 +76,13 @@ impl Handle<GetChecklist> for Service {
     }
 }
 
-/// Returns the status of each question for a proposal with this text, or `None` if its design has no checklist.
-pub(crate) async fn question_statuses(db: &mut PgConnection, context: &ProposalContext, text: &str) -> Result<Option<Vec<QuestionStatus>>> {
-    let Some(kind) = context.kind else { return Ok(None) };
-    let questions = db::practices::find_by_team(&mut *db, context.team).await?.questions_for(kind);
-    let answer_rows = db::practices::list_answers(&mut *db, context.proposal).await?;
+/// Returns the status of each question for a proposal with this text.
+pub(crate) async fn question_statuses(rows: &GateRows, kind: DesignKind, text: &str) -> Result<Vec<QuestionStatus>> {
     let text = text.to_owned();
     let findings = run_cpu(text.len(), move || findings::open_findings(&text)).await?;
     let status = |question: Question| {
-        let answers = answer_rows.iter().filter(|(id, _)| *id == question.id).map(|(_, answer)| answer.clone()).collect();
+        let answers = rows.answers.iter().filter(|(id, _)| *id == question.id).map(|(_, answer)| answer.clone()).collect();
         QuestionStatus::evaluate(question, answers, findings.as_ref())
     };
-    Ok(Some(questions.into_iter().map(status).collect()))
+    Ok(rows.checklists.questions_for(kind).into_iter().map(status).collect())
 }

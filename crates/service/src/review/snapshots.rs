@@ -1,4 +1,4 @@
-//! Loads the revisions and versions that approvals are judged by, with the sections of all found by the same rules.
+//! Gives the revisions and versions that approvals are judged by sections that were all found by the same rules.
 //!
 //! Sections that an earlier release stored are found again from their text. What is stored never changes.
 
@@ -38,16 +38,13 @@ impl Weighter<[u8; 32], Vec<Section>> for SectionCount {
     }
 }
 
-/// Returns the revisions whose approvals could count, and if `with_bases` is set the versions that they and the proposal are based on.
-pub(super) async fn load(
+/// Reads a text only if its sections are outdated and not yet cached.
+pub(super) async fn align(
     db: &mut PgConnection,
     context: &ProposalContext,
-    with_approved: bool,
-    with_bases: bool,
+    mut revisions: Vec<Stored<RevisionSnapshot>>,
+    mut versions: Vec<Stored<AcceptedSnapshot>>,
 ) -> Result<(Vec<RevisionSnapshot>, Vec<AcceptedSnapshot>)> {
-    let mut revisions = db::revisions::list_for_approvals(&mut *db, context.proposal, with_approved).await?;
-    let bases: Vec<i32> = revisions.iter().map(|revision| revision.snapshot.base).chain([context.base]).collect();
-    let mut versions = if with_bases { db::versions::load_outlines(&mut *db, context.design, &bases).await? } else { Vec::new() };
     // A merge under the earlier rules stays what it was.
     let rules: HashSet<i32> = revisions.iter().map(|one| one.rules).chain(versions.iter().map(|one| one.rules)).collect();
     if !(rules.len() == 1 && context.state == ProposalState::Merged) {

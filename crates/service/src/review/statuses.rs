@@ -1,4 +1,4 @@
-//! The statuses in lists. A gate takes a dozen queries, so only those that may be met are evaluated, and the results are remembered.
+//! The statuses in lists. A gate reads its revision's whole text, so only those that may be met are evaluated, and the results are remembered.
 
 use std::collections::HashMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -10,7 +10,7 @@ use model::proposal::ProposalSummary;
 use model::status::Status;
 use time::{Duration, OffsetDateTime};
 
-use super::gate_input::gate_input_as_revised;
+use super::gate_input::{Candidate, load_gate_inputs};
 use crate::{Result, Service};
 
 /// One list evaluates no more gates. The others keep their last result until the next time that a list shows them.
@@ -95,9 +95,15 @@ impl Service {
         }
         // First those never evaluated, then those that changed, then the oldest.
         outdated.sort_by_key(|(last, ..)| *last);
-        for (_, proposal, stamp) in outdated.into_iter().take(max_gates) {
-            let (ready, obstacle) = self.evaluate_gate(proposal).await?;
-            self.readiness.remember(proposal, Evaluated { ready, obstacle, stamp, at: now });
+        outdated.truncate(max_gates);
+        // The texts of a batch are in memory together.
+        for batch in outdated.chunks(MAX_GATES) {
+            let ids: Vec<ProposalId> = batch.iter().map(|(_, proposal, _)| *proposal).collect();
+            let results = self.evaluate_gates(&ids).await?;
+            for (_, proposal, stamp) in batch {
+                let (ready, obstacle) = results.get(proposal).copied().unwrap_or(UNAPPROVED);
+                self.readiness.remember(*proposal, Evaluated { ready, obstacle, stamp: stamp.clone(), at: now });
+            }
         }
         let status = |row: db::statuses::StatusRow| {
             let last = self.readiness.get(row.proposal).filter(|_| row.stamp.is_some());
@@ -135,12 +141,16 @@ impl Service {
         Ok(())
     }
 
-    /// Decides as the proposal's own page does.
-    async fn evaluate_gate(&self, proposal: ProposalId) -> Result<(bool, Option<Obstacle>)> {
-        let Some(context) = db::context::find(&self.db, proposal).await? else { return Ok(UNAPPROVED) };
-        let Some(newest) = db::revisions::find_latest(&self.db, proposal).await? else { return Ok(UNAPPROVED) };
-        let input = gate_input_as_revised(&mut *self.db.acquire().await?, &context, &newest, self.clock.now()).await?;
-        let obstacle = input.gate().obstacle();
-        Ok((obstacle.is_none() && !self.is_edited(&context, &newest).await?, obstacle))
+    /// Decides as each proposal's own page does.
+    async fn evaluate_gates(&self, proposals: &[ProposalId]) -> Result<HashMap<ProposalId, (bool, Option<Obstacle>)>> {
+        let revised = self.load_revised(proposals).await?;
+        let candidates: Vec<_> = revised.iter().map(|(context, newest)| Candidate::as_revised(context, newest)).collect();
+        let inputs = load_gate_inputs(&mut *self.db.acquire().await?, &candidates, self.clock.now()).await?;
+        let mut results = HashMap::new();
+        for (context, newest) in &revised {
+            let Some(obstacle) = inputs.get(&context.proposal).map(|input| input.gate().obstacle()) else { continue };
+            results.insert(context.proposal, (obstacle.is_none() && !self.is_edited(context, newest).await?, obstacle));
+        }
+        Ok(results)
     }
 }

@@ -4,6 +4,7 @@ mod comment_time;
 mod decision_log;
 mod decisions;
 mod gate;
+mod gates_in_lists;
 mod merge;
 mod merge_races;
 mod next_steps;

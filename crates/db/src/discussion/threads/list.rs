@@ -1,6 +1,5 @@
 //! Lists of threads for a proposal's page, an accepted text and the gate.
 
-use model::account::Person;
 use model::anchor::{AnchorRange, Passage, Surroundings};
 use model::ids::{ProposalId, ThreadId};
 use sqlx::PgExecutor;
@@ -119,28 +118,6 @@ pub async fn list_by_ids(db: impl PgExecutor<'_>, threads: &[ThreadId]) -> sqlx:
     .fetch_all(db)
     .await?;
     rows.into_iter().map(ThreadColumns::into_row).collect()
-}
-
-/// Counts a proposal's open blocking threads per creator, ordered by their oldest thread.
-pub async fn count_blocking_by_creator(db: impl PgExecutor<'_>, proposal: ProposalId) -> sqlx::Result<Vec<(Person, usize)>> {
-    let rows = sqlx::query!(
-        r#"
-        select accounts.id as "by?", accounts.name as "by_name?", begun.count as "count!"
-        from (
-            select created_by, count(*), min(created_at) as first
-            from threads
-            where proposal = $1 and resolved_at is null and kind = 'blocking'
-            group by created_by
-        ) as begun
-        left join accounts on accounts.id = begun.created_by
-        order by begun.first, accounts.id
-        "#,
-        proposal.0,
-    )
-    .fetch_all(db)
-    .await?;
-    let counts = rows.into_iter().map(|row| (person(row.by, row.by_name), usize::try_from(row.count).unwrap_or(usize::MAX)));
-    Ok(counts.collect())
 }
 
 pub async fn count_open(db: impl PgExecutor<'_>, proposal: ProposalId) -> sqlx::Result<i64> {

@@ -9,8 +9,7 @@ use rooms::log;
 use sqlx::PgConnection;
 use time::OffsetDateTime;
 
-use crate::review::gate_input::{GateInput, load_gate_input};
-use crate::review::practices::question_statuses;
+use crate::review::gate_input::{GateInput, gate_input_as_revised};
 use crate::review::revisions::has_content;
 use crate::writing::state::require_not_over;
 use crate::{Error, Result};
@@ -34,8 +33,7 @@ pub(super) async fn require_mergeable(
     if !has_content(&newest, context, &text).await? {
         return Err(text_moved_on(revision));
     }
-    let practices = question_statuses(tx, context, &text).await?;
-    let gate_input = load_gate_input(tx, context, Some(&newest), true, practices, now).await?;
+    let gate_input = gate_input_as_revised(tx, context, &newest, now).await?;
     let gate = gate_input.gate();
     if gate.is_met() { Ok((newest, gate_input, document)) } else { Err(gate_not_met(&gate)) }
 }

@@ -17,7 +17,7 @@ use crate::input::text_fields;
 use crate::{Error, Handle, Result, Service};
 
 /// Per proposal, including replaced answers, because the page shows them all.
-const MAX_ANSWERS: usize = 500;
+const MAX_ANSWERS: i64 = 500;
 
 #[async_trait]
 impl Handle<AnswerQuestion> for Service {
@@ -45,7 +45,7 @@ async fn require_answerable(tx: &mut PgConnection, context: &ProposalContext, qu
     if !context.kind.is_some_and(|kind| team.questions_for(kind).iter().any(|candidate| candidate.id == question)) {
         return Err(Error::invalid("question", "This question no longer applies to this design. Reload the page."));
     }
-    if db::practices::list_answers(tx, context.proposal).await?.len() >= MAX_ANSWERS {
+    if db::practices::count_answers(tx, context.proposal).await? >= MAX_ANSWERS {
         return Err(Error::conflict("too-many-answers", "This text has reached the limit of 500 answers. Continue in a comment."));
     }
     Ok(())

@@ -36,7 +36,10 @@ pub(crate) async fn ask_owners<By>(change: &mut Change<By>, context: &ProposalCo
     let owners = db::owners::list_by_design(&mut *change.tx, context.design).await?;
     let mut affected: Vec<OwnerId> = Vec::new();
     if !owners.is_empty() {
-        let (revisions, accepted) = snapshots::load(&mut change.tx, context, false, true).await?;
+        let revision = db::revisions::find_latest(&mut *change.tx, context.proposal).await?.map_or(0, |newest| newest.number);
+        let wanted = db::gates::Wanted { proposal: context.proposal, revision, base: context.base, with_approved: false, with_bases: true };
+        let rows = db::gates::find(&mut *change.tx, wanted).await?;
+        let (revisions, accepted) = snapshots::align(&mut change.tx, context, rows.revisions, rows.versions).await?;
         let held =
             CoverageInput { scope: ApprovalScope::BySection, revisions: &revisions, accepted: &accepted, base: context.base, authors: &[] };
         affected.extend(owner::affected_owners(&owners, held).into_iter().map(|owner| owner.id));

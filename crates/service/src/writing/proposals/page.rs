@@ -83,7 +83,7 @@ impl Service {
         if context.title != revision.title || !has_pictures(revision, context).await? {
             return Ok(Some(true));
         }
-        if db::log::find_head(&self.db, context.proposal).await?.is_none_or(|head| head.seq == revision.seq) {
+        if !revision.has_later_edits {
             return Ok(Some(false));
         }
         let live = tokio::time::timeout(ROOM_DEADLINE, self.rooms.read(context.proposal)).await;
