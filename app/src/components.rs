@@ -60,6 +60,7 @@ pub use threads::card::{KindTag, first_words, kind_choice, kind_name};
 pub use threads::margin::{
     MarginState, Permissions, ReadingAt, Selection, ThreadFilter, ThreadRail, ThreadedText, load_initial_diffs, load_places,
 };
+pub use threads::outbox::{FailedActs, FailedActsWarning, is_provisional};
 pub use threads::suggested_edit::suggested_edits;
 pub use ui::avatar::{Avatar, via_token};
 pub use ui::badge::{Badge, DesignBadge, StatusBadge, Tone};

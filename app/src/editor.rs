@@ -192,6 +192,13 @@ extern "C" {
     #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = keepField)]
     pub fn keep_field(field: &str, text: &str);
 
+    /// Does the same in the team that `path` names.
+    #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = keepField)]
+    pub fn keep_field_at(field: &str, text: &str, path: Option<String>);
+
+    #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = keptFields)]
+    fn find_kept_fields(prefix: &str, path: Option<String>) -> Promise;
+
     #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = keptField)]
     fn find_kept_field(field: &str, path: Option<String>) -> Promise;
 
@@ -236,6 +243,12 @@ pub async fn ask_for_passkey(options: &str, creates: bool) -> Option<String> {
 /// Returns a field's stored draft, in the team that `path` or else the browser's address names.
 pub async fn load_field_draft(field: &str, path: Option<String>) -> Option<String> {
     JsFuture::from(find_kept_field(field, path)).await.ok()?.as_string()
+}
+
+/// Does the same for every field whose name starts with `prefix`.
+pub async fn load_field_drafts(prefix: &str, path: Option<String>) -> Vec<String> {
+    let Ok(texts) = JsFuture::from(find_kept_fields(prefix, path)).await else { return Vec::new() };
+    js_sys::Array::from(&texts).iter().filter_map(|text| text.as_string()).collect()
 }
 
 /// Calls `callback` once the server-rendered editor has its text, or after a timeout.

@@ -10,6 +10,7 @@ pub mod editor;
 pub mod live;
 pub mod pages;
 pub mod shell;
+mod unconfirmed;
 
 /// Hydrates the server-rendered page. It waits until the editor accepts input, because hydration takes longer than that.
 #[cfg(feature = "hydrate")]

@@ -1,6 +1,7 @@
 // Details of the editor and the reader: drawn tables and diagrams, printing, input methods and times.
 import type { Locator, Page } from '@playwright/test'
 import { insertFiles } from '../fixtures/picture.ts'
+import { confirmed } from '../fixtures/points.ts'
 import { boxOf, editor, hydrated, saved, selectPassage } from '../fixtures/proposal.ts'
 import { expect, type TestTeam, test } from '../fixtures/quorum.ts'
 import { CODE_AND_DIAGRAM, openInRead } from '../fixtures/reading.ts'
@@ -124,6 +125,7 @@ async function openLongText(team: TestTeam): Promise<Page> {
 async function post(page: Page, words: string): Promise<void> {
   await page.locator('#new-thread textarea').fill(words)
   await page.keyboard.press('Control+Enter')
+  await confirmed(page)
   await expect(card(page, words)).toBeVisible()
 }
 

@@ -2,6 +2,7 @@
 import type { Page } from '@playwright/test'
 import { endSession } from '../fixtures/disruptions.ts'
 import { openAccountMenu } from '../fixtures/account-menu.ts'
+import { confirmed } from '../fixtures/points.ts'
 import { expect, signIn, test, type Person, type TestTeam } from '../fixtures/quorum.ts'
 import { bar, chooseText, hydrated, openReviews, openVerdict, selectPassage } from '../fixtures/proposal.ts'
 
@@ -30,6 +31,7 @@ test('an unsent thread, reply and summary survive a reload and a change of text'
   await page.reload()
   await expect(composer.getByLabel('Your comment')).toHaveValue('Why twice?')
   await composer.getByRole('button', { name: 'Post now' }).click()
+  await confirmed(page)
   const card = page.getByRole('article', { name: 'Comment by Rita' })
   await expect(card.locator('.thread-quote')).toHaveText('written twice')
 

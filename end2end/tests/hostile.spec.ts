@@ -1,5 +1,6 @@
 // Malicious or malformed input is shown as text or rejected with a reason, and never executed.
 import type { Page } from '@playwright/test'
+import { confirmed } from '../fixtures/points.ts'
 import { expect, test, type Visitor } from '../fixtures/quorum.ts'
 import { chooseMode, chooseText, editor, exportedText, hydrated, saved, selectPassage, sendForReview, typeAtEnd } from '../fixtures/proposal.ts'
 
@@ -61,6 +62,7 @@ test('no script in a text, title, name, comment or diagram runs on any page', as
   await rita.page.getByRole('button', { name: 'Comment', exact: true }).click()
   await rita.page.getByLabel('Your comment').fill(ATTACKS)
   await rita.page.getByRole('form', { name: 'New comment' }).getByRole('button', { name: 'Post now' }).click()
+  await confirmed(rita.page)
   await expect(rita.page.locator('.thread .comment').getByText('<script>hacked("script")</script>')).toBeVisible()
   await expectNoActiveContent(rita.page)
   await reviewer.review(proposal, revision, 'approve', ATTACKS)

@@ -1,5 +1,6 @@
 // The whole workflow, from signing in to the decision, by three people who use only the keyboard.
 import type { Page } from '@playwright/test'
+import { confirmed } from '../fixtures/points.ts'
 import { audit, expect, PASSWORD, test, type TestTeam } from '../fixtures/quorum.ts'
 import { Keyboard } from '../fixtures/keyboard.ts'
 import { bar, editor, exportedText, hydrated, saved, SEND, status } from '../fixtures/proposal.ts'
@@ -153,6 +154,7 @@ async function comment ({ page, keyboard }: Typist): Promise<void> {
   await keyboard.type('What happens when it is lost?')
   await audit(page)
   await keyboard.keys('Control+Enter')
+  await confirmed(page)
   // The focus moves from the form to the new thread.
   await expect(page.getByRole('article', { name: 'Blocking by Rita' })).toBeFocused()
   await keyboard.checkFocus()

@@ -1,6 +1,7 @@
 // Mentions and design links: completion, cards and backlinks.
 import type { Locator, Page } from '@playwright/test'
 import { cardsLoaded } from '../fixtures/reading.ts'
+import { confirmed } from '../fixtures/points.ts'
 import { audit, expect, test } from '../fixtures/quorum.ts'
 import { createGroup } from '../fixtures/groups.ts'
 import { chooseMode, createDesign, editor, exportedText, hydrated, saved, sendForReview, typeAtEnd, MENU } from '../fixtures/proposal.ts'
@@ -151,6 +152,7 @@ test('a design link shows its card on hover, on focus and in a comment, which co
   await expect(words).toHaveValue('Why not D-1? Ask @Zoë Zimmer ')
   await expect(people).toBeHidden()
   await page.keyboard.press('Control+Enter')
+  await confirmed(page)
   await expect(page.getByRole('region', { name: 'Comments' }).locator('a.mention')).toHaveText('@Zoë Zimmer')
   await page.getByRole('region', { name: 'Comments' }).getByRole('link', { name: 'D-1' }).hover()
   await expect(card).toContainText('Ledger')

@@ -1,7 +1,7 @@
 // Thread cards beside the text: highlighting, filters, reactions, edits and links to comments.
 import type { Page } from '@playwright/test'
 import { audit, expect, delayRequests, test } from '../fixtures/quorum.ts'
-import { card, filterThreads } from '../fixtures/points.ts'
+import { card, confirmed, filterThreads } from '../fixtures/points.ts'
 import { boxOf, chooseMode, hydrated, selectPassage } from '../fixtures/proposal.ts'
 import { openInRead } from '../fixtures/reading.ts'
 
@@ -169,6 +169,7 @@ test('a link to a comment opens its card in the margin, the drawer and the sheet
   const [ann, ben] = [await openInRead(team, TEXT), await team.signInAs('Ben', 'viewer')]
   await startThread(ann.page, 'one replica', 'What happens when it is lost?')
   await card(ann.page, 'What happens').getByRole('button', { name: 'Resolve' }).click()
+  await confirmed(ann.page)
   await filterThreads(ann.page, 'Resolved')
   const link = await card(ann.page, 'What happens').getByRole('link', { name: /^Link to this comment/ }).evaluate((link: HTMLAnchorElement) => link.href)
   for (const width of [1440, 900, 390]) {
@@ -192,6 +193,7 @@ async function startThread (page: Page, quote: string, words: string): Promise<v
   const composer = page.getByRole('form', { name: 'New comment' })
   await composer.getByLabel('Your comment').fill(words)
   await composer.getByRole('button', { name: 'Comment', exact: true }).click()
+  await confirmed(page)
   await expect(card(page, words)).toBeVisible()
 }
 

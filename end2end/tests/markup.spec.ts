@@ -4,6 +4,7 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import type { Locator, Page } from '@playwright/test'
 import { dropFile, naturalWidth } from '../fixtures/picture.ts'
+import { confirmed } from '../fixtures/points.ts'
 import { boxOf, chooseMode, editor, exportedText, hydrated, saved, selectPassage } from '../fixtures/proposal.ts'
 import { expect, test } from '../fixtures/quorum.ts'
 import { openShare } from '../fixtures/share.ts'
@@ -47,6 +48,7 @@ test('markup shows in Read and Edit, a cell takes a comment, and links find hand
   await page.getByRole('button', { name: 'Comment', exact: true }).click()
   await page.getByLabel('Your comment').fill('Why twice?')
   await page.getByRole('form', { name: 'New comment' }).getByRole('button', { name: 'Comment' }).click()
+  await confirmed(page)
   await expect(page.getByRole('region', { name: 'Comments' })).toContainText('Why twice?')
   await expect.poll(() => highlighted(page)).toEqual(['twice'])
 

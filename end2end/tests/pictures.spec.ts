@@ -1,5 +1,6 @@
 // Pictures: pasting, dropping and choosing them during remote edits, showing them, and rejected uploads.
 import type { Locator, Page } from '@playwright/test'
+import { confirmed } from '../fixtures/points.ts'
 import { audit, expect, test, type TestTeam } from '../fixtures/quorum.ts'
 import { insertFiles, delayUploads, dropFile, naturalWidth } from '../fixtures/picture.ts'
 import { chooseMode, editor, exportedText, hydrated, saved, typeAtEnd, typeForMenu } from '../fixtures/proposal.ts'
@@ -101,6 +102,7 @@ test('a picture is read, commented on and removed', async ({ team }) => {
     const composer = page.getByRole('form', { name: 'New comment' })
     await composer.getByLabel('Your comment').fill('Is this up to date?')
     await composer.getByRole('button', { name: 'Comment' }).click()
+    await confirmed(page)
     await expect(page.getByRole('region', { name: 'Comments' })).toContainText('Is this up to date?')
     await page.reload()
     await expect.poll(() => page.evaluate(() => [...(CSS.highlights.get('thread-open') ?? [])].length)).toBe(1)

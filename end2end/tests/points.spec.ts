@@ -1,22 +1,106 @@
 // A review as a list of points: the request, the authors' answers, and the reviewer's check of each.
-import { button, card, cards, comment, compose, openCard } from '../fixtures/points.ts'
-import { boxOf, openChecks, openSendDialog, openVerdict, saved, selectWords, submitReview } from '../fixtures/proposal.ts'
-import { audit, expect, test } from '../fixtures/quorum.ts'
+import type { Route } from '@playwright/test'
+import { cutRequests } from '../fixtures/disruptions.ts'
+import { button, card, cards, comment, compose, confirmed, openCard } from '../fixtures/points.ts'
+import { boxOf, hydrated, openChecks, openSendDialog, openVerdict, saved, selectPassage, selectWords, submitReview } from '../fixtures/proposal.ts'
+import { audit, delayRequests, expect, test } from '../fixtures/quorum.ts'
 import { LEDGER, open, openReview } from '../fixtures/review.ts'
 import { LONG_DESIGN } from '../fixtures/rounds.ts'
 
-test('"Not yet" reopens a point when the review is submitted', async ({ team }) => {
+test('a point goes back and forth over a slow and failing network, and "Not yet" reopens it with the review', async ({ team }) => {
   const { ann, rita } = await openReview(team)
-  await comment(rita, 'written twice', 'Why twice?')
+  const [point, failed] = [card(rita, 'Why twice?'), rita.locator('.failed-act')]
+  const tick = rita.getByRole('checkbox', { name: 'Viewed: Storage' })
+  const reply = async (words: string): Promise<void> => {
+    await (await openCard(rita, 'Why twice?')).getByText('Reply', { exact: true }).click()
+    await point.getByLabel('Your reply').fill(words)
+    await button(point, 'Reply now').click()
+  }
+
+  await test.step('a refused comment keeps its words', async () => {
+    team.allowErrors(/status of 409/)
+    const json = { conflict: { code: 'passage-changed', message: 'The text you selected has changed.' } }
+    await rita.route('**/rpc/threads/start', (route) => route.fulfill({ status: 409, json }), { times: 1 })
+    const form = await compose(rita, 'Every payment')
+    await form.getByLabel('Your comment').fill('Why twice?')
+    await button(form, 'Post now').click()
+    await expect(failed).toContainText(json.conflict.message)
+    await expect(cards(rita)).toHaveCount(0)
+    await audit(rita)
+    await rita.screenshot({ path: '/tmp/q/i1.png' })
+  })
+
+  await test.step('a card is there before the answer, and keeps its place and the focus', async () => {
+    const release = await delayRequests(rita, '**/rpc/threads/start')
+    await selectPassage(rita, 'written twice')
+    await button(failed, 'Try again on the selected text').click()
+    await expect(point).toBeFocused()
+    await expect(point).toHaveAttribute('aria-busy', 'true')
+    await expect(point).toHaveAttribute('data-placed', 'true')
+    await rita.screenshot({ path: '/tmp/q/i2.png' })
+    const before = await point.boundingBox()
+    release()
+    await confirmed(rita)
+    await expect(point).toBeFocused()
+    await rita.screenshot({ path: '/tmp/q/i3.png' })
+    await expect.poll(() => point.boundingBox()).toEqual(before)
+  })
+
+  await test.step('quick gestures keep their order', async () => {
+    const release = await delayRequests(rita, '**/rpc/threads/reply')
+    for (const words of ['First.', 'Second.']) await reply(words)
+    for (let clicks = 0; clicks < 3; clicks++) await tick.click()
+    const expectAll = async (): Promise<void> => {
+      await expect(point.locator('.prose')).toHaveText(['Why twice?', 'First.', 'Second.'])
+      await expect(tick).toBeChecked()
+    }
+    await expectAll()
+    release()
+    await confirmed(rita)
+    await open(rita, team, '')
+    await expectAll()
+  })
+
+  await test.step('after a reload, only the words that did not arrive are offered again', async () => {
+    const arrived = new Promise((resolve) => void rita.route('**/rpc/threads/reply', (route) => resolve(route.fetch())))
+    await reply('Third.')
+    await arrived
+    await reply('Fourth.')
+    await expect(point.locator('.prose')).toHaveCount(5)
+    await rita.reload()
+    await hydrated(rita)
+    await expect(failed.getByRole('textbox')).toHaveValue('Fourth.')
+    await button(failed, 'Discard').click()
+    await expect(point.locator('.prose')).toHaveCount(4)
+  })
+
   await open(ann, team, 'read')
   await button(card(ann, 'Why twice?'), 'More about this point').click()
   await button(card(ann, 'Why twice?'), 'Resolve').click()
-  const point = card(rita, 'Why twice?')
   await expect(point).toContainText('Resolved by Ann, text unchanged')
+
+  await test.step('a verdict waits for Satisfied, and stops if that fails', async () => {
+    await cutRequests(rita, /threads\/resolve/)
+    const held = new Promise<Route>((resolve) => void rita.route('**/rpc/threads/resolve', resolve))
+    await button(point, 'Satisfied').click()
+    await expect(button(point, 'Satisfied')).toHaveCount(0)
+    const form = await openVerdict(rita)
+    await form.getByRole('radio', { name: /^Approve/ }).check()
+    await button(form, 'Approve').click()
+    await (await held).fallback()
+    await expect(form).toContainText('This was not sent')
+    await button(form, 'Approve').click()
+    await expect(form.getByLabel('Go on without it')).toBeFocused()
+    await rita.screenshot({ path: '/tmp/q/i4.png' })
+    await button(failed, 'Discard').click()
+    await expect(button(point, 'Satisfied')).toBeVisible()
+  })
+
   await point.press('r')
   await expect(point.getByLabel('What is missing?')).toBeFocused()
   await rita.keyboard.type('The reason.')
   await button(point, 'Add to my review').click()
+  await confirmed(rita)
   await expect(point).toContainText('Only you see this. It is sent with your review.')
   await open(ann, team, 'read')
   await expect(button(ann, 'Comment on the whole text')).toBeVisible()

@@ -2,6 +2,7 @@
 import type { Page } from '@playwright/test'
 import { cutRequests } from '../fixtures/disruptions.ts'
 import { openAccountMenu } from '../fixtures/account-menu.ts'
+import { confirmed } from '../fixtures/points.ts'
 import { audit, expect, delayRequests, test } from '../fixtures/quorum.ts'
 import { boxOf, chooseMode, editor, hydrated } from '../fixtures/proposal.ts'
 import { cardsLoaded, CODE_AND_DIAGRAM, openInRead } from '../fixtures/reading.ts'
@@ -27,11 +28,13 @@ test('a rendered text takes comments and leads on to other pages', async ({ team
     await expect(composer.locator('blockquote')).toHaveText('a^2 + b')
     await composer.getByLabel('Your comment').fill('Which letter?')
     await composer.getByRole('button', { name: 'Comment' }).click()
+    await confirmed(page)
     await expect(page.getByRole('region', { name: 'Comments' })).toContainText('Which letter?')
     await select(page, 'code.language-rust .tok-keyword')
     await page.getByRole('button', { name: 'Comment', exact: true }).click()
     await composer.getByLabel('Your comment').fill('A function?')
     await composer.getByRole('button', { name: 'Comment' }).click()
+    await confirmed(page)
     await expect(page.getByRole('region', { name: 'Comments' })).toContainText('A function?')
 
     await page.reload()

@@ -1,4 +1,5 @@
 // Rehearsing a component's failure on the architecture diagram, and saving the result in a thread.
+import { confirmed } from '../fixtures/points.ts'
 import { audit, expect, test } from '../fixtures/quorum.ts'
 import { chooseText, hydrated } from '../fixtures/proposal.ts'
 
@@ -36,6 +37,7 @@ test('switching off the database shows which flow stops, and can be saved as an 
 
   await rehearsal.getByRole('button', { name: 'Add to a comment' }).click()
   await page.getByRole('form', { name: 'New comment' }).getByRole('button', { name: 'Comment' }).click()
+  await confirmed(page)
   const exhibit = page.getByRole('region', { name: 'On the whole text' })
   await expect(exhibit).toContainText('“Pay” stops.')
   await exhibit.getByRole('link', { name: 'See it in the diagram' }).click()

@@ -1,6 +1,6 @@
 // Reviewing a revision: marking sections as viewed and commenting in place.
 import { expect, test } from '../fixtures/quorum.ts'
-import { button, card } from '../fixtures/points.ts'
+import { button, card, confirmed } from '../fixtures/points.ts'
 import { chooseText, hydrated, selectPassage } from '../fixtures/proposal.ts'
 import type { Page } from '@playwright/test'
 
@@ -17,6 +17,7 @@ test('a section stays marked as viewed until it changes', async ({ team }) => {
   await expect(rita.page.getByText('0 of 3 viewed')).toBeVisible()
   for (const name of ['Storage', 'Costs']) await rita.page.getByRole('checkbox', { name: `Viewed: ${name}` }).check()
   await expect(rita.page.getByText('2 of 3 viewed')).toBeVisible()
+  await confirmed(rita.page)
 
   await api.edit(proposal, 'entries.', 'entries. For ever.')
   await api.send(proposal, rita.email)
@@ -31,6 +32,7 @@ test('a section stays marked as viewed until it changes', async ({ team }) => {
   await rita.page.getByRole('switch', { name: 'Changes since revision 1' }).click()
   await rita.page.getByRole('checkbox', { name: 'Viewed: Storage' }).check()
   await expect(rita.page.getByText('1 of 1 change viewed')).toBeVisible()
+  await confirmed(rita.page)
   await expect(rita.page.getByRole('checkbox', { name: /^Viewed/ })).toHaveCount(1)
 
   // Switch to the source view and back. Each view is fetched on demand.
@@ -88,4 +90,5 @@ async function commentOn (page: Page, passage: string, comment: string): Promise
   await form.getByLabel('Your comment').fill(comment)
   await button(form, 'Post now').click()
   await expect(form).toBeHidden()
+  await confirmed(page)
 }

@@ -1,5 +1,6 @@
 // The main story through the accessibility tree: a second round, a merge, a "Why?" and typing.
 import { continueAs } from '../fixtures/continue-as.ts'
+import { confirmed } from '../fixtures/points.ts'
 import { hydrated, saved } from '../fixtures/proposal.ts'
 import { expect, test } from '../fixtures/quorum.ts'
 import { setUp } from '../fixtures/sample.ts'
@@ -33,6 +34,7 @@ test('comments, changes and "Saved" are announced, and each is reached from its 
     await other.getByLabel('Your comment').fill('Who runs the sweeper?')
     await other.getByRole('button', { name: /^(Comment|Post) now|^Comment$/ }).click()
     await reader.hears(/New comment by Jonas Weber: Who runs the sweeper\?/)
+    await confirmed(other)
     await continueAs(other, 'Nora')
     await other.close()
   })

@@ -134,12 +134,16 @@ const quorum = {
     else void whenLoaded(() => import("./offline/copies.ts")).then(({ removeCopy }) => removeCopy(parsed.account, parsed.proposal)).catch(() => undefined);
   },
   /** Saves a field's draft for the current team. An empty text deletes it. */
-  keepField(field: string, text: string): void {
-    drafts.save({ team: currentTeam() ?? "", field, text });
+  keepField(field: string, text: string, path?: string): void {
+    drafts.save({ team: currentTeam(path) ?? "", field, text });
   },
   /** Returns a field's draft, or null. */
   keptField(field: string, path?: string): Promise<string | null> {
     return drafts.load(currentTeam(path) ?? "", field);
+  },
+  /** Returns the drafts of the fields whose names start alike. */
+  keptFields(prefix: string, path?: string): Promise<(string | null)[]> {
+    return drafts.loadAll(currentTeam(path) ?? "", prefix);
   },
   /** Reports that a request for the page has started (true) or finished (false). */
   awaits: setLoading,

@@ -3,5 +3,6 @@
 pub mod card;
 mod conflicts;
 pub mod margin;
+pub mod outbox;
 pub mod suggested_edit;
 mod table_change;

@@ -70,6 +70,14 @@ export class FieldDrafts {
     return readLocal(key) ?? (this.#outgoing.get(key)?.text || null);
   }
 
+  /** Loads every field whose name starts with `prefix`, in the order of the names. */
+  async loadAll(team: string, prefix: string): Promise<(string | null)[]> {
+    await this.#userKnown;
+    const here = [...localDrafts(this.#writerIn(team)), ...this.#outgoing.values()].map(({ field }) => field);
+    const fields = [...new Set([...here, ...(await this.#list(team)).keys()])].filter((field) => field.startsWith(prefix));
+    return Promise.all(fields.sort().map((field) => this.load(team, field)));
+  }
+
   /** Returns the drafts that signing out would lose. */
   localOnly(account: string): FieldDraft[] {
     const all = [...localDrafts(account), ...this.#unsent(account)];

@@ -96,7 +96,7 @@ impl RawSelection {
             _ if self.old => ThreadTarget::Frozen { side: texts.old?, from, to },
             _ => ThreadTarget::Offsets { seq: texts.seq?, from, to },
         };
-        Some(Selection { place, quote: self.quote, is_prose: self.prose, top: self.top })
+        Some(Selection { place, range: (from, to), quote: self.quote, is_prose: self.prose, top: self.top })
     }
 }
 

@@ -12,7 +12,7 @@ use serde::de::DeserializeOwned;
 use wasm_bindgen::JsCast;
 use web_sys::{FormData, HtmlFormElement, HtmlSelectElement, UrlSearchParams};
 
-use crate::backend;
+use crate::{backend, unconfirmed};
 
 /// A handle on an operation that allows one call at a time.
 pub struct Call<F: Operation> {
@@ -153,12 +153,18 @@ fn encode_fields(event: &SubmitEvent) -> Option<String> {
 
 impl<T: DeserializeOwned + Send + Sync + 'static> CallState<T> {
     async fn run(self, address: &'static str, kind: &'static str, body: String) {
-        let answer = backend::post(address, kind, body).await.and_then(|bytes| backend::decode(&bytes));
+        let answer = post_in_turn(address, kind, body).await.and_then(|bytes| backend::decode(&bytes));
         // The page may have been left, hence `try_`. The value is set last because its effects may leave the page.
         self.pending.try_set(false);
         self.version.try_update(|version| *version += 1);
         self.value.try_set(Some(answer));
     }
+}
+
+/// No call overtakes what the page already shows as done.
+async fn post_in_turn(address: &str, kind: &str, body: String) -> Result<Vec<u8>> {
+    unconfirmed::wait().await?;
+    backend::post(address, kind, body).await
 }
 
 /// Returns the error of a form submitted without scripts, which the server puts in the URL.

@@ -151,3 +151,13 @@ fn FieldDescription(id: String, hint: String, problem: Signal<Option<String>>) -
 pub fn FormError(#[prop(into)] problem: Signal<Option<String>>) -> impl IntoView {
     move || problem.get().map(|problem| view! { <Notice tone=Tone::Danger>{problem}</Notice> })
 }
+
+/// Returns whether a required field has more than white space. If not, the browser asks for its words.
+pub fn has_words(field: NodeRef<leptos::html::Textarea>) -> bool {
+    field.get_untracked().is_some_and(|field| {
+        if field.value().trim().is_empty() {
+            field.set_value("");
+        }
+        field.report_validity()
+    })
+}

@@ -16,8 +16,14 @@ pub struct Refetchable<T: Send + Sync + 'static> {
     error: RwSignal<Option<AppError>>,
     /// Fires when a fetch brings the value that is already there.
     confirmed: Trigger,
+    fetcher: StoredValue<Fetcher<T>>,
+}
+
+struct Fetcher<T> {
+    fetch: Fetch<T>,
     /// Counts fetches, so that a slow older response never overwrites a newer one.
-    fetch: StoredValue<(u32, Fetch<T>)>,
+    turn: u32,
+    holds: u32,
 }
 
 impl<T: Send + Sync + 'static> Clone for Refetchable<T> {
@@ -34,7 +40,8 @@ impl<T: Clone + PartialEq + Send + Sync + 'static> Refetchable<T> {
         F: Future<Output = Result<T>> + 'static,
     {
         let fetch: Fetch<T> = Box::new(move || Box::pin(fetch()));
-        Self { value: RwSignal::new(first), error: RwSignal::new(None), confirmed: Trigger::new(), fetch: StoredValue::new((0, fetch)) }
+        let fetcher = StoredValue::new(Fetcher { fetch, turn: 0, holds: 0 });
+        Self { value: RwSignal::new(first), error: RwSignal::new(None), confirmed: Trigger::new(), fetcher }
     }
 
     pub fn get(self) -> T {
@@ -61,6 +68,20 @@ impl<T: Clone + PartialEq + Send + Sync + 'static> Refetchable<T> {
         self.value.try_update(change);
     }
 
+    /// Takes no value from the server until [`Self::release`], because it may or may not include a change that is on its way.
+    pub fn hold(self) {
+        self.fetcher.update_value(|fetcher| {
+            fetcher.holds += 1;
+            fetcher.turn += 1;
+        });
+    }
+
+    /// Ends one hold, and refetches after the last.
+    pub fn release(self) {
+        self.fetcher.try_update_value(|fetcher| fetcher.holds -= 1);
+        self.refetch();
+    }
+
     /// Returns the error of the last fetch, for values that have no initial data.
     pub fn error(self) -> Option<AppError> {
         self.error.get()
@@ -77,15 +98,15 @@ impl<T: Clone + PartialEq + Send + Sync + 'static> Refetchable<T> {
 
     /// Fetches the value again. Browser only.
     pub fn refetch(self) {
-        let asked = self.fetch.try_update_value(|(turn, fetch)| {
+        let asked = self.fetcher.try_update_value(|Fetcher { fetch, turn, holds }| {
             *turn += 1;
-            (*turn, fetch())
+            (*holds == 0).then(|| (*turn, fetch()))
         });
-        let Some((turn, answer)) = asked else { return };
+        let Some((turn, answer)) = asked.flatten() else { return };
         spawn_local(async move {
             let answer = answer.await;
             // The page may have been left, which disposes these signals.
-            let newest = self.fetch.try_with_value(|(newest, _)| *newest) == Some(turn);
+            let newest = self.fetcher.try_with_value(|fetcher| fetcher.turn) == Some(turn);
             if newest {
                 self.error.try_set(answer.as_ref().err().cloned());
             }

@@ -63,6 +63,7 @@ pub fn ThreadCard(
             class="thread"
             id=format!("thread-{id}")
             aria-label=name
+            aria-busy=move || thread.with(|thread| margin.is_unconfirmed(thread)).then_some("true")
             tabindex="-1"
             data-kind=move || thread.with(|thread| thread.kind.as_str())
             data-draft=move || thread.with(|thread| thread.draft).to_string()

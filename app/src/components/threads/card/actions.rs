@@ -5,15 +5,14 @@ mod check;
 mod draft;
 
 use leptos::prelude::*;
-use leptos::task::spawn_local;
-use model::error::Result;
-use model::ids::{CommentId, ThreadId};
+use model::ids::ThreadId;
 use model::thread::{PointState, Thread};
 
 use self::answer::AnswerForm;
 use self::check::CheckButtons;
 use self::draft::DraftActions;
 use crate::components::threads::margin::MarginState;
+use crate::components::threads::outbox::is_provisional;
 use crate::editor;
 
 /// A suggestion is accepted or rejected, so it is not answered.
@@ -34,35 +33,6 @@ pub(super) fn CardActions(thread: Memo<Thread>, state: Memo<PointState>, is_acti
         <For each=drafts key=key let((draft, reply))><DraftActions thread draft reply/></For>
     }
     .into_any()
-}
-
-/// The form that an answer comes from.
-struct Sending {
-    /// The key of its stored draft.
-    field: String,
-    text: RwSignal<String>,
-    busy: RwSignal<bool>,
-    failure: RwSignal<Option<Result<CommentId>>>,
-}
-
-/// Sends an answer and goes on. It is no effect of the form, because the server's hint can remove the form before the response arrives.
-fn send_answer(margin: &MarginState, thread: ThreadId, form: Sending, answer: impl Future<Output = Result<CommentId>> + 'static) {
-    let (margin, Sending { field, text, busy, failure }) = (*margin, form);
-    if busy.get_untracked() {
-        return;
-    }
-    busy.set(true);
-    spawn_local(async move {
-        let answer = answer.await;
-        if answer.is_ok() && !margin.active.is_disposed() {
-            editor::keep_field(&field, "");
-            text.try_set(String::new());
-            margin.threads.refetch();
-            advance(&margin, thread);
-        }
-        busy.try_set(false);
-        failure.try_set(Some(answer));
-    });
 }
 
 /// Goes to the next point that waits for the user, after the last to the first. Without one, a reviewer goes on to the other changes.
@@ -86,5 +56,5 @@ pub(super) fn advance(margin: &MarginState, from: ThreadId) {
 /// Returns the shortcut of a button, which only the active card has.
 pub(super) fn key_if_active(margin: &MarginState, thread: ThreadId, key: &'static str) -> Signal<Option<&'static str>> {
     let active = margin.active;
-    Signal::derive(move || (active.get() == Some(thread)).then_some(key))
+    Signal::derive(move || (active.get() == Some(thread) && !is_provisional(thread.0)).then_some(key))
 }

@@ -13,6 +13,7 @@ use super::reactions::ReactionList;
 use crate::backend;
 use crate::components::forms::field_draft::on_stored_draft;
 use crate::components::threads::margin::MarginState;
+use crate::components::threads::outbox::is_provisional;
 use crate::components::ui::focus::{focus_after_render, focus_field};
 use crate::components::ui::keys::submit_on_enter;
 use crate::components::{Avatar, Call, CallError, CallForm, FieldDraft, Icon, Timestamp, via_token};
@@ -39,6 +40,9 @@ pub(super) fn CommentView(comment: Comment, thread: Memo<Thread>) -> impl IntoVi
     let body = move || now.with_untracked(|now| now.body.clone());
     // "You via Nora" would puzzle Nora, who continues as somebody else.
     let says_you = mine && (by.via.is_none() || backend::acting().is_none());
+    let is_draft = move || now.with(|now| now.draft);
+    let unpublished =
+        move || view! { <span class="comment-when" class:draft=is_draft>{if is_draft() { "Not sent" } else { "posting…" }}</span> };
     view! {
         <li class="comment" class:mine=mine id=format!("comment-{id}") tabindex="-1">
             <div class="comment-head">
@@ -47,7 +51,7 @@ pub(super) fn CommentView(comment: Comment, thread: Memo<Thread>) -> impl IntoVi
                 {via_token(by.via)}
                 {starts.then_some(move || view! { <KindTag kind=thread.with(|thread| thread.kind)/> })}
                 {outcome.map(|outcome| view! { <span class="badge tag outcome" data-outcome=outcome.as_str()>{outcome.label()}</span> })}
-                <Show when=move || !now.with(|now| now.draft) fallback=|| view! { <span class="comment-when draft">"Not sent"</span> }>
+                <Show when=move || !is_draft() && !is_provisional(id.0) fallback=unpublished>
                     <span class="comment-when">
                         <a class="comment-link" href=format!("#comment-{id}") data-noscroll="">
                             <span class="aside">"Link to this comment, "</span>
@@ -101,7 +105,7 @@ fn CommentTools(id: CommentId, now: Memo<Comment>, editing: RwSignal<bool>, on_e
     view! {
         <div class="signs">
             <Show when=move || shown.get()><ReactionList id summaries choosing/></Show>
-            <div class="comment-tools" hidden=move || !margin.may_discuss.get() || editing.get()>
+            <div class="comment-tools" inert=is_provisional(id.0) hidden=move || !margin.may_discuss.get() || editing.get()>
                 <button
                     type="button"
                     class="button quiet square compact sign-choice"

@@ -1,15 +1,17 @@
 //! A thread's collapsed reply box.
 
-use api::threads;
+use leptos::ev::SubmitEvent;
 use leptos::html::{Details, Textarea};
 use leptos::prelude::*;
 use leptos::web_sys::Element;
 use model::thread::Thread;
 
 use super::actions::key_if_active;
+use crate::components::forms::field::has_words;
 use crate::components::threads::margin::MarginState;
+use crate::components::threads::outbox::Act;
 use crate::components::ui::keys::submit_on_enter;
-use crate::components::{Call, CallError, CallForm, FieldDraft};
+use crate::components::{FieldDraft, Toasts};
 use crate::editor::focus_element;
 
 /// The state of a reply box.
@@ -68,25 +70,20 @@ pub(super) fn draft_key(thread: Memo<Thread>) -> String {
 
 #[component]
 fn ReplyForm(thread: Memo<Thread>, fold: ReplyBoxState) -> impl IntoView {
-    let margin = expect_context::<MarginState>();
-    let (reply, keep) = (Call::<threads::Reply>::new(), Call::<threads::DraftReply>::new());
+    let (margin, toasts) = (expect_context::<MarginState>(), expect_context::<Toasts>());
     let (text_input, draft) = (NodeRef::<Textarea>::new(), FieldDraft::new(draft_key(thread), String::new()));
-    // Clears the box only on success, so that the text survives an error.
-    for answer in [reply.value(), keep.value()] {
-        Effect::new(move |_| {
-            if matches!(answer.get(), Some(Ok(_))) {
-                margin.threads.refetch();
-                draft.discard();
-                fold.close();
-            }
-        });
-    }
-    let add = move || {
-        if let Some(text_input) = text_input.get_untracked() {
-            keep.send(&threads::DraftReply { thread: thread.with_untracked(|thread| thread.id), body: text_input.value() });
+    let post = move |is_draft: bool| {
+        if has_words(text_input) {
+            let act = Act::Reply { thread: thread.with_untracked(|thread| thread.id), draft: is_draft };
+            margin.post(act, draft.text.get_untracked(), toasts);
+            draft.discard();
+            fold.close();
         }
     };
-    let busy = move || reply.pending().get() || keep.pending().get();
+    let submit = move |event: SubmitEvent| {
+        event.prevent_default();
+        post(false);
+    };
     Effect::new(move |_| {
         let Some(text_input) = text_input.get().filter(|_| fold.open.get()) else { return };
         let restored = fold.restored.get_value();
@@ -100,11 +97,9 @@ fn ReplyForm(thread: Memo<Thread>, fold: ReplyBoxState) -> impl IntoView {
         });
     });
     view! {
-        <CallForm to=reply class="thread-form">
-            <input type="hidden" name="thread" value=move || thread.with(|thread| thread.id.to_string())/>
+        <form class="thread-form" on:submit=submit>
             <textarea
                 class="input"
-                name="body"
                 aria-label="Your reply"
                 placeholder="Reply in Markdown"
                 required
@@ -113,17 +108,15 @@ fn ReplyForm(thread: Memo<Thread>, fold: ReplyBoxState) -> impl IntoView {
                 on:input=move |event| draft.on_input(event)
                 on:keydown=submit_on_enter
             ></textarea>
-            <CallError of=reply.value()/>
-            <CallError of=keep.value()/>
             <div class="line">
                 <Show when=move || margin.is_reviewer.get()>
-                    <button type="button" class="button soft compact" data-usual="" disabled=busy on:click=move |_| add()>"Add to my review"</button>
+                    <button type="button" class="button soft compact" data-usual="" on:click=move |_| post(true)>"Add to my review"</button>
                 </Show>
-                <button class=move || if margin.is_reviewer.get() { "button quiet compact" } else { "button soft compact" } disabled=busy>
+                <button class=move || if margin.is_reviewer.get() { "button quiet compact" } else { "button soft compact" }>
                     {move || if margin.is_reviewer.get() { "Reply now" } else { "Reply" }}
                 </button>
             </div>
-        </CallForm>
+        </form>
     }
     .into_any()
 }

@@ -1,6 +1,7 @@
 //! The last row of the active card: Reply, Resolve, Follow-up and the thread's kind.
 
 use api::threads::ResolveThread;
+use leptos::ev::MouseEvent;
 use leptos::prelude::*;
 use model::thread::{PointState, Thread};
 
@@ -10,7 +11,8 @@ use super::kind::KindPicker;
 use super::reply::{ReplyBox, draft_key};
 use crate::components::forms::field_draft::on_stored_draft;
 use crate::components::threads::margin::MarginState;
-use crate::components::{Call, CallError, CallForm, Icon};
+use crate::components::threads::outbox::{Act, is_provisional};
+use crate::components::{Call, CallError, CallForm, Icon, Toasts};
 
 /// Stays mounted once it was needed, so that typed text is not lost. A point that waits for the user has its own buttons, and shows
 /// these on request.
@@ -27,6 +29,7 @@ pub(super) fn CardTools(thread: Memo<Thread>, state: Memo<PointState>, is_active
     let is_folded = Memo::new(move |_| has_buttons.get() && !thread.with(|thread| is_discussed(thread, state.get())));
     let is_wanted = move || !is_folded.get() || is_asked.get();
     let was_needed = Memo::new(move |before| before == Some(&true) || has_reply.get() || is_active.get());
+    let is_new = thread.with_untracked(|thread| is_provisional(thread.id.0));
     let is_plain = move || thread.with(|thread| thread.suggestion.is_none());
     let is_open = move || thread.with(|thread| thread.resolved.is_none() && !thread.draft);
     let may_change_kind = move || is_plain() && (thread.with(Thread::is_started_by_caller) || margin.is_admin.get());
@@ -45,7 +48,7 @@ pub(super) fn CardTools(thread: Memo<Thread>, state: Memo<PointState>, is_active
             </button>
         </Show>
         <Show when=move || was_needed.get()>
-            <div class="thread-tools" data-shown=move || is_active.get() && is_wanted()>
+            <div class="thread-tools" inert=is_new data-shown=move || is_active.get() && is_wanted()>
                 <Show when=move || !thread.with(|thread| thread.draft)><ReplyBox thread has_reply/></Show>
                 <Show when=may_resolve><ResolveButton thread has_buttons/></Show>
                 <Show when=move || is_open() && is_plain() && margin.is_editor.get()><AssignForm thread/></Show>
@@ -64,14 +67,17 @@ fn is_discussed(thread: &Thread, state: PointState) -> bool {
 
 #[component]
 fn ResolveButton(thread: Memo<Thread>, has_buttons: Memo<bool>) -> impl IntoView {
-    let margin = expect_context::<MarginState>();
+    let (margin, toasts) = (expect_context::<MarginState>(), expect_context::<Toasts>());
     let (id, resolve) = (thread.with_untracked(|thread| thread.id), Call::<ResolveThread>::new());
-    Effect::new(move |_| {
-        if matches!(resolve.value().get(), Some(Ok(()))) {
-            margin.threads.refetch();
-        }
-    });
     let resolved = move || thread.with(|thread| thread.resolved.is_some());
+    // The form is only submitted without scripts. The second click of a double click would undo the first.
+    let toggle = move |event: MouseEvent| {
+        event.prevent_default();
+        event.stop_propagation();
+        if event.detail() < 2 {
+            margin.post(Act::Resolve { thread: id, resolved: !untrack(resolved) }, String::new(), toasts);
+        }
+    };
     // Not on the user's own draft answer, which `e` has just made.
     let key = key_if_active(&margin, id, "e");
     let key = move || key.get().filter(|_| !resolved() && !has_buttons.get() && !thread.with(Thread::has_drafts));
@@ -79,7 +85,7 @@ fn ResolveButton(thread: Memo<Thread>, has_buttons: Memo<bool>) -> impl IntoView
         <CallForm to=resolve>
             <input type="hidden" name="thread" value=id.to_string()/>
             <input type="hidden" name="resolved" value=move || (!resolved()).to_string()/>
-            <button class="button quiet compact" data-key=key disabled=move || resolve.pending().get()>
+            <button class="button quiet compact" data-key=key on:click=toggle>
                 {move || if resolved() { "Reopen" } else { "Resolve" }}
             </button>
         </CallForm>

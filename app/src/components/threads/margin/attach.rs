@@ -5,7 +5,7 @@ use leptos::prelude::*;
 use model::thread::{Anchor, Thread};
 
 use super::state::MarginState;
-use crate::components::{Call, CallError};
+use crate::components::{Call, CallError, is_provisional};
 
 /// Returns whether a thread's passage is gone, even if the spot where it stood is known.
 pub fn is_lost(anchor: &Anchor) -> bool {
@@ -23,7 +23,7 @@ pub fn AttachHere(thread: Memo<Thread>) -> impl IntoView {
     let detached = move || {
         // A detached suggestion cannot be applied elsewhere, and a detached draft is simply written again.
         let lost = thread.with(|thread| is_lost(&thread.anchor) && thread.suggestion.is_none() && !thread.draft);
-        lost && margin.may_discuss.get()
+        lost && !thread.with(|thread| is_provisional(thread.id.0)) && margin.may_discuss.get()
     };
     view! { <Show when=detached><AttachButton thread/></Show> }.into_any()
 }

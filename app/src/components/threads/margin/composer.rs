@@ -1,7 +1,6 @@
 //! The card for writing a new thread.
 
 use api::suggestions::SuggestReplacement;
-use api::threads::StartThread;
 use leptos::ev::KeyboardEvent;
 use leptos::html::Textarea;
 use leptos::prelude::*;
@@ -9,32 +8,32 @@ use model::ids::ThreadId;
 use model::thread::{Kind, NewThread, ThreadTarget};
 
 use super::replacement::ReplacementField;
-use super::state::MarginState;
+use super::state::{MarginState, Selection};
 use super::stored_draft;
+use crate::components::forms::field::has_words;
 use crate::components::forms::field_draft::on_stored_draft;
+use crate::components::threads::outbox::Act;
 use crate::components::ui::focus::{focus_field, focus_first};
 use crate::components::ui::keys::submit_on_enter;
-use crate::components::{Call, CallError, kind_choice};
+use crate::components::{Call, CallError, Toasts, kind_choice};
 use crate::editor;
 
-/// Shown while there is a draft, which survives a failed request.
+/// Shown while there is a draft. A suggestion stays until the server has worked out its edits.
 #[component]
 pub fn Composer() -> impl IntoView {
     let margin = expect_context::<MarginState>();
-    let (start, suggest) = (Call::<StartThread>::new(), Call::<SuggestReplacement>::new());
+    let suggest = Call::<SuggestReplacement>::new();
     let awaited = RwSignal::new(None);
     on_stored_draft(stored_draft::draft_key(&margin), Box::new(move |stored| stored_draft::restore(&margin, &stored)));
-    for answer in [start.value(), suggest.value()] {
-        Effect::new(move |_| {
-            if let Some(Ok(id)) = answer.get() {
-                // The focus waits here for the new card, or it would go to the first and scroll there.
-                editor::focus_in_place("threads");
-                stored_draft::discard(&margin);
-                margin.threads.refetch();
-                awaited.set(Some(id));
-            }
-        });
-    }
+    Effect::new(move |_| {
+        if let Some(Ok(id)) = suggest.value().get() {
+            // The focus waits here for the new card, or it would go to the first and scroll there.
+            editor::focus_in_place("threads");
+            stored_draft::discard(&margin);
+            margin.threads.refetch();
+            awaited.set(Some(id));
+        }
+    });
     // Moves the focus to the new thread once it arrives.
     Effect::new(move |_| {
         let is_listed = |id: &ThreadId| margin.threads.with(|threads| threads.iter().any(|thread| thread.id == *id));
@@ -47,20 +46,20 @@ pub fn Composer() -> impl IntoView {
     });
     view! {
         <Show when=move || margin.draft.with(Option::is_some)>
-            <ComposerForm start suggest/>
+            <ComposerForm suggest/>
         </Show>
     }
     .into_any()
 }
 
 #[component]
-fn ComposerForm(start: Call<StartThread>, suggest: Call<SuggestReplacement>) -> impl IntoView {
-    let margin = expect_context::<MarginState>();
+fn ComposerForm(suggest: Call<SuggestReplacement>) -> impl IntoView {
+    let (margin, toasts) = (expect_context::<MarginState>(), expect_context::<Toasts>());
     let (text_input, replacement) = (NodeRef::<Textarea>::new(), margin.replacement);
     let replaced =
         Memo::new(move |_| margin.draft.get().and_then(|draft| draft.on).filter(|_| margin.draft_kind.get() == Kind::Suggestion));
     let suggests = move || replaced.with(Option::is_some);
-    let busy = move || start.pending().get() || suggest.pending().get();
+    let busy = move || suggest.pending().get();
     Effect::new(move |_| stored_draft::store(&margin));
     // Also when the form moves on to another passage.
     Effect::new(move || {
@@ -71,14 +70,17 @@ fn ComposerForm(start: Call<StartThread>, suggest: Call<SuggestReplacement>) -> 
     let submit = move |event: leptos::ev::SubmitEvent| {
         event.prevent_default();
         let Some(draft) = margin.draft.get_untracked().filter(|_| !untrack(busy)) else { return };
-        let (place, quote) = draft.on.map_or((ThreadTarget::Whole, String::new()), |on| (on.place, on.quote));
+        let on = draft.on.map(|on| Selection { top: margin.draft_top.get_untracked().unwrap_or(on.top), ..on });
         let (kind, body) = (margin.draft_kind.get_untracked(), margin.draft_body.get_untracked());
         let draft = margin.is_reviewer.get_untracked() && !event.submitter().is_some_and(|button| button.has_attribute("data-now"));
-        let thread = NewThread { proposal: margin.proposal, place, quote, kind, body, draft };
-        if kind != Kind::Suggestion {
-            start.send(&StartThread { thread });
-        } else if let Some((original, replacement)) = replacement.get_untracked() {
+        if kind == Kind::Suggestion {
+            let Some((original, replacement)) = replacement.get_untracked() else { return };
+            let (place, quote) = on.map_or((ThreadTarget::Whole, String::new()), |on| (on.place, on.quote));
+            let thread = NewThread { proposal: margin.proposal, place, quote, kind, body, draft };
             suggest.send(&SuggestReplacement { thread, original, replacement });
+        } else if has_words(text_input) {
+            margin.post(Act::Start { on, kind, draft }, body, toasts);
+            stored_draft::discard(&margin);
         }
     };
     let quote = move || margin.draft.with(|draft| draft.as_ref().and_then(|draft| draft.on.as_ref()).map(|on| on.quote.clone()));
@@ -107,7 +109,6 @@ fn ComposerForm(start: Call<StartThread>, suggest: Call<SuggestReplacement>) -> 
                 on:keydown=submit_on_enter
             ></textarea>
             <Show when=move || !suggests()><KindToggles/></Show>
-            <CallError of=start.value()/>
             <CallError of=suggest.value()/>
             <ComposerButtons verb=Signal::derive(move || if suggests() { "Suggest" } else { "Comment" }) busy=Signal::derive(busy)/>
         </form>

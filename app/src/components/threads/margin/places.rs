@@ -10,6 +10,7 @@ use model::thread::{Anchor, PointDiff, PointState, Round, Thread, ThreadPlace};
 
 use super::state::{MarginState, ThreadedText};
 use crate::backend;
+use crate::components::threads::outbox::is_provisional;
 
 /// More than a window shows. The other points' diffs come later, so that the text does not wait for them.
 const INITIAL_DIFFS: usize = 20;
@@ -52,7 +53,8 @@ pub fn track_places() {
         newest.update_value(|newest| *newest += 1);
         let turn = newest.get_value();
         let is_current = move || newest.try_get_value() == Some(turn) && margin.shown.try_get_untracked() == Some(shown);
-        if !has_passages {
+        // The answer would take away the place of a thread that is still on its way.
+        if !has_passages || margin.threads.with(|all| all.iter().any(|thread| is_provisional(thread.id.0))) {
             return;
         }
         spawn_local(async move {

@@ -11,6 +11,7 @@ use serde::{Deserialize, Serialize};
 use super::filter::ThreadFilter;
 use super::listing::{Group, ListedThread, find_place, list, locate};
 use super::unseen::NamedChange;
+use crate::components::threads::outbox::Outgoing;
 use crate::components::ui::focus::focus_first;
 use crate::components::{ReadingPosition, Refetchable, reveal_first};
 use crate::editor;
@@ -20,6 +21,9 @@ use crate::editor;
 pub struct Selection {
     /// The anchor that a thread on it would get.
     pub place: ThreadTarget,
+    /// In UTF-16 offsets of the text that it was selected in.
+    #[serde(default)]
+    pub range: (u32, u32),
     pub quote: String,
     /// Whether the quote is source without code, whose escapes a reader does not see.
     #[serde(default)]
@@ -77,6 +81,9 @@ pub struct Permissions {
 pub struct MarginState {
     pub proposal: ProposalId,
     pub threads: Refetchable<Vec<Thread>>,
+    /// What the user did that the server has not confirmed. `threads` includes it unless it has failed.
+    pub outbox: RwSignal<Vec<Outgoing>>,
+    pub my_name: StoredValue<String>,
     pub may_discuss: Signal<bool>,
     pub is_editor: Signal<bool>,
     pub is_admin: Signal<bool>,
@@ -166,6 +173,8 @@ impl MarginState {
         Self {
             proposal,
             threads,
+            outbox: RwSignal::default(),
+            my_name: StoredValue::default(),
             may_discuss,
             is_editor,
             is_admin,

@@ -105,6 +105,7 @@ impl ProposalPageContext {
             }
         }
         ctx.margin.diffs.set(diffs);
+        ctx.margin.my_name.set_value(ctx.me.with_value(|me| me.name.clone()));
         untrack(|| ctx.arrange_rail(false));
         name_proposal(&ctx, place, Memo::new(move |_| named.get().is_none()));
         Effect::watch(move || view.get(), move |_, _, _| ctx.on_screen.set(None), false);

@@ -15,7 +15,7 @@ use self::agenda::{AgendaPoint, agenda};
 use super::context::ProposalPageContext;
 use super::dialogs::Dialogs;
 use super::view::{PageView, Reading};
-use crate::components::ThreadFilter;
+use crate::components::{ThreadFilter, is_provisional};
 use crate::editor::{self, Attending};
 
 #[derive(Serialize)]
@@ -107,7 +107,9 @@ fn describe(ctx: &ProposalPageContext, agenda: Vec<AgendaPoint>) -> MeetingPage 
         text: ctx.view.get().path(),
         active,
         // A draft is open before the list has it, so only a thread that is known to be published counts.
-        active_is_public: margin.threads.with(|all| all.iter().any(|thread| Some(thread.id) == active && !thread.draft)),
+        active_is_public: margin
+            .threads
+            .with(|all| all.iter().any(|thread| Some(thread.id) == active && !thread.draft && !is_provisional(thread.id.0))),
         may_conclude: margin.may_discuss.get() && ctx.page.with(|page| page.state.is_open()),
         may_assign: margin.is_editor.get(),
         agenda,

@@ -27,7 +27,9 @@ use self::text_changed::{TextChangedOptions, WITHOUT_LATER_CHANGES};
 use super::context::ProposalPageContext;
 use super::dialogs::Dialogs;
 use crate::backend;
-use crate::components::{Call, CallError, Dialog, FieldDraft, GatePanel, Skeleton, SubmitButton, Toasts, reveal_first, submit_on_enter};
+use crate::components::{
+    Call, CallError, Dialog, FailedActsWarning, FieldDraft, GatePanel, Skeleton, SubmitButton, Toasts, reveal_first, submit_on_enter,
+};
 use crate::pages::links;
 use crate::routes::proposal_parts;
 
@@ -119,6 +121,7 @@ pub(crate) fn MergeDialog() -> impl IntoView {
                 <SummaryField summary=form.summary is_first/>
                 <Show when=move || choices.value().with(Option::is_none)><Skeleton/></Show>
                 <MergePoints sorting=form.sorting/>
+                <FailedActsWarning/>
                 <CallError of=board.value()/>
                 <CallError of=choices.value()/>
                 <CallError of=form.merge.value()/>

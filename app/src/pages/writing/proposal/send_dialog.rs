@@ -18,8 +18,8 @@ use super::board::{Board, new_board};
 use super::context::ProposalPageContext;
 use super::dialogs::Dialogs;
 use super::landing::send_label;
-use crate::backend;
-use crate::components::{CallError, Dialog, FieldDraft, Refetchable, SubmitButton, Toasts, submit_on_enter};
+use crate::components::{CallError, Dialog, FailedActsWarning, FieldDraft, Refetchable, SubmitButton, Toasts, submit_on_enter};
+use crate::{backend, unconfirmed};
 
 /// What the user has entered.
 #[derive(Clone, Copy)]
@@ -66,7 +66,10 @@ pub(crate) fn SendDialog() -> impl IntoView {
         let reviewers = chosen.get_untracked().iter().map(|candidate| candidate.who).collect();
         let (due, editorial) = (api::input::parse_date("due", &due.get_untracked()), editorial.get_untracked());
         let (note, sections) = (note.text.get_untracked(), lists.get_untracked());
-        async move { backend::call(SendForReview { proposal, reviewers, due: due?, editorial, note, sections }).await }
+        async move {
+            unconfirmed::wait().await?;
+            backend::call(SendForReview { proposal, reviewers, due: due?, editorial, note, sections }).await
+        }
     });
     let board = new_board(&ctx, None);
     Effect::new(move |_| {
@@ -104,6 +107,7 @@ pub(crate) fn SendDialog() -> impl IntoView {
                 <Show when=move || waiting.get()>
                     <p class="muted" role="status">"Waiting for your last changes to be saved…"</p>
                 </Show>
+                <FailedActsWarning/>
                 <CallError of=send.value()/>
                 <Foot editorial><SubmitButton pending=send.pending() blocked=waiting>{label}</SubmitButton></Foot>
             </form>

@@ -20,7 +20,7 @@ use super::meeting::Meeting;
 use super::rail::share_summaries;
 use super::request_note::RequestCard;
 use super::upstream_changes::UpstreamChangesNotice;
-use crate::components::Icon;
+use crate::components::{FailedActs, Icon};
 
 /// The checks name the rest.
 const MAX_NEEDS: usize = 4;
@@ -45,6 +45,7 @@ pub(crate) fn Side() -> impl IntoView {
     view! {
         <Finish outline/>
         <Checks/>
+        <FailedActs/>
         // In a narrow window the same element is a drawer.
         <aside class="side" id="outline" popover="auto" aria-label="Outline and status" node_ref=element>
             <button type="button" class="button quiet phone-only" popovertarget="navigation"><Icon name="panel-left"/>"Menu"</button>

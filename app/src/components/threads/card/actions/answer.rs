@@ -1,35 +1,34 @@
 //! An author's answer to a point. Done and Won't do wait for the next revision; Discuss is posted at once.
 
-use api::threads::{AnswerPoint, Reply};
 use leptos::ev::MouseEvent;
 use leptos::prelude::*;
 use model::thread::{Outcome, Thread};
 
-use super::{Sending, key_if_active, send_answer};
-use crate::backend;
+use super::{advance, key_if_active};
 use crate::components::threads::margin::MarginState;
-use crate::components::{CallError, FieldDraft, Icon, focus_id};
+use crate::components::threads::outbox::Act;
+use crate::components::{FieldDraft, Icon, Toasts, focus_id};
 
 #[component]
 pub(super) fn AnswerForm(thread: Memo<Thread>) -> impl IntoView {
-    let margin = expect_context::<MarginState>();
+    let (margin, toasts) = (expect_context::<MarginState>(), expect_context::<Toasts>());
     let id = thread.with_untracked(|thread| thread.id);
     let (note, lacks_words) = (FieldDraft::new(format!("answer {id}"), String::new()), RwSignal::new(false));
-    let (busy, failure) = (RwSignal::new(false), RwSignal::new(None));
     let send = move |event: MouseEvent, outcome: Option<Outcome>| {
         event.stop_propagation();
+        // The second click of a double click would answer the next point.
+        if event.detail() > 1 {
+            return;
+        }
         let body = note.text.get_untracked();
         lacks_words.set(body.trim().is_empty() && outcome != Some(Outcome::Done));
         if lacks_words.get_untracked() {
             return focus_id(format!("answer-{id}"));
         }
-        let answer = async move {
-            match outcome {
-                Some(outcome) => backend::call(AnswerPoint { thread: id, outcome, body }).await,
-                None => backend::call(Reply { thread: id, body }).await,
-            }
-        };
-        send_answer(&margin, id, Sending { field: format!("answer {id}"), text: note.text, busy, failure }, answer);
+        let act = outcome.map_or(Act::Reply { thread: id, draft: false }, |outcome| Act::Answer { thread: id, outcome });
+        advance(&margin, id);
+        margin.post(act, body, toasts);
+        note.discard();
     };
     view! {
         <div class="thread-form point-answer">
@@ -45,19 +44,17 @@ pub(super) fn AnswerForm(thread: Memo<Thread>) -> impl IntoView {
                 on:input=move |event| note.on_input(event)
             ></textarea>
             <Show when=move || lacks_words.get()><p class="thread-note" role="alert">"Write your reason first."</p></Show>
-            <CallError of=failure.read_only()/>
             <div class="line">
                 <button
                     type="button"
                     class="button soft compact"
                     data-key=key_if_active(&margin, id, "e")
-                    disabled=busy
                     on:click=move |event| send(event, Some(Outcome::Done))
                 >
                     <Icon name="check"/> "Done"
                 </button>
-                <button type="button" class="button compact" disabled=busy on:click=move |event| send(event, Some(Outcome::WontDo))>"Won’t do"</button>
-                <button type="button" class="button compact" disabled=busy on:click=move |event| send(event, None)>"Discuss"</button>
+                <button type="button" class="button compact" on:click=move |event| send(event, Some(Outcome::WontDo))>"Won’t do"</button>
+                <button type="button" class="button compact" on:click=move |event| send(event, None)>"Discuss"</button>
             </div>
         </div>
     }

@@ -1,32 +1,24 @@
 //! Checking one's own point after an answer or a new revision: Satisfied resolves it at once, and Not yet drafts a reply that reopens it.
 
-use api::threads::{AnswerPoint, ResolveThread};
 use leptos::ev::{MouseEvent, SubmitEvent};
 use leptos::prelude::*;
-use leptos::task::spawn_local;
 use model::ids::ThreadId;
 use model::thread::{Outcome, Thread};
 
-use super::{Sending, advance, key_if_active, send_answer};
-use crate::backend;
+use super::{advance, key_if_active};
 use crate::components::threads::margin::MarginState;
-use crate::components::{CallError, FieldDraft, Icon, Toasts, focus_id, submit_on_enter};
+use crate::components::threads::outbox::Act;
+use crate::components::{FieldDraft, Icon, Toasts, focus_id, submit_on_enter};
 
 #[component]
 pub(super) fn CheckButtons(thread: Memo<Thread>) -> impl IntoView {
     let (margin, toasts) = (expect_context::<MarginState>(), expect_context::<Toasts>());
     let id = thread.with_untracked(|thread| thread.id);
     let (reason, asked) = (FieldDraft::new(format!("not yet {id}"), String::new()), RwSignal::new(false));
-    // Goes on without waiting, so that the next key press is for the next point.
     let satisfied = move |event: MouseEvent| {
         event.stop_propagation();
         advance(&margin, id);
-        spawn_local(async move {
-            if let Err(error) = backend::call(ResolveThread { thread: id, resolved: true }).await {
-                toasts.show(error.to_string());
-            }
-            margin.threads.refetch();
-        });
+        margin.post(Act::Resolve { thread: id, resolved: true }, String::new(), toasts);
     };
     let not_yet = move |_| {
         asked.set(true);
@@ -50,12 +42,12 @@ pub(super) fn CheckButtons(thread: Memo<Thread>) -> impl IntoView {
 
 #[component]
 fn NotYetForm(id: ThreadId, reason: FieldDraft, asked: RwSignal<bool>) -> impl IntoView {
-    let margin = expect_context::<MarginState>();
-    let (busy, failure) = (RwSignal::new(false), RwSignal::new(None));
+    let (margin, toasts) = (expect_context::<MarginState>(), expect_context::<Toasts>());
     let submit = move |event: SubmitEvent| {
         event.prevent_default();
-        let answer = backend::call(AnswerPoint { thread: id, outcome: Outcome::NotYet, body: reason.text.get_untracked() });
-        send_answer(&margin, id, Sending { field: format!("not yet {id}"), text: reason.text, busy, failure }, answer);
+        advance(&margin, id);
+        margin.post(Act::Answer { thread: id, outcome: Outcome::NotYet }, reason.text.get_untracked(), toasts);
+        reason.discard();
     };
     let cancel = move |_| {
         reason.discard();
@@ -74,9 +66,8 @@ fn NotYetForm(id: ThreadId, reason: FieldDraft, asked: RwSignal<bool>) -> impl I
                 on:input=move |event| reason.on_input(event)
                 on:keydown=submit_on_enter
             ></textarea>
-            <CallError of=failure.read_only()/>
             <div class="line">
-                <button class="button soft compact" disabled=busy>"Add to my review"</button>
+                <button class="button soft compact">"Add to my review"</button>
                 <button type="button" class="button quiet compact" on:click=cancel>"Cancel"</button>
             </div>
         </form>

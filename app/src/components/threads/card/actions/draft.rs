@@ -7,6 +7,7 @@ use model::sentence::truncate_quote;
 use model::thread::{Outcome, Thread};
 
 use crate::components::threads::margin::MarginState;
+use crate::components::threads::outbox::is_provisional;
 use crate::components::ui::focus::{focus_first, focus_id};
 use crate::components::{Call, CallError, CallForm};
 
@@ -52,7 +53,7 @@ pub(super) fn DraftActions(
         };
         format!("Only you see {what}.{suffix}")
     };
-    let busy = move || publish.pending().get() || discard.pending().get();
+    let busy = move || is_provisional(draft.0) || publish.pending().get() || discard.pending().get();
     view! {
         <div class="line draft-buttons">
             <span class="muted small grow">{visibility_note}</span>

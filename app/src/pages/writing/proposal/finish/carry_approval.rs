@@ -5,7 +5,7 @@ use leptos::prelude::*;
 use model::ids::ProposalId;
 use model::review::CarriableApproval;
 
-use crate::components::{Call, CallError, CallForm, SubmitButton};
+use crate::components::{Call, CallError, CallForm, FailedActsWarning, SubmitButton};
 
 /// Shows who claims that only wording changed, and the button to agree. Submitting another review declines.
 #[component]
@@ -34,6 +34,7 @@ pub(super) fn CarryApprovalForm(
             <CallForm to=carry class="line">
                 <input type="hidden" name="proposal" value=proposal.to_string()/>
                 <input type="hidden" name="revision" value=to.to_string()/>
+                <FailedActsWarning/>
                 <SubmitButton pending=carry.pending() class="soft">"Carry my approval forward"</SubmitButton>
             </CallForm>
             <CallError of=carry.value()/>

@@ -7,7 +7,8 @@ use model::review::Verdict;
 use model::thread::{Kind, Thread};
 
 use crate::components::{
-    Call, CallError, CallForm, FieldDraft, KindTag, MarginState, Notice, SubmitButton, Toasts, Tone, first_words, submit_on_enter,
+    Call, CallError, CallForm, FailedActsWarning, FieldDraft, KindTag, MarginState, Notice, SubmitButton, Toasts, Tone, first_words,
+    submit_on_enter,
 };
 
 /// The summary is stored as a draft until it is sent.
@@ -63,6 +64,7 @@ pub(super) fn ReviewForm(
             <DraftList/>
             {children()}
             <Show when=move || verdict.get() == Some(Verdict::Approve)><OwnPoints own resolves/></Show>
+            <FailedActsWarning/>
             <CallError of=submit.value()/>
             <div class="verdict-foot">
                 <SubmitButton pending=submit.pending() blocked=Signal::derive(move || !is_shown.get())>{label}</SubmitButton>

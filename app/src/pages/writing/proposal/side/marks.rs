@@ -2,14 +2,13 @@
 
 use api::reviews::SetSectionViewed;
 use leptos::prelude::*;
-use leptos::task::spawn_local;
 use model::outline::OutlineEntry;
 use model::thread::{Kind, PointState};
 
 use super::outline::ticks_sections;
-use crate::backend;
 use crate::components::{MarginState, Refetchable, Toasts};
 use crate::pages::writing::proposal::context::ProposalPageContext;
+use crate::{backend, unconfirmed};
 
 #[derive(Clone, Copy, Default, PartialEq)]
 pub(super) struct OpenThreads {
@@ -75,14 +74,19 @@ fn ViewedTick(section: Memo<Option<OutlineEntry>>, is_current: Memo<bool>, outli
     let set = move |wording: &str, viewed: bool| {
         outline.update(|outline| outline.iter_mut().filter(|entry| entry.wording == wording).for_each(|entry| entry.viewed = viewed));
     };
+    let on_their_way = RwSignal::new(0_u32);
     let toggle = move |_| {
-        let Some(OutlineEntry { wording, viewed, .. }) = section.get_untracked() else { return };
+        let Some(OutlineEntry { wording, viewed, heading, .. }) = section.get_untracked() else { return };
+        outline.hold();
         set(&wording, !viewed);
-        spawn_local(async move {
-            if let Err(error) = backend::call(SetSectionViewed { proposal, wording: wording.clone(), viewed: !viewed }).await {
+        on_their_way.update(|count| *count += 1);
+        unconfirmed::send(backend::call(SetSectionViewed { proposal, wording: wording.clone(), viewed: !viewed }), move |answer| {
+            if let Err(error) = answer {
                 set(&wording, viewed);
-                toasts.show(error.to_string());
+                toasts.show(format!("The tick for “{heading}” was not saved. {error}"));
             }
+            on_their_way.try_update(|count| *count -= 1);
+            outline.release();
         });
     };
     // A button, because a checkbox with the focus would take the page's single keys.
@@ -92,6 +96,7 @@ fn ViewedTick(section: Memo<Option<OutlineEntry>>, is_current: Memo<bool>, outli
             class="tick"
             role="checkbox"
             aria-checked=move || is_viewed().to_string()
+            aria-busy=move || (on_their_way.get() != 0).then_some("true")
             aria-label=move || section.with(|section| section.as_ref().map(|section| format!("Viewed: {}", section.heading)))
             data-key=move || is_current.get().then_some("v")
             on:click=toggle

@@ -1,0 +1,119 @@
+//! Shows a comment, an answer or a resolution at once, and keeps it until the server has it.
+
+mod act;
+mod failures;
+mod guess;
+mod new_card;
+mod stored;
+#[cfg(test)]
+mod tests;
+
+use leptos::prelude::*;
+use model::account::Person;
+use model::error::{AppError, Result};
+use model::ids::ThreadId;
+use model::thread::Thread;
+use uuid::Uuid;
+
+pub use self::act::Act;
+pub use self::failures::{FailedActs, FailedActsWarning};
+use super::margin::MarginState;
+use crate::components::Toasts;
+use crate::unconfirmed;
+
+/// An act that is on its way, or has failed.
+#[derive(Clone)]
+pub struct Outgoing {
+    /// The provisional id of its comment and of a new thread.
+    id: Uuid,
+    act: Act,
+    body: String,
+    /// How often the user had said the same there before.
+    twins: usize,
+    failure: Option<AppError>,
+}
+
+impl Outgoing {
+    fn thread(&self) -> ThreadId {
+        match self.act {
+            Act::Start { .. } => ThreadId(self.id),
+            Act::Reply { thread, .. } | Act::Answer { thread, .. } | Act::Resolve { thread, .. } => thread,
+        }
+    }
+}
+
+/// Returns whether the page made up this id, so that the server cannot be asked about it.
+pub fn is_provisional(id: Uuid) -> bool {
+    id.as_u64_pair().0 == 0
+}
+
+/// They sort by time, and differ between tabs.
+fn provisional_id() -> Uuid {
+    Uuid::from_u64_pair(0, (js_sys::Date::now() + js_sys::Math::random()).to_bits())
+}
+
+impl MarginState {
+    /// Shows an act and sends it. Its words are stored on return, so the form can be cleared.
+    pub fn post(&self, act: Act, body: String, toasts: Toasts) {
+        let mut outgoing = Outgoing { id: provisional_id(), act: act.clone(), body: body.clone(), twins: 0, failure: None };
+        outgoing.twins = self.threads.with_untracked(|all| outgoing.same_comments(all).count());
+        let (margin, id, thread, path) = (*self, outgoing.id, outgoing.thread(), window().location().pathname().ok());
+        stored::keep(self.proposal, &outgoing);
+        let before = self.threads.with_untracked(|all| all.iter().find(|one| one.id == thread).cloned());
+        self.threads.hold();
+        self.show_outgoing(outgoing);
+        let request = async move {
+            if let Some(started) = act.send(margin.proposal, body).await?.filter(|_| !margin.outbox.is_disposed()) {
+                new_card::rename(&margin, thread, started);
+            }
+            Ok(())
+        };
+        unconfirmed::send(request, move |answer: Result<()>| {
+            match answer {
+                Ok(()) => margin.forget_outgoing(id, path),
+                Err(_) if margin.outbox.is_disposed() => {
+                    toasts.show("What you last did in the comments was not saved. Go back to the design to try again.");
+                }
+                Err(error) => {
+                    margin.put_back(thread, before);
+                    margin.change_outgoing(id, |outgoing| outgoing.failure = Some(error));
+                }
+            }
+            margin.threads.release();
+        });
+    }
+
+    /// Returns whether a thread is shown with something that has not come from the server.
+    pub fn is_unconfirmed(&self, thread: &Thread) -> bool {
+        self.outbox.with(|all| all.iter().any(|one| one.failure.is_none() && one.thread() == thread.id))
+            || thread.comments.iter().any(|comment| is_provisional(comment.id.0))
+    }
+
+    fn show_outgoing(&self, outgoing: Outgoing) {
+        let round = self.round.get_untracked();
+        let me = Person { id: Some(round.me), name: self.my_name.get_value(), via: None };
+        self.threads.update(|all| outgoing.apply(all, me, round));
+        if let Act::Start { on, .. } = &outgoing.act {
+            new_card::open(self, outgoing.thread(), on.as_ref());
+        }
+        self.outbox.update(|all| all.push(outgoing));
+    }
+
+    fn put_back(&self, thread: ThreadId, before: Option<Thread>) {
+        self.dealt_with.update_value(|all| all.retain(|one| *one != thread));
+        match before {
+            Some(before) => self.threads.update(|all| all.iter_mut().filter(|one| one.id == thread).for_each(|one| *one = before.clone())),
+            None => new_card::remove(self, thread),
+        }
+    }
+
+    fn change_outgoing(&self, id: Uuid, change: impl FnOnce(&mut Outgoing)) {
+        self.outbox.update(|all| all.iter_mut().find(|one| one.id == id).map_or((), change));
+    }
+
+    /// `path` is this page's, if it may have been left.
+    fn forget_outgoing(&self, id: Uuid, path: Option<String>) {
+        stored::forget(self.proposal, id, path);
+        self.outbox.try_update(|all| all.retain(|one| one.id != id));
+    }
+}

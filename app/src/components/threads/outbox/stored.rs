@@ -1,0 +1,37 @@
+//! Words on their way, as field drafts: one line of JSON with the act, then the words. Each has its own, so tabs cannot overwrite them.
+
+use model::error::AppError;
+use model::ids::ProposalId;
+use uuid::Uuid;
+
+use super::Outgoing;
+use crate::editor;
+
+fn prefix(proposal: ProposalId) -> String {
+    format!("outgoing {proposal} ")
+}
+
+pub(super) fn keep(proposal: ProposalId, outgoing: &Outgoing) {
+    let text = if outgoing.body.is_empty() { String::new() } else { encode(outgoing) };
+    editor::keep_field(&format!("{}{}", prefix(proposal), outgoing.id), &text);
+}
+
+pub(super) fn forget(proposal: ProposalId, id: Uuid, path: Option<String>) {
+    editor::keep_field_at(&format!("{}{id}", prefix(proposal)), "", path);
+}
+
+/// Returns what earlier pages left unconfirmed, oldest first.
+pub(super) async fn load(proposal: ProposalId, path: Option<String>) -> Vec<Outgoing> {
+    editor::load_field_drafts(&prefix(proposal), path).await.iter().filter_map(|stored| decode(stored)).collect()
+}
+
+pub(super) fn encode(Outgoing { id, act, body, twins, .. }: &Outgoing) -> String {
+    format!("{}\n{body}", serde_json::to_string(&(id, act, twins)).unwrap_or_default())
+}
+
+pub(super) fn decode(stored: &str) -> Option<Outgoing> {
+    let (head, body) = stored.split_once('\n')?;
+    let (id, act, twins) = serde_json::from_slice(head.as_bytes()).ok()?;
+    let failure = Some(AppError::Connection("The server had not confirmed this when you left the page.".into()));
+    Some(Outgoing { id, act, body: body.to_owned(), twins, failure })
+}
