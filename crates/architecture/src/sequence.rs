@@ -52,7 +52,8 @@ pub struct DiagramPlace<'a> {
 
 /// Finds the first closed Mermaid block with this source. Indentation is ignored, because a list adds its own.
 pub fn find_diagram<'a>(markdown: &'a str, diagram: &str) -> Option<DiagramPlace<'a>> {
-    let is_same = |text: &str| text.trim().lines().map(str::trim).eq(diagram.trim().lines().map(str::trim));
+    let wanted: Vec<&str> = diagram.trim().lines().map(str::trim).collect();
+    let is_same = |text: &str| text.trim().lines().map(str::trim).eq(wanted.iter().copied());
     let blocks = blocks_in_language(markdown, |language| language.eq_ignore_ascii_case("mermaid"));
     let block = blocks.into_iter().find(|block| is_same(block.text))?;
     let start = block.start.from + block.text.len();

@@ -13,6 +13,8 @@ mod outline;
 const STATUSES: &str = "status|state|current status|current state|document status|decision status|proposal status|design status|\
                         adr status|rfc status|status of this document";
 const OTHER_KEYS: &str = "date|created|last updated|author|authors|owner|owners|deciders|superseded by|supersedes";
+/// The server keeps no higher number, and the plan would count on from it.
+const MAX_NUMBER: i32 = 999_999;
 
 /// A text's fields and its title's heading. Keys are in lower case with spaces; values are Markdown.
 #[derive(Default)]
@@ -59,7 +61,8 @@ impl Fields {
 
     /// Returns the word before "number" in a key such as `kep-number`, and the value.
     pub fn number(&self) -> Option<(&str, i32)> {
-        self.all.iter().find_map(|(key, value)| Some((key.strip_suffix("number")?.trim(), plain(value).parse().ok()?)))
+        let read = |value: &str| plain(value).parse().ok().filter(|number| *number <= MAX_NUMBER);
+        self.all.iter().find_map(|(key, value)| Some((key.strip_suffix("number")?.trim(), read(value)?)))
     }
 
     /// Returns where it ends.

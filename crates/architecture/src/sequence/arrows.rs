@@ -1,5 +1,7 @@
 //! Chooses the arrows of a diagram's one flow, and says what is left out.
 
+use std::collections::BTreeSet;
+
 use super::super::{ComponentKind, DependencyMode};
 use super::names::label;
 use super::roles::Role;
@@ -29,14 +31,13 @@ pub fn select(diagram: &Diagram) -> (Vec<Arrow>, Vec<String>) {
     let main = (0..others.len()).rev().max_by_key(|story| (others[*story].len(), is_client(others[*story][0].from)));
     let mut arrows = main.map(|main| others.remove(main)).unwrap_or_default();
     let to_itself = diagram.messages.iter().filter(|message| message.from == message.to).count();
-    let is_alone = |index: usize| diagram.messages.iter().all(|message| (message.from == index) == (message.to == index));
+    let joined: BTreeSet<usize> = diagram.messages.iter().filter(|one| one.from != one.to).flat_map(|one| [one.from, one.to]).collect();
+    let starters: BTreeSet<usize> = others.iter().map(|story| story[0].from).collect();
     let beyond = arrows.len().saturating_sub(MAX_ARROWS);
     arrows.truncate(MAX_ARROWS);
     let count = |count: usize, one: &str, several: &str| (count > 0).then(|| format!("{count} {}", if count == 1 { one } else { several }));
     let left_out = [
-        name_some(diagram, "what others start on their own, which needs its own diagram", &|index| {
-            others.iter().any(|story| story[0].from == index)
-        }),
+        name_some(diagram, "what others start on their own, which needs its own diagram", &|index| starters.contains(&index)),
         name_some(diagram, "code, whose calls count for what runs it", &|index| diagram.participants[index].role == Role::Code),
         name_some(diagram, "files", &|index| diagram.participants[index].role == Role::File),
         (!diagram.fragments.is_empty())
@@ -44,7 +45,9 @@ pub fn select(diagram: &Diagram) -> (Vec<Arrow>, Vec<String>) {
         count(replies, "reply", "replies"),
         count(to_itself, "message of a participant to itself", "messages of participants to themselves"),
         count(diagram.notes, "note", "notes"),
-        name_some(diagram, "participants without an arrow", &|index| diagram.participants[index].kind().is_some() && is_alone(index)),
+        name_some(diagram, "participants without an arrow", &|index| {
+            diagram.participants[index].kind().is_some() && !joined.contains(&index)
+        }),
         count(beyond, "arrow beyond the limit of a flow", "arrows beyond the limit of a flow"),
         count(diagram.unread, "statement that was not understood", "statements that were not understood"),
         Some("the words on the arrows".into()),

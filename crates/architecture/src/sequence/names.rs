@@ -9,6 +9,9 @@ use super::syntax::Participant;
 /// In characters. A picture has no room for more.
 const MAX_LABEL: usize = 80;
 
+/// Each declared name is compared with every implied one. If a slip remains after so many, the block does not fit.
+const MAX_COMPARED: usize = 100;
+
 /// A participant as a component. It has no name if no arrow touches it.
 #[derive(Default)]
 pub struct Part {
@@ -37,14 +40,15 @@ pub fn name_parts(participants: &[Participant], arrows: &[Arrow], model: &Model)
             continue;
         }
         let title = label(&participant.title);
-        let is_free = |number: &usize| parts.iter().all(|part| part.existing != Some(*number));
+        let named: Vec<&Part> = parts.iter().filter(|part| !part.name.is_empty()).collect();
+        let is_free = |number: &usize| named.iter().all(|part| part.existing != Some(*number));
         let existing = (0..model.components.len()).filter(is_free).find(|number| is_same(&model.components[*number], participant, &title));
         if let Some(number) = existing {
             parts.push(Part { name: model.components[number].name.clone(), existing, ..Part::default() });
             continue;
         }
         let is_taken = |name: &str| {
-            is_keyword(name) || parts.iter().any(|part| part.name == name) || model.components.iter().any(|one| one.name == name)
+            is_keyword(name) || named.iter().any(|part| part.name == name) || model.components.iter().any(|one| one.name == name)
         };
         let wanted = [&title, &participant.id].into_iter().find(|name| is_name(name) && !is_taken(name));
         let name = wanted.cloned().unwrap_or_else(|| unused(&slug(&title), "-", &is_taken));
@@ -65,7 +69,7 @@ pub fn declarations(parts: &[Part], model: &Model) -> String {
     implied.extend(existing(true));
     let (labelled, mut next) = (declared.len(), 0);
     declared.extend(slips);
-    while let Some(&name) = declared.get(next) {
+    while let Some(&name) = declared.get(next).filter(|_| next < MAX_COMPARED) {
         declared.extend(implied.extract_if(.., |other| is_slip(other, [name])));
         next += 1;
     }

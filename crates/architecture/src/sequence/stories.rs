@@ -15,6 +15,8 @@ struct Drawn<'a> {
 pub struct Stories<'a> {
     diagram: &'a Diagram,
     drawn: Vec<Drawn<'a>>,
+    /// For each participant, the indexes of the arrows that start at it.
+    outgoing: Vec<Vec<usize>>,
     /// For each participant, the story in which it was last addressed.
     current: Vec<Option<usize>>,
     pub replies: usize,
@@ -22,7 +24,8 @@ pub struct Stories<'a> {
 
 impl<'a> Stories<'a> {
     pub fn new(diagram: &'a Diagram) -> Self {
-        let mut stories = Self { diagram, drawn: Vec::new(), current: vec![None; diagram.participants.len()], replies: 0 };
+        let count = diagram.participants.len();
+        let mut stories = Self { diagram, drawn: Vec::new(), outgoing: vec![Vec::new(); count], current: vec![None; count], replies: 0 };
         diagram.messages.iter().filter(|message| message.from != message.to).for_each(|message| stories.add(message));
         stories
     }
@@ -47,7 +50,7 @@ impl<'a> Stories<'a> {
         if let Some(source) = self.current[to].filter(|source| story == from && *source != story && self.takes_work(message)) {
             story = source;
             if self.find(story, to, from).is_none() {
-                self.drawn.push(Drawn { arrow: Arrow { from: to, to: from, mode: DependencyMode::Send }, message, story });
+                self.draw(Drawn { arrow: Arrow { from: to, to: from, mode: DependencyMode::Send }, message, story });
             }
         } else if let Some(same) = self.find(story, from, to) {
             // The solid answer to a poll does not make the store wait.
@@ -63,13 +66,19 @@ impl<'a> Stories<'a> {
             }
             story = *its_story;
         } else {
-            self.drawn.push(Drawn { arrow: Arrow { from, to, mode }, message, story });
+            self.draw(Drawn { arrow: Arrow { from, to, mode }, message, story });
         }
         (self.current[from], self.current[to]) = (Some(story), Some(story));
     }
 
+    fn draw(&mut self, drawn: Drawn<'a>) {
+        self.outgoing[drawn.arrow.from].push(self.drawn.len());
+        self.drawn.push(drawn);
+    }
+
     fn find(&mut self, story: usize, from: usize, to: usize) -> Option<&mut Drawn<'a>> {
-        self.drawn.iter_mut().find(|one| (one.story, one.arrow.from, one.arrow.to) == (story, from, to))
+        let index = self.outgoing[from].iter().copied().find(|one| (self.drawn[*one].story, self.drawn[*one].arrow.to) == (story, to))?;
+        self.drawn.get_mut(index)
     }
 
     fn is(&self, participant: usize, kind: ComponentKind) -> bool {
@@ -83,7 +92,7 @@ impl<'a> Stories<'a> {
 
     /// Returns the arrow that a message answers. Many authors draw replies with solid lines, so the direction counts more than the line.
     fn answered_by(&self, &Message { from, to, is_dotted, is_async, .. }: &Message, story: usize) -> Option<usize> {
-        let find = |fits: &dyn Fn(&Drawn) -> bool| self.drawn.iter().rposition(|one| one.arrow.from == to && fits(one));
+        let find = |fits: &dyn Fn(&Drawn) -> bool| self.outgoing[to].iter().copied().rfind(|one| fits(&self.drawn[*one]));
         let is_client = self.is(to, ComponentKind::Client);
         let is_direct = |one: &Drawn| one.arrow.to == from && (is_client || is_dotted || !is_async);
         let is_relayed = |one: &Drawn| is_client || is_dotted && !is_async && one.arrow.mode == DependencyMode::Call;

@@ -1,5 +1,7 @@
 //! Reads Mermaid's sequence diagrams, following the lexer of Mermaid 11.17 (`sequenceDiagram.jison`).
 
+use std::collections::BTreeMap;
+
 use super::super::ComponentKind;
 use super::roles::Role;
 use super::wording::Wording;
@@ -21,6 +23,8 @@ pub struct Diagram {
     pub fragments: Vec<&'static str>,
     /// The number of statements that are not Mermaid's.
     pub unread: usize,
+    /// The index of each participant, by its id.
+    indexes: BTreeMap<String, usize>,
 }
 
 pub struct Participant {
@@ -91,7 +95,7 @@ fn without_spans(mut text: &str, open: &str, close: &str) -> String {
 fn statements(line: &str) -> Vec<String> {
     let (mut all, mut current, mut rest) = (Vec::new(), String::new(), line);
     while let Some(character) = rest.chars().next() {
-        if rest.starts_with("%%") || character == '%' && current.trim().is_empty() {
+        if rest.starts_with("%%") || character == '%' && current.trim_end().is_empty() {
             break;
         }
         rest = &rest[character.len_utf8()..];
@@ -198,7 +202,7 @@ impl Diagram {
 
     /// Returns a participant's index. Its first mention adds it.
     fn participant(&mut self, id: &str) -> usize {
-        self.participants.iter().position(|one| one.id == id).unwrap_or_else(|| {
+        *self.indexes.entry(id.to_owned()).or_insert_with(|| {
             self.participants.push(Participant::new(id));
             self.participants.len() - 1
         })

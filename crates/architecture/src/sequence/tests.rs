@@ -105,6 +105,12 @@ fn a_long_diagram_is_cut_at_the_limit_of_a_flow() {
 }
 
 #[test]
+fn the_main_story_is_found_among_as_many_participants_as_a_diagram_holds() {
+    let pairs: String = ('一'..).zip('가'..).take(9_900).flat_map(|(from, to)| [from, '-', '>', to, ';']).collect();
+    assert_eq!(lines(&format!("{pairs}a->>b;b->>c"), ""), "flow \"Buy\" a -> b -> c");
+}
+
+#[test]
 fn the_block_follows_its_diagram_also_in_a_list() {
     let text = "- One\n\n  ```mermaid\n  sequenceDiagram\n    a->>b: x\n  ```\n- Two";
     let place = find_diagram(text, "sequenceDiagram\n  a->>b: x\n").unwrap();

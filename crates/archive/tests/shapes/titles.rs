@@ -73,3 +73,9 @@ fn a_year_is_only_a_number_where_the_others_reach_it() {
         assert_eq!(found.warnings, ["2027 was taken for a year, not for its number."]);
     }
 }
+
+#[test]
+fn a_number_that_no_design_can_have_is_not_counted_on_from() {
+    let all = rows(&[("a.md", "# A\n\nTicket number: 2147483647\n"), ("b.md", "# B\n")]);
+    assert_eq!([all[0].number, all[1].number], [Some(1), Some(2)]);
+}
