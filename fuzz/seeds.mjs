@@ -3,6 +3,7 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { history, Y } from '../server/tests/sync/histories.mjs'
+import { TEXTS } from './texts.mjs'
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)))
 /** libFuzzer truncates inputs to this length too, because short inputs run more often. */
@@ -76,6 +77,7 @@ const MARKDOWN = [
   'one two three\0one 2 three\n\n- four\0',
 ]
 for (const [n, text] of MARKDOWN.entries()) seed('markdown', n, utf8(`${text}\0${MARKDOWN[(n + 1) % MARKDOWN.length]}`))
+for (const [target, texts] of Object.entries(TEXTS)) for (const [n, text] of texts.entries()) seed(target, n, utf8(text))
 const architectures = join(root, 'crates/sample/designs/architecture')
 for (const name of readdirSync(architectures)) seed('architecture', name, readFileSync(join(architectures, name)))
 const designs = [join(root, 'crates/sample/designs'), join(root, 'crates/render/tests/designs')]

@@ -4,13 +4,13 @@
 # `fuzz.sh build` only builds the targets.
 source "$(dirname "$0")/lib.sh"
 
-each=${1:-12}
-bash make/tools.sh
+each=${1:-6}
+modules app/editor
 command -v c++ >/dev/null || packages g++
 say "building the fuzz targets"
 export CARGO_TARGET_DIR=$root/target SQLX_OFFLINE=true
 # The RUSTC_WRAPPER sees every crate and adds coverage counters only to the relevant ones. None of its flags needs a nightly compiler.
-(cd fuzz && RUSTC_WRAPPER=$PWD/rustc.sh cargo build --locked)
+(cd fuzz && RUSTC_WRAPPER=$PWD/rustc.sh cargo build --locked --workspace --bins)
 [ "$each" = build ] && exit
 mkdir -p target/fuzz
 node fuzz/seeds.mjs fuzz/corpus
@@ -27,7 +27,7 @@ again() {
 }
 
 passed=0 failed=0
-for target in sockets frames updates presence markdown architecture; do
+for target in sockets frames updates presence markdown architecture archive merge sequence observed; do
     mkdir -p "fuzz/artifacts/$target"
     if attempt "$target" || again "$target"; then
         passed=$((passed + 1))

@@ -7,15 +7,24 @@ use std::process::Command;
 use rand::rngs::StdRng;
 use rand::seq::IndexedRandom;
 use rand::{Rng, SeedableRng};
+use server::web::sync::incoming;
 
 #[path = "../../fuzz/checks/architecture.rs"]
 mod architecture;
+#[path = "../../fuzz/checks/archive.rs"]
+mod archive;
 #[path = "../../fuzz/checks/frames.rs"]
 mod frames;
 #[path = "../../fuzz/checks/markdown.rs"]
 mod markdown;
+#[path = "../../fuzz/checks/merge.rs"]
+mod merge;
+#[path = "../../fuzz/checks/observed.rs"]
+mod observed;
 #[path = "../../fuzz/checks/presence.rs"]
 mod presence;
+#[path = "../../fuzz/checks/sequence.rs"]
+mod sequence;
 #[path = "../../fuzz/checks/sockets.rs"]
 mod sockets;
 #[path = "../../fuzz/checks/updates.rs"]
@@ -95,4 +104,24 @@ fn socket_bytes_parse_the_same_in_any_chunk_size() {
 #[test]
 fn untrusted_updates_leave_a_document_that_reloads_from_its_log() {
     run("updates", 2_000, updates::check);
+}
+
+#[test]
+fn any_files_give_a_plan_that_can_be_imported() {
+    run("archive", 100, archive::check);
+}
+
+#[test]
+fn a_merge_of_any_texts_loses_and_makes_up_no_word() {
+    run("merge", 300, merge::check);
+}
+
+#[test]
+fn any_sequence_diagram_gives_a_block_that_fits_its_text() {
+    run("sequence", 300, sequence::check);
+}
+
+#[test]
+fn any_observed_calls_give_a_block_that_has_them_all() {
+    run("observed", 300, observed::check);
 }
