@@ -40,7 +40,7 @@ function createBanner(): HTMLElement {
 const STYLE = `
 .away { position: fixed; inset: auto 0 0; z-index: var(--above-page); inline-size: fit-content; margin-inline: auto; border-radius: var(--radius-small) var(--radius-small) 0 0; background: var(--warning-soft); color: var(--warning); font-size: var(--size-sm); pointer-events: none }
 .away:not(:empty) { padding: var(--space-1) var(--space-3) }
-:has(.status-line) > .away { display: none }
-:root:has(.away:not(:empty)) :is(.toasts, .to-threads) { inset-block-end: var(--space-10) }
-:root:has(.away:not(:empty)) #threads[data-open="true"] { padding-block-end: var(--space-10) }
+:has(.status-line) > .away:not(:empty) { display: none }
+:root:has(> body > .away:not(:empty)) :is(.toasts, .to-threads) { inset-block-end: var(--space-10) }
+:root:has(> body > .away:not(:empty)) #threads[data-open="true"] { padding-block-end: var(--space-10) }
 @media print { .away { display: none } }`;

@@ -2,7 +2,6 @@
 import { createEl, expandRange } from "../ui/dom.ts";
 import { parseFragment } from "../passage/link.ts";
 import { announce } from "../ui/toast.ts";
-import { adoptStyles } from "../ui/style-sheet.ts";
 import { goTo } from "../viewport/focus.ts";
 import { locatePassage } from "./page-text.ts";
 
@@ -56,7 +55,6 @@ class LinkedPassage {
     if (!passage) return undefined;
     const found = locatePassage(this.#root, this.#sides, passage);
     if (!found) return null;
-    adoptStyles(NAME, STYLE);
     // Older browsers only scroll to it.
     if (typeof Highlight !== "undefined" && "highlights" in CSS) CSS.highlights.set(NAME, new Highlight(found.range));
     return found;
@@ -84,8 +82,3 @@ class LinkedPassage {
 }
 
 const GONE = "The linked passage is no longer in this text. Look for it in an earlier revision or in the history.";
-
-const STYLE = `
-@media screen { ::highlight(${NAME}) { background-color: var(--mark-found, light-dark(oklch(.92 .1 95), oklch(.42 .075 90))); color: var(--text, currentColor); text-decoration: underline 2px var(--accent, currentColor) } }
-.linked-note { justify-content: space-between; margin-block-start: var(--space-4, 1rem) }
-`;

@@ -1,11 +1,9 @@
 /** Shows the passage of a search result, and highlights the found words in it. */
 import { expandAncestors } from "../ui/dom.ts";
-import { adoptStyles } from "../ui/style-sheet.ts";
 import { goToWords } from "../viewport/words.ts";
 import { bestPassage, parseFoundLink, type FoundLink, type Passage } from "./found-passage.ts";
 
 const NAME = "found-words";
-const STYLE = `@media screen { ::highlight(${NAME}) { background-color: var(--mark-found); color: var(--text) } } [data-found]:focus { outline: none }`;
 const BLOCKS = "p, li, tr, pre, summary, dt, dd, h1, h2, h3, h4, h5, h6, [data-b]";
 /** The router changes the address within this many frames of a click. */
 const ROUTER_FRAMES = 30;
@@ -25,7 +23,6 @@ export function revealSearchHits(root: HTMLElement): { refresh(): void; stop(): 
     // Older browsers only scroll to it.
     if (typeof Highlight === "undefined" || !("highlights" in CSS)) return;
     if (ranges.length === 0) return void CSS.highlights.delete(NAME);
-    adoptStyles(NAME, STYLE);
     CSS.highlights.set(NAME, new Highlight(...ranges));
   };
   const reveal = (): void => {

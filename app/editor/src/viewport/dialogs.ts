@@ -6,6 +6,8 @@ const FIELD = ":is(textarea, select, input:not([type=hidden], [type=checkbox], [
 /** Shows a modal dialog. Closing the dialog returns the focus to where it was. */
 export function openDialog(dialog: HTMLDialogElement): void {
   dialog.showModal();
+  markPage();
+  dialog.addEventListener("close", markPage, { once: true });
   if (focusFirstField(dialog)) return;
   dialog.tabIndex = -1;
   focusInPlace(dialog);
@@ -14,6 +16,11 @@ export function openDialog(dialog: HTMLDialogElement): void {
     if (document.activeElement !== dialog || focusFirstField(dialog)) changes.disconnect();
   });
   changes.observe(dialog, { childList: true, subtree: true });
+}
+
+/** Without the mark, the style sheet would search the page for a dialog after every key. */
+function markPage(): void {
+  document.documentElement.toggleAttribute("data-dialog", document.querySelector("dialog:modal") !== null);
 }
 
 function focusFirstField(dialog: HTMLDialogElement): boolean {

@@ -21,9 +21,7 @@ pub fn Icon(
     name: Signal<&'static str>,
 ) -> impl IntoView {
     let sprite = sprite_address().unwrap_or_else(|| "/icons.svg".into());
-    view! {
-        <svg class="icon" viewBox="0 0 24 24" aria-hidden="true">
-            <use href=move || format!("{sprite}#{}", name.get())></use>
-        </svg>
-    }
+    // As markup, because hydration would set an `href` again and so make the browser rebuild every icon.
+    let picture = move || format!(r#"<use href="{sprite}#{}"></use>"#, name.get());
+    view! { <svg class="icon" viewBox="0 0 24 24" aria-hidden="true" inner_html=picture></svg> }
 }
