@@ -24,7 +24,7 @@ pub fn PassageCards(team: String, number: i32) -> impl IntoView {
     let marks = loaded_marks(text);
     let opened = Memo::new(move |_| margin.active.get().filter(|id| marks.with(|marks| marks.iter().any(|mark| mark.id == *id))));
     let history = loaded_history(move || opened.get_untracked().map(|id| GetPassageHistory { text: text(), id }));
-    load(margin, marks, history, opened);
+    load(&margin, marks, history, opened);
     Effect::new(move || {
         let (shown, all) = (margin.shown.get_untracked(), marks.get());
         // A comparison folds what is unchanged.
@@ -43,7 +43,8 @@ pub fn PassageCards(team: String, number: i32) -> impl IntoView {
     view! { <For each=move || listed.get() key=|id| *id let(id)><PassageCard id marks history design/></For> }.into_any()
 }
 
-fn load(margin: MarginState, marks: Refetchable<Vec<PassageMark>>, history: LoadedHistory, opened: Memo<Option<ThreadId>>) {
+fn load(margin: &MarginState, marks: Refetchable<Vec<PassageMark>>, history: LoadedHistory, opened: Memo<Option<ThreadId>>) {
+    let margin = *margin;
     let (shown, toasts) = (Memo::new(move |_| margin.shown.get()), use_context::<Toasts>());
     Effect::new(move || {
         shown.track();
