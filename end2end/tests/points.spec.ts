@@ -27,7 +27,6 @@ test('a point goes back and forth over a slow and failing network, and "Not yet"
     await expect(failed).toContainText(json.conflict.message)
     await expect(cards(rita)).toHaveCount(0)
     await audit(rita)
-    await rita.screenshot({ path: '/tmp/q/i1.png' })
   })
 
   await test.step('a card is there before the answer, and keeps its place and the focus', async () => {
@@ -37,12 +36,10 @@ test('a point goes back and forth over a slow and failing network, and "Not yet"
     await expect(point).toBeFocused()
     await expect(point).toHaveAttribute('aria-busy', 'true')
     await expect(point).toHaveAttribute('data-placed', 'true')
-    await rita.screenshot({ path: '/tmp/q/i2.png' })
     const before = await point.boundingBox()
     release()
     await confirmed(rita)
     await expect(point).toBeFocused()
-    await rita.screenshot({ path: '/tmp/q/i3.png' })
     await expect.poll(() => point.boundingBox()).toEqual(before)
   })
 
@@ -69,6 +66,7 @@ test('a point goes back and forth over a slow and failing network, and "Not yet"
     await expect(point.locator('.prose')).toHaveCount(5)
     await rita.reload()
     await hydrated(rita)
+    await expect(failed).toHaveCount(1)
     await expect(failed.getByRole('textbox')).toHaveValue('Fourth.')
     await button(failed, 'Discard').click()
     await expect(point.locator('.prose')).toHaveCount(4)
@@ -91,7 +89,6 @@ test('a point goes back and forth over a slow and failing network, and "Not yet"
     await expect(form).toContainText('This was not sent')
     await button(form, 'Approve').click()
     await expect(form.getByLabel('Go on without it')).toBeFocused()
-    await rita.screenshot({ path: '/tmp/q/i4.png' })
     await button(failed, 'Discard').click()
     await expect(button(point, 'Satisfied')).toBeVisible()
   })
