@@ -32,5 +32,6 @@ while now=$(peak $!) && [ -n "$now" ]; do
 done
 wait $!
 echo "$count designs by $way: $(seconds)"
-until [ "$(psql -XqAt "$DATABASE_URL" -c "select count(*) from jobs where kind = 'index' and done_at is null")" = 0 ]; do sleep 0.5; done
+unindexed="select exists (select from jobs where kind = 'index' and done_at is null) or exists (select from search_queue)"
+until [ "$(psql -XqAt "$DATABASE_URL" -c "$unindexed")" = f ]; do sleep 0.5; done
 echo "all of them searchable: $(seconds); memory at most: server $(peak $server) MB, client $client MB"

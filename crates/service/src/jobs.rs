@@ -1,5 +1,7 @@
 //! Jobs: work that a change queues and that runs after its commit. A job survives a restart and is retried until it succeeds.
 
+use std::sync::atomic::Ordering;
+
 use futures::future::{join_all, join3};
 use model::ids::{AccountId, DesignId, ProposalId, TeamId, ThreadId};
 use model::inbox::Reminder;
@@ -114,7 +116,9 @@ impl Service {
             let mut pause = INDEX_POLL;
             while stop.run_until_cancelled(tokio::time::sleep(pause)).await.is_some() {
                 let done = self.rank_due_designs().await.inspect_err(|error| tracing::warn!(%error, "ranked search is delayed"));
-                pause = if done.is_ok_and(|done| done > 0) { BACKLOG_PAUSE } else { INDEX_POLL };
+                // Somebody waits for an import, and at full speed this would take a third of its processor time.
+                let gives_way = self.has_imported.swap(false, Ordering::Relaxed);
+                pause = if done.is_ok_and(|done| done > 0) && !gives_way { BACKLOG_PAUSE } else { INDEX_POLL };
             }
         };
         join3(join_all(queues), indexer, ranking).await;

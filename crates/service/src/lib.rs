@@ -1,6 +1,7 @@
 //! The use cases, by feature. They handle the operations of `api`, and check access for every door.
 
 use std::sync::Arc;
+use std::sync::atomic::AtomicBool;
 
 use bus::Bus;
 use mail::Mailer;
@@ -70,6 +71,8 @@ pub struct Service {
     providers: Arc<sign_in::oidc::Providers>,
     mail_slots: notifications::outgoing_mail::Slots,
     delivery_slots: notifications::outgoing_mail::Slots,
+    /// Whether a design was imported since the ranked index last asked.
+    has_imported: Arc<AtomicBool>,
     /// Whether this process is a command, whose log is only a terminal.
     is_command: bool,
     /// Set in the copy that plays the sample's past.
@@ -115,6 +118,7 @@ impl Service {
             providers: Arc::default(),
             mail_slots: notifications::outgoing_mail::Slots::default(),
             delivery_slots: integrations::worker::slots(),
+            has_imported: Arc::default(),
             is_command: false,
             backdating: None,
         }

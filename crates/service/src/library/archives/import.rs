@@ -1,5 +1,7 @@
 //! Creates a design from a file in one transaction, so an import that stops leaves only whole designs.
 
+use std::sync::atomic::Ordering;
+
 use api::archives::{ImportFile, ImportState, Imported};
 use async_trait::async_trait;
 use bus::Hint;
@@ -75,6 +77,7 @@ impl Handle<ImportFile> for Service {
         change.queue(Job::Index { design: arrival.design });
         change.broadcast(Hint::Designs { team: grant.team });
         change.commit().await?;
+        self.has_imported.store(true, Ordering::Relaxed);
 
         let renumbered =
             import.number.filter(|wanted| *wanted != number).map(|wanted| format!("The number {wanted} is not free, so it got {number}."));
