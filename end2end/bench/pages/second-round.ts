@@ -8,7 +8,7 @@ const COMMENTS = 60
 export interface SecondRound {
   address: string
   author: Person
-  /** Has twenty answered points to check. */
+  /** Has twenty points to check, whose passages have changed. */
   checker: Person
   /** Has not reviewed yet. */
   newcomer: Person

@@ -23,10 +23,11 @@ export class ThreadHighlights {
     this.#source = source;
   }
 
-  /** Highlights these threads, and opens what hides an unresolved one. */
-  set(threads: ReadThread[]): void {
+  /** Highlights these threads, and opens what hides an unresolved one. Unless the text `isRedrawn`, only new places are looked up. */
+  set(threads: ReadThread[], isRedrawn = false): void {
     for (const { drawing } of this.#passages.values()) if (drawing) frameDrawing(drawing, null);
-    const passages = threads.flatMap((thread) => locate(this.#root, this.#source, thread) ?? []);
+    if (isRedrawn) this.#passages.clear();
+    const passages = threads.flatMap((thread) => this.#locate(thread) ?? []);
     this.#passages = new Map(passages.map((passage) => [passage.thread.id, passage]));
     for (const { thread, range } of passages) {
       if (thread.resolved || this.#revealed.has(thread.id)) continue;
@@ -38,6 +39,12 @@ export class ThreadHighlights {
     }
     this.#links.set(passages);
     this.setActive(this.#active);
+  }
+
+  #locate(thread: ReadThread): ShownPassage | null {
+    const known = this.#passages.get(thread.id);
+    const placeOf = ({ from, to, old }: ReadThread): string => [from, to, old].join();
+    return known && placeOf(known.thread) === placeOf(thread) ? { ...known, thread } : locate(this.#root, this.#source, thread);
   }
 
   setActive(id: string): void {

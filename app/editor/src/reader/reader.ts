@@ -90,7 +90,7 @@ class Reader implements ReaderHandle {
 
   setThreads(json: string): void {
     this.#threads = JSON.parse(json) as ReadThread[];
-    this.#marks.set(this.#threads);
+    this.#marks.set(this.#threads, this.#redrawn);
     this.#place.onThreads();
     this.#owesChanges = this.#compared;
     this.#scheduleLayout();
@@ -171,7 +171,7 @@ class Reader implements ReaderHandle {
     // Code that was still loading when the reader was destroyed reports its change late.
     if (this.#cleanups.length === 0) return;
     if (this.#redrawn) {
-      this.#marks.set(this.#threads);
+      this.#marks.set(this.#threads, true);
       this.#linked.refresh();
       this.#found.refresh();
     }

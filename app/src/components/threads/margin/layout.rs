@@ -53,6 +53,7 @@ pub fn place_cards(cards: NodeRef<Div>) {
             margin.drawer_open.set(true);
         }
     });
+    let is_due = StoredValue::new(false);
     Effect::new(move |_| {
         margin.relayout.track();
         margin.tops.track();
@@ -60,11 +61,13 @@ pub fn place_cards(cards: NodeRef<Div>) {
         margin.draft.track();
         margin.draft_top.track();
         margin.listed.with(|_| margin.threads.with(|_| ()));
-        if !margin.is_beside() {
+        if !margin.is_beside() || is_due.get_value() {
             return;
         }
+        is_due.set_value(true);
         // Waits until the browser has laid out these changes.
         request_animation_frame(move || {
+            is_due.try_set_value(false);
             if let Some((cards, top)) = cards.try_get_untracked().flatten().zip(text_top()) {
                 apply_positions(&cards, measure_cards(&margin, top - editor::top_of(&cards)), margin.active.get_untracked());
             }
