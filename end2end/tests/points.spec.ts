@@ -2,7 +2,17 @@
 import type { Route } from '@playwright/test'
 import { cutRequests } from '../fixtures/disruptions.ts'
 import { button, card, cards, comment, compose, confirmed, openCard } from '../fixtures/points.ts'
-import { boxOf, hydrated, openChecks, openSendDialog, openVerdict, saved, selectPassage, selectWords, submitReview } from '../fixtures/proposal.ts'
+import {
+  boxOf,
+  hydrated,
+  openChecks,
+  openSendDialog,
+  openVerdict,
+  saved,
+  selectPassage,
+  selectWords,
+  submitReview,
+} from '../fixtures/proposal.ts'
 import { audit, delayRequests, expect, test } from '../fixtures/quorum.ts'
 import { LEDGER, open, openReview } from '../fixtures/review.ts'
 import { LONG_DESIGN } from '../fixtures/rounds.ts'
