@@ -35,6 +35,19 @@ impl<'a> Leads<'a> {
 
     /// Returns the gap and marker between two rows. With `only`, that side decides if they are its neighbours.
     pub fn between(&self, previous: &Row, row: &Row, only: Option<usize>) -> (&'a str, &'a str) {
+        let (gap, marker) = self.choose(previous, row, only);
+        // Chinese and Japanese put no space after a stop, but the unit that now comes before may have no stop.
+        let is_sentence = [MINE, THEIRS].into_iter().filter_map(|side| row.unit(self.texts, side)).any(|unit| unit.kind == Kind::Sentence);
+        (if gap.is_empty() && is_sentence && self.ends_in_word(previous, only) { " " } else { gap }, marker)
+    }
+
+    /// Returns whether a row ends in a letter or digit: as this side has it, or else as it is merged.
+    fn ends_in_word(&self, row: &Row, only: Option<usize>) -> bool {
+        let ends = [BASE, MINE, THEIRS].map(|text| row.unit(self.texts, text).map(|unit| unit.body.ends_with(char::is_alphanumeric)));
+        only.and_then(|side| ends[side]).or_else(|| ends[winner(ends[BASE], ends[MINE], ends[THEIRS])?]).unwrap_or(true)
+    }
+
+    fn choose(&self, previous: &Row, row: &Row, only: Option<usize>) -> (&'a str, &'a str) {
         if [previous, row].iter().all(|row| row.unit(self.texts, BASE).is_some_and(|unit| unit.kind == Kind::Edge)) {
             return (PADDING, "");
         }

@@ -226,6 +226,12 @@ fn insertions_in_one_place_are_both_kept_each_where_it_belongs() {
 }
 
 #[test]
+fn a_sentence_without_a_stop_does_not_run_into_the_other_sides() {
+    assert_eq!(merge_texts("一つ。\n", "一つ。20秒。\n", "一つ。上限は5\n").text, "一つ。上限は5 20秒。\n");
+    assert_eq!(merge_texts("一つ。\n", "一つ。二つ。\n", "一つ。上限。\n").text, "一つ。上限。二つ。\n");
+}
+
+#[test]
 fn a_change_that_both_sides_have_appears_once() {
     let (base, both) = ("A is 1.\n\nB.\n\nC.\n", "A is 2.\n\nNew words here.\n\nB.\n\nC.\n");
     for more in [both.replace("C.", "D."), both.replace("\nB.\n", ""), both.replace("here.", "here. And more.")] {
