@@ -53,18 +53,18 @@ pub fn without_tags(html: &str) -> String {
     texts.flat_map(|(range, _)| html[range].split_whitespace()).collect::<Vec<_>>().join(" ")
 }
 
-/// Returns what a row of an HTML table has outside its cells, without white space.
+/// Returns what a row of an HTML table has outside its cells, with white space only between words.
 pub fn html_frame(unit: &Unit<'_>) -> String {
     if unit.kind != Kind::HtmlRow {
         return String::new();
     }
     let starts = std::iter::once(0).chain(unit.html_cells.iter().map(|cell| cell.range.end));
     let ends = unit.html_cells.iter().map(|cell| cell.range.start).chain([unit.body.len()]);
-    starts
-        .zip(ends)
-        .flat_map(|(start, end)| unit.body[start..end].chars())
-        .filter(|letter| !is_indentation(*letter) && *letter != '\n')
-        .collect()
+    let pieces = starts.zip(ends).flat_map(|(start, end)| unit.body[start..end].split(|letter| is_indentation(letter) || letter == '\n'));
+    pieces.fold(String::new(), |frame, piece| {
+        let parts_words = frame.ends_with(char::is_alphanumeric) && piece.starts_with(char::is_alphanumeric);
+        frame + if parts_words { " " } else { "" } + piece
+    })
 }
 
 /// Merges a row. Returns `None` if its cells cannot be merged one by one.

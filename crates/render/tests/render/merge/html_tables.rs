@@ -76,3 +76,10 @@ fn two_values_for_one_cell_or_one_new_row_conflict() {
         conflicts(&base, &one, &other, Edit, &[&["<tr>", "<td>sync</td>", "<td>1</td>", "</tr>"].join(layout.1)]);
     }
 }
+
+#[test]
+fn a_space_between_words_outside_the_cells_is_an_edit() {
+    let table = |note: &str, days: u8| format!("<table>\n<tr><td>purge</td><td>{days}</td>{note}</tr>\n</table>\n");
+    let merged = render::merge_texts(&table("notable", 2), &table("notable", 3), &table("not able", 2));
+    assert!(super::take_theirs(&merged).contains("not able"), "{merged:?}");
+}
