@@ -68,7 +68,7 @@ async fn send_waiting() -> bool {
     true
 }
 
-/// For tests and benchmarks, because a resolved thread may have no card left to mark.
+/// For scripts and tests, because a resolved thread may have no card left to mark.
 fn mark_page(is_sending: bool) {
     if let Some(root) = document().document_element() {
         let _ = root.toggle_attribute_with_force("data-unconfirmed", is_sending);

@@ -37,6 +37,12 @@ test('a long design is fetched once, and only what changes in it is drawn', asyn
     expect(asked.filter((path) => path === '/rpc/proposals/read' || path === '/icons.svg')).toEqual(['/rpc/proposals/read'])
   })
 
+  await test.step('after a reload, the cards from the server are taken over', async () => {
+    await page.reload()
+    await expect(cards(page).and(page.locator('[data-placed]'))).toHaveCount(SECTIONS)
+    await expect(cards(page)).toHaveCount(SECTIONS)
+  })
+
   await test.step('a new element restyles neither the cards nor the text; see style/index.css', async () => {
     const restyled = await mostRestyled(page, () =>
       page

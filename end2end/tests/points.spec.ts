@@ -240,3 +240,37 @@ test('a phone’s sheet shows one point at a time, and checks it', async ({ team
   await button(sheet, 'All listed comments').click()
   await expect(shown).toHaveText([/Why twice\?\s+Satisfied/, /Which one/])
 })
+
+test('a failed comment is neither taken for its twin nor posted twice', async ({ team }) => {
+  const { rita } = await openReview(team)
+  const failed = rita.locator('.failed-act')
+  const mendStart = await cutRequests(rita, /threads\/start/)
+  const form = await compose(rita, 'Every payment')
+  await form.getByLabel('Your comment').fill('Which?')
+  await button(form, 'Post now').click()
+  await expect(failed).toBeVisible()
+  await mendStart()
+  await comment(rita, 'Every payment', 'Which?')
+  await expect(failed).toBeVisible()
+
+  // The next attempt arrives, but the page learns that neither from the answer nor from the list.
+  const mendAll = await cutRequests(rita, /threads\/(start|list)/)
+  let hasArrived = false
+  await rita.route('**/rpc/threads/list', (route) => (hasArrived ? route.fallback() : route.continue()))
+  const loseAnswer = async (route: Route): Promise<void> => {
+    hasArrived = true
+    await route.fetch()
+    await route.fallback()
+  }
+  await rita.route('**/rpc/threads/start', loseAnswer, { times: 1 })
+  await button(failed, 'Try again').click()
+  await confirmed(rita)
+  await expect(failed).toBeVisible()
+  const release = await delayRequests(rita, '**/rpc/threads/list')
+  await mendAll()
+  await button(failed, 'Try again').click()
+  release()
+  await confirmed(rita)
+  await expect(failed).toHaveCount(0)
+  await expect(cards(rita)).toHaveCount(2)
+})

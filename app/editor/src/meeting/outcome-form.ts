@@ -1,6 +1,7 @@
 /** The form on the presenter's card that gives a point its outcome. */
 import type { MeetingOutcome, MeetingPage } from "../bridge/meeting-contract.ts";
 import { RpcError, rpc } from "../net/rpc.ts";
+import { afterUnconfirmed } from "../net/unconfirmed.ts";
 import { createEl } from "../ui/dom.ts";
 import { focusInPlace } from "../viewport/focus.ts";
 import { createButton } from "./elements.ts";
@@ -65,6 +66,7 @@ export class OutcomeForm {
     const { person, due } = this.#followUp;
     const followUp = outcome === "follow_up" ? { to: person.value, due: due.value } : {};
     try {
+      await afterUnconfirmed();
       await rpc("threads/conclude", { thread: this.#thread, outcome, body: this.#words.value, ...followUp });
       this.#onPosted();
     } catch (error) {

@@ -8,6 +8,7 @@ mod stored;
 #[cfg(test)]
 mod tests;
 
+use api::threads::ListThreads;
 use leptos::prelude::*;
 use model::account::Person;
 use model::error::{AppError, Result};
@@ -19,7 +20,7 @@ pub use self::act::Act;
 pub use self::failures::{FailedActs, FailedActsWarning};
 use super::margin::MarginState;
 use crate::components::Toasts;
-use crate::unconfirmed;
+use crate::{backend, unconfirmed};
 
 /// An act that is on its way, or has failed.
 #[derive(Clone)]
@@ -55,6 +56,11 @@ fn provisional_id() -> Uuid {
 impl MarginState {
     /// Shows an act and sends it. Its words are stored on return, so the form can be cleared.
     pub fn post(&self, act: Act, body: String, toasts: Toasts) {
+        self.post_unless_arrived(act, body, None, toasts);
+    }
+
+    /// An `earlier` attempt may have reached the server although its answer was lost.
+    fn post_unless_arrived(&self, act: Act, body: String, earlier: Option<Outgoing>, toasts: Toasts) {
         let mut outgoing = Outgoing { id: provisional_id(), act: act.clone(), body: body.clone(), twins: 0, failure: None };
         outgoing.twins = self.threads.with_untracked(|all| outgoing.same_comments(all).count());
         let (margin, id, thread, path) = (*self, outgoing.id, outgoing.thread(), window().location().pathname().ok());
@@ -62,8 +68,15 @@ impl MarginState {
         let before = self.threads.with_untracked(|all| all.iter().find(|one| one.id == thread).cloned());
         self.threads.hold();
         self.show_outgoing(outgoing);
+        let round = self.round.get_untracked();
         let request = async move {
+            if let Some(earlier) = earlier
+                && earlier.has_arrived(&backend::call(ListThreads { proposal: margin.proposal }).await?, round)
+            {
+                return Ok(());
+            }
             if let Some(started) = act.send(margin.proposal, body).await?.filter(|_| !margin.outbox.is_disposed()) {
+                margin.count_twins_of(id);
                 new_card::rename(&margin, thread, started);
             }
             Ok(())
@@ -105,6 +118,17 @@ impl MarginState {
             Some(before) => self.threads.update(|all| all.iter_mut().filter(|one| one.id == thread).for_each(|one| *one = before.clone())),
             None => new_card::remove(self, thread),
         }
+    }
+
+    /// The same words on an equal passage elsewhere must not pass for the arrival of a comment that failed.
+    fn count_twins_of(&self, arrived: Uuid) {
+        self.outbox.update(|all| {
+            let Some(arrived) = all.iter().find(|one| one.id == arrived).cloned() else { return };
+            for failed in all.iter_mut().filter(|one| one.failure.is_some() && one.starts_like(&arrived)) {
+                failed.twins += 1;
+                stored::keep(self.proposal, failed);
+            }
+        });
     }
 
     fn change_outgoing(&self, id: Uuid, change: impl FnOnce(&mut Outgoing)) {

@@ -7,7 +7,7 @@ use model::error::AppError;
 
 use super::{Act, Outgoing, stored};
 use crate::components::{CallError, MarginState, Notice, RoutedPath, Toasts, Tone, first_words, submit_on_enter};
-use crate::editor;
+use crate::{editor, unconfirmed};
 
 fn failed(margin: &MarginState) -> Vec<Outgoing> {
     margin.outbox.with(|all| all.iter().filter(|one| one.failure.is_some()).cloned().collect())
@@ -22,6 +22,8 @@ pub fn FailedActs() -> impl IntoView {
     Effect::new(move || {
         let path = path();
         spawn_local(async move {
+            // What an earlier page of this tab is still sending has not failed.
+            drop(unconfirmed::wait().await);
             let mut left = stored::load(margin.proposal, path).await;
             margin.outbox.try_maybe_update(|all| {
                 left.retain(|one| all.iter().all(|other| other.id != one.id));
@@ -72,8 +74,9 @@ fn FailedAct(outgoing: Outgoing) -> impl IntoView {
         if let (Act::Start { on, .. }, Some(selected)) = (&mut act, margin.selection.get_untracked().filter(|_| needs_passage)) {
             *on = Some(selected);
         }
+        let earlier = untrack(|| failed(&margin)).into_iter().find(|one| one.id == id);
         close();
-        margin.post(act, body.get_untracked(), toasts);
+        margin.post_unless_arrived(act, body.get_untracked(), earlier, toasts);
     };
     view! {
         <form class="failed-act" aria-label=title on:submit=retry>

@@ -48,11 +48,17 @@ impl Outgoing {
     pub(super) fn same_comments<'a>(&self, threads: &'a [Thread]) -> impl Iterator<Item = &'a Comment> {
         let is_there = |thread: &&Thread| match &self.act {
             // The server quotes the source, which has markers between the words.
-            Act::Start { on, .. } => letters(&thread.quote).eq(letters(on.as_ref().map_or("", |on| &on.quote))),
+            Act::Start { on, .. } => letters(&thread.quote).eq(quoted_letters(on.as_ref())),
             _ => thread.id == self.thread(),
         };
         let is_same = |comment: &&Comment| comment.mine && comment.outcome == self.act.outcome() && comment.body == self.body.trim();
         threads.iter().filter(is_there).flat_map(|thread| &thread.comments).filter(is_same)
+    }
+
+    /// Returns whether both start a thread with the same words on the same quote.
+    pub(super) fn starts_like(&self, other: &Self) -> bool {
+        let (Act::Start { on, .. }, Act::Start { on: other_on, .. }) = (&self.act, &other.act) else { return false };
+        self.body.trim() == other.body.trim() && quoted_letters(on.as_ref()).eq(quoted_letters(other_on.as_ref()))
     }
 
     fn comment(&self, by: Person, at: OffsetDateTime, draft: bool) -> Comment {
@@ -77,6 +83,10 @@ impl Outgoing {
             comments: vec![first],
         }
     }
+}
+
+fn quoted_letters(on: Option<&Selection>) -> impl Iterator<Item = char> {
+    letters(on.map_or("", |on| &on.quote))
 }
 
 fn letters(text: &str) -> impl Iterator<Item = char> {

@@ -1,4 +1,4 @@
-//! Words on their way, as field drafts: one line of JSON with the act, then the words. Each has its own, so tabs cannot overwrite them.
+//! Acts on their way, as field drafts: one line of JSON with the act, then the words. Each has its own, so tabs cannot overwrite them.
 
 use model::error::AppError;
 use model::ids::ProposalId;
@@ -12,8 +12,7 @@ fn prefix(proposal: ProposalId) -> String {
 }
 
 pub(super) fn keep(proposal: ProposalId, outgoing: &Outgoing) {
-    let text = if outgoing.body.is_empty() { String::new() } else { encode(outgoing) };
-    editor::keep_field(&format!("{}{}", prefix(proposal), outgoing.id), &text);
+    editor::keep_field(&format!("{}{}", prefix(proposal), outgoing.id), &encode(outgoing));
 }
 
 pub(super) fn forget(proposal: ProposalId, id: Uuid, path: Option<String>) {

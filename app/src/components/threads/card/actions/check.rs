@@ -17,6 +17,10 @@ pub(super) fn CheckButtons(thread: Memo<Thread>) -> impl IntoView {
     let (reason, asked) = (FieldDraft::new(format!("not yet {id}"), String::new()), RwSignal::new(false));
     let satisfied = move |event: MouseEvent| {
         event.stop_propagation();
+        // The second click of a double click would resolve the next point.
+        if event.detail() > 1 {
+            return;
+        }
         advance(&margin, id);
         margin.post(Act::Resolve { thread: id, resolved: true }, String::new(), toasts);
     };

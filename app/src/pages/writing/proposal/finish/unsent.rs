@@ -8,9 +8,9 @@ use model::ids::ThreadId;
 use model::thread::{Outcome, Thread};
 
 use super::form::summary_field;
-use crate::backend;
 use crate::components::{CallError, FieldDraft, Notice, Toasts, Tone};
 use crate::pages::writing::proposal::context::ProposalPageContext;
+use crate::{backend, unconfirmed};
 
 /// Renders nothing until the proposal is merged.
 #[component]
@@ -33,7 +33,10 @@ fn UnsentOffer(version: i32) -> impl IntoView {
         let (asks, drafts, body) = (*asks, drafts.get_untracked(), summary.text.get_untracked());
         let (team, number) = (ctx.team.get_value(), ctx.page.with_untracked(|page| page.design_number));
         let question = (asks && !body.trim().is_empty()).then_some(AskAboutPassage { team, number, version, from: 0, to: 0, body });
-        async move { post_or_discard(drafts, question, asks).await }
+        async move {
+            unconfirmed::wait().await?;
+            post_or_discard(drafts, question, asks).await
+        }
     });
     Effect::new(move || {
         let Some(result) = settle.value().get() else { return };
