@@ -108,8 +108,8 @@ async fn a_page_runs_only_scripts_with_a_unique_nonce(db: PgPool) {
             assert!(policy.contains(part), "{part} in {policy}");
         }
         assert!(!policy.contains("unsafe-inline") && !policy.contains("'unsafe-eval'"), "{policy}");
-        let scripts = page.text.matches("<script").count();
-        assert_eq!(page.text.matches(&format!("nonce=\"{nonce}\"")).count(), scripts, "every script has it");
+        let scripts: Vec<&str> = page.text.split("<script").skip(1).filter_map(|rest| rest.split('>').next()).collect();
+        assert!(!scripts.is_empty() && scripts.iter().all(|tag| tag.contains(&format!("nonce=\"{nonce}\""))), "{scripts:?}");
         assert!(nonces.insert(nonce));
     }
 }
