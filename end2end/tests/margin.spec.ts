@@ -142,7 +142,7 @@ test('a comment gets reactions live, and a viewer cannot react but reads its ear
   await expect(both(ben.page)).toHaveAttribute('title', 'Thumbs up: Ben and Ann')
   await expect(both(vic.page)).toHaveAttribute('aria-disabled', 'true')
   await both(ben.page).click()
-  await expect(vic.page.getByRole('button', { name: 'Thumbs up: Ann' })).toHaveText(/1$/)
+  for (const { page } of [vic, ben]) await expect(page.getByRole('button', { name: 'Thumbs up: Ann' })).toHaveText(/1$/)
   // Closing the picker changes nothing.
   const react = ben.page.getByRole('button', { name: 'React' })
   await react.click()

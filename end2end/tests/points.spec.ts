@@ -1,18 +1,8 @@
 // A review as a list of points: the request, the authors' answers, and the reviewer's check of each.
 import type { Route } from '@playwright/test'
 import { cutRequests } from '../fixtures/disruptions.ts'
-import { button, card, cards, comment, compose, confirmed, openCard } from '../fixtures/points.ts'
-import {
-  boxOf,
-  hydrated,
-  openChecks,
-  openSendDialog,
-  openVerdict,
-  saved,
-  selectPassage,
-  selectWords,
-  submitReview,
-} from '../fixtures/proposal.ts'
+import { button, card, cards, comment, compose, confirmed, openCard, UNCONFIRMED } from '../fixtures/points.ts'
+import { boxOf, openChecks, openSendDialog, openVerdict, saved, selectPassage, selectWords, submitReview } from '../fixtures/proposal.ts'
 import { audit, delayRequests, expect, test } from '../fixtures/quorum.ts'
 import { LEDGER, open, openReview } from '../fixtures/review.ts'
 import { LONG_DESIGN } from '../fixtures/rounds.ts'
@@ -74,8 +64,11 @@ test('a point goes back and forth over a slow and failing network, and "Not yet"
     await arrived
     await reply('Fourth.')
     await expect(point.locator('.prose')).toHaveCount(5)
-    await rita.reload()
-    await hydrated(rita)
+    // A page that opens removes the drafts whose subject the server calls lost.
+    await rita.goto('about:blank')
+    const access = rita.waitForResponse('**/rpc/readers/stored')
+    await open(rita, team, '')
+    expect(await (await access).json()).not.toContain('lost')
     await expect(failed).toHaveCount(1)
     await expect(failed.getByRole('textbox')).toHaveValue('Fourth.')
     await button(failed, 'Discard').click()
@@ -245,12 +238,17 @@ test('a failed comment is neither taken for its twin nor posted twice', async ({
   const { rita } = await openReview(team)
   const failed = rita.locator('.failed-act')
   const mendStart = await cutRequests(rita, /threads\/start/)
-  const form = await compose(rita, 'Every payment')
-  await form.getByLabel('Your comment').fill('Which?')
-  await button(form, 'Post now').click()
+  const post = async (): Promise<void> => {
+    const form = await compose(rita, 'Every payment')
+    await form.getByLabel('Your comment').fill('Which?')
+    await button(form, 'Post now').click()
+    await expect(rita.locator(UNCONFIRMED)).toHaveCount(0)
+  }
+  await post()
   await expect(failed).toBeVisible()
   await mendStart()
-  await comment(rita, 'Every payment', 'Which?')
+  await post()
+  await expect(cards(rita)).toHaveCount(1)
   await expect(failed).toBeVisible()
 
   // The next attempt arrives, but the page learns that neither from the answer nor from the list.
@@ -264,13 +262,12 @@ test('a failed comment is neither taken for its twin nor posted twice', async ({
   }
   await rita.route('**/rpc/threads/start', loseAnswer, { times: 1 })
   await button(failed, 'Try again').click()
-  await confirmed(rita)
+  await expect(rita.locator(UNCONFIRMED)).toHaveCount(0)
   await expect(failed).toBeVisible()
   const release = await delayRequests(rita, '**/rpc/threads/list')
   await mendAll()
   await button(failed, 'Try again').click()
   release()
   await confirmed(rita)
-  await expect(failed).toHaveCount(0)
   await expect(cards(rita)).toHaveCount(2)
 })

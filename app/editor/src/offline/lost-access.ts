@@ -47,6 +47,9 @@ function ifLost(subject: Subject, remove: () => void): Stored {
 function draftSubject({ team, field }: FieldDraft): Subject {
   // A template belongs to no design, so the server would call its id lost.
   if (field.startsWith("template ")) return { team, design: null };
+  // What is on its way to the server names its proposal first, and ends in an id that only this device knows.
+  const [kind, proposal] = field.split(" ");
+  if (kind === "outgoing" && proposal) return { id: proposal };
   const id = / ([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})$/.exec(field)?.[1];
   return id === undefined ? { team, design: toNumber(/ (\d{1,9})$/.exec(field)?.[1]) } : { id };
 }
