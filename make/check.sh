@@ -23,6 +23,9 @@ done
 # CodeMirror's own `view.focus()` never scrolls.
 ! grep -rnP '(?<!view|handle)\.focus\(|(?<!EditorView)\.scrollIntoView\(|\bscrollBy\(|\.scroll(Top|Left) *[-+]?= |\.showModal\(' app/editor/src --exclude-dir=viewport ||
     fail "All scrolling and focusing goes through app/editor/src/viewport."
+# Highlights repeat the tokens' colours, for speed.
+colours() { grep -oE 'oklch\(([0-9.]+ ){2}[0-9.]+' "$1" | sort -u; }
+! comm -23 <(colours style/components/passage_marks.css) <(colours style/tokens.css) | grep . || fail "passage_marks.css has colours that tokens.css lacks."
 # Only the doors know Leptos.
 ! cargo tree -p service -e normal --prefix none | grep '^leptos' >/dev/null || fail "A crate below the doors needs Leptos: see 'cargo tree -p service -i leptos'"
 features=$(grep -rn 'cfg(feature' app/src | wc -l)
