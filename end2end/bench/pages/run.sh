@@ -11,4 +11,4 @@ if [ -z "${DATABASE_URL:-}" ]; then
 fi
 export DATABASE_URL
 [ -d server/tests/sync/node_modules ] || (cd server/tests/sync && npm ci --silent)
-cd end2end && npx playwright test --config bench/pages/playwright.config.ts "$@"
+(cd end2end && npx playwright test --config bench/pages/playwright.config.ts "$@")
