@@ -5,6 +5,7 @@
 import type { BlockContext, LeafBlock, Line, MarkdownParser } from "@lezer/markdown";
 
 const ITEM = /^(?:[-+*]|(\d{1,9})[.)])(?:[ \t]+(\S)?|$)/;
+export const EMPTY_TASK = /^\[[ xX]\][ \t]*$/;
 /** The indentation, in columns, that makes a line code. */
 const CODE_INDENT = 4;
 
@@ -17,7 +18,7 @@ interface ParserInternals {
 
 /** Returns a copy of the parser that nests blocks as CommonMark does. */
 export function asCommonMark(parser: MarkdownParser): MarkdownParser {
-  const copy = parser.configure({ parseBlock: [{ name: "BlankItem", before: "LinkReference", parse: noteBlankItem }] }) as MarkdownParser & ParserInternals;
+  const copy = parser.configure({ parseBlock: [{ name: "BlankItem", before: "LinkReference", parse: parseBlankItem }] }) as MarkdownParser & ParserInternals;
   const { endLeafBlock, skipContextMarkup } = copy;
   // An item ends a paragraph, unless it would start a list in the same container and is empty or numbered other than 1.
   copy.endLeafBlock = [
@@ -39,8 +40,16 @@ function isNewNestedItem(cx: BlockContext, line: Line): boolean {
   return cx.parentType().name === "ListItem" && (margin === next.length || (margin < line.baseIndent && ITEM.test(next.slice(margin))));
 }
 
-/** A whitespace-only item ends at a blank line, like an empty item. */
-function noteBlankItem(cx: BlockContext, line: Line): false {
-  if (line.next < 0 && cx.parentType().name === "ListItem") (cx as unknown as { block: { blank: boolean } }).block.blank = true;
-  return false;
+/** An item with only white space or a task's box counts as empty, as on GitHub: a blank line ends the item, and no paragraph is open. */
+function parseBlankItem(cx: BlockContext, line: Line): boolean {
+  if (cx.parentType().name !== "ListItem") return false;
+  const rest = line.text.slice(line.pos);
+  const isTask = EMPTY_TASK.test(rest) && /[^\s>]/.test(line.text.slice(0, line.pos)) && line.indent < line.baseIndent + CODE_INDENT;
+  if (line.next < 0 || isTask) (cx as unknown as { block: { blank: boolean } }).block.blank = true;
+  if (!isTask) return false;
+  const box = cx.elt("TaskMarker", cx.lineStart + line.pos, cx.lineStart + line.pos + "[ ]".length);
+  // The box is drawn only once its space is typed.
+  cx.addElement(rest.endsWith("]") ? cx.elt("Paragraph", box.from, box.to) : cx.elt("Task", box.from, box.from + rest.length, [box]));
+  cx.nextLine();
+  return true;
 }

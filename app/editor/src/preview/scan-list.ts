@@ -1,6 +1,7 @@
 /** Preview of lists: indentation by depth, bullets, numbers and checkboxes. */
 import type { SyntaxNode, SyntaxNodeRef } from "@lezer/common";
 
+import { EMPTY_TASK } from "../markdown/commonmark.ts";
 import { addLineClass, type ScanContext } from "./piece.ts";
 
 /** Deeper levels look like this one. */
@@ -59,7 +60,7 @@ export class ListLines {
     if (item.prevSibling || !/^[\s>]*-\s*$/.test(line.text) || this.#scan.touched(line.from, line.to)) return false;
     let text = item.parent!.prevSibling;
     while (text?.name === "QuoteMark") text = text.prevSibling;
-    if (!text || !/^(Paragraph|Task)$/.test(text.name) || text.to !== line.from - 1) return false;
+    if (!text || !/^(Paragraph|Task)$/.test(text.name) || text.to !== line.from - 1 || EMPTY_TASK.test(doc.sliceString(text.from, text.to))) return false;
     addLineClass(this.#scan, text.from, text.to, () => "cm-h cm-h2");
     return true;
   }

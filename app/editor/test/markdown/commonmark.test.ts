@@ -43,3 +43,10 @@ test("lines of markers, blanks and letters have the same outline", () => {
   const line = (letter: string) => Array.from({ length: below(4) }, () => MARKERS[below(MARKERS.length)]).join("") + (below(10) < 7 ? letter : "");
   for (let text = 0; text < 3_000; text++) agree([..."abcdef".slice(0, 2 + below(5))].map(line).join("\n"));
 });
+
+test("what follows a task without words nests as after an empty item", () => {
+  for (const rest of ["\n\n  - a", "\na", "\n  a", "\n  2. a", "\n  a\n\n  b", "\n      a"]) {
+    for (const box of ["[ ]", "[ ] ", "[X]  "]) assert.deepEqual(inWrite(`- ${box}${rest}`), inRead(new Parser().parse(`-${rest}`)), JSON.stringify(box + rest));
+  }
+  ["- a\n\n  [ ]\n\n  b", "-     [ ]\n\n  a"].forEach(agree);
+});
