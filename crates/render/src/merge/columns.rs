@@ -1,6 +1,7 @@
 //! Finds how a side changed the columns of a table, and the rows of the other side that no longer fit.
 
 use std::collections::{HashMap, HashSet};
+use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 
 use model::conflict::ConflictKind;
 
@@ -12,6 +13,12 @@ use super::{BASE, Leaves, MINE, THEIRS, Texts, cells};
 /// The first units of a table tell what its columns are. Reading more for each table that takes one of its rows would be quadratic.
 const SAMPLE: usize = 32;
 
+/// Keeps a table's width in proportion to its text. Headings further right share the last column.
+const MAX_COLUMNS_PER_CELL: usize = 8;
+
+/// A hash of the headings above a column, because a long heading can cover hundreds of columns.
+type Name = u64;
+
 /// The columns of both sides, by the indexes of the first units of the three tables.
 pub type Layouts = HashMap<[usize; 3], [Columns; 2]>;
 
@@ -20,7 +27,7 @@ pub type Layouts = HashMap<[usize; 3], [Columns; 2]>;
 pub struct Columns {
     pub in_base: Vec<Option<usize>>,
     /// The names of the new columns.
-    added: Vec<String>,
+    added: Vec<Name>,
     pub are_changed: bool,
 }
 
@@ -28,11 +35,11 @@ impl Columns {
     /// Matches columns by name. Renaming changes no column if the others stay in place, unless all its values are new too.
     pub fn new(base: &[Unit<'_>], table: &[Unit<'_>]) -> Self {
         let ((base_names, base_rows), (names, rows)) = (read(base), read(table));
-        let mut columns: HashMap<&str, Vec<usize>> = HashMap::new();
+        let mut columns: HashMap<&Name, Vec<usize>> = HashMap::new();
         for (column, name) in base_names.iter().enumerate().rev() {
             columns.entry(name).or_default().push(column);
         }
-        let mut in_base: Vec<Option<usize>> = names.iter().map(|name| columns.get_mut(name.as_str())?.pop()).collect();
+        let mut in_base: Vec<Option<usize>> = names.iter().map(|name| columns.get_mut(name)?.pop()).collect();
         let stay = in_base.iter().enumerate().all(|(column, base)| base.is_none_or(|base| base == column));
         if stay && names.len() == base_names.len() && in_base.contains(&None) {
             let (old, new) = (values(&base_rows), values(&rows));
@@ -41,22 +48,29 @@ impl Columns {
                 *base = base.or((!is_replaced).then_some(column));
             }
         }
-        let added: Vec<String> = names.into_iter().zip(&in_base).filter(|(_, base)| base.is_none()).map(|(name, _)| name).collect();
+        let added: Vec<Name> = names.into_iter().zip(&in_base).filter(|(_, base)| base.is_none()).map(|(name, _)| name).collect();
         Self { are_changed: !stay || !added.is_empty() || in_base.len() != base_names.len(), in_base, added }
     }
 }
 
 /// Returns the names of a table's columns and its first rows below those. In HTML a name can take several rows.
-fn read<'u, 'a>(table: &'u [Unit<'a>]) -> (Vec<String>, Vec<&'u Unit<'a>>) {
+fn read<'u, 'a>(table: &'u [Unit<'a>]) -> (Vec<Name>, Vec<&'u Unit<'a>>) {
     let mut rows = table.iter().take(SAMPLE).filter(|unit| unit.kind.has_cells() && unit.kind != Kind::TableDelimiter).peekable();
-    let (mut names, mut is_missing) = (Vec::<String>::new(), true);
+    // Spans alone make no columns: `colspan="99"` is a usual way to say "all columns".
+    let starts = rows.clone().flat_map(|row| &row.html_cells).map(|cell| cell.column);
+    let width = starts.clone().max().map_or(usize::MAX, |last| (MAX_COLUMNS_PER_CELL * starts.count()).min(last + 1));
+    let (mut names, mut is_missing) = (Vec::new(), true);
     while let Some(row) = rows.next_if(|row| is_missing || (row.kind == Kind::HtmlRow && row.html_cells.iter().all(|cell| cell.is_heading)))
     {
         // One cell across the table is its title.
         is_missing = matches!(&row.html_cells[..], [cell] if cell.span.0 > 1);
         for (columns, content) in cells::contents(row) {
-            names.resize(names.len().max(columns.end), String::new());
-            names[columns].iter_mut().for_each(|name| name.push_str(&content));
+            let columns = columns.start.min(width - 1)..columns.end.min(width);
+            names.resize(names.len().max(columns.end), Name::default());
+            if !content.is_empty() {
+                let heading = BuildHasherDefault::<DefaultHasher>::default().hash_one(content);
+                names[columns].iter_mut().for_each(|name| *name = name.rotate_left(1) ^ heading);
+            }
         }
     }
     (names, rows.collect())
@@ -115,5 +129,19 @@ pub fn judge_spans(texts: Texts<'_>, rows: &mut [Row]) {
             }
             _ => {}
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::merge::units::split;
+
+    #[test]
+    fn wide_headings_make_few_columns() {
+        let width = |rows: &str| read(&split(&format!("<table>\n{rows}\n</table>\n")).unwrap()).0.len();
+        assert_eq!(width("<tr><th colspan=99>Jobs</tr>\n<tr><th>Job<th>Days</tr>"), 2);
+        assert_eq!(width("<tr><th colspan=3>Job<th>Days</tr>"), 4);
+        assert_eq!(width(&"<th colspan=200>Job".repeat(100)), 100 * MAX_COLUMNS_PER_CELL);
     }
 }

@@ -83,3 +83,10 @@ fn a_space_between_words_outside_the_cells_is_an_edit() {
     let merged = render::merge_texts(&table("notable", 2), &table("notable", 3), &table("not able", 2));
     assert!(super::take_theirs(&merged).contains("not able"), "{merged:?}");
 }
+
+#[test]
+fn a_title_across_all_columns_does_not_hide_a_new_column() {
+    let titled = |rows: &str| table(rows, LAYOUTS[0]).replace("<table>\n", "<table>\n<tr><th colspan=\"99\">Jobs</th></tr>\n");
+    let [base, wider, longer] = [BASE, "Job Days Size/report 2 S/purge 3 L", "Job Days/report 2/purge 3/sync 1"].map(titled);
+    conflicts(&base, &wider, &longer, Columns, &[wider.trim()]);
+}
