@@ -2,6 +2,7 @@
 
 use model::account::Person;
 use model::ids::CommentId;
+use model::references::{may_mention, parse_mention};
 use model::thread::{Anchor, Comment, Kind, Outcome, Resolution, Round, Thread, ThreadTarget};
 use time::{Duration, OffsetDateTime};
 
@@ -51,7 +52,8 @@ impl Outgoing {
             Act::Start { on, .. } => letters(&thread.quote).eq(quoted_letters(on.as_ref())),
             _ => thread.id == self.thread(),
         };
-        let is_same = |comment: &&Comment| comment.mine && comment.outcome == self.act.outcome() && comment.body == self.body.trim();
+        let is_same =
+            |comment: &&Comment| comment.mine && comment.outcome == self.act.outcome() && is_stored_as(self.body.trim(), &comment.body);
         threads.iter().filter(is_there).flat_map(|thread| &thread.comments).filter(is_same)
     }
 
@@ -83,6 +85,15 @@ impl Outgoing {
             comments: vec![first],
         }
     }
+}
+
+/// The server stores `@ada` as a link, with the name in its proper case.
+fn is_stored_as(typed: &str, stored: &str) -> bool {
+    let without_mentions = |text: &str| {
+        let pieces = text.split_inclusive(['(', ')']).filter(|piece| piece.strip_suffix(')').and_then(parse_mention).is_none());
+        pieces.flat_map(str::chars).filter(|letter| !"[](\\".contains(*letter)).collect::<String>().to_lowercase()
+    };
+    typed == stored || may_mention(stored) && without_mentions(typed) == without_mentions(stored)
 }
 
 fn quoted_letters(on: Option<&Selection>) -> impl Iterator<Item = char> {

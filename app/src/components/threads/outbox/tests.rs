@@ -55,3 +55,14 @@ fn stored_words_have_arrived_only_when_the_server_lists_them_once_more() {
     threads[0].comments[1].id = CommentId(Uuid::max());
     assert!(again.has_arrived(&threads, ROUND));
 }
+
+#[test]
+fn a_comment_has_arrived_although_its_mention_became_a_link() {
+    let mut threads = Vec::new();
+    let sent = post(&mut threads, START, "Ask @ada (today).");
+    threads[0].comments[0].id = CommentId(Uuid::max());
+    for (name, day, has_arrived) in [("Ada", "today", true), ("Ada", "Monday", false), ("Bo", "today", false)] {
+        threads[0].comments[0].body = format!("Ask [@{name}](/teams/pay/people#person-{ID}) ({day}).");
+        assert_eq!(sent.has_arrived(&threads, ROUND), has_arrived);
+    }
+}
