@@ -180,6 +180,10 @@ extern "C" {
     #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = fitCard)]
     pub fn fit_card(card: Option<&HtmlElement>, top: i32) -> i32;
 
+    /// Returns whether a key was pressed a moment ago.
+    #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = isTyping)]
+    pub fn is_typing() -> bool;
+
     /// Returns the lowest top at which a card is wholly in the window.
     #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = lowestTopOf)]
     pub fn lowest_top_of(card: &HtmlElement) -> i32;

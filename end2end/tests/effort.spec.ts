@@ -28,10 +28,19 @@ test('a long design is fetched once, and only what changes in it is drawn', asyn
   await page.goto(`/teams/${team.slug}`)
   await hydrated(page)
 
-  await test.step('from a list', async () => {
+  await test.step('from a list, with the later cards waiting for a pause in typing', async () => {
     const asked: string[] = []
     page.on('request', (request) => asked.push(new URL(request.url()).pathname))
+    // On a clock that stands still, the key stays recent however slow the machine is.
+    await page.evaluate(() => Object.assign(performance, { now: Number.bind(null, performance.now()) }))
+    await page.keyboard.press('Shift')
     await page.getByRole('main').getByRole('link', { name: 'Ledger' }).click()
+    await expect(cards(page).first()).toHaveAttribute('data-placed')
+    await page.evaluate(async () => {
+      for (let frame = 0; frame < 20; frame++) await new Promise(requestAnimationFrame)
+    })
+    expect(await cards(page).count()).toBeLessThan(SECTIONS / 2)
+    await page.evaluate(() => Reflect.deleteProperty(performance, 'now'))
     await expect(cards(page).and(page.locator('[data-placed]'))).toHaveCount(SECTIONS)
     await expect(page.getByRole('checkbox', { name: /^Viewed: Part/ })).toHaveCount(SECTIONS)
     expect(asked.filter((path) => path === '/rpc/proposals/read' || path === '/icons.svg')).toEqual(['/rpc/proposals/read'])

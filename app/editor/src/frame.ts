@@ -35,6 +35,7 @@ import { holdBackRouter } from "./page/early-links.ts";
 import { takeSetUpCode } from "./page/set-up-code.ts";
 import { keepFragmentThroughSignIn } from "./page/sign-in-fragment.ts";
 import { enhanceTemplateFields } from "./page/template-fields.ts";
+import { isTyping, trackTyping } from "./page/typing.ts";
 import { closeMenusOnChoice } from "./page/menus.ts";
 import { fitCard, keepFormsInView, lowestTopOf, revealCard, topOf } from "./viewport/cards.ts";
 import { openDialog } from "./viewport/dialogs.ts";
@@ -101,6 +102,7 @@ const quorum = {
   announceChange: (mark: Element): void => void loadNow(() => import("./reader/spoken-change.ts")).then((code) => code?.announceChange(mark)),
   openDialog,
   isSingleKey,
+  isTyping,
   revealCard,
   fitCard,
   lowestTopOf,
@@ -199,6 +201,7 @@ window.quorum = quorum;
 takeSetUpCode();
 holdRequestsDuringRenewal();
 shieldComposition();
+trackTyping();
 syncThemeAcrossTabs();
 onSignOutElsewhere(() => userJson && drafts.wipe((JSON.parse(userJson) as SignedInUser).account));
 localiseTimes();

@@ -224,6 +224,7 @@ async function timeTyping (page: Page, place: 'start' | 'middle' | 'end'): Promi
     const [dispatched, painted]: [number[], number[]] = [[], []]
     for (let key = 0; key < keys; key++) {
       const begin = performance.now()
+      document.activeElement!.dispatchEvent(new KeyboardEvent('keydown', { key: 'x', bubbles: true }))
       view.dispatch({ changes: { from: at, insert: 'x' }, selection: { anchor: at + 1 }, userEvent: 'input.type', scrollIntoView: true })
       dispatched.push(performance.now() - begin)
       await paint()

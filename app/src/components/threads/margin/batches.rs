@@ -6,6 +6,7 @@ use leptos::prelude::*;
 
 use super::state::MarginState;
 use crate::components::is_hydrating;
+use crate::editor;
 
 /// The server renders only this many cards of a group, because the text waits for them.
 const SERVED_CARDS: usize = 100;
@@ -24,12 +25,18 @@ pub fn use_card_limit() -> Memo<usize> {
         let rendered = limit.get();
         margin.relayout.notify();
         if rendered < margin.listed.with_untracked(Vec::len) {
-            // Just after a frame, so that the next frame places the new cards before it paints them.
-            request_animation_frame(move || set_timeout(move || _ = reached.try_set(rendered + BATCH), Duration::ZERO));
+            raise_between_keys(reached, rendered + BATCH);
         } else if rendered != usize::MAX {
             // Under a limit, a new thread would push out the last card and what is typed in that card.
             reached.set(usize::MAX);
         }
     });
     limit
+}
+
+/// Waits for a pause in typing, because a batch takes several frames' time.
+fn raise_between_keys(reached: RwSignal<usize>, count: usize) {
+    let raise = move || if editor::is_typing() { raise_between_keys(reached, count) } else { _ = reached.try_set(count) };
+    // Just after a frame, so that the next frame places the new cards before it paints them.
+    request_animation_frame(move || set_timeout(raise, Duration::ZERO));
 }
