@@ -135,11 +135,11 @@ pub fn judge_spans(texts: Texts<'_>, rows: &mut [Row]) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::merge::units::split;
+    use crate::merge::units::{PADDING, split};
 
     #[test]
     fn wide_headings_make_few_columns() {
-        let width = |rows: &str| read(&split(&format!("<table>\n{rows}\n</table>\n")).unwrap()).0.len();
+        let width = |rows: &str| read(&split(&format!("{PADDING}<table>\n{rows}\n</table>\n")).unwrap()).0.len();
         assert_eq!(width("<tr><th colspan=99>Jobs</tr>\n<tr><th>Job<th>Days</tr>"), 2);
         assert_eq!(width("<tr><th colspan=3>Job<th>Days</tr>"), 4);
         assert_eq!(width(&"<th colspan=200>Job".repeat(100)), 100 * MAX_COLUMNS_PER_CELL);
