@@ -1,4 +1,4 @@
-//! Request size limits: small, except for whole texts, unsent changes, pictures and pull requests.
+//! Request size limits: small, except for whole texts, unsent changes, pictures and long fields.
 
 use axum::body::Body;
 use axum::extract::{DefaultBodyLimit, Request};
@@ -13,14 +13,17 @@ use pictures::MAX_UPLOAD_BYTES as PICTURE;
 
 use super::error;
 
-/// For forms, comments and reviews; far above what people type.
+/// For forms with short fields; far above what people type.
 const MAX_FORM_BYTES: usize = 64 << 10;
 /// A 5 MB Markdown file in any client's JSON, which may use six characters per byte. It is read only after the token is checked.
 pub const MAX_JSON_TEXT_BYTES: usize = 6 * MAX_BYTES + MAX_FORM_BYTES;
 /// The same file in a browser's JSON, which uses two characters for a quote or line break. Also covers unsent changes in base64.
 const MAX_RPC_IMPORT_BYTES: usize = 2 * MAX_BYTES + MAX_FORM_BYTES;
-/// A pull request's description has up to 65,536 characters in GitHub, and an event can have it twice.
-const MAX_PULL_REQUEST_BYTES: usize = 1 << 20;
+/// Holds the longest comment, suggestion or template in any script and encoding. A pull request's description has up to 65,536
+/// characters in GitHub, and an event can have it twice.
+const MAX_LONG_FORM_BYTES: usize = 1 << 20;
+/// How the REST paths end that take a whole text.
+const TEXT_ENDINGS: [&str; 8] = ["/designs", "/findings", "/points", "/text", "/text/merge", "/file", "/archive/files", "/exchanges"];
 
 /// Middleware that rejects an oversized body: by `Content-Length` before reading it, otherwise while reading it.
 pub async fn limit(request: Request, next: Next) -> Response {
@@ -29,7 +32,7 @@ pub async fn limit(request: Request, next: Next) -> Response {
     if announced.is_some_and(|length| length > limit) {
         let largest = match limit {
             MAX_FORM_BYTES => "64 KB",
-            MAX_PULL_REQUEST_BYTES => "1 MB",
+            MAX_LONG_FORM_BYTES => "1 MB",
             _ => "5 MB",
         };
         let refusal = AppError::TooLarge(format!("This is larger than the limit of {largest}. Nothing was changed."));
@@ -44,10 +47,12 @@ pub async fn limit(request: Request, next: Next) -> Response {
 fn limit_of(method: &Method, path: &str) -> usize {
     // REST paths are the page paths with a prefix.
     let of_team = method == Method::POST && path.strip_prefix("/api/v1").unwrap_or(path).starts_with("/teams/");
-    let has_text = path.starts_with("/api/v1/")
-        && ["/designs", "/findings", "/points", "/text", "/text/merge", "/file", "/archive/files"].iter().any(|end| path.ends_with(end));
+    // A conflict can be a whole table or section.
+    let is_resolution = path.starts_with("/api/v1/proposals/") && path.ends_with("/resolve");
+    let has_text = is_resolution || path.starts_with("/api/v1/") && TEXT_ENDINGS.iter().any(|end| path.ends_with(end));
     match path {
         "/rpc/designs/import"
+        | "/rpc/conflicts/resolve"
         | "/rpc/fields/keep"
         | "/rpc/unsent/compare"
         | "/rpc/unsent/propose"
@@ -57,13 +62,21 @@ fn limit_of(method: &Method, path: &str) -> usize {
         | "/rpc/archives/import"
         | "/rpc/archives/keep"
         | "/rpc/archives/plan"
+        | "/rpc/archives/remember"
         | "/rpc/archives/update" => MAX_RPC_IMPORT_BYTES,
         _ if method != Method::GET && (has_text || path == "/mcp") => MAX_JSON_TEXT_BYTES,
-        _ if of_team && path.ends_with("/archive/attachments") => MAX_RPC_IMPORT_BYTES,
+        _ if of_team && (path.ends_with("/archive/attachments") || path.ends_with("/archive/choices")) => MAX_RPC_IMPORT_BYTES,
         _ if of_team && path.ends_with("/pictures") => PICTURE,
-        _ if path.starts_with("/hooks/") || (of_team && path.ends_with("/gate")) => MAX_PULL_REQUEST_BYTES,
+        _ if path.starts_with("/hooks/") || (of_team && path.ends_with("/gate")) => MAX_LONG_FORM_BYTES,
+        _ if has_long_field(path) => MAX_LONG_FORM_BYTES,
         _ => MAX_FORM_BYTES,
     }
+}
+
+fn has_long_field(path: &str) -> bool {
+    let starts = ["/rpc/threads/", "/rpc/suggestions/", "/rpc/reviews/", "/rpc/proposals/send", "/rpc/templates/save", "/api/v1/comments/"];
+    let endings = ["/threads", "/comments", "/suggestions", "/reviews", "/revisions"];
+    starts.iter().any(|start| path.starts_with(start)) || path.starts_with("/api/v1/") && endings.iter().any(|end| path.ends_with(end))
 }
 
 #[cfg(test)]
@@ -71,7 +84,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_imports_unsent_changes_and_pictures_may_be_large() {
+    fn imports_unsent_changes_and_pictures_may_be_large() {
         assert_eq!(limit_of(&Method::POST, "/api/v1/teams/payments/designs"), MAX_JSON_TEXT_BYTES);
         assert_eq!(limit_of(&Method::POST, "/api/v1/teams/payments/designs/12/proposals"), MAX_FORM_BYTES);
         assert_eq!(limit_of(&Method::POST, "/rpc/unsent/propose"), MAX_RPC_IMPORT_BYTES);
@@ -80,5 +93,21 @@ mod tests {
         assert_eq!(limit_of(&Method::POST, "/teams/payments/designs"), MAX_FORM_BYTES);
         assert_eq!(limit_of(&Method::GET, "/teams/payments/pictures"), MAX_FORM_BYTES);
         assert_eq!(limit_of(&Method::POST, "/rpc/accounts/sign_in"), MAX_FORM_BYTES);
+    }
+
+    #[test]
+    fn the_longest_comment_fits_when_every_byte_is_escaped() {
+        for path in ["/rpc/threads/reply", "/rpc/reviews/submit", "/api/v1/threads/1/comments", "/api/v1/proposals/1/revisions"] {
+            assert!(limit_of(&Method::POST, path) > 20_000 * "%F0%9F%91%8D".len(), "{path}");
+        }
+    }
+
+    #[test]
+    fn conflicts_and_lists_of_skipped_files_may_be_large() {
+        assert_eq!(limit_of(&Method::POST, "/api/v1/proposals/1/conflicts/2/resolve"), MAX_JSON_TEXT_BYTES);
+        assert_eq!(limit_of(&Method::POST, "/api/v1/threads/1/resolve"), MAX_FORM_BYTES);
+        for path in ["/rpc/conflicts/resolve", "/rpc/archives/remember", "/api/v1/teams/payments/archive/choices"] {
+            assert_eq!(limit_of(&Method::POST, path), MAX_RPC_IMPORT_BYTES, "{path}");
+        }
     }
 }

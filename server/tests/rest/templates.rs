@@ -43,3 +43,10 @@ async fn programs_list_templates_and_start_designs_from_them(db: PgPool) {
         assert!(refused.status == 422 && refused.text.contains(&format!("There is no {field} “Other”")), "{}", refused.text);
     }
 }
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn a_template_can_be_as_long_as_its_limit(db: PgPool) {
+    let world = World::new(db).await;
+    let text = "я".repeat(model::template::MAX_TEXT_BYTES / 2 - 1);
+    world.admin().await.person.rpc("templates/save", &[("team", "payments"), ("name", "Long"), ("text", &text)]).await.assert_ok();
+}

@@ -14,7 +14,7 @@ const UNAVAILABLE: ErrorDoc = ("503", "`unavailable`: the database cannot be rea
 const NOT_FOUND: ErrorDoc = ("404", "`not-found`: it does not exist, or the token's account or team has no access to it");
 const MALFORMED: ErrorDoc = ("400", "`malformed`: the body is not valid JSON");
 pub(super) const FORBIDDEN: ErrorDoc = ("403", "`forbidden`: the token's scope or its account's role does not allow it");
-const TOO_LARGE: ErrorDoc = ("413", "`too-large`: the body is larger than 64 KB, or 5 MB for a Markdown file");
+const TOO_LARGE: ErrorDoc = ("413", "`too-large`: the body is larger than 64 KB, 1 MB for a comment, or 5 MB for a Markdown file");
 const PICTURE_TOO_LARGE: ErrorDoc =
     ("413", "`too-large`: the picture is larger than 5 MB, has more than 25 million pixels, or would become larger than 10 MB");
 const TOO_MANY: ErrorDoc = ("429", "`too-many`: too many requests; `Retry-After` says how many seconds to wait");

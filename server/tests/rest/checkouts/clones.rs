@@ -113,3 +113,15 @@ async fn a_push_takes_a_title_and_a_picture_but_no_conflict_markers(db: PgPool) 
     let refused: Value = checkout.quorum("push").await;
     assert!(refused["error"]["detail"].as_str().unwrap().starts_with("plan.md:7 has the markers"), "{refused}");
 }
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn a_clone_knows_the_design_of_a_long_file(db: PgPool) {
+    let world = World::new(db).await;
+    let text = format!("{TEXT}\n{}\n", "Nothing is lost. ".repeat(5_000).trim());
+    let checkout = Checkout::new(&world, &[(FILE, &text)]).await;
+    play(&checkout, "they add; clone").await;
+    checkout.edit("twice", "once");
+    let pushed = checkout.quorum("push").await;
+    assert_eq!(pushed["proposal"]["id"], checkout.proposal, "{pushed}");
+    assert_eq!(checkout.live().await, checkout.laptop.read(FILE) + SECTION);
+}
