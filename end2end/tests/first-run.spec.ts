@@ -1,6 +1,7 @@
 // The first visit: from the printed link to a merged review and an open "Why?", led by the guide alone.
 import type { Locator, Page } from '@playwright/test'
 import { continueAs } from '../fixtures/continue-as.ts'
+import { openDialog } from '../fixtures/dialogs.ts'
 import { Hands } from '../fixtures/hands.ts'
 import { mergeDialog } from '../fixtures/merge.ts'
 import { button } from '../fixtures/points.ts'
@@ -126,6 +127,13 @@ test('the guide leads from the printed link to a merged review and a "Why?"', as
     await button(dialog, 'Send for review').click()
     await button(bar(page), 'Ask a reviewer').click()
     await expect(page.getByRole('searchbox', { name: 'Reviewers' })).toBeFocused()
+  })
+
+  await test.step('a new token is not for the sample', async () => {
+    await page.goto(new URL('/settings/tokens', page.url()).href)
+    await hydrated(page)
+    const dialog = await openDialog(page, 'Add a token')
+    await expect(dialog.locator('select[name="team"]')).not.toHaveValue('sample')
   })
   expect(visitor.errors).toEqual([])
 })

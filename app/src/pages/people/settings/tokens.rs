@@ -27,7 +27,11 @@ pub fn section() -> AnyView {
 
 async fn load() -> Result<Tokens> {
     let me = backend::call(GetMe {}).await?.ok_or(AppError::SignedOut)?;
-    let teams = me.teams.into_iter().filter(|team| team.is_member).collect();
+    let mut teams: Vec<Membership> = me.teams.into_iter().filter(|team| team.is_member).collect();
+    // The form starts with the first team, and real designs do not belong in the sample.
+    if let Some(index) = me.sample.and_then(|sample| teams.iter().position(|team| team.slug == sample.team)) {
+        teams[index..].rotate_left(1);
+    }
     Ok((backend::call(ListTokens {}).await?, teams, backend::call(GetAccountSecurity {}).await?.tokens_asleep))
 }
 
