@@ -18,7 +18,7 @@ pub(super) fn VerdictWarnings(revision: i32) -> impl IntoView {
             if page.wrote {
                 Some("You have written in this text, so your approval does not count. Other reviews do.")
             } else if page.newest_revision() != Some(revision) {
-                Some("This is an older revision. Your approval is recorded but does not count for the newest.")
+                Some("This is an older revision. Approving it would not count for the newest.")
             } else if page.is_outdated() && !page.ready {
                 Some("The accepted text has changed since this revision was sent. The authors have to send a new one for approval.")
             } else {
