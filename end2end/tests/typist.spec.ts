@@ -22,6 +22,7 @@ test('after random typing by two people, Edit and Read agree and undo reverts on
   for (const { page } of typists) await page.setViewportSize({ width: 1280, height: 2400 })
   const end = Date.now() + MINUTES * 60_000
   let seed = SEED
+  for (const { page } of typists) page.on('pageerror', (error) => console.log(`QUORUM_SEED=${seed}: ${error.message}`))
   for (; Date.now() < end; seed++) await test.step(`to play it again: QUORUM_SEED=${seed} QUORUM_PAGES=all make browser ONLY=typist`, () => playRound(typists, seed))
   console.log(`${seed - SEED} texts`)
 })

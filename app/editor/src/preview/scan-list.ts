@@ -70,7 +70,9 @@ export class ListLines {
     if (!mark) return;
     const { state, from, to } = this.#scan;
     const first = state.doc.lineAt(mark.from);
-    const task = item.getChild("Task")?.getChild("TaskMarker") ?? null;
+    const box = item.getChild("Task")?.getChild("TaskMarker");
+    // Lezer also takes a box in a later paragraph for a task.
+    const task = box && box.to <= first.to ? box : null;
     const afterMark = mark.to + (/^[ \t]/.test(state.sliceDoc(mark.to, mark.to + 1)) ? 1 : 0);
     const content = afterMark - first.from;
     const lastNumber = state.doc.lineAt(Math.min(item.to, Math.max(to, item.from))).number;

@@ -50,3 +50,8 @@ test("what follows a task without words nests as after an empty item", () => {
   }
   ["- a\n\n  [ ]\n\n  b", "-     [ ]\n\n  a"].forEach(agree);
 });
+
+test("a box is a checkbox only on its item's first line, as in Read", () => {
+  const boxes = (doc: string) => scan(EditorState.create({ doc, extensions: language }), 0, doc.length, () => false).filter(({ kind }) => kind === "task").length;
+  assert.deepEqual(["- [ ] a", "- a\n\n  [ ] b", "-\n  [x] b", "- [ ]\n  [ ] b"].map(boxes), [1, 0, 0, 0]);
+});
