@@ -315,6 +315,9 @@ test('sending for review and reviewing work by keyboard', async ({ sample: { pag
   await page.keyboard.press('Enter')
   await page.locator('#reviews summary').first().press('Enter')
   await expect(page.locator('#checks').getByText('Who owns the sweeper?')).toBeVisible()
+  await page.setViewportSize({ width: 390, height: 800 })
+  const verdict = await bar(page).getByRole('button', { name: 'You requested changes' }).boundingBox()
+  expect(verdict?.height, 'the verdict takes two lines on a phone').toBeLessThan(40)
 })
 
 /** Opens each page once, and checks it after each step at every width, because resizing does not reload a page. */
@@ -335,7 +338,9 @@ async function auditPages (page: Page, places: PageCase[], widths = WIDTHS): Pro
           expect.soft(wide, `${place} sticks out sideways at ${width} px`).toBeLessThanOrEqual(0)
           // axe would report a button half hidden under the header as too small.
           await page.evaluate(() => scrollTo({ top: 0, behavior: 'instant' }))
-          if (EVERY_VARIANT || width === widths[0]) await audit(page)
+          if (width === widths[0]) await audit(page)
+          // A submenu is meant to cover the items below it.
+          else if (EVERY_VARIANT) await audit(page, await page.locator('.menu .menu:popover-open').count() > 0 ? ['target-size'] : [])
         }
       })
     }

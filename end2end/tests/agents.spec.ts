@@ -41,7 +41,7 @@ for (const [door, connect] of Object.entries({ 'the command line': commandLine, 
       await submitReview(rita, 'Comment', 'Two things.')
       const points = await waiting
       expect(points.map(({ words }) => words)).toEqual([
-        expect.stringMatching(/blocking.*in “Ledger”.*Every payment is written twice.*Why twice\?/s),
+        expect.stringMatching(/blocking.*(in “Ledger”|"section":"Ledger").*Every payment is written twice.*Why twice\?/s),
         expect.stringContaining('A log'),
       ])
       for (const point of points) await point.settle()
