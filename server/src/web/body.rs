@@ -22,7 +22,7 @@ const MAX_RPC_IMPORT_BYTES: usize = 2 * MAX_BYTES + MAX_FORM_BYTES;
 /// Holds the longest comment, suggestion or template in any script and encoding. A pull request's description has up to 65,536
 /// characters in GitHub, and an event can have it twice.
 const MAX_LONG_FORM_BYTES: usize = 1 << 20;
-/// How the REST paths end that take a whole text.
+/// The endings of the REST paths that take a whole text.
 const TEXT_ENDINGS: [&str; 8] = ["/designs", "/findings", "/points", "/text", "/text/merge", "/file", "/archive/files", "/exchanges"];
 
 /// Middleware that rejects an oversized body: by `Content-Length` before reading it, otherwise while reading it.

@@ -40,7 +40,7 @@ function isNewNestedItem(cx: BlockContext, line: Line): boolean {
   return cx.parentType().name === "ListItem" && (margin === next.length || (margin < line.baseIndent && ITEM.test(next.slice(margin))));
 }
 
-/** An item with only white space or a task's box counts as empty, as on GitHub: a blank line ends the item, and no paragraph is open. */
+/** An item with only white space or a task's box counts as empty, as in Read: a blank line ends the item, and no paragraph is open. */
 function parseBlankItem(cx: BlockContext, line: Line): boolean {
   if (cx.parentType().name !== "ListItem") return false;
   const rest = line.text.slice(line.pos);

@@ -25,7 +25,7 @@ pub fn use_card_limit() -> Memo<usize> {
         let rendered = limit.get();
         margin.relayout.notify();
         if rendered < margin.listed.with_untracked(Vec::len) {
-            raise_between_keys(reached, rendered + BATCH);
+            raise_after_typing(reached, rendered + BATCH);
         } else if rendered != usize::MAX {
             // Under a limit, a new thread would push out the last card and what is typed in that card.
             reached.set(usize::MAX);
@@ -35,8 +35,8 @@ pub fn use_card_limit() -> Memo<usize> {
 }
 
 /// Waits for a pause in typing, because a batch takes several frames' time.
-fn raise_between_keys(reached: RwSignal<usize>, count: usize) {
-    let raise = move || if editor::is_typing() { raise_between_keys(reached, count) } else { _ = reached.try_set(count) };
+fn raise_after_typing(reached: RwSignal<usize>, count: usize) {
+    let raise = move || if editor::is_typing() { raise_after_typing(reached, count) } else { _ = reached.try_set(count) };
     // Just after a frame, so that the next frame places the new cards before it paints them.
     request_animation_frame(move || set_timeout(raise, Duration::ZERO));
 }
