@@ -336,8 +336,9 @@ async function auditPages (page: Page, places: PageCase[], widths = WIDTHS): Pro
           await page.setViewportSize({ width, height: 800 })
           const wide = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)
           expect.soft(wide, `${place} sticks out sideways at ${width} px`).toBeLessThanOrEqual(0)
-          // axe would report a button half hidden under the header as too small.
-          await page.evaluate(() => scrollTo({ top: 0, behavior: 'instant' }))
+          // axe would report a button half hidden under the header as too small. An open reply stays in view, or the guide would half hide it.
+          const isReplying = await page.getByLabel('Your reply').and(page.locator(':focus')).count() > 0
+          if (!isReplying) await page.evaluate(() => scrollTo({ top: 0, behavior: 'instant' }))
           if (width === widths[0]) await audit(page)
           // A submenu is meant to cover the items below it.
           else if (EVERY_VARIANT) await audit(page, await page.locator('.menu .menu:popover-open').count() > 0 ? ['target-size'] : [])
