@@ -58,7 +58,10 @@ test('a click counts when the button slides away, but not when the pointer is dr
   await page.mouse.down()
   await page.mouse.move(5, 5, { steps: 3 })
   await page.mouse.up()
-  await page.getByLabel('Your comment').fill('Why not once?')
+  await page.getByLabel('Your comment').fill('Why not')
+  // The rail reorders its cards like this, and the caret must stay.
+  await page.getByLabel('Your comment').evaluate((field) => field.closest('article')!.after(field.closest('article')!))
+  await page.keyboard.type(' once?')
   await page.getByRole('button', { name: 'Save' }).click()
   await expect(card(page, 'Why not once?').getByRole('button', { name: 'edited' })).toBeVisible()
 })

@@ -6,14 +6,20 @@ const FOCUSABLE = ":is(a[href], button:enabled, input:enabled:not([type=hidden])
 export function installFocusRecovery(): void {
   /** The last focused element and its ancestors, recorded because removal may also detach them from each other. */
   let path: Element[] = [];
-  addEventListener("focusin", ({ target }) => (path = target instanceof Element ? pathOf(target) : []));
+  let wasLeft = false;
+  addEventListener("focusin", ({ target }) => {
+    path = target instanceof Element ? pathOf(target) : [];
+    wasLeft = false;
+  });
+  // Chromium also sends this event when an element is moved, so the observer goes first.
+  addEventListener("focusout", () => setTimeout(() => (wasLeft = document.activeElement !== path[0])));
   new MutationObserver((records) => {
     const [last] = path;
     if (!last || document.activeElement !== document.body) return;
     if (last.isConnected) {
-      // A button loses focus while disabled for a request, and a row when its list is reordered. Both get it back.
+      // A button loses focus while disabled for a request, and a row or a card when its list is reordered. Both get it back.
       const tookFocus = ({ type, target, removedNodes }: MutationRecord): boolean =>
-        type === "attributes" ? target === last : [...removedNodes].includes(last.closest(".listing > li") as Node);
+        type === "attributes" ? target === last : !wasLeft && [...removedNodes].some((node) => node.contains(last));
       if (last.matches(FOCUSABLE) && records.some(tookFocus)) (last as HTMLElement).focus({ preventScroll: true });
       return;
     }
