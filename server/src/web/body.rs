@@ -68,7 +68,7 @@ fn limit_of(method: &Method, path: &str) -> usize {
         _ if of_team && (path.ends_with("/archive/attachments") || path.ends_with("/archive/choices")) => MAX_RPC_IMPORT_BYTES,
         _ if of_team && path.ends_with("/pictures") => PICTURE,
         _ if path.starts_with("/hooks/") || (of_team && path.ends_with("/gate")) => MAX_LONG_FORM_BYTES,
-        _ if has_long_field(path) => MAX_LONG_FORM_BYTES,
+        _ if path.starts_with("/shared/") || has_long_field(path) => MAX_LONG_FORM_BYTES,
         _ => MAX_FORM_BYTES,
     }
 }

@@ -150,3 +150,11 @@ async fn the_operator_lists_and_revokes_links_without_reading_the_design(db: PgP
     olive.rpc("operator/revoke_share", &[("share", &listed.json::<Vec<LiveShare>>()[0].id.to_string())]).await.assert_ok();
     assert_eq!((visit.page().await.status, olive.rpc("operator/shares", &[]).await.text.as_str()), (404, "[]"));
 }
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn a_guest_can_send_the_longest_comment_in_any_script(db: PgPool) {
+    let review = Review::start(db).await;
+    let (visit, words) = (review.admit("comment", RITA).await, "語".repeat(20_000));
+    assert_eq!(visit.ask(&words).await, 303);
+    assert!(visit.page().await.text.contains(&words));
+}
