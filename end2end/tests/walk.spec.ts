@@ -7,7 +7,8 @@ import { picker } from '../fixtures/random.ts'
 import { open } from '../fixtures/review.ts'
 import { Walker } from '../fixtures/walk.ts'
 
-const SEED = Number(process.env.QUORUM_SEED ?? 1)
+/** With this seed, a comment reaches the author just when the cards are the first to ask for the list of threads. */
+const SEED = Number(process.env.QUORUM_SEED ?? 501776387)
 /** Each person's number of walks. A walk starts anew, because the rail would fill up. */
 const WALKS = Number(process.env.QUORUM_WALKS ?? 1)
 /** With the gestures that each consists of, some hundred in a walk. */
@@ -32,6 +33,7 @@ for (let seed = SEED; seed < SEED + WALKS; seed++) {
       await expect(page.locator('article.thread')).toHaveCount(6)
 
       const walker = new Walker(page, isAuthor, colleague, pick)
+      await walker.arrive()
       for (let step = 1; step <= STEPS; step++) {
         const [name, make] = pick(walker.gestures)
         await test.step(`${step}: ${name}`, make)

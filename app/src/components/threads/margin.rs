@@ -109,6 +109,8 @@ fn ThreadCards(group: Group) -> impl IntoView {
     let margin = expect_context::<MarginState>();
     let limit = batches::use_card_limit();
     let ids = move || {
+        // Before the limit, which is derived from the list, or Leptos would miss a new thread.
+        margin.listed.track();
         let limit = limit.get();
         margin.listed.with(|listed| listed.iter().filter(|one| one.group == group).take(limit).map(|one| one.id).collect::<Vec<_>>())
     };

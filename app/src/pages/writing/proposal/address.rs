@@ -81,8 +81,8 @@ pub(super) fn use_address(place: Memo<Option<Place>>) -> Address {
 pub(super) fn name_proposal(ctx: &ProposalPageContext, place: Memo<Option<Place>>, is_landing: Memo<bool>) {
     let (ctx, Location { query, search, .. }, replace) = (*ctx, use_location(), use_replace());
     Effect::new(move || {
-        let (is_design, is_landing) = (ctx.is_design.get(), is_landing.get());
         let Some(Place { proposal, view, .. }) = place.get() else { return };
+        let (is_design, is_landing) = (ctx.is_design.get(), is_landing.get());
         ctx.routing.serve(ctx.page.with_untracked(|page| page.number), is_design);
         let (path, rest) = if is_landing {
             let thread = query.with_untracked(|query| query.get("thread")).filter(|id| id.parse::<uuid::Uuid>().is_ok());

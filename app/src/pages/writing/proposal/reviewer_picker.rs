@@ -42,12 +42,13 @@ pub(super) fn ReviewerPicker(
         candidates.into_iter().filter(free).collect::<Vec<_>>()
     });
     let empty_message = move || {
+        let has_listed = listed.is_some_and(|listed| !listed.with(Vec::is_empty));
         if !matches!(find.value().get(), Some(Ok(_))) || !candidates.with(Vec::is_empty) {
             return None;
         }
         let text = if like.with_untracked(|like| !like.trim().is_empty()) {
             "No other reviewer has that name. Viewers cannot review."
-        } else if !chosen.with(Vec::is_empty) || listed.is_some_and(|listed| !listed.with(Vec::is_empty)) {
+        } else if !chosen.with(Vec::is_empty) || has_listed {
             return None;
         } else if ctx.page.with_untracked(|page| page.restricted) {
             "Only people who can see this restricted design can review it. Add them under Share."

@@ -71,11 +71,11 @@ fn ThingsLeft() -> impl IntoView {
         let words = |board: &ReviewBoard| board.needs.iter().map(|(_, words)| words.clone()).collect::<Vec<_>>();
         board.with(|board| board.as_ref().filter(|_| state.get().is_open()).map(words))
     });
-    let heading = move || match needs.with(|needs| needs.as_ref().map(Vec::len)) {
-        Some(0) if state.get() == ProposalState::InReview => "Ready to merge".to_owned(),
-        None | Some(0) => "Status and reviewers".to_owned(),
-        Some(1) => "1 thing left".to_owned(),
-        Some(count) => format!("{count} things left"),
+    let heading = move || match (state.get(), needs.with(|needs| needs.as_ref().map(Vec::len))) {
+        (ProposalState::InReview, Some(0)) => "Ready to merge".to_owned(),
+        (_, None | Some(0)) => "Status and reviewers".to_owned(),
+        (_, Some(1)) => "1 thing left".to_owned(),
+        (_, Some(count)) => format!("{count} things left"),
     };
     view! {
         <div class="things-left">
