@@ -155,3 +155,20 @@ test('the end of a meeting leaves a follower at the revision that was shown', as
   await expect(rita).toHaveURL(/read\?text=1$/)
   await expect(rita.locator('#judgement')).toBeHidden()
 })
+
+test('a list that was wheeled away from its open card stays there when a comment arrives', async ({ team }) => {
+  const [{ page, email }, rita] = [await team.signInAs('Ann'), team.addMember('Rita')]
+  const [api, ritas, hands] = [team.restClient(email), team.restClient(rita), new Hands(page)]
+  const { proposal } = await api.createDesign('Ledger', '# Ledger\n\nOne replica.\n')
+  await api.send(proposal, rita)
+  for (let count = 0; count < 14; count++) await ritas.comment(proposal, 'One replica', `Remark ${count}`)
+  await open(page, team, 'write')
+  const cards = page.locator('article.thread')
+  await expect(cards.first()).toHaveAttribute('data-active', 'true')
+  await hands.wheelToElement(cards.nth(13))
+  await hands.screen.expectSeen(cards.nth(13))
+  await ritas.comment(proposal, 'replica', 'One more')
+  await expect(cards).toHaveCount(15)
+  await hands.screen.atRest()
+  expect(await hands.screen.isSeen(cards.nth(13))).toBe(true)
+})

@@ -37,7 +37,7 @@ import { keepFragmentThroughSignIn } from "./page/sign-in-fragment.ts";
 import { enhanceTemplateFields } from "./page/template-fields.ts";
 import { isTyping, trackTyping } from "./page/typing.ts";
 import { closeMenusOnChoice } from "./page/menus.ts";
-import { fitCard, keepFormsInView, lowestTopOf, revealCard, topOf } from "./viewport/cards.ts";
+import { fitCard, keepFormsInView, lowestTopOf, revealCard, topOf, trackListScrolling } from "./viewport/cards.ts";
 import { openDialog } from "./viewport/dialogs.ts";
 import { focusAndReveal, focusById, focusInPlace } from "./viewport/focus.ts";
 import { holdThroughRedraw } from "./viewport/redraw.ts";
@@ -207,6 +207,7 @@ onSignOutElsewhere(() => userJson && drafts.wipe((JSON.parse(userJson) as Signed
 localiseTimes();
 sendBrowserZone();
 installFocusRecovery();
+trackListScrolling();
 keepFormsInView();
 installPointerCapture();
 announceNavigation();

@@ -8,6 +8,18 @@ const PEEK = 48;
 /** The least distance between a card and the rail's edges, in px. */
 const GAP = 8;
 
+/** The card that was open when the user scrolled the list, until the next click or key. */
+let scrolledFrom: Element | null | undefined;
+
+/** Notes when the user scrolls the list, so that other people's changes do not pull the list back to the open card. */
+export function trackListScrolling(): void {
+  const note = ({ target }: Event): void => {
+    if (target instanceof Element) scrolledFrom = target.closest(".rail-body")?.querySelector(".thread[data-active=true]");
+  };
+  for (const type of ["wheel", "touchmove"]) addEventListener(type, note, { passive: true });
+  for (const type of ["click", "keydown"]) addEventListener(type, () => (scrolledFrom = null), { capture: true });
+}
+
 /**
  * Scrolls the rail so that a card is wholly visible, with its top near `y`, or no further than needed if `y` is negative. Returns the height at
  * which its passage should stand, or -1 if the card is not shown.
@@ -16,7 +28,8 @@ export function revealCard(id: string, y: number): number {
   const card = document.getElementById(id);
   if (!card?.checkVisibility({ visibilityProperty: true })) return -1;
   const list = card.closest(".rail-body");
-  if (list) {
+  if (list && card !== scrolledFrom) {
+    scrolledFrom = null;
     const [{ top, height }, shown] = [card.getBoundingClientRect(), list.getBoundingClientRect()];
     const [first, last] = [Math.max(shown.top, 0), Math.min(shown.bottom, innerHeight) - height];
     const margin = Math.max(0, Math.min(y < 0 ? PEEK : GAP, (last - first) / 2));
