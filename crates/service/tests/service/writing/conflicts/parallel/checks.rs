@@ -38,7 +38,9 @@ impl Play<'_> {
             };
             let chose = |part: usize| mine[part] != base[part] && !is_filled(part);
             let expected: Vec<&String> = (0..TITLE).map(|part| if chose(part) { &mine[part] } else { &theirs[part] }).collect();
-            let rivals = (0..TITLE).filter(|part| chose(*part) && theirs[*part] != base[*part] && theirs[*part] != mine[*part]).count();
+            // The same path without a picture is no rival to the proposal's picture.
+            let differs = |part: usize| theirs[part] != mine[part] && theirs[part] != body(&mine[part]);
+            let rivals = (0..TITLE).filter(|part| chose(*part) && theirs[*part] != base[*part] && differs(*part)).count();
             assert_eq!((merged[..TITLE].iter().collect::<Vec<_>>(), found.len()), (expected, rivals), "{found:?}\n{}", self.story);
             tally.conflicts += found.len();
             tally.picture_conflicts += found.iter().filter(|conflict| conflict.picture.is_some()).count();
