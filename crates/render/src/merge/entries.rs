@@ -37,14 +37,17 @@ pub fn pair(texts: Texts<'_>, labels: &[Labels; 3], rows: &mut Vec<Row>) {
     let mut table_rows = row_names::entries(texts, &row_of);
     let [base, mine, theirs] =
         [BASE, MINE, THEIRS].map(|text| find_names(texts[text], &labels[text], &row_of[text], std::mem::take(&mut table_rows[text])));
-    let (mut spans, mut moved) = (Vec::new(), HashMap::new());
+    let (mut spans, mut displaced, mut moved) = (Vec::new(), Vec::new(), HashMap::new());
     for (id, my_entry) in &mine {
         let (Some((my_value, my_units)), Some(Some((their_value, their_units)))) = (my_entry, theirs.get(id)) else { continue };
         let (my_rows, their_rows) = (&row_of[MINE][my_units.clone()], &row_of[THEIRS][their_units.clone()]);
         let old_row = base.get(id).and_then(Option::as_ref).map(|(_, units)| row_of[BASE][units.start]);
         let is_untouched = |side: usize, row: usize| old_row == Some(row) && !rows[row].is_changed_by(texts, side);
         let is_one_row = my_rows[0] == their_rows[0];
+        let both = || my_rows.iter().chain(their_rows).copied();
+        let span = both().min().zip(both().max()).map(|(first, last)| first..last + 1);
         if (is_one_row && rows[my_rows[0]].units[BASE].is_some()) || is_untouched(MINE, my_rows[0]) || is_untouched(THEIRS, their_rows[0]) {
+            displaced.extend(span.filter(|_| !is_one_row && id.0 != Scope::Labels).map(|span| ([my_rows[0], their_rows[0]], span)));
             continue;
         }
         let rest = |side: usize, units: &Range<usize>| texts[side][units.start + 1..units.end].iter().map(|unit| unit.key.trim_start());
@@ -56,11 +59,13 @@ pub fn pair(texts: Texts<'_>, labels: &[Labels; 3], rows: &mut Vec<Row>) {
             moved.insert(my_rows[my_rows.len() - 1], left);
         } else if id.0 != Scope::Labels && !(is_one_row && is_equal) {
             // Definitions can be far apart, so those stay separate conflicts that are resolved alike.
-            let both = || my_rows.iter().chain(their_rows).copied();
-            spans.extend(both().min().zip(both().max()).map(|(first, last)| (first..last + 1, kind)));
+            spans.extend(span.map(|span| (span, kind)));
         }
     }
     rows::bind(rows, spans);
+    // A conflict over only one of an entry's two places would let a resolution double or lose the entry.
+    displaced.retain(|(places, _)| places.iter().any(|row| rows[*row].is_bound));
+    rows::bind(rows, displaced.into_iter().map(|(_, span)| (span, ConflictKind::Edit)).collect());
     let all = std::mem::take(rows).into_iter().enumerate();
     rows.extend(all.flat_map(|(index, row)| std::iter::once(row).chain(moved.remove(&index).unwrap_or_default())));
     rows.retain(|row| row.units != [None; 3]);
