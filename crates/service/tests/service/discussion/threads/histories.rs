@@ -9,6 +9,7 @@ use api::threads::{ListThreads, StartThread};
 use model::anchor::{IndexedText, Passage, Placement, passage_at, slice};
 use model::ids::{ProposalId, ThreadId};
 use model::thread::{Anchor, Kind, NewThread, Thread, ThreadTarget};
+use platform::clock::Clock;
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
@@ -18,7 +19,7 @@ use rooms::{CommittedText, RangeReplacement, ServerEdit, TextChange};
 use sqlx::PgPool;
 
 use super::writer::{Writer, passage};
-use crate::fixture::World;
+use crate::fixture::{World, service};
 use crate::random::cases;
 
 /// The number of histories in `make test`.
@@ -256,7 +257,10 @@ async fn play(world: &World, before: Vec<Step>, passages: Vec<(Index, usize)>, a
 async fn whatever_is_done_to_a_text_its_threads_follow_the_anchoring_rule(db: PgPool) {
     let (cases, seed) = cases("QUORUM_TEXTS", TEXTS);
     let cases = u32::try_from(cases).expect("so many texts nobody plays");
-    let (world, here) = (World::new(db).await, tokio::runtime::Handle::current());
+    // In real time, a long run would exceed one account's limit on comments.
+    let start = Clock::system().now();
+    let clock = Clock::from_fn(move || start + (Clock::system().now() - start) * 100_i32);
+    let (world, here) = (World { service: service(&db, clock), ..World::new(db).await }, tokio::runtime::Handle::current());
     let played = tokio::task::spawn_blocking(move || {
         let rng = TestRng::from_seed(RngAlgorithm::ChaCha, &seed.to_le_bytes().repeat(4));
         let config = Config { cases, failure_persistence: None, max_shrink_iters: 4_000, ..Config::default() };
