@@ -73,5 +73,5 @@ function open (id) {
 function report (when) {
   const status = fs.readFileSync(`/proc/${server.pid}/status`, 'utf8')
   const megabytes = (key) => (Number(new RegExp(`${key}:\\s+(\\d+) kB`).exec(status)[1]) / 1000).toFixed(0)
-  console.log(`${when.padEnd(44)} ${megabytes('VmRSS').padStart(4)} MB resident, ${megabytes('VmHWM').padStart(4)} MB at most`)
+  console.log(`${when.padEnd(44)} ${megabytes('VmRSS').padStart(4)} MB resident, ${megabytes('VmHWM').padStart(4)} MB at most, ${megabytes('RssFile').padStart(4)} MB in the program's files`)
 }
