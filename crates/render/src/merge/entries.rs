@@ -54,7 +54,10 @@ pub fn pair(texts: Texts<'_>, labels: &[Labels; 3], rows: &mut Vec<Row>) {
         let is_equal = my_value == their_value && rest(MINE, my_units).eq(rest(THEIRS, their_units));
         let kind = if id.0 == Scope::Labels { ConflictKind::Definition } else { ConflictKind::Edit };
         let is_new = |side: usize, own: &[usize]| own.iter().all(|row| rows[*row].inserted_by(texts, side).is_some());
-        if is_new(MINE, my_rows) && is_new(THEIRS, their_rows) {
+        // In my place, their key would take over the deeper lines that follow in their text.
+        let next = rows.get(my_rows[my_rows.len() - 1] + 1).and_then(|row| row.unit(texts, THEIRS));
+        let adopts = !is_equal && next.is_some_and(|next| next.is_front_matter && next.depth > texts[MINE][my_units.start].depth);
+        if is_new(MINE, my_rows) && is_new(THEIRS, their_rows) && !adopts {
             let left = join(rows, my_rows, their_rows, (!is_equal).then_some(kind));
             moved.insert(my_rows[my_rows.len() - 1], left);
         } else if id.0 != Scope::Labels && !(is_one_row && is_equal) {
