@@ -79,6 +79,7 @@ fn lost_header_notice(current: Memo<Connection>) -> AnyView {
     let has_header = move || current.with(|current| current.has_authorization);
     let was_set = Memo::new(move |had| has_header() || had == Some(&true));
     let notice = || view! { <Notice tone=Tone::Warning>"The Authorization header was removed. If this address needs one, enter it under Edit."</Notice> };
+    // With `&&`, the memo would not run while the header is set.
     (move || matches!((has_header(), was_set.get()), (false, true)).then(notice)).into_any()
 }
 
