@@ -84,6 +84,8 @@ test('a missing picture takes a dropped SVG, and a file dropped on the accepted 
   expect((await download).suggestedFilename()).toBe('flow.svg')
   await expect(page.getByRole('dialog').getByRole('button', { name: 'Replace…' })).toBeVisible()
   await page.keyboard.press('Escape')
+  // A closed dialog, with its copy of the picture, leaves the page a task later.
+  await expect(page.getByAltText('The flow')).toHaveCount(1)
   await dropFile(page.getByAltText('The flow'), 'flow.svg', svg(400))
   await page.waitForURL(/\/proposals\/2\/review\?from=accepted&to=live$/)
   await expect.poll(() => naturalWidth(page.locator('.diff del img'))).toBe(300)
