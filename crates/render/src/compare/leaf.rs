@@ -122,11 +122,11 @@ impl DiffWriter<'_, '_> {
         }
     }
 
-    /// Writes tokens of one run, or a space for the gap between two old blocks.
+    /// Writes tokens of one run, or a line end for the gap between two old blocks, because invisible characters are judged by line.
     fn write_tokens(&mut self, tokens: &[Token<'_>]) {
         match tokens::join(tokens) {
             Some(run) => self.writer.run(&run),
-            None => self.writer.out.push(' '),
+            None => self.writer.out.push('\n'),
         }
     }
 }

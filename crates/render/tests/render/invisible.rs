@@ -123,6 +123,14 @@ fn a_hidden_mark_does_not_turn_a_paragraph_around() {
     assert!(!for_review("\u{200f}10 - 20 a day").contains("dir="));
 }
 
+#[test]
+fn a_direction_mark_is_left_alone_when_a_comparison_joins_its_block_to_another() {
+    let (items, paragraph) = ("- a end\n\n- \u{200f}API שלום end\n", "a end\n");
+    for html in [views(items, paragraph), views(paragraph, items)].concat() {
+        assert!(!html.contains(DRAWN), "{html}");
+    }
+}
+
 fn multilingual() -> impl Strategy<Value = String> {
     let line = (prop::sample::select(&["", "# ", "- ", "> ", "    "][..]), prop::sample::select(CASES.ordinary.clone()));
     prop::collection::vec(line.prop_map(|(start, words)| format!("{start}{words} end\n\n")), 1..6).prop_map(|lines| lines.concat())
