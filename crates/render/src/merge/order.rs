@@ -106,6 +106,9 @@ fn combine(base: &[Unit<'_>], mine: &[usize], theirs: &[usize]) -> Option<Vec<us
         };
         let after = theirs[..at].iter().copied().rfind(|unit| !is_taken_away(*unit));
         let (first, last) = (position(&order, units.start)?, position(&order, units.end - 1)?);
+        // My order of the moved passage can start or end with another of its units.
+        let first = first - order[..first].iter().rev().take_while(|unit| units.contains(unit)).count();
+        let last = last + order[last + 1..].iter().take_while(|unit| units.contains(unit)).count();
         if my_moves.iter().any(tears) || first > last || after.is_some_and(|after| order[first..=last].contains(&after)) {
             return None;
         }

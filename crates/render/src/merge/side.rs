@@ -24,7 +24,7 @@ pub enum Slot {
     Sections,
     /// What replaces it and the deleted units after it.
     Replacement,
-    /// The new start of its block.
+    /// The new start of its block, or of its group of items.
     BlockStart,
     /// The continuation of its block. This and the following slots come after the unit.
     Continuation,
@@ -116,7 +116,11 @@ fn find_insertions(units: &[Unit<'_>], matching: &Matching, deletions: &HashMap<
             };
             match (deletions.get(&part), part) {
                 (Some(deleted), _) => insert(deleted.start, Slot::Replacement, range),
-                (None, Part::Head(_)) => insert(before, Slot::Continuation, range),
+                (None, Part::Head(_)) => {
+                    let group = start_of_next_group(units, &range).unwrap_or(range.end);
+                    insert(before, Slot::Continuation, range.start..group);
+                    insert(after, Slot::BlockStart, group..range.end);
+                }
                 (None, Part::Tail(_)) => insert(after, Slot::BlockStart, range),
                 (None, Part::Middle(_)) => {
                     let block_end = deletions.get(&Part::Head(before)).map_or(before, |deleted| deleted.end - 1);
@@ -133,6 +137,13 @@ fn find_insertions(units: &[Unit<'_>], matching: &Matching, deletions: &HashMap<
         }
     }
     insertions
+}
+
+/// Returns the first of the new items that a blank line parts from the items above, and none from the item below.
+fn start_of_next_group(units: &[Unit<'_>], inserted: &Range<usize>) -> Option<usize> {
+    let start = (inserted.start..=inserted.end).rfind(|unit| units[*unit].gap.contains("\n\n"))?;
+    let (first, next) = (&units[start], &units[inserted.end]);
+    (first.kind == Kind::Item && (first.kind, first.depth, first.block) == (next.kind, next.depth, next.block)).then_some(start)
 }
 
 /// Returns whether a new heading is deeper than the heading above it, or than the one that follows the insertion.

@@ -1,9 +1,9 @@
 //! Finds the table rows that one side may have moved and edited, although they are too short to be sure.
 //!
 //! Merging such a row's cells could make up a row, and keeping both versions could double one. So if the other side changed the row too,
-//! the old and the new place are one conflict.
+//! or reordered the table, the old and the new place are one conflict.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 
 use model::conflict::ConflictKind;
 
@@ -24,7 +24,12 @@ pub fn bind(texts: Texts<'_>, rows: &mut [Row]) {
                 added.entry(table).or_default().push((index, Words::of([unit])));
             }
         }
-        let is_disputed = |row: &Row| row.units[other].is_none() || row.is_changed_by(texts, other) || row.clash.is_some();
+        let kept: Vec<&Unit<'_>> = row_of[other].iter().filter_map(|row| rows[*row].unit(texts, BASE)).collect();
+        let swaps = kept.windows(2).filter(|pair| pair[0].leaf == pair[1].leaf && pair[0].start > pair[1].start);
+        let reordered: HashSet<usize> = swaps.map(|pair| pair[0].leaf).collect();
+        let is_reordered = |row: &Row| row.unit(texts, BASE).is_some_and(|unit| reordered.contains(&unit.leaf));
+        let is_disputed =
+            |row: &Row| row.units[other].is_none() || row.is_changed_by(texts, other) || row.clash.is_some() || is_reordered(row);
         let lost = rows.iter().enumerate().filter(|(_, row)| row.units[side].is_none() && is_disputed(row)).filter_map(|(index, row)| {
             let unit = row.unit(texts, BASE)?;
             Some((index, Words::of([unit]), added.get(&table(BASE, unit)?)?))

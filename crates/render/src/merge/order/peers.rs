@@ -1,7 +1,7 @@
 //! Checks that an order has the moves of both sides and no others.
 //!
-//! Each unit must stand under the heading or item that the sides give it. Two units that stay under the same one must have changed places
-//! exactly if a side had them do so.
+//! Each unit must stand under the heading or item that the sides give it. Two units that share that parent in every text must have changed
+//! places exactly if a side had them do so.
 
 use std::collections::HashMap;
 
@@ -15,16 +15,14 @@ const HEADING_LEVELS: usize = 6;
 /// `orders` are the same units in the order of the base, of both sides and of the merged text.
 pub fn has_both_orders(base: &[Unit<'_>], orders: &[Vec<usize>; 4]) -> bool {
     let places = orders.each_ref().map(|order| find_places(base, order));
-    let mut peers: HashMap<Option<usize>, Vec<[usize; 4]>> = HashMap::new();
+    let mut peers: HashMap<[Option<usize>; 4], Vec<[usize; 4]>> = HashMap::new();
     for unit in &orders[0] {
         let places = places.each_ref().map(|places| places[unit]);
         let parents @ [old, mine, theirs, merged] = places.map(|(_, parent)| parent);
         if winner(old, mine, theirs).is_none_or(|side| parents[side] != merged) {
             return false;
         }
-        if merged == old {
-            peers.entry(old).or_default().push(places.map(|(position, _)| position));
-        }
+        peers.entry(parents).or_default().push(places.map(|(position, _)| position));
     }
     peers.values_mut().all(|peers| {
         let [my_swaps, their_swaps, swaps, from_mine, from_theirs, between_sides] =

@@ -81,3 +81,34 @@ fn a_short_row_that_was_moved_and_edited_is_one_conflict_with_another_change() {
         }
     }
 }
+
+#[test]
+fn a_short_row_that_was_moved_and_edited_conflicts_with_another_order() {
+    let table = |rows: [&str; 3]| format!("| Job | Days |\n|---|---|\n| {} |\n", rows.join(" |\n| "));
+    let base = table(["report | 2", "purge | 3", "audit | 7"]);
+    let (mine, theirs) = (table(["audit | 7", "report | 2", "purge | 3"]), table(["report | 2", "audit | 7", "purge | 4"]));
+    let merged = merge_texts(&base, &mine, &theirs);
+    assert_eq!((merged.conflicts.len(), merged.text), (1, mine));
+}
+
+#[test]
+fn reordered_items_move_together_although_the_rest_of_their_list_stays() {
+    let items = |order: [usize; 4]| order.map(|step| format!("- {}\n", STEPS[step])).concat();
+    let (code, rest) = ("```\na()\nb()\nc()\n```\n", "- Tell Ada\n- Tell Bo\n");
+    let before = |order| format!("## Now\n\n{code}\n## Later\n\n{}\n{rest}", items(order));
+    let after = |order| format!("## Later\n\n{rest}\n## Now\n\n{}\n{code}", items(order));
+    let (base, moved) = (before([0, 1, 2, 3]), after([0, 1, 2, 3]));
+    assert_eq!(merge_texts(&base, &before([1, 0, 2, 3]), &moved).text, after([1, 0, 2, 3]));
+    for order in orders() {
+        for (mine, theirs) in [(&before(order), &moved), (&moved, &before(order))] {
+            let merged = merge_texts(&base, mine, theirs);
+            let expected = if merged.conflicts.is_empty() { (after(order), after(order)) } else { (theirs.clone(), mine.clone()) };
+            assert_eq!((take_theirs(&merged), merged.text), expected);
+        }
+    }
+}
+
+#[test]
+fn a_new_first_item_stays_in_its_group_when_the_group_above_is_reordered() {
+    merges("- a\n- b\n\n- c\n", "- b\n- a\n\n- c\n", "- a\n- b\n\n- new\n- c\n", "- b\n- a\n\n- new\n- c\n");
+}
