@@ -37,16 +37,22 @@ pub fn pair(texts: Texts<'_>, labels: &[Labels; 3], rows: &mut Vec<Row>) {
     let mut table_rows = row_names::entries(texts, &row_of);
     let [base, mine, theirs] =
         [BASE, MINE, THEIRS].map(|text| find_names(texts[text], &labels[text], &row_of[text], std::mem::take(&mut table_rows[text])));
+    let their_units_by_row: BTreeMap<usize, &Unit<'_>> = row_of[THEIRS].iter().copied().zip(texts[THEIRS]).collect();
     let (mut spans, mut displaced, mut moved) = (Vec::new(), Vec::new(), HashMap::new());
     for (id, my_entry) in &mine {
         let (Some((my_value, my_units)), Some(Some((their_value, their_units)))) = (my_entry, theirs.get(id)) else { continue };
         let (my_rows, their_rows) = (&row_of[MINE][my_units.clone()], &row_of[THEIRS][their_units.clone()]);
-        let old_row = base.get(id).and_then(Option::as_ref).map(|(_, units)| row_of[BASE][units.start]);
+        let old = base.get(id).and_then(Option::as_ref);
+        let old_row = old.map(|(_, units)| row_of[BASE][units.start]);
         let is_untouched = |side: usize, row: usize| old_row == Some(row) && !rows[row].is_changed_by(texts, side);
         let is_one_row = my_rows[0] == their_rows[0];
         let both = || my_rows.iter().chain(their_rows).copied();
         let span = both().min().zip(both().max()).map(|(first, last)| first..last + 1);
-        if (is_one_row && rows[my_rows[0]].units[BASE].is_some()) || is_untouched(MINE, my_rows[0]) || is_untouched(THEIRS, their_rows[0]) {
+        // Two lists that replace one value add up only if both keep the value.
+        let drops_value = |side: usize, units: &Range<usize>| old.is_some_and(|(value, _)| keys::drops(&texts[side][units.clone()], value));
+        let merges_by_line =
+            is_one_row && rows[my_rows[0]].units[BASE].is_some() && !drops_value(MINE, my_units) && !drops_value(THEIRS, their_units);
+        if merges_by_line || is_untouched(MINE, my_rows[0]) || is_untouched(THEIRS, their_rows[0]) {
             displaced.extend(span.filter(|_| !is_one_row && id.0 != Scope::Labels).map(|span| ([my_rows[0], their_rows[0]], span)));
             continue;
         }
@@ -55,7 +61,7 @@ pub fn pair(texts: Texts<'_>, labels: &[Labels; 3], rows: &mut Vec<Row>) {
         let kind = if id.0 == Scope::Labels { ConflictKind::Definition } else { ConflictKind::Edit };
         let is_new = |side: usize, own: &[usize]| own.iter().all(|row| rows[*row].inserted_by(texts, side).is_some());
         // In my place, their key would take over the deeper lines that follow in their text.
-        let next = rows.get(my_rows[my_rows.len() - 1] + 1).and_then(|row| row.unit(texts, THEIRS));
+        let next = their_units_by_row.range(my_rows[my_rows.len() - 1] + 1..).next().map(|(_, unit)| unit);
         let adopts = !is_equal && next.is_some_and(|next| next.is_front_matter && next.depth > texts[MINE][my_units.start].depth);
         if is_new(MINE, my_rows) && is_new(THEIRS, their_rows) && !adopts {
             let left = join(rows, my_rows, their_rows, (!is_equal).then_some(kind));

@@ -77,6 +77,13 @@ pub fn judge(texts: Texts<'_>, rows: &mut [Row]) {
     }
 }
 
+/// Returns whether the lines under a key have replaced its old value, and none of them is an item with that value.
+pub fn drops(entry: &[Unit<'_>], old: &str) -> bool {
+    let [key, lines @ ..] = entry else { return false };
+    let is_replaced = key.is_front_matter && !old.is_empty() && split(key).is_some_and(|(_, value)| value.is_empty());
+    is_replaced && !lines.iter().filter_map(|line| line.body.trim().strip_prefix('-')).any(|item| unquoted(item.trim()) == old)
+}
+
 /// Returns the number of units in the front matter, which follow the edge.
 fn count(units: &[Unit<'_>]) -> usize {
     units[1..].partition_point(|unit| unit.is_front_matter)

@@ -34,6 +34,7 @@ fn one_key_with_two_values_conflicts_wherever_it_stands() {
 fn other_changes_that_would_spoil_the_front_matter_conflict() {
     for [base, one, other] in [
         ["author: Ada Lovelace\ntitle: T", "owner: Ada Lovelace\ntitle: T", "author: Ada Lovelace\ntitle: T\nowner: Bo"],
+        ["owner: Ada", "owner:\n  - Ada\n  - Bo", "owner:\n  - Cy\n  - Di"],
         ["title: T\nowners:\n  - Ada", "title: T", "title: T\nowners:\n  - Ada\n  - Bo"],
         ["owners:\n  - Ada\nteams:\n  - Ops", "owners: Ada", "owners:\n  - Ada\nteams:\n  - Web"],
         ["title: T\nowners:\n  - Ada", "title: T\nowners: Ada", "title: T\nowners:\n  - Ada\n  - Bo"],
@@ -43,6 +44,14 @@ fn other_changes_that_would_spoil_the_front_matter_conflict() {
             assert_eq!((take_theirs(&merged), merged.text), (front_matter(theirs), front_matter(mine)));
         }
     }
+}
+
+#[test]
+fn a_rival_key_does_not_take_over_another_keys_items() {
+    let mine = "team:\n  - Ops\n  - Data\nowner:\n  - Ada\n  - Bo\ndue: May";
+    let [base, mine, theirs] = ["team:\n  - Ops\n  - Web", mine, "owner: Cy\nteam:\n  - Ops\n  - Web"].map(front_matter);
+    let merged = merge_texts(&base, &mine, &theirs);
+    assert_eq!((take_theirs(&merged), merged.text), (theirs, mine));
 }
 
 #[test]
