@@ -214,7 +214,9 @@ impl Matcher<'_> {
     /// Pairs rewritten units one by one if their number and kinds are unchanged.
     fn pair_by_position(&mut self, gap: &Gap) {
         let pairs = gap.base.clone().zip(gap.side.clone());
-        let same_kinds = pairs.clone().all(|(base, side)| self.base[base].kind == self.side[side].kind);
+        // Only their markers tell bullets, numbered items and footnotes apart.
+        let kind = |unit: &Unit<'_>| (unit.kind, (unit.kind == Kind::Item).then(|| unit.shape()));
+        let same_kinds = pairs.clone().all(|(base, side)| kind(&self.base[base]) == kind(&self.side[side]));
         if gap.is_closed && gap.base.len() == gap.side.len() && same_kinds {
             pairs.for_each(|(base, side)| self.pair(base, side));
         }

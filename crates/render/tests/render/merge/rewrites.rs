@@ -41,3 +41,11 @@ fn small_edits_to_a_paragraph_conflict_by_sentence() {
     let merged = merge_texts(&text(100, 2), &text(200, 2), &text(300, 6));
     assert_eq!((&merged.text, versions(&merged)), (&text(200, 6), vec![["The cache holds 200 entries.", "The cache holds 300 entries."]]));
 }
+
+#[test]
+fn an_item_of_another_kind_is_no_rewrite_of_the_item_in_its_place() {
+    let merged = merge_texts("- stop\n- copy\n", "1. ask\n2. wait\n", "- stop\n- check\n- copy\n");
+    assert_eq!((take_theirs(&merged).as_str(), merged.text.as_str()), ("- stop\n- check\n- copy\n", "1. ask\n2. wait\n"));
+    let merged = merge_texts("One.\n\n- a\n\n[^n]: Old.\n", "One.\n\n- a\n- new\n", "One.[^n]\n\n- a\n\n[^n]: Old.\n");
+    assert!(take_theirs(&merged).ends_with("\n\n[^n]: Old.\n"), "{merged:?}");
+}
