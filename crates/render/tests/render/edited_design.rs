@@ -61,6 +61,8 @@ struct Design {
     sections: Vec<Section>,
     /// Footnotes and links: a label and a word.
     definitions: Vec<(&'static str, String)>,
+    /// The labels whose citations were removed, each with the block's id.
+    uncited: Vec<(&'static str, usize)>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -184,19 +186,22 @@ impl Author {
     }
 
     /// Cites a footnote or link, or removes one with its citations.
-    fn edit_citations(&mut self, Design { sections, definitions, .. }: &mut Design) {
+    fn edit_citations(&mut self, Design { sections, definitions, uncited, .. }: &mut Design) {
         let label = LABELS[self.below(LABELS.len())];
         let prose = blocks(sections).filter(|block| !matches!(block.kind, Kind::Code | Kind::HtmlTable(_)));
-        let mut passages: Vec<&mut Words> = prose.flat_map(|block| block.parts.iter_mut().flatten()).collect();
+        // A label that returns to its passage with another definition cannot be told from a corrected definition.
+        let prose = prose.filter(|block| !uncited.contains(&(label, block.id)));
+        let mut passages: Vec<(usize, &mut Words)> =
+            prose.flat_map(|block| std::iter::repeat(block.id).zip(block.parts.iter_mut().flatten())).collect();
         let defined = definitions.iter().position(|(other, _)| *other == label);
         if let Some(at) = defined.filter(|_| self.below(2) == 0) {
             definitions.remove(at);
-            for words in passages {
-                words.retain(|word| !word.ends_with(&format!("[{label}]")));
+            for (block, words) in passages {
+                uncited.extend(words.extract_if(.., |word| word.ends_with(&format!("[{label}]"))).map(|_| (label, block)));
             }
         } else if !passages.is_empty() {
             let (at, word) = (self.below(passages.len()), self.word());
-            passages[at].push(if label.starts_with('^') { format!("{word}[{label}]") } else { format!("[{word}][{label}]") });
+            passages[at].1.push(if label.starts_with('^') { format!("{word}[{label}]") } else { format!("[{word}][{label}]") });
             if defined.is_none() {
                 definitions.insert(self.below(definitions.len() + 1), (label, self.word()));
             }
@@ -235,7 +240,7 @@ fn blocks(design: &mut [Section]) -> impl Iterator<Item = &mut Block> {
     design.iter_mut().flat_map(|section| &mut section.blocks)
 }
 
-fn markdown(Design { keys, sections, definitions }: &Design) -> String {
+fn markdown(Design { keys, sections, definitions, .. }: &Design) -> String {
     let block = |Block { kind, parts, .. }: &Block| {
         let parts = parts.iter().map(|cells| cells.iter().map(|words| words.join(" ")).collect::<Vec<_>>());
         let lines = parts.enumerate().map(|(index, cells)| match kind {
@@ -276,6 +281,7 @@ impl Case {
             first.edit_keys(&mut base.keys);
             first.edit_citations(&mut base);
         }
+        base.uncited.clear();
         let (mut mine, mut theirs) = (base.clone(), base.clone());
         let expected = match edits {
             Edits::Any => {
