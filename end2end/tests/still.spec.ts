@@ -63,6 +63,21 @@ test('a question, a proposal and its conflict each land at their passage, also a
   await hands.screen.atRest()
   expect(Math.abs((await hands.screen.boxOf('130 seconds'))!.y - before.y), 'px that a diagram moves the caret').toBeLessThanOrEqual(LINE)
 
+  // A diagram above the window, in an editor without the focus.
+  const drawAgain = await delayRequests(page, '**/mermaid-frame*')
+  await page.goto('about:blank')
+  await page.goto(`/teams/${team.slug}/designs/1/proposals/2/write#at=${DESIGN.indexOf('Note 13 first')}`, { waitUntil: 'commit' })
+  await hands.screen.expectPassage('Note 13 first')
+  await expect(page.locator('.cm-diagram')).toBeAttached()
+  await page.mouse.move(600, 400)
+  await page.mouse.wheel(0, (await hands.screen.boxOf('That ends step 12'))!.y + 20)
+  await hands.screen.atRest()
+  await editor(page).blur()
+  await hands.screen.expectStill('a diagram is drawn above', async () => {
+    drawAgain()
+    await expect(page.locator('.cm-diagram img')).toBeAttached()
+  })
+
   const rival = await bo.propose(1, 'Quick')
   await bo.edit(rival, '30 seconds', '10 seconds')
   await api.review(rival, await bo.send(rival), 'approve')

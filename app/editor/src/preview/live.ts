@@ -5,6 +5,7 @@ import type { CreateDrawing, LastValid, LiveDrawing } from "../render/live-eleme
 import { RenderedBlock } from "./mouse-selection.ts";
 import { HeightCache } from "./heights.ts";
 import { whenLoaded } from "../net/chunks.ts";
+import { keepFirstLine } from "../viewport/edit-anchor.ts";
 
 interface Kind {
   /** The estimate before the first render, in px. */
@@ -55,6 +56,8 @@ export class LiveBlock extends RenderedBlock {
       delete box.dataset["source"];
       box.style.minBlockSize = "";
       heights.measure(view, box, source);
+      // A microtask, because a formula is first drawn outside its box.
+      queueMicrotask(() => box.getBoundingClientRect().top < 0 && keepFirstLine(view));
     };
     const begin = async () => {
       const draw = await KINDS[this.kind].load();

@@ -4,6 +4,8 @@ import { Transaction } from "@codemirror/state";
 import type { BlockInfo, EditorView } from "@codemirror/view";
 import { ySyncAnnotation } from "y-codemirror.next";
 
+import { restoreHold } from "./pin.ts";
+
 /** A line start and its distance from the window's top, in px. */
 interface Anchor {
   at: number;
@@ -34,16 +36,25 @@ export function anchoredDispatch(covered: number): (transactions: readonly Trans
   };
 }
 
-/** Scrolls a line back to where it stood. */
-export function keepLine(view: EditorView, { at, y }: Anchor): void {
+/** Keeps the first visible line in place through changes of height that CodeMirror has not measured yet. Never call during an update. */
+export function keepFirstLine(view: EditorView): void {
+  const [line] = visibleLines(view, 0);
+  if (!line) return;
+  view.requestMeasure();
+  keepLine(view, { at: line.from, y: view.documentTop + line.top });
+}
+
+/** Scrolls a line back to where it stood. A held passage takes precedence. */
+function keepLine(view: EditorView, { at, y }: Anchor): void {
   // Forces a measurement, which may itself scroll.
   view.lineBlockAtHeight(0);
   const shift = view.documentTop + view.lineBlockAt(at).top - y;
   if (Math.abs(shift) >= 1) scrollBy({ top: shift, behavior: "instant" });
+  restoreHold();
 }
 
 /** Returns the lines that are laid out and in the window, below its first `covered` px. */
-export function visibleLines({ documentTop: top, viewportLineBlocks }: EditorView, covered: number): BlockInfo[] {
+function visibleLines({ documentTop: top, viewportLineBlocks }: EditorView, covered: number): BlockInfo[] {
   return viewportLineBlocks.filter((line) => top + line.bottom > covered && top + line.top < innerHeight);
 }
 

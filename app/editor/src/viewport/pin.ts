@@ -31,6 +31,11 @@ export function releaseHold(): void {
   current?.release();
 }
 
+/** Call after a scroll that the user did not ask for, which would otherwise end the hold. */
+export function restoreHold(): void {
+  current?.correct();
+}
+
 /** Whether the page still stands where a link or a key has put it. */
 export function isHolding(): boolean {
   return current !== null;
@@ -39,7 +44,7 @@ export function isHolding(): boolean {
 class Pin {
   readonly #target: PinTarget;
   readonly #abort = new AbortController();
-  readonly #resized = new ResizeObserver(() => this.#correct());
+  readonly #resized = new ResizeObserver(() => this.correct());
   #frame = 0;
   #calm = 0;
   /** How the last correction left the page. */
@@ -64,13 +69,13 @@ class Pin {
   }
 
   readonly #settle = (): void => {
-    this.#calm = this.#correct() ? 0 : this.#calm + 1;
+    this.#calm = this.correct() ? 0 : this.#calm + 1;
     if (this.#calm > CALM_FRAMES) releaseRoom();
     else this.#frame = requestAnimationFrame(this.#settle);
   };
 
   /** Returns whether the page moved. */
-  #correct(): boolean {
+  correct(): boolean {
     const { measure, y, mayGrow } = this.#target;
     const before = scrollY;
     let top = measure();

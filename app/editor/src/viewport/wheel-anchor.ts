@@ -2,9 +2,9 @@
  * Keeps the editor's text steady while the wheel brings in lines whose heights were estimates. CodeMirror does this only with the focus or the
  * pointer in the text, and by a line that may be an estimate itself.
  */
-import { type EditorView, ViewPlugin } from "@codemirror/view";
+import { ViewPlugin } from "@codemirror/view";
 
-import { keepLine, visibleLines } from "./edit-anchor.ts";
+import { keepFirstLine } from "./edit-anchor.ts";
 import { isHolding } from "./pin.ts";
 
 /** The extension. */
@@ -15,13 +15,6 @@ export const wheelAnchor = ViewPlugin.define((view) => {
   // A correction would stop the glide that a key or a finger has started.
   let isWheeled = false;
   for (const input of ["wheel", "keydown", "pointerdown"]) addEventListener(input, () => (isWheeled = input === "wheel"), options);
-  addEventListener("scroll", ({ target }) => target === document && isWheeled && !isHolding() && steady(view), options);
+  addEventListener("scroll", ({ target }) => target === document && isWheeled && !isHolding() && keepFirstLine(view), options);
   return { destroy: () => abort.abort() };
 });
-
-function steady(view: EditorView): void {
-  const [line] = visibleLines(view, 0);
-  if (!line) return;
-  view.requestMeasure();
-  keepLine(view, { at: line.from, y: view.documentTop + line.top });
-}
