@@ -96,6 +96,12 @@ impl Git {
         Ok(lines.iter().filter_map(|line| line.get(3..)).map(decode::path).collect())
     }
 
+    /// Returns the old and the new name of each rename that is not committed yet.
+    pub fn staged_renames(&self) -> Result<Vec<(String, String)>> {
+        let fields = self.list(&["diff", "--cached", "-z", "--name-status", "-M", "--diff-filter=R"])?;
+        Ok(fields.chunks_exact(3).map(|rename| (rename[1].clone(), rename[2].clone())).collect())
+    }
+
     /// Returns `None` before the first commit.
     pub fn head(&self) -> Option<String> {
         self.text(&["rev-parse", "--verify", "HEAD"]).ok()

@@ -32,7 +32,9 @@ impl History {
     /// Only commits that add or delete one of them are read whole, because a large repository would take minutes.
     pub fn read(git: &Git, source: &Source, entries: &[Entry]) -> Result<Self> {
         let pictures = entries.iter().filter(|entry| entry.hash.is_some()).map(|entry| &entry.path);
-        Self::read_paths(git, &source.scope, pictures.chain(&source.watched).map(|path| source.name(path).to_owned()).collect())
+        let watched = pictures.chain(&source.watched).map(|path| source.name(path).to_owned());
+        let renamed = git.staged_renames()?.into_iter().filter(|(_, new)| decode::path(new).starts_with(&source.scope)).map(|(old, _)| old);
+        Self::read_paths(git, &source.scope, watched.chain(renamed).collect())
     }
 
     /// Does the same for a folder with its last slash or for one file, and for the files `outside` of that.

@@ -24,12 +24,11 @@ pub struct Trail<'a> {
 
 impl<'a> Trail<'a> {
     pub fn new(git: Option<&'a Git>, history: &'a History, repository: Option<&'a str>) -> Result<Self> {
-        let list = |arguments: &[&str]| -> Result<Vec<String>> {
-            Ok(git.map_or(Ok(Vec::new()), |git| git.list(arguments))?.iter().map(|name| decode::path(name)).collect())
-        };
-        let renames = list(&["diff", "--cached", "-z", "--name-status", "-M", "--diff-filter=R"])?;
-        let staged = renames.chunks_exact(3).map(|rename| (rename[1].clone(), rename[2].clone())).collect();
-        Ok(Self { git, history, repository, tracked: list(&["ls-files", "-z"])?.into_iter().collect(), staged, linked: HashMap::new() })
+        let files = git.map_or(Ok(Vec::new()), |git| git.list(&["ls-files", "-z"]))?;
+        let renames = git.map_or(Ok(Vec::new()), Git::staged_renames)?;
+        let tracked = files.iter().map(|name| decode::path(name)).collect();
+        let staged = renames.iter().map(|(old, new)| (decode::path(old), decode::path(new))).collect();
+        Ok(Self { git, history, repository, tracked, staged, linked: HashMap::new() })
     }
 
     pub fn is_tracked(&self, path: &str) -> bool {
