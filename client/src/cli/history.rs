@@ -77,17 +77,17 @@ impl Link {
         if history.versions.is_empty() {
             history.versions.push(Version::new(JoinedText::whole(&self.base), &self.base, 1, proposal));
         }
-        let traces = tracked.as_ref().zip(history.mark.as_ref()).and_then(|(tracked, mark)| tracked.since(mark));
+        let traces = tracked.as_ref().zip(history.mark.as_ref()).and_then(|(tracked, mark)| tracked.since(mark, &files));
         if let Some(fork) = traces.as_ref().zip(history.first_commit.as_ref()).and_then(|(traces, first)| traces.fork(first)) {
             history.add_earlier(fork);
         }
         let writes = traces.as_ref().filter(|_| creation_times.is_none() || creation_times != history.creation_times);
-        let found = ancestor::find(&history.versions, &files, writes).clone();
+        let newest = history.ahead.take().unwrap_or_else(|| self.base.clone());
+        let found = ancestor::find(&history.versions, &newest, &files, writes).clone();
         let mistake = mistakes::find(&found.files, &files, writes).filter(|_| !is_forced);
         if let Some(tracked) = &tracked {
-            history.add_staged(tracked, &files, traces.as_ref());
+            history.add_staged(tracked, &newest, &files, traces.as_ref());
         }
-        let newest = history.ahead.take().unwrap_or_else(|| self.base.clone());
         let (base, pulls) = if is_forced { (newest.as_str(), history.pulls()) } else { (found.base(), found.pulls) };
         history.add(Version::new(files, base, pulls, proposal));
         base.clone_into(&mut self.base);
@@ -171,7 +171,7 @@ impl History {
     }
 
     /// Remembers the text that `git restore` would bring back, if it was never exchanged.
-    fn add_staged(&mut self, tracked: &Tracked<'_>, files: &JoinedText, traces: Option<&git::Traces<'_>>) {
+    fn add_staged(&mut self, tracked: &Tracked<'_>, exchanged: &str, files: &JoinedText, traces: Option<&git::Traces<'_>>) {
         let is_new = self.mark.is_none() || traces.is_some();
         let Some(staged) = is_new.then(|| tracked.staged()).flatten().filter(|staged| staged.text != files.text && !self.has(staged))
         else {
@@ -180,7 +180,7 @@ impl History {
         if self.mark.is_none() {
             return self.add_earlier(staged);
         }
-        let found = ancestor::find(&self.versions, &staged, traces);
+        let found = ancestor::find(&self.versions, exchanged, &staged, traces);
         if mistakes::find(&found.files, &staged, traces).is_none() {
             self.add(Version::new(staged, found.base(), found.pulls, found.proposal));
         }

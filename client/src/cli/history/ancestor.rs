@@ -13,7 +13,8 @@ use crate::cli::files::JoinedText;
 const MIN_ADDED_WORDS: usize = 4;
 
 /// Takes at least one version. `traces` is `None` if git has not written the files since the last.
-pub fn find<'a>(versions: &'a [Version], files: &JoinedText, traces: Option<&Traces<'_>>) -> &'a Version {
+/// `exchanged` is the text with everything that was exchanged.
+pub fn find<'a>(versions: &'a [Version], exchanged: &str, files: &JoinedText, traces: Option<&Traces<'_>>) -> &'a Version {
     let last = versions.len() - 1;
     if versions[last].files.text == files.text {
         return &versions[last];
@@ -31,7 +32,7 @@ pub fn find<'a>(versions: &'a [Version], files: &JoinedText, traces: Option<&Tra
     let is_undo = newest < last && versions[newest].pulls == versions[last].pulls && traces.is_none_or(was_here);
     match traces {
         _ if is_undo => &versions[last],
-        Some(traces) => &versions[search.least_loss(&file.wording, newest, traces)],
+        Some(traces) => &versions[search.least_loss(&file.wording, &Wording::of(&JoinedText::whole(exchanged)), newest, traces)],
         None => &versions[newest],
     }
 }
@@ -61,8 +62,10 @@ impl Search<'_> {
             return has_old_lines(file.text, &self.versions[old].files.text, &self.versions[new].files.text);
         }
         let lacks = |old_parts: &[Vec<Phrase>], new_parts: &[Vec<Phrase>]| {
-            let (added, removed) = (passages(new_parts, |phrase| before.has(phrase)), passages(old_parts, |phrase| after.has(phrase)));
+            let (mut added, removed) = (passages(new_parts, |phrase| before.has(phrase)), passages(old_parts, |phrase| after.has(phrase)));
             let has_grown = size(&added) >= size(&removed) + MIN_ADDED_WORDS && file.wording.keeps(&old_parts.concat());
+            // Any other passage with the same last word makes the same single phrase with its neighbour.
+            added.retain(|passage| !has_grown || passage.len() >= SEAM);
             let shows = |passages: &[&[Phrase]]| passages.iter().any(|passage| file.wording.shows(passage));
             !shows(&added) && (has_grown || shows(&removed))
         };
@@ -80,7 +83,7 @@ impl Search<'_> {
 
     /// A stash or a rebase can bring a later change without an earlier one. So after git's work this returns the version, up to
     /// `newest`, from which the file lacks the fewest words that its author never had before them.
-    fn least_loss(&self, file: &Wording, newest: usize, traces: &Traces<'_>) -> usize {
+    fn least_loss(&self, file: &Wording, exchanged: &Wording, newest: usize, traces: &Traces<'_>) -> usize {
         let last = &self.wordings[self.wordings.len() - 1];
         let mut had: HashSet<Phrase> = last.parts.iter().flatten().copied().collect();
         if let Some(replaced) = &traces.replaced {
@@ -94,11 +97,15 @@ impl Search<'_> {
             had = &had - &taken.into_iter().collect();
             had.extend(put.parts.concat());
         }
-        let loss = |version: &usize| -> usize {
-            let missing = passages(&self.wordings[*version].parts, |phrase| file.has(phrase) || had.contains(&phrase));
+        let loss = |version: usize, counts: &dyn Fn(Phrase) -> bool| -> usize {
+            let missing = passages(&self.wordings[version].parts, |phrase| file.has(phrase) || had.contains(&phrase) || !counts(phrase));
             missing.iter().map(|passage| passage.len().saturating_sub(SEAM)).sum()
         };
-        (0..=newest).rev().min_by_key(loss).unwrap_or(newest)
+        // Words that the server no longer has cannot be lost, so those words only break a tie.
+        (0..=newest)
+            .rev()
+            .min_by_key(|version| (loss(*version, &|phrase| exchanged.has(phrase)), loss(*version, &|_| true)))
+            .unwrap_or(newest)
     }
 }
 

@@ -1,5 +1,6 @@
 //! What git has done to a design's files since the last exchange. Without git, the texts alone decide.
 
+use std::collections::BTreeSet;
 use std::path::Path;
 
 use model::source;
@@ -20,6 +21,13 @@ pub struct Mark {
     stamp: String,
     /// The length of the reflog.
     moves: usize,
+}
+
+impl Mark {
+    /// Returns the entries without their paths, so that a rename does not pass for a commit.
+    fn contents(&self) -> BTreeSet<&str> {
+        self.entries.iter().filter_map(|entry| entry.split('\t').next()).collect()
+    }
 }
 
 /// Files in a git checkout.
@@ -66,15 +74,22 @@ impl<'a> Tracked<'a> {
         self.text("")
     }
 
-    pub fn since(&self, mark: &Mark) -> Option<Traces<'_>> {
+    pub fn since(&self, mark: &Mark, files: &JoinedText) -> Option<Traces<'_>> {
         // The oldest entry leaves no commit.
         let recent = &self.reflog[..self.reflog.len().saturating_sub(mark.moves.max(1))];
         let jumps = recent.iter().position(|line| is_jump(line)).zip(recent.iter().rposition(|line| is_jump(line)));
-        let is_same = self.mark.entries == mark.entries;
+        let commit = |entry: usize| self.reflog.get(entry)?.split(' ').next();
+        let text_at = |entry: usize| self.text(commit(entry)?);
+        let lacks_files = |(newest, oldest): (usize, usize)| commit(newest) != commit(oldest + 1) && text_at(newest).is_none();
+        // A rename hides what git wrote under the old name, so any part of the text may be git's.
+        if !mark.entries.is_empty() && (self.mark.entries.is_empty() || jumps.is_some_and(lacks_files)) {
+            let by = self.staged().unwrap_or_else(|| files.clone());
+            return Some(Traces { tracked: self, replaced: Some(Replaced { by, committed: None }) });
+        }
+        let is_same = self.mark.contents() == mark.contents();
         if self.mark.entries.is_empty() || (is_same && self.mark.stamp == mark.stamp && jumps.is_none()) {
             return None;
         }
-        let text_at = |entry: usize| self.text(self.reflog.get(entry)?.split(' ').next()?);
         let switched = jumps.and_then(|(newest, oldest)| Some(Replaced { by: text_at(newest)?, committed: text_at(oldest + 1) }));
         let replaced = match switched.filter(|switched| switched.committed.as_ref().is_none_or(|left| left.text != switched.by.text)) {
             // A commit changes an entry. An entry that is the same with new times was written back to its file.

@@ -2,11 +2,12 @@
 
 use std::path::Path;
 
-use archive::descent::{has_changes, nearest};
+use archive::descent::{SEAM, has_changes, nearest};
 use archive::{ExchangedText, export};
 use model::picture::PictureMap;
 
 use super::git::Tracked;
+use super::wording::{Wording, passages};
 use super::{Version, mistakes};
 use crate::Result;
 use crate::api::answers::ProposalRef;
@@ -31,8 +32,9 @@ impl Link {
         // What the files lack of the staged text, their author has deleted.
         let staged = Tracked::open(root, &self.files).and_then(|tracked| tracked.staged());
         let (mut own, mut found) = (Vec::new(), 0);
+        let working = Wording::of(&files);
         for files in staged.into_iter().chain([files.clone()]) {
-            found = found.max(nearest(&texts, &files.text).unwrap_or_default());
+            found = found.max(find_base(&texts, &files, &working));
             own.extend(mistakes::find(&JoinedText::whole(&texts[found]), &files, None).is_none().then_some((files, found)));
         }
         let proposal = known[found].proposal;
@@ -52,4 +54,14 @@ impl Link {
         pictures::recognise(self, root, &files, &known);
         Ok(())
     }
+}
+
+/// Returns the index of the text that `files` descend from. A text whose new words only the `working` files have came later.
+fn find_base(texts: &[String], files: &JoinedText, working: &Wording) -> usize {
+    let own = Wording::of(files);
+    let is_later = |index: usize| {
+        let [before, text] = [index - 1, index].map(|index| Wording::of(&JoinedText::whole(&texts[index])));
+        passages(&text.parts, |phrase| before.has(phrase) || own.has(phrase) || !working.has(phrase)).iter().any(|new| new.len() > SEAM)
+    };
+    (1..=nearest(texts, &files.text).unwrap_or_default()).rfind(|index| !is_later(*index)).unwrap_or_default()
 }

@@ -35,6 +35,36 @@ async fn a_renamed_or_cloned_file_is_the_same_design_and_removes_nothing(db: PgP
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn a_file_that_went_back_and_was_renamed_removes_nothing(db: PgPool) {
+    let world = World::new(db).await;
+    for steps in [
+        "they add; they night>noon; pull; git restore .; I night>noon; git mv plan.md new.md",
+        "they add; I night>noon; commit; pull; push; commit; clone; pull; git reset --hard HEAD~; git mv plan.md new.md",
+        "I add; push; git restore .; git mv plan.md new.md; git reset",
+    ] {
+        let mut checkout = Checkout::new(&world, &[(FILE, TEXT)]).await;
+        play(&checkout, steps).await;
+        checkout.file = "new.md".into();
+        checkout.edit("twice", "once");
+        assert_eq!(checkout.quorum("push").await["behind"], true, "{steps}");
+        assert_eq!(checkout.live().await, checkout.laptop.read("new.md") + SECTION, "{steps}");
+    }
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn a_file_stays_left_out_through_a_committed_and_a_staged_rename(db: PgPool) {
+    let world = World::new(db).await;
+    let checkout = Checkout::new(&world, &[("docs/plan.md", TEXT)]).await;
+    checkout.laptop.write("docs/notes.md", "# Notes of a meeting\n");
+    checkout.laptop.write(".skips", r#"{ "docs/notes.md": { "action": "skip" } }"#);
+    play(&checkout, "git add --all; commit").await;
+    checkout.laptop.run(0, &["import", "payments", "docs", "--yes", "--corrections", ".skips"]).await;
+    play(&checkout, "git mv docs plans; commit; git mv plans designs").await;
+    checkout.laptop.run(0, &["import", "payments", "designs", "--yes"]).await;
+    assert_eq!(checkout.designs().await.len(), 1);
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
 async fn another_file_with_the_same_name_is_another_design(db: PgPool) {
     let world = World::new(db).await;
     let checkout = Checkout::new(&world, &[("spec.md", SECTION)]).await;

@@ -169,6 +169,10 @@ impl History<'_> {
             assert!(self.checkout.git("reset --hard"));
             self.checkout.git("stash drop");
         }
+        // Renamed notes that reach a branch without the old ones are a new file there, which may well become a design.
+        if !self.checkout.git("diff --quiet --cached -M --diff-filter=A -- */notes.md") {
+            assert!(self.checkout.git("rm --force */notes.md"));
+        }
         self.checkout.file = self.plans().remove(0);
     }
 

@@ -44,8 +44,14 @@ async fn a_file_that_went_back_removes_nothing(db: PgPool) {
         ("they add; pull; commit; I Ledger>Journal; commit; push; git rebase --onto old HEAD~", SECTION),
         ("they add; they ## Risks>## Costs\n\n## Risks; pull; save; I # Ledger\n># Ledger\n\n## Costs\n", SECTION),
         ("they add; pull; git restore .; I # Ledger\n># Ledger\n\n## Risks\n; commit", SECTION),
+        (
+            "I Every>Reports show each; push; commit; they Reports>No cache in any region holds the entries.\n\nReports; pull; \
+             git restore .; I # Ledger\n># Ledger\n\nWe sign all entries.\n; commit",
+            "No cache",
+        ),
         ("they night.>night?; pull; save", "night?"),
         ("I add; push; git stash", SECTION),
+        ("I night>noon; commit; push; git revert --no-edit HEAD; clone; they holds>keeps; pull; git reset --hard HEAD~", "keeps"),
         ("I night>noon; commit; I add; push; git restore .; I Ledger>Journal; commit", SECTION),
     ] {
         let checkout = Checkout::new(&world, &[(FILE, TEXT)]).await;
@@ -94,6 +100,15 @@ async fn a_deliberate_change_arrives(db: PgPool) {
         }
     }
     assert!(failed.is_empty(), "{failed:#?}");
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn a_commit_that_was_never_pushed_does_not_undo_its_pushed_correction(db: PgPool) {
+    let world = World::new(db).await;
+    let checkout = Checkout::new(&world, &[(FILE, TEXT)]).await;
+    play(&checkout, "I add; commit; I stops>delays; push; git clean -fdx .quorum; push; git restore .").await;
+    assert!(checkout.quorum("push").await["conflicts"].is_array());
+    assert_eq!(checkout.live().await, TEXT.to_owned() + &SECTION.replace("stops", "delays"));
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
