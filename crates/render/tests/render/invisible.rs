@@ -27,6 +27,7 @@ static IGNORABLE: LazyLock<Vec<char>> = LazyLock::new(|| {
     Regex::new(r"\p{Default_Ignorable_Code_Point}").unwrap().find_iter(&all).flat_map(|found| found.as_str().chars()).collect()
 });
 
+const DIRECTION_CONTROLS: &str = "\u{61c}\u{200e}\u{200f}\u{202a}\u{202b}\u{202c}\u{2066}\u{2067}\u{2068}\u{2069}";
 const DRAWN: &str = "<span class=\"invisible\"";
 
 fn for_review(text: &str) -> String {
@@ -160,7 +161,9 @@ proptest! {
     #[test]
     fn ordinary_writing_and_emoji_are_left_alone(old in multilingual(), new in multilingual()) {
         for html in views(&old, &new) {
-            prop_assert!(!html.contains(DRAWN) && !html.contains("raw unseen"), "{:?}", html);
+            // New blocks can part a deleted direction control from its letters, and only drawing keeps the control off the new words.
+            let is_parted = |drawn: char| html.contains(">Was ") && old.contains(drawn) && DIRECTION_CONTROLS.contains(drawn);
+            prop_assert!(split(&html).0.chars().all(is_parted) && !html.contains("raw unseen"), "{:?}", html);
         }
     }
 }
