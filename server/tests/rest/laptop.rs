@@ -39,10 +39,12 @@ impl Laptop {
         command
     }
 
-    /// Checks the exit code, and returns all that was printed.
+    /// Checks the exit code, and returns all that was printed except the progress lines, which only a slow run has.
     pub async fn run(&self, code: i32, arguments: &[&str]) -> String {
         let output = self.command(arguments).output().await.unwrap();
-        let printed = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
+        let [mut printed, errors] = [output.stdout, output.stderr].map(|bytes| String::from_utf8(bytes).unwrap());
+        let is_progress = |line: &str| line.strip_suffix("…\n").is_some_and(|rest| rest.ends_with(char::is_numeric));
+        printed.extend(errors.split_inclusive('\n').filter(|line| !is_progress(line)));
         assert_eq!(output.status.code(), Some(code), "{arguments:?}: {printed}");
         printed
     }
