@@ -21,10 +21,11 @@ pub fn draw(html: String) -> String {
     if !invisible::is_in(&html) {
         return html;
     }
-    // A diff interleaves two texts, and each is judged by itself.
-    let mut runs = hidden_runs(&html, "del");
-    if html.contains("<del") {
-        runs.extend(hidden_runs(&html, "ins"));
+    // A rendered diff interleaves two texts, each of which is judged alone, while a source diff has each line whole.
+    let is_interleaved = !html.starts_with("<table class=\"source-diff\"");
+    let mut runs = hidden_runs(&html, is_interleaved.then_some("del"));
+    if is_interleaved && html.contains("<del") {
+        runs.extend(hidden_runs(&html, Some("ins")));
         runs.sort_by_key(|run| run.start);
     }
     let (mut out, mut at) = (String::with_capacity(html.len()), 0);
@@ -40,7 +41,7 @@ pub fn draw(html: String) -> String {
 }
 
 /// Returns the ranges of the hidden characters in the text outside the `skipped` elements.
-fn hidden_runs(html: &str, skipped: &str) -> Vec<Range<usize>> {
+fn hidden_runs(html: &str, skipped: Option<&str>) -> Vec<Range<usize>> {
     let (mut joined, mut at, mut depth) = (Joined::default(), 0, 0_usize);
     for piece in html.split_inclusive('>') {
         let (text, tag) = piece.split_once('<').unwrap_or((piece, ""));
@@ -49,7 +50,7 @@ fn hidden_runs(html: &str, skipped: &str) -> Vec<Range<usize>> {
         }
         at += piece.len();
         match tag.trim_start_matches('/').split([' ', '>']).next().unwrap_or_default() {
-            name if name == skipped => depth = if tag.starts_with('/') { depth.saturating_sub(1) } else { depth + 1 },
+            name if Some(name) == skipped => depth = if tag.starts_with('/') { depth.saturating_sub(1) } else { depth + 1 },
             name if depth > 0 || INLINE.contains(&name) => {}
             // A row is one line, as in the source.
             "td" | "th" => joined.push(" ", at..at),

@@ -132,6 +132,12 @@ fn a_direction_mark_is_left_alone_when_a_comparison_joins_its_block_to_another()
     }
 }
 
+#[test]
+fn a_changed_line_of_the_source_is_judged_whole() {
+    let [.., source] = views("שלום \u{2066}+972 3 555\u{2069} end\n", "שלום\n\nאבג \u{2066}+972 3 555\u{2069} end\n");
+    assert!(!source.contains(DRAWN), "{source}");
+}
+
 fn multilingual() -> impl Strategy<Value = String> {
     let line = (prop::sample::select(&["", "# ", "- ", "> ", "    "][..]), prop::sample::select(CASES.ordinary.clone()));
     prop::collection::vec(line.prop_map(|(start, words)| format!("{start}{words} end\n\n")), 1..6).prop_map(|lines| lines.concat())
