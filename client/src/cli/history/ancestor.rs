@@ -13,7 +13,7 @@ use crate::cli::files::JoinedText;
 const MIN_ADDED_WORDS: usize = 4;
 
 /// Takes at least one version. `traces` is `None` if git has not written the files since the last.
-/// `exchanged` is the text with everything that was exchanged.
+/// `exchanged` is the server's text as far as this checkout knows.
 pub fn find<'a>(versions: &'a [Version], exchanged: &str, files: &JoinedText, traces: Option<&Traces<'_>>) -> &'a Version {
     let last = versions.len() - 1;
     if versions[last].files.text == files.text {
@@ -64,7 +64,7 @@ impl Search<'_> {
         let lacks = |old_parts: &[Vec<Phrase>], new_parts: &[Vec<Phrase>]| {
             let (mut added, removed) = (passages(new_parts, |phrase| before.has(phrase)), passages(old_parts, |phrase| after.has(phrase)));
             let has_grown = size(&added) >= size(&removed) + MIN_ADDED_WORDS && file.wording.keeps(&old_parts.concat());
-            // Any other passage with the same last word makes the same single phrase with its neighbour.
+            // A lone phrase proves nothing, because any new passage that ends in the same word has that phrase too.
             added.retain(|passage| !has_grown || passage.len() >= SEAM);
             let shows = |passages: &[&[Phrase]]| passages.iter().any(|passage| file.wording.shows(passage));
             !shows(&added) && (has_grown || shows(&removed))

@@ -139,7 +139,7 @@ fn find_insertions(units: &[Unit<'_>], matching: &Matching, deletions: &HashMap<
     insertions
 }
 
-/// Returns the first of the new items that a blank line parts from the items above, and none from the item below.
+/// Returns where the new items start that belong to the group below. Blank lines separate the groups of a list.
 fn start_of_next_group(units: &[Unit<'_>], inserted: &Range<usize>) -> Option<usize> {
     let start = (inserted.start..=inserted.end).rfind(|unit| units[*unit].gap.contains("\n\n"))?;
     let (first, next) = (&units[start], &units[inserted.end]);
