@@ -12,7 +12,7 @@ use crate::raw;
 mod draw;
 mod joined;
 
-pub use draw::draw;
+pub use draw::{Lines, draw};
 
 /// A run of hidden characters in a text.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -8,7 +8,8 @@ use std::sync::LazyLock;
 use ammonia::{Builder, UrlRelative};
 use model::picture::PictureName;
 
-use super::{embedded, help, invisible, links};
+use super::invisible::{self, Lines};
+use super::{embedded, help, links};
 
 mod fast_path;
 
@@ -109,6 +110,14 @@ fn is_allowed(tag: &str, attribute: &str, value: &str) -> bool {
 
 /// Removes everything that is not on the allow list. All HTML passes here, so this is also where hidden characters are drawn.
 pub fn clean(html: String) -> String {
-    let html = invisible::draw(html);
+    keep_allowed(invisible::draw(html, Lines::Interleaved))
+}
+
+/// Like [`clean`], for a diff whose old and new lines are apart.
+pub fn clean_source_diff(html: String) -> String {
+    keep_allowed(invisible::draw(html, Lines::Whole))
+}
+
+fn keep_allowed(html: String) -> String {
     if fast_path::is_clean(&html) { html } else { AMMONIA.clean(&html).to_string() }
 }

@@ -40,7 +40,7 @@ pub fn table(from: &str, to: &str, targets: &Targets) -> (String, u32) {
         table.picture(key, targets.old_pictures.contains_key(key));
     }
     table.out.push_str("</tbody></table>");
-    (sanitise::clean(table.out), table.changes)
+    (sanitise::clean_source_diff(table.out), table.changes)
 }
 
 /// A text's lines.

@@ -16,13 +16,21 @@ const MAX_LABELS: usize = 2_000;
 /// The elements across which a line goes on.
 const INLINE: [&str; 15] = ["a", "code", "del", "em", "img", "ins", "kbd", "mark", "s", "small", "span", "strong", "sub", "sup", "u"];
 
+/// What a line of the HTML holds.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Lines {
+    /// One text, even where `<del>` or `<ins>` marks a part.
+    Whole,
+    /// Up to two texts, told apart by `<del>` and `<ins>`, each of which is judged alone.
+    Interleaved,
+}
+
 /// Takes the writer's HTML, in which `<` and `>` occur only around tags.
-pub fn draw(html: String) -> String {
+pub fn draw(html: String, lines: Lines) -> String {
     if !invisible::is_in(&html) {
         return html;
     }
-    // A rendered diff interleaves two texts, each of which is judged alone, while a source diff has each line whole.
-    let is_interleaved = !html.starts_with("<table class=\"source-diff\"");
+    let is_interleaved = lines == Lines::Interleaved;
     let mut runs = hidden_runs(&html, is_interleaved.then_some("del"));
     if is_interleaved && html.contains("<del") {
         runs.extend(hidden_runs(&html, Some("ins")));
