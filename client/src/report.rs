@@ -1,6 +1,7 @@
 //! The server's answers as Markdown, which reads well in a terminal too. What other people wrote is always quoted.
 
 use model::sentence::join_with_others;
+use render::strip_mentions;
 
 use crate::api::answers::{Comment, Conflict, DesignGate, Gate, HomeRow, Person, Proposal, Suggestion, Thread};
 use crate::api::points::Posted;
@@ -82,7 +83,7 @@ fn suggestion(Suggestion { by, state, edition, applies, edits }: &Suggestion) ->
 
 fn comment(Comment { by, body, outcome, .. }: &Comment) -> String {
     let outcome = outcome.as_deref().map(|outcome| format!(" ({})", words(outcome).replace("wont", "won’t"))).unwrap_or_default();
-    said(&format!("{}{outcome}", person(by)), body)
+    said(&format!("{}{outcome}", person(by)), &strip_mentions(body))
 }
 
 pub fn conflict(label: &str, Conflict { version, mine, theirs, picture, linked, .. }: &Conflict) -> String {
@@ -164,6 +165,17 @@ mod tests {
             design_gate(&"payments/D-12".parse().unwrap(), &from_value(gate).unwrap()),
             "Go on: payments/D-12 “Ledger” is accepted. Version 2 is accepted and current.\n  P-3 “Faster” would change it. One approval is missing."
         );
+    }
+
+    #[test]
+    fn a_comment_shows_a_mention_as_typed_and_a_passage_keeps_its_source() {
+        let words = format!("Ask [@Bo](/teams/payments/people#person-{}).", uuid::Uuid::nil());
+        let point = json!({
+            "id": uuid::Uuid::nil(), "kind": "blocking", "state": "open", "your_turn": false, "quote": words, "passage": words, "detached": false,
+            "comments": [{ "by": { "name": "Rita" }, "body": words }],
+        });
+        let shown = thread("1", None, &from_value(point).unwrap());
+        assert!(shown.ends_with(&format!("Passage:\n> {words}\n\nRita:\n> Ask @Bo.")), "{shown}");
     }
 
     #[test]

@@ -92,5 +92,6 @@ impl Subject {
 
 fn first_words(thread: &Thread) -> String {
     const WORDS: usize = 8;
-    thread.comments.first().map_or(&thread.quote, |comment| &comment.body).split_whitespace().take(WORDS).collect::<Vec<_>>().join(" ")
+    let text = thread.comments.first().map_or(&thread.quote, |comment| &comment.body);
+    render::strip_mentions(text).split_whitespace().take(WORDS).collect::<Vec<_>>().join(" ")
 }

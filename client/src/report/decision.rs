@@ -1,6 +1,7 @@
 //! What holds for a design today, and the record of one merge.
 
 use model::sentence::{join_with_others, truncate_quote};
+use render::strip_mentions;
 
 use super::{day, paragraphs, person, review, said, words};
 use crate::api::answers::{ListedProposal, is_open};
@@ -94,7 +95,7 @@ fn state(overview: &Overview, detail: Detail) -> String {
         None => String::new(),
     };
     let lead = format!("D-{} “{title}” is {}{successor}{place}", overview.number, overview.state());
-    detail.said(&lead, state_reason.as_deref().unwrap_or_default())
+    detail.said(&lead, &strip_mentions(state_reason.as_deref().unwrap_or_default()))
 }
 
 fn first_decision(FirstDecision { summary, approvers, imported, at }: &FirstDecision, detail: Detail) -> String {

@@ -1,6 +1,7 @@
 //! How passages came to be.
 
 use model::sentence::truncate_quote;
+use render::strip_mentions;
 
 use super::{day, paragraphs, person, quote, said};
 use crate::api::decisions::{Passage, PassageEvent};
@@ -29,7 +30,7 @@ fn event(PassageEvent { kind, by, at, proposal, reason, before, after, outdated,
     };
     let note = if *outdated { ", about words that have changed since" } else { "" };
     let lead = said(&format!("{what} {} in P-{proposal} on {}{note}", person(by), day(at)), &cut(reason.as_deref().unwrap_or_default()));
-    let comments = comments.iter().map(|comment| said(&person(&comment.by), &cut(&comment.body)));
+    let comments = comments.iter().map(|comment| said(&person(&comment.by), &cut(&strip_mentions(&comment.body))));
     let sides = [('-', before), ('+', after)].into_iter().filter_map(|(sign, text)| Some((sign, text.as_deref()?)));
     let sides: Vec<String> = sides.filter(|(_, text)| !text.is_empty()).map(|(sign, text)| format!("{sign} {}", cut(text))).collect();
     let change = (!sides.is_empty()).then(|| said("What changed", &sides.join("\n")));
