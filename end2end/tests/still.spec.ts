@@ -187,3 +187,22 @@ test('a list that was wheeled away from its open card stays there when a comment
   await hands.screen.atRest()
   expect(await hands.screen.isSeen(cards.nth(13))).toBe(true)
 })
+
+test('a window that changes its width keeps the first visible words in place', async ({ team }) => {
+  const { page, email } = await team.signInAs('Ann')
+  const hands = new Hands(page)
+  await team.restClient(email).createDesign('Payments', DESIGN)
+  for (const view of ['read', 'write']) {
+    await open(page, team, view)
+    await hands.click(page.locator('.outline-list').getByRole('link', { name: 'Part 15', exact: true }), { moves: true })
+    for (const width of [390, 900, 1280]) {
+      await hands.wheel(200)
+      const { words, y } = (await hands.screen.marks())[0]!
+      await page.setViewportSize({ width, height: 800 })
+      await hands.screen.atRest()
+      const after = (await hands.screen.marks()).find((mark) => mark.words === words)
+      // The rest of the paragraph above wraps anew.
+      expect(Math.abs((after?.y ?? Infinity) - y), `px that “${words}” moves in ${view} at ${width}`).toBeLessThan(5 * LINE)
+    }
+  }
+})

@@ -86,7 +86,7 @@ export class EditorPlace {
   destroy(): void {
     this.#abort.abort();
     this.#unfollow();
-    this.#keeper.release();
+    this.#keeper.destroy();
     clearTimeout(this.#timer);
   }
 

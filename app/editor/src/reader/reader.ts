@@ -119,7 +119,7 @@ class Reader implements ReaderHandle {
 
   destroy(): void {
     for (const stop of this.#cleanups.splice(0)) stop();
-    this.#place.release();
+    this.#place.destroy();
     this.#selection.destroy();
     this.#cursor.destroy();
     this.#linked.stop();

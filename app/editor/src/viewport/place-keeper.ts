@@ -1,6 +1,7 @@
 /** Tells and restores the reading position, in the same way for the reader and the editor. */
 import type { Position } from "../bridge/contract.ts";
 import { hold, isHolding } from "./pin.ts";
+import { keepOnResize } from "./resize.ts";
 import { isOnScreen, readingBand, sheetTop } from "./screen.ts";
 
 /** A passage is comfortably in view if its first line is this far from the edges, in px. */
@@ -32,12 +33,17 @@ export function holdBelow(drawing: Element): void {
 
 export class PlaceKeeper {
   readonly #text: ShownText;
+  readonly #stopResizing: () => void;
   #letGo: (() => void) | null = null;
   #placed: Position | null = null;
   #awaited: { id: string; y: number } | null = null;
 
   constructor(text: ShownText) {
     this.#text = text;
+    this.#stopResizing = keepOnResize(
+      () => this.#firstVisible(),
+      ({ offset, y }) => y < innerHeight && this.#hold(() => text.topAt(offset), y, false),
+    );
     newest = this;
   }
 
@@ -52,9 +58,7 @@ export class PlaceKeeper {
     // Lines wrap differently in each view, so choosing anew at every switch would drift.
     const placed = this.#placed;
     if (placed && Math.abs((text.topAt(placed.offset) ?? Infinity) - placed.y) <= 1) return placed;
-    const offset = text.offsetBelow(readingBand().top);
-    const y = offset === null ? null : text.topAt(offset);
-    return offset === null || y === null ? null : { offset, y: Math.round(y) };
+    return this.#firstVisible();
   }
 
   scrollTo(offset: number, y: number): void {
@@ -104,6 +108,17 @@ export class PlaceKeeper {
   release(): void {
     this.#letGo?.();
     this.#letGo = this.#placed = null;
+  }
+
+  destroy(): void {
+    this.release();
+    this.#stopResizing();
+  }
+
+  #firstVisible(): Position | null {
+    const offset = this.#text.offsetBelow(readingBand().top);
+    const y = offset === null ? null : this.#text.topAt(offset);
+    return offset === null || y === null ? null : { offset, y: Math.round(y) };
   }
 
   #hold(measure: () => number | null, y: number, mayGrow: boolean): void {
