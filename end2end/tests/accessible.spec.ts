@@ -331,6 +331,8 @@ async function auditPages (page: Page, places: PageCase[], widths = WIDTHS): Pro
         if (at === 0) await page.goto(path)
         else await closeOverlays(page)
         await hydrated(page)
+        // The guide lifts the rail when it arrives, and axe would mix positions from before and after.
+        if (path.startsWith(D)) await page.locator('html[style*="--guide-height"]').waitFor({ state: 'attached' })
         await step(page)
         for (const width of widths) {
           await page.setViewportSize({ width, height: 800 })
