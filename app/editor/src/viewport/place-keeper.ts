@@ -33,16 +33,16 @@ export function holdBelow(drawing: Element): void {
 
 export class PlaceKeeper {
   readonly #text: ShownText;
-  readonly #stopResizing: () => void;
+  readonly #unwatchWidth: () => void;
   #letGo: (() => void) | null = null;
   #placed: Position | null = null;
   #awaited: { id: string; y: number } | null = null;
 
   constructor(text: ShownText) {
     this.#text = text;
-    this.#stopResizing = keepOnResize(
+    this.#unwatchWidth = keepOnResize(
       () => this.#firstVisible(),
-      ({ offset, y }) => y < innerHeight && this.#hold(() => text.topAt(offset), y, false),
+      ({ offset, y }) => this.#hold(() => text.topAt(offset), y, false),
     );
     newest = this;
   }
@@ -112,7 +112,7 @@ export class PlaceKeeper {
 
   destroy(): void {
     this.release();
-    this.#stopResizing();
+    this.#unwatchWidth();
   }
 
   #firstVisible(): Position | null {

@@ -20,7 +20,8 @@ export function keepOnResize(measure: () => Position | null, restore: (position:
   };
   const onResize = (): void => {
     // A phone's keyboard and address bar change only the height.
-    if (position && innerWidth !== width && !isHolding()) restore(position);
+    const hasRewrapped = innerWidth !== width;
+    if (hasRewrapped && position && position.y < innerHeight && !isHolding()) restore(position);
     noteAtPause();
   };
 
