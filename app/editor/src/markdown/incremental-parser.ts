@@ -2,7 +2,7 @@
  * Reparses a long Markdown document only from the last block before a change to the first heading after it. Lezer would visit every other block on each
  * key; here they are reused as whole subtrees.
  */
-import { NodeProp, NodeType, Parser, Tree, TreeFragment, type Input, type PartialParse } from "@lezer/common";
+import { NodeProp, NodeType, Parser, Tree, TreeFragment, type Input, type PartialParse, type SyntaxNode } from "@lezer/common";
 import type { MarkdownParser } from "@lezer/markdown";
 
 /** Shorter documents are parsed whole. In UTF-16 units. */
@@ -18,7 +18,7 @@ const STRIDE = 1_000;
 const FAN_OUT = 32;
 
 /** Blocks that can continue after blank lines. */
-const OPEN_ENDED = new Set(["CodeBlock", "ListItem", "BulletList", "OrderedList"]);
+const OPEN_ENDED = new Set(["CodeBlock", "ListItem", "BulletList", "OrderedList", "FootnoteDefinition"]);
 
 /** The level of each subtree built here: 1 holds blocks and 2 holds subtrees. Two fixed levels keep the tree from deepening with each key. */
 const levels = new WeakMap<Tree, number>();
@@ -49,8 +49,8 @@ export class IncrementalParser extends Parser {
 
   createParse(input: Input, fragments: readonly TreeFragment[], ranges: readonly { from: number; to: number }[]): PartialParse {
     const [range] = ranges;
-    if (ranges.length !== 1 || range!.from !== 0 || range!.to < MIN_LENGTH) return this.markdown.createParse(input, fragments, ranges);
-    const usable = fragments.flatMap(beforeChangedBlock);
+    const usable = fragments.flatMap((fragment) => beforeOpenFootnote(fragment, input)).flatMap(beforeChangedBlock);
+    if (ranges.length !== 1 || range!.from !== 0 || range!.to < MIN_LENGTH) return this.markdown.createParse(input, usable, ranges);
     const parse = (from: number, to: number) => this.markdown.createParse(input, usable, [{ from, to }]);
     return new IncrementalParse(input, findReusable(fragments, range!.to, input), range!.to, parse);
   }
@@ -58,9 +58,23 @@ export class IncrementalParser extends Parser {
 
 /** Ends a fragment where the long paragraph or table starts in which it ends. Lezer would read that block backwards in search of a blank line. */
 function beforeChangedBlock(fragment: TreeFragment): TreeFragment[] {
-  const { from, to, tree, offset, openStart, openEnd } = fragment;
+  const { to, tree, offset, openEnd } = fragment;
   const block = openEnd ? tree.topNode.childBefore(to + offset) : null;
   if (!block || !/^(Paragraph|Table)$/.test(block.name) || block.to < to + offset || block.to - block.from < MIN_LENGTH) return [fragment];
+  return endBefore(fragment, block);
+}
+
+/** Ends a fragment before a footnote that the changed line could continue. Lezer expects only lists and code to go on after a blank line. */
+function beforeOpenFootnote(fragment: TreeFragment, input: Input): TreeFragment[] {
+  if (!fragment.openEnd) return [fragment];
+  const line = startOfLine(input, fragment.to) + fragment.offset;
+  for (let block = fragment.tree.topNode.childBefore(line); block?.type.is("BlockContext"); block = block.childBefore(line)) {
+    if (block.name === "FootnoteDefinition") return endBefore(fragment, block);
+  }
+  return [fragment];
+}
+
+function endBefore({ from, tree, offset, openStart }: TreeFragment, block: SyntaxNode): TreeFragment[] {
   return block.from - offset > from ? [new TreeFragment(from, block.from - offset, tree, offset, openStart, true)] : [];
 }
 

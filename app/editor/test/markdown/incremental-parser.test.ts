@@ -50,30 +50,48 @@ function depth(tree: Tree): number {
   return 1 + Math.max(0, ...tree.children.map((child) => ("children" in child && child.type.isAnonymous ? depth(child) : 0)));
 }
 
-test("the tree matches after any changes", () => {
+test("the tree matches after any changes", (t) => {
   for (let seed = 1; seed <= SEEDS; seed++) {
-    const below = random(seed);
+    const [below, stall] = [random(seed), random(-seed)];
+    // CodeMirror interrupts a parse after 20 ms, so the seed must also decide when that time is up.
+    let now = 0;
+    t.mock.reset();
+    t.mock.method(Date, "now", () => (now += stall(50) === 0 ? 21 : 0));
     const text = Array.from({ length: 600 }, () => BLOCKS[below(BLOCKS.length)]).join("");
-    let [state, other] = [open(text), open(text, alone)];
+    let state = open(text);
     tree(state);
-    tree(other);
     for (let edit = 0; edit < 60; edit++) {
       const { length } = state.doc;
       // Mostly near the end, where the most is reused.
       const from = edit % 3 === 0 ? below(length) : length - below(Math.min(length, 2_000));
       const changes = below(3) === 0 ? { from, to: Math.min(length, from + below(80)) } : { from, insert: TYPED[below(TYPED.length)]! };
-      [state, other] = [state.update({ changes }).state, other.update({ changes }).state];
+      state = state.update({ changes }).state;
       // Sometimes stops early, as when the viewport shows the middle.
       const upto = edit % 5 === 0 ? state.doc.length : Math.min(state.doc.length, from + 500);
-      const [found, expected] = [nodes(tree(state, upto)), nodes(tree(other, upto))];
-      if (edit % 5 > 0 || found === expected) continue;
-      // For about one text in hundreds, Lezer's own fresh and incremental parses differ.
-      assert.equal(found, nodes(tree(open(state.doc.toString()))), `seed ${seed}, edit ${edit}`);
+      const found = tree(state, upto);
+      if (edit % 5 === 0) assert.equal(nodes(found), nodes(alone.parser.parse(state.doc.toString())), `seed ${seed}, edit ${edit}`);
     }
   }
 });
 
-test("in a partly parsed text, a keystroke reparses one section", () => {
+test("a paragraph that is indented under a footnote joins the footnote", () => {
+  for (const sections of [5, 500]) {
+    for (const [note, margin] of [["[^1]: A note.", ""], ["[^0]: One.\n\n[^1]: Two.", ""], ["- Item\n\n  [^1]: A note.", "  "]]) {
+      const start = `${BLOCKS[0]!.repeat(sections)}${note}\n\n\n${margin}`;
+      let state = open(`${start}More.\n\n${BLOCKS[0]}`);
+      tree(state);
+      for (let spaces = 0; spaces < 4; spaces++) {
+        state = state.update({ changes: { from: start.length + spaces, insert: " " } }).state;
+        tree(state);
+      }
+      const paragraph = tree(state).resolve(start.length + 5);
+      assert.deepEqual([paragraph.name, paragraph.parent?.name], ["Paragraph", "FootnoteDefinition"], `${note} after ${sections} sections`);
+    }
+  }
+});
+
+test("in a partly parsed text, a keystroke reparses one section", (t) => {
+  t.mock.method(Date, "now", () => 0);
   const { parser } = alone;
   const read: number[] = [];
   const counted = Object.assign(Object.create(parser) as MarkdownParser, {
