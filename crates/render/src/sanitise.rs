@@ -108,7 +108,7 @@ fn is_allowed(tag: &str, attribute: &str, value: &str) -> bool {
     }
 }
 
-/// Removes everything that is not on the allow list. All HTML passes here, so this is also where hidden characters are drawn.
+/// Removes everything that is not on the allow list. Hidden characters are drawn in this module, because all HTML is sanitised.
 pub fn clean(html: String) -> String {
     keep_allowed(invisible::draw(html, Lines::Interleaved))
 }
