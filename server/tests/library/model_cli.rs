@@ -1,7 +1,6 @@
 //! `quorum model` in a shell: pipes, several files, and texts without an architecture.
 
 use std::io::Write;
-use std::path::Path;
 use std::process::{Command, Stdio};
 
 const GOOD: &str = "```architecture\nclient web\n```\n";
@@ -36,7 +35,8 @@ fn a_missing_or_misspelt_block_is_reported_and_fails_with_require() {
 
 #[test]
 fn several_files_are_checked_separately_and_one_may_be_standard_input() {
-    let file = Path::new(env!("CARGO_TARGET_TMPDIR")).join("good.md");
+    let folder = tempfile::tempdir().unwrap();
+    let file = folder.path().join("good.md");
     std::fs::write(&file, GOOD).unwrap();
     let file = file.to_str().unwrap();
     let (code, said) = model(&["check", "--json", file, "-"], "```architecture\n???\n```\n", Stdio::piped());
@@ -58,7 +58,8 @@ fn an_exported_diagram_has_badges_only_if_asked() {
 #[test]
 fn observed_calls_are_imported_and_fail_a_check_only_if_asked_to() {
     let calls = r#"[{"parent":"web","child":"cart","callCount":7}]"#;
-    let file = Path::new(env!("CARGO_TARGET_TMPDIR")).join("calls.json");
+    let folder = tempfile::tempdir().unwrap();
+    let file = folder.path().join("calls.json");
     std::fs::write(&file, calls).unwrap();
     let check = |design: &str, more: &[&str]| {
         model(&[&["check", "-", "--observed", file.to_str().unwrap()], more].concat(), design, Stdio::piped())

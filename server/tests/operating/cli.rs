@@ -1,7 +1,7 @@
 //! The command line, run as the built binary on a real database.
 
 use std::io::{BufRead, BufReader};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::{Command, Output, Stdio};
 
 use api::designs::ChangeDesignState;
@@ -13,6 +13,7 @@ use model::role::Role;
 use model::token::Scope;
 use service::DesignImport;
 use sqlx::{ConnectOptions, PgPool};
+use tempfile::{NamedTempFile, TempPath};
 
 use crate::common::port::free_port;
 
@@ -41,14 +42,15 @@ fn expect_stderr(output: &Output) -> String {
     String::from_utf8_lossy(&output.stderr).into_owned()
 }
 
-fn password_file(name: &str, text: &str) -> PathBuf {
-    let file = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
+/// Writes a new file for each call, because a parallel test could read a shared file while the file is empty.
+fn password_file(text: &str) -> TempPath {
+    let file = NamedTempFile::new().expect("a file").into_temp_path();
     std::fs::write(&file, text).expect("a file");
     file
 }
 
 async fn create_account(db: &PgPool, email: &str) {
-    let file = password_file("password", "tulip anchor basil\n");
+    let file = password_file("tulip anchor basil\n");
     expect_stdout(
         &run(db, &["account", "create", "--email", email, "--name", "Ada", "--password-file", file.to_str().expect("UTF-8")]).await,
     );
@@ -63,7 +65,7 @@ async fn account_creation_is_idempotent_and_the_first_account_is_the_operator(db
         sqlx::query_as("select email, operator from accounts order by email").fetch_all(&db).await.expect("accounts");
     assert_eq!(operators, [("ada@example.org".into(), true), ("bob@example.org".into(), false)]);
 
-    let file = password_file("another-password", "herons by the weir");
+    let file = password_file("herons by the weir");
     let file = file.to_str().expect("UTF-8");
     let clash =
         expect_stderr(&run(&db, &["account", "create", "--email", "ADA@example.org", "--name", "Ada", "--password-file", file]).await);
@@ -75,13 +77,13 @@ async fn account_creation_is_idempotent_and_the_first_account_is_the_operator(db
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
 async fn an_invalid_account_is_refused_with_a_reason(db: PgPool) {
-    let weak = password_file("weak", "password1\n");
-    let lines = password_file("lines", "tulip anchor\nbasil\n");
+    let weak = password_file("password1\n");
+    let lines = password_file("tulip anchor\nbasil\n");
     for (email, file, reason) in [
-        ("ada@example.org", weak.as_path(), "too easy to guess"),
+        ("ada@example.org", &*weak, "too easy to guess"),
         ("ada@example.org", &lines, "more than one line"),
         ("ada@example.org", Path::new("/no/such/file"), "cannot be read"),
-        ("no address", &password_file("fine", "tulip anchor basil"), "Enter a valid e-mail address"),
+        ("no address", &password_file("tulip anchor basil"), "Enter a valid e-mail address"),
     ] {
         let file = file.to_str().expect("UTF-8");
         let said = expect_stderr(&run(&db, &["account", "create", "--email", email, "--name", "Ada", "--password-file", file]).await);
