@@ -6,7 +6,7 @@ use clap::{Args, Subcommand};
 use model::error::AppError;
 use service::{Actor, Links};
 
-use super::io::{print, read};
+use super::io::{print, read_text};
 use super::{CliError, database, leavers};
 use crate::config::{AddressConfig, DatabaseConfig};
 
@@ -134,11 +134,13 @@ async fn reset_password(settings: &DatabaseConfig, reset: Reset) -> Result<(), C
     Ok(())
 }
 
-/// Reads a password from a file, dropping one trailing line break.
+/// Reads a password from a file, dropping trailing line breaks.
 fn read_password(file: &Path) -> Result<String, CliError> {
-    let text = read(file).and_then(|bytes| std::io::read_to_string(&bytes[..]));
-    let text = text.map_err(|error| CliError::System(format!("The password file {} cannot be read: {error}.", file.display())))?;
-    let line = text.strip_suffix('\n').map_or(text.as_str(), |line| line.strip_suffix('\r').unwrap_or(line));
+    let text = read_text("password", file)?;
+    let line = text.trim_end_matches(['\r', '\n']);
+    if line.is_empty() {
+        return Err(AppError::invalid("password", "The password file is empty.").into());
+    }
     if line.contains('\n') {
         return Err(AppError::invalid("password", "The password file has more than one line.").into());
     }

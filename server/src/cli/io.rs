@@ -1,10 +1,22 @@
 //! The client's input and output, for the operators' commands.
 
 use std::io::{IsTerminal, stderr, stdin, stdout};
+use std::path::Path;
 
-pub use quorum_client::io::{read, warn};
+use encoding_rs::UTF_8;
+pub use quorum_client::io::warn;
 
 use super::CliError;
+
+/// Reads UTF-8, or UTF-16 with a byte order mark, and drops the mark. `-` is standard input, and `what` names the content in errors.
+pub fn read_text(what: &str, file: &Path) -> Result<String, CliError> {
+    let place = if file == Path::new("-") { "standard input".into() } else { file.to_string_lossy() };
+    let failed = |why: &str| CliError::System(format!("The {what} cannot be read from {place}: {why}."));
+    let bytes = quorum_client::io::read(file).map_err(|error| failed(&error.to_string()))?;
+    let (text, _, is_malformed) = UTF_8.decode(&bytes);
+    // UTF-16 without a mark can pass for UTF-8 with zero bytes.
+    if is_malformed || text.contains('\0') { Err(failed("it is not UTF-8 text")) } else { Ok(text.into_owned()) }
+}
 
 /// Prints text with a final line break.
 pub fn print(text: &str) -> Result<(), CliError> {

@@ -6,7 +6,7 @@ use clap::{Args, Subcommand};
 use model::instance::{ProviderSettings, ProviderStatus};
 use service::{Actor, Links, Service};
 
-use super::io::{agrees, print, read, warn};
+use super::io::{agrees, print, read_text, warn};
 use super::{CliError, database};
 use crate::config::{AddressConfig, DatabaseConfig};
 
@@ -122,11 +122,7 @@ fn warn_of_lockout(slug: &str, people: &[String], yes: bool) -> Result<(), CliEr
 impl SetArgs {
     fn into_settings(self) -> Result<ProviderSettings, CliError> {
         let Self { slug, name, issuer, client_id, secret_file, scopes, groups_claim, domains, trusted, invited_only, .. } = self;
-        let secret = secret_file.map(|file| {
-            let text = read(&file).and_then(|bytes| std::io::read_to_string(&bytes[..]));
-            text.map_err(|error| CliError::System(format!("The secret file {} cannot be read: {error}.", file.display())))
-        });
-        let secret = secret.transpose()?.unwrap_or_default().trim_start_matches('\u{feff}').to_owned();
+        let secret = secret_file.map(|file| read_text("secret", &file)).transpose()?.unwrap_or_default();
         Ok(ProviderSettings {
             slug,
             name,

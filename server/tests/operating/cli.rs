@@ -43,10 +43,14 @@ fn expect_stderr(output: &Output) -> String {
 }
 
 /// Writes a new file for each call, because a parallel test could read a shared file while the file is empty.
-fn password_file(text: &str) -> TempPath {
+fn password_file(content: impl AsRef<[u8]>) -> TempPath {
     let file = NamedTempFile::new().expect("a file").into_temp_path();
-    std::fs::write(&file, text).expect("a file");
+    std::fs::write(&file, content).expect("a file");
     file
+}
+
+fn utf16(text: &str) -> Vec<u8> {
+    text.encode_utf16().flat_map(u16::to_le_bytes).collect()
 }
 
 async fn create_account(db: &PgPool, email: &str) {
@@ -76,6 +80,16 @@ async fn account_creation_is_idempotent_and_the_first_account_is_the_operator(db
 }
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
+async fn a_password_is_the_same_however_its_file_was_saved(db: PgPool) {
+    create_account(&db, "ada@example.org").await;
+    let marked = "\u{feff}tulip anchor basil\r\n";
+    for file in [password_file(marked), password_file(utf16(marked)), password_file("tulip anchor basil\n\n")] {
+        let again = ["account", "create", "--email", "ada@example.org", "--name", "Ada", "--password-file", file.to_str().expect("UTF-8")];
+        assert_eq!(expect_stdout(&run(&db, &again).await), "ada@example.org already has this account; nothing was changed.");
+    }
+}
+
+#[sqlx::test(migrator = "db::MIGRATIONS")]
 async fn an_invalid_account_is_refused_with_a_reason(db: PgPool) {
     let weak = password_file("password1\n");
     let lines = password_file("tulip anchor\nbasil\n");
@@ -83,6 +97,9 @@ async fn an_invalid_account_is_refused_with_a_reason(db: PgPool) {
         ("ada@example.org", &*weak, "too easy to guess"),
         ("ada@example.org", &lines, "more than one line"),
         ("ada@example.org", Path::new("/no/such/file"), "cannot be read"),
+        ("ada@example.org", &password_file("\n"), "is empty"),
+        ("ada@example.org", &password_file(b"tulip caf\xe9 basil"), "not UTF-8 text"),
+        ("ada@example.org", &password_file(utf16("tulip anchor basil")), "not UTF-8 text"),
         ("no address", &password_file("tulip anchor basil"), "Enter a valid e-mail address"),
     ] {
         let file = file.to_str().expect("UTF-8");

@@ -80,6 +80,7 @@ async fn the_command_links_a_list_wholly_or_not_at_all_and_only_when_told_to(db:
 
     assert!(run(list, " --yes").await.unwrap().ends_with("Linked 2 accounts."));
     assert!(run(list, " --yes").await.unwrap().contains("nothing was changed"));
+    assert!(run("\u{feff}ada@example.org,1\r\n", " --yes").await.unwrap().contains("nothing was changed"));
     assert_eq!(enter(server, &next, "bo", json!({ "sub": "2" })).await.unwrap().account, bo.account);
 }
 

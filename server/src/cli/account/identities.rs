@@ -1,14 +1,14 @@
 //! The commands about who people are at the providers.
 
 use std::collections::HashSet;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use clap::{Args, Subcommand};
 use model::error::AppError;
 use model::provider::LinkedIdentity;
 use service::Links;
 
-use crate::cli::io::{confirm, print, read};
+use crate::cli::io::{confirm, print, read_text};
 use crate::cli::{CliError, database};
 use crate::config::{AddressConfig, DatabaseConfig, MailConfig};
 
@@ -74,7 +74,7 @@ async fn link(
 ) -> Result<(), CliError> {
     let service = database::service_with_mail(settings, &address, &mail).await?;
     let people = match file {
-        Some(file) => parse(&read_list(&file)?)?,
+        Some(file) => parse(&read_text("list", &file)?)?,
         None => email.zip(subject).into_iter().collect(),
     };
     let mut links = Vec::new();
@@ -92,16 +92,11 @@ async fn link(
     print(&format!("Linked {count} account{}.", if count == 1 { "" } else { "s" }))
 }
 
-fn read_list(file: &Path) -> Result<String, CliError> {
-    let text = read(file).and_then(|bytes| std::io::read_to_string(&bytes[..]));
-    text.map_err(|error| CliError::System(format!("The file {} cannot be read as UTF-8 text: {error}.", file.display())))
-}
-
 /// Reads two columns as spreadsheets save them. A subject may hold commas, as a directory's names do, but only in quotes.
 fn parse(text: &str) -> Result<Vec<(String, String)>, AppError> {
     const SEPARATORS: [char; 3] = [',', ';', '\t'];
     let (mut people, mut seen) = (Vec::new(), HashSet::new());
-    for (number, line) in (1..).zip(text.trim_start_matches('\u{feff}').lines().map(str::trim)) {
+    for (number, line) in (1..).zip(text.lines().map(str::trim)) {
         let is_heading = number == 1 && !line.contains('@');
         if is_heading || line.trim_matches(SEPARATORS).is_empty() {
             continue;
@@ -131,7 +126,7 @@ mod tests {
 
     #[test]
     fn a_list_is_read_as_spreadsheets_save_it_or_refused_by_its_line() {
-        let text = "\u{feff}Address;Id\r\na@x.org;1\r\n;\r\n\"b@x.org\",\"cn=B, dc=x\"\r\nc@x.org\tauth0|3 \nd@x.org  4\n\n";
+        let text = "Address;Id\r\na@x.org;1\r\n;\r\n\"b@x.org\",\"cn=B, dc=x\"\r\nc@x.org\tauth0|3 \nd@x.org  4\n\n";
         let people: Vec<_> = parse(text).unwrap().iter().map(|(email, subject)| format!("{email}>{subject}")).collect();
         assert_eq!(people, ["a@x.org>1", "b@x.org>cn=B, dc=x", "c@x.org>auth0|3", "d@x.org>4"]);
         for second in ["b@x.org", "2,b@x.org", "b@x.org,2,Bo", r#""b@x.org","2","Bo""#, "A@x.org,2"] {

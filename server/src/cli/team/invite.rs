@@ -6,7 +6,7 @@ use clap::Args;
 use model::role::Role;
 use model::team::Invited;
 
-use crate::cli::io::{print, read, warn};
+use crate::cli::io::{print, read_text, warn};
 use crate::cli::{CliError, database};
 use crate::config::{AddressConfig, DatabaseConfig, MailConfig};
 
@@ -37,7 +37,7 @@ pub struct InviteArgs {
 /// Prints one line for each invitation: its address, its link and whether an e-mail was queued.
 pub async fn run(settings: &DatabaseConfig, arguments: InviteArgs) -> Result<(), CliError> {
     let InviteArgs { invitees, team, by, role, address, mail, .. } = arguments;
-    let list = if invitees == ["-"] { read_input()? } else { invitees.join("\n") };
+    let list = if invitees == ["-"] { read_text("addresses", Path::new("-"))? } else { invitees.join("\n") };
     let service = database::service_with_mail(settings, &address, &mail).await?;
     let invited = match role {
         Some(role) => service.invite_for(&by, &team, &list, role).await?,
@@ -46,11 +46,6 @@ pub async fn run(settings: &DatabaseConfig, arguments: InviteArgs) -> Result<(),
     let printed = invited.into_iter().try_for_each(report);
     database::finish_mail(&service).await;
     printed
-}
-
-fn read_input() -> Result<String, CliError> {
-    let text = read(Path::new("-")).and_then(|bytes| std::io::read_to_string(&bytes[..]));
-    text.map_err(|error| CliError::System(format!("The addresses cannot be read: {error}.")))
 }
 
 fn report(Invited { email, link, skipped }: Invited) -> Result<(), CliError> {
