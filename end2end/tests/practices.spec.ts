@@ -83,6 +83,7 @@ test('an admin writes a template with a checklist, and a design starts from it',
   await expect(page.getByRole('region', { name: 'Templates' })).toContainText(/Money flows\s*2 sections · the checklist “Money” of 1/)
 
   await page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name: 'Home' }).click()
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Home')
   await newDesign.click()
   await expect(dialog.getByRole('radio', { name: 'Money flows Checklist of 1' })).toBeChecked()
   await expect(dialog.getByRole('group', { name: 'Its sections' })).toHaveText(/Summary\s*What changes, and for whom\?\s*Accounts/)

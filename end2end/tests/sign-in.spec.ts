@@ -143,6 +143,7 @@ test('a forgotten password is reset by an e-mailed link that works once', async 
   const { page } = await team.visit()
   await page.goto(`${server.url}/sign-in`)
   await page.getByRole('link', { name: 'I forgot my password' }).click()
+  await expect(page.getByRole('button', { name: 'Send me a link' })).toBeVisible()
   await hydrated(page)
   // The message is the same whether or not the account exists, but only a real account gets an e-mail.
   for (const address of ['nobody@example.org', 'ann@example.org']) {
@@ -190,6 +191,7 @@ test('an existing account joins by invitation without creating another', async (
   const { page } = await team.visit()
   await page.goto(link)
   await page.getByRole('link', { name: 'sign in with the one you have' }).click()
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^Sign in/)
   await hydrated(page)
   await signIn(page, email)
   await expect(page.getByText(`You are signed in as Otto Outside (${email}).`)).toBeVisible()
