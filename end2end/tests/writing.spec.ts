@@ -331,7 +331,7 @@ test('a text is the same in Edit and Read', async ({ team }) => {
     await page.keyboard.press('Control+c')
     await chooseMode(page, 'Edit')
     await page.locator('.cm-content[contenteditable="true"][aria-autocomplete]').click()
-    await page.keyboard.press('Control+a')
+    await clear(page)
     await page.keyboard.press('Control+v')
     await expect.poll(() => savedText(page)).toBe(text)
   })
