@@ -197,19 +197,19 @@ test('the list, the editor and the comparison are accessible', async ({ sample }
   await auditPages(sample.page, MAIN)
 })
 
-test('team and account pages are accessible', async ({ sample }) => {
+test('team and account pages are accessible', { tag: '@prove' }, async ({ sample }) => {
   await auditPages(sample.page, TEAM)
 })
 
-test('the operator’s pages are accessible', async ({ sample }) => {
+test('the operator’s pages are accessible', { tag: '@prove' }, async ({ sample }) => {
   await auditPages(sample.page, OPERATOR)
 })
 
-test('design pages and dialogs are accessible', async ({ sample }) => {
+test('design pages and dialogs are accessible', { tag: '@prove' }, async ({ sample }) => {
   await auditPages(sample.page, DESIGNS)
 })
 
-test('the views and dialogs of an open proposal are accessible', async ({ sample }) => {
+test('the views and dialogs of an open proposal are accessible', { tag: '@prove' }, async ({ sample }) => {
   await auditPages(sample.page, OPEN)
 })
 
@@ -235,7 +235,7 @@ for (const [name, design, role, action] of [['Fay', 2, 'a reviewer', 'Satisfied'
   })
 }
 
-test('the views of merged and closed proposals are accessible', async ({ sample }) => {
+test('the views of merged and closed proposals are accessible', { tag: '@prove' }, async ({ sample }) => {
   await auditPages(sample.page, DONE)
 })
 
@@ -243,7 +243,7 @@ test('phone-only menus and panels are accessible', async ({ sample }) => {
   await auditPages(sample.page, PHONE, [390])
 })
 
-test('the first run, an invitation and an empty Home are accessible', async ({ sample, servers }) => {
+test('the first run, an invitation and an empty Home are accessible', { tag: '@prove' }, async ({ sample, servers }) => {
   const server = await servers.start()
   const context = await servers.newContext({ baseURL: server.url })
   const page = await context.newPage()

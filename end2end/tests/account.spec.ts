@@ -53,7 +53,7 @@ test('a row saves itself, a dialog starts in its first field, and old addresses 
   }
 })
 
-test('names, passwords, roles and groups are changed without scripts', async ({ team, servers }) => {
+test('names, passwords, roles and groups are changed without scripts', { tag: '@prove' }, async ({ team, servers }) => {
   const ada = await team.signInAs('Ada', 'admin')
   const bo = team.addMember('Bo', 'viewer')
   const context = await servers.newContext({ baseURL: team.url, javaScriptEnabled: false, storageState: await ada.context.storageState() })

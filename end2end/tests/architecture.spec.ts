@@ -87,7 +87,7 @@ test('the architecture view’s diagram opens enlarged, and its components still
   await expect(enlarge).toHaveCount(1)
 })
 
-test('a wide and tall diagram is shown whole, on a desk and on a phone', async ({ team }) => {
+test('a wide and tall diagram is shown whole, on a desk and on a phone', { tag: '@prove' }, async ({ team }) => {
   const { page, email } = await team.signInAs('Ann')
   const api = team.restClient(email)
   const parts = Array.from({ length: 18 }, (_, part) => `service s${part} "Order handling ${part}"\nweb -> s${part}\n`).join('')

@@ -29,7 +29,7 @@ test('a link and the palette open the collapsed sections around their target, an
   await expect(hidden(page)).toBeInViewport()
 })
 
-test('a search result and an open thread open the collapsed sections of an accepted text around their words', async ({ team }) => {
+test('a search result and an open thread open the collapsed sections of an accepted text around their words', { tag: '@prove' }, async ({ team }) => {
   const page = await withAcceptedText(team)
   await page.getByRole('searchbox', { name: 'Search designs' }).fill('watchd')
   await expect(page.locator('.snippet mark')).toHaveText('watchdog')

@@ -34,7 +34,7 @@ test.describe('with copies on the device', () => {
     await expect(page).toHaveURL(`/teams/${team.slug}/designs/${design.number}/write`)
   })
 
-  test('a page that is open meanwhile comes back by itself, with the text that it had not sent', async ({ team, quorum, provider, servers }) => {
+  test('a page that is open meanwhile comes back by itself, with the text that it had not sent', { tag: '@prove' }, async ({ team, quorum, provider, servers }) => {
     const { page, context, email, design } = await writeAsAnn(team, quorum, provider)
     await context.setOffline(true)
     // The restart closes the sockets, which going offline leaves open.

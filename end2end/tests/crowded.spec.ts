@@ -61,7 +61,9 @@ test('Send names each reviewer once, keeps its button in view, and remembers the
   for (const name of names) await expect(dialog.getByText(name)).toHaveCount(1)
 })
 
-test('a long outline shows two levels and the reader’s share, and a thread unfolds only its section', async ({ team }) => {
+test('a long outline shows two levels and the reader’s share, and a thread unfolds only its section', { tag: '@prove' }, async ({
+  team,
+}) => {
   const [ann, rita] = [await team.signInAs('Ann'), await team.signInAs('Rita', 'commenter')]
   const api = team.restClient(ann.email)
   const { proposal } = await api.createDesign('Payments', DEEP)
@@ -99,7 +101,7 @@ test('a long outline shows two levels and the reader’s share, and a thread unf
   await expect(details).toHaveText(['Detail 2b'])
 })
 
-test('a comment’s buttons cover none of its words', async ({ team }) => {
+test('a comment’s buttons cover none of its words', { tag: '@prove' }, async ({ team }) => {
   const { ann, rita } = await openReview(team)
   await comment(rita, 'written twice', 'I do not see why it is so, as one of the two is of no use to us at all.')
   await open(ann, team, 'review')
@@ -114,7 +116,7 @@ test('a comment’s buttons cover none of its words', async ({ team }) => {
   await expect(button(card(rita, 'I do not see'), 'React')).toBeVisible()
 })
 
-test('a phone shows the whole status, and a due date on one line', async ({ team }) => {
+test('a phone shows the whole status, and a due date on one line', { tag: '@prove' }, async ({ team }) => {
   const [ann, rita] = [await team.signInAs('Ann'), await team.signInAs('Rita', 'commenter')]
   const api = team.restClient(ann.email)
   const { proposal } = await api.createDesign('Ledger', '# Ledger\n\nEvery payment is written twice.\n')

@@ -118,7 +118,7 @@ test('a refresh keeps the focus and the row under the pointer, and one that fail
   await expect(rows(page)).toHaveCount(0)
 })
 
-test('a long list is paged and continues where it ended', async ({ team, browser }) => {
+test('a long list is paged and continues where it ended', { tag: '@prove' }, async ({ team, browser }) => {
   const ann = await team.signInAs('Ann')
   const api = team.restClient(ann.email)
   for (let number = 1; number <= 53; number++) await api.createDesign(`Design ${number}`, `# Design ${number}\n`)

@@ -210,7 +210,7 @@ test('a decision records the text, votes and dissent, and the history links to i
   await expect(page.getByText('Nobody objected in the end.')).toBeVisible()
 })
 
-test('a superseded design and its successor link to each other, and the successor becomes overdue for a re-check', async ({ team }) => {
+test('a superseded design and its successor link to each other, and the successor becomes overdue for a re-check', { tag: '@prove' }, async ({ team }) => {
   const ann = await team.signInAs('Ann')
   const [api, rita] = [team.restClient(ann.email), team.restClient(team.addMember('Rita', 'commenter'))]
   await createMergedDesign(api, rita, 'Two ledgers', '# Two ledgers\n')

@@ -86,7 +86,7 @@ test('the offline page reconnects without interrupting typing, and sends its edi
   })
 })
 
-test('offline, a commenter suggests and a viewer only reads, as on their last visit', async ({ team }) => {
+test('offline, a commenter suggests and a viewer only reads, as on their last visit', { tag: '@prove' }, async ({ team }) => {
   const [ann, bo, vera] = [await team.signInAs('Ann'), await team.signInAs('Bo', 'commenter'), await team.signInAs('Vera', 'viewer')]
   const design = await team.restClient(ann.email).createDesign('Ledger', TEXT)
   for (const { page, context } of [bo, vera]) {
@@ -181,7 +181,7 @@ test('the settings list and remove copies, and ask before removing unsent change
   })
 })
 
-test('turning off offline copies removes them and stores no more, without losing edits', async ({ team }) => {
+test('turning off offline copies removes them and stores no more, without losing edits', { tag: '@prove' }, async ({ team }) => {
   const admin = await team.signInAs('Ada Admin', 'admin')
   const { page, context, email } = await team.signInAs('Ann')
   const design = await team.restClient(email).createDesign('Ledger', TEXT)
@@ -222,7 +222,7 @@ test('turning off offline copies removes them and stores no more, without losing
   await expect(page.getByText('Nothing on this device yet')).toBeVisible()
 })
 
-test('a new release appears immediately, old pages keep working, and their files are removed once they close', async ({ servers }) => {
+test('a new release appears immediately, old pages keep working, and their files are removed once they close', { tag: '@prove' }, async ({ servers }) => {
   const { server, gateway } = await servers.startBehindGateway()
   const context = await servers.newContext({ baseURL: gateway.url, serviceWorkers: 'allow' })
   server.createAccount('ann@example.org', 'Ann')

@@ -58,7 +58,7 @@ test('draft comments are private until the review is submitted', async ({ team }
   await expect(suggestion(ann.page)).toBeVisible()
 })
 
-test('an answered thread waits for the person who started it, whose reply passes the turn back', async ({ team }) => {
+test('an answered thread waits for the person who started it, whose reply passes the turn back', { tag: '@prove' }, async ({ team }) => {
   const [ann, rita] = [await team.signInAs('Ann'), await team.signInAs('Rita', 'commenter')]
   const { proposal } = await team.restClient(ann.email).createDesign('Ledger', TEXT)
   await team.restClient(ann.email).send(proposal, rita.email)

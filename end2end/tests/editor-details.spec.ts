@@ -9,7 +9,9 @@ import { open } from '../fixtures/review.ts'
 
 const TABLE = 'Intro.\n\n<table><tr><td>The <b>ledger</b></td><td>one replica</td></tr><tr><td>Cache</td><td>no ledger</td></tr></table>\n'
 
-test('a drawn HTML table shows a thread and the matches of Find, which opens its source and a diagram’s', async ({ team }) => {
+test('a drawn HTML table shows a thread and the matches of Find, which opens its source and a diagram’s', { tag: '@prove' }, async ({
+  team,
+}) => {
   const { page } = await openInRead(team, `${TABLE}\n${CODE_AND_DIAGRAM}`)
   await selectPassage(page, 'one replica')
   await page.getByRole('toolbar', { name: 'Selection' }).getByRole('button', { name: 'Comment' }).click()
@@ -51,7 +53,7 @@ test('a diagram can be commented on while reading, and the card tells its age in
   await expect(card(page, 'Where is the queue?').locator('time')).toHaveText('2 h')
 })
 
-test('a picture can be commented on while reading, by keyboard and however small it is', async ({ team }) => {
+test('a picture can be commented on while reading, by keyboard and however small it is', { tag: '@prove' }, async ({ team }) => {
   const page = await openInEditor(team, 'Above.\n\n')
   await editor(page).focus()
   await page.keyboard.press('Control+End')

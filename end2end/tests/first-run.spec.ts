@@ -138,7 +138,7 @@ test('the guide leads from the printed link to a merged review and a "Why?"', as
   expect(visitor.errors).toEqual([])
 })
 
-test('on a phone the guide covers nothing, and finds the way back after a detour', async ({ servers }) => {
+test('on a phone the guide covers nothing, and finds the way back after a detour', { tag: '@prove' }, async ({ servers }) => {
   const visitor = await Visitor.arrive(servers, { width: 390, height: 844 })
   const { page, guide } = visitor
   await expect(guide.getByRole('listitem')).toHaveCount(1)

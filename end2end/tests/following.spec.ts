@@ -67,7 +67,7 @@ test('a person is followed until you stop or they leave', async ({ team }) => {
   })
 })
 
-test('avatars show who is here and lead to their carets', async ({ team }) => {
+test('avatars show who is here and lead to their carets', { tag: '@prove' }, async ({ team }) => {
   const { ann, ben } = await openLongText(team)
 
   await test.step('a person whose tab is hidden is shown as idle, also in the accessible name', async () => {

@@ -12,7 +12,7 @@ test('a design is written from the team’s template with a mouse, and sending n
   await expect(warnings).toHaveText(['Rollout is empty', 'Owner still has text from the template'])
 })
 
-test('a design is written from the team’s template by keyboard alone', async ({ team }) => {
+test('a design is written from the team’s template by keyboard alone', { tag: '@prove' }, async ({ team }) => {
   const { page } = await team.signInAs('Fay')
   await writeFromTemplate(team, new KeyboardUser(page), 'keyboard')
 })

@@ -85,7 +85,7 @@ test('history URLs work without JavaScript, and a viewer gets no editing actions
   await context.close()
 })
 
-test('a selection shows who wrote it', async ({ team }) => {
+test('a selection shows who wrote it', { tag: '@prove' }, async ({ team }) => {
   const { ann, bo } = await openForTwo(team, TEXT, 'editor')
   await typeAtEnd(bo.page, '\nBo was here.')
   await saved(bo.page)

@@ -120,7 +120,7 @@ test('an invalid file is rejected with a reason, and the form keeps its input', 
   await expect(editor(page)).toContainText('Pasted before')
 })
 
-test('a hundred thousand nested quotes can be imported, edited, read and compared', async ({ team }) => {
+test('a hundred thousand nested quotes can be imported, edited, read and compared', { tag: '@prove' }, async ({ team }) => {
   const { page } = await team.signInAs('Ann')
   const text = `# Deep\n\n${'>'.repeat(100_000)} bottom\n\nThe end.\n`
   const api = team.restClient(`ann@${team.slug}.example.org`)

@@ -9,7 +9,7 @@ import { LONG_DESIGN } from '../fixtures/rounds.ts'
 /** The end of the address, the chosen text and mode, and the page's only filled button. */
 type State = readonly [address: string, text: string | null, mode: string, filled: string | null]
 
-test('an address that names a view opens it for the author and the reviewer', async ({ team }) => {
+test('an address that names a view opens it for the author and the reviewer', { tag: '@prove' }, async ({ team }) => {
   const { ann, rita } = await openReview(team)
   await open(ann, team, 'write?typing=writing')
   await replaceWords(ann, 'twice', 'once')

@@ -117,7 +117,7 @@ test('the filter and a row on Home each lead to the thread that concerns a perso
   await expect(card(ann.page, 'Mine, says Ben.')).toBeFocused()
 })
 
-test('a comment gets reactions live, and a viewer cannot react but reads its earlier versions', async ({ team }) => {
+test('a comment gets reactions live, and a viewer cannot react but reads its earlier versions', { tag: '@prove' }, async ({ team }) => {
   const [ann, ben, vic] = [await openInRead(team, TEXT), await team.signInAs('Ben', 'commenter'), await team.signInAs('Vic', 'viewer')]
   await startThread(ann.page, 'one replica', 'What happens when it is lost?')
   const mine = ann.page.locator('.comment')

@@ -221,7 +221,7 @@ test('the palette runs the current page’s actions, even before it has loaded',
   })
 })
 
-test('the palette finds every action of the bar', async ({ team }) => {
+test('the palette finds every action of the bar', { tag: '@prove' }, async ({ team }) => {
   const { page, email } = await team.signInAs('Rita')
   const [ann, rita] = [team.restClient(team.addMember('Ann')), team.restClient(email)]
   const design = await ann.createDesign('Ledger', TEXT)
@@ -304,7 +304,7 @@ test('shortcuts move between pages and through lists, are listed and can be turn
   await expect(single).not.toBeChecked()
 })
 
-test('page shortcuts are turned off with the others', async ({ team }) => {
+test('page shortcuts are turned off with the others', { tag: '@prove' }, async ({ team }) => {
   const { page, palette, proposal } = await setUpDesign(team)
   await page.goto(`${proposal}/read`)
   await hydrated(page)
@@ -330,7 +330,7 @@ test('page shortcuts are turned off with the others', async ({ team }) => {
   await expect(thread).not.toBeFocused()
 })
 
-test('the palette works on desktop and phone', async ({ team }) => {
+test('the palette works on desktop and phone', { tag: '@prove' }, async ({ team }) => {
   const { page, palette, proposal } = await setUpDesign(team)
 
   await test.step('the palette and the shortcut list are accessible and fit the screen', async () => {

@@ -33,7 +33,7 @@ test('print shows the text and its URLs, without controls and notes', async ({ t
   })
 })
 
-test('off-screen content is rendered for print once the page is idle', async ({ team }) => {
+test('off-screen content is rendered for print once the page is idle', { tag: '@prove' }, async ({ team }) => {
   const { page } = await openInRead(team, `${'Words to scroll past. '.repeat(1500)}\n\n${TEXT}`)
   const diagram = page.locator('.prose .diagram img')
   await expect(diagram).toHaveCount(1)
@@ -45,7 +45,7 @@ test('off-screen content is rendered for print once the page is idle', async ({ 
   await expect(page.getByText('Api --> Ledger')).toBeHidden()
 })
 
-test('print identifies the text and hides the side panels', async ({ team }) => {
+test('print identifies the text and hides the side panels', { tag: '@prove' }, async ({ team }) => {
   const { page, email } = await team.signInAs('Ann')
   const [api, rita] = [team.restClient(email), team.restClient(team.addMember('Rita', 'commenter'))]
   const { proposal } = await api.createDesign('Ledger', TEXT)

@@ -67,7 +67,7 @@ test('pictures are pasted, dropped and chosen', async ({ team }) => {
   })
 })
 
-test('a picture is read, commented on and removed', async ({ team }) => {
+test('a picture is read, commented on and removed', { tag: '@prove' }, async ({ team }) => {
   const page = await openNewDesign(team)
   await page.keyboard.type('Above.\n\n')
   await insertFiles(page, [{ name: 'a.png', width: 900, height: 400 }])

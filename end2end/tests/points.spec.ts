@@ -172,7 +172,9 @@ test('a blocking point leaves the next comment plain, and approving warns of it 
   await expect(await openChecks(rita)).toContainText('Nothing left to do')
 })
 
-test('after deletions a thread keeps its spot, adding a reviewer sends nothing, and sending warns but still sends', async ({ team }) => {
+test('after deletions a thread keeps its spot, adding a reviewer sends nothing, and sending warns but still sends', {
+  tag: '@prove',
+}, async ({ team }) => {
   team.addMember('Sam', 'commenter')
   const { ann, rita } = await openReview(team)
   await comment(rita, 'Every payment is written twice.', 'Why twice?')

@@ -97,7 +97,7 @@ test('an admin writes a template with a checklist, and a design starts from it',
   await expect(page.getByRole('region', { name: 'Checklist' })).toContainText('Money.')
 })
 
-test('two admins who edit one template overwrite nothing unseen', async ({ team }) => {
+test('two admins who edit one template overwrite nothing unseen', { tag: '@prove' }, async ({ team }) => {
   team.allowErrors(/status of 40[49]/)
   const [ada, di] = [await team.signInAs('Ada', 'admin'), await team.signInAs('Di', 'admin')]
   const address = `/teams/${team.slug}/settings/templates/${await createTemplate(team, ada, 'Incident', '# Title\n\n')}`

@@ -112,7 +112,7 @@ test('formulas and footnotes are rendered', async ({ team }) => {
   })
 })
 
-test('a footnote requested by focus or hover before its script loads is shown afterwards', async ({ team }) => {
+test('a footnote requested by focus or hover before its script loads is shown afterwards', { tag: '@prove' }, async ({ team }) => {
   const { page } = await openInRead(team, 'Twice[^1].\n\n[^1]: Because of accountants.\n')
   // Hover comes last, because the pointer stays where it is through a reload.
   for (const way of ['focus', 'hover'] as const) {
@@ -161,7 +161,7 @@ test('a term shows its definition on hover, on focus and on the first tap', asyn
   await phone.close()
 })
 
-test('a diagram is enlarged by keyboard, mouse and touch', async ({ team }) => {
+test('a diagram is enlarged by keyboard, mouse and touch', { tag: '@prove' }, async ({ team }) => {
   const { page } = await openInRead(team, TEXT)
 
   await test.step('an enlarged diagram can be panned, zoomed and closed by keyboard', async () => {

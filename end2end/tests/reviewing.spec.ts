@@ -42,7 +42,7 @@ test('a section stays marked as viewed until it changes', async ({ team }) => {
   await expect(rita.page.locator('.diff.prose ins').filter({ hasText: 'For ever.' }).first()).toBeVisible()
 })
 
-test('comments on source lines, even removed ones, on a comparison and on a revision attach to the live text', async ({ team }) => {
+test('comments on source lines, even removed ones, on a comparison and on a revision attach to the live text', { tag: '@prove' }, async ({ team }) => {
   const rita = await team.signInAs('Rita', 'commenter')
   const api = team.restClient(team.addMember('Ann'))
   const { proposal } = await api.createDesign('Ledger', TEXT)

@@ -1,11 +1,11 @@
 // Two review rounds on a long design: ten points are made, answered, and checked with one key each.
-import { expect, test } from '../fixtures/quorum.ts'
+import { EVERY_VARIANT, expect, test } from '../fixtures/quorum.ts'
 import { open, openReview } from '../fixtures/review.ts'
 import { FULL_DESIGN, LONG_DESIGN, playTwoRounds } from '../fixtures/rounds.ts'
 import { KeyboardUser, MouseUser } from '../fixtures/user.ts'
 
 for (const [how, User, design, isVariant] of [
-  ['with a mouse', MouseUser, FULL_DESIGN, false],
+  ['with a mouse', MouseUser, EVERY_VARIANT ? FULL_DESIGN : LONG_DESIGN, false],
   ['by keyboard alone', KeyboardUser, LONG_DESIGN, true],
 ] as const) {
   test(`two rounds without leaving the page, ${how}`, { tag: isVariant ? '@prove' : [] }, async ({ team }) => {

@@ -45,7 +45,7 @@ test('a word leads to its passage and to its thread, before and after the merge'
   await expect(page.getByRole('region', { name: 'Reviews' }).getByText(SUMMARY)).toBeInViewport()
 })
 
-test('a draft meets what was decided before, but nothing changes under the pointer', async ({ team }) => {
+test('a draft meets what was decided before, but nothing changes under the pointer', { tag: '@prove' }, async ({ team }) => {
   const { page, email } = await team.signInAs('Ann')
   const api = team.restClient(email)
   const links = 'Merchants refund a payment through a link in an e-mail. The link refunds the payment at once, without signing in.'

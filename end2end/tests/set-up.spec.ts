@@ -3,7 +3,9 @@ import { hydrated } from '../fixtures/proposal.ts'
 import { collectErrors, expect, test } from '../fixtures/quorum.ts'
 import { setUp } from '../fixtures/sample.ts'
 
-test('a stale link asks for the code, a failed sample can be tried again, and an old link leads to the sign-in', async ({ servers }) => {
+test('a stale link asks for the code, a failed sample can be tried again, and an old link leads to the sign-in', { tag: '@prove' }, async ({
+  servers,
+}) => {
   const server = await servers.start()
   const context = await servers.newContext({ baseURL: server.url })
   const page = await context.newPage()

@@ -111,7 +111,7 @@ test('the wheel moves the editor’s text by just its turn, also beside the text
   }
 })
 
-test('a second round opens at its first point, and a key settles only a passage on the screen', async ({ team }) => {
+test('a second round opens at its first point, and a key settles only a passage on the screen', { tag: '@prove' }, async ({ team }) => {
   const [author, { page, email }] = [await team.signInAs('Ann'), await team.signInAs('Rita', 'commenter')]
   const [ann, rita, hands] = [team.restClient(author.email), team.restClient(email), new Hands(page)]
   const { proposal } = await ann.createDesign('Payments', DESIGN)
@@ -152,7 +152,7 @@ test('a second round opens at its first point, and a key settles only a passage 
   await expect(page.locator('.rail-head')).toContainText('3 to check')
 })
 
-test('the end of a meeting leaves a follower at the revision that was shown', async ({ team }) => {
+test('the end of a meeting leaves a follower at the revision that was shown', { tag: '@prove' }, async ({ team }) => {
   const { ann, rita, send } = await openReview(team)
   await open(ann, team, 'read?text=1')
   await act(ann, 'Present')
@@ -188,7 +188,7 @@ test('a list that was wheeled away from its open card stays there when a comment
   expect(await hands.screen.isSeen(cards.nth(13))).toBe(true)
 })
 
-test('a window that changes its width keeps the first visible words in place', async ({ team }) => {
+test('a window that changes its width keeps the first visible words in place', { tag: '@prove' }, async ({ team }) => {
   const { page, email } = await team.signInAs('Ann')
   const hands = new Hands(page)
   await team.restClient(email).createDesign('Payments', DESIGN)

@@ -58,7 +58,7 @@ test('a commenter suggests, undoes and suggests again, an editor accepts, and bo
   })
 })
 
-test('an editor accepts several suggestions at once and rejects another', async ({ team }) => {
+test('an editor accepts several suggestions at once and rejects another', { tag: '@prove' }, async ({ team }) => {
   const { ann, bo } = await openForTwo(team, TEXT, 'commenter')
 
   await test.step('several suggestions are previewed, compared and accepted at once', async () => {

@@ -117,7 +117,7 @@ test('a row saves itself, and undoes nothing of another admin', async ({ team })
   })
 })
 
-test('settings are saved without scripts, and when changed before scripts have loaded', async ({ team, servers }) => {
+test('settings are saved without scripts, and when changed before scripts have loaded', { tag: '@prove' }, async ({ team, servers }) => {
   const { page, context } = await team.signInAs('Ada', 'admin')
   const storageState = await context.storageState()
   const plain = await (await servers.newContext({ baseURL: team.url, javaScriptEnabled: false, storageState })).newPage()

@@ -13,11 +13,12 @@ const SEED = Number(process.env.QUORUM_SEED ?? 501776387)
 const WALKS = Number(process.env.QUORUM_WALKS ?? 1)
 /** With the gestures that each consists of, some hundred in a walk. */
 const STEPS = 45
-/** Unless walks or a seed are asked for, a walk ends here, or as soon after as it has left a comment. */
-const LEAST_STEPS = process.env.QUORUM_WALKS || process.env.QUORUM_SEED ? STEPS : 20
+const IS_SHORT = !process.env.QUORUM_WALKS && !process.env.QUORUM_SEED
+/** A short walk ends here, or as soon after as it has left a comment. */
+const LEAST_STEPS = IS_SHORT ? 20 : STEPS
 
 for (let seed = SEED; seed < SEED + WALKS; seed++) {
-  for (const role of ['reviewer', 'author']) {
+  for (const role of IS_SHORT ? ['author'] : ['reviewer', 'author']) {
     test(`the ${role} walks at random (to play it again: QUORUM_SEED=${seed} make browser ONLY=walk)`, async ({ team }) => {
       test.slow()
       const [ann, rita, isAuthor] = [await team.signInAs('Ann'), await team.signInAs('Rita', 'commenter'), role === 'author']

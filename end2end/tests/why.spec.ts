@@ -42,7 +42,7 @@ test('a stranger gets from one word to the passage, the argument and the decisio
   }
 })
 
-test('a newcomer reads why a passage changed, asks, and changes it beside a rival', async ({ team }) => {
+test('a newcomer reads why a passage changed, asks, and changes it beside a rival', { tag: '@prove' }, async ({ team }) => {
   const { thread, ann, propose, merge } = await mergeAfterDebate(team)
   await merge(await propose('Keep keys longer', 'three days', 'seven days'), REASON)
   const { page } = await team.signInAs('Noor')

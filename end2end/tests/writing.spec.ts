@@ -51,7 +51,7 @@ test('the / menu is used by keyboard', async ({ team }) => {
   })
 })
 
-test('the editor works while its code is loading', async ({ team }) => {
+test('the editor works while its code is loading', { tag: '@prove' }, async ({ team }) => {
   const page = await openNewDesign(team)
 
   await test.step('a menu requested before it has loaded opens afterwards', async () => {

@@ -24,7 +24,7 @@ async function confirm(dialog: Locator, button: string): Promise<void> {
   await expect(dialog).toBeHidden()
 }
 
-test('a team lives through a year', async ({ team, quorum }) => {
+test('a team lives through a year', { tag: '@prove' }, async ({ team, quorum }) => {
   team.allowErrors(/status of 404/)
   const [lea, { page: heir }, { page: admin, email }] = [
     team.addMember(LEAVER),
