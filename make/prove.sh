@@ -81,6 +81,8 @@ prove steps random QUORUM_REVIEWS 100 service somebody_always_has_a_next_step
 prove checkouts random QUORUM_CHECKOUTS 300 server no_words_vanish_from_a_checkout
 prove yjs random QUORUM_CASES 100000 server what_yjs_wrote
 prove properties env PROPTEST_CASES="$((5000 * times))" PROPTEST_RNG_SEED="$RANDOM" cargo test --release --workspace --exclude wasm-parts --lib --test render
+prove sweeps native nextest run "${tested[@]}" --ignore-default-filter --filterset 'not default()'
+prove suggestions env SESSIONS="$((1500 * times))" SEED="$((RANDOM * 32768))" npm test --prefix app/editor -- suggestions/sessions
 prove fuzz bash make/fuzz.sh "$((60 * times))"
 prove slowest cargo run --release -p architecture --example slowest -- "$((600 * times))"
 corpus traces CORPUS_TRACES --test server

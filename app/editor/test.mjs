@@ -29,7 +29,9 @@ try {
     logLevel: "warning",
   });
   const compiled = entryPoints.map((entry) => join(out, `${entry.out}.mjs`));
-  const { status } = spawnSync(process.execPath, ["--enable-source-maps", "--test", "--test-timeout=120000", ...compiled], { stdio: "inherit" });
+  // Files that were selected by name have no time limit, because they may be long runs.
+  const limit = process.argv[2] ? [] : ["--test-timeout=120000"];
+  const { status } = spawnSync(process.execPath, ["--enable-source-maps", "--test", ...limit, ...compiled], { stdio: "inherit" });
   process.exitCode = status ?? 1;
 } finally {
   await rm(out, { recursive: true, force: true });

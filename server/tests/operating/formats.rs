@@ -83,6 +83,10 @@ fn released_formats() -> Vec<i64> {
     include_str!("../../../docs/formats.md").lines().filter_map(|line| line.strip_prefix("| ")?.split_once(" |")?.0.parse().ok()).collect()
 }
 
+fn kept_formats() -> impl Iterator<Item = i64> {
+    released_formats().into_iter().filter(|format| kept(&format!("{format:04}.sql.gz")).exists())
+}
+
 /// Loads a kept database, and returns its URL and facts.
 async fn load(beside: &PgPool, format: i64, folder: &Path) -> (String, Facts) {
     let facts: Facts = serde_json::from_slice(&std::fs::read(kept(&format!("{format:04}.json"))).expect("facts")).expect("valid facts");
@@ -236,23 +240,39 @@ async fn assert_comes_back(beside: &PgPool, url: &str, file: &Path, facts: &Fact
     assert_serves(&restored, facts).await;
 }
 
+async fn assert_restores_and_erases(beside: &PgPool, format: i64) {
+    let folder = tempfile::tempdir().expect("a folder");
+    let (url, facts) = load(beside, format, folder.path()).await;
+    assert_comes_back(beside, &url, &folder.path().join("before.tar"), &facts).await;
+    let plan = succeed(&mut quorum(&url, &["migrate", "--plan"])).await;
+    assert!(plan.contains(&format!("The database has format {format:04}")), "a backup does not migrate: {plan}");
+    assert_serves(&url, &facts).await;
+    assert_comes_back(beside, &url, &folder.path().join("after.tar"), &facts).await;
+    assert_erases(&url, &facts, format).await;
+}
+
 #[sqlx::test(migrations = false)]
-async fn every_kept_database_is_opened_backed_up_restored_and_erased_from(db: PgPool) {
-    let formats = released_formats().into_iter().filter(|format| kept(&format!("{format:04}.sql.gz")).exists());
-    // Each format runs a server with its own pool, and the tests share 200 connections.
-    futures::StreamExt::for_each_concurrent(futures::stream::iter(formats), 4, async |format| {
+async fn every_kept_database_opens_whole(db: PgPool) {
+    for format in kept_formats() {
+        println!("format {format}");
         let folder = tempfile::tempdir().expect("a folder");
         let (url, facts) = load(&db, format, folder.path()).await;
         let titles = list_titles(&url).await;
-        assert_comes_back(&db, &url, &folder.path().join("before.tar"), &facts).await;
-        let plan = succeed(&mut quorum(&url, &["migrate", "--plan"])).await;
-        assert!(plan.contains(&format!("The database has format {format:04}")), "a backup does not migrate: {plan}");
         assert_serves(&url, &facts).await;
-        assert_eq!(list_titles(&url).await, titles, "format {format}");
-        assert_comes_back(&db, &url, &folder.path().join("after.tar"), &facts).await;
-        assert_erases(&url, &facts, format).await;
-    })
-    .await;
+        assert_eq!(list_titles(&url).await, titles);
+    }
+}
+
+#[sqlx::test(migrations = false)]
+async fn the_oldest_kept_database_is_backed_up_restored_and_erased_from(db: PgPool) {
+    assert_restores_and_erases(&db, kept_formats().next().expect("a format")).await;
+}
+
+#[sqlx::test(migrations = false)]
+async fn every_later_kept_database_is_backed_up_restored_and_erased_from(db: PgPool) {
+    let formats = futures::stream::iter(kept_formats().skip(1));
+    // Each format runs a server with its own pool, and the tests share 200 connections.
+    futures::StreamExt::for_each_concurrent(formats, 4, |format| assert_restores_and_erases(&db, format)).await;
 }
 
 #[test]

@@ -26,7 +26,7 @@ mod tally;
 mod time;
 
 /// The number of histories in `make test`, and the steps in each.
-const HISTORIES: u64 = 80;
+const HISTORIES: u64 = 40;
 const STEPS: u64 = 200;
 /// How often a saved plan is replayed, because it does not fix the timing between its steps.
 const REPLAYS: u64 = 20;

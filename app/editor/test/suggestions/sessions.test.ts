@@ -6,7 +6,7 @@ import { sameText } from "../../src/suggestions/mode/drafts.ts";
 import { Client, Dice, randomOf, Server, Suggester, Writer } from "../support/simulation.ts";
 
 /** Run more with `SESSIONS=20000 npm test`. */
-const SESSIONS = Number(process.env["SESSIONS"] ?? 1500);
+const SESSIONS = Number(process.env["SESSIONS"] ?? 300);
 /** Replay one session with `SEED=… SESSIONS=1 npm test`. */
 const SEED = Number(process.env["SEED"] ?? 1);
 const STEPS = 40;
@@ -89,6 +89,6 @@ test(`random sessions of several people, ${SESSIONS} from seed ${SEED}`, (t) => 
     }
   }
   t.diagnostic(JSON.stringify(counts));
-  if (SESSIONS < 1000) return;
+  if (SESSIONS < 300) return;
   assert.ok(counts.accepted > SESSIONS / 10 && counts.whole > SESSIONS / 50 && counts.unseen > counts.whole, "the sessions decide something");
 });

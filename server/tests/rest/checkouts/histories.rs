@@ -58,7 +58,7 @@ const CHOICES: [(Step, u32); 19] = [
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
 async fn no_words_vanish_from_a_checkout_unless_somebody_deleted_them(db: PgPool) {
-    let (count, first) = cases("QUORUM_CHECKOUTS", 4);
+    let (count, first) = cases("QUORUM_CHECKOUTS", 1);
     let world = World::new(db).await;
     let admin = world.admin().await.person;
     for seed in first..first + count {

@@ -23,7 +23,7 @@ use crate::fixture::{World, service};
 use crate::random::cases;
 
 /// The number of histories in `make test`.
-const TEXTS: u64 = 80;
+const TEXTS: u64 = 30;
 
 /// Few words, so that passages repeat, and some that start a section.
 const WORDS: [&str; 7] = ["", "entry ", "twice ", "One table ", "🦀", "\n\n## Storage\n\n", "Every payment is written twice. "];

@@ -23,7 +23,7 @@ const MAX_STEPS: usize = 40;
 
 #[sqlx::test(migrator = "db::MIGRATIONS")]
 async fn somebody_always_has_a_next_step_and_every_surface_names_it(db: PgPool) {
-    let (world, (count, first)) = (World::new(db).await, cases("QUORUM_REVIEWS", 5));
+    let (world, (count, first)) = (World::new(db).await, cases("QUORUM_REVIEWS", 2));
     let (mut met, mut emails) = (HashSet::new(), 0);
     for seed in first..first + count {
         let mut random = StdRng::seed_from_u64(seed);
