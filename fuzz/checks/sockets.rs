@@ -2,9 +2,8 @@
 
 use std::sync::Arc;
 
+use rooms::websocket::incoming::{FrameParser, IncomingFrame, ReadError};
 use tokio::sync::Semaphore;
-
-use super::incoming::{FrameParser, IncomingFrame, ReadError};
 
 /// The longest accepted message. A message over 64 KiB takes semaphore permits, and there are enough for one such message.
 const MAX_MESSAGE_BYTES: usize = 100_000;

@@ -7,7 +7,6 @@ use std::process::Command;
 use rand::rngs::StdRng;
 use rand::seq::IndexedRandom;
 use rand::{Rng, SeedableRng};
-use server::web::sync::incoming;
 
 #[path = "../../fuzz/checks/architecture.rs"]
 mod architecture;

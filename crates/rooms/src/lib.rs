@@ -46,6 +46,7 @@ pub mod token_bucket;
 mod trail;
 pub mod unsent;
 pub mod varint;
+pub mod websocket;
 pub mod wire;
 
 pub use event::{AnchorRanges, ResolvedRanges};

@@ -9,20 +9,15 @@ use messages::MessageReader;
 use model::account::Caller;
 use model::error::Result;
 use model::ids::ProposalId;
-use outgoing::Outgoing;
+use rooms::websocket::outgoing::Outgoing;
 use rooms::{CloseReason, PeerSink, Rooms};
 use serde::Deserialize;
 use tokio::time::{Duration, timeout};
 
 use super::upgrade::{Upgrade, Upgraded};
 
-mod frame;
-pub mod incoming;
 mod messages;
-mod outgoing;
 mod read_loop;
-
-pub use outgoing::FRAME_OVERHEAD_BYTES;
 
 /// How long a client has to answer our close frame. Anything else it sends is discarded.
 const CLOSE_TIMEOUT: Duration = Duration::from_secs(2);

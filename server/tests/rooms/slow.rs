@@ -5,7 +5,7 @@ use std::process::Command;
 
 use futures::future::join_all;
 use rooms::Limits;
-use server::web::sync::FRAME_OVERHEAD_BYTES;
+use rooms::websocket::outgoing::FRAME_OVERHEAD_BYTES;
 use sqlx::PgPool;
 use yrs::{Text, Transact};
 

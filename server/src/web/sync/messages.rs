@@ -3,11 +3,10 @@
 use std::sync::Arc;
 
 use rooms::Rooms;
+use rooms::websocket::incoming::{FrameParser, IncomingFrame, ReadError, Received};
+use rooms::websocket::outgoing::Outgoing;
 use tokio::io::AsyncReadExt;
 use tokio::net::tcp::OwnedReadHalf;
-
-use super::incoming::{FrameParser, IncomingFrame, ReadError, Received};
-use super::outgoing::Outgoing;
 
 pub struct MessageReader {
     socket: OwnedReadHalf,

@@ -2,13 +2,13 @@
 
 use model::error::AppError;
 use rooms::token_bucket::TokenBucket;
+use rooms::websocket::incoming::{ReadError, Received};
+use rooms::websocket::outgoing::{Outgoing, SocketEvent};
 use rooms::{CloseReason, Peer, Rooms};
 use tokio::time::{Duration, Instant, MissedTickBehavior, interval_at, timeout};
 
 use super::SyncConnection;
-use super::incoming::{ReadError, Received};
 use super::messages::MessageReader;
-use super::outgoing::{Outgoing, SocketEvent};
 
 /// Pings keep proxies from closing the socket and detect dead peers. Each also rechecks the credential, because nothing announces an
 /// expired session.

@@ -3,11 +3,12 @@
 use std::io::{IoSlice, Result};
 
 use bytes::{Buf, Bytes};
-use rooms::CloseReason;
 use socket2::SockRef;
 use tokio_tungstenite::tungstenite::protocol::CloseFrame;
 use tokio_tungstenite::tungstenite::protocol::frame::coding::{Control, Data, OpCode};
 use tokio_tungstenite::tungstenite::protocol::frame::{Frame as Whole, FrameHeader};
+
+use crate::CloseReason;
 
 /// The longest header of a frame from a server.
 const MAX_HEADER_BYTES: usize = 10;

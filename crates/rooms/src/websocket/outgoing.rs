@@ -9,13 +9,13 @@ use std::mem::take;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
 
 use bytes::Bytes;
-use rooms::{CloseReason, PeerSink, Rooms};
 use socket2::SockRef;
 use tokio::net::tcp::OwnedWriteHalf;
 use tokio::sync::Notify;
 use tokio::time::timeout;
 
 use super::frame::OutgoingFrame;
+use crate::{CloseReason, PeerSink, Rooms};
 
 /// Queued frames written in one system call.
 const FRAMES_PER_WRITE: usize = 32;
@@ -242,13 +242,13 @@ impl fmt::Debug for Outgoing {
 mod tests {
     use bus::Bus;
     use platform::clock::Clock;
-    use rooms::Limits;
     use sqlx::postgres::PgPoolOptions;
     use tokio::io::AsyncReadExt;
     use tokio::net::{TcpListener, TcpStream};
     use tokio::time::Duration;
 
     use super::*;
+    use crate::Limits;
 
     /// Returns a connection with room for two queued frames and the given stall timeout, and its client.
     async fn connect(stall: Duration) -> (Arc<Outgoing>, TcpStream) {
