@@ -1,7 +1,6 @@
 //! The HTTP entry points: pages, `/rpc`, REST, sockets and assets. They hold no rules; they identify the caller and call
 //! `service`.
 
-pub mod address;
 pub mod assets;
 pub mod body;
 pub mod company_sign_in;

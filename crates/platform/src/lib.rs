@@ -2,6 +2,7 @@
 
 pub mod authorities;
 pub mod clock;
+pub mod forwarded;
 pub mod outgoing;
 pub mod public_url;
 pub mod sealing;

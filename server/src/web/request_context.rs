@@ -20,6 +20,7 @@ use model::sample::Topic;
 use model::sign_in::PasskeyRequest;
 use model::theme;
 use model::theme::Theme;
+use platform::forwarded;
 use service::{ClientInfo, SESSION_LIFETIME, Service, SignInStep, SignedIn, session_key};
 use tower_sessions::session::Id;
 use tower_sessions::{Expiry, Session};
@@ -27,7 +28,7 @@ use tower_sessions::{Expiry, Session};
 use super::continue_as::{self, Wish};
 use super::operations::{Entry, Erased};
 use super::state::{AppState, WebConfig};
-use super::{address, cookies, error, proxy_warning, session, turns};
+use super::{cookies, error, proxy_warning, session, turns};
 
 /// How much of the user agent is stored.
 const USER_AGENT_CHARS: usize = 300;
@@ -55,7 +56,7 @@ pub struct ClientAddress(pub IpAddr);
 pub async fn attach(State(state): State<AppState>, mut request: Request, next: Next) -> Response {
     let ip = client_address(&state, &request);
     request.extensions_mut().insert(ClientAddress(ip));
-    let untrusted_proxy = address::untrusted_proxy(peer(&request), request.headers(), &state.config.trusted_proxies);
+    let untrusted_proxy = forwarded::untrusted_proxy(peer(&request), request.headers(), &state.config.trusted_proxies);
     if let Some(proxy) = untrusted_proxy {
         state.proxy_warning.log_once(proxy, &state.config.trusted_proxies);
     }
@@ -83,7 +84,7 @@ fn peer(request: &Request) -> IpAddr {
 }
 
 fn client_address(state: &AppState, request: &Request) -> IpAddr {
-    address::client_ip(peer(request), request.headers(), &state.config.trusted_proxies)
+    forwarded::client_ip(peer(request), request.headers(), &state.config.trusted_proxies)
 }
 
 /// Describes the browser behind a request.
