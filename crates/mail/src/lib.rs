@@ -18,14 +18,17 @@ mod error;
 mod microsoft;
 mod oauth;
 mod relay;
+mod sender;
 mod session;
 
 pub use email::Email;
 pub use error::MailError;
+pub use microsoft::parse_tenant;
 pub use oauth::OAuthClient;
 use oauth::{Token, Tokens};
 pub use relay::InvalidUrl;
 use relay::Relay;
+pub use sender::parse_sender;
 pub use session::LONGEST_SESSION;
 use session::{LONGEST_OPENING, Session};
 

@@ -1,8 +1,10 @@
-//! What the refusals of Microsoft 365 mean, and what the operator can do about them.
+//! Where Microsoft 365 issues tokens, what its refusals mean, and what the operator can do about them.
 //!
 //! The sources are Microsoft's pages "Authenticate an IMAP, POP or SMTP connection using OAuth", "Fix issues with printers, scanners, and
 //! LOB apps that send email using Microsoft 365" and "Microsoft Entra authentication and authorization error codes", and its message
 //! MC786329. Its pages do not list every reply; the others are worded as its servers send them.
+
+use url::Url;
 
 pub(super) const PASSWORDS_ARE_OFF: &str = "The mail server no longer takes a password (basic authentication is switched off). Sign in \
     with OAuth: set QUORUM_SMTP_OAUTH_TENANT, QUORUM_SMTP_OAUTH_CLIENT_ID and QUORUM_SMTP_OAUTH_CLIENT_SECRET.";
@@ -42,4 +44,28 @@ pub(super) fn token_advice(code: Option<u64>) -> Option<&'static str> {
         90_002 => "Microsoft knows no such tenant. Check QUORUM_SMTP_OAUTH_TENANT.",
         _ => return None,
     })
+}
+
+/// Returns the tenant's token endpoint, as Microsoft's "OAuth 2.0 client credentials flow" gives it.
+pub fn parse_tenant(text: &str) -> Result<Url, &'static str> {
+    let tenant = text.trim().to_ascii_lowercase();
+    let is_name = tenant.starts_with(|first: char| first.is_ascii_alphanumeric())
+        && tenant.bytes().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'.'))
+        && !["common", "organizations", "consumers"].contains(&tenant.as_str());
+    let url = Url::parse(&format!("https://login.microsoftonline.com/{tenant}/oauth2/v2.0/token")).ok().filter(|_| is_name);
+    url.ok_or("use your directory (tenant) ID, or a domain such as acme.onmicrosoft.com. A URL belongs in QUORUM_SMTP_OAUTH_TOKEN_URL")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_tenant_names_microsofts_token_endpoint() {
+        let url = parse_tenant(" Acme.onmicrosoft.com ").unwrap();
+        assert_eq!(url.as_str(), "https://login.microsoftonline.com/acme.onmicrosoft.com/oauth2/v2.0/token");
+        for text in ["common", "..", "Acme Inc", url.as_str()] {
+            assert!(parse_tenant(text).is_err(), "{text}");
+        }
+    }
 }

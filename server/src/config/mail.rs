@@ -2,7 +2,7 @@
 
 use clap::Args;
 use lettre::message::Mailbox;
-use mail::{Mailer, OAuthClient};
+use mail::{Mailer, OAuthClient, parse_sender, parse_tenant};
 use platform::clock::Clock;
 use platform::outgoing::is_secure;
 use platform::public_url::PublicUrl;
@@ -83,71 +83,7 @@ impl MailConfig {
     }
 }
 
-/// Also takes what RFC 5322 does not: a comma in a name without quotes, no angle brackets, and quotes that `docker --env-file` kept.
-fn parse_sender(text: &str) -> Result<Mailbox, String> {
-    if let Ok(mailbox) = text.parse() {
-        return Ok(mailbox);
-    }
-    let text = unquoted(text);
-    let bracketed = text.strip_suffix('>').and_then(|text| text.rsplit_once('<'));
-    let (name, address) = bracketed.or_else(|| text.rsplit_once(' ')).unwrap_or(("", text));
-    let cause = match address.trim().parse() {
-        _ if !text.contains('@') => "it has no e-mail address",
-        _ if name.contains('@') => "it has more than one address",
-        Ok(address) if !name.contains(char::is_control) => {
-            return Ok(Mailbox::new(Some(unquoted(name).to_owned()).filter(|name| !name.is_empty()), address));
-        }
-        _ => "it is not a name followed by an e-mail address",
-    };
-    Err(format!("{cause}. Use the form \"Quorum <quorum@example.org>\"; a shell needs the quotes"))
-}
-
-fn unquoted(text: &str) -> &str {
-    let text = text.trim();
-    ['"', '\''].into_iter().find_map(|quote| text.strip_prefix(quote)?.strip_suffix(quote)).unwrap_or(text).trim()
-}
-
-/// Returns the tenant's token endpoint, as Microsoft's "OAuth 2.0 client credentials flow" gives it.
-fn parse_tenant(text: &str) -> Result<Url, &'static str> {
-    let tenant = text.trim().to_ascii_lowercase();
-    let is_name = tenant.starts_with(|first: char| first.is_ascii_alphanumeric())
-        && tenant.bytes().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'.'))
-        && !["common", "organizations", "consumers"].contains(&tenant.as_str());
-    let url = Url::parse(&format!("https://login.microsoftonline.com/{tenant}/oauth2/v2.0/token")).ok().filter(|_| is_name);
-    url.ok_or("use your directory (tenant) ID, or a domain such as acme.onmicrosoft.com. A URL belongs in QUORUM_SMTP_OAUTH_TOKEN_URL")
-}
-
 fn parse_token_url(text: &str) -> Result<Url, &'static str> {
     let url = Url::parse(text).ok().filter(|url| is_secure(url) && url.password().is_none());
     url.ok_or("use the form https://login.microsoftonline.com/TENANT/oauth2/v2.0/token. Plain http is for this machine only")
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_sender_is_read_as_people_write_it() {
-        for (text, name) in [
-            ("Quorum Team q@example.org", Some("Quorum Team")),
-            ("Acme, Inc. (Quorum) <q@example.org>", Some("Acme, Inc. (Quorum)")),
-            ("\"Acme, Inc.\" <q@example.org>", Some("Acme, Inc.")),
-            ("\"Quorum <q@example.org>\"", Some("Quorum")),
-            ("\"q@example.org\"", None),
-        ] {
-            assert_eq!(parse_sender(text), Ok(Mailbox::new(name.map(str::to_owned), "q@example.org".parse().unwrap())), "{text}");
-        }
-        for text in ["Quorum", "Quorum <q@example.org", "a@example.org, b@example.org", "A,\nB <q@example.org>"] {
-            assert!(parse_sender(text).is_err(), "{text}");
-        }
-    }
-
-    #[test]
-    fn a_tenant_names_microsofts_token_endpoint() {
-        let url = parse_tenant(" Acme.onmicrosoft.com ").unwrap();
-        assert_eq!(url.as_str(), "https://login.microsoftonline.com/acme.onmicrosoft.com/oauth2/v2.0/token");
-        for text in ["common", "..", "Acme Inc", url.as_str()] {
-            assert!(parse_tenant(text).is_err(), "{text}");
-        }
-    }
 }
