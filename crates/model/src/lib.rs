@@ -29,5 +29,5 @@ pub use people::{account, erasure, group, hand_over, role, rule, sample, team, t
 pub use review::{
     approval, decision, decision_log, gate, incoming, next_step, outline, practice, request, revision, section, share, status,
 };
-pub use signing_in::{provider, sign_in};
+pub use signing_in::{link_list, provider, sign_in};
 pub use writing::{conflict, diff, invisible, proposal, stored, text_edit, timeline, unsent};
