@@ -18,7 +18,7 @@ mod events;
 mod gate;
 mod io;
 mod leavers;
-mod log;
+pub mod log;
 mod migrate;
 mod picture;
 mod probe;

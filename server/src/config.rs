@@ -9,7 +9,7 @@ use ipnet::IpNet;
 use platform::public_url::PublicUrl;
 use url::Url;
 
-mod file;
+pub mod file;
 mod integrations;
 mod mail;
 mod pictures;

@@ -20,7 +20,7 @@ pub mod operations;
 pub mod pages;
 pub mod pictures;
 pub mod plain;
-mod proxy_warning;
+pub mod proxy_warning;
 pub mod request_context;
 pub mod rest;
 pub mod router;

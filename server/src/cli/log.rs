@@ -18,7 +18,7 @@ pub fn is_ours(target: &str) -> bool {
 }
 
 /// Makes `server=debug` apply to all crates, and `server::rooms=debug` to that one.
-fn expand(filter: &str) -> String {
+pub fn expand(filter: &str) -> String {
     let mut directives = Vec::new();
     for directive in filter.split(',') {
         directives.push(directive.to_owned());
@@ -54,17 +54,4 @@ pub fn start(log: &LogConfig) -> Result<Option<Traces>, ConfigError> {
         Some(traces) => registry().with(vec![lines.with_filter(filter).boxed(), traces.layer().boxed()]).try_init(),
     };
     Ok(traces)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn server_stands_for_every_crate() {
-        assert!(expand("info,server=debug").starts_with("info,server=debug,backup=debug,bus=debug,"));
-        assert_eq!(expand("warn,server::rooms::room=debug"), "warn,server::rooms::room=debug,rooms::room=debug");
-        assert_eq!(expand("info,sqlx=warn,server::web=debug,server_fn=off"), "info,sqlx=warn,server::web=debug,server_fn=off");
-        assert!(is_ours("rooms::committer") && is_ours("server::web") && !is_ours("sqlx::query"));
-    }
 }

@@ -54,7 +54,8 @@ pub fn parse(text: &str) -> (Vec<Entry>, Vec<(usize, &'static str)>) {
     (entries, faults)
 }
 
-fn parse_line(line: &str) -> Result<(&str, String), &'static str> {
+/// Returns a line's name and value, or what to change.
+pub fn parse_line(line: &str) -> Result<(&str, String), &'static str> {
     let line = line.strip_prefix("export").filter(|rest| rest.starts_with(char::is_whitespace)).unwrap_or(line);
     let is_name = |name: &str| !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_');
     let entry = match line.split_once('=') {
@@ -86,33 +87,4 @@ fn parse_value(text: &str) -> Result<String, &'static str> {
 fn without_comment(text: &str) -> &str {
     let start = text.match_indices('#').find(|(at, _)| text[..*at].ends_with(char::is_whitespace));
     start.map_or(text, |(at, _)| &text[..at])
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn settings_file_values_are_read_as_people_write_them() {
-        for (line, value) in [
-            ("A=b", "b"),
-            ("  export\tA = b c  ", "b c"),
-            ("A=", ""),
-            ("A= # none", ""),
-            ("A=#b#c # note", "#b#c"),
-            ("A=b=c$d\\e'f", "b=c$d\\e'f"),
-            ("A=\" b # \\\"c\\\" \\\\ \\n\" # note", " b # \"c\" \\ \\n"),
-            ("A='\"b\" \\'", "\"b\" \\"),
-            ("A=b # caf\u{fffd}", "b"),
-        ] {
-            assert_eq!(parse_line(line.trim()), Ok(("A", value.to_owned())), "{line}");
-        }
-    }
-
-    #[test]
-    fn settings_file_lines_are_counted_with_every_line_ending() {
-        let (entries, faults) = parse("# note\r\n; note\rA=b\n\nA: b\r\n=b\nA=\"b\nA='b' c\nA=“b”\nexported=1");
-        assert_eq!(entries.iter().map(|entry| (entry.line, entry.name.as_str())).collect::<Vec<_>>(), [(3, "A"), (10, "exported")]);
-        assert_eq!(faults.iter().map(|(line, _)| *line).collect::<Vec<_>>(), [5, 6, 7, 8, 9]);
-    }
 }

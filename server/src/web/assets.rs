@@ -128,14 +128,14 @@ fn set_headers(headers: &mut HeaderMap, name: &str, etag: &str, compressed: bool
 }
 
 /// Returns whether a name contains a content hash: at least eight letters and digits, with a digit or all in upper case.
-fn is_hashed(name: &str) -> bool {
+pub fn is_hashed(name: &str) -> bool {
     name.split(['/', '.', '-', '_']).any(|part| {
         let letters = part.len() >= 8 && part.bytes().all(|byte| byte.is_ascii_alphanumeric());
         letters && (part.bytes().any(|byte| byte.is_ascii_digit()) || !part.bytes().any(|byte| byte.is_ascii_lowercase()))
     })
 }
 
-fn accepts_brotli(headers: &HeaderMap) -> bool {
+pub fn accepts_brotli(headers: &HeaderMap) -> bool {
     let lines = headers.get_all(ACCEPT_ENCODING).iter().filter_map(|line| line.to_str().ok());
     let mut codings = lines.flat_map(|line| line.split(','));
     codings.any(
@@ -146,29 +146,5 @@ fn accepts_brotli(headers: &HeaderMap) -> bool {
 impl fmt::Debug for Site {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_tuple("Site").field(&self.names).finish()
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn only_hashed_names_are_immutable() {
-        for hashed in ["app.1f0b5a4f2c.js", "app.1f0b5a4f2c_bg.wasm", "frame-5TXQRDYN.js", "chunks/editor-HWQKZPLM.js"] {
-            assert!(is_hashed(hashed), "{hashed}");
-        }
-        for plain in ["icons.svg", "mermaid-frame.html", "fonts/InterVariable.woff2", "app.js"] {
-            assert!(!is_hashed(plain), "{plain}");
-        }
-    }
-
-    #[test]
-    fn brotli_is_sent_only_if_accepted() {
-        let accepts = |value: &str| accepts_brotli(&[(ACCEPT_ENCODING, value.parse().expect("header"))].into_iter().collect());
-        assert!(accepts("gzip, deflate, br, zstd"));
-        assert!(accepts("br;q=1.0, gzip"));
-        assert!(!accepts("gzip"));
-        assert!(!accepts("br;q=0, gzip"));
     }
 }

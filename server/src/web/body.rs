@@ -14,11 +14,11 @@ use pictures::MAX_UPLOAD_BYTES as PICTURE;
 use super::error;
 
 /// For forms with short fields; far above what people type.
-const MAX_FORM_BYTES: usize = 64 << 10;
+pub const MAX_FORM_BYTES: usize = 64 << 10;
 /// A 5 MB Markdown file in any client's JSON, which may use six characters per byte. It is read only after the token is checked.
 pub const MAX_JSON_TEXT_BYTES: usize = 6 * MAX_BYTES + MAX_FORM_BYTES;
 /// The same file in a browser's JSON, which uses two characters for a quote or line break. Also covers unsent changes in base64.
-const MAX_RPC_IMPORT_BYTES: usize = 2 * MAX_BYTES + MAX_FORM_BYTES;
+pub const MAX_RPC_IMPORT_BYTES: usize = 2 * MAX_BYTES + MAX_FORM_BYTES;
 /// Holds the longest comment, suggestion or template in any script and encoding. A pull request's description has up to 65,536
 /// characters in GitHub, and an event can have it twice.
 const MAX_LONG_FORM_BYTES: usize = 1 << 20;
@@ -44,7 +44,8 @@ pub async fn limit(request: Request, next: Next) -> Response {
     next.run(request).await
 }
 
-fn limit_of(method: &Method, path: &str) -> usize {
+/// Returns the most bytes that a request's body may have.
+pub fn limit_of(method: &Method, path: &str) -> usize {
     // REST paths are the page paths with a prefix.
     let of_team = method == Method::POST && path.strip_prefix("/api/v1").unwrap_or(path).starts_with("/teams/");
     // A conflict can be a whole table or section.
@@ -77,37 +78,4 @@ fn has_long_field(path: &str) -> bool {
     let starts = ["/rpc/threads/", "/rpc/suggestions/", "/rpc/reviews/", "/rpc/proposals/send", "/rpc/templates/save", "/api/v1/comments/"];
     let endings = ["/threads", "/comments", "/suggestions", "/reviews", "/revisions"];
     starts.iter().any(|start| path.starts_with(start)) || path.starts_with("/api/v1/") && endings.iter().any(|end| path.ends_with(end))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn imports_unsent_changes_and_pictures_may_be_large() {
-        assert_eq!(limit_of(&Method::POST, "/api/v1/teams/payments/designs"), MAX_JSON_TEXT_BYTES);
-        assert_eq!(limit_of(&Method::POST, "/api/v1/teams/payments/designs/12/proposals"), MAX_FORM_BYTES);
-        assert_eq!(limit_of(&Method::POST, "/rpc/unsent/propose"), MAX_RPC_IMPORT_BYTES);
-        assert_eq!(limit_of(&Method::POST, "/teams/payments/pictures"), PICTURE);
-        assert_eq!(limit_of(&Method::POST, "/api/v1/teams/payments/pictures"), PICTURE);
-        assert_eq!(limit_of(&Method::POST, "/teams/payments/designs"), MAX_FORM_BYTES);
-        assert_eq!(limit_of(&Method::GET, "/teams/payments/pictures"), MAX_FORM_BYTES);
-        assert_eq!(limit_of(&Method::POST, "/rpc/accounts/sign_in"), MAX_FORM_BYTES);
-    }
-
-    #[test]
-    fn the_longest_comment_fits_when_every_byte_is_escaped() {
-        for path in ["/rpc/threads/reply", "/rpc/reviews/submit", "/api/v1/threads/1/comments", "/api/v1/proposals/1/revisions"] {
-            assert!(limit_of(&Method::POST, path) > 20_000 * "%F0%9F%91%8D".len(), "{path}");
-        }
-    }
-
-    #[test]
-    fn conflicts_and_lists_of_skipped_files_may_be_large() {
-        assert_eq!(limit_of(&Method::POST, "/api/v1/proposals/1/conflicts/2/resolve"), MAX_JSON_TEXT_BYTES);
-        assert_eq!(limit_of(&Method::POST, "/api/v1/threads/1/resolve"), MAX_FORM_BYTES);
-        for path in ["/rpc/conflicts/resolve", "/rpc/archives/remember", "/api/v1/teams/payments/archive/choices"] {
-            assert_eq!(limit_of(&Method::POST, path), MAX_RPC_IMPORT_BYTES, "{path}");
-        }
-    }
 }

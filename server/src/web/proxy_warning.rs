@@ -8,7 +8,8 @@ use ipnet::IpNet;
 /// Anyone can send the header. Public addresses are counted apart, so that a stranger does not use up the warning about the real proxy.
 #[derive(Debug, Default)]
 pub struct ProxyWarning {
-    logged_private: AtomicBool,
+    /// Whether a private sender was logged.
+    pub logged_private: AtomicBool,
     logged_public: AtomicBool,
 }
 
@@ -27,7 +28,8 @@ pub fn setting_with(proxy: IpAddr, trusted: &[IpNet]) -> String {
     trusted.iter().map(IpNet::to_string).chain([proxy.to_string()]).collect::<Vec<_>>().join(",")
 }
 
-fn message(sender: IpAddr, trusted: &[IpNet]) -> String {
+/// Returns the text of the warning.
+pub fn message(sender: IpAddr, trusted: &[IpNet]) -> String {
     let advice = if is_private(sender) {
         format!("If that is your proxy, set QUORUM_TRUSTED_PROXIES={}.", setting_with(sender, trusted))
     } else {
@@ -44,30 +46,5 @@ fn is_private(address: IpAddr) -> bool {
         // Some clusters give their pods addresses of the shared range 100.64.0.0/10.
         IpAddr::V4(v4) => v4.is_private() || v4.is_loopback() || v4.is_link_local() || matches!(v4.octets(), [100, 64..=127, ..]),
         IpAddr::V6(v6) => v6.is_loopback() || v6.is_unique_local() || v6.is_unicast_link_local(),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_suggested_value_keeps_the_proxies_already_trusted() {
-        let text = message([172, 30, 83, 3].into(), &["10.0.0.0/8".parse().expect("a network")]);
-        assert!(text.contains("QUORUM_TRUSTED_PROXIES=10.0.0.0/8,172.30.83.3."), "{text}");
-    }
-
-    #[test]
-    fn a_public_address_is_never_suggested() {
-        for stranger in ["198.51.100.9", "2001:db8::7"] {
-            assert!(!message(stranger.parse().expect("an address"), &[]).contains("QUORUM_TRUSTED_PROXIES"), "{stranger}");
-        }
-    }
-
-    #[test]
-    fn a_stranger_does_not_use_up_the_warning_about_the_proxy() {
-        let warning = ProxyWarning::default();
-        warning.log_once([198, 51, 100, 9].into(), &[]);
-        assert!(!warning.logged_private.into_inner());
     }
 }

@@ -33,7 +33,7 @@ pub async fn respond(service: &Service, caller: &Caller, request: ListEvents) ->
 }
 
 /// Sends a space after each silence, which JSON allows before a value, and then the answer.
-fn spaces_then(answer: impl Future<Output: Serialize> + Unpin) -> impl Stream<Item = serde_json::Result<Vec<u8>>> {
+pub fn spaces_then(answer: impl Future<Output: Serialize> + Unpin) -> impl Stream<Item = serde_json::Result<Vec<u8>>> {
     stream::unfold(Some(answer), |pending| async move {
         let mut pending = pending?;
         Some(match timeout(MAX_SILENCE, &mut pending).await {
@@ -41,18 +41,4 @@ fn spaces_then(answer: impl Future<Output: Serialize> + Unpin) -> impl Stream<It
             Err(_) => (Ok(vec![b' ']), Some(pending)),
         })
     })
-}
-
-#[cfg(test)]
-mod tests {
-    use futures::{FutureExt, TryStreamExt};
-
-    use super::*;
-
-    #[tokio::test(start_paused = true)]
-    async fn the_longest_wait_is_not_silent() {
-        let answer = tokio::time::sleep(Duration::from_mins(1)).map(|()| 7).boxed();
-        let pieces: Vec<_> = spaces_then(answer).try_collect().await.expect("JSON");
-        assert_eq!(pieces, [b" ", b" ", b"7"]);
-    }
 }

@@ -93,7 +93,8 @@ impl Problem {
         self.status.unwrap_or_else(|| status(&self.error))
     }
 
-    fn details(&self) -> ProblemDetails {
+    /// Returns the body of the response.
+    pub fn details(&self) -> ProblemDetails {
         let (status, code) = (self.status(), self.code());
         let field = match &self.error {
             AppError::Invalid { field, .. } if !field.is_empty() => Some(field.clone()),
@@ -154,24 +155,5 @@ impl IntoResponse for Problem {
             response.headers_mut().insert(WWW_AUTHENTICATE, HeaderValue::from_static("Bearer"));
         }
         with_retry_after(response, &self.error)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_problem_has_a_code_and_a_message() {
-        let details = Problem::from(AppError::conflict("gate-not-met", "One approval is missing.")).details();
-        assert_eq!((details.status, details.code.as_str()), (409, "gate-not-met"));
-        assert_eq!(details.r#type, "urn:quorum:problem:gate-not-met");
-        assert_eq!(details.detail, "One approval is missing.");
-    }
-
-    #[test]
-    fn a_code_can_be_more_specific_than_its_status() {
-        let details = Problem::with_code(AppError::not_found("text"), "not-accepted-yet").details();
-        assert_eq!((details.status, details.code.as_str()), (404, "not-accepted-yet"));
     }
 }
