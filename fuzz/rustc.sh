@@ -7,7 +7,7 @@ case " $* " in
     # No comparison tracing here: the diff makes millions of comparisons, and tracing them takes four fifths of the time.
     *" --crate-name render "* | *" --crate-name rooms "*) exec "$@" $count ;;
 esac
-for counted in sockets frames updates presence markdown architecture archive merge sequence observed yrs pulldown_cmark ammonia html5ever markup5ever; do
+for counted in sockets frames updates presence markdown architecture archive merge sequence observed fuzz_checks yrs pulldown_cmark ammonia html5ever markup5ever; do
     case " $* " in
         *" --crate-name $counted "*) exec "$@" $count -Cllvm-args=-sanitizer-coverage-trace-compares ;;
     esac

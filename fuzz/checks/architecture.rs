@@ -7,7 +7,9 @@ use architecture::format::format;
 use architecture::mermaid::mermaid;
 use architecture::parse::parse_model;
 
-/// Panics if an invariant is violated.
+/// # Panics
+///
+/// If an invariant is violated.
 pub fn check(bytes: &[u8]) {
     let text = String::from_utf8_lossy(bytes);
     let model = parse_model(&text).model;

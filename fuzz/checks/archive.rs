@@ -8,7 +8,11 @@ use model::file_path::{self, FileKind};
 /// The number of the one design that the team has.
 const TAKEN: i32 = 2;
 
-/// Panics if an invariant is violated. A zero byte ends each file, whose first line is its path.
+/// A zero byte ends each file, whose first line is its path.
+///
+/// # Panics
+///
+/// If an invariant is violated.
 pub fn check(bytes: &[u8]) {
     let text = decode::text(bytes).0.replace('\r', "");
     let files = text.split('\0').filter_map(|file| file.split_once('\n'));

@@ -5,7 +5,9 @@ use rooms::scan::scan;
 use rooms::wire;
 use rooms::wire::Message;
 
-/// Panics if an invariant is violated.
+/// # Panics
+///
+/// If an invariant is violated.
 pub fn check(frame: &[u8]) {
     let Ok(message) = wire::parse(frame) else { return };
     match message {

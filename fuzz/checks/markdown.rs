@@ -2,7 +2,9 @@
 
 use render::DiffMode;
 
-/// Panics if an invariant is violated.
+/// # Panics
+///
+/// If an invariant is violated.
 pub fn check(bytes: &[u8]) {
     let text = String::from_utf8_lossy(bytes);
     let (from, to) = text.split_once('\0').unwrap_or((&text, ""));

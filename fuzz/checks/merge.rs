@@ -4,7 +4,11 @@ use std::collections::BTreeSet;
 
 use render::merge_texts;
 
-/// Panics if an invariant is violated. Zero bytes divide the input into pieces, which go in turn to all texts, the base, mine and theirs.
+/// Zero bytes divide the input into pieces, which go in turn to all texts, the base, mine and theirs.
+///
+/// # Panics
+///
+/// If an invariant is violated.
 pub fn check(bytes: &[u8]) {
     // Texts are stored without carriage returns.
     let input = String::from_utf8_lossy(bytes).replace('\r', "");

@@ -5,7 +5,11 @@ use serde_json::{Value, json};
 
 const OTHER_DESIGN: &str = "```architecture\ndatabase orders postgres\nqueue events\nflow \"GET /\" web -> orders, web ~> events ~> mailer";
 
-/// Panics if an invariant is violated. Few mutations leave JSON valid, so the input is also read as a span on each line.
+/// Few mutations leave JSON valid, so the input is also read as a span on each line.
+///
+/// # Panics
+///
+/// If an invariant is violated.
 pub fn check(bytes: &[u8]) {
     check_file(bytes);
     check_file(String::from_utf8_lossy(bytes).lines().filter_map(batch).collect::<String>().as_bytes());

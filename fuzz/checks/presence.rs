@@ -7,7 +7,9 @@ use rooms::varint::Reader;
 /// The default size limit of a presence state, in bytes.
 const LIMIT: usize = 2_048;
 
-/// Panics if an invariant is violated.
+/// # Panics
+///
+/// If an invariant is violated.
 pub fn check(bytes: &[u8]) {
     let account = |last: u8| format!("018f0000-0000-7000-8000-0000000000{last}").parse().expect("an id");
     let people = [PeerIdentity::new(account(11), "Ada"), PeerIdentity::new(account(22), "Ben")];

@@ -5,7 +5,11 @@ use architecture::sequence::{Conversion, Refusal, convert, find_diagram, lead};
 
 const START: &str = "```architecture\ndatabase orders\nservice web \"Web shop\"\nweb -> orders, stock\nweb ~> mailer\n```\n";
 
-/// Panics if an invariant is violated. A zero byte ends each diagram, and all are added to one text.
+/// A zero byte ends each diagram, and all are added to one text.
+///
+/// # Panics
+///
+/// If an invariant is violated.
 pub fn check(bytes: &[u8]) {
     let mut text = START.to_owned();
     // So few stay far below the limits of a model.

@@ -8,7 +8,11 @@ use tokio::sync::Semaphore;
 /// The longest accepted message. A message over 64 KiB takes semaphore permits, and there are enough for one such message.
 const MAX_MESSAGE_BYTES: usize = 100_000;
 
-/// Panics if an invariant is violated. The first byte sets the chunk size.
+/// The first byte sets the chunk size.
+///
+/// # Panics
+///
+/// If an invariant is violated.
 pub fn check(input: &[u8]) {
     let Some((&piece, bytes)) = input.split_first() else { return };
     let permits = Arc::new(Semaphore::new(MAX_MESSAGE_BYTES));

@@ -6,7 +6,9 @@ use rooms::merge::merge;
 use rooms::scan::scan;
 use rooms::varint::Reader;
 
-/// Panics if an invariant is violated.
+/// # Panics
+///
+/// If an invariant is violated.
 pub fn check(bytes: &[u8]) {
     let mut room = Room { document: open(&[]), rows: Vec::new() };
     let mut reader = Reader::new(bytes);

@@ -1,8 +1,6 @@
 #![no_main]
 
+use fuzz_checks::architecture;
 use libfuzzer_sys::fuzz_target;
-
-#[path = "../checks/architecture.rs"]
-mod architecture;
 
 fuzz_target!(|bytes: &[u8]| architecture::check(bytes));

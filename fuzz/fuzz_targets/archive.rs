@@ -1,8 +1,6 @@
 #![no_main]
 
+use fuzz_checks::archive;
 use libfuzzer_sys::fuzz_target;
-
-#[path = "../checks/archive.rs"]
-mod archive;
 
 fuzz_target!(|bytes: &[u8]| archive::check(bytes));

@@ -1,8 +1,6 @@
 #![no_main]
 
+use fuzz_checks::frames;
 use libfuzzer_sys::fuzz_target;
-
-#[path = "../checks/frames.rs"]
-mod frames;
 
 fuzz_target!(|bytes: &[u8]| frames::check(bytes));

@@ -1,8 +1,6 @@
 #![no_main]
 
+use fuzz_checks::markdown;
 use libfuzzer_sys::fuzz_target;
-
-#[path = "../checks/markdown.rs"]
-mod markdown;
 
 fuzz_target!(|bytes: &[u8]| markdown::check(bytes));

@@ -1,8 +1,6 @@
 #![no_main]
 
+use fuzz_checks::merge;
 use libfuzzer_sys::fuzz_target;
-
-#[path = "../checks/merge.rs"]
-mod merge;
 
 fuzz_target!(|bytes: &[u8]| merge::check(bytes));

@@ -1,8 +1,6 @@
 #![no_main]
 
+use fuzz_checks::observed;
 use libfuzzer_sys::fuzz_target;
-
-#[path = "../checks/observed.rs"]
-mod observed;
 
 fuzz_target!(|bytes: &[u8]| observed::check(bytes));

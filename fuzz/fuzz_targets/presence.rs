@@ -1,8 +1,6 @@
 #![no_main]
 
+use fuzz_checks::presence;
 use libfuzzer_sys::fuzz_target;
-
-#[path = "../checks/presence.rs"]
-mod presence;
 
 fuzz_target!(|bytes: &[u8]| presence::check(bytes));

@@ -1,8 +1,6 @@
 #![no_main]
 
+use fuzz_checks::sequence;
 use libfuzzer_sys::fuzz_target;
-
-#[path = "../checks/sequence.rs"]
-mod sequence;
 
 fuzz_target!(|bytes: &[u8]| sequence::check(bytes));

@@ -1,8 +1,6 @@
 #![no_main]
 
+use fuzz_checks::sockets;
 use libfuzzer_sys::fuzz_target;
-
-#[path = "../checks/sockets.rs"]
-mod sockets;
 
 fuzz_target!(|bytes: &[u8]| sockets::check(bytes));

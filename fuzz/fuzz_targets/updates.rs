@@ -1,9 +1,7 @@
 #![no_main]
 
+use fuzz_checks::updates;
 use libfuzzer_sys::fuzz_target;
-
-#[path = "../checks/updates.rs"]
-mod updates;
 
 fuzz_target!(init: quietly(), |bytes: &[u8]| updates::check(bytes));
 

@@ -4,30 +4,10 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use fuzz_checks::{architecture, archive, frames, markdown, merge, observed, presence, sequence, sockets, updates};
 use rand::rngs::StdRng;
 use rand::seq::IndexedRandom;
 use rand::{Rng, SeedableRng};
-
-#[path = "../../fuzz/checks/architecture.rs"]
-mod architecture;
-#[path = "../../fuzz/checks/archive.rs"]
-mod archive;
-#[path = "../../fuzz/checks/frames.rs"]
-mod frames;
-#[path = "../../fuzz/checks/markdown.rs"]
-mod markdown;
-#[path = "../../fuzz/checks/merge.rs"]
-mod merge;
-#[path = "../../fuzz/checks/observed.rs"]
-mod observed;
-#[path = "../../fuzz/checks/presence.rs"]
-mod presence;
-#[path = "../../fuzz/checks/sequence.rs"]
-mod sequence;
-#[path = "../../fuzz/checks/sockets.rs"]
-mod sockets;
-#[path = "../../fuzz/checks/updates.rs"]
-mod updates;
 
 /// Writes the seed inputs. Each test has a folder of its own, because tests run in separate processes at the same time.
 fn write_seeds(target: &str) -> PathBuf {
