@@ -15,8 +15,8 @@ use send_wrapper::SendWrapper;
 use serde::de::DeserializeOwned;
 
 /// `app/editor/src/net/proxy-limit.ts` has the same words.
-const PROXY_LIMIT: &str = "A proxy in front of Quorum refused this as too large. Ask the operator to raise the proxy’s limit on the size \
-                           of requests (in nginx: client_max_body_size).";
+pub const PROXY_LIMIT: &str = "A proxy in front of Quorum refused this as too large. Ask the operator to raise the proxy’s limit on the size \
+                               of requests (in nginx: client_max_body_size).";
 
 pub(crate) const JSON: &str = "application/json";
 
@@ -86,24 +86,10 @@ pub(crate) async fn post(address: &str, kind: &str, body: String) -> Result<Vec<
 }
 
 /// Our errors are JSON, so any other refusal of the size is a proxy's.
-fn decode_error(body: &[u8], status: u16) -> AppError {
+pub fn decode_error(body: &[u8], status: u16) -> AppError {
     decode(body).unwrap_or_else(|unreadable| if status == 413 { AppError::TooLarge(PROXY_LIMIT.into()) } else { unreadable })
 }
 
 fn unreadable(error: &serde_json::Error) -> AppError {
     AppError::Connection(format!("The server's response could not be read: {error}"))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn only_a_refusal_that_is_not_ours_is_blamed_on_a_proxy() {
-        let (ours, proxys) = (AppError::TooLarge("Too Large for us.".into()), AppError::TooLarge(PROXY_LIMIT.into()));
-        assert_eq!(decode_error(&serde_json::to_vec(&ours).unwrap(), 413), ours);
-        assert_eq!(decode_error(b"<title>413 Request Entity Too Large</title>", 413), proxys);
-        assert_eq!(decode_error(b"", 413), proxys);
-        assert!(matches!(decode_error(b"<title>502 Bad Gateway</title>", 502), AppError::Connection(_)));
-    }
 }

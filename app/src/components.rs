@@ -16,8 +16,8 @@ pub use document::diff_view::{DiffBody, DiffView};
 pub use document::mount_point::MountPoint;
 pub use document::outline::{Outline, OutlineRowState, OutlineState};
 pub use document::position::ReadingPosition;
-pub use document::status_line::{RejectionReason, SaveState, SaveStatus, StatusLine};
-pub use document::text_event::{RawSelection, ShownTexts, TextEvent};
+pub use document::status_line::StatusLine;
+pub use document::text_event::TextEvent;
 pub use document::title::BarTitle;
 pub use forms::call::{Call, CallForm, submit_on_change};
 pub use forms::call_error::CallError;
@@ -57,10 +57,8 @@ pub use settings::saver::AskFirst;
 pub use settings::section::{loaded_section, section_view};
 pub use share::{ShareButton, ShareItem, SharePanel, SharePopover};
 pub use threads::card::{KindTag, first_words, kind_choice, kind_name};
-pub use threads::margin::{
-    MarginState, Permissions, ReadingAt, Selection, ThreadFilter, ThreadRail, ThreadedText, load_initial_diffs, load_places,
-};
-pub use threads::outbox::{FailedActs, FailedActsWarning, is_provisional};
+pub use threads::margin::{MarginState, Permissions, ReadingAt, ThreadRail, ThreadedText, load_initial_diffs, load_places};
+pub use threads::outbox::{FailedActs, FailedActsWarning, decode_outgoing, encode_outgoing};
 pub use threads::suggested_edit::suggested_edits;
 pub use ui::avatar::{Avatar, via_token};
 pub use ui::badge::{Badge, DesignBadge, StatusBadge, Tone};

@@ -7,6 +7,7 @@ mod integrations;
 mod library;
 mod notifications;
 mod operating;
+mod pages;
 mod people;
 mod rest;
 mod review;

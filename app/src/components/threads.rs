@@ -5,4 +5,3 @@ mod conflicts;
 pub mod margin;
 pub mod outbox;
 pub mod suggested_edit;
-mod table_change;

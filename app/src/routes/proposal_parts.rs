@@ -9,6 +9,7 @@ use leptos::prelude::*;
 use leptos::wasm_split::wasm_split;
 use leptos_router::params::ParamsMap;
 use model::ids::ProposalId;
+use model::proposal::view::Reading;
 
 use crate::components::{Loaded, PassageCards, SharePanel};
 use crate::pages::library::design::{self, DraftDetails, PackedDesign};
@@ -25,7 +26,6 @@ use crate::pages::writing::proposal::read::ReadView;
 use crate::pages::writing::proposal::recovery::RecoveryPanel;
 use crate::pages::writing::proposal::send_dialog::SendDialog;
 use crate::pages::writing::proposal::side::Side;
-use crate::pages::writing::proposal::view::Reading;
 use crate::pages::writing::proposal::{architecture, history};
 
 type InitialDataFuture = Pin<Box<dyn Future<Output = InitialData> + Send>>;

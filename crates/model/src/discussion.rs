@@ -2,7 +2,10 @@
 
 pub mod anchor;
 pub mod debate;
+pub mod outgoing;
+pub mod rail;
 pub mod reaction;
+pub mod selection;
 pub mod suggestion;
 pub mod thread;
 pub mod why;

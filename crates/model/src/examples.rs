@@ -1,10 +1,12 @@
 //! Values for tests, also those of other crates.
 
+use time::OffsetDateTime;
 use uuid::Uuid;
 
 use crate::account::Person;
 use crate::ids::{DesignId, ProposalId};
 use crate::proposal::{ProposalPage, ProposalState};
+use crate::revision::RevisionSummary;
 use crate::role::Role;
 
 /// Builds a proposal's page for an author with the given role.
@@ -49,4 +51,11 @@ pub fn page(state: ProposalState, role: Role) -> ProposalPage {
         resolved_after: 0,
         next: None,
     }
+}
+
+/// A change to an accepted design, with this many revisions.
+pub fn in_review(revisions: i32) -> ProposalPage {
+    let page = page(ProposalState::InReview, Role::Editor);
+    let revision = |number| RevisionSummary { number, title: String::new(), by: page.by.clone(), at: OffsetDateTime::UNIX_EPOCH, base: 1 };
+    ProposalPage { revisions: (1..=revisions).rev().map(revision).collect(), ..page.clone() }
 }

@@ -17,7 +17,7 @@ pub mod sentence;
 mod signing_in;
 mod writing;
 
-pub use discussion::{anchor, debate, reaction, suggestion, thread, why};
+pub use discussion::{anchor, debate, outgoing, rail, reaction, selection, suggestion, thread, why};
 pub use integrations::{integration, pull_request};
 pub use library::{
     architecture, architecture_edit, design, file_path, label, lifecycle, listing, map, name_list, origin, owner, picture, policy,
@@ -30,4 +30,4 @@ pub use review::{
     approval, decision, decision_log, gate, incoming, next_step, outline, practice, request, revision, section, share, status,
 };
 pub use signing_in::{link_list, provider, sign_in};
-pub use writing::{conflict, diff, invisible, proposal, stored, text_edit, timeline, unsent};
+pub use writing::{conflict, diff, invisible, proposal, save_state, stored, text_edit, timeline, unsent};

@@ -2,9 +2,11 @@
 
 mod dates;
 mod html;
+mod sizes;
 
 pub use dates::{say_date, say_day, say_stored_date};
 pub use html::strip_tags;
+pub use sizes::format_bytes;
 
 use super::account::Person;
 

@@ -4,6 +4,7 @@ pub mod conflict;
 pub mod diff;
 pub mod invisible;
 pub mod proposal;
+pub mod save_state;
 pub mod stored;
 pub mod text_edit;
 pub mod timeline;

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use leptos::ev::MouseEvent;
 use leptos::prelude::*;
 use model::invisible::spell_out;
-use model::section::Heading;
+use model::section::{Heading, NestedHeading, nest_headings};
 
 use crate::components::Icon;
 
@@ -32,16 +32,6 @@ pub struct OutlineRowState {
     pub is_current: Memo<bool>,
 }
 
-/// A heading with its position in the tree.
-#[derive(Clone)]
-struct OutlineEntry {
-    heading: Heading,
-    depth: u8,
-    /// The anchors of its ancestors, outermost first.
-    ancestors: Vec<String>,
-    has_children: bool,
-}
-
 /// Links to the headings of a rendered text.
 #[component]
 pub fn Outline(
@@ -61,7 +51,7 @@ pub fn Outline(
     #[prop(optional)]
     on_choose: Option<Callback<(usize, MouseEvent)>>,
 ) -> impl IntoView {
-    let entries = StoredValue::new(build_entries(headings));
+    let entries = StoredValue::new(nest_headings(headings));
     let OutlineState { chosen, show_all } = folds;
     let folded = Memo::new(move |_| {
         let mut folded = folded_at_first.get();
@@ -87,7 +77,7 @@ pub fn Outline(
     let visible_count = Memo::new(move |_| if show_all.get() { count } else { count.min(INITIAL_HEADINGS) });
     let list = move || {
         let entries = entries.with_value(|entries| entries[..visible_count.get()].to_vec());
-        let row = |(index, entry): (usize, OutlineEntry)| {
+        let row = |(index, entry): (usize, NestedHeading)| {
             let anchor = StoredValue::new(entry.heading.anchor.clone());
             let is_folded = Memo::new(move |_| folded.with(|folded| anchor.with_value(|anchor| folded.contains(anchor))));
             let is_current = Memo::new(move |_| marked.with(|marked| anchor.with_value(|anchor| marked.as_ref() == Some(anchor))));
@@ -109,14 +99,14 @@ pub fn Outline(
 /// A heading's link and the button that collapses its subheadings.
 #[component]
 fn OutlineRow(
-    entry: OutlineEntry,
+    entry: NestedHeading,
     state: OutlineRowState,
     folded: Memo<BTreeSet<String>>,
     chosen: RwSignal<BTreeMap<String, bool>>,
     on_click: impl Fn(MouseEvent) + 'static,
     children: Children,
 ) -> impl IntoView {
-    let OutlineEntry { heading: Heading { text, anchor, .. }, depth, ancestors: above, has_children: parent } = entry;
+    let NestedHeading { heading: Heading { text, anchor, .. }, depth, ancestors: above, has_children: parent } = entry;
     let (text, link) = (spell_out(&text), format!("#{anchor}"));
     let (closed, is_current) = (state.is_folded, move || state.is_current.get().then_some("location"));
     let hidden = move || folded.with(|folded| above.iter().any(|anchor| folded.contains(anchor)));
@@ -138,37 +128,5 @@ fn OutlineRow(
             {fold}
             {children()}
         </li>
-    }
-}
-
-/// Computes each heading's ancestors and depth, relative to the highest level in the text.
-fn build_entries(headings: Vec<Heading>) -> Vec<OutlineEntry> {
-    let top = headings.iter().map(|heading| heading.level).min().unwrap_or(1);
-    let levels: Vec<u8> = headings.iter().map(|heading| heading.level).chain([0]).collect();
-    let mut above: Vec<(u8, String)> = Vec::new();
-    headings
-        .into_iter()
-        .enumerate()
-        .map(|(index, heading)| {
-            above.retain(|(level, _)| *level < heading.level);
-            let anchors = above.iter().map(|(_, anchor)| anchor.clone()).collect();
-            above.push((heading.level, heading.anchor.clone()));
-            let parent = levels[index + 1] > heading.level;
-            OutlineEntry { depth: (heading.level - top).min(3), heading, ancestors: anchors, has_children: parent }
-        })
-        .collect()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn entries_record_their_ancestors_and_whether_they_have_children() {
-        let heading = |level, anchor: &str| Heading { level, text: anchor.into(), anchor: anchor.into() };
-        let entries = build_entries(vec![heading(2, "a"), heading(4, "b"), heading(3, "c"), heading(2, "d"), heading(3, "e")]);
-        let actual: Vec<(u8, Vec<&str>, bool)> =
-            entries.iter().map(|entry| (entry.depth, entry.ancestors.iter().map(String::as_str).collect(), entry.has_children)).collect();
-        assert_eq!(actual, [(0, vec![], true), (2, vec!["a"], false), (1, vec!["a"], false), (0, vec![], true), (1, vec!["d"], false)]);
     }
 }

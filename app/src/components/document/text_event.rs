@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 
 use model::ids::ThreadId;
-use model::revision::ComparisonSide;
-use model::thread::ThreadTarget;
+use model::save_state::{RejectionReason, SaveState, SaveStatus};
+use model::selection::{RawSelection, ShownTexts};
 use serde::Deserialize;
 
-use crate::components::{MarginState, ReadingAt, RejectionReason, SaveState, SaveStatus, Selection};
+use crate::components::{MarginState, ReadingAt};
 
 /// An event, encoded as `{"status": {…}}`. It is externally tagged so that it can be parsed in one pass.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
@@ -56,50 +56,6 @@ pub enum TextEvent {
     Unseen { changes: Vec<(u32, String)> },
 }
 
-/// The texts that a page shows. A text that is `None` cannot be commented on.
-#[derive(Clone, Copy, Debug, Default)]
-pub struct ShownTexts {
-    /// The text's sequence number in the proposal's document.
-    pub seq: Option<i64>,
-    /// In a comparison, the old text.
-    pub old: Option<ComparisonSide>,
-}
-
-/// A selection as UTF-16 offsets. The editor also sends relative positions.
-#[derive(Clone, Debug, PartialEq, Deserialize)]
-pub struct RawSelection {
-    pub from: u32,
-    pub to: u32,
-    pub quote: String,
-    /// Whether the editor found no code in it.
-    #[serde(default)]
-    pub prose: bool,
-    /// In whole px from the top of the text.
-    pub top: i32,
-    /// In a comparison, whether the selection is in the old text.
-    #[serde(default)]
-    pub old: bool,
-    /// Encoded relative position in base64.
-    #[serde(default)]
-    pub start: Option<String>,
-    /// Encoded relative position in base64.
-    #[serde(default)]
-    pub end: Option<String>,
-}
-
-impl RawSelection {
-    /// Converts to the margin's selection. Returns `None` for offsets into an unknown text.
-    pub fn into_selection(self, texts: ShownTexts) -> Option<Selection> {
-        let Self { from, to, .. } = self;
-        let place = match (self.start, self.end) {
-            (Some(start), Some(end)) => ThreadTarget::Live { start, end },
-            _ if self.old => ThreadTarget::Frozen { side: texts.old?, from, to },
-            _ => ThreadTarget::Offsets { seq: texts.seq?, from, to },
-        };
-        Some(Selection { place, range: (from, to), quote: self.quote, is_prose: self.prose, top: self.top })
-    }
-}
-
 impl TextEvent {
     /// Applies the event to the margin, or returns it if the margin does not handle it.
     pub fn apply_to_margin(self, margin: &MarginState, texts: ShownTexts) -> Option<Self> {
@@ -129,47 +85,5 @@ impl TextEvent {
             }
             _ => None,
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn every_editor_event_deserialises() {
-        let id = "018f2b6e-0000-7000-8000-000000000001";
-        for json in [
-            r#"{"status":{"status":"not-on-server","pending":3,"kept":2}}"#.to_owned(),
-            r#"{"status":{"status":"refused","pending":3,"kept":null,"reason":"signed-out"}}"#.to_owned(),
-            r#"{"selection":{"selection":null}}"#.to_owned(),
-            r#"{"selection":{"selection":{"from":1,"to":4,"quote":"abc","start":"AA==","end":"AQ==","top":12}}}"#.to_owned(),
-            format!(r#"{{"layout":{{"tops":{{"{id}":10}}}}}}"#),
-            format!(r#"{{"thread":{{"thread":"{id}"}}}}"#),
-            format!(r#"{{"hover":{{"thread":"{id}"}}}}"#),
-            r#"{"hover":{"thread":null}}"#.to_owned(),
-            r#"{"first-edit":{}}"#.to_owned(),
-            r#"{"compose":{"suggest":true}}"#.to_owned(),
-            r#"{"paused":{}}"#.to_owned(),
-            r#"{"edited":{}}"#.to_owned(),
-            r#"{"scrolled":{"offset":12}}"#.to_owned(),
-            r#"{"changes":{"uncovered":[2,5]}}"#.to_owned(),
-            r#"{"unseen":{"changes":[[2,"Goals"]]}}"#.to_owned(),
-            r#"{"heading":{"anchor":"goals"}}"#.to_owned(),
-        ] {
-            assert!(serde_json::from_str::<TextEvent>(&json).is_ok(), "{json}");
-        }
-    }
-
-    #[test]
-    fn a_selection_refers_to_the_text_it_was_made_in() {
-        let selected = RawSelection { from: 0, to: 1, quote: "a".into(), prose: false, top: 0, old: false, start: None, end: None };
-        assert_eq!(selected.clone().into_selection(ShownTexts::default()), None);
-        let place = |old| {
-            let texts = ShownTexts { seq: Some(7), old: Some(ComparisonSide::Revision(2)) };
-            RawSelection { old, ..selected.clone() }.into_selection(texts).map(|selection| selection.place)
-        };
-        assert_eq!(place(false), Some(ThreadTarget::Offsets { seq: 7, from: 0, to: 1 }));
-        assert_eq!(place(true), Some(ThreadTarget::Frozen { side: ComparisonSide::Revision(2), from: 0, to: 1 }));
     }
 }

@@ -1,8 +1,9 @@
 //! Rows that follow other people's changes without moving under the pointer. `app/editor/src/viewport/focus-recovery.ts` keeps their focus.
 
-use std::collections::{HashMap, HashSet};
+use std::collections::HashSet;
 
 use leptos::prelude::*;
+use model::page::in_places_of;
 
 /// While the pointer is on the list, rows change their words but keep their places.
 #[component]
@@ -50,32 +51,9 @@ where
     }
 }
 
-/// Updates the shown rows where they stand, and adds only what comes after all of them.
-fn in_places_of<T: Clone>(shown: &[T], fresh: &[T], key: fn(&T) -> String) -> Vec<T> {
-    let places: HashMap<String, usize> = fresh.iter().map(key).zip(0..).collect();
-    let place = |row: &T| places.get(&key(row)).copied();
-    let end = shown.iter().filter_map(place).max().map_or(0, |last| last + 1);
-    let updated = shown.iter().map(|row| place(row).and_then(|place| fresh.get(place)).unwrap_or(row));
-    updated.chain(fresh.iter().skip(end)).cloned().collect()
-}
-
 /// A row that was renamed between two pages can be on both.
 fn without_repeats<T>(mut rows: Vec<T>, key: fn(&T) -> String) -> Vec<T> {
     let mut seen = HashSet::new();
     rows.retain(|row| seen.insert(key(row)));
     rows
-}
-
-#[cfg(test)]
-mod tests {
-    use super::in_places_of;
-
-    #[test]
-    fn held_rows_keep_their_places() {
-        let held = |shown: &[&'static str], fresh: &[&'static str]| in_places_of(shown, fresh, |row| row.to_lowercase());
-        assert_eq!(held(&["a", "b"], &["B", "a"]), ["a", "B"], "one changed and rose");
-        assert_eq!(held(&["a", "b"], &["new", "a", "b"]), ["a", "b"]);
-        assert_eq!(held(&["a", "b"], &["b"]), ["a", "b"]);
-        assert_eq!(held(&["a", "b"], &["a", "b", "c"]), ["a", "b", "c"], "another page");
-    }
 }

@@ -15,6 +15,7 @@ mod tools;
 use leptos::ev::MouseEvent;
 use leptos::prelude::*;
 use leptos::web_sys::Element;
+use model::rail::ThreadFilter;
 use model::sentence::say_stored_date;
 use model::thread::{Anchor, Kind, Outcome, PointDiff, PointState, Thread};
 
@@ -25,7 +26,7 @@ use self::line::PointLine;
 pub use self::line::{KindTag, first_words};
 use self::suggestion::SuggestionView;
 use self::tools::CardTools;
-use super::margin::{AttachHere, MarginState, ThreadFilter, point_mark};
+use super::margin::{AttachHere, MarginState, point_mark};
 
 /// A card in the rail. It stays mounted when its thread changes, so that a half-written reply is not lost.
 #[component]

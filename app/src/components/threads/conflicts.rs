@@ -2,7 +2,7 @@
 
 use api::conflicts::{ListConflicts, ResolveConflict};
 use leptos::prelude::*;
-use model::conflict::{Conflict, Resolution, describe_linked, without_blank_edges};
+use model::conflict::{Conflict, Resolution, describe_linked, split_at_difference, without_blank_edges};
 use model::ids::ThreadId;
 
 use super::margin::MarginState;
@@ -106,17 +106,6 @@ fn text_view(name: &'static str, text: &str, other: &str) -> AnyView {
     .into_any()
 }
 
-/// Splits a text into the words that it shares with `other` at the start, the rest, and those that it shares at the end.
-fn split_at_difference<'a>(text: &'a str, other: &str) -> [&'a str; 3] {
-    let same = |(one, other): (&str, &str)| (one == other).then_some(one.len());
-    let ends_word = |letter: char| !letter.is_alphanumeric();
-    let start: usize = text.split_inclusive(ends_word).zip(other.split_inclusive(ends_word)).map_while(same).sum();
-    let end: usize =
-        text[start..].split_inclusive(ends_word).rev().zip(other[start..].split_inclusive(ends_word).rev()).map_while(same).sum();
-    let end = start + text[start..text.len() - end].trim_end().len();
-    [&text[..start], &text[start..end], &text[end..]]
-}
-
 #[component]
 fn ConflictActions(conflict: Memo<Conflict>, conflicts: Refetchable<Vec<Conflict>>) -> impl IntoView {
     let margin = expect_context::<MarginState>();
@@ -183,16 +172,4 @@ fn NewTextForm(draft: RwSignal<Option<String>>, disabled: Memo<bool>, save: Call
         </div>
     }
     .into_any()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::split_at_difference;
-
-    #[test]
-    fn whole_words_are_marked() {
-        assert_eq!(split_at_difference("It is 60 seconds.", "It is 10 seconds."), ["It is ", "60", " seconds."]);
-        assert_eq!(split_at_difference("a a", "a a a"), ["a ", "", "a"]);
-        assert_eq!(split_at_difference("Gone.", ""), ["", "Gone.", ""]);
-    }
 }

@@ -2,51 +2,23 @@
 
 mod act;
 mod failures;
-mod guess;
 mod new_card;
 mod stored;
-#[cfg(test)]
-mod tests;
 
 use api::threads::ListThreads;
 use leptos::prelude::*;
 use model::account::Person;
-use model::error::{AppError, Result};
+use model::error::Result;
 use model::ids::ThreadId;
+use model::outgoing::{Act, Outgoing, is_provisional};
 use model::thread::Thread;
 use uuid::Uuid;
 
-pub use self::act::Act;
 pub use self::failures::{FailedActs, FailedActsWarning};
+pub use self::stored::{decode_outgoing, encode_outgoing};
 use super::margin::MarginState;
 use crate::components::Toasts;
 use crate::{backend, unconfirmed};
-
-/// An act that is on its way, or has failed.
-#[derive(Clone)]
-pub struct Outgoing {
-    /// The provisional id of its comment and of a new thread.
-    id: Uuid,
-    act: Act,
-    body: String,
-    /// How often the user had said the same there before.
-    twins: usize,
-    failure: Option<AppError>,
-}
-
-impl Outgoing {
-    fn thread(&self) -> ThreadId {
-        match self.act {
-            Act::Start { .. } => ThreadId(self.id),
-            Act::Reply { thread, .. } | Act::Answer { thread, .. } | Act::Resolve { thread, .. } => thread,
-        }
-    }
-}
-
-/// Returns whether the page made up this id, so that the server cannot be asked about it.
-pub fn is_provisional(id: Uuid) -> bool {
-    id.as_u64_pair().0 == 0
-}
 
 /// They sort by time, and differ between tabs.
 fn provisional_id() -> Uuid {
@@ -75,7 +47,7 @@ impl MarginState {
             {
                 return Ok(());
             }
-            if let Some(started) = act.send(margin.proposal, body).await?.filter(|_| !margin.outbox.is_disposed()) {
+            if let Some(started) = act::send(act, margin.proposal, body).await?.filter(|_| !margin.outbox.is_disposed()) {
                 margin.count_twins_of(id);
                 new_card::rename(&margin, thread, started);
             }

@@ -13,7 +13,7 @@ use leptos_router::hooks::{use_navigate, use_query_map};
 use model::error::Result;
 use model::listing::Listing;
 
-use self::filter::from_query;
+pub use self::filter::from_query;
 use self::list::DesignList;
 use self::tally::status_links;
 use super::new_design::NewDesign;

@@ -17,14 +17,12 @@ mod finish;
 pub(crate) mod history;
 mod initial_comparison;
 pub(crate) mod initial_data;
-mod landing;
 mod meeting;
 pub(crate) mod merge_dialog;
-mod mode;
 mod notices;
 mod options;
 pub(crate) mod part;
-mod place;
+pub mod place;
 pub(crate) mod rail;
 pub(crate) mod read;
 mod reading;
@@ -36,11 +34,12 @@ pub(crate) mod send_dialog;
 pub(crate) mod side;
 mod unsaved;
 mod upstream_changes;
-pub(crate) mod view;
+pub mod view;
 mod write;
 
 use leptos::prelude::*;
 use model::error::AppError;
+use model::proposal::view::PageView;
 
 use self::address::Routing;
 use self::bar::ReviewBar;
@@ -51,7 +50,7 @@ use self::dialogs::Dialogs;
 use self::notices::Notices;
 use self::options::editor_options;
 use self::part::{LazyPart, Part};
-use self::view::PageView;
+use self::view::view_chunks;
 use self::write::WriteView;
 use crate::components::{ErrorView, LazyView};
 use crate::editor;
@@ -84,7 +83,7 @@ fn ProposalContent(first: ProposalData, routing: Routing) -> impl IntoView {
     };
     let has_text = Memo::new(move |_| matches!(ctx.view.get(), PageView::Edit | PageView::Read(_)));
     view! {
-        <main class="page proposal" data-id=ctx.margin.proposal.to_string() data-chunks=ctx.view.get_untracked().chunks().join(" ")>
+        <main class="page proposal" data-id=ctx.margin.proposal.to_string() data-chunks=view_chunks(ctx.view.get_untracked()).join(" ")>
             <ReviewBar/>
             <div class="review-page" class:whole-width=move || !has_text.get()>
                 <div class="beside"><LazyPart part=Part::Side/></div>

@@ -1,5 +1,9 @@
 //! Suggestions: proposed edits that someone with write access accepts or rejects.
 
+pub mod spelling;
+pub mod table_change;
+pub mod wording;
+
 use serde::{Deserialize, Serialize};
 
 use super::thread::Anchor;

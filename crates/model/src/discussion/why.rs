@@ -1,5 +1,7 @@
 //! "Why?": the history of a passage. Ranges are UTF-16 offsets of the explained text.
 
+pub mod lines;
+
 use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 

@@ -1,7 +1,10 @@
 //! Accounts, sessions and the caller of a request.
 
+mod names;
+
 use std::net::IpAddr;
 
+pub use names::{browser_name, initials};
 use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 

@@ -1,5 +1,9 @@
 //! A text's outline, as a review shows it.
 
+pub mod sections;
+pub mod share;
+pub mod unseen;
+
 use serde::{Deserialize, Serialize};
 
 use crate::diff::SectionChange;

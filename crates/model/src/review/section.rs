@@ -1,5 +1,8 @@
 //! Sections: the units that approvals cover and that diffs are listed by.
 
+mod nesting;
+
+pub use nesting::{NestedHeading, nest_headings};
 use serde::{Deserialize, Serialize};
 
 /// A heading and everything up to the next heading of any level. The text before the first heading is section 0.

@@ -124,6 +124,17 @@ pub fn without_blank_edges(passage: &str) -> &str {
     passage.trim_end().trim_start_matches('\n')
 }
 
+/// Splits a text into the words that it shares with `other` at the start, the rest, and those that it shares at the end.
+pub fn split_at_difference<'a>(text: &'a str, other: &str) -> [&'a str; 3] {
+    let same = |(one, other): (&str, &str)| (one == other).then_some(one.len());
+    let ends_word = |letter: char| !letter.is_alphanumeric();
+    let start: usize = text.split_inclusive(ends_word).zip(other.split_inclusive(ends_word)).map_while(same).sum();
+    let end: usize =
+        text[start..].split_inclusive(ends_word).rev().zip(other[start..].split_inclusive(ends_word).rev()).map_while(same).sum();
+    let end = start + text[start..text.len() - end].trim_end().len();
+    [&text[..start], &text[start..end], &text[end..]]
+}
+
 /// What a proposal's conflicts mean for its gate.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct ConflictFacts {
@@ -155,7 +166,7 @@ pub fn describe_linked(count: usize) -> Option<String> {
 
 #[cfg(test)]
 mod tests {
-    use super::Resolution;
+    use super::{Resolution, split_at_difference};
 
     #[test]
     fn a_new_text_is_set_off_like_the_passage_that_it_replaces() {
@@ -169,5 +180,12 @@ mod tests {
         ] {
             assert_eq!(Resolution::New(typed.into()).replacement(mine, theirs), replacement);
         }
+    }
+
+    #[test]
+    fn whole_words_are_marked() {
+        assert_eq!(split_at_difference("It is 60 seconds.", "It is 10 seconds."), ["It is ", "60", " seconds."]);
+        assert_eq!(split_at_difference("a a", "a a a"), ["a ", "", "a"]);
+        assert_eq!(split_at_difference("Gone.", ""), ["", "Gone.", ""]);
     }
 }

@@ -15,6 +15,9 @@ use crate::role::Role;
 use crate::section::Heading;
 use crate::status::Status;
 
+pub mod landing;
+pub mod mode;
+pub mod view;
 pub mod why;
 
 /// The number of the proposal that a design is created with.

@@ -6,13 +6,13 @@ mod draft;
 
 use leptos::prelude::*;
 use model::ids::ThreadId;
+use model::outgoing::is_provisional;
 use model::thread::{PointState, Thread};
 
 use self::answer::AnswerForm;
 use self::check::CheckButtons;
 use self::draft::DraftActions;
 use crate::components::threads::margin::MarginState;
-use crate::components::threads::outbox::is_provisional;
 use crate::editor;
 
 /// A suggestion is accepted or rejected, so it is not answered.

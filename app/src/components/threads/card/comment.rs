@@ -4,6 +4,7 @@ use api::threads::EditComment;
 use leptos::html::Textarea;
 use leptos::prelude::*;
 use model::ids::CommentId;
+use model::outgoing::is_provisional;
 use model::thread::{Comment, Thread};
 
 use super::edit_history::EditHistoryDialog;
@@ -13,7 +14,6 @@ use super::reactions::ReactionList;
 use crate::backend;
 use crate::components::forms::field_draft::on_stored_draft;
 use crate::components::threads::margin::MarginState;
-use crate::components::threads::outbox::is_provisional;
 use crate::components::ui::focus::{focus_after_render, focus_field};
 use crate::components::ui::keys::submit_on_enter;
 use crate::components::{Avatar, Call, CallError, CallForm, FieldDraft, Icon, Timestamp, via_token};

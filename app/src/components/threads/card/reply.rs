@@ -4,12 +4,12 @@ use leptos::ev::SubmitEvent;
 use leptos::html::{Details, Textarea};
 use leptos::prelude::*;
 use leptos::web_sys::Element;
+use model::outgoing::Act;
 use model::thread::Thread;
 
 use super::actions::key_if_active;
 use crate::components::forms::field::has_words;
 use crate::components::threads::margin::MarginState;
-use crate::components::threads::outbox::Act;
 use crate::components::ui::keys::submit_on_enter;
 use crate::components::{FieldDraft, Toasts};
 use crate::editor::focus_element;

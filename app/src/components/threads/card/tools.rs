@@ -3,6 +3,7 @@
 use api::threads::ResolveThread;
 use leptos::ev::MouseEvent;
 use leptos::prelude::*;
+use model::outgoing::{Act, is_provisional};
 use model::thread::{PointState, Thread};
 
 use super::actions::key_if_active;
@@ -11,7 +12,6 @@ use super::kind::KindPicker;
 use super::reply::{ReplyBox, draft_key};
 use crate::components::forms::field_draft::on_stored_draft;
 use crate::components::threads::margin::MarginState;
-use crate::components::threads::outbox::{Act, is_provisional};
 use crate::components::{Call, CallError, CallForm, Icon, Toasts};
 
 /// Stays mounted once it was needed, so that typed text is not lost. A point that waits for the user has its own buttons, and shows

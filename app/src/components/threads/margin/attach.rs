@@ -2,10 +2,11 @@
 
 use api::threads::AttachThread;
 use leptos::prelude::*;
+use model::outgoing::is_provisional;
 use model::thread::{Anchor, Thread};
 
 use super::state::MarginState;
-use crate::components::{Call, CallError, is_provisional};
+use crate::components::{Call, CallError};
 
 /// Returns whether a thread's passage is gone, even if the spot where it stood is known.
 pub fn is_lost(anchor: &Anchor) -> bool {

@@ -5,14 +5,15 @@ use leptos::ev::KeyboardEvent;
 use leptos::html::Textarea;
 use leptos::prelude::*;
 use model::ids::ThreadId;
+use model::outgoing::Act;
+use model::selection::Selection;
 use model::thread::{Kind, NewThread, ThreadTarget};
 
 use super::replacement::ReplacementField;
-use super::state::{MarginState, Selection};
+use super::state::MarginState;
 use super::stored_draft;
 use crate::components::forms::field::has_words;
 use crate::components::forms::field_draft::on_stored_draft;
-use crate::components::threads::outbox::Act;
 use crate::components::ui::focus::{focus_field, focus_first};
 use crate::components::ui::keys::submit_on_enter;
 use crate::components::{Call, CallError, Toasts, kind_choice};

@@ -1,10 +1,9 @@
 //! The top of the rail: the filter, the layout, and how far the user is with their points.
 
 use leptos::prelude::*;
+use model::rail::{ListedThread, ThreadFilter, describe_due};
 use model::thread::{Outcome, PointState};
 
-use super::filter::ThreadFilter;
-use super::listing::ListedThread;
 use super::state::MarginState;
 use crate::components::Icon;
 
@@ -49,19 +48,6 @@ pub(super) fn RailHead() -> impl IntoView {
         </div>
     }
     .into_any()
-}
-
-/// Returns "3 to check" or "4 to answer", or else "2 settled".
-fn describe_due(listed: &[ListedThread]) -> String {
-    let count = |state| listed.iter().filter(|one| one.state == state).count();
-    let agreed = listed.iter().filter(|one| one.state == PointState::ToAnswer && one.is_agreed).count();
-    match (count(PointState::ToAnswer) - agreed, count(PointState::ToCheck)) {
-        (0, 0) if agreed > 0 => format!("{agreed} settled"),
-        (0, 0) => String::new(),
-        (answers, 0) => format!("{answers} to answer"),
-        (0, checks) => format!("{checks} to check"),
-        (answers, checks) => format!("{} to do", answers + checks),
-    }
 }
 
 #[component]
@@ -118,25 +104,4 @@ fn Progress() -> impl IntoView {
     };
     view! { <div class="progress" aria-hidden="true">{move || margin.listed.with(|listed| listed.iter().map(stripe).collect_view())}</div> }
         .into_any()
-}
-
-#[cfg(test)]
-mod tests {
-    use model::ids::ThreadId;
-
-    use super::super::listing::Group;
-    use super::*;
-
-    fn point(state: PointState, is_agreed: bool) -> ListedThread {
-        ListedThread { id: ThreadId(uuid::Uuid::nil()), group: Group::Passage, state, is_agreed }
-    }
-
-    #[test]
-    fn an_agreed_point_needs_no_answer_and_a_resolved_one_nothing() {
-        let (open, agreed, settled) =
-            (point(PointState::ToAnswer, false), point(PointState::ToAnswer, true), point(PointState::Settled, false));
-        assert_eq!([describe_due(&[open, agreed]), describe_due(&[agreed, settled])], ["1 to answer", "1 settled"]);
-        let heading = |listed: &[ListedThread]| ThreadFilter::Yours.heading(listed, false);
-        assert_eq!([heading(&[open, settled]), heading(&[settled])], ["2 points for you", "No points left for you"]);
-    }
 }

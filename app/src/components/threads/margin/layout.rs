@@ -6,9 +6,9 @@ use leptos::prelude::*;
 use leptos::wasm_bindgen::JsCast;
 use leptos::web_sys::HtmlElement;
 use model::ids::ThreadId;
+use model::rail::Group;
+use model::rail::stack::{Card, Pinned, stack};
 
-use super::listing::Group;
-use super::stack::{Card, Pinned, stack};
 use super::state::MarginState;
 use crate::editor;
 

@@ -3,10 +3,10 @@
 use leptos::html::Div;
 use leptos::prelude::*;
 use model::ids::ThreadId;
+use model::rail::stack::{Card, stack};
 use model::thread::{Outcome, PointState};
 
 use super::layout::text_top;
-use super::stack::{Card, stack};
 use super::state::MarginState;
 use crate::components::Icon;
 use crate::editor;

@@ -4,13 +4,13 @@ use api::threads::{DiffPoints, PlaceThreads};
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use model::ids::{ProposalId, ThreadId};
+use model::outgoing::is_provisional;
 use model::revision::ComparisonSide;
 use model::suggestion::SuggestionState;
 use model::thread::{Anchor, PointDiff, PointState, Round, Thread, ThreadPlace};
 
 use super::state::{MarginState, ThreadedText};
 use crate::backend;
-use crate::components::threads::outbox::is_provisional;
 
 /// More than a window shows. The other points' diffs come later, so that the text does not wait for them.
 const INITIAL_DIFFS: usize = 20;

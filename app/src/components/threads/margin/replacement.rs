@@ -4,9 +4,10 @@ use api::suggestions::QuoteSource;
 use leptos::html::Textarea;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
+use model::selection::Selection;
+use model::suggestion::spelling::Spelling;
 
-use super::spelling::Spelling;
-use super::state::{MarginState, Selection};
+use super::state::MarginState;
 use super::stored_draft::replacement_key;
 use crate::components::ui::keys::submit_on_enter;
 use crate::components::{CallError, Skeleton, focus_field};

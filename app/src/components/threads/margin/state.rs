@@ -4,33 +4,16 @@ use std::collections::BTreeMap;
 
 use leptos::prelude::*;
 use model::ids::{ProposalId, ThreadId};
+use model::outgoing::Outgoing;
+use model::rail::{Group, ListedThread, ThreadFilter, find_place, list, locate};
 use model::revision::ComparisonSide;
-use model::thread::{Anchor, Kind, PointDiff, Round, Thread, ThreadPlace, ThreadTarget};
-use serde::{Deserialize, Serialize};
+use model::selection::Selection;
+use model::thread::{Anchor, Kind, PointDiff, Round, Thread, ThreadPlace};
 
-use super::filter::ThreadFilter;
-use super::listing::{Group, ListedThread, find_place, list, locate};
 use super::unseen::NamedChange;
-use crate::components::threads::outbox::Outgoing;
 use crate::components::ui::focus::focus_first;
 use crate::components::{ReadingPosition, Refetchable, reveal_first};
 use crate::editor;
-
-/// A selected passage.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Selection {
-    /// The anchor that a thread on it would get.
-    pub place: ThreadTarget,
-    /// In UTF-16 offsets of the text that it was selected in.
-    #[serde(default)]
-    pub range: (u32, u32),
-    pub quote: String,
-    /// Whether the quote is source without code, whose escapes a reader does not see.
-    #[serde(default)]
-    pub is_prose: bool,
-    /// In whole px from the top of the text.
-    pub top: i32,
-}
 
 /// A new thread that is being written. It survives a switch of the text.
 #[derive(Clone, Debug, PartialEq)]

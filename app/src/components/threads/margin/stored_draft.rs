@@ -1,9 +1,10 @@
 //! The stored draft of a new thread: one line of JSON with its passage and kind, then its text.
 
 use leptos::prelude::*;
+use model::selection::Selection;
 use model::thread::Kind;
 
-use super::state::{MarginState, Selection};
+use super::state::MarginState;
 use crate::editor;
 
 pub(super) fn draft_key(margin: &MarginState) -> String {

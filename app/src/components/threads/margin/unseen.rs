@@ -1,8 +1,8 @@
 //! The changes that the user has to read in the text, and those of them that have not been on the screen.
 
 use leptos::prelude::*;
+use model::rail::ThreadFilter;
 
-use super::filter::ThreadFilter;
 use super::state::{MarginState, ThreadedText};
 
 /// A change's number, and the heading of its section.

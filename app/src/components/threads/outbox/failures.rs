@@ -4,8 +4,9 @@ use leptos::ev::SubmitEvent;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use model::error::AppError;
+use model::outgoing::{Act, Outgoing};
 
-use super::{Act, Outgoing, stored};
+use super::stored;
 use crate::components::{CallError, MarginState, Notice, RoutedPath, Toasts, Tone, first_words, submit_on_enter};
 use crate::{editor, unconfirmed};
 

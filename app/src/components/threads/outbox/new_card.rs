@@ -2,9 +2,10 @@
 
 use leptos::prelude::*;
 use model::ids::ThreadId;
+use model::selection::Selection;
 use model::thread::{Anchor, ThreadPlace, ThreadTarget};
 
-use crate::components::{MarginState, Selection};
+use crate::components::MarginState;
 use crate::editor;
 
 /// Opens the card where the composer was.

@@ -2,9 +2,9 @@
 
 use model::error::AppError;
 use model::ids::ProposalId;
+use model::outgoing::Outgoing;
 use uuid::Uuid;
 
-use super::Outgoing;
 use crate::editor;
 
 fn prefix(proposal: ProposalId) -> String {
@@ -12,7 +12,7 @@ fn prefix(proposal: ProposalId) -> String {
 }
 
 pub(super) fn keep(proposal: ProposalId, outgoing: &Outgoing) {
-    editor::keep_field(&format!("{}{}", prefix(proposal), outgoing.id), &encode(outgoing));
+    editor::keep_field(&format!("{}{}", prefix(proposal), outgoing.id), &encode_outgoing(outgoing));
 }
 
 pub(super) fn forget(proposal: ProposalId, id: Uuid, path: Option<String>) {
@@ -21,14 +21,14 @@ pub(super) fn forget(proposal: ProposalId, id: Uuid, path: Option<String>) {
 
 /// Returns what earlier pages left unconfirmed, oldest first.
 pub(super) async fn load(proposal: ProposalId, path: Option<String>) -> Vec<Outgoing> {
-    editor::load_field_drafts(&prefix(proposal), path).await.iter().filter_map(|stored| decode(stored)).collect()
+    editor::load_field_drafts(&prefix(proposal), path).await.iter().filter_map(|stored| decode_outgoing(stored)).collect()
 }
 
-pub(super) fn encode(Outgoing { id, act, body, twins, .. }: &Outgoing) -> String {
+pub fn encode_outgoing(Outgoing { id, act, body, twins, .. }: &Outgoing) -> String {
     format!("{}\n{body}", serde_json::to_string(&(id, act, twins)).unwrap_or_default())
 }
 
-pub(super) fn decode(stored: &str) -> Option<Outgoing> {
+pub fn decode_outgoing(stored: &str) -> Option<Outgoing> {
     let (head, body) = stored.split_once('\n')?;
     let (id, act, twins) = serde_json::from_slice(head.as_bytes()).ok()?;
     let failure = Some(AppError::Connection("The server had not confirmed this when you left the page.".into()));

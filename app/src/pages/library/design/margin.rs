@@ -9,11 +9,12 @@ use leptos::prelude::*;
 use leptos_router::hooks::use_location;
 use leptos_router::location::Location;
 use model::ids::ThreadId;
+use model::why::lines::stack_lines;
 use model::why::{PassageHistory, PassageMark};
 use serde::Serialize;
 
 use self::card::PassageCard;
-use self::lines::{PassageLines, stack_lines};
+use self::lines::PassageLines;
 use self::question::QuestionForm;
 pub(super) use self::state::Margin;
 use crate::components::{MountPoint, Toasts};

@@ -3,8 +3,9 @@
 use api::operator::GetInstanceStatus;
 use leptos::prelude::*;
 use model::instance::{InstanceStatus, LostPicture, LostPictures, Restore, UntrustedProxy};
+use model::sentence::format_bytes;
 
-use super::{count, fact, format_bytes};
+use super::{count, fact};
 use crate::backend;
 use crate::components::{Notice, ResourceView, SettingGroup, SettingItem, Timestamp, Tone, page_resource};
 

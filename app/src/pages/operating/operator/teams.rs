@@ -4,8 +4,9 @@ use api::operator::{AddTeamAdmin, ListAllTeams};
 use api::teams::CreateTeam;
 use leptos::prelude::*;
 use model::instance::TeamSummary;
+use model::sentence::format_bytes;
 
-use super::{count, format_bytes};
+use super::count;
 use crate::backend;
 use crate::components::{
     Badge, CallForm, Field, FormDialog, FormError, Prompt, Refetchable, SettingGroup, SettingItem, Tone, field_errors, item_list,

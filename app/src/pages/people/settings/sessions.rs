@@ -2,7 +2,7 @@
 
 use api::accounts::{EndOtherSessions, EndSession};
 use leptos::prelude::*;
-use model::account::BrowserSession;
+use model::account::{BrowserSession, browser_name};
 
 use crate::components::{Badge, Call, CallError, CallForm, Prompt, SettingGroup, SettingItem, SubmitButton, Timestamp, Toasts, Tone};
 use crate::pages::signing_in::auth::on_success;
@@ -41,39 +41,4 @@ fn row(session: BrowserSession, end: Call<EndSession>) -> AnyView {
         .into_any()
     });
     view! { <SettingItem label badges detail>{button}</SettingItem> }.into_any()
-}
-
-/// Returns a name such as "Firefox on Linux". User agents name other browsers too, so the order matters.
-fn browser_name(user_agent: &str) -> String {
-    let first =
-        |patterns: &[(&str, &'static str)]| patterns.iter().find(|(pattern, _)| user_agent.contains(pattern)).map(|(_, name)| *name);
-    let name = first(&[("Edg", "Edge"), ("OPR/", "Opera"), ("Firefox/", "Firefox"), ("Chrome/", "Chrome"), ("Safari/", "Safari")]);
-    let system = first(&[
-        ("Android", "Android"),
-        ("iPhone", "iPhone"),
-        ("iPad", "iPad"),
-        ("Windows", "Windows"),
-        ("Mac OS", "macOS"),
-        ("Linux", "Linux"),
-    ]);
-    match (name, system) {
-        (Some(name), Some(system)) => format!("{name} on {system}"),
-        (Some(name), None) => name.into(),
-        _ if user_agent.is_empty() => "Unknown browser".into(),
-        _ => user_agent.chars().take(60).collect(),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::browser_name;
-
-    #[test]
-    fn browsers_are_recognised_although_their_user_agents_name_others() {
-        let edge = "Mozilla/5.0 (Windows NT 10.0; Win64; x64) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/141.0 Safari/537.36 Edg/141.0";
-        assert_eq!(browser_name(edge), "Edge on Windows");
-        let safari = "Mozilla/5.0 (iPhone; CPU iPhone OS 26_0 like Mac OS X) AppleWebKit/605.1.15 Version/26.0 Mobile Safari/604.1";
-        assert_eq!(browser_name(safari), "Safari on iPhone");
-        assert_eq!(browser_name("curl/8"), "curl/8");
-    }
 }

@@ -4,12 +4,12 @@ use api::pictures::{ListTeamPictures, PictureDetails, PictureUsage, RemovePictur
 use leptos::prelude::*;
 use model::error::Result;
 use model::page::Page;
+use model::sentence::format_bytes;
 
 use super::group::GroupData;
 use crate::backend;
 use crate::components::{Badge, Icon, Pagination, Prompt, Question, SettingFold, SettingGroup, SettingRow, ShowMore, Timestamp, Tone};
 use crate::pages::links;
-use crate::pages::operating::operator::format_bytes;
 
 pub(super) async fn load(team: String) -> Result<PictureUsage> {
     backend::call(ListTeamPictures { team, after: None }).await

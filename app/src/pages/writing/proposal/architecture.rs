@@ -14,6 +14,7 @@ use leptos_router::params::ParamsMap;
 use model::architecture::{ArchitecturePage, ArchitectureQuery};
 use model::error::Result;
 use model::ids::ProposalId;
+use model::proposal::view::Reading;
 use model::revision::ComparisonSide;
 use web_sys::Element;
 
@@ -23,7 +24,6 @@ use self::panels::{ComponentDetails, RehearsalPanel};
 use self::tour::{FlowChips, TourBar};
 use super::context::ProposalPageContext;
 use super::initial_data::{InitialData, text_side_param};
-use super::view::Reading;
 use crate::backend;
 use crate::components::{AsyncView, EmptyState, Icon};
 

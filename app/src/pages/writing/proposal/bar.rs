@@ -9,6 +9,7 @@ mod title;
 
 use leptos::prelude::*;
 use model::proposal::FIRST_PROPOSAL;
+use model::proposal::view::PageView;
 use model::role::Permission;
 
 pub(crate) use self::actions::ActionItems;
@@ -20,7 +21,6 @@ use self::text_menu::{TextMenu, has_text_menu};
 use self::title::PageTitle;
 use super::context::ProposalPageContext;
 use super::part::{LazyPart, Part};
-use super::view::PageView;
 use crate::components::{Badge, DesignBadge, Icon, Menu, ShareButton, SharePopover, StatusBadge, StatusLine, Tone, focus_first};
 use crate::pages::frame::DrawerButtons;
 use crate::pages::links;

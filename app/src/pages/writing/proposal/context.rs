@@ -9,20 +9,23 @@ use model::diff::{Comparison, DiffMode};
 use model::error::Result;
 use model::ids::AccountId;
 use model::next_step::MainAction;
+use model::proposal::landing::{Visit, has_points_in_hand, landing, round};
+use model::proposal::mode::{EditorMode, can_edit_text};
+use model::proposal::view::{PageView, Reading};
 use model::proposal::{ProposalPage, ProposalState, RenderedText};
+use model::rail::ThreadFilter;
 use model::review::Verdict;
 use model::revision::ComparisonSide;
 use model::role::Permission;
+use model::save_state::SaveState;
 use model::thread::Thread;
 
 use super::address::{Routing, name_proposal, use_address};
 use super::data::ProposalData;
 use super::initial_data::InitialData;
-use super::landing::{Visit, has_points_in_hand, landing, round};
-use super::mode::{EditorMode, can_edit_text};
-use super::view::{PageView, Reading};
+use super::view::{suggesting_from_query, view_from_url};
 use crate::backend;
-use crate::components::{MarginState, Permissions, Refetchable, SaveState, ThreadFilter, ThreadedText, Toasts, use_hydrated};
+use crate::components::{MarginState, Permissions, Refetchable, ThreadedText, Toasts, use_hydrated};
 use crate::live::{PageHint, on_hint};
 use crate::pages::links;
 
@@ -70,11 +73,11 @@ impl ProposalPageContext {
         let place = routing.own_place();
         let (agreed, address) = (RwSignal::new(false), use_address(place));
         // The page is not tracked, so that a new revision does not replace the one being reviewed.
-        let named = Memo::new(move |_| address.with(|(state, query)| page.with_untracked(|page| PageView::from_url(state, query, page))));
+        let named = Memo::new(move |_| address.with(|(state, query)| page.with_untracked(|page| view_from_url(state, query, page))));
         let land = move || page.with_untracked(|page| landing(page, account));
         let view = Memo::new(move |_| named.get().unwrap_or_else(land));
         let suggesting = Memo::new(move |before: Option<&Option<bool>>| match view.get() {
-            PageView::Edit => address.with(|(_, query)| EditorMode::suggesting_from_query(query)),
+            PageView::Edit => address.with(|(_, query)| suggesting_from_query(query)),
             _ => before.copied().flatten(),
         });
         let (hydrated, is_preloaded) = (use_hydrated(), !matches!(view.get_untracked(), PageView::Edit | PageView::Unknown));
@@ -139,6 +142,11 @@ impl ProposalPageContext {
 
     pub fn main_action(&self) -> Option<MainAction> {
         self.page.with(|page| page.main_action(self.account()))
+    }
+
+    /// Returns the current user's mode.
+    pub fn editor_mode(&self) -> EditorMode {
+        self.page.with(|page| EditorMode::resolve(page, self.suggesting.get(), self.accepted_authorship.get()))
     }
 
     pub fn with_visit<T>(&self, part: impl FnOnce(Visit<'_>) -> T) -> T {

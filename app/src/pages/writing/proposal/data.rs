@@ -6,13 +6,14 @@ use leptos_router::params::ParamsMap;
 use model::account::Me;
 use model::error::Result;
 use model::proposal::ProposalPage;
+use model::proposal::landing::{landing, round};
+use model::proposal::view::Reading;
 use model::revision::ComparisonSide;
 use model::thread::{PointDiff, Thread, ThreadPlace};
 use serde::{Deserialize, Serialize};
 
 use super::initial_data::InitialData;
-use super::landing::{landing, round};
-use super::view::{PageView, Reading};
+use super::view::{view_chunks, view_from_url};
 use crate::backend;
 use crate::components::{ThreadedText, load_initial_diffs, load_places};
 use crate::routes::lazy::add_preload_headers;
@@ -31,8 +32,8 @@ pub(super) struct ProposalData {
 
 /// Loads the data that all views need, and the initial data of the one that the address leads to.
 pub(super) async fn load_proposal_data(team: String, me: Me, page: ProposalPage, state: &str, query: ParamsMap) -> Result<ProposalData> {
-    let view = PageView::from_url(state, &query, &page).unwrap_or_else(|| landing(&page, me.account));
-    for chunk in view.chunks() {
+    let view = view_from_url(state, &query, &page).unwrap_or_else(|| landing(&page, me.account));
+    for chunk in view_chunks(view) {
         add_preload_headers(chunk);
     }
     let revision = view.reading().filter(|reading| reading.revision().is_some());

@@ -12,6 +12,7 @@ use leptos::prelude::*;
 use leptos_router::hooks::use_location;
 use model::outline::OutlineEntry;
 use model::proposal::ProposalState;
+use model::proposal::view::Reading;
 
 use self::carry_approval::CarryApprovalForm;
 use self::decline::DeclineForm;
@@ -22,7 +23,6 @@ use self::warnings::{UnviewedSections, VerdictWarnings};
 use super::board::use_board;
 use super::context::ProposalPageContext;
 use super::dialogs::Dialogs;
-use super::view::Reading;
 use crate::components::{Refetchable, focus_first};
 
 /// Renders nothing until a revision has been on the screen.

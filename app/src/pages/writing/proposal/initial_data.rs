@@ -11,12 +11,12 @@ use model::diff::DiffMode;
 use model::error::Result;
 use model::ids::ProposalId;
 use model::proposal::RenderedText;
+use model::proposal::view::{PageView, Reading};
 use model::revision::ComparisonSide;
 use serde::{Deserialize, Serialize, Serializer};
 
 use super::board::Surroundings;
 use super::initial_comparison::InitialComparison;
-use super::view::{PageView, Reading};
 use crate::backend;
 use crate::routes::proposal_parts;
 

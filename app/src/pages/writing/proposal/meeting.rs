@@ -6,6 +6,9 @@ use leptos::prelude::*;
 use leptos_router::NavigateOptions;
 use leptos_router::hooks::use_navigate;
 use model::ids::{AccountId, ProposalId, ThreadId};
+use model::outgoing::is_provisional;
+use model::proposal::view::{PageView, Reading};
+use model::rail::ThreadFilter;
 use model::revision::ComparisonSide;
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::JsCast;
@@ -14,8 +17,6 @@ use wasm_bindgen::closure::Closure;
 use self::agenda::{AgendaPoint, agenda};
 use super::context::ProposalPageContext;
 use super::dialogs::Dialogs;
-use super::view::{PageView, Reading};
-use crate::components::{ThreadFilter, is_provisional};
 use crate::editor::{self, Attending};
 
 #[derive(Serialize)]

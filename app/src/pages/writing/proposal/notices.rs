@@ -2,11 +2,11 @@
 
 use leptos::prelude::*;
 use model::invisible::spell_out;
+use model::proposal::view::Reading;
 use model::proposal::{ClosedAs, ProposalPage, ProposalState};
 
 use super::conflict_notice::ConflictNotice;
 use super::context::ProposalPageContext;
-use super::view::Reading;
 use crate::components::{Notice, Tone};
 use crate::pages::links;
 

@@ -4,7 +4,6 @@ use leptos::prelude::*;
 use serde::Serialize;
 
 use super::context::ProposalPageContext;
-use super::mode::EditorMode;
 
 #[derive(Serialize)]
 struct EditorOptions {
@@ -32,7 +31,7 @@ pub(super) fn editor_options(ctx: &ProposalPageContext) -> String {
         proposal: ctx.margin.proposal.to_string(),
         account: me.account.to_string(),
         name: me.name.clone(),
-        mode: EditorMode::current(ctx).as_str(),
+        mode: ctx.editor_mode().as_str(),
         copy: offline_copy_label(ctx),
     });
     serde_json::to_string(&options).unwrap_or_default()

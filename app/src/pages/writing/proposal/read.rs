@@ -5,14 +5,15 @@ use leptos::html::Div;
 use leptos::prelude::*;
 use model::diff::Comparison;
 use model::error::Result;
+use model::proposal::mode::clicks_edit;
+use model::proposal::view::Reading;
 use model::proposal::{ProposalPage, RenderedText};
 use model::revision::ComparisonSide;
+use model::selection::ShownTexts;
 
 use super::context::ProposalPageContext;
-use super::mode::clicks_edit;
 use super::reading::{RenderedBody, refetch_with_threads};
-use super::view::Reading;
-use crate::components::{AsyncView, DiffBody, MountPoint, Notice, Refetchable, ShownTexts, TextEvent, ThreadedText};
+use crate::components::{AsyncView, DiffBody, MountPoint, Notice, Refetchable, TextEvent, ThreadedText};
 use crate::{backend, editor};
 
 #[component]

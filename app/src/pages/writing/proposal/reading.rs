@@ -6,9 +6,10 @@ use leptos::html::Div;
 use leptos::prelude::*;
 use model::markup::Markup;
 use model::proposal::RenderedText;
+use model::selection::ShownTexts;
 
 use super::context::ProposalPageContext;
-use crate::components::{MountPoint, Refetchable, ShownTexts, TextEvent};
+use crate::components::{MountPoint, Refetchable, TextEvent};
 use crate::editor;
 
 /// Debounces refetching the text, so that a burst of threads causes one fetch.

@@ -5,12 +5,11 @@ use leptos::prelude::*;
 use leptos::task::spawn_local;
 use model::diff::DiffMode;
 use model::proposal::ProposalPage;
+use model::save_state::{RejectionReason, SaveState, SaveStatus};
 use model::unsent::RecoveredProposal;
 
 use super::context::ProposalPageContext;
-use crate::components::{
-    Call, CallError, Dialog, DiffView, ErrorView, MountPoint, RejectionReason, SaveState, SaveStatus, Skeleton, Toasts,
-};
+use crate::components::{Call, CallError, Dialog, DiffView, ErrorView, MountPoint, Skeleton, Toasts};
 use crate::editor;
 use crate::editor::Mounted;
 use crate::pages::links;

@@ -2,13 +2,14 @@
 
 use leptos::prelude::*;
 use model::outline::OutlineEntry;
+use model::outline::share::Share;
+use model::proposal::view::Reading;
 use model::review::RequestNote;
 use model::revision::ComparisonSide;
 
 use super::board::use_board;
 use super::context::ProposalPageContext;
-use super::side::{Share, use_asked};
-use super::view::Reading;
+use super::side::use_asked;
 use crate::components::{Avatar, Refetchable, via_token};
 
 /// Renders nothing for its sender, if the request says nothing, or beside an older text. It stays beside the live text, so that a

@@ -2,12 +2,12 @@
 
 mod due;
 mod reading_lists;
-mod sections;
 mod warnings;
 
 use api::proposals::{GetOutline, ListLeftovers, SendForReview};
 use leptos::prelude::*;
 use model::outline::OutlineEntry;
+use model::proposal::landing::send_label;
 use model::request::{Candidate, ReadingList};
 use model::revision::ComparisonSide;
 
@@ -17,7 +17,6 @@ use self::warnings::SendWarnings;
 use super::board::{Board, new_board};
 use super::context::ProposalPageContext;
 use super::dialogs::Dialogs;
-use super::landing::send_label;
 use crate::components::{CallError, Dialog, FailedActsWarning, FieldDraft, Refetchable, SubmitButton, Toasts, submit_on_enter};
 use crate::{backend, unconfirmed};
 

@@ -2,7 +2,6 @@
 
 mod marks;
 mod outline;
-mod share;
 
 use leptos::html::Aside;
 use leptos::prelude::*;
@@ -11,7 +10,6 @@ use model::review::ReviewBoard;
 
 pub(super) use self::outline::use_asked;
 use self::outline::{SideOutline, use_outline};
-pub(super) use self::share::{Share, listed_sections};
 use super::board::{initial_surroundings, new_board, use_board};
 use super::checks::Checks;
 use super::context::ProposalPageContext;

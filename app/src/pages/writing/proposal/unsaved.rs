@@ -1,10 +1,11 @@
 //! The warning about changes that the server rejected, which can always be downloaded as a file.
 
 use leptos::prelude::*;
+use model::save_state::{RejectionReason, SaveState, SaveStatus};
 
 use super::context::ProposalPageContext;
 use super::recovery::RejectedChanges;
-use crate::components::{LazyView, MountPoint, Notice, RejectionReason, SaveState, SaveStatus, Tone, reveal_first};
+use crate::components::{LazyView, MountPoint, Notice, Tone, reveal_first};
 use crate::routes::proposal_parts;
 
 /// Shown when typed text will not be saved. The other recovery options are loaded on demand.

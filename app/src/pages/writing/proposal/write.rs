@@ -4,13 +4,15 @@ use leptos::html::Div;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use model::proposal::ProposalPage;
+use model::proposal::mode::{EditorMode, would_lose_approval};
 use model::revision::ComparisonSide;
+use model::save_state::{SaveState, SaveStatus};
+use model::selection::ShownTexts;
 
 use super::context::ProposalPageContext;
-use super::mode::{EditorMode, would_lose_approval};
 use super::options::editor_options;
 use super::unsaved::UnsavedChanges;
-use crate::components::{LazyView, MountPoint, SaveState, SaveStatus, ShownTexts, TextEvent, ThreadedText, Toasts};
+use crate::components::{LazyView, MountPoint, TextEvent, ThreadedText, Toasts};
 use crate::editor;
 use crate::routes::proposal_parts;
 
@@ -18,7 +20,7 @@ use crate::routes::proposal_parts;
 pub(super) fn WriteView() -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
     let (mount_point, container) = (MountPoint::beside(&ctx.margin, ThreadedText::LIVE), NodeRef::<Div>::new());
-    let mode = Memo::new(move |_| EditorMode::current(&ctx));
+    let mode = Memo::new(move |_| ctx.editor_mode());
     let warned =
         Memo::new(move |_| mode.get() == EditorMode::Reading && ctx.page.with(|page| page.can_write() && would_lose_approval(page)));
     let remount = Trigger::new();

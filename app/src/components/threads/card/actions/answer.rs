@@ -2,11 +2,11 @@
 
 use leptos::ev::MouseEvent;
 use leptos::prelude::*;
+use model::outgoing::Act;
 use model::thread::{Outcome, Thread};
 
 use super::{advance, key_if_active};
 use crate::components::threads::margin::MarginState;
-use crate::components::threads::outbox::Act;
 use crate::components::{FieldDraft, Icon, Toasts, focus_id};
 
 #[component]

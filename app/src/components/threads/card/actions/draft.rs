@@ -3,11 +3,11 @@
 use api::threads::{DiscardDraft, PublishDraft};
 use leptos::prelude::*;
 use model::ids::ThreadId;
+use model::outgoing::is_provisional;
 use model::sentence::truncate_quote;
 use model::thread::{Outcome, Thread};
 
 use crate::components::threads::margin::MarginState;
-use crate::components::threads::outbox::is_provisional;
 use crate::components::ui::focus::{focus_first, focus_id};
 use crate::components::{Call, CallError, CallForm};
 

@@ -4,9 +4,10 @@ use api::debates::AskAboutPassage;
 use leptos::ev::KeyboardEvent;
 use leptos::prelude::*;
 use model::ids::ThreadId;
+use model::selection::RawSelection;
 
 use super::Margin;
-use crate::components::{Call, CallError, CallForm, FieldDraft, RawSelection, SubmitButton, submit_on_enter};
+use crate::components::{Call, CallError, CallForm, FieldDraft, SubmitButton, submit_on_enter};
 use crate::editor;
 use crate::pages::signing_in::auth::on_success;
 

@@ -7,10 +7,11 @@ use leptos::prelude::*;
 use model::design::DesignPage;
 use model::ids::{ProposalId, ThreadId};
 use model::role::Permission;
+use model::selection::RawSelection;
 use model::why::{ExplainedText, PassageMark};
 use uuid::Uuid;
 
-use crate::components::{LoadedHistory, RawSelection, Refetchable, TextEvent, loaded_history, loaded_marks};
+use crate::components::{LoadedHistory, Refetchable, TextEvent, loaded_history, loaded_marks};
 use crate::pages::library::design::propose_dialog::Proposing;
 
 #[derive(Clone, Copy)]

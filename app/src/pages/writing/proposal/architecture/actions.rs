@@ -9,13 +9,13 @@ use model::architecture::FindingActions;
 use model::architecture_edit::{ArchitectureEdit, FindingName};
 use model::error::Result;
 use model::proposal::ProposalPage;
+use model::proposal::mode::clicks_edit;
 use model::revision::ComparisonSide;
 
 use crate::components::{Call, CallError, SubmitButton, Toasts, focus_id, reveal_first, use_hydrated};
 use crate::editor;
 use crate::pages::writing::proposal::context::ProposalPageContext;
 use crate::pages::writing::proposal::initial_data::text_side_param;
-use crate::pages::writing::proposal::mode::clicks_edit;
 
 /// What the buttons share. It outlives each analysis.
 #[derive(Clone, Copy)]

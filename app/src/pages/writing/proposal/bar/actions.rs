@@ -4,6 +4,7 @@ use api::proposals::HoldProposal;
 use leptos::prelude::*;
 use model::next_step::MainAction;
 use model::proposal::ProposalState;
+use model::proposal::landing::send_label;
 use model::role::Permission;
 
 use super::main_button::FinishButton;
@@ -13,7 +14,6 @@ use crate::components::{Call, CallForm, Icon, ShareItem, Toasts};
 use crate::pages::links;
 use crate::pages::writing::proposal::context::ProposalPageContext;
 use crate::pages::writing::proposal::dialogs::Dialogs;
-use crate::pages::writing::proposal::landing::send_label;
 
 #[component]
 pub fn ActionItems() -> impl IntoView {

@@ -2,12 +2,12 @@
 
 use leptos::prelude::*;
 use model::proposal::ProposalPage;
+use model::proposal::view::{Reading, preceding};
 use model::revision::ComparisonSide;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 
 use crate::pages::writing::proposal::context::ProposalPageContext;
-use crate::pages::writing::proposal::view::{Reading, preceding};
 
 /// The switch for the text on the screen.
 #[derive(Clone, Copy, PartialEq)]

@@ -4,13 +4,13 @@ use api::proposals::ReopenProposal;
 use leptos::prelude::*;
 use model::next_step::MainAction;
 use model::proposal::ProposalState;
+use model::proposal::landing::{answer_label, send_label};
+use model::proposal::view::Reading;
 
 use crate::components::{Call, CallError, CallForm};
 use crate::pages::links;
 use crate::pages::writing::proposal::context::ProposalPageContext;
 use crate::pages::writing::proposal::dialogs::Dialogs;
-use crate::pages::writing::proposal::landing::{answer_label, send_label};
-use crate::pages::writing::proposal::view::Reading;
 
 #[component]
 pub(super) fn MainButton() -> impl IntoView {

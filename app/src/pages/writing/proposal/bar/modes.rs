@@ -2,11 +2,11 @@
 
 use leptos::prelude::*;
 use model::proposal::ProposalState;
+use model::proposal::mode::{EditorMode, would_lose_approval};
+use model::proposal::view::{PageView, Reading};
 use model::revision::ComparisonSide;
 
 use crate::pages::writing::proposal::context::ProposalPageContext;
-use crate::pages::writing::proposal::mode::{EditorMode, would_lose_approval};
-use crate::pages::writing::proposal::view::{PageView, Reading};
 
 /// A mode that the user may choose.
 #[derive(Clone, PartialEq)]
@@ -31,7 +31,7 @@ pub(super) fn use_modes() -> Memo<Vec<ModeLink>> {
     });
     Memo::new(move |_| {
         let view = ctx.view.get();
-        let is_suggesting = EditorMode::current(&ctx) == EditorMode::Suggesting;
+        let is_suggesting = ctx.editor_mode() == EditorMode::Suggesting;
         let link = |name, icon, path: &str, is_current, is_usual: bool| ModeLink {
             name,
             icon,

@@ -3,6 +3,7 @@
 use leptos::prelude::*;
 use model::diff::DiffMode;
 use model::proposal::ProposalPage;
+use model::proposal::view::{PageView, Reading, preceding};
 use model::revision::ComparisonSide::{self, Accepted, Live, Revision, Suggested};
 use model::suggestion::SuggestionState;
 use model::thread::Thread;
@@ -11,7 +12,7 @@ use super::changes_switch::use_changes;
 use crate::components::Icon;
 use crate::pages::writing::proposal::context::ProposalPageContext;
 use crate::pages::writing::proposal::part::{LazyPart, Part};
-use crate::pages::writing::proposal::view::{PageView, Reading, preceding, text_name};
+use crate::pages::writing::proposal::view::text_name;
 
 /// A new design has only one text until revision 1, so the menu's entries stand under ⋯.
 pub(super) fn has_text_menu(page: &ProposalPage) -> bool {

@@ -5,6 +5,7 @@ use leptos::prelude::*;
 use leptos::task::spawn_local;
 use leptos_meta::Title;
 use model::invisible::spell_out;
+use model::proposal::view::PageView;
 use model::proposal::{FIRST_PROPOSAL, ProposalPage};
 use model::role::Permission;
 
@@ -12,7 +13,6 @@ use crate::backend;
 use crate::components::BarTitle;
 use crate::pages::writing::proposal::context::ProposalPageContext;
 use crate::pages::writing::proposal::dialogs::Dialogs;
-use crate::pages::writing::proposal::view::PageView;
 
 /// Returns whether the title is edited by a click in the bar. While it follows the first heading, it is typed there.
 fn may_rename(page: &ProposalPage) -> bool {

@@ -2,11 +2,11 @@
 
 use leptos::prelude::*;
 use model::gate::{Requirement, RequirementName, RequirementStatus};
+use model::proposal::view::PageView;
 use model::thread::{Kind, Thread};
 
 use super::practices::PracticesLink;
 use crate::pages::writing::proposal::context::ProposalPageContext;
-use crate::pages::writing::proposal::view::PageView;
 
 /// Returns the link, or `None` if the requirement is not unmet or its action is in the bar.
 pub(super) fn requirement_link(requirement: &Requirement, ctx: &ProposalPageContext) -> Option<AnyView> {

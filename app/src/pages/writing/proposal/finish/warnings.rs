@@ -2,12 +2,12 @@
 
 use leptos::prelude::*;
 use model::outline::OutlineEntry;
+use model::outline::share::listed_sections;
+use model::proposal::view::Reading;
 
 use crate::components::{Icon, Notice, Refetchable, Tone};
 use crate::pages::writing::proposal::board::use_board;
 use crate::pages::writing::proposal::context::ProposalPageContext;
-use crate::pages::writing::proposal::side::listed_sections;
-use crate::pages::writing::proposal::view::Reading;
 
 /// Says when an approval would not count, or would cover more than the screen shows.
 #[component]

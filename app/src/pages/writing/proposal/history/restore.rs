@@ -3,11 +3,11 @@
 use api::timelines::RestoreText;
 use leptos::prelude::*;
 use model::proposal::ProposalPage;
+use model::proposal::mode::would_lose_approval;
 use model::revision::ComparisonSide;
 
 use crate::components::{Call, CallError, CallForm, SubmitButton};
 use crate::pages::writing::proposal::context::ProposalPageContext;
-use crate::pages::writing::proposal::mode::would_lose_approval;
 
 /// The Restore button, for users who may write.
 #[component]

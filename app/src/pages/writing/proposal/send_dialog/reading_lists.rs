@@ -2,11 +2,11 @@
 
 use leptos::prelude::*;
 use model::account::Person;
+use model::outline::sections::{Path, choices, describe};
 use model::outline::{OutlineEntry, find_section};
 use model::request::{Candidate, Party, ReadingList};
 use model::review::{ReviewBoard, Reviewer};
 
-use super::sections::{Path, choices, describe};
 use crate::components::{Avatar, Icon, Refetchable};
 use crate::pages::writing::proposal::context::ProposalPageContext;
 use crate::pages::writing::proposal::dialogs::Dialogs;

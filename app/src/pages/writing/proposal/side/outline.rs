@@ -7,17 +7,17 @@ use leptos::ev::MouseEvent;
 use leptos::prelude::*;
 use model::diff::DiffMode;
 use model::outline::OutlineEntry;
+use model::outline::share::{Share, folded_at_first, is_asked, listed_sections, with_subsections};
+use model::proposal::view::{PageView, Reading};
 use model::review::RequestNote;
 use model::revision::ComparisonSide;
 use model::section::Heading;
 
 use super::marks::{OpenThreads, SectionMarks, count_threads};
-use super::share::{Share, folded_at_first, is_asked, listed_sections, with_subsections};
 use crate::backend;
 use crate::components::{Outline, OutlineRowState, OutlineState, ReadingAt, Refetchable};
 use crate::pages::writing::proposal::board::use_board;
 use crate::pages::writing::proposal::context::ProposalPageContext;
-use crate::pages::writing::proposal::view::{PageView, Reading};
 
 /// A longer outline shows this many sections before and after those around the current one.
 const STRETCH: usize = 100;

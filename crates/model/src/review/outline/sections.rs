@@ -1,15 +1,15 @@
 //! The sections that a reviewer can be asked to read, and how long they take.
 
-use model::outline::{OutlineEntry, reading_minutes};
+use super::{OutlineEntry, reading_minutes};
 
 /// A longer list of sections would be no help in choosing, so deeper levels are left out until it is this short.
 const MAX_CHOICES: usize = 40;
 
 /// A section's heading and those above it.
-pub(super) type Path = Vec<String>;
+pub type Path = Vec<String>;
 
 /// Returns the sections that can be chosen.
-pub(super) fn choices(mut outline: Vec<OutlineEntry>) -> Vec<OutlineEntry> {
+pub fn choices(mut outline: Vec<OutlineEntry>) -> Vec<OutlineEntry> {
     outline.retain(|entry| entry.level > 0);
     for depth in (2..6).rev() {
         if outline.len() > MAX_CHOICES {
@@ -20,7 +20,7 @@ pub(super) fn choices(mut outline: Vec<OutlineEntry>) -> Vec<OutlineEntry> {
 }
 
 /// Returns "Everything · 14 min", "Goals · 2 min" or "3 sections · 6 min".
-pub(super) fn describe(outline: &[OutlineEntry], sections: &[Path], reads_changes: bool) -> String {
+pub fn describe(outline: &[OutlineEntry], sections: &[Path], reads_changes: bool) -> String {
     let named: Vec<&OutlineEntry> = outline.iter().filter(|entry| sections.contains(&entry.path)).collect();
     let is_read = |entry: &&OutlineEntry| named.is_empty() || named.iter().any(|section| entry.path.starts_with(&section.path));
     let only_changes = reads_changes && outline.iter().any(|entry| entry.change.is_some());
@@ -65,7 +65,7 @@ mod tests {
 
     #[test]
     fn whoever_is_shown_the_changes_needs_only_their_time() {
-        let changed = OutlineEntry { change: Some(model::diff::SectionChange::Changed), changed_words: 300, ..entry(&["Goals"], 2200) };
+        let changed = OutlineEntry { change: Some(crate::diff::SectionChange::Changed), changed_words: 300, ..entry(&["Goals"], 2200) };
         let outline = [changed, entry(&["Rollout"], 2200)];
         assert_eq!(
             [true, false].map(|reads_changes| describe(&outline, &[], reads_changes)),

@@ -1,27 +1,26 @@
 //! Where each person lands: at their next step.
 
-use model::ids::AccountId;
-use model::next_step::{MainAction, Step};
-use model::proposal::{ProposalPage, ProposalState};
-use model::revision::ComparisonSide;
-use model::thread::{Outcome, PointState, Round, Thread};
-
 use super::view::{PageView, Reading};
+use crate::ids::AccountId;
+use crate::next_step::{MainAction, Step};
+use crate::proposal::{ProposalPage, ProposalState};
+use crate::revision::ComparisonSide;
+use crate::thread::{Outcome, PointState, Round, Thread};
 
 /// A proposal as one person meets it.
 #[derive(Clone, Copy)]
-pub(super) struct Visit<'a> {
+pub struct Visit<'a> {
     pub page: &'a ProposalPage,
     pub threads: &'a [Thread],
     pub me: AccountId,
 }
 
-pub(super) fn round(page: &ProposalPage, me: AccountId) -> Round {
+pub fn round(page: &ProposalPage, me: AccountId) -> Round {
     Round { me, sent: page.revisions.first().filter(|_| page.state == ProposalState::InReview).map(|newest| newest.at) }
 }
 
 /// Returns the view for an address that names none.
-pub(super) fn landing(page: &ProposalPage, me: AccountId) -> PageView {
+pub fn landing(page: &ProposalPage, me: AccountId) -> PageView {
     if matches!(page.main_action(me), Some(MainAction::Answer | MainAction::Send | MainAction::ResolveConflicts)) && page.can_write() {
         PageView::Edit
     } else if page.state == ProposalState::Draft {
@@ -32,7 +31,7 @@ pub(super) fn landing(page: &ProposalPage, me: AccountId) -> PageView {
 }
 
 /// Returns whether the user has points to answer or to check, which the rail then lists.
-pub(super) fn has_points_in_hand(visit: Visit<'_>) -> bool {
+pub fn has_points_in_hand(visit: Visit<'_>) -> bool {
     let round = round(visit.page, visit.me);
     let is_in_hand =
         |thread: &Thread| matches!(thread.point_state(round), PointState::ToAnswer | PointState::ToCheck | PointState::Drafted(_));
@@ -40,7 +39,7 @@ pub(super) fn has_points_in_hand(visit: Visit<'_>) -> bool {
 }
 
 /// Returns the words of the button that leads to the user's unanswered points.
-pub(super) fn answer_label(visit: Visit<'_>) -> String {
+pub fn answer_label(visit: Visit<'_>) -> String {
     let round = round(visit.page, visit.me);
     match visit.threads.iter().filter(|thread| thread.point_state(round) == PointState::ToAnswer).count() {
         0 => "Answer points".into(),
@@ -50,7 +49,7 @@ pub(super) fn answer_label(visit: Visit<'_>) -> String {
 }
 
 /// Returns what sending does now.
-pub(super) fn send_label(visit: Visit<'_>) -> String {
+pub fn send_label(visit: Visit<'_>) -> String {
     let is_answer = |thread: &Thread| matches!(thread.drafted_outcome(), Some(Outcome::Done | Outcome::WontDo));
     match visit.page.newest_revision() {
         None => "Send for review".into(),
@@ -67,13 +66,12 @@ pub(super) fn send_label(visit: Visit<'_>) -> String {
 
 #[cfg(test)]
 mod tests {
-    use model::next_step::MainAction::{Answer, Finish, Merge, Propose, Reopen, ResolveConflicts, Send};
-    use model::next_step::NextStep;
-    use model::review::Verdict::{Approve, RequestChanges};
-    use model::role::Role;
-
-    use super::super::view::tests::in_review;
     use super::*;
+    use crate::examples::in_review;
+    use crate::next_step::MainAction::{Answer, Finish, Merge, Propose, Reopen, ResolveConflicts, Send};
+    use crate::next_step::NextStep;
+    use crate::review::Verdict::{Approve, RequestChanges};
+    use crate::role::Role;
 
     #[test]
     fn each_person_lands_where_their_next_step_is() {

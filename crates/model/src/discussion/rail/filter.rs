@@ -1,8 +1,7 @@
 //! The filter that selects which threads the rail lists.
 
-use model::thread::{PointState, Round, Thread};
-
-use super::listing::ListedThread;
+use super::ListedThread;
+use crate::thread::{PointState, Round, Thread};
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum ThreadFilter {
@@ -16,7 +15,7 @@ pub enum ThreadFilter {
 }
 
 impl ThreadFilter {
-    pub(super) const CHOICES: [(Self, &'static str); 4] =
+    pub const CHOICES: [(Self, &'static str); 4] =
         [(Self::Open, "Open"), (Self::Yours, "Yours"), (Self::Resolved, "Resolved"), (Self::All, "All")];
 
     pub fn matches(self, thread: &Thread, round: Round) -> bool {
@@ -29,7 +28,7 @@ impl ThreadFilter {
     }
 
     /// Returns the rail's heading: "7 open comments", "Your 8 points".
-    pub(super) fn heading(self, listed: &[ListedThread], is_reviewer: bool) -> String {
+    pub fn heading(self, listed: &[ListedThread], is_reviewer: bool) -> String {
         let count = listed.len();
         let (number, ending) = (if count == 0 { "No".to_owned() } else { count.to_string() }, if count == 1 { "" } else { "s" });
         match self {

@@ -1,9 +1,12 @@
 //! Which threads the rail lists, and in which order.
 
-use model::ids::ThreadId;
-use model::thread::{Anchor, PointState, Round, Thread, ThreadPlace};
+mod filter;
+pub mod stack;
 
-use super::filter::ThreadFilter;
+pub use filter::ThreadFilter;
+
+use crate::ids::ThreadId;
+use crate::thread::{Anchor, PointState, Round, Thread, ThreadPlace};
 
 /// In the rail's order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -44,4 +47,35 @@ pub fn locate(thread: &Thread, places: &[ThreadPlace]) -> (Group, u32) {
 
 pub fn find_place(places: &[ThreadPlace], thread: ThreadId) -> Option<&ThreadPlace> {
     places.binary_search_by_key(&thread, |place| place.thread).ok().map(|at| &places[at])
+}
+
+/// Returns "3 to check" or "4 to answer", or else "2 settled".
+pub fn describe_due(listed: &[ListedThread]) -> String {
+    let count = |state| listed.iter().filter(|one| one.state == state).count();
+    let agreed = listed.iter().filter(|one| one.state == PointState::ToAnswer && one.is_agreed).count();
+    match (count(PointState::ToAnswer) - agreed, count(PointState::ToCheck)) {
+        (0, 0) if agreed > 0 => format!("{agreed} settled"),
+        (0, 0) => String::new(),
+        (answers, 0) => format!("{answers} to answer"),
+        (0, checks) => format!("{checks} to check"),
+        (answers, checks) => format!("{} to do", answers + checks),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn point(state: PointState, is_agreed: bool) -> ListedThread {
+        ListedThread { id: ThreadId(uuid::Uuid::nil()), group: Group::Passage, state, is_agreed }
+    }
+
+    #[test]
+    fn an_agreed_point_needs_no_answer_and_a_resolved_one_nothing() {
+        let (open, agreed, settled) =
+            (point(PointState::ToAnswer, false), point(PointState::ToAnswer, true), point(PointState::Settled, false));
+        assert_eq!([describe_due(&[open, agreed]), describe_due(&[agreed, settled])], ["1 to answer", "1 settled"]);
+        let heading = |listed: &[ListedThread]| ThreadFilter::Yours.heading(listed, false);
+        assert_eq!([heading(&[open, settled]), heading(&[settled])], ["2 points for you", "No points left for you"]);
+    }
 }

@@ -2,13 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use model::outline::{OutlineEntry, reading_minutes};
+use super::{OutlineEntry, reading_minutes};
 
 /// Deeper headings start folded.
 const SHOWN_LEVELS: usize = 2;
 
 /// Returns the sections that get a row. A title with no text of its own needs none.
-pub(in crate::pages::writing::proposal) fn listed_sections(outline: &[OutlineEntry]) -> &[OutlineEntry] {
+pub fn listed_sections(outline: &[OutlineEntry]) -> &[OutlineEntry] {
     let headed = &outline[outline.iter().take_while(|entry| entry.level == 0).count()..];
     match headed {
         [title, rest @ ..] if has_title(headed) && has_no_text(title) => rest,
@@ -30,18 +30,18 @@ fn shown_depth(sections: &[OutlineEntry]) -> usize {
 }
 
 /// Returns the section at `index` with its subsections.
-pub(super) fn with_subsections(sections: &[OutlineEntry], index: usize) -> &[OutlineEntry] {
+pub fn with_subsections(sections: &[OutlineEntry], index: usize) -> &[OutlineEntry] {
     let Some((own, rest)) = sections.get(index..).and_then(<[_]>::split_first) else { return &[] };
     &sections[index..=index + rest.iter().take_while(|entry| entry.level > own.level).count()]
 }
 
 /// `asked` holds the anchors of the sections that the user was asked to read.
-pub(super) fn is_asked(entry: &OutlineEntry, asked: &[String]) -> bool {
+pub fn is_asked(entry: &OutlineEntry, asked: &[String]) -> bool {
     entry.anchor.as_ref().is_some_and(|anchor| asked.contains(anchor))
 }
 
 /// Returns the anchors of the headings that start folded. None of them hides a section that changed or was asked for.
-pub(super) fn folded_at_first(outline: &[OutlineEntry], asked: &[String]) -> BTreeSet<String> {
+pub fn folded_at_first(outline: &[OutlineEntry], asked: &[String]) -> BTreeSet<String> {
     let sections = listed_sections(outline);
     let depth = shown_depth(sections);
     let is_folded = |&(index, entry): &(usize, &OutlineEntry)| {
@@ -51,7 +51,7 @@ pub(super) fn folded_at_first(outline: &[OutlineEntry], asked: &[String]) -> BTr
 }
 
 /// What the user has to read.
-pub(in crate::pages::writing::proposal) struct Share<'a> {
+pub struct Share<'a> {
     /// The sections to tick as viewed.
     sections: Vec<&'a OutlineEntry>,
     pub minutes: u32,

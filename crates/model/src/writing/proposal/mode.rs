@@ -1,14 +1,10 @@
 //! The editor's mode: reading, writing or suggesting.
 
-use leptos::prelude::*;
-use leptos_router::params::ParamsMap;
-use model::ids::AccountId;
-use model::proposal::ProposalPage;
-
-use super::context::ProposalPageContext;
+use crate::ids::AccountId;
+use crate::proposal::ProposalPage;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum EditorMode {
+pub enum EditorMode {
     /// Typing is disabled.
     Reading,
     /// Typing edits the text.
@@ -27,19 +23,6 @@ impl EditorMode {
         }
     }
 
-    /// Returns whether the URL asks for suggesting (`?typing=suggesting`) or writing, so that the mode survives a reload.
-    pub fn suggesting_from_query(query: &ParamsMap) -> Option<bool> {
-        let word = query.get("typing")?;
-        [(Self::Suggesting, true), (Self::Writing, false)]
-            .into_iter()
-            .find_map(|(mode, wants_suggesting)| (mode.as_str() == word).then_some(wants_suggesting))
-    }
-
-    /// Returns the current user's mode.
-    pub fn current(ctx: &ProposalPageContext) -> Self {
-        ctx.page.with(|page| Self::resolve(page, ctx.suggesting.get(), ctx.accepted_authorship.get()))
-    }
-
     /// Returns the mode for a user who wants to suggest, wants to write, or has not chosen. Reviewers start by suggesting, and must accept
     /// becoming an author before they can write.
     pub fn resolve(page: &ProposalPage, wants_suggesting: Option<bool>, agreed: bool) -> Self {
@@ -54,27 +37,26 @@ impl EditorMode {
 }
 
 /// Returns whether editing or accepting a suggestion would stop the user's approval from counting.
-pub(super) fn would_lose_approval(page: &ProposalPage) -> bool {
+pub fn would_lose_approval(page: &ProposalPage) -> bool {
     page.asked && !page.wrote
 }
 
 /// Returns whether the user may edit the text and, if they are a reviewer, has accepted becoming an author.
-pub(super) fn can_edit_text(page: &ProposalPage, agreed: bool) -> bool {
+pub fn can_edit_text(page: &ProposalPage, agreed: bool) -> bool {
     page.can_write() && (agreed || !would_lose_approval(page))
 }
 
 /// Returns whether a click that writes into an architecture block is the user's own edit, and not a suggestion.
-pub(super) fn clicks_edit(page: &ProposalPage, me: AccountId) -> bool {
+pub fn clicks_edit(page: &ProposalPage, me: AccountId) -> bool {
     page.can_write() && page.is_author(me)
 }
 
 #[cfg(test)]
 mod tests {
-    use model::examples::page;
-    use model::proposal::ProposalState;
-    use model::role::Role;
-
     use super::*;
+    use crate::examples::page;
+    use crate::proposal::ProposalState;
+    use crate::role::Role;
 
     #[test]
     fn editors_choose_commenters_suggest_and_others_only_read() {
@@ -93,12 +75,6 @@ mod tests {
                 "{state:?}, {role}, {wants_suggesting:?}"
             );
         }
-    }
-
-    #[test]
-    fn the_url_sets_the_mode() {
-        let parse_mode = |word: &str| EditorMode::suggesting_from_query(&[("typing".to_owned(), word.to_owned())].into_iter().collect());
-        assert_eq!([parse_mode("suggesting"), parse_mode("writing"), parse_mode("reading")], [Some(true), Some(false), None]);
     }
 
     #[test]

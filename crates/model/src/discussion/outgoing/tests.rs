@@ -1,8 +1,11 @@
-use model::ids::{AccountId, CommentId};
-use model::thread::{Kind, Outcome, PointState, Round};
+//! Tests of what an act is guessed to do, and of when it has arrived.
+
 use time::OffsetDateTime;
 
 use super::*;
+use crate::account::Person;
+use crate::ids::{AccountId, CommentId};
+use crate::thread::{PointState, Round, Thread};
 
 const ID: Uuid = Uuid::from_u128(1);
 const THREAD: ThreadId = ThreadId(ID);
@@ -43,17 +46,6 @@ fn words_are_never_shown_as_markup() {
     let mut threads = Vec::new();
     post(&mut threads, START, "<b>one</b>\n\n&lt;\n");
     assert_eq!(threads[0].comments[0].html, "<p>&lt;b>one&lt;/b></p><p>&amp;lt;</p>");
-}
-
-#[test]
-fn stored_words_have_arrived_only_when_the_server_lists_them_once_more() {
-    let mut threads = Vec::new();
-    post(&mut threads, START, "Why?\nSay.");
-    threads[0].comments[0].id = CommentId(Uuid::max());
-    let again = stored::decode(&stored::encode(&post(&mut threads, REPLY, "Why?\nSay.\n"))).unwrap();
-    assert!(!again.has_arrived(&threads, ROUND));
-    threads[0].comments[1].id = CommentId(Uuid::max());
-    assert!(again.has_arrived(&threads, ROUND));
 }
 
 #[test]

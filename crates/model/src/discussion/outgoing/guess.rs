@@ -1,16 +1,16 @@
 //! What the server will make of an act, and whether its threads show that it has.
 
-use model::account::Person;
-use model::ids::CommentId;
-use model::references::{may_mention, parse_mention};
-use model::thread::{Anchor, Comment, Kind, Outcome, Resolution, Round, Thread, ThreadTarget};
 use time::{Duration, OffsetDateTime};
 
 use super::{Act, Outgoing, is_provisional};
-use crate::components::Selection;
+use crate::account::Person;
+use crate::ids::CommentId;
+use crate::references::{may_mention, parse_mention};
+use crate::selection::Selection;
+use crate::thread::{Anchor, Comment, Kind, Outcome, Resolution, Round, Thread, ThreadTarget};
 
 impl Outgoing {
-    pub(super) fn apply(&self, threads: &mut Vec<Thread>, me: Person, round: Round) {
+    pub fn apply(&self, threads: &mut Vec<Thread>, me: Person, round: Round) {
         // The time is never shown and only has to lie in this round, which the device's clock cannot promise.
         let at = round.sent.unwrap_or(OffsetDateTime::UNIX_EPOCH) + Duration::MICROSECOND;
         match (&self.act, threads.iter_mut().find(|thread| thread.id == self.thread())) {
@@ -37,7 +37,7 @@ impl Outgoing {
     }
 
     /// A request can arrive although its answer does not. In doubt it has not, so that no words are lost.
-    pub(super) fn has_arrived(&self, threads: &[Thread], round: Round) -> bool {
+    pub fn has_arrived(&self, threads: &[Thread], round: Round) -> bool {
         if let Act::Resolve { thread, resolved } = self.act {
             let resolver = |thread: &Thread| thread.resolved.as_ref().map(|resolution| resolution.by.id);
             return threads.iter().any(|one| one.id == thread && resolver(one) == resolved.then_some(Some(round.me)));
@@ -46,7 +46,7 @@ impl Outgoing {
     }
 
     /// Returns the user's comments that say the same in the same place.
-    pub(super) fn same_comments<'a>(&self, threads: &'a [Thread]) -> impl Iterator<Item = &'a Comment> {
+    pub fn same_comments<'a>(&self, threads: &'a [Thread]) -> impl Iterator<Item = &'a Comment> {
         let is_there = |thread: &&Thread| match &self.act {
             // The server quotes the source, which has markers between the words.
             Act::Start { on, .. } => letters(&thread.quote).eq(quoted_letters(on.as_ref())),
@@ -58,7 +58,7 @@ impl Outgoing {
     }
 
     /// Returns whether both start a thread with the same words on the same quote.
-    pub(super) fn starts_like(&self, other: &Self) -> bool {
+    pub fn starts_like(&self, other: &Self) -> bool {
         let (Act::Start { on, .. }, Act::Start { on: other_on, .. }) = (&self.act, &other.act) else { return false };
         self.body.trim() == other.body.trim() && quoted_letters(on.as_ref()).eq(quoted_letters(other_on.as_ref()))
     }
@@ -104,7 +104,7 @@ fn letters(text: &str) -> impl Iterator<Item = char> {
     text.chars().filter(|letter| !letter.is_ascii_punctuation() && !letter.is_whitespace())
 }
 
-/// Follows [`model::thread::TurnState::is_answered_after_reply`].
+/// Follows [`crate::thread::TurnState::is_answered_after_reply`].
 fn pass_turn(thread: &mut Thread, me: &Person) {
     if thread.is_started_by_caller() {
         thread.answered = None;

@@ -1,8 +1,7 @@
 //! Tests of a reader's share on an outline of four levels.
 
-use model::diff::SectionChange;
-
 use super::*;
+use crate::diff::SectionChange;
 
 /// Every section takes two minutes, and every change one.
 fn outline(changed: &[&str]) -> Vec<OutlineEntry> {

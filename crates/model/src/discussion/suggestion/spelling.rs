@@ -4,11 +4,11 @@ const REFERENCES: [(&str, &str); 4] = [("&amp;", "&"), ("&lt;", "<"), ("&gt;", "
 
 /// How a passage's source spells some characters, as pairs of the source and what is shown.
 #[derive(Default)]
-pub(super) struct Spelling(Vec<(String, String)>);
+pub struct Spelling(Vec<(String, String)>);
 
 impl Spelling {
     /// Compares a passage's source with its `quote`. What the quote has too, as in code, is text and stays.
-    pub(super) fn of(source: &str, quote: &str) -> Self {
+    pub fn of(source: &str, quote: &str) -> Self {
         let references = REFERENCES.iter().map(|(written, shown)| ((*written).to_owned(), (*shown).to_owned()));
         let escapes = ('!'..='~').filter(char::is_ascii_punctuation).map(|sign| (format!("\\{sign}"), sign.to_string()));
         let mut pairs: Vec<_> =
@@ -23,11 +23,11 @@ impl Spelling {
         if spelling.write(&spelling.show(source)) == source { spelling } else { Self::default() }
     }
 
-    pub(super) fn show(&self, source: &str) -> String {
+    pub fn show(&self, source: &str) -> String {
         self.0.iter().rev().fold(source.to_owned(), |text, (written, shown)| text.replace(written, shown))
     }
 
-    pub(super) fn write(&self, typed: &str) -> String {
+    pub fn write(&self, typed: &str) -> String {
         self.0.iter().fold(typed.to_owned(), |text, (written, shown)| text.replace(shown, written))
     }
 }

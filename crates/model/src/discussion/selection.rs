@@ -1,0 +1,83 @@
+//! A selected passage, and the place that a thread on it would get.
+
+use serde::{Deserialize, Serialize};
+
+use crate::revision::ComparisonSide;
+use crate::thread::ThreadTarget;
+
+/// A selected passage.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Selection {
+    /// The anchor that a thread on it would get.
+    pub place: ThreadTarget,
+    /// In UTF-16 offsets of the text that it was selected in.
+    #[serde(default)]
+    pub range: (u32, u32),
+    pub quote: String,
+    /// Whether the quote is source without code, whose escapes a reader does not see.
+    #[serde(default)]
+    pub is_prose: bool,
+    /// In whole px from the top of the text.
+    pub top: i32,
+}
+
+/// The texts that a page shows. A text that is `None` cannot be commented on.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct ShownTexts {
+    /// The text's sequence number in the proposal's document.
+    pub seq: Option<i64>,
+    /// In a comparison, the old text.
+    pub old: Option<ComparisonSide>,
+}
+
+/// A selection as UTF-16 offsets. The editor also sends relative positions.
+#[derive(Clone, Debug, PartialEq, Deserialize)]
+pub struct RawSelection {
+    pub from: u32,
+    pub to: u32,
+    pub quote: String,
+    /// Whether the editor found no code in it.
+    #[serde(default)]
+    pub prose: bool,
+    /// In whole px from the top of the text.
+    pub top: i32,
+    /// In a comparison, whether the selection is in the old text.
+    #[serde(default)]
+    pub old: bool,
+    /// Encoded relative position in base64.
+    #[serde(default)]
+    pub start: Option<String>,
+    /// Encoded relative position in base64.
+    #[serde(default)]
+    pub end: Option<String>,
+}
+
+impl RawSelection {
+    /// Converts to the margin's selection. Returns `None` for offsets into an unknown text.
+    pub fn into_selection(self, texts: ShownTexts) -> Option<Selection> {
+        let Self { from, to, .. } = self;
+        let place = match (self.start, self.end) {
+            (Some(start), Some(end)) => ThreadTarget::Live { start, end },
+            _ if self.old => ThreadTarget::Frozen { side: texts.old?, from, to },
+            _ => ThreadTarget::Offsets { seq: texts.seq?, from, to },
+        };
+        Some(Selection { place, range: (from, to), quote: self.quote, is_prose: self.prose, top: self.top })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_selection_refers_to_the_text_it_was_made_in() {
+        let selected = RawSelection { from: 0, to: 1, quote: "a".into(), prose: false, top: 0, old: false, start: None, end: None };
+        assert_eq!(selected.clone().into_selection(ShownTexts::default()), None);
+        let place = |old| {
+            let texts = ShownTexts { seq: Some(7), old: Some(ComparisonSide::Revision(2)) };
+            RawSelection { old, ..selected.clone() }.into_selection(texts).map(|selection| selection.place)
+        };
+        assert_eq!(place(false), Some(ThreadTarget::Offsets { seq: 7, from: 0, to: 1 }));
+        assert_eq!(place(true), Some(ThreadTarget::Frozen { side: ComparisonSide::Revision(2), from: 0, to: 1 }));
+    }
+}
