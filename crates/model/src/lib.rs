@@ -5,6 +5,7 @@ pub mod error;
 #[cfg(any(test, feature = "test-util"))]
 pub mod examples;
 pub mod ids;
+pub mod input;
 mod integrations;
 mod library;
 pub mod markup;
@@ -24,7 +25,7 @@ pub use library::{
     references, search, sharing, source, template,
 };
 pub use notifications::{home, inbox, mailing};
-pub use operating::instance;
+pub use operating::{instance, job_retry};
 pub use people::{account, erasure, group, hand_over, role, rule, sample, team, team_life, theme, token};
 pub use review::{
     approval, decision, decision_log, gate, incoming, next_step, outline, practice, request, revision, section, share, status,

@@ -1,3 +1,4 @@
 //! Running an instance: its operator, settings, backups and records.
 
 pub mod instance;
+pub mod job_retry;

@@ -1,7 +1,7 @@
 //! Checks of what people type, and cursors of lists.
 
-pub mod fold;
-pub(crate) mod identifiers;
-pub(crate) mod keyset;
-pub(crate) mod markdown_fields;
-pub(crate) mod text_fields;
+pub mod addresses;
+pub mod identifiers;
+pub mod keyset;
+
+pub use render::search::fold;

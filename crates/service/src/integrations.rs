@@ -5,8 +5,8 @@ use platform::sealing::Keys;
 
 mod adding;
 pub(crate) mod attempt;
-pub(crate) mod chat;
-pub(crate) mod code_hosts;
+pub mod chat;
+pub mod code_hosts;
 mod connections;
 mod deliveries;
 mod editing;

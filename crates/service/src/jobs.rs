@@ -5,6 +5,7 @@ use std::sync::atomic::Ordering;
 use futures::future::{join_all, join3};
 use model::ids::{AccountId, DesignId, ProposalId, TeamId, ThreadId};
 use model::inbox::Reminder;
+use model::job_retry::retry_delay;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use time::Duration;
@@ -21,12 +22,6 @@ mod review_requests;
 
 /// A job whose process died is taken again after this long; no job takes longer.
 const LEASE: Duration = Duration::minutes(5);
-
-/// The pause after the first failure. Each further failure doubles it.
-const FIRST_RETRY_DELAY: Duration = Duration::seconds(1);
-
-/// The longest pause, so that work resumes soon after a long outage.
-const MAX_RETRY_DELAY: Duration = Duration::minutes(5);
 
 /// How often a queue is polled: the longest that a merged version waits before it is applied to other proposals.
 const POLL: std::time::Duration = std::time::Duration::from_millis(500);
@@ -159,22 +154,5 @@ impl Service {
             Job::Orphans { team, account } => Box::pin(self.announce_orphans(team, account)).await,
             Job::Remind { proposal, due, reminder } => self.remind_reviewers(proposal, due, reminder).await,
         }
-    }
-}
-
-/// Returns the delay after a job's n-th failure.
-fn retry_delay(attempts: i32) -> Duration {
-    let doublings = u32::try_from(attempts - 1).unwrap_or_default().min(16);
-    (FIRST_RETRY_DELAY * 2_i32.pow(doublings)).min(MAX_RETRY_DELAY)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn retry_delays_double_up_to_five_minutes() {
-        let pauses: Vec<i64> = [1, 2, 3, 8, 9, 10, 1000].map(|attempt| retry_delay(attempt).whole_seconds()).into();
-        assert_eq!(pauses, [1, 2, 4, 128, 256, 300, 300]);
     }
 }

@@ -5,7 +5,7 @@ pub(crate) mod archives;
 mod arrival;
 pub(crate) mod designs;
 pub(crate) mod help;
-pub(crate) mod history;
+pub mod history;
 pub(crate) mod labels;
 mod listing;
 pub(crate) mod maps;

@@ -1,6 +1,6 @@
 //! Running an instance: what its operator sees and does, and its records.
 
-pub(crate) mod audit;
+pub mod audit;
 pub(crate) mod idempotency;
 pub(crate) mod operations;
 pub(crate) mod operator;

@@ -1,6 +1,6 @@
 //! Accounts, teams and who belongs to them.
 
-pub(crate) mod account_limits;
+pub mod account_limits;
 pub(crate) mod accounts;
 pub(crate) mod credentials;
 pub(crate) mod erasure;

@@ -6,7 +6,7 @@ pub(crate) mod field_drafts;
 pub(crate) mod pictures;
 pub(crate) mod proposals;
 pub(crate) mod state;
-pub(crate) mod texts;
+pub mod texts;
 pub(crate) mod timelines;
 pub(crate) mod unsent;
 pub(crate) mod warm_up;

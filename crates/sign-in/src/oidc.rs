@@ -26,7 +26,7 @@ mod discovery;
 mod issuers;
 mod transport;
 
-pub use issuers::{admission_warning, can_be_trusted, is_domain_allowed, is_entra, is_google, is_public, is_same_issuer};
+pub use issuers::{admission_warning, can_be_trusted, is_domain_allowed, is_entra, is_google, is_public, is_same_issuer, validate_issuer};
 
 /// How long a provider's configuration and keys are used before they are fetched again.
 const METADATA_LIFETIME: Duration = Duration::HOUR;

@@ -1,5 +1,7 @@
 //! Validates names, e-mail addresses and slugs. Pure.
 
+use render::search::fold::fold;
+
 use crate::{Error, Result};
 
 /// Trims and validates the name of a person, team or token: 1 to 100 characters on one line.
@@ -32,7 +34,7 @@ pub fn slug(text: &str) -> Result<&str> {
 /// Derives a slug from a name: `Payments & Billing` becomes `payments-billing`.
 pub fn slugify(name: &str) -> String {
     let mut slug = String::new();
-    for character in crate::input::fold::fold(name).chars() {
+    for character in fold(name).chars() {
         if character.is_ascii_alphanumeric() {
             slug.push(character);
         } else if !slug.is_empty() && !slug.ends_with('-') {
@@ -42,37 +44,4 @@ pub fn slugify(name: &str) -> String {
     slug.truncate(39);
     let slug = slug.trim_end_matches('-');
     if slug.is_empty() { "team".into() } else { slug.into() }
-}
-
-#[cfg(test)]
-mod tests {
-    use proptest::prelude::*;
-
-    use super::*;
-
-    #[test]
-    fn names_are_trimmed_and_limited() {
-        assert_eq!(name("name", "  Ada Lovelace "), Ok("Ada Lovelace"));
-        assert!(name("name", "   ").is_err());
-        assert!(name("name", &"é".repeat(100)).is_ok());
-        assert!(name("name", &"é".repeat(101)).is_err());
-        assert!(name("name", "Ada\r\nBcc: everybody").is_err());
-    }
-
-    #[test]
-    fn addresses_are_checked_for_their_shape() {
-        assert_eq!(email(" ada@example.org "), Ok("ada@example.org"));
-        for invalid in ["", "ada", "ada@", "@example.org", "a b@example.org", "ada@example.org\nBcc: x@y.z"] {
-            assert!(email(invalid).is_err(), "{invalid}");
-        }
-        assert!(email(&format!("{}@example.org", "a".repeat(254))).is_err());
-    }
-
-    proptest! {
-        #[test]
-        fn every_name_makes_a_usable_slug(name in ".*") {
-            let made = slugify(&name);
-            prop_assert!(slug(&made).is_ok(), "{}", made);
-        }
-    }
 }

@@ -17,23 +17,23 @@ pub(crate) fn page<T>(mut rows: Vec<T>, limit: i64, key: impl Fn(&T) -> String) 
 }
 
 /// Encodes a cursor of time and id.
-pub(crate) fn time_cursor(at: OffsetDateTime, id: Uuid) -> String {
+pub fn time_cursor(at: OffsetDateTime, id: Uuid) -> String {
     // Microseconds, as PostgreSQL stores them.
     format!("{}.{}", at.unix_timestamp_nanos() / 1000, id.simple())
 }
 
 /// Decodes a [`time_cursor`].
-pub(crate) fn parse_time(cursor: &str) -> Result<(OffsetDateTime, Uuid)> {
+pub fn parse_time(cursor: &str) -> Result<(OffsetDateTime, Uuid)> {
     parse(cursor, |key| OffsetDateTime::from_unix_timestamp_nanos(key.parse::<i128>().ok()?.checked_mul(1000)?).ok())
 }
 
 /// Encodes a cursor of time and a key of letters, digits, spaces and hyphens.
-pub(crate) fn key_cursor(at: OffsetDateTime, cursor: &str) -> String {
+pub fn key_cursor(at: OffsetDateTime, cursor: &str) -> String {
     format!("{}.{cursor}", at.unix_timestamp_nanos() / 1000)
 }
 
 /// Decodes a [`key_cursor`].
-pub(crate) fn parse_key(cursor: &str) -> Result<(OffsetDateTime, String)> {
+pub fn parse_key(cursor: &str) -> Result<(OffsetDateTime, String)> {
     let read = || {
         let (at, key) = cursor.split_once('.')?;
         let at = OffsetDateTime::from_unix_timestamp_nanos(at.parse::<i128>().ok()?.checked_mul(1000)?).ok()?;
@@ -44,23 +44,23 @@ pub(crate) fn parse_key(cursor: &str) -> Result<(OffsetDateTime, String)> {
 }
 
 /// Encodes a cursor of rank and id.
-pub(crate) fn rank_cursor(rank: f32, id: Uuid) -> String {
+pub fn rank_cursor(rank: f32, id: Uuid) -> String {
     // The exact bits, so that the rank compares equal to itself.
     format!("{:x}.{}", rank.to_bits(), id.simple())
 }
 
 /// Decodes a [`rank_cursor`].
-pub(crate) fn parse_rank(cursor: &str) -> Result<(f32, Uuid)> {
+pub fn parse_rank(cursor: &str) -> Result<(f32, Uuid)> {
     parse(cursor, |key| u32::from_str_radix(key, 16).ok().map(f32::from_bits).filter(|rank| rank.is_finite()))
 }
 
 /// Encodes a design's place in any order of a team's list.
-pub(crate) fn design_cursor(SortKey { number, active_at, title }: &SortKey) -> String {
+pub fn design_cursor(SortKey { number, active_at, title }: &SortKey) -> String {
     format!("{number}.{}.{}", active_at.unix_timestamp_nanos() / 1000, BASE64_URL_SAFE_NO_PAD.encode(title))
 }
 
 /// Decodes a [`design_cursor`].
-pub(crate) fn parse_design(cursor: &str) -> Result<SortKey> {
+pub fn parse_design(cursor: &str) -> Result<SortKey> {
     let read = || {
         let [number, micros, title]: [&str; 3] = cursor.split('.').collect::<Vec<_>>().try_into().ok()?;
         let active_at = OffsetDateTime::from_unix_timestamp_nanos(micros.parse::<i128>().ok()?.checked_mul(1000)?).ok()?;
@@ -72,7 +72,7 @@ pub(crate) fn parse_design(cursor: &str) -> Result<SortKey> {
 }
 
 /// Decodes a cursor that is a number.
-pub(crate) fn parse_number(cursor: &str) -> Result<i32> {
+pub fn parse_number(cursor: &str) -> Result<i32> {
     cursor.parse().map_err(|_| invalid_cursor())
 }
 
@@ -82,29 +82,4 @@ fn parse<K>(cursor: &str, key: impl Fn(&str) -> Option<K>) -> Result<(K, Uuid)> 
 
 fn invalid_cursor() -> Error {
     Error::invalid("after", "This page link is not valid. Start again from the first page.")
-}
-
-#[cfg(test)]
-mod tests {
-    use proptest::prelude::*;
-
-    use super::*;
-
-    proptest! {
-        #[test]
-        fn a_time_round_trips_to_the_microsecond(micros in -62_000_000_000_000_000_i64..200_000_000_000_000_000, id: u128) {
-            let at = OffsetDateTime::from_unix_timestamp_nanos(i128::from(micros) * 1000).unwrap();
-            prop_assert_eq!(parse_time(&time_cursor(at, Uuid::from_u128(id))), Ok((at, Uuid::from_u128(id))));
-        }
-
-        #[test]
-        fn a_rank_round_trips_exactly(rank in 0_f32..10.0, id: u128) {
-            prop_assert_eq!(parse_rank(&rank_cursor(rank, Uuid::from_u128(id))), Ok((rank, Uuid::from_u128(id))));
-        }
-
-        #[test]
-        fn no_cursor_causes_a_panic(cursor in ".{0,60}") {
-            let _ = (parse_time(&cursor), parse_rank(&cursor), parse_number(&cursor), parse_key(&cursor), parse_design(&cursor));
-        }
-    }
 }

@@ -6,11 +6,12 @@ use db::connections::NewConnection;
 use db::locks::TeamLock;
 use model::account::Caller;
 use model::ids::ConnectionId;
+use model::input::authorization::check_authorization;
 use model::integration::{NewSecret, Purpose};
 use platform::clock::fresh_id;
 
 use super::connections::{commit, find};
-use super::fields::{Address, check_authorization, check_name, check_token, check_types};
+use super::fields::{Address, check_name, check_token, check_types};
 use super::secrets::Secrets;
 use super::{chat, code_hosts};
 use crate::operating::security_events::Action;

@@ -7,7 +7,7 @@ use model::integration::{ConnectionKind, Purpose};
 use serde_json::Value;
 use time::Duration;
 
-pub(crate) use self::address::address;
+pub use self::address::address;
 use self::message::Paragraph;
 use super::attempt::Outcome;
 use super::secrets::Opened;

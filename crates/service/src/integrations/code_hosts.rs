@@ -1,6 +1,6 @@
 //! GitHub, Gitea, Forgejo and GitLab: their events say which pull requests name which designs, and Quorum answers with a commit status.
 
-pub(crate) use self::address::address;
+pub use self::address::address;
 pub(crate) use self::reading::READING_INTERVAL;
 
 mod address;

@@ -3,6 +3,7 @@
 use db::deliveries::DueDelivery;
 use model::ids::ConnectionId;
 use model::integration::{DeliveryState, Purpose};
+use model::mailing::timing::MAX_RETRY_DELAY;
 use time::{Duration, OffsetDateTime};
 use tokio::time::timeout;
 
@@ -10,7 +11,6 @@ use super::attempt::Outcome;
 use super::chat;
 use super::connections::TEST;
 use super::secrets::{Opened, WRONG_KEY};
-use crate::notifications::outgoing_mail::MAX_RETRY_DELAY;
 use crate::{Result, Service};
 
 /// For all requests of an attempt together, so that it ends before its lease.

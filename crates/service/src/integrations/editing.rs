@@ -4,10 +4,11 @@ use api::integrations::EditConnection;
 use async_trait::async_trait;
 use db::connections::ConnectionRow;
 use model::account::Caller;
+use model::input::authorization::check_authorization;
 use model::integration::{Connection, Purpose};
 
 use super::connections::{catch_up, find, record};
-use super::fields::{Address, check_authorization, check_name, check_token, check_types, parse_address};
+use super::fields::{Address, check_name, check_token, check_types, parse_address};
 use super::orphans::take_over;
 use super::secrets::Secrets;
 use crate::change::Change;

@@ -44,7 +44,7 @@ impl Secrets {
 
     /// Makes a signing secret as Standard Webhooks writes them.
     pub fn renew(&mut self, now: OffsetDateTime) {
-        let new = format!("whsec_{}", BASE64_STANDARD.encode(crate::signing_in::secrets::random::<32>()));
+        let new = format!("whsec_{}", BASE64_STANDARD.encode(sign_in::secrets::random::<32>()));
         self.earlier = self.signing.replace(new).map(|old| (old, (now + OVERLAP).unix_timestamp()));
     }
 

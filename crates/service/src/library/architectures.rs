@@ -1,10 +1,11 @@
-//! The architecture page, and the clicks that write into a block. The submodules that build the page's parts are pure.
+//! The architecture page, and the clicks that write into a block.
 
 use api::architectures::GetArchitecture;
 use async_trait::async_trait;
 use model::account::Caller;
 use model::architecture::ArchitecturePage;
 use model::role::Permission;
+use render::architectures::page;
 
 use crate::blocking::run_cpu;
 use crate::people::account_limits::Cost;
@@ -12,16 +13,8 @@ use crate::{Handle, Result, Service};
 
 mod answers;
 mod findings;
-mod lists;
-mod page;
-mod page_state;
-mod selected;
 mod sequences;
-mod simulation;
-mod tour;
 mod writing;
-
-pub(crate) use simulation::{TOO_LARGE, describe_health, summarise};
 
 #[async_trait]
 impl Handle<GetArchitecture> for Service {

@@ -14,8 +14,9 @@ use crate::{Handle, Result, Service};
 mod event;
 mod restore_point;
 
-pub(crate) use event::{Event, Subject};
-pub(crate) use restore_point::RestorePoint;
+pub use event::Event;
+pub(crate) use event::Subject;
+pub use restore_point::RestorePoint;
 
 const PAGE_SIZE: i64 = 50;
 

@@ -1,4 +1,4 @@
-//! A team's map. This file loads the models, and `view` describes them.
+//! A team's map. This file loads the models, and `render` describes them.
 
 use std::sync::Arc;
 
@@ -13,14 +13,13 @@ use model::account::Caller;
 use model::ids::{DesignId, ProposalId, TeamId};
 use model::map::MapView;
 use model::role::Permission;
-use view::{DesignModel, ProposalModels, TeamModels};
+use render::architectures::map::{DesignModel, ProposalModels, TeamModels};
 
 use crate::blocking::run_cpu;
 use crate::people::account_limits::Cost;
 use crate::{Handle, Result, Service};
 
 mod cache;
-mod view;
 
 pub(crate) use cache::ModelCache;
 

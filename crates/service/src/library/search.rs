@@ -5,6 +5,7 @@ use model::account::Caller;
 use model::design::{DesignFilter, DesignSummary};
 use model::ids::TeamId;
 use model::page::Page;
+use render::search::SearchTerms;
 use uuid::Uuid;
 
 use crate::input::keyset;
@@ -12,11 +13,6 @@ use crate::{Result, Service};
 
 mod hit;
 mod indexer;
-pub(super) mod snippet;
-mod terms;
-pub(super) mod words;
-
-pub(crate) use terms::SearchTerms;
 
 impl Service {
     /// Returns the designs that have every word in one place, best match first. If the query is a design's number or name, that design comes first.

@@ -7,8 +7,8 @@ use model::design::Reader;
 use model::ids::ProposalId;
 use model::role::Permission;
 use model::sharing::{Contact, Contacts, Invitee, Involvement, Participant, Sharing, Visibility};
+use render::search::fold::fold;
 
-use crate::input::fold::fold;
 use crate::input::identifiers;
 use crate::{Error, Handle, Result, Service};
 

@@ -4,10 +4,11 @@ use db::mailing::{MailRecipient, MailSchedule, UnsentEntry};
 use db::outgoing_mail::Ending;
 use mail::{Email, MailError};
 use model::ids::AccountId;
+use model::mailing::timing::{GIVE_UP_AFTER, QUIET_PERIOD, retry_at};
 use time::{Duration, OffsetDateTime};
 use uuid::Uuid;
 
-use super::outgoing_mail::{Attempted, GIVE_UP_AFTER, LEASE, MAX_RETRY_DELAY, Slot, Topic, ending_after};
+use super::outgoing_mail::{Attempted, LEASE, Slot, Topic, ending_after};
 use crate::{Error, Result, Service};
 
 mod digest;
@@ -15,10 +16,7 @@ pub(crate) mod guests;
 mod html;
 mod text;
 
-/// An e-mail is sent when nothing new has arrived for this long.
-const QUIET_PERIOD: Duration = Duration::minutes(2);
-
-/// It is also sent when its oldest item has waited this long, because a discussion can go on for hours.
+/// An e-mail is sent without a quiet period when its oldest item has waited this long, because a discussion can go on for hours.
 const MAX_DELAY: Duration = Duration::minutes(10);
 
 /// An e-mail waits this long for the direct message that replaces it: the longest delay, and three attempts.
@@ -100,27 +98,5 @@ impl Service {
         }
         let first = recent.iter().map(|entry| entry.since).min();
         Ok(db::mailing::update_next_send(&self.db, recipient.account, first.map(|first| retry_at(now, first))).await?)
-    }
-}
-
-/// Returns when to retry an e-mail whose oldest entry dates from `first`.
-fn retry_at(now: OffsetDateTime, first: OffsetDateTime) -> OffsetDateTime {
-    now + (now - first).clamp(QUIET_PERIOD, MAX_RETRY_DELAY)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn retry_delays_double_up_to_an_hour_until_two_days_have_passed() {
-        let first = OffsetDateTime::UNIX_EPOCH;
-        let mut tries = vec![first + QUIET_PERIOD];
-        while let Some(&last) = tries.last().filter(|last| **last - first < GIVE_UP_AFTER) {
-            tries.push(retry_at(last, first));
-        }
-        let minutes: Vec<i64> = tries.iter().map(|at| (*at - first).whole_minutes()).collect();
-        assert_eq!(minutes[..8], [2, 4, 8, 16, 32, 64, 124, 184]);
-        assert_eq!(minutes.last(), Some(&(48 * 60 + 4)));
     }
 }

@@ -70,37 +70,3 @@ impl Service {
         }
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use model::ids::ProposalId;
-    use uuid::Uuid;
-
-    use super::*;
-
-    #[test]
-    fn a_caller_receives_only_their_own_and_their_teams_hints() {
-        let (me, other) = (AccountId(Uuid::from_u128(1)), AccountId(Uuid::from_u128(2)));
-        let (mine, foreign) = (TeamId(Uuid::from_u128(3)), TeamId(Uuid::from_u128(4)));
-        let id = ProposalId(Uuid::from_u128(5));
-        let filter = HintFilter { account: me, played: Vec::new(), teams: vec![mine], hiding: Vec::new() };
-        for (hint, allowed) in [
-            (Hint::Proposal { team: mine, id }, true),
-            (Hint::Proposal { team: foreign, id }, false),
-            (Hint::Threads { team: mine, id }, true),
-            (Hint::Threads { team: foreign, id }, false),
-            (Hint::Drafts { account: me, id }, true),
-            (Hint::Drafts { account: other, id }, false),
-            (Hint::Designs { team: mine }, true),
-            (Hint::Designs { team: foreign }, false),
-            (Hint::Inbox { account: me }, true),
-            (Hint::Inbox { account: other }, false),
-            (Hint::Access { account: me }, true),
-            (Hint::Access { account: other }, false),
-            (Hint::All, true),
-        ] {
-            assert_eq!(filter.allows(&hint), allowed, "{hint:?}");
-            assert_eq!(filter.is_invalidated_by(&hint), [Hint::Access { account: me }, Hint::All].contains(&hint));
-        }
-    }
-}

@@ -19,12 +19,6 @@ pub(crate) use attempt::{Attempted, ending_after};
 pub(crate) use letter::{GuestLink, Letter, Topic};
 pub(crate) use slots::{Slot, Slots};
 
-/// How long an e-mail is tried, unless its content ends earlier.
-pub(crate) const GIVE_UP_AFTER: Duration = Duration::days(2);
-
-/// The longest pause between two attempts.
-pub(crate) const MAX_RETRY_DELAY: Duration = Duration::hours(1);
-
 /// It outlasts the longest session, so that no other process sends an e-mail that one still waits for.
 pub(crate) const LEASE: std::time::Duration = LONGEST_SESSION.saturating_add(std::time::Duration::from_mins(3));
 

@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 use self::chain::AuditChain;
 use crate::change::Change;
 
-mod chain;
+pub mod chain;
 mod names;
 mod verify;
 

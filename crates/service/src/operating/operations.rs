@@ -12,11 +12,11 @@ use model::page::Page;
 use model::role::Role;
 use model::sign_in::SecurityEvent;
 use model::team::NewLink;
+use render::search::fold::fold;
 
 use super::security_events::Action;
 use crate::access::require_operator;
 use crate::change::{Change, NoRole};
-use crate::input::fold::fold;
 use crate::input::keyset;
 use crate::review::shares;
 use crate::{Error, Handle, Result, Service};

@@ -22,7 +22,7 @@ const IDLE: Duration = Duration::minutes(10);
 
 /// A kind of request that costs much more than others.
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum Cost {
+pub enum Cost {
     Search,
     /// Comparisons, architecture pages and the map.
     Analysis,
@@ -48,7 +48,7 @@ impl Cost {
 pub type Permit = OwnedSemaphorePermit;
 
 #[derive(Default)]
-pub(crate) struct AccountLimits(Mutex<HashMap<AccountId, Usage>>);
+pub struct AccountLimits(Mutex<HashMap<AccountId, Usage>>);
 
 struct Usage {
     requests: Arc<Semaphore>,
@@ -69,7 +69,8 @@ impl AccountLimits {
         }))
     }
 
-    fn take(&self, account: AccountId, cost: Cost, now: OffsetDateTime) -> bool {
+    /// Counts a costly request, and returns whether it is allowed.
+    pub fn take(&self, account: AccountId, cost: Cost, now: OffsetDateTime) -> bool {
         let (burst, per_second) = cost.allowance();
         self.with(account, |usage| {
             let (used, at) = &mut usage.used[cost as usize];
@@ -115,20 +116,5 @@ impl Service {
 
     pub(crate) fn charge_account(&self, account: AccountId, cost: Cost) -> Result<()> {
         if self.account_limits.take(account, cost, self.clock.now()) { Ok(()) } else { Err(AppError::TooMany { seconds: 1 }.into()) }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn each_cost_has_its_own_burst_and_refills() {
-        let (limits, account, now) = (AccountLimits::default(), AccountId(uuid::Uuid::nil()), OffsetDateTime::UNIX_EPOCH);
-        let allowed = |cost, at| (0..2_000).take_while(|_| limits.take(account, cost, at)).count();
-        let costs = [Cost::Search, Cost::Analysis, Cost::Comment, Cost::Placement];
-        assert_eq!(costs.map(|cost| allowed(cost, now)), [600, 300, 1_200, 1_200]);
-        limits.forget_idle(now);
-        assert_eq!(costs.map(|cost| allowed(cost, now + Duration::SECOND)), [10, 2, 4, 10]);
     }
 }

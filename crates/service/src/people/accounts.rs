@@ -5,12 +5,13 @@ use async_trait::async_trait;
 use model::account::{Caller, InvitationPreview, Me};
 use model::error::AppError;
 use model::ids::AccountId;
+use sign_in::secrets;
 
 use crate::access::require_session;
 use crate::input::identifiers;
 use crate::operating::security_events::Action;
 use crate::signing_in::password_reset::replace_password;
-use crate::signing_in::{passwords, secrets};
+use crate::signing_in::passwords;
 use crate::{ClientInfo, Error, Handle, Result, Service};
 
 mod address;

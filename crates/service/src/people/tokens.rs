@@ -10,6 +10,7 @@ use model::ids::{AccountId, TeamId, TokenId};
 use model::role::{Permission, Role};
 use model::token::{ApiToken, Scope, UsedToken};
 use platform::clock::fresh_id;
+use sign_in::secrets;
 use time::{Duration, OffsetDateTime};
 
 use super::account_limits::Cost;
@@ -19,7 +20,6 @@ use crate::input::identifiers;
 use crate::operating::security_events::Action;
 use crate::people::samples::limits::require_real_person;
 use crate::signing_in::challenges::{Challenge, ChallengeId};
-use crate::signing_in::secrets;
 use crate::{Credential, Error, Handle, Result, Service};
 
 /// How stale "last used" may be, so that not every request writes.

@@ -7,12 +7,12 @@ use model::decision_log::{DecisionChart, LogEntry};
 use model::ids::AccountId;
 use model::page::Page;
 use model::sentence::truncate_quote;
+use render::decision_chart;
 use uuid::Uuid;
 
 use crate::input::keyset;
 use crate::{Handle, Result, Service};
 
-mod chart;
 mod list;
 
 const PAGE_SIZE: i64 = 50;
@@ -47,6 +47,6 @@ impl Handle<GetDecisionChart> for Service {
 impl Service {
     async fn chart_decisions(&self, viewer: AccountId, teams: &[Uuid]) -> Result<DecisionChart> {
         let (weeks, median_minutes) = db::decision_log::count_by_week(&self.db, viewer, teams, self.clock.now(), WEEKS).await?;
-        Ok(DecisionChart { svg: chart::draw(&weeks), weeks, median_minutes })
+        Ok(DecisionChart { svg: decision_chart::draw(&weeks), weeks, median_minutes })
     }
 }

@@ -6,17 +6,17 @@ use db::pictures::PictureViewer;
 use db::shares::{Guest, ShareFilter, ShareRow};
 use model::ids::{ShareId, ThreadId};
 use model::inbox::{InboxDetail, InboxReason};
+use model::input::markdown_fields;
 use model::picture::PictureName;
 use model::review::Verdict;
 use model::share::ShareKind;
 use serde::Deserialize;
+use sign_in::secrets;
 
 use super::shares;
 use crate::change::{Change, NoRole};
-use crate::input::markdown_fields;
 use crate::operating::security_events::Action;
 use crate::signing_in::challenges::{Challenge, ChallengeId, expired};
-use crate::signing_in::secrets;
 use crate::{Actor, ClientInfo, Error, Result, Service};
 
 mod page;

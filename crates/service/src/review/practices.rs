@@ -7,14 +7,14 @@ use model::account::Caller;
 use model::practice::{Checklist, Checklists, DesignKind, Question, QuestionStatus};
 use model::role::Permission;
 use platform::clock::fresh_id;
+use render::architectures::findings;
+use render::evidence::EvidenceTargets;
 
-use self::evidence::EvidenceTargets;
 use crate::blocking::run_cpu;
 use crate::{Error, Handle, Result, Service};
 
 mod answer;
 mod evidence;
-mod findings;
 mod own;
 mod team;
 

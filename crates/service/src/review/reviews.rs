@@ -8,6 +8,7 @@ use model::account::Caller;
 use model::gate::{Gate, RequirementName};
 use model::ids::{AccountId, ProposalId, ReviewId};
 use model::inbox::{InboxDetail, InboxReason, MentionContext};
+use model::input::markdown_fields;
 use model::proposal::ProposalState;
 use model::review::Verdict;
 use model::role::Permission;
@@ -17,7 +18,6 @@ use sqlx::{PgConnection, PgExecutor};
 use crate::access::Grant;
 use crate::discussion::threads::publish::publish_drafts;
 use crate::discussion::threads::resolve::resolve_own_points;
-use crate::input::markdown_fields;
 use crate::{Error, Handle, Result, Service};
 
 mod after_restore;

@@ -9,19 +9,19 @@ use model::account::Caller;
 use model::diff::DiffMode;
 use model::ids::{AccountId, ProposalId};
 use model::inbox::{InboxDetail, InboxReason, WatchEvent};
+use model::input::markdown_fields;
 use model::picture::PictureMap;
 use model::revision::ComparisonSide;
 use model::section::Section;
 use model::token::Scope;
+use render::architectures::summary::ArchitectureSummary;
+use render::content_hash;
 use rooms::CommittedText;
-use sha2::{Digest, Sha256};
 
-use self::architecture::ArchitectureSummary;
 use crate::blocking::run_cpu;
 use crate::change::Change;
 use crate::discussion::mentions::MentionGroup;
 use crate::discussion::threads::publish::publish_answers;
-use crate::input::markdown_fields;
 use crate::library::history::Event;
 use crate::writing::pictures;
 use crate::{Error, Handle, Result, Service};
@@ -125,11 +125,6 @@ impl Service {
     }
 }
 
-/// SHA-256 over title and text. Neither can contain the separator U+0000, so the encoding is unambiguous.
-pub(crate) fn content_hash(title: &str, text: &str) -> Vec<u8> {
-    Sha256::new().chain_update(title).chain_update([0]).chain_update(text).finalize().to_vec()
-}
-
 /// Returns what approvals cover. The hash of a section includes its pictures.
 pub(crate) fn sections(text: &str, pictures: &PictureMap) -> Vec<Section> {
     render::sections_with_pictures(text, pictures).into_iter().map(|section| section.section).collect()
@@ -201,18 +196,4 @@ async fn announce(change: &mut Change, proposal: ProposalId, mentioned: &[Mentio
         change.notify(&people, change.notification(proposal, InboxReason::Mentioned, &detail)).await?;
     }
     Ok(())
-}
-
-#[cfg(test)]
-mod tests {
-    use proptest::prelude::*;
-
-    use super::*;
-
-    proptest! {
-        #[test]
-        fn the_hash_separates_title_from_text(a in "[ab]{0,4}", b in "[ab]{0,4}", c in "[ab]{0,4}", d in "[ab]{0,4}") {
-            prop_assert_eq!(content_hash(&a, &b) == content_hash(&c, &d), a == c && b == d);
-        }
-    }
 }

@@ -14,6 +14,7 @@ use model::share::{NewShare, Share, ShareKind, Shares};
 use model::team::NewLink;
 use platform::clock::fresh_id;
 use serde_json::json;
+use sign_in::secrets;
 use time::{Duration, OffsetDateTime};
 
 use crate::access::{Grant, require_session};
@@ -24,7 +25,6 @@ use crate::notifications::outgoing_mail::{GuestLink, Letter, Topic};
 use crate::operating::audit::AuditEvent;
 use crate::operating::security_events::Action;
 use crate::people::accounts::insert_account;
-use crate::signing_in::secrets;
 use crate::{Error, Handle, Result, Service};
 
 const MAX_DAYS: u16 = 90;

@@ -6,11 +6,11 @@ use model::mailing::Delivery;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use sign_in::passkeys::{PasskeyAuthentication, PasskeyRegistration};
+use sign_in::secrets;
 use subtle::ConstantTimeEq;
 use time::Duration;
 
 use super::company_sign_in::Arrival;
-use super::secrets;
 use crate::change::Change;
 use crate::notifications::outgoing_mail::{Letter, Topic};
 use crate::operating::security_events::Action;

@@ -6,12 +6,12 @@ use model::account::Caller;
 use model::ids::{AccountId, PasskeyId};
 use model::sign_in::PasskeyRequest;
 use sign_in::passkeys::{Passkey, RelyingParty, relying_party};
+use sign_in::secrets;
 use sqlx::PgExecutor;
 use uuid::Uuid;
 
 use super::challenges::{Challenge, ChallengeId, expired};
 use super::company_sign_in::Arrival;
-use super::secrets;
 use super::sign_ins::suspended;
 use crate::access::require_session;
 use crate::change::Change;

@@ -4,9 +4,10 @@ use db::accounts::Account;
 use db::password_resets::LinkMaker;
 use mail::Email;
 use model::ids::AccountId;
+use sign_in::secrets;
 use time::Duration;
 
-use super::{passwords, secrets};
+use super::passwords;
 use crate::change::Change;
 use crate::input::identifiers;
 use crate::notifications::outgoing_mail::{Letter, Topic};

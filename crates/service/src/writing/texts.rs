@@ -43,7 +43,7 @@ type TextHash = [u64; 2];
 
 /// What a text is rendered for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(crate) enum Audience {
+pub enum Audience {
     Readers,
     /// Nothing is hidden from them, not even HTML comments.
     Reviewers,
@@ -95,7 +95,7 @@ where
 
 /// Rendered texts, comparisons, outlines and maps between texts. Each is computed once, even for concurrent requests.
 #[derive(Debug)]
-pub(crate) struct RenderCache {
+pub struct RenderCache {
     keys: [RandomState; 2],
     rendered: Cache<RenderKey, Arc<RenderedText>, ByteWeighter>,
     compared: Cache<ComparisonKey, Arc<Comparison>, ByteWeighter>,
@@ -104,16 +104,40 @@ pub(crate) struct RenderCache {
     history: HistoryCache,
 }
 
+/// What a [`RenderCache`] holds.
+#[derive(Clone, Copy, Debug)]
+pub struct CacheUsage {
+    pub rendered: usize,
+    pub rendered_bytes: u64,
+    pub compared: usize,
+    pub maps: usize,
+}
+
 impl Default for RenderCache {
     fn default() -> Self {
-        // These two are far smaller than the HTML of the same texts.
-        let (outlines, maps) = (cache_of(CACHE_BYTES / 4), cache_of(CACHE_BYTES / 4));
-        let (rendered, compared) = (cache_of(CACHE_BYTES), cache_of(CACHE_BYTES));
-        Self { keys: Default::default(), rendered, compared, outlines, maps, history: HistoryCache::default() }
+        Self::with_capacity(CACHE_BYTES)
     }
 }
 
 impl RenderCache {
+    /// Keeps at most `bytes` of rendered texts, and as much of comparisons.
+    pub fn with_capacity(bytes: u64) -> Self {
+        // These two are far smaller than the HTML of the same texts.
+        let (outlines, maps) = (cache_of(bytes / 4), cache_of(bytes / 4));
+        let (rendered, compared) = (cache_of(bytes), cache_of(bytes));
+        Self { keys: Default::default(), rendered, compared, outlines, maps, history: HistoryCache::default() }
+    }
+
+    /// Counts the entries, so that tests can tell what was computed without a clock.
+    pub fn usage(&self) -> CacheUsage {
+        CacheUsage {
+            rendered: self.rendered.len(),
+            rendered_bytes: self.rendered.weight(),
+            compared: self.compared.len(),
+            maps: self.maps.len(),
+        }
+    }
+
     /// Renders a text as HTML, with links to the `known` designs.
     pub async fn render(&self, text: String, seq: Option<i64>, audience: Audience, targets: Targets) -> Result<RenderedText> {
         let (text, hash) = self.with_hash(text).await?;
@@ -157,6 +181,3 @@ impl RenderCache {
         .await
     }
 }
-
-#[cfg(test)]
-mod tests;

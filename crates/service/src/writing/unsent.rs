@@ -16,8 +16,8 @@ use model::proposal::{ProposalPage, ProposalState};
 use model::role::Permission;
 use model::suggestion::{SuggestedEdit, SuggestionInput, SuggestionSaveResult};
 use model::unsent::RecoveredProposal;
-use passages::ChangedPassage;
 use platform::clock::fresh_id;
+use render::passages::{self, ChangedPassage};
 use rooms::reconcile::LateEdit;
 use rooms::unsent::{Preview, PreviewError};
 use rooms::{AnchorRange, CommittedText, reconcile, unsent};
@@ -27,8 +27,6 @@ use crate::library::designs::{InitialChanges, OpenedProposal, ProposalDraft};
 use crate::library::references::references_in;
 use crate::people::account_limits::Cost;
 use crate::{Error, Handle, Result, Service};
-
-mod passages;
 
 /// The live text without and with the changes.
 struct TextPair {

@@ -5,6 +5,7 @@ pub mod architecture_clicks;
 mod architectures;
 pub mod corrections;
 mod designs;
+mod history_events;
 mod import;
 mod imported;
 mod lifecycle;

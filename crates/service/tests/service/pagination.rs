@@ -10,6 +10,8 @@ use sqlx::PgPool;
 
 use crate::fixture::{SLUG, World, invalid_field};
 
+mod cursors;
+
 /// Fetches all pages and returns every row's number and each page's length.
 async fn fetch_all_pages<T>(fetch: impl AsyncFn(Option<String>) -> Result<Page<T>>, number: impl Fn(&T) -> i32) -> (Vec<i32>, Vec<usize>) {
     let (mut numbers, mut lengths, mut after) = (Vec::new(), Vec::new(), None);

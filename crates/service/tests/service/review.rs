@@ -1,5 +1,6 @@
 //! Revisions, reviews and the decision.
 
+mod code_host_addresses;
 mod comment_time;
 mod decision_log;
 mod decisions;

@@ -8,6 +8,7 @@ mod fields;
 mod log;
 mod proposals;
 mod read_only;
+mod render_cache;
 mod stored;
 mod timeline;
 pub mod unsent;

@@ -1,6 +1,8 @@
-//! What is known of particular providers.
+//! What is known of particular providers, and which issuers are accepted.
 
+use model::error::{AppError, Result};
 use model::provider::Provider;
+use platform::outgoing::is_secure;
 use url::Url;
 
 /// Anybody can register at these, and all their users share one issuer.
@@ -69,6 +71,37 @@ pub fn admission_warning(Provider { name, issuer, domains, makes_accounts, .. }:
     }
 }
 
+/// Keeps the issuer letter for letter, because it is compared that way. Only its last slash is left to the provider.
+pub fn validate_issuer(issuer: &str) -> Result<&str> {
+    let refuse = |message| Err(AppError::invalid("issuer", message));
+    let issuer = issuer.trim_end_matches('/').strip_suffix("/.well-known/openid-configuration").unwrap_or(issuer);
+    let Some(url) = Url::parse(issuer).ok().filter(|url| url.query().is_none() && url.fragment().is_none()) else {
+        return refuse("Enter the issuer's URL, such as https://id.example.org.");
+    };
+    if !is_secure(&url) {
+        return refuse("The issuer must use https. Plain http is for this machine only.");
+    }
+    let is_any_tenant = ["/common", "/organizations", "/consumers"].iter().any(|tenant| url.path().starts_with(tenant));
+    if is_any_tenant && is_entra(issuer) {
+        return refuse("This issuer signs in people of every company. Use the one with your tenant's id.");
+    }
+    Ok(issuer)
+}
+
 fn host(issuer: &str) -> String {
     Url::parse(issuer).ok().and_then(|url| url.domain().map(str::to_owned)).unwrap_or_default()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_issuer_is_one_companys_and_uses_https() {
+        assert_eq!(validate_issuer("https://id.example/a/"), Ok("https://id.example/a/"));
+        assert_eq!(validate_issuer("http://localhost:4011/.well-known/openid-configuration"), Ok("http://localhost:4011"));
+        for issuer in ["id.example", "http://id.example", "https://id.example?a", "https://login.microsoftonline.com/common/v2.0"] {
+            assert!(validate_issuer(issuer).is_err(), "{issuer}");
+        }
+    }
 }

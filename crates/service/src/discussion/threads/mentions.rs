@@ -3,12 +3,12 @@
 use db::inbox::Notification;
 use model::ids::{AccountId, CommentId, ProposalId, TeamId, ThreadId};
 use model::inbox::{InboxDetail, InboxReason};
+use model::input::{markdown_fields, text_fields};
 use model::references;
 use model::thread::Outcome;
 
 use crate::change::Change;
 use crate::discussion::mentions::{find_mentionables, resolve_mentions};
-use crate::input::markdown_fields;
 use crate::{Error, Result, Service};
 
 impl Service {
@@ -16,13 +16,13 @@ impl Service {
     pub(crate) async fn prepare_comment(&self, team: TeamId, body: &str) -> Result<String> {
         let body = markdown_fields::required("body", body)?;
         let mentionables = find_mentionables(&self.db, team, body).await?;
-        markdown_fields::required("body", &render::link_mentions(body, &mentionables)).map(str::to_owned)
+        Ok(markdown_fields::required("body", &render::link_mentions(body, &mentionables))?.to_owned())
     }
 
     /// The same for a comment that may have an outcome. Only "Won't do", "Risk" and "Follow-up" need words.
     pub(super) async fn prepare_answer(&self, team: TeamId, outcome: Option<Outcome>, body: &str) -> Result<String> {
         if outcome == Some(Outcome::Risk) {
-            crate::input::text_fields::limited("body", body, model::decision::MAX_SUMMARY)?;
+            text_fields::limited("body", body, model::decision::MAX_SUMMARY)?;
         }
         match outcome.filter(|_| body.trim().is_empty()) {
             Some(Outcome::WontDo) => Err(Error::invalid("body", "Say why you won’t do it.")),

@@ -2,6 +2,7 @@
 
 use db::deliveries::DueDelivery;
 use model::ids::AccountId;
+use model::mailing::timing::GIVE_UP_AFTER;
 
 use super::message::Paragraph;
 use super::size;
@@ -9,7 +10,6 @@ use crate::integrations::attempt::Outcome;
 use crate::integrations::secrets::Opened;
 use crate::notifications::emails::schedule;
 use crate::notifications::messages::Message;
-use crate::notifications::outgoing_mail::GIVE_UP_AFTER;
 use crate::{Links, Result, Service};
 
 /// No one reads more in a message, and Home has the rest.

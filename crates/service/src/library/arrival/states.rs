@@ -9,12 +9,12 @@ use model::decision::ThreadOutcome;
 use model::design::DesignState;
 use model::ids::DesignId;
 use model::proposal::ClosedAs;
+use render::content_hash;
 use rooms::log::{self, InitialContent};
 
 use super::Arrival;
 use crate::change::Change;
 use crate::library::designs::FIRST_SEQ;
-use crate::review::revisions::content_hash;
 use crate::writing::pictures;
 use crate::{Error, Result};
 

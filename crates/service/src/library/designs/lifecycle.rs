@@ -6,12 +6,12 @@ use db::designs::LockedDesign;
 use model::account::Caller;
 use model::design::DesignState;
 use model::inbox::{Decided, InboxDetail, MentionContext};
+use model::input::text_fields;
 use model::lifecycle::{is_in_effect, transitions};
 use model::role::Permission;
 use serde_json::json;
 
 use crate::change::Change;
-use crate::input::text_fields;
 use crate::library::history::Event;
 use crate::writing::state::require_not_archived;
 use crate::{Error, Handle, Result, Service, access};

@@ -10,10 +10,10 @@ use model::ids::TeamId;
 use model::listing::ListQuery;
 use model::page::Page;
 use model::role::Permission;
+use render::search::SearchTerms;
 use uuid::Uuid;
 
 use crate::input::keyset;
-use crate::library::search::SearchTerms;
 use crate::people::account_limits::Cost;
 use crate::{Error, Handle, Result, Service};
 

@@ -7,8 +7,8 @@ use model::design::{Backlink, DesignCard};
 use model::page::Page;
 use model::references::CarriedNames;
 use model::role::Permission;
+use render::search::fold::fold;
 
-use crate::input::fold::fold;
 use crate::input::keyset;
 use crate::people::account_limits::Cost;
 use crate::{Error, Handle, Result, Service};

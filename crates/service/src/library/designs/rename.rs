@@ -5,11 +5,11 @@ use api::proposals::RenameProposal;
 use async_trait::async_trait;
 use model::account::Caller;
 use model::ids::DesignId;
+use model::input::text_fields;
 use model::role::Permission;
 use model::token::Scope;
 
 use crate::change::Change;
-use crate::input::text_fields;
 use crate::jobs::Job;
 use crate::library::history::Event;
 use crate::writing::state::require_open;

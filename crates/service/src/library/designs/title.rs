@@ -9,11 +9,11 @@ use db::context::ProposalContext;
 use db::designs::TitleRow;
 use model::account::Caller;
 use model::ids::ProposalId;
+use model::input::text_fields;
 use model::role::Permission;
 
 use crate::blocking::run_cpu;
 use crate::change::Change;
-use crate::input::text_fields;
 use crate::library::history::Event;
 use crate::{Handle, Result, Service};
 

@@ -21,7 +21,7 @@ use super::RestorePoint;
 /// An event in a design's history. The serde names are stored, so they never change.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(tag = "verb", rename_all = "snake_case")]
-pub(crate) enum Event {
+pub enum Event {
     Created {
         #[serde(default)]
         template: String,
@@ -274,7 +274,7 @@ impl Event {
     }
 
     /// The history row. Without an `account`, Quorum itself did it.
-    pub fn entry(
+    pub(crate) fn entry(
         &self,
         team: TeamId,
         Subject { design, proposal }: Subject,
@@ -291,7 +291,8 @@ impl Event {
         serde_json::from_value(fields.into()).unwrap_or_else(|_| Self::Unknown { verb: verb.into() })
     }
 
-    fn row(&self) -> (String, Value) {
+    /// Returns the stored verb and details.
+    pub fn row(&self) -> (String, Value) {
         let mut detail = json!(self);
         let verb = detail.as_object_mut().and_then(|fields| fields.remove("verb"));
         (verb.as_ref().and_then(Value::as_str).unwrap_or_default().into(), detail)
@@ -336,6 +337,3 @@ impl From<&ProposalContext> for Subject {
         Self { design: context.design, proposal: Some(context.proposal) }
     }
 }
-
-#[cfg(test)]
-mod tests;

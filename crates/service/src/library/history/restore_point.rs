@@ -9,7 +9,7 @@ use time::{OffsetDateTime, UtcOffset};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(untagged)]
-pub(crate) enum RestorePoint {
+pub enum RestorePoint {
     Revision {
         revision: i32,
     },

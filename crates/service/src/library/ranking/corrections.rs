@@ -5,6 +5,8 @@ use std::collections::HashSet;
 
 use db::ranking::{IndexPart, StemRange};
 use model::search::Correction;
+use render::search::fold::fold;
+use render::search::words::is_unspaced;
 
 use super::matches::{Key, Matches};
 use super::query::{Query, Word};
@@ -12,8 +14,6 @@ use super::reading::reading_cost;
 use super::shelf::Shelf;
 use super::{english, tokens};
 use crate::blocking::run_cpu;
-use crate::input::fold::fold;
-use crate::library::search::words::is_unspaced;
 use crate::{Result, Service};
 
 /// Each costs about a thousand lookups in each team.

@@ -3,10 +3,11 @@
 use std::collections::HashMap;
 use std::ops::Range;
 
+use render::search::snippet::Excerpt;
+
 use super::query::{Phrase, Prefix, Query};
 use super::score::{PREFIX_WEIGHT, sum_of_bits};
 use super::{english, tokens};
-use crate::library::search::snippet::Excerpt;
 
 /// What a row shows after the match at which its excerpt begins, in a narrow window.
 const VISIBLE_BYTES: usize = 80;

@@ -2,8 +2,9 @@
 
 use std::ops::Range;
 
+use render::search::words::is_unspaced;
+
 use super::{english, tokens};
-use crate::library::search::words::is_unspaced;
 
 /// Each word costs lookups, and each word or phrase is one bit of a `u32`.
 const MAX_WORDS: usize = 24;

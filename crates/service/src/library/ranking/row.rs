@@ -7,6 +7,7 @@ use model::design::DesignSummary;
 use model::search::{FoundComment, HitKind, SearchHit, SearchResult};
 use model::sentence::truncate_quote;
 use render::LineKind;
+use render::search::words;
 use time::{Date, Month, OffsetDateTime};
 use url::form_urlencoded::Serializer;
 
@@ -14,7 +15,6 @@ use super::entry::MAX_LINE_CHARS;
 use super::marks::{Found, Marked, Marker};
 use super::query::Query;
 use super::reading::{Passage, Reading, Subject};
-use crate::library::search::words;
 use crate::notifications::links::proposal_address;
 
 /// Enough words to tell a passage from others that have the same found words.

@@ -7,12 +7,12 @@ use db::search::SearchQuery;
 use model::account::Caller;
 use model::design::DesignFilter;
 use model::ids::TeamId;
+use render::search::fold::fold;
+use render::search::{SearchTerms, words};
 use uuid::Uuid;
 
 use super::catch_up::Budget;
 use super::english;
-use crate::input::fold::fold;
-use crate::library::search::{SearchTerms, words};
 use crate::{Result, Service};
 
 /// Of so many changed designs, and as many that it needs, a search indexes what its budget allows.

@@ -2,8 +2,8 @@
 
 use std::ops::Range;
 
-use crate::input::fold::fold;
-use crate::library::search::words::{self, is_unspaced};
+use render::search::fold::fold;
+use render::search::words::{self, is_unspaced};
 
 /// Longer words, such as hashes, are told apart by their start.
 const MAX_WORD_CHARS: usize = 40;

@@ -2,9 +2,9 @@
 
 use db::search::SearchPlace;
 use model::search::{HitKind, SearchHit};
+use render::search::{SearchTerms, snippet, words};
 use url::form_urlencoded::Serializer;
 
-use super::{SearchTerms, snippet, words};
 use crate::notifications::links::proposal_address;
 
 /// Enough words to tell a passage from others that have the same found words.

@@ -5,6 +5,7 @@ use async_trait::async_trait;
 use db::locks::TeamLock;
 use db::templates::TemplateRow;
 use model::account::Caller;
+use model::input::text_fields;
 use model::source;
 use model::template::{MAX_TEMPLATES, MAX_TEXT_BYTES, TemplateText};
 use platform::clock::fresh_id;
@@ -12,7 +13,6 @@ use serde_json::json;
 use uuid::Uuid;
 
 use super::{is_same_name, list_own};
-use crate::input::text_fields;
 use crate::review::practices::checklist_name;
 use crate::{Error, Handle, Result, Service};
 

@@ -4,11 +4,11 @@ use std::net::IpAddr;
 
 use mail::Email;
 use model::ids::{AccountId, InvitationId, ProposalId, ShareId, TeamId, ThreadId};
+use model::mailing::timing::{GIVE_UP_AFTER, MAX_RETRY_DELAY};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use time::Duration;
 
-use super::{GIVE_UP_AFTER, MAX_RETRY_DELAY};
 use crate::signing_in::challenges::{CODE_LIFETIME, ChallengeId};
 use crate::signing_in::password_reset;
 use crate::{Actor, Result, Service};

@@ -9,11 +9,11 @@ use model::account::Caller;
 use model::ids::AccountId;
 use model::page::Page;
 use model::sign_in::{EventFilter, SecurityEvent};
+use render::search::fold::fold;
 use time::Date;
 
 use super::{ACTIONS, Action, csv};
 use crate::access::require_operator;
-use crate::input::fold::fold;
 use crate::input::keyset;
 use crate::{Actor, Error, Handle, Result, Service};
 

@@ -9,6 +9,7 @@ use model::account::{CODE_REQUEST, Caller};
 use model::error::AppError;
 use model::ids::{AccountId, TeamId};
 use platform::clock::fresh_id;
+use sign_in::secrets;
 use subtle::ConstantTimeEq;
 
 use super::invalid_invitation;
@@ -19,8 +20,8 @@ use crate::operating::audit::MemberEvent;
 use crate::operating::security_events::Action;
 use crate::people::teams::{add_member, insert_team};
 use crate::signing_in::challenges::{Challenge, ChallengeId};
+use crate::signing_in::passwords;
 use crate::signing_in::sign_ins::passwords_are_off;
-use crate::signing_in::{passwords, secrets};
 use crate::{Actor, Error, Handle, Result, Service};
 
 fn already_set_up() -> Error {

@@ -13,6 +13,7 @@ use model::role::Role;
 use model::sentence::say_date;
 use model::team::NewLink;
 use platform::clock::fresh_id;
+use sign_in::secrets;
 use time::Duration;
 
 use super::add_member;
@@ -22,10 +23,8 @@ use crate::input::identifiers;
 use crate::notifications::outgoing_mail::Letter;
 use crate::operating::audit::MemberEvent;
 use crate::operating::security_events::Action;
-use crate::signing_in::secrets;
 use crate::{Actor, Error, Handle, Result, Service};
 
-mod addresses;
 mod lists;
 mod looks;
 

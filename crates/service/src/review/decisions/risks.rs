@@ -8,11 +8,11 @@ use model::account::Caller;
 use model::decision::{Fate, MAX_WORDS, OpenRisk, Risk, ThreadOutcome};
 use model::erasure::mask;
 use model::ids::{DesignId, RiskId, ThreadId};
+use model::input::text_fields;
 use model::role::Permission;
 
 use super::words::FirstWords;
 use crate::discussion::threads::resolve::resolve_retired_risk;
-use crate::input::text_fields;
 use crate::library::history::Event;
 use crate::{Error, Handle, Result, Service};
 

@@ -8,6 +8,7 @@ use db::threads::ThreadRow;
 use model::decision::{Fate, MAX_ADDED_RISKS, MAX_WORDS, ThreadOutcome};
 use model::ids::{AccountId, ProposalId, ThreadId};
 use model::inbox::{InboxDetail, InboxReason};
+use model::input::text_fields;
 use model::thread::Kind;
 use platform::clock::fresh_id;
 use time::Date;
@@ -17,7 +18,6 @@ use super::conclusions::Conclusions;
 use crate::change::Change;
 use crate::discussion::threads::MAX_OPEN_THREADS;
 use crate::discussion::threads::resolve::reject_open_suggestion;
-use crate::input::text_fields;
 use crate::review::decisions::words::FirstWords;
 use crate::{Error, Result};
 

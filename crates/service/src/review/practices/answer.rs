@@ -7,13 +7,13 @@ use db::practices::NewAnswer;
 use model::account::Caller;
 use model::gate::RequirementName;
 use model::inbox::MentionContext;
+use model::input::text_fields;
 use model::practice::AnswerChoice;
 use model::role::Permission;
+use render::evidence;
 use sqlx::PgConnection;
 
-use super::evidence;
 use crate::blocking::run_cpu;
-use crate::input::text_fields;
 use crate::{Error, Handle, Result, Service};
 
 /// Per proposal, including replaced answers, because the page shows them all.

@@ -5,12 +5,12 @@ use async_trait::async_trait;
 use db::locks::TeamLock;
 use model::account::Caller;
 use model::ids::{ChecklistId, TeamId};
+use model::input::text_fields;
 use model::practice::{Checklists, DesignKind};
 use platform::clock::fresh_id;
 use serde_json::json;
 
 use crate::change::Change;
-use crate::input::text_fields;
 use crate::{Error, Handle, Result, Service};
 
 #[async_trait]

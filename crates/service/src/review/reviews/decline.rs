@@ -7,11 +7,11 @@ use db::revisions::RevisionRow;
 use model::account::Caller;
 use model::ids::{AccountId, TeamId};
 use model::inbox::{InboxDetail, InboxReason, MentionContext};
+use model::input::text_fields;
 use model::role::Permission;
 use sqlx::PgConnection;
 
 use crate::change::Change;
-use crate::input::text_fields;
 use crate::{Error, Handle, Result, Service};
 
 #[async_trait]

@@ -6,10 +6,11 @@ use model::ids::ProposalId;
 use model::incoming::{IncomingChanges, outdated_approvers};
 use model::proposal::ProposalState;
 use model::revision::ComparisonSide;
+use render::content_hash;
 
 use crate::blocking::run_cpu;
 use crate::review::gate_input::GateInput;
-use crate::review::revisions::{content_hash, sections};
+use crate::review::revisions::sections;
 use crate::{Result, Service};
 
 impl Service {

@@ -5,10 +5,10 @@ use async_trait::async_trait;
 use model::account::Caller;
 use model::gate::RequirementStatus;
 use model::inbox::MentionContext;
+use model::input::markdown_fields;
 use model::proposal::ProposalState;
 use model::role::Permission;
 
-use crate::input::markdown_fields;
 use crate::library::history::Event;
 use crate::review::gate_input::gate_input_as_revised;
 use crate::{Error, Handle, Result, Service};

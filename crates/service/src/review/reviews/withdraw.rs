@@ -7,13 +7,13 @@ use model::account::Caller;
 use model::approval::is_current;
 use model::ids::{AccountId, ProposalId, ReviewId};
 use model::inbox::{InboxReason, MentionContext};
+use model::input::markdown_fields;
 use model::role::Permission;
 use serde_json::json;
 use sqlx::PgConnection;
 
 use crate::access::Grant;
 use crate::change::Change;
-use crate::input::markdown_fields;
 use crate::{Error, Handle, Result, Service};
 
 #[async_trait]

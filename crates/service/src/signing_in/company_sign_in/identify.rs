@@ -5,6 +5,7 @@ use model::ids::AccountId;
 use model::provider::{Identity, Provider};
 use serde::{Deserialize, Serialize};
 use sign_in::oidc::is_domain_allowed;
+use sign_in::secrets;
 
 use super::Outcome;
 use super::confirm::identity_challenge;
@@ -14,7 +15,6 @@ use crate::operating::security_events::Action;
 use crate::people::accounts::{insert_account, redeem_invitation};
 use crate::people::credentials::link_challenge;
 use crate::signing_in::challenges::{Challenge, expired};
-use crate::signing_in::secrets;
 use crate::signing_in::sign_ins::suspended;
 use crate::{Actor, ClientInfo, Error, PROOF_LIFETIME, Result, Service, SignedIn};
 

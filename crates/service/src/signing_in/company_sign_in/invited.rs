@@ -3,11 +3,11 @@
 use db::identities::invited;
 use db::locks::TeamLock;
 use model::ids::{AccountId, InvitationId, TeamId};
+use sign_in::secrets;
 
 use super::Arrival;
 use crate::operating::audit::MemberEvent;
 use crate::people::teams::add_member;
-use crate::signing_in::secrets;
 use crate::{Actor, Result, Service};
 
 impl Service {

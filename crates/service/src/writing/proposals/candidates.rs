@@ -10,8 +10,8 @@ use model::request::{Candidate, Party};
 use model::role::Permission;
 use model::sentence::list_names;
 use model::token::Scope;
+use render::search::fold::fold;
 
-use crate::input::fold::fold;
 use crate::{Handle, Result, Service};
 
 /// People in the reviewer menu; typing more finds the others.

@@ -6,11 +6,11 @@ use db::context::ProposalContext;
 use db::log::DocumentState;
 use model::account::Caller;
 use model::inbox::{Decided, InboxDetail, MentionContext, WatchEvent};
+use model::input::text_fields;
 use model::proposal::{ClosedAs, ProposalState};
 use model::role::Permission;
 
 use crate::change::Change;
-use crate::input::text_fields;
 use crate::jobs::Job;
 use crate::library::history::Event;
 use crate::writing::state::require_open;

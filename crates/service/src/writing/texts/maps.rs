@@ -21,13 +21,13 @@ impl<K> Weighter<K, Arc<TextMap>> for ByteWeighter {
 
 /// A text that is hashed once for several maps. Cheap to clone.
 #[derive(Clone)]
-pub(crate) struct HashedText {
+pub struct HashedText {
     pub markdown: Arc<String>,
     pub(super) hash: TextHash,
 }
 
 /// Carries ranges in one direction.
-pub(crate) enum Carrier {
+pub enum Carrier {
     Same,
     Forward(Arc<TextMap>),
     Back(Arc<TextMap>),

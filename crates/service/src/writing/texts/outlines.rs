@@ -23,7 +23,7 @@ impl<K> Weighter<K, Arc<Vec<OutlineEntry>>> for ByteWeighter {
 
 impl RenderCache {
     /// Returns the sections of `to`, none of them marked as viewed.
-    pub async fn outline(&self, from: Option<String>, to: String, targets: Targets) -> Result<Vec<OutlineEntry>> {
+    pub(crate) async fn outline(&self, from: Option<String>, to: String, targets: Targets) -> Result<Vec<OutlineEntry>> {
         let (from, old) = if let Some(from) = from { Some(self.with_hash(from).await?) } else { None }.unzip();
         let (to, new) = self.with_hash(to).await?;
         let length = from.as_ref().map_or(0, String::len) + to.len();

@@ -37,7 +37,7 @@ impl<K> Weighter<K, Arc<Rewording>> for ByteWeighter {
 
 impl RenderCache {
     /// Compares two versions, given the hashes of their contents. `load` is awaited only if the pair is not cached.
-    pub async fn reword_versions(
+    pub(crate) async fn reword_versions(
         &self,
         hashes: [&[u8]; 2],
         load: impl Future<Output = Result<(String, String)>>,
@@ -49,18 +49,18 @@ impl RenderCache {
         self.history.rewordings.get_or_insert_async(&self.key_of(hashes), compare).await
     }
 
-    pub async fn reword(&self, old: &HashedText, new: &HashedText) -> Result<Arc<Rewording>> {
+    pub(crate) async fn reword(&self, old: &HashedText, new: &HashedText) -> Result<Arc<Rewording>> {
         let (key, old, new) = (self.key_of((old.hash, new.hash)), old.markdown.clone(), new.markdown.clone());
         let compare = run_cpu(old.len() + new.len(), move || Arc::new(Rewording::between(&old, &new)));
         self.history.rewordings.get_or_insert_async(&key, compare).await
     }
 
     /// Returns the cached places of threads in accepted versions, by [`Self::key_of`] everything that a place depends on.
-    pub fn places(&self) -> &Cache<TextHash, Option<(u32, u32)>> {
+    pub(crate) fn places(&self) -> &Cache<TextHash, Option<(u32, u32)>> {
         &self.history.places
     }
 
-    pub fn key_of(&self, value: impl Hash) -> TextHash {
+    pub(crate) fn key_of(&self, value: impl Hash) -> TextHash {
         self.keys.each_ref().map(|key| key.hash_one(&value))
     }
 }

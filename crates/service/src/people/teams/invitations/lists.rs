@@ -9,11 +9,12 @@ use model::error::AppError;
 use model::ids::InvitationId;
 use model::role::Role;
 use model::team::{Invited, NewLink};
+use sign_in::secrets;
 
-use super::{LIFETIME, SUSPENDED, Unsent, addresses, describe, insert, is_suspended, log_sent, require_not_suspended};
+use super::{LIFETIME, SUSPENDED, Unsent, describe, insert, is_suspended, log_sent, require_not_suspended};
 use crate::change::Change;
+use crate::input::addresses;
 use crate::operating::security_events::Action;
-use crate::signing_in::secrets;
 use crate::{Actor, Error, Handle, Result, Service};
 
 #[async_trait]

@@ -11,7 +11,7 @@ use architecture::touched::{ElementChange, changed_elements};
 use model::map::{MapList, MapRow};
 
 use super::{DesignModel, MAX_NAMES, Map, ProposalModels, count_with_designs, join_names, list_of, taken_down, title};
-use crate::library::architectures::TOO_LARGE;
+use crate::architectures::simulation::TOO_LARGE;
 
 impl Map<'_> {
     /// Lists the proposals that add, change or remove a component or one of its dependencies.

@@ -12,7 +12,7 @@ use model::architecture::ArchitectureLink;
 use model::map::{MapList, MapQuery, MapRow, MapView};
 
 use super::{Map, list_of};
-use crate::library::architectures::{describe_health, summarise};
+use crate::architectures::simulation::{describe_health, summarise};
 
 impl Map<'_> {
     /// Adds the switches for the selected component, the zones and whatever is off, and what happens to the flows.

@@ -1,4 +1,4 @@
-//! Draws the decisions per week as small bars. Pure.
+//! Draws the decisions per week as small bars.
 
 use model::decision_log::Week;
 
@@ -11,7 +11,7 @@ const STEP: usize = 8;
 const EMPTY_HEIGHT: u32 = 2;
 
 /// Returns the chart as SVG, with the oldest week first.
-pub(super) fn draw(weeks: &[Week]) -> String {
+pub fn draw(weeks: &[Week]) -> String {
     let most = weeks.iter().map(Week::total).max().unwrap_or_default().max(1);
     let bar = |(index, week): (usize, &Week)| {
         let (class, height) = match week.total() {

@@ -10,10 +10,10 @@ use architecture::{Element, Model};
 use model::architecture::{ArchitectureLink, SelectedComponent};
 use model::revision::ComparisonSide;
 use model::sentence::join_with_others;
-use render::heading_at;
 
 use super::lists::finding;
 use super::page_state::PageState;
+use crate::heading_at;
 
 pub fn describe(state: PageState, analysis: &Analysis, markdown: &str, component: usize) -> SelectedComponent {
     let model = state.model;

@@ -6,7 +6,7 @@ use architecture::{Component, Dependency, DependencyMode, Element, Model};
 use model::map::{MapRow, MapView};
 
 use super::{MAX_DIAGRAM_COMPONENTS, Map, count_with_designs, failure_effect, join_names, list_of, plural, taken_down};
-use crate::library::architectures::TOO_LARGE;
+use crate::architectures::simulation::TOO_LARGE;
 
 /// The diagram shows components up to this many dependencies away.
 const MAX_DISTANCE: usize = 2;

@@ -1,4 +1,4 @@
-//! The architecture findings of a text, in the form that the questions need. Pure.
+//! The architecture findings of a text, in the form that the questions need.
 
 use architecture::analysis::Analysis;
 use architecture::finding::Basis;
@@ -6,7 +6,7 @@ use architecture::{Element, parse};
 use model::practice::ArchitectureFindings;
 
 /// Returns the findings that are not accepted, or `None` if the text describes no architecture.
-pub(super) fn open_findings(text: &str) -> Option<ArchitectureFindings> {
+pub fn open_findings(text: &str) -> Option<ArchitectureFindings> {
     let model = parse::parse_model(text).model;
     if model.components.is_empty() {
         return None;

@@ -42,7 +42,12 @@ pub fn hash(secret: &str) -> Vec<u8> {
     Sha256::digest(secret.as_bytes()).to_vec()
 }
 
-pub(crate) fn random<const N: usize>() -> [u8; N] {
+/// Returns `N` random bytes.
+///
+/// # Panics
+///
+/// If the operating system has no randomness.
+pub fn random<const N: usize>() -> [u8; N] {
     let mut bytes = [0; N];
     OsRng.try_fill_bytes(&mut bytes).expect("the operating system has randomness");
     bytes

@@ -1,4 +1,4 @@
-//! Builds the sentences, lists and diagram of a team's map. Pure.
+//! Builds the sentences, lists and diagram of a team's map.
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -13,8 +13,8 @@ use model::map::{MapList, MapQuery, MapRow, MapView};
 use model::sentence::join_with_others;
 use systems::Systems;
 
-use crate::input::fold::fold;
-use crate::library::architectures::TOO_LARGE;
+use super::simulation::TOO_LARGE;
+use crate::search::fold::fold;
 
 mod component;
 mod namesakes;

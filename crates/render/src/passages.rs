@@ -1,15 +1,15 @@
-//! Splits changes into passages, one for each suggestion. Pure.
+//! Splits changes into passages, one for each suggestion.
 
-use render::{Hunk, changed_lines};
+use model::error::{AppError, Result};
 
-use crate::{Error, Result};
+use crate::{Hunk, changed_lines};
 
 /// Someone has to decide on each suggestion, so more than this should be a proposal.
 const MAX_PASSAGES: usize = 50;
 
 /// A passage that will become a suggestion.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct ChangedPassage {
+pub struct ChangedPassage {
     /// Its range in the live text, in UTF-16 units.
     pub at: (u32, u32),
     pub original: String,
@@ -17,15 +17,15 @@ pub(super) struct ChangedPassage {
 }
 
 /// Returns the passages of whole lines that differ between two texts.
-pub(super) fn split(text: &str, changed: &str) -> Result<Vec<ChangedPassage>> {
+pub fn split(text: &str, changed: &str) -> Result<Vec<ChangedPassage>> {
     let hunks = changed_lines(text, changed);
     match hunks.len() {
-        0 => return Err(Error::conflict("nothing-new", "The text already has all of these changes. You can discard them.")),
+        0 => return Err(AppError::conflict("nothing-new", "The text already has all of these changes. You can discard them.")),
         1..=MAX_PASSAGES => {}
         many => {
             let message =
                 format!("You changed {many} passages, and at most {MAX_PASSAGES} can become suggestions. Download your text instead.");
-            return Err(Error::conflict("too-many-passages", message));
+            return Err(AppError::conflict("too-many-passages", message));
         }
     }
     Ok(hunks.into_iter().map(|hunk| passage(text, changed, hunk)).collect())
@@ -48,7 +48,6 @@ fn units(text: &str) -> u32 {
 
 #[cfg(test)]
 mod tests {
-    use model::error::AppError;
     use proptest::prelude::*;
 
     use super::*;
@@ -80,8 +79,8 @@ mod tests {
     #[test]
     fn too_many_passages_or_none_are_refused() {
         let lines = |word: &str| (0..=MAX_PASSAGES).flat_map(|n| ["same\n".to_owned(), format!("{word} {n}\n")]).collect::<String>();
-        assert!(matches!(split(&lines("old"), &lines("new")), Err(Error(AppError::Conflict { code, .. })) if code == "too-many-passages"));
-        assert!(matches!(split("a", "a"), Err(Error(AppError::Conflict { code, .. })) if code == "nothing-new"));
+        assert!(matches!(split(&lines("old"), &lines("new")), Err(AppError::Conflict { code, .. }) if code == "too-many-passages"));
+        assert!(matches!(split("a", "a"), Err(AppError::Conflict { code, .. }) if code == "nothing-new"));
     }
 
     proptest! {

@@ -1,4 +1,4 @@
-//! The snippet that is shown with a search result. Pure.
+//! The snippet that is shown with a search result.
 //!
 //! PostgreSQL's `ts_headline` is not used: it treats paths and hosts as one word, so it would not mark `rooms` in `src/rooms.rs`, which
 //! our index finds (see `migrations/0002_designs.sql`). It would also parse each section again.
@@ -17,7 +17,7 @@ const CHARS_BEFORE_IN_ROW: usize = 36;
 const MAX_CHARS: usize = 220;
 
 /// The first match in a text, with its context.
-pub(crate) struct Excerpt<'a> {
+pub struct Excerpt<'a> {
     body: &'a str,
     shown: Range<usize>,
     /// In order, apart from each other, and within `shown`.

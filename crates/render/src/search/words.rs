@@ -1,12 +1,12 @@
-//! Splits queries and texts into words, as the index does. Pure.
+//! Splits queries and texts into words, as the index does.
 
 use std::ops::Range;
 
-use crate::input::fold::is_accent;
+use super::fold::is_accent;
 
 /// Returns whether a character is a letter of Thai, Lao, Burmese, Khmer, Korean, Japanese or Chinese, where a word can begin anywhere.
 /// `unspaced_letters` in `migrations/0051_search.sql` has the same list.
-pub(crate) fn is_unspaced(char: char) -> bool {
+pub fn is_unspaced(char: char) -> bool {
     matches!(
         u32::from(char),
         0x0e01..=0x0e3a | 0x0e40..=0x0e4e | 0x0e81..=0x0ece | 0x0edc..=0x0edf | 0x1000..=0x103f | 0x1100..=0x11ff | 0x1780..=0x17d3
@@ -17,7 +17,7 @@ pub(crate) fn is_unspaced(char: char) -> bool {
 }
 
 /// Returns the words of a text. A run of letters without spaces counts as one word, and ends where another script begins.
-pub(crate) fn split(text: &str) -> impl Iterator<Item = Range<usize>> {
+pub fn split(text: &str) -> impl Iterator<Item = Range<usize>> {
     let mut rest = text.char_indices().peekable();
     std::iter::from_fn(move || {
         let (start, first) = rest.by_ref().find(|&(_, char)| char.is_alphanumeric() || is_unspaced(char))?;

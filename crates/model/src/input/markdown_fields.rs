@@ -1,26 +1,26 @@
-//! Validates the Markdown of comments, review summaries and reasons. Pure.
+//! Validates the Markdown of comments, review summaries and reasons.
 
-use crate::{Error, Result};
+use crate::error::{AppError, Result};
 
 /// The schema allows no more.
-pub(crate) const MAX_CHARS: usize = 20_000;
+const MAX_CHARS: usize = 20_000;
 
 /// Trims and validates Markdown that may be empty.
-pub(crate) fn optional<'a>(field: &str, text: &'a str) -> Result<&'a str> {
+pub fn optional<'a>(field: &str, text: &'a str) -> Result<&'a str> {
     let text = text.trim();
     if text.contains('\0') {
-        return Err(Error::invalid(field, "This contains a null character (U+0000). Remove it."));
+        return Err(AppError::invalid(field, "This contains a null character (U+0000). Remove it."));
     }
     if text.chars().count() > MAX_CHARS {
-        return Err(Error::invalid(field, "Use at most 20,000 characters. Put the details in the design itself."));
+        return Err(AppError::invalid(field, "Use at most 20,000 characters. Put the details in the design itself."));
     }
     Ok(text)
 }
 
 /// Trims and validates Markdown that must not be empty.
-pub(crate) fn required<'a>(field: &str, text: &'a str) -> Result<&'a str> {
+pub fn required<'a>(field: &str, text: &'a str) -> Result<&'a str> {
     match optional(field, text)? {
-        "" => Err(Error::invalid(field, "Write something first.")),
+        "" => Err(AppError::invalid(field, "Write something first.")),
         text => Ok(text),
     }
 }

@@ -1,9 +1,9 @@
-//! Parses a search query into terms. Pure.
+//! Parses a search query into terms.
 
 use std::ops::Range;
 
+use super::fold::fold;
 use super::words::{self, is_unspaced};
-use crate::input::fold::fold;
 
 /// More terms add nothing, and each costs a database lookup.
 const MAX_TERMS: usize = 10;
@@ -13,7 +13,7 @@ const MAX_TERM_CHARS: usize = 60;
 
 /// One or more normalised terms, of letters and digits only.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct SearchTerms(Vec<String>);
+pub struct SearchTerms(Vec<String>);
 
 impl SearchTerms {
     /// Returns `None` if the query has no letters or digits.

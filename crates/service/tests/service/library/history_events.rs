@@ -1,8 +1,8 @@
 //! Every kind of stored row is read, is written back the same, and has its sentence.
 
+use model::policy::Policy;
 use serde_json::json;
-
-use super::*;
+use service::library::history::{Event, RestorePoint};
 
 #[test]
 fn stored_rows_keep_their_format_and_have_a_sentence() {

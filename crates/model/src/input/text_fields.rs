@@ -1,6 +1,6 @@
-//! Validates titles, descriptions, reasons and dates. Pure.
+//! Validates titles, descriptions, reasons and dates.
 
-use crate::{Error, Result};
+use crate::error::{AppError, Result};
 
 /// The schema allows no more.
 const MAX_TITLE_CHARS: usize = 200;
@@ -9,26 +9,26 @@ const MAX_TITLE_CHARS: usize = 200;
 const MAX_TEXT_CHARS: usize = 10_000;
 
 /// Trims and validates a title: 1 to 200 characters on one line.
-pub(crate) fn title(text: &str) -> Result<&str> {
+pub fn title(text: &str) -> Result<&str> {
     let title = text.trim();
     match title.chars().count() {
-        0 => Err(Error::invalid("title", "Enter a title.")),
+        0 => Err(AppError::invalid("title", "Enter a title.")),
         1..=MAX_TITLE_CHARS if !title.chars().any(char::is_control) => Ok(title),
-        1..=MAX_TITLE_CHARS => Err(Error::invalid("title", "Enter the title on one line, without control characters.")),
-        _ => Err(Error::invalid("title", "Use at most 200 characters.")),
+        1..=MAX_TITLE_CHARS => Err(AppError::invalid("title", "Enter the title on one line, without control characters.")),
+        _ => Err(AppError::invalid("title", "Use at most 200 characters.")),
     }
 }
 
 /// Trims and validates the name of a template or a checklist.
-pub(crate) fn short_name(text: &str) -> Result<&str> {
-    let (name, max) = (text.trim(), model::template::MAX_NAME_CHARS);
+pub fn short_name(text: &str) -> Result<&str> {
+    let (name, max) = (text.trim(), crate::template::MAX_NAME_CHARS);
     let is_valid =
-        name.chars().any(model::section::is_legible) && name.chars().count() <= usize::from(max) && !name.contains(char::is_control);
-    is_valid.then_some(name).ok_or_else(|| Error::invalid("name", format!("Enter a name of up to {max} characters, on one line.")))
+        name.chars().any(crate::section::is_legible) && name.chars().count() <= usize::from(max) && !name.contains(char::is_control);
+    is_valid.then_some(name).ok_or_else(|| AppError::invalid("name", format!("Enter a name of up to {max} characters, on one line.")))
 }
 
 /// Turns a heading from a text into a valid title, or `None` if nothing is left of it.
-pub(crate) fn title_from_heading(heading: &str) -> Option<String> {
+pub fn title_from_heading(heading: &str) -> Option<String> {
     let line: String = heading.chars().map(|char| if char.is_control() { ' ' } else { char }).collect();
     let cut: String = line.trim().chars().take(MAX_TITLE_CHARS).collect();
     let cut = cut.trim_end();
@@ -36,25 +36,25 @@ pub(crate) fn title_from_heading(heading: &str) -> Option<String> {
 }
 
 /// Validates a proposal's description, which may be empty.
-pub(crate) fn why(text: &str) -> Result<&str> {
+pub fn why(text: &str) -> Result<&str> {
     long_text("why", text)
 }
 
 /// Validates a reason that may be empty.
-pub(crate) fn optional_reason(text: &str) -> Result<&str> {
+pub fn optional_reason(text: &str) -> Result<&str> {
     long_text("reason", text)
 }
 
 /// Validates a reason that must not be empty.
-pub(crate) fn reason(text: &str) -> Result<&str> {
+pub fn reason(text: &str) -> Result<&str> {
     let reason = long_text("reason", text)?;
-    if reason.is_empty() { Err(Error::invalid("reason", "Give a short reason.")) } else { Ok(reason) }
+    if reason.is_empty() { Err(AppError::invalid("reason", "Give a short reason.")) } else { Ok(reason) }
 }
 
 /// Validates a text that may be empty and has at most `max` characters.
-pub(crate) fn limited<'a>(field: &str, text: &'a str, max: usize) -> Result<&'a str> {
+pub fn limited<'a>(field: &str, text: &'a str, max: usize) -> Result<&'a str> {
     if text.trim().chars().count() > max {
-        return Err(Error::invalid(field, format!("Use at most {max} characters.")));
+        return Err(AppError::invalid(field, format!("Use at most {max} characters.")));
     }
     long_text(field, text)
 }
@@ -62,10 +62,10 @@ pub(crate) fn limited<'a>(field: &str, text: &'a str, max: usize) -> Result<&'a 
 fn long_text<'a>(field: &str, text: &'a str) -> Result<&'a str> {
     let prose = text.trim();
     if prose.contains('\0') {
-        return Err(Error::invalid(field, "This contains a null character (U+0000). Remove it."));
+        return Err(AppError::invalid(field, "This contains a null character (U+0000). Remove it."));
     }
     if prose.chars().count() > MAX_TEXT_CHARS {
-        return Err(Error::invalid(field, "Use at most 10,000 characters. Put the details in the design itself."));
+        return Err(AppError::invalid(field, "Use at most 10,000 characters. Put the details in the design itself."));
     }
     Ok(prose)
 }

@@ -1,6 +1,6 @@
 //! Reads a list of e-mail addresses as people paste it from a mail program or a spreadsheet. Pure.
 
-use crate::input::identifiers;
+use super::identifiers;
 use crate::{Error, Result};
 
 /// A team can have no more open invitations.
@@ -9,7 +9,7 @@ const MAX_ADDRESSES: usize = 100;
 const CLUTTER: [char; 8] = ['"', '\'', '.', '\u{200b}', '\u{200e}', '\u{202a}', '\u{202c}', '\u{feff}'];
 
 /// Returns each address once, or names the first entry that is none.
-pub(super) fn parse(list: &str) -> Result<Vec<String>> {
+pub fn parse(list: &str) -> Result<Vec<String>> {
     let (entries, mut emails) = (split(list), Vec::<String>::new());
     for (index, entry) in entries.iter().enumerate() {
         let text = entry.trim_end_matches(is_separator).trim();
@@ -76,33 +76,4 @@ fn candidates(entry: &str) -> Vec<&str> {
         }
     }
     found
-}
-
-#[cfg(test)]
-mod tests {
-    use super::parse;
-
-    #[test]
-    fn a_list_is_read_however_it_was_pasted() {
-        for list in [
-            "ada@x.org,bo@x.org",
-            " ada@x.org ;\u{a0}bo@x.org; ADA@x.org;",
-            "\u{feff}ada@x.org\r\n\r\nmailto:bo@x.org.\r\n",
-            "ada@x.org bo@x.org",
-            "ada@x.org Bo <bo@x.org>",
-            "Lovelace, Ada <ada@x.org>; O'Neil, Bo (Sales) <bo@x.org>",
-            "\"Lovelace, Ada; a@home\" <ada@x.org>, 'bo@x.org' <bo@x.org>.",
-            "Ada Lovelace\tada@x.org\tSales\nBo\t\"bo@x.org\"",
-        ] {
-            assert_eq!(parse(list), Ok(vec!["ada@x.org".into(), "bo@x.org".into()]), "{list}");
-        }
-    }
-
-    #[test]
-    fn what_is_no_address_is_named() {
-        for bad in ["bo.x.org", "bo@", "bo smith@x.org", "Bo <bo>", "bo@@x.org", "Bo"] {
-            let error = parse(&format!("ada@x.org, {bad}, cy@x.org")).expect_err(bad).to_string();
-            assert!(error.starts_with(&format!("“{bad}” is not")), "{error}");
-        }
-    }
 }
