@@ -3,5 +3,3 @@
 pub mod addresses;
 pub mod identifiers;
 pub mod keyset;
-
-pub use render::search::fold;

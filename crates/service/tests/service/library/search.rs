@@ -213,7 +213,7 @@ async fn database_and_server_fold_words_as_the_palette_does(db: PgPool) {
     let cases: Vec<(String, String)> = serde_json::from_str(include_str!("../../../../../app/editor/test/folded.json")).unwrap();
     for (words, folded) in cases {
         let stored: String = sqlx::query_scalar("select fold($1)").bind(&words).fetch_one(&db).await.unwrap();
-        assert_eq!((&service::input::fold::fold(&words), &stored), (&folded, &folded), "{words}");
+        assert_eq!((&render::search::fold::fold(&words), &stored), (&folded, &folded), "{words}");
     }
 }
 
