@@ -1,10 +1,11 @@
 # `make run` serves Quorum on http://127.0.0.1:3000; `make test` proves what it does. The work is in make/: one script each,
 # with its parts in a folder.
 
-.PHONY: run test check format audit prove browser engines release package operations dev cluster queries bench fuzz looks pictures
+.PHONY: run test test-slow check format audit prove browser engines release package operations dev cluster queries bench fuzz looks pictures
 
 run:      ; @PORT=$(PORT) bash make/run.sh
-test:     ; @ONLY=$(ONLY) IN=$(IN) bash make/test.sh
+test:     ; @ONLY=$(ONLY) IN=$(IN) SHUFFLE=$(SHUFFLE) bash make/test.sh
+test-slow: ; @ONLY= SHUFFLE=$(SHUFFLE) bash make/test.sh slow
 check:    ; @bash make/check.sh
 format:   ; @bash make/tools.sh test && cargo fmt --all && bash make/lint.sh --write
 audit:    ; @bash make/audit.sh

@@ -4,12 +4,12 @@ source "$(dirname "$0")/lib.sh"
 
 bash make/tools.sh test
 DATABASE_URL=$(bash make/database.sh start bench)
-export DATABASE_URL SQLX_OFFLINE=true
+export DATABASE_URL
 trap 'bash make/database.sh drop bench' EXIT
 cargo bench -p render -p rooms -p service
 node make/site/build.mjs
-cargo build --release -p server
-cargo test --release -p server --test server -- --ignored --nocapture --test-threads 1 feed::measure integrations::measure
+cargo build --release -p server --features jemalloc
+cargo test --release -p server --features jemalloc --test server -- --ignored --nocapture --test-threads 1 feed::measure integrations::measure
 node --no-warnings --experimental-websocket end2end/bench/memory.mjs
 node end2end/bench/fairness.mjs
 bash make/bench/import.sh 1000 rest

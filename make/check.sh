@@ -17,7 +17,7 @@ bash make/lint.sh
 
 # The browser's half holds nothing of the server's.
 tree=$(cargo tree -p app --features hydrate --target wasm32-unknown-unknown -e normal --prefix none)
-for crate in sqlx yrs argon2 axum tokio image object_store; do
+for crate in sqlx yrs argon2 axum tokio image object_store utoipa; do
     ! grep -q "^$crate v" <<<"$tree" || fail "$crate is in the browser's half: see 'cargo tree -p app --features hydrate -i $crate'"
 done
 # CodeMirror's own `view.focus()` never scrolls.
@@ -30,12 +30,14 @@ colours() { grep -oE 'oklch\(([0-9.]+ ){2}[0-9.]+' "$1" | sort -u; }
 ! cargo tree -p service -e normal --prefix none | grep '^leptos' >/dev/null || fail "A crate below the doors needs Leptos: see 'cargo tree -p service -i leptos'"
 features=$(grep -rn 'cfg(feature' app/src | wc -l)
 [ "$features" -le 2 ] || fail "$features cfg(feature) lines in app; two at most"
-! grep -rn 'cfg(test)' crates/api/src crates/db/src || fail "Tests in api and db never run. Put them into crates/service/tests."
+! grep -rnE 'cfg\(test\)|#\[(\w+::)?test' app/src server/src crates/{api,db,service}/src ||
+    fail "Tests in these crates never run. Move the code to a pure crate, or test it from crates/service/tests or server/tests."
 node --test make/checks/migrations.test.mjs >/dev/null || fail "The guard for migrations is broken: see 'node --test make/checks/migrations.test.mjs'."
 node make/checks/migrations.mjs
 
 stage "Clippy and queries${LINTED:+, building the tests}"
-clippy --quiet --package wasm-parts
+# Only a release builds the splitter.
+cargo clippy --quiet --package wasm-parts --features split -- -Dwarnings
 # Asking a database about the queries compiles `db` and all above it anew, so it is done only when something has changed.
 queries=$(git ls-files -z --cached --others --exclude-standard crates/db migrations .sqlx Cargo.lock | xargs -0 sha256sum 2>&1 | sha256sum) || true
 if [ "$queries" != "$(cat target/queries 2>/dev/null)" ]; then
@@ -43,4 +45,4 @@ if [ "$queries" != "$(cat target/queries 2>/dev/null)" ]; then
     diff -rq .sqlx target/sqlx-fresh || fail "Run 'make queries' and commit .sqlx."
     echo "$queries" >target/queries
 fi
-clippy --quiet "${tested[@]}"
+clippy --quiet

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # Manages a private PostgreSQL: `database.sh start NAME [fast]` prints its DATABASE_URL, and `database.sh stop|drop NAME` ends it.
+# `database.sh lend NAME` starts a fast one, and drops it when standard input closes.
 #
 # Its files are in .data/NAME. PostgreSQL refuses to run as root, so it then runs as the user postgres, with its files in /var/lib if that user
 # cannot reach this folder. `fast` turns off durability, for tests.
@@ -47,6 +48,11 @@ case $verb in
             "$bin/psql" -q -h 127.0.0.1 -p "$port" -U postgres -c 'create database quorum' >/dev/null
         echo "postgres://postgres@127.0.0.1:$port/quorum"
         ;;
+    lend)
+        trap 'bash make/database.sh drop "$name"' EXIT
+        bash make/database.sh start "$name" fast
+        cat >/dev/null
+        ;;
     stop)
         if running; then "${as_server[@]}" "$bin/pg_ctl" -D "$folder/data" -m fast -w stop >/dev/null; fi
         ;;
@@ -54,5 +60,5 @@ case $verb in
         if running; then "${as_server[@]}" "$bin/pg_ctl" -D "$folder/data" -m immediate -w stop >/dev/null; fi
         rm -rf "$folder"
         ;;
-    *) fail "database.sh start|stop|drop NAME" ;;
+    *) fail "database.sh start|lend|stop|drop NAME" ;;
 esac

@@ -14,8 +14,7 @@ if (spawnSync('bash', ['make/tools.sh'], { stdio: 'inherit' }).status !== 0) pro
 const own = !process.env.DATABASE_URL
 const url = process.env.DATABASE_URL ?? execFileSync('bash', ['make/database.sh', 'start', 'postgres'], { encoding: 'utf8' }).trim()
 console.error(`· DATABASE_URL=${url}`)
-// Queries are checked against .sqlx, because the database is migrated only once the server runs.
-const env = { SQLX_OFFLINE: 'true', ...process.env, DATABASE_URL: url, QUORUM_LISTEN: `127.0.0.1:${port}` }
+const env = { ...process.env, DATABASE_URL: url, QUORUM_LISTEN: `127.0.0.1:${port}` }
 const findKey = 'source make/lib.sh; use_secrets_key; printf %s "${QUORUM_SECRETS_KEY_FILE:-}"'
 env.QUORUM_SECRETS_KEY_FILE = execFileSync('bash', ['-c', findKey], { encoding: 'utf8' })
 

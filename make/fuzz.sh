@@ -8,7 +8,7 @@ each=${1:-6}
 modules app/editor
 command -v c++ >/dev/null || packages g++
 say "building the fuzz targets"
-export CARGO_TARGET_DIR=$root/target SQLX_OFFLINE=true
+export CARGO_TARGET_DIR=$root/target
 # The RUSTC_WRAPPER sees every crate and adds coverage counters only to the relevant ones. None of its flags needs a nightly compiler.
 (cd fuzz && RUSTC_WRAPPER=$PWD/rustc.sh cargo build --locked --workspace --bins)
 [ "$each" = build ] && exit

@@ -23,20 +23,21 @@ total() {
 native() {
     local lints=()
     [ -z "${LINTED:-}" ] || lints=(CLIPPY_ARGS=-Dwarnings__CLIPPY_HACKERY__ RUSTC_WORKSPACE_WRAPPER=clippy-driver)
-    env SQLX_OFFLINE="${SQLX_OFFLINE:-true}" "${lints[@]}" cargo "$@"
+    env "${lints[@]}" cargo "$@"
 }
 
-# Lints every target of some packages.
-clippy() { if [ -n "${LINTED:-}" ]; then native test --no-run --all-targets "$@"; else native clippy --all-targets "$@" -- -Dwarnings; fi; }
+# Lints every target.
+clippy() { if [ -n "${LINTED:-}" ]; then native build --all-targets "$@"; else native clippy --all-targets "$@" -- -Dwarnings; fi; }
 
-# Every script builds with these, because other packages or features would trigger another build.
-tested=(--workspace --exclude wasm-parts --no-default-features --features app/ssr)
+# Builds a program into target/debug. Naming an example makes Cargo give the dependencies the features that they have in tests, so all
+# share one build.
+build_program() { native build --example analyse --bin "$@"; }
 
-# Builds target/debug/quorum. Naming an example makes Cargo give the dependencies the features that they have in tests, so both share one build.
-build_server() { native build "${tested[@]}" --bins --example analyse "$@"; }
+# Builds target/debug/quorum.
+build_server() { build_program quorum "$@"; }
 
-# Builds the same and the Rust tests, and prints the list of binaries from which nextest runs them without building again.
-list_tests() { native nextest list --list-type binaries-only --message-format json "${tested[@]}" "$@"; }
+# Runs the Rust tests that SUITE or ONLY select, and lists them in the file that RESULTS names: see make/tests/program.mjs.
+rust_tests() { native test --quiet --no-fail-fast --config "target.'cfg(all())'.runner = ['node', '$root/make/tests/program.mjs']" "$@"; }
 
 # Starts a build of the site in the background, after any that is running, and sets $site to the job. SITE=release builds it as for a release.
 start_site() {
@@ -50,7 +51,7 @@ stop_job() { kill -- "-$1" 2>/dev/null || true; }
 # Prints the folder of the newest PostgreSQL's programs.
 postgres_programs() { ls -d /usr/lib/postgresql/*/bin 2>/dev/null | sort -V | tail -n 1 | grep . || dirname "$(command -v initdb)"; }
 
-# Starts an empty PostgreSQL and sets DATABASE_URL. Each test's database is a copy of template1, so migrations run once.
+# Starts an empty PostgreSQL for browser tests and sets DATABASE_URL. Each server's database is a copy of template1, so migrations run once.
 start_test_database() {
     bash make/database.sh drop "$1"
     DATABASE_URL=$(bash make/database.sh start "$1" fast)

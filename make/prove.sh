@@ -7,13 +7,20 @@ times=${TIMES:-1} only=${ONLY:-}
 
 bash make/tools.sh test
 DATABASE_URL=$(bash make/database.sh start prove fast)
-export DATABASE_URL SQLX_OFFLINE=true
+export DATABASE_URL
 trap 'bash make/database.sh drop prove' EXIT
 logs=target/prove-logs
 rm -rf "$logs" && mkdir -p "$logs"
 passed=0 failed=0 left_out=()
-# Unlike `cargo test`, nextest fails if no test has the given name.
-nextest=(cargo nextest run --profile selected --release --workspace --exclude wasm-parts --exclude quorum-client)
+optimised=(--release --features server/jemalloc)
+
+# Runs Rust tests without a time limit, and fails if there are none: rust SETTING… -- CARGO_ARGUMENT…
+rust() (
+    while [ "$1" != -- ]; do export "$1" && shift; done
+    export RESULTS=$root/$logs/results LIMIT_SECONDS=Infinity
+    : >"$RESULTS"
+    rust_tests "${@:2}" && grep -q '^passed' "$RESULTS"
+)
 
 # Runs one check: prove NAME COMMAND…
 prove() {
@@ -32,7 +39,7 @@ prove() {
 
 # Runs a randomised server test: random COUNT_VARIABLE COUNT TEST_PROGRAM TEST_NAME
 random() {
-    env "$1=$(($2 * times))" QUORUM_SEED="$((RANDOM * 32768 + RANDOM))" "${nextest[@]}" --test "$3" "$4" --no-capture
+    rust "$1=$(($2 * times))" QUORUM_SEED="$((RANDOM * 32768 + RANDOM))" ONLY="$4" -- "${optimised[@]}" --test "$3"
 }
 
 # Runs the ignored tests over an outside corpus, if there is one: corpus NAME FOLDER_VARIABLE CARGO_ARGUMENT…
@@ -41,12 +48,20 @@ corpus() {
     shift 2
     if [ -n "${!variable:-}" ]; then
         # Tests run in their package's folder, so the path must be absolute.
-        prove "$name" env "$variable=$(realpath -m "${!variable}")" "${nextest[@]}" "$@" --run-ignored only "outside_$name"
+        prove "$name" rust "$variable=$(realpath -m "${!variable}")" ONLY= SUITE="make prove ONLY=$name" -- "${optimised[@]}" "$@"
     elif [ "$only" = "$name" ]; then
         fail "$variable names no folder. CONTRIBUTING.md says what belongs in it."
     elif [ -z "$only" ]; then
         left_out+=("$name did not run, because $variable names no folder.")
     fi
+}
+
+# Runs the property tests of pure code with many cases: properties SEED
+properties() {
+    local cases=(PROPTEST_CASES="$((5000 * times))" PROPTEST_RNG_SEED="$1")
+    rust "${cases[@]}" ONLY= -- --release --workspace --exclude={app,service,server,quorum-client,testkit,wasm-parts} --lib --test render &&
+        rust "${cases[@]}" ONLY=pagination::cursors:: -- "${optimised[@]}" --test service &&
+        rust "${cases[@]}" ONLY=people::identifiers:: -- "${optimised[@]}" --test service
 }
 
 # `make operations` tries the binary of `make test`.
@@ -80,8 +95,8 @@ prove threads random QUORUM_TEXTS 2000 service whatever_is_done_to_a_text
 prove steps random QUORUM_REVIEWS 100 service somebody_always_has_a_next_step
 prove checkouts random QUORUM_CHECKOUTS 300 server no_words_vanish_from_a_checkout
 prove yjs random QUORUM_CASES 100000 server what_yjs_wrote
-prove properties env PROPTEST_CASES="$((5000 * times))" PROPTEST_RNG_SEED="$RANDOM" cargo test --release --workspace --exclude wasm-parts --lib --test render
-prove sweeps native nextest run "${tested[@]}" --ignore-default-filter --filterset 'not default()'
+prove properties properties "$RANDOM"
+prove sweeps rust ONLY= SUITE="make prove ONLY=sweeps" -- --test server
 prove suggestions env SESSIONS="$((1500 * times))" SEED="$((RANDOM * 32768))" npm test --prefix app/editor -- suggestions/sessions
 prove fuzz bash make/fuzz.sh "$((60 * times))"
 prove slowest cargo run --release -p architecture --example slowest -- "$((600 * times))"
@@ -98,7 +113,7 @@ prove glewlwyd bash make/providers/glewlwyd.sh
 prove gitea bash make/code-hosts/run.sh gitea
 prove github bash make/code-hosts/run.sh github
 prove gate-jobs bash make/code-hosts/run.sh jobs
-prove silence "${nextest[@]}" --test server --run-ignored only a_silent_receiver
+prove silence rust ONLY= SUITE="make prove ONLY=silence" -- "${optimised[@]}" --test server
 prove audit node --test make/checks/audit.test.mjs
 prove schemathesis contract schemathesis
 prove conformance contract conformance

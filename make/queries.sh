@@ -12,4 +12,4 @@ for file in migrations/*.sql; do "$bin/psql" -q -v ON_ERROR_STOP=1 "$DATABASE_UR
 rm -rf "$folder" && mkdir -p "$folder"
 touch crates/db/src/lib.rs
 # The sqlx macros write it while they check the queries.
-SQLX_OFFLINE=false SQLX_OFFLINE_DIR=$root/$folder clippy "${tested[@]}"
+SQLX_OFFLINE=false SQLX_OFFLINE_DIR=$root/$folder clippy

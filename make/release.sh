@@ -10,5 +10,5 @@ say "building the server"
 [ "$(uname -m)" != aarch64 ] || export JEMALLOC_SYS_WITH_LG_PAGE=16
 # Where it is installed, cargo-auditable lists our crates in the binary, for scanners.
 if command -v cargo-auditable >/dev/null; then cargo=(cargo auditable); else cargo=(cargo); fi
-SQLX_OFFLINE=true "${cargo[@]}" build --release --package server
+"${cargo[@]}" build --release --package server --features jemalloc
 say "target/release/quorum"

@@ -1,61 +1,48 @@
 #!/usr/bin/env bash
-# Runs the whole suite: `make test`. Rust (unit, property, and services on a real PostgreSQL), TypeScript, then the browser tests.
-# `make test ONLY=name` runs the Rust tests whose name contains it, and IN=service or IN=render then builds only that crate's test program.
-# Ends with one total: "N passed, N failed".
+# Runs the tests for every change (`make test`) or the slow ones (`make test-slow`, which passes `slow`), and ends with "N passed, N failed".
+# ONLY=name runs the Rust tests of either kind whose name contains it, and IN=service or IN=render then builds only that test program.
+# SHUFFLE=7 runs the Rust tests in an order of that seed.
 source "$(dirname "$0")/lib.sh"
-only=${ONLY:-} site='' broken=0
+kind=${1:-quick} only=${ONLY:-} site='' broken=0
+programs=(--tests)
+[ -z "$only" ] || kind=named
+[ -z "$only" ] || [ -z "${IN:-}" ] || programs=(--test "$IN")
+# The tests start their own PostgreSQL, which is faster and lets them do anything.
+unset DATABASE_URL
 
-stage "Rust and TypeScript tests"
+stage "building the tests"
 bash make/tools.sh test
-logs=target/test-logs
-rm -rf "$logs" && mkdir -p "$logs"
+logs=target/test-logs/$kind
+rm -rf "$logs" && mkdir -p "$logs" && touch "$logs"/{rust,scripts,browser}
+export RESULTS=$root/$logs/rust
 trap '[ -z "$site" ] || stop_job "$site"; bash make/database.sh drop test' EXIT
 [ -n "$only" ] || start_site >target/site.log 2>&1
-if [ -n "$only" ] && [ -n "${IN:-}" ]; then
-    list_tests --test "$IN" >target/tests.json
-    # There may be no server to migrate a template, so each test migrates its own database.
-    DATABASE_URL=$(bash make/database.sh start test fast)
-    export DATABASE_URL
-else
-    list_tests >target/tests.json
-    start_test_database test
-fi
+node make/progress.mjs "the tests" "native test --no-run ${programs[*]}"
 
-# The same cases every time, as in our own random tests (crates/service/tests/service/random.rs).
-export PROPTEST_RNG_SEED=${PROPTEST_RNG_SEED:-1}
-# In parallel, because each leaves a processor idle at times.
-[ -n "$only" ] || { (cd app/editor && npm test --silent) >"$logs/editor" 2>&1 & editor=$!; }
-cargo nextest run --binaries-metadata target/tests.json --color never ${only:+--profile selected "$only"} 2>&1 | tee "$logs/rust" || broken=1
-! grep -q '^error: no tests to run' "$logs/rust" || fail "No Rust test has '$only' in its name."
+if [ -n "$only" ]; then
+    stage "Rust tests with '$only' in their name"
+    rust_tests "${programs[@]}" || broken=1
+    grep -qv '^left out' "$RESULTS" || fail "No Rust test has '$only' in its name."
+elif [ "$kind" = slow ]; then
+    stage "slow Rust tests"
+    SUITE="make test-slow" rust_tests --tests || broken=1
+    stories=(--grep-invert @main)
+else
+    stage "Rust and TypeScript tests"
+    # In parallel, because each leaves a processor idle at times.
+    { npm test --silent --prefix app/editor && node --test --test-timeout=120000 make/tests/*.test.mjs; } >"$logs/scripts" 2>&1 &
+    scripts=$!
+    rust_tests --tests || broken=1
+    wait "$scripts" || { broken=1 && { grep -A25 '^ *not ok ' "$logs/scripts" || cat "$logs/scripts"; }; }
+    stories=(--grep @main)
+fi
 
 if [ -z "$only" ]; then
-    wait "$editor" || broken=1
-    cat "$logs/editor"
-
     stage "the rest of the site's build"
     wait "$site" || fail "$(cat target/site.log)"
-
-    stage "browser tests"
-    browser_tests 2>&1 | tee "$logs/browser" || broken=1
+    stage "browser tests ($kind)"
+    start_test_database test
+    browser_tests "${stories[@]}" 2>&1 | tee "$logs/browser" || broken=1
 fi
 
-# nextest: "Summary [1.2s] 14 tests run: 12 passed, 1 failed, 1 timed out, …"   node: "# pass 12"   Playwright: "  12 passed (3.4s)"
-count() {
-    awk -v want="$1" '
-        /^ +Summary \[.* run: / { for (i = 2; i <= NF; i++) if ($i == "run:") n += want == "passed" ? $(i + 1) : $(i - 2) - $(i + 1) }
-        $1 == "#" && $2 == (want == "passed" ? "pass" : "fail") { n += $3 }
-        $2 == want && $1 ~ /^[0-9]+$/ && NF <= 3 { n += $1 }
-        END { print n + 0 }' "$logs"/*
-}
-passed=$(count passed) failed=$(count failed)
-# A suite that broke without reporting a failure, for example by not compiling, still counts as failed.
-[ "$broken" = 1 ] && [ "$failed" = 0 ] && failed=1
-# The end of the output may be all that a reader gets, so the failures are repeated here.
-grep -hE -A2 "^ *thread '.*panicked at" "$logs"/rust | cut -c1-300 | tail -n 12 || true
-awk -v seed="$PROPTEST_RNG_SEED" '
-    /^ +Summary \[/ { summary = 1; next }
-    summary && /^ +[A-Z].* \[/ { print $1 ", to run it alone: PROPTEST_RNG_SEED=" seed " make test ONLY=" $NF }' "$logs"/rust | tail -n 8
-grep -hE '^not ok |✘' "$logs"/* | tail -n 8 || true
-grep -hsE '^ +Error: ' "$logs"/browser | cut -c1-700 | tail -n 2 || true
-total "$passed" "$failed"
-[ "$failed" = 0 ]
+bash make/tests/summary.sh "$logs" "$broken" "$kind"

@@ -1,4 +1,4 @@
-# Runs `make check` and `make test` on every pull request and every push to main.
+# Runs `make check`, `make test` and `make test-slow` on every pull request and every push to main.
 name: check
 
 on:
@@ -30,17 +30,17 @@ jobs:
         with:
           persist-credentials: false
       - uses: ./.github/actions/toolchain
-      - name: Reuse nextest and the compiled dependencies
+      - name: Reuse the compiled dependencies
         uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
         with:
           path: |
-            ~/.cargo/bin/cargo-nextest
             ~/.cargo/registry
             target/debug
             target/wasm
-          key: check-${{ hashFiles('Cargo.lock', 'Cargo.toml', '.cargo/config.toml', '.config/nextest.toml', 'rust-toolchain.toml') }}
+          key: check-${{ hashFiles('Cargo.lock', 'Cargo.toml', '.cargo/config.toml', 'rust-toolchain.toml') }}
       - run: make check
       - run: make test
+      - run: make test-slow
       - name: Keep the logs and the screenshots of failures
         if: failure()
         uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0

@@ -3,7 +3,7 @@
 use std::process::ExitCode;
 
 use clap::{CommandFactory, Parser, Subcommand};
-use quorum_client::cli::{Command as ClientCommand, Exit};
+use client::cli::{Command as ClientCommand, Exit};
 
 use crate::config::{ConfigError, DatabaseConfig, LogConfig, ServeConfig};
 use crate::web::assets::Site;
@@ -115,7 +115,7 @@ pub enum CliError {
     #[error(transparent)]
     App(#[from] model::error::AppError),
     #[error(transparent)]
-    Client(#[from] quorum_client::Error),
+    Client(#[from] client::Error),
     /// An I/O, network or other system error.
     #[error("{0}")]
     System(String),
@@ -154,7 +154,7 @@ pub async fn run(cli: Cli, site: fn() -> Site) -> ExitCode {
         Command::Client(ClientCommand::Gate(gate)) if !gate.names_a_server() && cli.database.database_url.is_some() => {
             gate::run(&cli.database, &gate).await
         }
-        Command::Client(command) => return Box::pin(quorum_client::cli::run(command, Cli::command)).await,
+        Command::Client(command) => return Box::pin(client::cli::run(command, Cli::command)).await,
     };
     if let Some(traces) = traces {
         traces.finish().await;

@@ -3,14 +3,7 @@
 pub mod browser;
 pub mod mail;
 pub mod mcp;
-#[path = "../../crates/service/tests/service/outlet.rs"]
-pub mod outlet;
 pub mod port;
-#[path = "../../crates/service/tests/service/random.rs"]
-pub mod random;
-#[path = "../../crates/service/tests/service/fixture.rs"]
-#[expect(dead_code, reason = "the service's tests use the rest of it")]
-pub mod world;
 pub mod yjs;
 
 use std::sync::atomic::{AtomicI64, Ordering};

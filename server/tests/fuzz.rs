@@ -9,12 +9,12 @@ use rand::rngs::StdRng;
 use rand::seq::IndexedRandom;
 use rand::{Rng, SeedableRng};
 
-/// Writes the seed inputs. Each test has a folder of its own, because tests run in separate processes at the same time.
+/// Writes the seed inputs. Each test has a folder of its own, because tests run at the same time.
 fn write_seeds(target: &str) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("fuzz-{target}"));
     let script = concat!(env!("CARGO_MANIFEST_DIR"), "/../fuzz/seeds.mjs");
-    let made = Command::new("node").arg(script).arg(&folder).status().expect("node runs");
-    assert!(made.success(), "{script} failed");
+    let made = Command::new("node").arg(script).arg(&folder).output().expect("node runs");
+    assert!(made.status.success(), "{script} failed: {}", String::from_utf8_lossy(&made.stderr));
     folder
 }
 

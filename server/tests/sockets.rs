@@ -112,7 +112,7 @@ impl Fixture {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_removed_member_loses_the_teams_documents_immediately(db: PgPool) {
     let fixture = Fixture::new(db).await;
     let (mut editor, mut other) =
@@ -125,7 +125,7 @@ async fn a_removed_member_loses_the_teams_documents_immediately(db: PgPool) {
     other.wait_saved().await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_member_who_loses_write_access_keeps_reading(db: PgPool) {
     let fixture = Fixture::new(db).await;
     let mut editor = fixture.open_editor().await;
@@ -148,7 +148,7 @@ async fn a_member_who_loses_write_access_keeps_reading(db: PgPool) {
 /// An operation that ends sessions, its caller, its form, and whether the caller's own session survives.
 type SessionEnding<'a> = (&'a str, &'a Browser, Vec<(&'a str, &'a str)>, bool);
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn ending_a_session_closes_only_its_sockets(db: PgPool) {
     let fixture = Fixture::new(db).await;
     let phone = fixture.server.signed_in_browser(fixture.ada.account).await;
@@ -182,7 +182,7 @@ async fn ending_a_session_closes_only_its_sockets(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_session_ended_from_another_browser_ends_its_sockets(db: PgPool) {
     let fixture = Fixture::new(db).await;
     let phone = fixture.server.signed_in_browser(fixture.ada.account).await;
@@ -221,7 +221,7 @@ impl OpenSockets {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_suspension_closes_all_of_an_accounts_sockets(db: PgPool) {
     let fixture = Fixture::new(db).await;
     let sockets = OpenSockets::open(&fixture).await;
@@ -230,7 +230,7 @@ async fn a_suspension_closes_all_of_an_accounts_sockets(db: PgPool) {
     sockets.assert_closed().await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_token_opens_what_its_scope_and_team_allow_until_it_is_revoked(db: PgPool) {
     let fixture = Fixture::new(db).await;
     let elsewhere = fixture.server.create_team("elsewhere").await;
@@ -264,7 +264,7 @@ async fn a_token_opens_what_its_scope_and_team_allow_until_it_is_revoked(db: PgP
     assert_eq!(fixture.text().await, format!("yes {TEXT}"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_held_merged_closed_archived_or_deleted_text_accepts_no_edits(db: PgPool) {
     let fixture = Fixture::new(db).await;
     let (service, ada, admin, proposal) = (&fixture.server.service, fixture.ada.caller(), fixture.admin.caller(), fixture.proposal);

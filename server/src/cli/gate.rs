@@ -1,8 +1,8 @@
 //! `quorum gate` beside the server, where it asks the database and needs no token.
 
 use api::designs::answers::DesignGate;
-use quorum_client::cli::gate::Gate;
-use quorum_client::name::Part;
+use client::cli::gate::Gate;
+use client::name::Part;
 use serde_json::json;
 use service::Links;
 

@@ -3,8 +3,8 @@
 use std::io::{IsTerminal, stderr, stdin, stdout};
 use std::path::Path;
 
+pub use client::io::warn;
 use encoding_rs::UTF_8;
-pub use quorum_client::io::warn;
 
 use super::CliError;
 
@@ -12,7 +12,7 @@ use super::CliError;
 pub fn read_text(what: &str, file: &Path) -> Result<String, CliError> {
     let place = if file == Path::new("-") { "standard input".into() } else { file.to_string_lossy() };
     let failed = |why: &str| CliError::System(format!("The {what} cannot be read from {place}: {why}."));
-    let bytes = quorum_client::io::read(file).map_err(|error| failed(&error.to_string()))?;
+    let bytes = client::io::read(file).map_err(|error| failed(&error.to_string()))?;
     let (text, _, is_malformed) = UTF_8.decode(&bytes);
     // UTF-16 without a mark can pass for UTF-8 with zero bytes.
     if is_malformed || text.contains('\0') { Err(failed("it is not UTF-8 text")) } else { Ok(text.into_owned()) }
@@ -20,7 +20,7 @@ pub fn read_text(what: &str, file: &Path) -> Result<String, CliError> {
 
 /// Prints text with a final line break.
 pub fn print(text: &str) -> Result<(), CliError> {
-    Ok(quorum_client::io::print(text)?)
+    Ok(client::io::print(text)?)
 }
 
 /// Prints what will follow, and stops unless `--yes` was given.

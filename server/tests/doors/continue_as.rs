@@ -20,7 +20,7 @@ use crate::common::TestResponse;
 use crate::doors::matrix::classify;
 use crate::doors::sockets::{NOT_FOUND, wait_ready};
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn only_the_loader_continues_and_only_as_the_people_of_that_sample(db: PgPool) {
     let scene = Scene::new(db).await;
     let (server, nora, jonas) = (&scene.server, &scene.nora, scene.jonas);
@@ -44,7 +44,7 @@ async fn only_the_loader_continues_and_only_as_the_people_of_that_sample(db: PgP
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_call_is_a_sample_persons_only_if_it_names_them_and_concerns_a_design_of_the_sample(db: PgPool) {
     let scene = Scene::new(db).await;
     let (nora, jonas) = (&scene.nora, scene.jonas);
@@ -88,7 +88,7 @@ fn no_operation_for_accounts_settings_home_or_the_operator_is_ever_a_sample_pers
     assert!(!acting::is_acted("/rpc/search/teams") && !acting::is_acted("/rpc/readers/join"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn it_ends_at_once_when_the_team_is_no_longer_the_loaders_alone(db: PgPool) {
     let scene = Scene::new(db).await;
     let (server, nora, jonas) = (&scene.server, &scene.nora, scene.jonas);
@@ -124,7 +124,7 @@ async fn it_ends_at_once_when_the_team_is_no_longer_the_loaders_alone(db: PgPool
     assert!(!wait_ready(scene.open_as(nora.account).await).await.text().contains("Late."));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn it_opens_no_restricted_design_that_a_real_person_has_hidden_from_the_loader(db: PgPool) {
     let scene = Scene::new(db).await;
     let (server, nora, jonas) = (&scene.server, &scene.nora, scene.jonas);

@@ -34,7 +34,7 @@ async fn operations(server: &Server) -> Vec<String> {
     paths.iter().flat_map(of).collect()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn every_page_operation_and_endpoint_has_a_row(db: PgPool) {
     let server = Server::start(db).await;
     compare(generate_route_list(App).iter().map(|page| page.path().to_owned()), &pages::rows(), "pages.rs");
@@ -42,7 +42,7 @@ async fn every_page_operation_and_endpoint_has_a_row(db: PgPool) {
     compare(operations(&server).await, &rest::rows(), "rest.rs");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn every_other_route_has_a_row(db: PgPool) {
     let server = Server::start(db).await;
     let elsewhere: BTreeSet<String> = [pages::rows(), functions::rows(), rest::rows()]

@@ -68,7 +68,7 @@ pub async fn is_notified_of_rename(fixture: &Fixture, socket: &mut Socket, title
     renamed
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn only_members_receive_a_teams_hints(db: PgPool) {
     let fixture = Fixture::new(db).await;
     for who in Actor::SIGNED_IN {
@@ -80,7 +80,7 @@ async fn only_members_receive_a_teams_hints(db: PgPool) {
     assert_eq!(next_hint(&mut socket).await, Err(4401));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_token_receives_hints_only_for_its_own_team(db: PgPool) {
     let fixture = Fixture::new(db).await;
     let both = fixture.person(Actor::Outsider);

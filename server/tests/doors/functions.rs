@@ -37,7 +37,7 @@ pub fn rows() -> Vec<Row> {
     .collect()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn every_operation_follows_the_permission_table(db: PgPool) {
     let fixture = Fixture::new(db).await;
     let columns = Actor::ALL.map(Column::session);

@@ -45,7 +45,7 @@ async fn enter(fixture: &Fixture, path: &str) -> Browser {
     browser
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn each_kind_of_link_allows_only_what_it_says(db: PgPool) {
     let fixture = fixture_with_mail(db).await;
     let ids = fixture.ids(Actor::Anonymous);
@@ -70,7 +70,7 @@ async fn each_kind_of_link_allows_only_what_it_says(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_named_link_opens_for_nobody_but_its_guest(db: PgPool) {
     let fixture = fixture_with_mail(db).await;
     let other_guest = enter(&fixture, &share(&fixture, ShareKind::Comment).await).await;
@@ -82,7 +82,7 @@ async fn a_named_link_opens_for_nobody_but_its_guest(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_guests_pass_opens_nothing_else_even_in_an_open_team(db: PgPool) {
     let fixture = fixture_with_mail(db).await;
     fixture.open_team().await;

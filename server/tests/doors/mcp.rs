@@ -56,7 +56,7 @@ fn classify(answer: &Result<String, String>) -> Access {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn every_tool_follows_the_permission_table(db: PgPool) {
     let fixture = Fixture::new(db).await;
     let (columns, rows) = (token_columns(&fixture).await, rows(fixture.ids(Actor::Admin)));
@@ -78,7 +78,7 @@ async fn every_tool_follows_the_permission_table(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn only_its_readers_reach_a_restricted_design_by_a_tool_or_as_markdown(db: PgPool) {
     let fixture = Fixture::new(db).await;
     add_neighbours(&fixture).await;

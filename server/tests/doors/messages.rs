@@ -88,7 +88,7 @@ fn every_kind_of_message_has_a_row() {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn every_socket_message_follows_the_permission_table_and_does_not_affect_other_clients(db: PgPool) {
     let fixture = Fixture::new(db).await;
     let mut ada = open_synced(&fixture, &fixture.ada.browser).await;

@@ -65,14 +65,14 @@ pub fn rows() -> Vec<Row> {
     ]
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn every_other_route_follows_the_permission_table(db: PgPool) {
     let fixture = Fixture::new(db).await;
     let columns = Actor::ALL.map(Column::session);
     check(&fixture, rows(), &columns).await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn every_other_route_accepts_only_its_own_methods(db: PgPool) {
     let fixture = Fixture::new(db).await;
     let admin = fixture.browser(Actor::Admin).await;

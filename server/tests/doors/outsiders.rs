@@ -19,7 +19,7 @@ pub fn browser_rows_without(needs: &[Requirement]) -> Vec<Row> {
     [pages::rows(), other_routes::rows(), functions::rows()].into_iter().flatten().filter(|row| !needs.contains(&row.need)).collect()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn an_open_team_is_read_by_every_person_and_by_no_guest(db: PgPool) {
     let fixture = Fixture::new(db).await;
     fixture.open_team().await;
@@ -29,7 +29,7 @@ async fn an_open_team_is_read_by_every_person_and_by_no_guest(db: PgPool) {
     check(&fixture, rest::rows(), &[Column::token(&fixture, Actor::Outsider, Scope::Write).await]).await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_visitors_sockets_only_read_and_end_when_the_team_is_no_longer_open(db: PgPool) {
     let fixture = Fixture::new(db).await;
     fixture.open_team().await;
@@ -44,14 +44,14 @@ async fn a_visitors_sockets_only_read_and_end_when_the_team_is_no_longer_open(db
     assert_eq!(visitor.until_closed().await, FORBIDDEN);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn an_operator_in_a_team_has_only_their_role(db: PgPool) {
     let fixture = Fixture::new(db).await;
     fixture.server.make_operator(fixture.person(Actor::Viewer)).await;
     check(&fixture, browser_rows_without(&[Public, Account, Operate]), &[Column::session(Actor::Viewer)]).await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_suspended_account_and_an_old_proof_count_as_signed_out(db: PgPool) {
     let fixture = Fixture::new(db).await;
     // Both would otherwise pass every check.
@@ -69,7 +69,7 @@ async fn a_suspended_account_and_an_old_proof_count_as_signed_out(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn without_passwords_a_persons_token_sleeps_and_a_machines_does_not(db: PgPool) {
     let fixture = Fixture::new(db).await;
     let (personal, machine) = (fixture.token(Actor::Admin, Scope::Write).await, fixture.token(Actor::Machine, Scope::Write).await);
@@ -84,7 +84,7 @@ async fn without_passwords_a_persons_token_sleeps_and_a_machines_does_not(db: Pg
     check(&fixture, rest::rows(), &columns).await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_correct_password_signs_in_no_machine_guest_or_suspended_account(db: PgPool) {
     let fixture = Fixture::new(db).await;
     for who in Actor::SPECIAL {

@@ -86,7 +86,7 @@ fn team() -> Vec<Row> {
     ]
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn every_page_follows_the_permission_table(db: PgPool) {
     let fixture = Fixture::new(db).await;
     let columns = Actor::ALL.map(Column::session);

@@ -219,7 +219,7 @@ pub async fn token_columns(fixture: &Fixture) -> Vec<Column> {
     columns
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn every_rest_operation_follows_the_permission_table(db: PgPool) {
     let fixture = Fixture::new(db).await;
     let mut columns = vec![Column::session(Actor::Anonymous), Column { who: Actor::Admin, credential: Credential::CookieAtRest }];
@@ -227,7 +227,7 @@ async fn every_rest_operation_follows_the_permission_table(db: PgPool) {
     check(&fixture, rows(), &columns).await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_token_has_no_access_to_another_team_of_its_account(db: PgPool) {
     let fixture = Fixture::new(db).await;
     let both = fixture.person(Actor::Outsider);

@@ -91,7 +91,7 @@ fn assert_same(found: &BTreeSet<String>, wanted: impl IntoIterator<Item = String
     assert!(more.is_empty() && fewer.is_empty(), "the secret is also in {more:?}, and is missing from {fewer:?}");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_reader_finds_the_secret_wherever_the_design_is_shown(db: PgPool) {
     let fixture = Fixture::new(db).await;
     add_neighbours(&fixture).await;
@@ -99,7 +99,7 @@ async fn a_reader_finds_the_secret_wherever_the_design_is_shown(db: PgPool) {
     assert_same(&find_secret(&fixture, &every_row(), READER).await, rows::WITH_SECRET.iter().map(|endpoint| (*endpoint).to_owned()));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn nobody_else_finds_the_secret_or_changes_the_design(db: PgPool) {
     let fixture = Fixture::new(db).await;
     add_neighbours(&fixture).await;
@@ -135,7 +135,7 @@ async fn nobody_else_finds_the_secret_or_changes_the_design(db: PgPool) {
     assert!(named >= 90, "only {named} rows ask for the designs");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_admin_can_become_a_reader_but_not_unnoticed(db: PgPool) {
     let fixture = Fixture::new(db).await;
     restrict(&fixture).await;
@@ -147,7 +147,7 @@ async fn an_admin_can_become_a_reader_but_not_unnoticed(db: PgPool) {
     assert!(fixture.person(READER).rpc("inboxes/get", &[("list", "turn")]).await.text.contains("added themselves as a reader"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_chart_counts_a_restricted_decision_only_for_its_readers(db: PgPool) {
     let fixture = Fixture::new(db).await;
     add_neighbours(&fixture).await;

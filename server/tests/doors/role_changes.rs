@@ -26,7 +26,7 @@ async fn set_role(fixture: &Fixture, person: &Person, role: Option<Role>) {
     admin.rpc(verb, &form).await.assert_ok();
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_role_change_applies_from_the_next_message(db: PgPool) {
     let fixture = Fixture::new(db).await;
     for from in Actor::MEMBERS {

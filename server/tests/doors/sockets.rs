@@ -53,7 +53,7 @@ pub async fn wait_ready(mut client: Client) -> Client {
     client
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn only_members_can_open_a_document_and_others_get_not_found(db: PgPool) {
     let fixture = Fixture::new(db).await;
     let document = fixture.proposal.to_string();
@@ -75,7 +75,7 @@ async fn only_members_can_open_a_document_and_others_get_not_found(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_token_opens_only_its_own_teams_documents(db: PgPool) {
     let fixture = Fixture::new(db).await;
     let document = fixture.proposal.to_string();
@@ -95,7 +95,7 @@ async fn a_token_opens_only_its_own_teams_documents(db: PgPool) {
     open_synced(&fixture, &both.browser).await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_draft_token_writes_only_in_its_accounts_proposals_and_so_does_its_socket_token(db: PgPool) {
     let fixture = Fixture::new(db).await;
     let (ada, admin) = (&fixture.ada, fixture.person(Actor::Admin));

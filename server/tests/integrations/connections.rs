@@ -3,12 +3,12 @@
 use api::integrations::{AddConnection, TestConnection};
 use model::integration::ConnectionKind::{Gitea, Webhook};
 use sqlx::PgPool;
+use testkit::world::{conflict_code, invalid_field};
 
 use super::code_hosts::host::{COMMIT, Host, signature};
 use super::fixture::{Fixture, Receiver, SLUG, new_connection};
-use crate::common::world::{conflict_code, invalid_field};
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_pasted_address_works_and_its_path_is_stored_only_sealed(db: PgPool) {
     let (f, receiver) = (Fixture::new(db).await, Receiver::start().await);
     let added = f.connect(Webhook, &format!(" <{}/hooks/sesame/grün?key=opens1234#top>\n", receiver.url), "").await;
@@ -22,7 +22,7 @@ async fn a_pasted_address_works_and_its_path_is_stored_only_sealed(db: PgPool) {
     assert!(!stored.contains("sesame") && !stored.contains(&added.secret.unwrap()), "{stored}");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_bad_address_an_unknown_type_and_the_21st_connection_are_refused(db: PgPool) {
     let (f, url) = (Fixture::new(db).await, Receiver::start().await.url);
     let long = format!("{url}/{}", "a".repeat(2_000));
@@ -37,7 +37,7 @@ async fn a_bad_address_an_unknown_type_and_the_21st_connection_are_refused(db: P
     assert_eq!(conflict_code(f.service.call(&f.di, new_connection(Webhook, &url)).await), "too-many-connections");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_code_host_looks_healthy_only_once_it_has_sent_a_pull_request(db: PgPool) {
     let f = Fixture::new(db).await;
     let (host, admin) = (Host::connect(&f, Gitea, false).await, f.server.signed_in_browser(f.di.account).await);
@@ -56,7 +56,7 @@ async fn a_code_host_looks_healthy_only_once_it_has_sent_a_pull_request(db: PgPo
     assert!(row.last_pull_request_at.unwrap() < row.last_event_at.unwrap() && !shows("No pull requests").await);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_design_in_review_shows_the_pull_request_that_waits_for_it(db: PgPool) {
     let f = Fixture::new(db).await;
     f.sent_proposal().await;

@@ -6,12 +6,12 @@ use platform::outgoing::Guarded;
 use serde_json::json;
 use service::Integrations;
 use sqlx::PgPool;
+use testkit::world::invalid_field;
 
 use super::code_hosts::host::{COMMIT, Host};
 use super::fixture::{Answer, Fixture, KEY, Receiver, SLUG, integrations};
-use crate::common::world::invalid_field;
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn every_kind_moves_only_to_an_allowed_address_and_never_with_its_token(db: PgPool) {
     let (f, old, new) = (Fixture::new(db).await, Receiver::start().await, Receiver::start().await);
     let strict = f.service_with(Integrations { client: Guarded::default(), ..integrations(KEY) });
@@ -29,7 +29,7 @@ async fn every_kind_moves_only_to_an_allowed_address_and_never_with_its_token(db
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_new_address_gets_what_has_waited_unless_an_admin_switched_the_connection_off(db: PgPool) {
     let (f, gone, new) = (Fixture::new(db).await, Receiver::answering(|_| Answer::status(410)).await, Receiver::start().await);
     let (broken, unwanted) = (f.hook(&gone, "proposal.sent").await, f.hook(&gone, "proposal.sent").await);
@@ -46,7 +46,7 @@ async fn a_new_address_gets_what_has_waited_unless_an_admin_switched_the_connect
     assert_eq!(f.edit_connection(broken, json!({ "types": [] })).await.unwrap().types, None);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn whoever_chooses_the_address_answers_for_the_connection(db: PgPool) {
     let (f, receiver) = (Fixture::new(db).await, Receiver::start().await);
     let hook = f.hook(&receiver, "proposal.sent").await;
@@ -58,7 +58,7 @@ async fn whoever_chooses_the_address_answers_for_the_connection(db: PgPool) {
     assert_eq!((moved.off, moved.taken_over_by.unwrap().id), (None, Some(f.di.account)));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn open_pull_requests_follow_a_new_rule_and_a_new_address(db: PgPool) {
     let (f, new) = (Fixture::new(db).await, Receiver::start().await);
     let host = Host::connect(&f, Gitea, false).await;

@@ -9,12 +9,12 @@ use platform::outgoing::Guarded;
 use serde_json::{Value, json};
 use service::{Integrations, Service};
 use sqlx::PgPool;
+use testkit::world::World;
 use time::Duration;
 
 pub use super::receiver::{Answer, Received, Receiver};
-pub use crate::common::world::SLUG;
-use crate::common::world::World;
 use crate::common::{Server, ServerOptions};
+pub use testkit::world::SLUG;
 
 pub const KEY: &str = "0123456789abcdef0123456789abcdef";
 

@@ -20,7 +20,7 @@ async fn sent_header(f: &Fixture, connection: ConnectionId, receiver: &Receiver)
     receiver.take().pop().unwrap().header("authorization").into()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_header_is_in_no_page_or_table_even_if_echoed_and_follows_no_redirect(db: PgPool) {
     let (f, receiver, elsewhere) = (Fixture::new(db).await, Receiver::start().await, Receiver::start().await);
     for (kind, status) in [(Webhook, 307), (Webhook, 200), (SlackChannel, 401), (MattermostChannel, 308), (TeamsChannel, 500)] {
@@ -39,7 +39,7 @@ async fn a_header_is_in_no_page_or_table_even_if_echoed_and_follows_no_redirect(
     assert!(page.contains("have an Authorization header") && !page.contains("sesame") && !stored.contains("sesame"), "{stored}");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_header_stays_until_it_is_removed_or_the_host_changes(db: PgPool) {
     let (f, first, second) = (Fixture::new(db).await, Receiver::start().await, Receiver::start().await);
     let hook = connect(&f, Webhook, &first).await;

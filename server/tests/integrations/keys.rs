@@ -38,7 +38,7 @@ pub async fn back_up(f: &Fixture, folder: &TempDir) -> String {
     file
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn after_one_start_with_both_keys_the_new_one_is_enough(db: PgPool) {
     let (f, receiver, both) = (Fixture::new(db).await, Receiver::start().await, format!("{NEW},{KEY}"));
     let hook = f.hook(&receiver, "proposal.sent").await;
@@ -52,7 +52,7 @@ async fn after_one_start_with_both_keys_the_new_one_is_enough(db: PgPool) {
     assert_eq!(receiver.requests()[0].header("authorization"), "Bearer sesame");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_missing_key_is_reported_once_to_each_operator_and_admin(db: PgPool) {
     let (f, receiver) = (Fixture::with(db, ServerOptions { mail: true, ..Default::default() }).await, Receiver::start().await);
     sqlx::query("update accounts set operator = (id = $1)").bind(f.bo.account.0).execute(&f.db).await.unwrap();
@@ -77,7 +77,7 @@ async fn a_missing_key_is_reported_once_to_each_operator_and_admin(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_key_that_returns_switches_on_only_what_its_absence_switched_off(db: PgPool) {
     let (f, receiver) = (Fixture::new(db).await, Receiver::start().await);
     let (working, unwanted) = (f.hook(&receiver, "proposal.sent").await, f.hook(&receiver, "proposal.sent").await);
@@ -88,7 +88,7 @@ async fn a_key_that_returns_switches_on_only_what_its_absence_switched_off(db: P
     assert_eq!((f.connection(working).await.off, f.connection(unwanted).await.off.is_some()), (None, true));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_backup_restored_without_its_key_says_so_and_delivers_once_the_key_is_back(db: PgPool) {
     let (f, receiver, folder) = (Fixture::new(db).await, Receiver::start().await, TempDir::new().unwrap());
     f.hook(&receiver, "proposal.sent").await;
@@ -111,7 +111,7 @@ async fn a_backup_restored_without_its_key_says_so_and_delivers_once_the_key_is_
     receiver.wait_for(1).await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_copy_sends_nothing_to_the_originals_receivers_even_with_the_key_and_e_mail(db: PgPool) {
     let (f, receiver, folder) = (Fixture::new(db).await, Receiver::start().await, TempDir::new().unwrap());
     lose_the_key(&f, &receiver).await;

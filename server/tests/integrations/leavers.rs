@@ -11,12 +11,12 @@ use model::integration::ConnectionKind::{self, Gitea, MattermostBot, MattermostC
 use model::role::Role;
 use service::{Actor, Heirs};
 use sqlx::PgPool;
+use testkit::world::create_member;
 use time::Duration;
 
 use super::code_hosts::host::{COMMIT, Host, accept_design, change_state};
 use super::fixture::{Fixture, KEY, Receiver, SLUG, integrations, new_connection};
 use crate::common::ServerOptions;
-use crate::common::world::create_member;
 
 async fn add(f: &Fixture, admin: &Caller, kind: ConnectionKind, url: &str) -> ConnectionId {
     let add = AddConnection { token: "token".into(), types: vec!["design.created".into()], ..new_connection(kind, url) };
@@ -49,7 +49,7 @@ async fn switch_on(f: &Fixture, connection: ConnectionId) {
     f.deliver().await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_webhook_waits_for_an_admin_however_its_adder_leaves(db: PgPool) {
     let (f, receiver) = (Fixture::with(db, ServerOptions { mail: true, ..Default::default() }).await, Receiver::start().await);
     let stays = Receiver::start().await;
@@ -72,7 +72,7 @@ async fn a_webhook_waits_for_an_admin_however_its_adder_leaves(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_channel_stays_off_when_its_key_or_its_adder_returns_and_then_gets_what_waited(db: PgPool) {
     let (f, receiver) = (Fixture::new(db).await, Receiver::start().await);
     let leaver = create_member(&f.db, f.team, "Lee", "admin").await;
@@ -89,7 +89,7 @@ async fn a_channel_stays_off_when_its_key_or_its_adder_returns_and_then_gets_wha
     assert_eq!(receiver.take().len(), 1);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_bot_stops_with_the_admin_who_gave_it_its_token(db: PgPool) {
     let (f, receiver) = (Fixture::new(db).await, Receiver::start().await);
     let (leaver, connection) = (create_member(&f.db, f.team, "Lee", "admin").await, add(&f, &f.di, MattermostBot, &receiver.url).await);
@@ -98,7 +98,7 @@ async fn a_bot_stops_with_the_admin_who_gave_it_its_token(db: PgPool) {
     assert!(f.connection(connection).await.off.is_some());
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_hand_over_lists_connections_and_a_code_host_keeps_its_gate(db: PgPool) {
     let f = Fixture::new(db).await;
     let (host, heir) = (Host::connect(&f, Gitea, false).await, create_member(&f.db, f.team, "Heir", "admin").await);

@@ -11,13 +11,13 @@ use platform::clock::Clock;
 use reqwest::Client;
 use serde_json::json;
 use sqlx::PgPool;
+use testkit::world::TEXT;
 use time::OffsetDateTime;
 use time::format_description::well_known::Rfc3339;
 use tokio::time::sleep;
 
 use super::fixture::{Answer, Fixture, Receiver, SLUG};
 use super::process::{post, serve};
-use crate::common::world::TEXT;
 use crate::operating::support::Running;
 
 const TURNS: usize = 6;
@@ -48,7 +48,7 @@ fn report(what: &str, mut times: Vec<Duration>) {
     println!("{what}: {count} times, median {median:.1?}, mean {mean:.1?}, p95 {p95:.1?}, worst {worst:.1?}");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 #[ignore = "a benchmark: make bench"]
 async fn measure_webhooks(db: PgPool) {
     let (f, server, client) = (Fixture::new(db.clone()).await, serve(&db).await, Client::new());

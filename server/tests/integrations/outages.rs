@@ -30,7 +30,7 @@ async fn read_mail_and_switch_on(f: &Fixture, (connection, receiver): (Connectio
     f.deliver().await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_receiver_that_is_down_for_a_day_loses_nothing(db: PgPool) {
     let (f, receiver) = (Fixture::new(db).await, Receiver::answering(|_| Answer::text(503, "inside words")).await);
     let hook = f.hook(&receiver, CREATED).await;
@@ -49,7 +49,7 @@ async fn a_receiver_that_is_down_for_a_day_loses_nothing(db: PgPool) {
     assert!(arrived.len() == 4 && refused.iter().all(|old| arrived.iter().any(|new| new.header("webhook-id") == old.header("webhook-id"))));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_hook_that_redirects_is_off_after_five_days_and_catches_up_once_it_is_on(db: PgPool) {
     let (f, elsewhere) = (Fixture::with(db, ServerOptions { mail: true, ..Default::default() }).await, Receiver::start().await);
     let location = elsewhere.url.clone();
@@ -67,7 +67,7 @@ async fn a_hook_that_redirects_is_off_after_five_days_and_catches_up_once_it_is_
     assert!(states(&f, hook).await == [Delivered] && elsewhere.take().is_empty());
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_receiver_that_returns_after_the_last_retry_gets_what_was_given_up(db: PgPool) {
     let (f, receiver) = (Fixture::new(db).await, Receiver::answering(|_| Answer::status(503)).await);
     let hook = f.hook(&receiver, CREATED).await;
@@ -82,7 +82,7 @@ async fn a_receiver_that_returns_after_the_last_retry_gets_what_was_given_up(db:
     assert_eq!(states(&f, hook).await, [Delivered; 2]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_test_that_succeeds_ends_the_wait_for_the_next_retry(db: PgPool) {
     let (f, receiver) = (Fixture::new(db).await, Receiver::answering(|_| Answer::status(503)).await);
     let connection = f.hook(&receiver, CREATED).await;
@@ -96,7 +96,7 @@ async fn a_test_that_succeeds_ends_the_wait_for_the_next_retry(db: PgPool) {
     assert_eq!(states(&f, connection).await, [Delivered; 2]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_hook_that_answers_410_is_off_at_once_and_its_events_wait(db: PgPool) {
     let f = Fixture::with(db, ServerOptions { mail: true, ..Default::default() }).await;
     let receiver = Receiver::answering(|_| Answer::status(410)).await;
@@ -110,7 +110,7 @@ async fn a_hook_that_answers_410_is_off_at_once_and_its_events_wait(db: PgPool) 
     assert_eq!(receiver.take().iter().map(|request| request.json()["data"]["design"]["number"].clone()).collect::<Vec<_>>(), [1, 2]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn retry_after_holds_back_all_of_a_hooks_events_in_seconds_or_as_a_date(db: PgPool) {
     let f = Fixture::new(db).await;
     let date = (f.service.clock().now() + Duration::HOUR).format(&Rfc2822).unwrap().replace("+0000", "GMT");
@@ -128,7 +128,7 @@ async fn retry_after_holds_back_all_of_a_hooks_events_in_seconds_or_as_a_date(db
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn silent_hooks_get_one_request_each_and_do_not_hold_up_a_healthy_one(db: PgPool) {
     let (f, silent, healthy) = (Fixture::new(db).await, Receiver::answering(|_| Answer::silence()).await, Receiver::start().await);
     let first = f.hook(&silent, CREATED).await;
@@ -151,8 +151,8 @@ async fn silent_hooks_get_one_request_each_and_do_not_hold_up_a_healthy_one(db: 
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
-#[ignore = "waits for the real timeout: make prove"]
+#[testkit::test]
+#[ignore = "waits for the real timeout: make prove ONLY=silence"]
 async fn a_silent_receiver_gets_its_event_again(db: PgPool) {
     let (f, receiver) = (Fixture::new(db).await, Receiver::answering(|_| Answer::silence()).await);
     let hook = f.hook(&receiver, CREATED).await;

@@ -5,9 +5,9 @@ use model::token::Scope;
 use rustix::process::{Pid, Signal, kill_process};
 use serde_json::{Value, json};
 use sqlx::PgPool;
+use testkit::world::block_writes;
 
 use super::fixture::{Answer, Fixture, KEY, Receiver};
-use crate::common::world::block_writes;
 use crate::operating::support::{Running, quorum, url_of};
 
 pub async fn serve(db: &PgPool) -> Running {
@@ -20,7 +20,7 @@ pub async fn post(client: &reqwest::Client, server: &Running, token: &str, path:
     answer.json().await.unwrap_or_default()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_webhook_outlives_a_kill_before_its_delivery_a_kill_during_it_and_a_shutdown(db: PgPool) {
     let (f, receiver) = (Fixture::new(db.clone()).await, Receiver::answering(|_| Answer::silence()).await);
     let hook = f.hook(&receiver, "design.created").await;

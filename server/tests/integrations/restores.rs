@@ -42,7 +42,7 @@ fn titles(page: &Value) -> Vec<&str> {
     created.map(|event| event["data"]["design"]["title"].as_str().unwrap()).collect()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn no_restore_gives_out_an_event_number_twice(db: PgPool) {
     let (f, receiver, folder) = (Fixture::new(db).await, Receiver::start().await, TempDir::new().unwrap());
     f.hook(&receiver, "design.created").await;

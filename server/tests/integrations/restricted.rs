@@ -9,7 +9,7 @@ use sqlx::PgPool;
 use super::fixture::{Fixture, Receiver, SLUG};
 use crate::common::{TestResponse, mcp};
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_design_that_is_created_restricted_reaches_no_webhook_and_no_colleague(db: PgPool) {
     let (f, receiver) = (Fixture::new(db).await, Receiver::start().await);
     f.hook(&receiver, "design.created").await;

@@ -29,7 +29,7 @@ async fn is_verified(secret: &str, request: &Received) -> bool {
     finished.code == Some(0)
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn the_standards_library_verifies_an_event_also_with_both_secrets_after_a_renewal(db: PgPool) {
     let (f, receiver) = (Fixture::new(db).await, Receiver::start().await);
     let added = f.connect(ConnectionKind::Webhook, &receiver.url, "").await;
@@ -53,7 +53,7 @@ async fn the_standards_library_verifies_an_event_also_with_both_secrets_after_a_
     assert!(!test().await.header("webhook-signature").contains(' '));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_hook_gets_the_feeds_events_in_order_from_when_it_was_added(db: PgPool) {
     let (f, all, some) = (Fixture::new(db).await, Receiver::start().await, Receiver::start().await);
     f.sent_proposal().await;
@@ -69,7 +69,7 @@ async fn a_hook_gets_the_feeds_events_in_order_from_when_it_was_added(db: PgPool
     assert!(reviewed.json()["data"]["verdict"] == "approve" && reviewed.json()["data"]["actor"] == "Bo");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn sending_again_keeps_the_id_and_sends_nothing_of_a_design_that_is_restricted_by_then(db: PgPool) {
     let (f, receiver) = (Fixture::new(db).await, Receiver::start().await);
     let connection = f.hook(&receiver, "proposal.sent").await;
@@ -93,7 +93,7 @@ async fn sending_again_keeps_the_id_and_sends_nothing_of_a_design_that_is_restri
     assert!(receiver.take().is_empty() && f.log(connection).await.is_empty());
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_gates_reason_does_not_carry_the_title_of_a_successor_that_is_restricted_by_then(db: PgPool) {
     let (f, receiver) = (Fixture::new(db).await, Receiver::start().await);
     for proposal in [f.approved_proposal().await, f.approved_proposal().await] {
@@ -111,7 +111,7 @@ async fn a_gates_reason_does_not_carry_the_title_of_a_successor_that_is_restrict
     assert_eq!(gate.json()["data"]["why"], "It was superseded by D-2.");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_archived_team_and_a_copy_send_nothing_until_that_ends(db: PgPool) {
     let (f, receiver) = (Fixture::new(db).await, Receiver::start().await);
     f.hook(&receiver, "design.created").await;

@@ -16,14 +16,14 @@ fn model(arguments: &[&str], input: &str, output: Stdio) -> (Option<i32>, String
     (ended.status.code(), String::from_utf8([ended.stdout, ended.stderr].concat()).unwrap())
 }
 
-#[test]
+#[testkit::test(slow)]
 fn a_closed_output_pipe_is_not_an_error() {
     let (reader, writer) = std::io::pipe().unwrap();
     drop(reader);
     assert_eq!(model(&["check", "-"], GOOD, writer.into()), (Some(0), String::new()));
 }
 
-#[test]
+#[testkit::test(slow)]
 fn a_missing_or_misspelt_block_is_reported_and_fails_with_require() {
     for (text, hint) in [(MISSPELT, "-:3: The block “architecure” is ignored."), ("# Shop\n", "no architecture block")] {
         let (code, said) = model(&["check", "-"], text, Stdio::piped());
@@ -33,7 +33,7 @@ fn a_missing_or_misspelt_block_is_reported_and_fails_with_require() {
     assert_eq!(model(&["check", "--require", "-"], GOOD, Stdio::piped()).0, Some(0));
 }
 
-#[test]
+#[testkit::test(slow)]
 fn several_files_are_checked_separately_and_one_may_be_standard_input() {
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("good.md");
@@ -46,7 +46,7 @@ fn several_files_are_checked_separately_and_one_may_be_standard_input() {
     assert_eq!(model(&["diff", "-", "-"], GOOD, Stdio::piped()).0, Some(2));
 }
 
-#[test]
+#[testkit::test(slow)]
 fn an_exported_diagram_has_badges_only_if_asked() {
     let cycle = "```architecture\nservice a\nservice b\na -> b\nb -> a\n```\n";
     let export = |arguments: &[&str]| model(&[&["export", "-"], arguments].concat(), cycle, Stdio::piped());
@@ -55,7 +55,7 @@ fn an_exported_diagram_has_badges_only_if_asked() {
     assert_eq!(export(&["--to", "mermaid", "--findings"]).0, Some(2));
 }
 
-#[test]
+#[testkit::test(slow)]
 fn observed_calls_are_imported_and_fail_a_check_only_if_asked_to() {
     let calls = r#"[{"parent":"web","child":"cart","callCount":7}]"#;
     let folder = tempfile::tempdir().unwrap();

@@ -44,7 +44,7 @@ async fn set_up(db: PgPool, pictures: PictureStorage) -> (Server, Person) {
     (server, ada)
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn only_a_teams_members_can_see_its_pictures(db: PgPool) {
     let (server, ada) = set_up(db, PictureStorage::default()).await;
     let address = upload_ok(&ada, picture(1)).await;
@@ -70,7 +70,7 @@ async fn only_a_teams_members_can_see_its_pictures(db: PgPool) {
     assert_eq!(server.count_rows("pictures").await, 1, "a team's go with it");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn commenters_can_upload_pictures_and_viewers_cannot(db: PgPool) {
     let (server, ada) = set_up(db, PictureStorage::default()).await;
     let team = sqlx::query_scalar("select id from teams").fetch_one(&server.db).await.map(model::ids::TeamId).expect("a team");
@@ -94,7 +94,7 @@ async fn commenters_can_upload_pictures_and_viewers_cannot(db: PgPool) {
     assert_eq!(server.browser().get(&path).await.problem_code(), "signed-out");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn another_sites_page_cannot_upload_a_picture(db: PgPool) {
     let (server, ada) = set_up(db, PictureStorage::default()).await;
     let foreign = ada
@@ -110,7 +110,7 @@ async fn another_sites_page_cannot_upload_a_picture(db: PgPool) {
     assert_eq!(server.count_rows("pictures").await, 0);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_pictures_type_is_detected_from_its_bytes(db: PgPool) {
     let (server, ada) = set_up(db, PictureStorage::default()).await;
     let declared =
@@ -125,7 +125,7 @@ async fn a_pictures_type_is_detected_from_its_bytes(db: PgPool) {
     assert_eq!(server.count_rows("pictures").await, 2);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn oversized_pictures_are_refused_early(db: PgPool) {
     let (server, ada) = set_up(db, PictureStorage::default()).await;
     let announced = upload(&ada, vec![0; MAX_UPLOAD_BYTES + 1]).await;
@@ -145,7 +145,7 @@ async fn oversized_pictures_are_refused_early(db: PgPool) {
     assert_eq!(server.count_rows("pictures").await, 0);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_same_picture_is_stored_once(db: PgPool) {
     let (server, ada) = set_up(db, PictureStorage::default()).await;
     let first = upload_ok(&ada, picture(5)).await;
@@ -154,7 +154,7 @@ async fn the_same_picture_is_stored_once(db: PgPool) {
     assert_eq!(server.count_rows("pictures").await, 2);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_picture_is_served_with_restrictive_headers(db: PgPool) {
     let (_server, ada) = set_up(db, PictureStorage::default()).await;
     let address = upload_ok(&ada, picture(7)).await;
@@ -174,7 +174,7 @@ async fn a_picture_is_served_with_restrictive_headers(db: PgPool) {
     assert_eq!((again.status, again.text.as_str()), (304, ""));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_teams_quota_and_a_persons_upload_rate_are_limited(db: PgPool) {
     let (server, ada) = set_up(db, PictureStorage::new(None, 0)).await;
     let full = upload(&ada, picture(1)).await;
@@ -189,7 +189,7 @@ async fn a_teams_quota_and_a_persons_upload_rate_are_limited(db: PgPool) {
     assert_eq!(upload(&ada, picture(1)).await.status, 409);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn pictures_in_the_database_stay_available_after_adding_an_object_store(db: PgPool) {
     let folder = std::env::temp_dir().join(format!("quorum-pictures-{}", platform::clock::fresh_id()));
     std::fs::create_dir(&folder).expect("a folder");
@@ -212,7 +212,7 @@ async fn pictures_in_the_database_stay_available_after_adding_an_object_store(db
     assert_eq!(upload(&ada, picture(3)).await.status, 201, "a folder is made anew");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn removing_a_picture_deletes_only_that_teams_file_and_only_an_admin_brings_it_back(db: PgPool) {
     let folder = tempfile::TempDir::new().expect("a folder");
     let store = PictureStore::open(&url::Url::from_directory_path(folder.path()).expect("a URL"), &[]).expect("a store");
@@ -237,7 +237,7 @@ async fn removing_a_picture_deletes_only_that_teams_file_and_only_an_admin_bring
     assert_eq!(bytes(&ada.browser, &address).await, theirs);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_damaged_photograph_is_repaired_by_its_original_or_by_a_download_of_it(db: PgPool) {
     let (server, ada) = set_up(db, PictureStorage::default()).await;
     let mut original = std::io::Cursor::new(Vec::new());
@@ -255,7 +255,7 @@ async fn a_damaged_photograph_is_repaired_by_its_original_or_by_a_download_of_it
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn texts_and_comments_show_pictures(db: PgPool) {
     let (server, ada) = set_up(db, PictureStorage::default()).await;
     let address = upload_ok(&ada, picture(8)).await;

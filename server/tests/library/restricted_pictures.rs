@@ -50,7 +50,7 @@ async fn sees(review: &Review, who: &Person, address: &str) -> bool {
     statuses[0] == 200
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_picture_follows_its_design_and_pasting_its_address_frees_nothing(db: PgPool) {
     let review = Review::start(db).await;
     let (ada, di) = (&review.ada, &review.di);
@@ -78,7 +78,7 @@ async fn a_picture_follows_its_design_and_pasting_its_address_frees_nothing(db: 
     assert_eq!(guest_status().await, 200);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_picture_that_an_open_design_had_first_stays_the_teams(db: PgPool) {
     let review = Review::start(db).await;
     let (ada, di) = (&review.ada, &review.di);
@@ -95,7 +95,7 @@ async fn a_picture_that_an_open_design_had_first_stays_the_teams(db: PgPool) {
     assert_eq!(guest.browser.get(&format!("{}{address}", guest.path)).await.status, 200, "its named guest sees it");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_comment_holds_its_picture_and_deleting_a_restricted_design_frees_nothing(db: PgPool) {
     let review = Review::start(db).await;
     let (ada, di, service) = (&review.ada, &review.di, &review.server.service);
@@ -110,7 +110,7 @@ async fn a_comment_holds_its_picture_and_deleting_a_restricted_design_frees_noth
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn whoever_has_the_file_can_use_it_in_another_design(db: PgPool) {
     let review = Review::start(db).await;
     let (ada, di) = (&review.ada, &review.di);
@@ -133,7 +133,7 @@ async fn listed(admin: &Person) -> Value {
     admin.rpc("pictures/usage", &[("team", TEAM)]).await.json::<Value>()["pictures"]["items"][0].take()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_admin_learns_only_the_size_and_the_design_of_a_picture_that_they_cannot_see(db: PgPool) {
     let review = Review::start(db).await;
     let (di, admin) = (&review.di, review.server.create_member(review.team, "al", Role::Admin).await);

@@ -73,7 +73,7 @@ async fn only_a_clear_answer_blames_the_address() {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_invitation_outlasts_the_senders_fault(db: PgPool) {
     let office = Office::open(db).await;
     for (name, step, answer) in [("bo", "DATA", DAILY_LIMIT), ("cy", TEXT, UNVERIFIED), ("di", "RCPT", DENIED), ("eve", "RCPT", HELO)] {
@@ -85,7 +85,7 @@ async fn an_invitation_outlasts_the_senders_fault(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_refused_text_is_not_tried_again_and_is_no_fault_of_the_address(db: PgPool) {
     let office = Office::open(db).await;
     let answers = ["552 Message is too long.", "552 5.3.4 Error: message file too big", "550 5.7.1 Message rejected as spam"];
@@ -108,7 +108,7 @@ async fn a_senders_address_that_the_server_cannot_carry_is_a_setting() {
     assert!(matches!(&error, MailError::Settings(text) if text.contains("QUORUM_MAIL_FROM")), "{error:?}");
 }
 
-#[tokio::test]
+#[testkit::test(slow)]
 async fn the_greeting_names_the_public_host() {
     let port = free_port();
     for (host, path, greeting) in [

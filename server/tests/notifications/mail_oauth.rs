@@ -35,7 +35,7 @@ async fn a_token_is_shared_and_is_replaced_before_it_expires_and_after_a_refusal
     assert_eq!((send(&mailer).await, microsoft.issued(), microsoft.mail.texts().len()), (Ok(()), 3, 7));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_invitation_outlasts_microsofts_refusals_and_the_operator_sees_each_cause(db: PgPool) {
     let microsoft = Microsoft::start(Encryption::Off).await;
     let office = Office::open_with(db, microsoft.mail.clone(), microsoft.mailer(Clock::system())).await;

@@ -19,7 +19,7 @@ async fn forget_password(quorum: &Running, email: &str) {
     Browser::new(&quorum.url, &quorum.url).rpc("accounts/forget_password", &[("email", email)]).await.assert_ok();
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_companys_authority_is_trusted_only_if_the_systems_store_has_it(db: PgPool) {
     let (accounts, certificates, stranger) = (Server::start(db.clone()).await, Certificates::new(), Certificates::new());
     let tls = &certificates.acceptor;
@@ -42,7 +42,7 @@ async fn a_companys_authority_is_trusted_only_if_the_systems_store_has_it(db: Pg
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn the_server_greets_with_the_name_in_its_public_url(db: PgPool) {
     let (ada, mail) = (Server::start(db.clone()).await.create_account("ada").await, MailServer::start(Encryption::Off).await);
     let public = "https://quorum.acme.example:8443";
@@ -52,7 +52,7 @@ async fn the_server_greets_with_the_name_in_its_public_url(db: PgPool) {
     assert_eq!(mail.commands()[0], "EHLO quorum.acme.example");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_silent_server_does_not_hold_up_shutdown_and_the_next_process_sends_the_mail(db: PgPool) {
     let (ada, mail) = (Server::start(db.clone()).await.create_account("ada").await, MailServer::start(Encryption::Off).await);
     mail.answer("RCPT", SILENCE);

@@ -45,7 +45,7 @@ async fn unsent(person: &Person) -> Vec<(String, Delivery)> {
     answer.json::<AccountSecurity>().unsent_mail.into_iter().map(|mail| (mail.to, mail.delivery)).collect()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_refusal_is_shown_beside_the_invitation_and_is_not_tried_again(db: PgPool) {
     let office = Office::open(db).await;
     office.mail.answer("RCPT", UNKNOWN);
@@ -57,7 +57,7 @@ async fn a_refusal_is_shown_beside_the_invitation_and_is_not_tried_again(db: PgP
     assert!(shown.to == "typo@example.org" && shown.error.unwrap().contains("no such mailbox"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_wrong_password_is_the_operators_problem_and_the_mail_waits(db: PgPool) {
     let office = Office::open(db).await;
     office.mail.answer("AUTH", "535 5.7.8 wrong password");
@@ -69,7 +69,7 @@ async fn a_wrong_password_is_the_operators_problem_and_the_mail_waits(db: PgPool
     assert_eq!(office.retry_after(Duration::MINUTE).await, 1);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_refused_guest_link_is_shown_to_the_team_and_a_refused_code_to_the_guest(db: PgPool) {
     let office = Office::open(db).await;
     let bo = office.server.create_member(office.team, "bo", Role::Editor).await;
@@ -89,7 +89,7 @@ async fn a_refused_guest_link_is_shown_to_the_team_and_a_refused_code_to_the_gue
     assert!(guest.get(path).await.text.contains(REFUSED));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_refused_new_address_and_refused_notifications_are_shown_in_the_settings(db: PgPool) {
     let office = Office::open(db).await;
     let bo = office.server.create_member(office.team, "bo", Role::Editor).await;
@@ -107,7 +107,7 @@ async fn a_refused_new_address_and_refused_notifications_are_shown_in_the_settin
     assert_eq!((office.retry_after(Duration::minutes(2)).await, unsent(&bo).await), (1, Vec::new()));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_refused_reset_mail_is_told_only_to_the_operator(db: PgPool) {
     let office = Office::open(db).await;
     office.mail.answer("RCPT", UNKNOWN);
@@ -119,7 +119,7 @@ async fn a_refused_reset_mail_is_told_only_to_the_operator(db: PgPool) {
     assert_eq!(unsent.iter().map(|mail| (mail.what.as_str(), mail.delivery)).collect::<Vec<_>>(), [("Password link", Delivery::Refused)]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_paused_copy_sends_nothing_until_the_operator_allows_it(db: PgPool) {
     let office = Office::open(db.clone()).await;
     let bo = office.server.create_member(office.team, "bo", Role::Editor).await;

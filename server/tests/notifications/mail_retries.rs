@@ -11,7 +11,7 @@ use crate::notifications::mail_server::{GREETING, SILENCE, TEXT, header};
 
 const LATER: &str = "451 4.3.0 try again later";
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn silent_sessions_hold_up_no_request_and_no_later_mail_and_are_not_repeated(db: PgPool) {
     let office = Office::open(db.clone()).await;
     office.mail.answer(TEXT, SILENCE);
@@ -33,7 +33,7 @@ async fn silent_sessions_hold_up_no_request_and_no_later_mail_and_are_not_repeat
     assert!(other.service.send_due_mail(&CancellationToken::new()).await.unwrap() >= 3, "their process may have died");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_delayed_invitation_brings_another_link_and_all_links_work_once_together(db: PgPool) {
     let office = Office::open(db.clone()).await;
     office.mail.answer("RCPT", LATER);
@@ -52,7 +52,7 @@ async fn a_delayed_invitation_brings_another_link_and_all_links_work_once_togeth
     assert_eq!([opens(&shown).await, opens(&mailed).await], [404, 404]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_invitation_is_given_up_after_two_days_and_dropped_when_revoked(db: PgPool) {
     let office = Office::open(db).await;
     office.mail.answer(GREETING, "421 too busy");
@@ -67,7 +67,7 @@ async fn an_invitation_is_given_up_after_two_days_and_dropped_when_revoked(db: P
     assert_eq!((office.retry_after(Duration::HOUR).await, office.status().await.outbox.waiting), (0, 0));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_reset_mail_is_tried_for_two_hours_with_a_new_link_each_time(db: PgPool) {
     let office = Office::open(db).await;
     let (bo, cy) = (office.server.create_account("bo").await, office.server.create_account("cy").await);
@@ -93,7 +93,7 @@ async fn a_reset_mail_is_tried_for_two_hours_with_a_new_link_each_time(db: PgPoo
     assert_eq!(office.status().await.outbox.unsent[0].delivery, Delivery::GivenUp);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_operators_link_ends_a_delayed_reset_mail_and_its_notice_keeps_its_id(db: PgPool) {
     let office = Office::open(db).await;
     let bo = office.server.create_account("bo").await;
@@ -110,7 +110,7 @@ async fn the_operators_link_ends_a_delayed_reset_mail_and_its_notice_keeps_its_i
     office.server.browser().rpc("accounts/reset_password", &form).await.assert_ok();
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_code_is_tried_only_while_it_is_valid_and_gives_no_new_guesses(db: PgPool) {
     let office = Office::open(db).await;
     let ask = async || {
@@ -135,7 +135,7 @@ async fn a_code_is_tried_only_while_it_is_valid_and_gives_no_new_guesses(db: PgP
     assert_eq!(confirm(&office.mail.text(1).await.code()).await, 200);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_delayed_code_is_not_sent_once_another_address_has_been_asked_for(db: PgPool) {
     let office = Office::open(db).await;
     office.mail.answer("RCPT", LATER);

@@ -83,7 +83,7 @@ fn headline(mail: &ReceivedEmail) -> String {
     mail.text.split_once("</h1>").unwrap().0.rsplit_once('>').unwrap().1.into()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_turn_is_emailed_after_two_minutes_with_a_link(db: PgPool) {
     let fixture = Fixture::new(db).await;
     fixture.send(&[&fixture.bo]).await;
@@ -98,7 +98,7 @@ async fn a_turn_is_emailed_after_two_minutes_with_a_link(db: PgPool) {
     assert_eq!(fixture.send_due_after(60).await, 0, "once");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_direction_override_is_spelled_out_in_an_email(db: PgPool) {
     let fixture = Fixture::new(db).await;
     let import = DesignImport { title: "Pay \u{202e}001".into(), markdown: "Now.\n".into(), restricted: false };
@@ -110,7 +110,7 @@ async fn a_direction_override_is_spelled_out_in_an_email(db: PgPool) {
     assert_eq!(mail.matches("Pay [U+202E]001").count(), 3, "in the subject, the text and the HTML: {mail}");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_burst_is_one_email_sent_after_at_most_ten_minutes(db: PgPool) {
     let fixture = Fixture::new(db).await;
     for _ in 0..10 {
@@ -124,7 +124,7 @@ async fn a_burst_is_one_email_sent_after_at_most_ten_minutes(db: PgPool) {
     assert_eq!(fixture.send_due_after(5).await, 0);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_pending_reviewer_is_reminded_before_and_after_the_due_date(db: PgPool) {
     let fixture = Fixture::new(db).await;
     let service = &fixture.server.service;
@@ -162,7 +162,7 @@ async fn a_pending_reviewer_is_reminded_before_and_after_the_due_date(db: PgPool
     assert_eq!(told, said);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_review_and_its_draft_comments_are_one_email(db: PgPool) {
     let fixture = Fixture::new(db).await;
     fixture.send(&[&fixture.bo]).await;
@@ -191,7 +191,7 @@ async fn a_review_and_its_draft_comments_are_one_email(db: PgPool) {
     assert_eq!(headline(&fixture.next_email().await), "bo requests changes.");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn entries_handled_before_an_email_is_sent_are_left_out(db: PgPool) {
     let fixture = Fixture::new(db).await;
     fixture.send(&[&fixture.bo]).await;
@@ -219,7 +219,7 @@ async fn entries_handled_before_an_email_is_sent_are_left_out(db: PgPool) {
     assert_eq!(fixture.send_due_after(2).await, 0, "nobody can do anything there");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn no_one_is_emailed_about_their_own_actions_or_against_their_setting(db: PgPool) {
     let fixture = Fixture::new(db).await;
     let cy = fixture.server.create_member(fixture.team, "cy", Role::Viewer).await;
@@ -236,7 +236,7 @@ async fn no_one_is_emailed_about_their_own_actions_or_against_their_setting(db: 
     assert_eq!((mail.to.as_str(), headline(&mail).as_str()), ("cy@example.org", "ada sent revision 1."));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_post_unsubscribes_without_signing_in_and_a_get_does_not(db: PgPool) {
     let fixture = Fixture::new(db).await;
     fixture.send(&[&fixture.bo]).await;
@@ -265,7 +265,7 @@ async fn a_post_unsubscribes_without_signing_in_and_a_get_does_not(db: PgPool) {
     assert_eq!(fixture.send_due_after(2).await, 0);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_failed_email_is_retried_with_backoff_for_two_days(db: PgPool) {
     let fixture = Fixture::new(db).await;
     let sink = fixture.server.mail.clone().unwrap();
@@ -292,7 +292,7 @@ async fn a_failed_email_is_retried_with_backoff_for_two_days(db: PgPool) {
     assert!(sink.is_empty().await);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn several_processes_send_each_email_once(db: PgPool) {
     let fixture = Fixture::new(db).await;
     fixture.send(&[&fixture.bo]).await;

@@ -28,7 +28,7 @@ async fn first_id(person: &Person, function: &str) -> String {
     person.rpc(function, &[("team", "payments")]).await.json::<Value>()[0]["id"].as_str().unwrap().into()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn changes_to_who_reads_a_design_are_events_without_its_title(db: PgPool) {
     let Company { server, team, olive, .. } = Company::start(db).await;
     let (ada, design) = (server.create_member(team, "ada", Role::Editor).await, ("number", "1"));
@@ -59,7 +59,7 @@ async fn changes_to_who_reads_a_design_are_events_without_its_title(db: PgPool) 
     );
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn changes_to_groups_invitations_and_offline_copies_are_events(db: PgPool) {
     let Company { server, team, olive, .. } = Company::start(db).await;
     let ada = server.create_member(team, "ada", Role::Editor).await;
@@ -82,7 +82,7 @@ async fn changes_to_groups_invitations_and_offline_copies_are_events(db: PgPool)
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn what_rules_take_away_is_an_event(db: PgPool) {
     let company = Company::start(db).await;
     let (olive, (_, ada)) = (&company.olive, company.enter("ada", json!({})).await);

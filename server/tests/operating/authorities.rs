@@ -66,7 +66,7 @@ async fn try_all(db: &PgPool, is_trusted: bool) -> Tried {
     Tried { server, upload, provider_test, clients_url: format!("http://127.0.0.1:{monitor}/connz?auth=true"), _alive: (nats, own) }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn an_authority_in_the_systems_store_is_trusted(db: PgPool) {
     let tried = try_all(&db, true).await;
     assert_eq!(tried.upload.status, 201, "{}", tried.server.output());
@@ -78,7 +78,7 @@ async fn an_authority_in_the_systems_store_is_trusted(db: PgPool) {
     .await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn an_unknown_authority_is_refused_and_the_remedy_named(db: PgPool) {
     let tried = try_all(&db, false).await;
     let is_explained = |text: &str| text.contains("invalid peer certificate") && text.contains("SSL_CERT_FILE");

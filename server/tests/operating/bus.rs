@@ -31,7 +31,7 @@ async fn listen(address: &str) -> (NatsLink, Subscriber) {
     (link, subscriber)
 }
 
-#[tokio::test]
+#[testkit::test(slow)]
 async fn a_password_or_a_token_in_the_address_is_used() {
     for (arguments, credentials) in [
         (&["--user", "ada", "--pass", "plain"][..], "ada:plain"),
@@ -45,7 +45,7 @@ async fn a_password_or_a_token_in_the_address_is_used() {
     }
 }
 
-#[tokio::test]
+#[testkit::test(slow)]
 async fn the_next_server_of_a_list_takes_over() {
     let mut servers = [Nats::start(&["--auth", "token"]).await, Nats::start(&["--auth", "token"]).await];
     let addresses = servers.each_ref().map(|nats| format!("nats://token@{}", nats.host));
@@ -61,7 +61,7 @@ async fn the_next_server_of_a_list_takes_over() {
     deliver(&sender, &mut listeners[1 - chosen].1, "after").await;
 }
 
-#[tokio::test]
+#[testkit::test(slow)]
 async fn a_message_over_the_servers_limit_does_not_stop_later_ones() {
     let settings = tempfile::NamedTempFile::new().expect("a file");
     std::fs::write(&settings, "max_payload: 1024\n").expect("written");
@@ -72,7 +72,7 @@ async fn a_message_over_the_servers_limit_does_not_stop_later_ones() {
     deliver(&sender, &mut subscriber, "after").await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn wrong_credentials_are_logged_once_and_without_the_secret(db: PgPool) {
     let nats = Nats::start(&["--user", "ada", "--pass", "right"]).await;
     let mut command = quorum(&url_of(&db), &["serve", "--log", "info,async_nats=debug"]);

@@ -88,7 +88,7 @@ pub async fn relay(to: u16, tls: Option<TlsAcceptor>, cut: CancellationToken) ->
     port
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow, own_database)]
 async fn check_passes_beside_a_running_server(db: PgPool) {
     let server = Running::start(&mut quorum(&url_of(&db), &["serve"])).await;
     database::shadow_settings(&db, "('fsync', 'on'), ('synchronous_commit', 'on')").await;
@@ -104,7 +104,7 @@ async fn check_passes_beside_a_running_server(db: PgPool) {
     .await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn check_lists_every_invalid_setting_and_goes_on(db: PgPool) {
     let folder = TempDir::new().unwrap();
     let file = folder.path().join("quorum.env");
@@ -128,7 +128,7 @@ async fn check_lists_every_invalid_setting_and_goes_on(db: PgPool) {
         .says("wrong address", &["QUORUM_PUBLIC_URL", "line 1", "https://"]);
 }
 
-#[tokio::test]
+#[testkit::test(slow)]
 async fn check_gives_up_on_servers_that_say_nothing() {
     // The system accepts connections for a listener that nobody serves.
     let (_silent, port) = listen().await;

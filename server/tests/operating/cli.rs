@@ -60,7 +60,7 @@ async fn create_account(db: &PgPool, email: &str) {
     );
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn account_creation_is_idempotent_and_the_first_account_is_the_operator(db: PgPool) {
     create_account(&db, "ada@example.org").await;
     create_account(&db, "ada@example.org").await;
@@ -79,7 +79,7 @@ async fn account_creation_is_idempotent_and_the_first_account_is_the_operator(db
     server.browser().sign_in("ada@example.org", "herons by the weir").await.assert_ok();
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_password_is_the_same_however_its_file_was_saved(db: PgPool) {
     create_account(&db, "ada@example.org").await;
     let marked = "\u{feff}tulip anchor basil\r\n";
@@ -89,7 +89,7 @@ async fn a_password_is_the_same_however_its_file_was_saved(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn an_invalid_account_is_refused_with_a_reason(db: PgPool) {
     let weak = password_file("password1\n");
     let lines = password_file("tulip anchor\nbasil\n");
@@ -108,7 +108,7 @@ async fn an_invalid_account_is_refused_with_a_reason(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn creating_teams_and_adding_members_is_idempotent(db: PgPool) {
     create_account(&db, "ada@example.org").await;
     create_account(&db, "bob@example.org").await;
@@ -134,7 +134,7 @@ async fn creating_teams_and_adding_members_is_idempotent(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_token_is_printed_alone_and_works(db: PgPool) {
     create_account(&db, "ada@example.org").await;
     let create = ["token", "create", "--account", "ada@example.org", "--team", "payments", "--scope", "write"];
@@ -148,7 +148,7 @@ async fn a_token_is_printed_alone_and_works(db: PgPool) {
         .assert_ok();
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_reset_link_is_printed_alone_under_the_public_address(db: PgPool) {
     create_account(&db, "ada@example.org").await;
     let link =
@@ -158,7 +158,7 @@ async fn a_reset_link_is_printed_alone_under_the_public_address(db: PgPool) {
     server.browser().rpc("accounts/reset_password", &[("link", &secret), ("password", "herons by the weir")]).await.assert_ok();
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn an_invalid_setting_says_what_to_change(db: PgPool) {
     for (arguments, reason) in [
         (["serve", "--public-url", "http://quorum.example.org"], "https://"),
@@ -182,7 +182,7 @@ async fn an_invalid_setting_says_what_to_change(db: PgPool) {
     assert!(["127.0.0.1:1/quorum", "refused", "Check that it is running"].iter().all(|words| said.contains(words)), "{said}");
 }
 
-#[sqlx::test(migrations = false)]
+#[testkit::test(slow, no_schema)]
 async fn an_empty_database_is_migrated(db: PgPool) {
     expect_stdout(&run(&db, &["migrate"]).await);
     expect_stdout(&run(&db, &["migrate"]).await);
@@ -190,7 +190,7 @@ async fn an_empty_database_is_migrated(db: PgPool) {
     assert_eq!(accounts, 0);
 }
 
-#[sqlx::test(migrations = false)]
+#[testkit::test(slow, no_schema)]
 async fn serve_prints_its_address_and_code_and_stops_on_sigterm(db: PgPool) {
     let port = free_port();
     let (at, metrics) = (format!("127.0.0.1:{port}"), format!("127.0.0.1:{}", free_port()));
@@ -259,7 +259,7 @@ fn code_and_stdout(output: &Output) -> (Option<i32>, String) {
     (output.status.code(), String::from_utf8_lossy(&output.stdout).into_owned())
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_pipeline_waits_until_a_design_is_approved_and_current(db: PgPool) {
     let (server, ada, token) = server_with_accepted_design(&db).await;
     // Runs with only the server's address and a token.
@@ -292,7 +292,7 @@ async fn a_pipeline_waits_until_a_design_is_approved_and_current(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn audit_verify_checks_the_log_and_finds_an_exported_hash(db: PgPool) {
     let _server = server_with_accepted_design(&db).await;
     let head = expect_stdout(&run(&db, &["audit", "head", "--team", "payments"]).await);

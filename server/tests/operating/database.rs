@@ -61,7 +61,7 @@ pub async fn serve(command: &mut Command) -> Running {
     server
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn pgbouncer_in_session_mode_works_with_a_separate_password(db: PgPool) {
     let bouncer = PgBouncer::start(&db, "pool_mode = session").await;
     let refused = run(quorum(&bouncer.url(), &["migrate"]).env("DATABASE_PASSWORD", "not this one")).await;
@@ -75,7 +75,7 @@ async fn pgbouncer_in_session_mode_works_with_a_separate_password(db: PgPool) {
     assert!(is_named);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn pgbouncer_in_transaction_mode_is_refused_by_name(db: PgPool) {
     for settings in
         ["pool_mode = transaction", "pool_mode = transaction\nserver_round_robin = 1\nmin_pool_size = 2", "pool_mode = statement"]
@@ -87,7 +87,7 @@ async fn pgbouncer_in_transaction_mode_is_refused_by_name(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_small_pool_is_named_once_in_the_log_and_by_commands(db: PgPool) {
     let bouncer = PgBouncer::start(&db, "pool_mode = session\ndefault_pool_size = 2").await;
     let server = Running::start(quorum(&bouncer.url(), &["serve"]).env("DATABASE_PASSWORD", PASSWORD)).await;
@@ -97,7 +97,7 @@ async fn a_small_pool_is_named_once_in_the_log_and_by_commands(db: PgPool) {
     assert_eq!(server.output().matches("Raise pool_size").count(), 1);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_drill_names_the_pooler_that_does_not_list_its_database(db: PgPool) {
     let bouncer = PgBouncer::start(&db, "pool_mode = session").await;
     let (file, unlisted) = (bouncer.folder.path().join("backup").display().to_string(), format!("{}_drill", bouncer.url()));
@@ -111,7 +111,7 @@ async fn a_drill_names_the_pooler_that_does_not_list_its_database(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_unix_socket_works_alone_and_after_a_host_that_is_down(db: PgPool) {
     let bouncer = PgBouncer::start(&db, "pool_mode = session").await;
     let (folder, port) = (bouncer.folder.path().display().to_string(), bouncer.port);
@@ -126,7 +126,7 @@ async fn a_unix_socket_works_alone_and_after_a_host_that_is_down(db: PgPool) {
     }
 }
 
-#[tokio::test]
+#[testkit::test(slow)]
 async fn every_host_that_is_down_is_named() {
     let (first, second) = (format!("127.0.0.1:{}", free_port()), format!("127.0.0.1:{}", free_port()));
     let refused = run(&mut quorum(&format!("postgres://ada:secret@{first},{second}/quorum"), &["migrate", "--database-wait", "0"])).await;

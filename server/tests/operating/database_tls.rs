@@ -90,7 +90,7 @@ fn self_signed(file: &Path, last_year: i32) -> TlsAcceptor {
     Arc::new(ServerConfig::builder().with_no_client_auth().with_single_cert(vec![certificate.der().clone()], key).unwrap()).into()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_database_certificate_is_checked_against_the_systems_store(db: PgPool) {
     let (public, other) = (Certificates::new(), Certificates::new());
     let front = Front::start(&db, &public.acceptor).await;
@@ -109,7 +109,7 @@ async fn a_database_certificate_is_checked_against_the_systems_store(db: PgPool)
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_public_certificate_for_another_host_is_never_accepted(db: PgPool) {
     let public = Certificates::issued_for(&["db.elsewhere.example"]);
     let front = Front::start(&db, &public.acceptor).await;
@@ -121,7 +121,7 @@ async fn a_public_certificate_for_another_host_is_never_accepted(db: PgPool) {
     assert_refused(&mut own("verify-full"), "not valid for name").await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_file_of_authorities_replaces_the_systems_store_however_it_is_named(db: PgPool) {
     let (company, public, home) = (Certificates::new(), Certificates::new(), TempDir::new().unwrap());
     std::fs::create_dir(home.path().join(".postgresql")).unwrap();
@@ -142,7 +142,7 @@ async fn a_file_of_authorities_replaces_the_systems_store_however_it_is_named(db
     assert_eq!(impostor.state.lock().unwrap().accepted, 0);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn every_command_checks_and_so_does_each_later_connection_of_the_server(db: PgPool) {
     let (company, public, folder) = (Certificates::new(), Certificates::new(), TempDir::new().unwrap());
     let (front, backup) = (Front::start(&db, &company.acceptor).await, folder.path().join("backup").display().to_string());
@@ -171,7 +171,7 @@ async fn every_command_checks_and_so_does_each_later_connection_of_the_server(db
     wait_until("it is ready again", ready).await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_self_signed_certificate_is_its_own_authority_until_it_expires(db: PgPool) {
     let folder = TempDir::new().unwrap();
     let [file, other] = ["server.crt", "other.crt"].map(|name| folder.path().join(name));
@@ -183,7 +183,7 @@ async fn a_self_signed_certificate_is_its_own_authority_until_it_expires(db: PgP
     assert_refused(&mut front.command(&query, &other), "expired").await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_client_certificate_is_sent(db: PgPool) {
     let (company, mut clients) = (Certificates::new(), RootCertStore::empty());
     clients.add(CertificateDer::from_pem_file(&company.authority).unwrap()).unwrap();
@@ -194,7 +194,7 @@ async fn a_client_certificate_is_sent(db: PgPool) {
     succeed(front.command(&query, &company.authority).env("PGSSLKEY", &company.key)).await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_mistake_never_turns_the_check_off_in_silence(db: PgPool) {
     let company = Certificates::new();
     let (front, system) = (Front::start(&db, &company.acceptor).await, &company.authority);

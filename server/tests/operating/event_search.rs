@@ -23,7 +23,7 @@ async fn start(db: PgPool) -> (Server, Person) {
     (server, olive)
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn events_are_found_by_action_person_days_and_text(db: PgPool) {
     let (server, olive) = start(db).await;
     for (form, days) in [
@@ -50,7 +50,7 @@ async fn events_are_found_by_action_person_days_and_text(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn an_export_has_every_match_once_as_text_and_is_recorded(db: PgPool) {
     let (server, olive) = start(db).await;
     let row = r#"2020-01-02T00:00:00Z,"suspended","Account suspended","olive","olive@example.org","'=Zoë","zoe@example.org",,"two""#;

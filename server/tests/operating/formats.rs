@@ -251,7 +251,7 @@ async fn assert_restores_and_erases(beside: &PgPool, format: i64) {
     assert_erases(&url, &facts, format).await;
 }
 
-#[sqlx::test(migrations = false)]
+#[testkit::test(slow, no_schema)]
 async fn every_kept_database_opens_whole(db: PgPool) {
     for format in kept_formats() {
         println!("format {format}");
@@ -263,12 +263,13 @@ async fn every_kept_database_opens_whole(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrations = false)]
+#[testkit::test(slow, no_schema)]
 async fn the_oldest_kept_database_is_backed_up_restored_and_erased_from(db: PgPool) {
     assert_restores_and_erases(&db, kept_formats().next().expect("a format")).await;
 }
 
-#[sqlx::test(migrations = false)]
+#[testkit::test(no_schema)]
+#[ignore = "exhaustive: make prove ONLY=sweeps"]
 async fn every_later_kept_database_is_backed_up_restored_and_erased_from(db: PgPool) {
     let formats = futures::stream::iter(kept_formats().skip(1));
     // Each format runs a server with its own pool, and the tests share 200 connections.

@@ -21,7 +21,7 @@ async fn events(operator: &Person) -> Vec<String> {
     page.items.into_iter().rev().map(line).collect()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_suspension_ends_sessions_for_good_and_stops_tokens_while_it_lasts(db: PgPool) {
     let Company { server, team, olive, .. } = Company::start(db).await;
     let ada = server.create_member(team, "ada", Role::Editor).await;
@@ -33,7 +33,7 @@ async fn a_suspension_ends_sessions_for_good_and_stops_tokens_while_it_lasts(db:
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_operator_ends_one_accounts_sessions_and_its_tokens(db: PgPool) {
     let Company { server, team, olive, .. } = Company::start(db).await;
     let ada = server.create_member(team, "ada", Role::Editor).await;
@@ -44,7 +44,7 @@ async fn the_operator_ends_one_accounts_sessions_and_its_tokens(db: PgPool) {
     assert_eq!([token_status(&server, &adas).await, token_status(&server, &olives).await], [401, 200]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn one_operator_always_remains(db: PgPool) {
     let Company { server, olive, .. } = Company::start(db).await;
     let (pat, service, own) = (server.create_account("pat").await, &server.service, olive.account.to_string());
@@ -68,7 +68,7 @@ async fn one_operator_always_remains(db: PgPool) {
     olive.rpc("operator/status", &[]).await.assert_ok();
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn every_act_is_refused_to_a_team_admin_and_recorded_for_the_operator(db: PgPool) {
     let Company { server, team, olive, acme } = Company::start(db).await;
     let (di, ada) = (server.create_member(team, "di", Role::Admin).await, server.create_member(team, "ada", Role::Viewer).await);
@@ -103,7 +103,7 @@ async fn every_act_is_refused_to_a_team_admin_and_recorded_for_the_operator(db: 
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_operator_sees_accounts_and_teams_but_no_secret_and_no_other_teams_work(db: PgPool) {
     let company = Company::start(db).await;
     let (server, olive) = (&company.server, &company.olive);
@@ -121,7 +121,7 @@ async fn the_operator_sees_accounts_and_teams_but_no_secret_and_no_other_teams_w
     assert!(providers.contains(&company.acme.issuer) && !providers.contains(CLIENT_SECRET), "{providers}");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_test_mail_that_fails_is_shown_as_the_last_error(db: PgPool) {
     let Company { server, olive, .. } = Company::start(db).await;
     let has_error = async || olive.rpc("operator/status", &[]).await.json::<InstanceStatus>().mail_error.is_some();

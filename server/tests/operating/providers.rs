@@ -26,7 +26,7 @@ async fn warnings(db: &PgPool) -> [String; 2] {
     [listed.err, checked.out.lines().filter(|line| line.starts_with("warning  sign-in")).collect()]
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_provider_where_anybody_has_an_account_needs_domains_or_invitations(db: PgPool) {
     let personal = "https://login.microsoftonline.com/9188040d-6c67-4c5b-b112-36a304b66dad/v2.0";
     for issuer in [GITLAB, "https://GitLab.com:443/.well-known/openid-configuration", "https://www.linkedin.com/oauth", personal] {
@@ -42,7 +42,7 @@ async fn a_provider_where_anybody_has_an_account_needs_domains_or_invitations(db
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_provider_with_neither_is_warned_of_everywhere(db: PgPool) {
     let server = Server::start(db.clone()).await;
     let olive = server.create_member(server.create_team("payments").await, "olive", Role::Admin).await;

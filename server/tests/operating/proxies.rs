@@ -22,7 +22,7 @@ async fn whole_log(server: &Running) -> String {
     server.output()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn an_untrusted_proxy_is_logged_once_and_shown_to_the_operator_behind_it(db: PgPool) {
     let server = Running::start(&mut quorum(&url_of(&db), &["serve", "--trusted-proxies", "10.0.0.0/8"])).await;
     let olive = operator(&db, &server).await;
@@ -40,7 +40,7 @@ async fn an_untrusted_proxy_is_logged_once_and_shown_to_the_operator_behind_it(d
     assert!(log.contains("If that is your proxy, set QUORUM_TRUSTED_PROXIES=10.0.0.0/8,127.0.0.1."), "{log}");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn the_suggested_value_ends_the_warning(db: PgPool) {
     let server = Running::start(quorum(&url_of(&db), &["serve"]).env("QUORUM_TRUSTED_PROXIES", "10.0.0.0/8,127.0.0.1")).await;
     let olive = operator(&db, &server).await;
@@ -48,7 +48,7 @@ async fn the_suggested_value_ends_the_warning(db: PgPool) {
     assert!(!whole_log(&server).await.contains("X-Forwarded-For"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_proxy_that_drops_the_upgrade_is_logged_once(db: PgPool) {
     let server = Running::start(&mut quorum(&url_of(&db), &["serve"])).await;
     let (browser, advice) = (Browser::new(&server.url, &server.url), "pass on the headers Upgrade and Connection");
@@ -60,13 +60,13 @@ async fn a_proxy_that_drops_the_upgrade_is_logged_once(db: PgPool) {
     assert_eq!(whole_log(&server).await.matches(advice).count(), 1);
 }
 
-#[tokio::test]
+#[testkit::test(slow)]
 async fn a_host_name_is_no_trusted_proxy() {
     let finished = run(&mut quorum("postgres://127.0.0.1:1/none", &["serve", "--trusted-proxies", "caddy"])).await;
     assert!(finished.err.contains("use an address such as 10.0.0.7"), "{finished:?}");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn strict_transport_security_covers_subdomains_only_on_request(db: PgPool) {
     for (setting, header) in [(None, "max-age=31536000"), (Some("true"), "max-age=31536000; includeSubDomains")] {
         let mut command = quorum(&url_of(&db), &["serve", "--public-url", "https://example.org"]);

@@ -7,7 +7,7 @@ use super::support::url_of;
 
 const KEPT: &str = include_str!("../../../crates/db/schema.sql");
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow, own_database)]
 async fn the_schema_file_is_current(db: PgPool) {
     let url = url_of(&db);
     // pg_dump does not know the options that sqlx adds to a URL.

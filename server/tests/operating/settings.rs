@@ -36,7 +36,7 @@ async fn expect(command: &mut Command, code: i32, parts: &[&str]) -> String {
     said
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn the_settings_file_is_read_however_it_was_saved(db: PgPool) {
     let (folder, url) = (TempDir::new().unwrap(), url_of(&db));
     let windows = format!("\u{feff}# Für Quorum\r\n\r\nDATABASE_URL=\"{url}\"\r\n");
@@ -53,7 +53,7 @@ async fn the_settings_file_is_read_however_it_was_saved(db: PgPool) {
     }
 }
 
-#[tokio::test]
+#[testkit::test(slow)]
 async fn a_bad_line_of_the_settings_file_is_refused_with_its_number() {
     let folder = TempDir::new().unwrap();
     let lines: [(&[u8], &str); 7] = [
@@ -71,7 +71,7 @@ async fn a_bad_line_of_the_settings_file_is_refused_with_its_number() {
     }
 }
 
-#[tokio::test]
+#[testkit::test(slow)]
 async fn settings_come_from_flag_then_variable_then_credential_then_file() {
     let (folder, credentials) = (TempDir::new().unwrap(), TempDir::new().unwrap());
     let [in_file, in_credential, in_secret, in_variable, in_flag] = [(); 5].map(|()| free_address());
@@ -85,7 +85,7 @@ async fn settings_come_from_flag_then_variable_then_credential_then_file() {
     expect(command.args(["--listen", &in_flag]), 1, &[&in_flag]).await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn settings_for_every_command_keep_their_order_on_both_sides_of_it(db: PgPool) {
     let (folder, url) = (TempDir::new().unwrap(), url_of(&db));
     let file = write(&folder, "quorum.env", "DATABASE_URL=mysql://ada:hunter2@localhost");
@@ -97,7 +97,7 @@ async fn settings_for_every_command_keep_their_order_on_both_sides_of_it(db: PgP
     succeed(with_file(&file, &["audit", "verify", "--settings"]).arg(&other)).await;
 }
 
-#[tokio::test]
+#[testkit::test(slow)]
 async fn settings_in_a_file_of_their_own_must_be_one_line() {
     let folder = TempDir::new().unwrap();
     let mut command = quorum("", &["migrate"]);
@@ -108,7 +108,7 @@ async fn settings_in_a_file_of_their_own_must_be_one_line() {
     }
 }
 
-#[tokio::test]
+#[testkit::test(slow)]
 async fn only_commands_that_need_settings_need_the_settings_file() {
     let folder = TempDir::new().unwrap();
     let server = answer_with(200, r#"{"title":"Ledger","state":"accepted","passes":true,"why":"Accepted.","proposals":[]}"#).await;
@@ -131,7 +131,7 @@ async fn only_commands_that_need_settings_need_the_settings_file() {
     }
 }
 
-#[tokio::test]
+#[testkit::test(slow)]
 async fn help_shows_nothing_from_the_settings_file() {
     let folder = TempDir::new().unwrap();
     let file = write(&folder, "quorum.env", "DATABASE_PASSWORD=hunter2\nQUORUM_BUS=nats://hunter2@bus\nAWS_SECRET_ACCESS_KEY=hunter2");
@@ -140,7 +140,7 @@ async fn help_shows_nothing_from_the_settings_file() {
     expect(&mut with_file(&file, &["serve", "--nonsense"]), 2, &["--nonsense"]).await;
 }
 
-#[tokio::test]
+#[testkit::test(slow)]
 async fn a_missing_folder_and_a_value_without_quotes_are_named_as_the_cause() {
     let folder = TempDir::new().unwrap();
     let (missing, file) = (folder.path().join("my pictures").display().to_string(), write(&folder, "file", "").display().to_string());
@@ -158,7 +158,7 @@ async fn a_missing_folder_and_a_value_without_quotes_are_named_as_the_cause() {
     }
 }
 
-#[tokio::test]
+#[testkit::test(slow)]
 async fn settings_that_need_each_other_may_come_from_different_places() {
     let folder = TempDir::new().unwrap();
     let server = answer_with(200, r#"{"title":"Ledger","state":"accepted","passes":true,"why":"Accepted.","proposals":[]}"#).await;
@@ -169,7 +169,7 @@ async fn settings_that_need_each_other_may_come_from_different_places() {
     expect(&mut quorum("", &["gate", "payments/D-1", "--server", &server]), 2, &["QUORUM_TOKEN"]).await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_server_runs_on_the_settings_file_and_names_what_is_misspelt(db: PgPool) {
     let folder = TempDir::new().unwrap();
     write(&folder, "code", "a code that is long enough\n");
@@ -185,7 +185,7 @@ async fn a_server_runs_on_the_settings_file_and_names_what_is_misspelt(db: PgPoo
     assert!(!server.output().contains("QUORUM_PORT") && !server.output().contains("hunter2"), "{}", server.output());
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn ready_follows_the_server_and_needs_no_database_settings(db: PgPool) {
     let mut url = url::Url::parse(&url_of(&db)).unwrap();
     let cut = tokio_util::sync::CancellationToken::new();

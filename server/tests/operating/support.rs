@@ -5,6 +5,7 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use sqlx::{AssertSqlSafe, ConnectOptions, PgPool};
+use testkit::database::unused_name;
 use tokio::io::{AsyncBufReadExt, AsyncRead, BufReader};
 use tokio::process::{Child, Command};
 
@@ -55,9 +56,9 @@ pub async fn wait_until(what: &str, mut condition: impl AsyncFnMut() -> bool) {
     tokio::time::timeout(PATIENCE, waiting).await.unwrap_or_else(|_| panic!("waited in vain until {what}"));
 }
 
-/// Creates a database without tables beside the test's own, and returns its URL. It lasts as long as the cluster.
+/// Creates a database without tables beside the test's own, and returns its URL. It is removed after the run.
 pub async fn empty_database(beside: &PgPool) -> String {
-    let name = format!("empty_{}", platform::clock::fresh_id().simple());
+    let name = unused_name();
     sqlx::raw_sql(AssertSqlSafe(format!("create database {name} template template0"))).execute(beside).await.expect("a database");
     beside.connect_options().as_ref().clone().database(&name).to_url_lossy().into()
 }

@@ -40,7 +40,7 @@ async fn assert_signs_in(server: &Running) {
     assert_eq!(browser.signed_in_name().await.as_deref(), Some("Ada"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow, own_database)]
 async fn a_process_serves_and_restarts_on_a_later_harmless_migration(db: PgPool) {
     let url = url_of(&db);
     let password = tempfile::NamedTempFile::new().expect("a file");
@@ -62,7 +62,7 @@ async fn a_process_serves_and_restarts_on_a_later_harmless_migration(db: PgPool)
     assert!(plan.contains("format 9000") && plan.contains("can run on it"), "{plan}");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow, own_database)]
 async fn a_process_refuses_to_start_after_a_later_stopping_migration(db: PgPool) {
     sqlx::raw_sql(LATER_MIGRATION).execute(&db).await.expect("a later migration");
     sqlx::raw_sql("update schema_stop set migration = 9000").execute(&db).await.expect("a stop");
@@ -72,14 +72,14 @@ async fn a_process_refuses_to_start_after_a_later_stopping_migration(db: PgPool)
     assert!(plan.code == Some(1) && plan.out.contains("Install the newer version"), "{plan:?}");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_changed_migration_is_refused(db: PgPool) {
     sqlx::raw_sql("update _sqlx_migrations set checksum = '' where version = 12").execute(&db).await.expect("a change");
     let refused = run(&mut quorum(&url_of(&db), &["migrate"])).await;
     assert!(refused.code == Some(2) && refused.err.contains("Migration 0012 in the database differs"), "{refused:?}");
 }
 
-#[sqlx::test(migrations = false)]
+#[testkit::test(slow, no_schema)]
 async fn a_stopping_migration_is_refused_while_an_older_process_is_connected(beside: PgPool) {
     // The next migration is harmless, but the older processes could not restart after it.
     let (url, mut db) = database_of_format(&beside, 35).await;
@@ -108,7 +108,7 @@ async fn a_stopping_migration_is_refused_while_an_older_process_is_connected(bes
     assert_eq!(format_of(&mut db).await, newest());
 }
 
-#[sqlx::test(migrations = false)]
+#[testkit::test(slow, no_schema)]
 async fn processes_that_start_at_once_do_not_block_each_other(beside: PgPool) {
     for url in [empty_database(&beside).await, database_of_format(&beside, 31).await.0] {
         futures::future::join_all((0..3).map(async |_| succeed(&mut quorum(&url, &["migrate"])).await)).await;
@@ -118,7 +118,7 @@ async fn processes_that_start_at_once_do_not_block_each_other(beside: PgPool) {
     }
 }
 
-#[sqlx::test(migrations = false)]
+#[testkit::test(slow, no_schema)]
 async fn a_migration_waits_for_a_long_reader_without_holding_up_others(beside: PgPool) {
     // Migration 0039 alters `versions`.
     let (url, mut db) = database_of_format(&beside, 38).await;
@@ -141,7 +141,7 @@ async fn a_migration_waits_for_a_long_reader_without_holding_up_others(beside: P
     assert_eq!(format_of(&mut db).await, newest());
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn the_plan_changes_nothing_and_tells_the_age_of_the_backup(db: PgPool) {
     let empty = empty_database(&db).await;
     for _ in 0..2 {
@@ -152,7 +152,7 @@ async fn the_plan_changes_nothing_and_tells_the_age_of_the_backup(db: PgPool) {
     assert_eq!(plan, format!("The database has format {:04}; there is nothing to migrate.\nThe newest backup is 3 days old.", newest()));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_code_the_database_and_the_manual_agree_on_the_stops(db: PgPool) {
     let recorded: i64 = sqlx::query_scalar("select migration from schema_stop").fetch_one(&db).await.expect("a row");
     assert_eq!(Some(&recorded), STOPS.last());

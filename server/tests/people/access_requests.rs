@@ -5,7 +5,7 @@ use sqlx::PgPool;
 
 use crate::common::{Server, ServerOptions};
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn admins_are_mailed_only_the_number(db: PgPool) {
     let server = Server::start_with(db, ServerOptions { mail: true, ..ServerOptions::default() }).await;
     let team = server.create_team("payments").await;

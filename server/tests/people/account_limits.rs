@@ -9,7 +9,7 @@ use tokio_tungstenite::tungstenite::Error;
 
 use crate::common::Server;
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn costly_requests_are_refused_past_a_limit_and_only_for_that_account(db: PgPool) {
     let server = Server::start(db).await;
     let team = server.create_team("payments").await;
@@ -41,7 +41,7 @@ async fn costly_requests_are_refused_past_a_limit_and_only_for_that_account(db: 
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_account_can_open_a_hundred_event_sockets(db: PgPool) {
     let server = Server::start(db).await;
     let (ada, bo) = (server.create_account("ada").await, server.create_account("bo").await);

@@ -17,7 +17,7 @@ fn invalid_field(error: &AppError) -> &str {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_first_account_is_the_operator_and_its_teams_admin(db: PgPool) {
     let server = Server::start(db).await;
     let browser = server.browser();
@@ -30,7 +30,7 @@ async fn the_first_account_is_the_operator_and_its_teams_admin(db: PgPool) {
     assert!(!browser.rpc("accounts/empty", &[]).await.json::<bool>());
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_first_account_needs_the_code_that_the_server_printed(db: PgPool) {
     let server = Server::start(db).await;
     for wrong in ["", "ABCD", "ABCD-EFGH-IJKL-MNOQ"] {
@@ -44,7 +44,7 @@ async fn the_first_account_needs_the_code_that_the_server_printed(db: PgPool) {
     server.browser().rpc("accounts/set_up", &form).await.assert_ok();
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn only_one_of_two_concurrent_set_ups_succeeds(db: PgPool) {
     let server = Server::start(db).await;
     let mut other = SET_UP;
@@ -58,7 +58,7 @@ async fn only_one_of_two_concurrent_set_ups_succeeds(db: PgPool) {
     assert_eq!(server.browser().rpc("accounts/set_up", &SET_UP).await.status, 409);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_weak_password_is_refused_and_any_other_is_used_unchanged(db: PgPool) {
     let server = Server::start(db).await;
     let long = "kwzjfhbq".repeat(17);
@@ -74,7 +74,7 @@ async fn a_weak_password_is_refused_and_any_other_is_used_unchanged(db: PgPool) 
     assert_eq!(server.browser().sign_in("ada@example.org", "tulip änchor").await.status, 422);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_unknown_email_and_a_wrong_password_get_the_same_response(db: PgPool) {
     let server = Server::start(db).await;
     server.create_account("ada").await;
@@ -85,7 +85,7 @@ async fn an_unknown_email_and_a_wrong_password_get_the_same_response(db: PgPool)
     assert_eq!((wrong.set_cookie(), unknown.set_cookie()), (None, None));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_unknown_email_takes_as_long_as_a_wrong_password(db: PgPool) {
     let server = Server::start(db).await;
     server.create_account("ada").await;
@@ -97,7 +97,7 @@ async fn an_unknown_email_takes_as_long_as_a_wrong_password(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn guessing_is_limited_whatever_address_the_guesser_claims(db: PgPool) {
     let server = Server::start(db).await;
     server.create_account("ada").await;
@@ -114,7 +114,7 @@ async fn guessing_is_limited_whatever_address_the_guesser_claims(db: PgPool) {
     server.browser().sign_in("ada@example.org", PASSWORD).await.assert_ok();
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_guesser_does_not_lock_the_owner_out_elsewhere(db: PgPool) {
     let everybody = "127.0.0.0/8".parse().expect("a network");
     let server = Server::start_with(db, ServerOptions { trusted_proxies: vec![everybody], ..ServerOptions::default() }).await;
@@ -127,7 +127,7 @@ async fn a_guesser_does_not_lock_the_owner_out_elsewhere(db: PgPool) {
     server.browser().at_address("203.0.113.9").sign_in("ada@example.org", PASSWORD).await.assert_ok();
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn distributed_guessing_does_not_lock_the_owner_out_at_a_signed_in_address(db: PgPool) {
     let everybody = "127.0.0.0/8".parse().expect("a network");
     let server = Server::start_with(db, ServerOptions { trusted_proxies: vec![everybody], ..ServerOptions::default() }).await;
@@ -142,7 +142,7 @@ async fn distributed_guessing_does_not_lock_the_owner_out_at_a_signed_in_address
     server.browser().at_address("127.0.0.1").sign_in("ada@example.org", PASSWORD).await.assert_ok();
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn correct_passwords_do_not_count_towards_the_limit(db: PgPool) {
     let server = Server::start(db).await;
     server.create_account("ada").await;
@@ -151,7 +151,7 @@ async fn correct_passwords_do_not_count_towards_the_limit(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_forgotten_password_is_reset_with_a_single_use_emailed_link(db: PgPool) {
     let server = Server::start_with(db, ServerOptions { mail: true, ..ServerOptions::default() }).await;
     let ada = server.create_account("ada").await;
@@ -174,7 +174,7 @@ async fn a_forgotten_password_is_reset_with_a_single_use_emailed_link(db: PgPool
     assert!(server.mail.clone().expect("a sink").is_empty().await, "nobody else was written to");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_reset_link_expires_and_a_newer_link_replaces_it(db: PgPool) {
     let server = Server::start(db).await;
     let ada = server.create_account("ada").await;
@@ -192,7 +192,7 @@ async fn a_reset_link_expires_and_a_newer_link_replaces_it(db: PgPool) {
     assert_eq!(reset(&newer).await, 404);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn without_email_a_password_reset_says_to_ask_the_operator(db: PgPool) {
     let server = Server::start(db).await;
     let answer = server.browser().rpc("accounts/forget_password", &[("email", "ada@example.org")]).await;
@@ -200,7 +200,7 @@ async fn without_email_a_password_reset_says_to_ask_the_operator(db: PgPool) {
     assert!(answer.text.contains("Ask its operator"), "{}", answer.text);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn emails_to_one_address_are_limited(db: PgPool) {
     let server = Server::start_with(db, ServerOptions { mail: true, ..ServerOptions::default() }).await;
     let mut statuses = Vec::new();
@@ -210,7 +210,7 @@ async fn emails_to_one_address_are_limited(db: PgPool) {
     assert_eq!(statuses, [200, 200, 200, 429]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_weaker_hash_is_replaced_at_sign_in(db: PgPool) {
     let server = Server::start(db).await;
     let ada = server.create_account("ada").await;

@@ -28,7 +28,7 @@ async fn is_marked(server: &Server, person: &Person) -> bool {
     query.bind(person.account.0).fetch_one(&server.db).await.unwrap()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_old_address_is_told_and_what_was_sent_there_ends(db: PgPool) {
     let Company { server, olive, .. } = Company::start(db).await;
     let (bo, mail) = (server.create_account("bo").await, server.mail.as_ref().unwrap());
@@ -52,7 +52,7 @@ async fn the_old_address_is_told_and_what_was_sent_there_ends(db: PgPool) {
     assert!(!is_marked(&server, &bo).await, "he has confirmed the address himself");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn every_way_in_through_the_new_mailbox_marks_later_votes_for_good(db: PgPool) {
     let Company { server, olive, acme, .. } = Company::start(db).await;
     let mail = server.mail.as_ref().unwrap();
@@ -86,7 +86,7 @@ async fn every_way_in_through_the_new_mailbox_marks_later_votes_for_good(db: PgP
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_command_corrects_and_vouches_but_not_for_an_erased_person(db: PgPool) {
     let server = Server::start(db).await;
     let bo = server.create_account("bo").await;

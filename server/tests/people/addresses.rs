@@ -17,7 +17,7 @@ async fn address(person: &Person) -> (String, bool) {
     (security["email"].as_str().unwrap().to_owned(), security["confirmed"] == true)
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_change_needs_the_password_and_a_code_and_tells_the_old_address(db: PgPool) {
     let server = with_mail(db).await;
     let (ada, mail) = (server.create_account("ada").await, server.mail.as_ref().unwrap());
@@ -34,7 +34,7 @@ async fn a_change_needs_the_password_and_a_code_and_tells_the_old_address(db: Pg
     assert_eq!(ada.rpc("accounts/confirm_email", &[("code", &code.code())]).await.status, 422, "a code works once");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_code_ends_after_five_tries_or_ten_minutes(db: PgPool) {
     let server = with_mail(db).await;
     let ada = server.create_account("ada").await;
@@ -55,7 +55,7 @@ async fn a_code_ends_after_five_tries_or_ten_minutes(db: PgPool) {
     assert!(address(&ada).await.1);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn without_mail_a_change_is_immediate_and_unconfirmed(db: PgPool) {
     let server = Server::start(db).await;
     let (ada, bo) = (server.create_account("ada").await, server.create_account("bo").await);
@@ -64,7 +64,7 @@ async fn without_mail_a_change_is_immediate_and_unconfirmed(db: PgPool) {
     assert_eq!(address(&ada).await, ("ada@new.example".into(), false));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn signing_up_with_an_address_that_was_not_invited_needs_a_code(db: PgPool) {
     let server = with_mail(db).await;
     let ada = server.create_member(server.create_team("payments").await, "ada", Role::Admin).await;

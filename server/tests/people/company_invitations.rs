@@ -20,7 +20,7 @@ fn roles(me: &Me) -> Vec<(&str, Role)> {
     me.teams.iter().map(|team| (team.slug.as_str(), team.role)).collect()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn only_a_verified_address_gets_its_valid_invitations_where_only_the_invited_get_accounts(db: PgPool) {
     let company = with_rules(db).await;
     let (server, acme) = (&company.server, &company.acme);
@@ -39,7 +39,7 @@ async fn only_a_verified_address_gets_its_valid_invitations_where_only_the_invit
     assert!(is_refused("bo", json!({})).await, "an expired invitation");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_existing_account_gets_the_invitations_to_its_own_verified_address(db: PgPool) {
     let company = Company::start(db).await;
     company.enter("ada", json!({})).await;

@@ -27,7 +27,7 @@ async fn role_with(company: &Company, groups: Value) -> Option<Role> {
     company.enter("ada", json!({ "groups": groups })).await.1.teams.first().map(|team| team.role)
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn groups_give_the_best_matching_role_and_take_it_away(db: PgPool) {
     let company = with_rules(db).await;
     for (groups, role) in [
@@ -42,7 +42,7 @@ async fn groups_give_the_best_matching_role_and_take_it_away(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn leaving_the_last_group_closes_the_team_in_other_browsers_and_ends_tokens_for_good(db: PgPool) {
     let company = with_rules(db).await;
     let (browser, ada) = company.enter("ada", json!({ "groups": ["engineers"] })).await;
@@ -55,7 +55,7 @@ async fn leaving_the_last_group_closes_the_team_in_other_browsers_and_ends_token
     assert_eq!(statuses().await, [200, 401]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_member_added_by_hand_stays_until_an_admin_hands_them_to_the_rules(db: PgPool) {
     let company = with_rules(db).await;
     let account = company.enter("ada", json!({})).await.1.account.to_string();
@@ -69,7 +69,7 @@ async fn a_member_added_by_hand_stays_until_an_admin_hands_them_to_the_rules(db:
     assert_eq!(by_hand.status, 409);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_rule_fills_and_empties_a_group_of_the_team(db: PgPool) {
     let company = with_rules(db).await;
     company.olive.rpc("groups/make", &[("team", "payments"), ("name", "security")]).await.assert_ok();
@@ -79,7 +79,7 @@ async fn a_rule_fills_and_empties_a_group_of_the_team(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_incomplete_list_of_groups_removes_nobody_and_the_operator_is_told(db: PgPool) {
     let company = with_rules(db).await;
     role_with(&company, json!(["engineers"])).await;
@@ -88,7 +88,7 @@ async fn an_incomplete_list_of_groups_removes_nobody_and_the_operator_is_told(db
     assert!(company.problem().await.contains("ada@example.org has more groups"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_last_admin_stays_and_still_signs_in(db: PgPool) {
     let company = with_rules(db).await;
     let olive = &company.olive;
@@ -100,7 +100,7 @@ async fn the_last_admin_stays_and_still_signs_in(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_rule_is_an_admins_and_counts_for_its_own_provider_until_it_is_removed(db: PgPool) {
     let company = Company::start(db).await;
     let (olive, editor) = (&company.olive, company.server.create_member(company.team, "bo", Role::Editor).await);
@@ -116,7 +116,7 @@ async fn a_rule_is_an_admins_and_counts_for_its_own_provider_until_it_is_removed
     assert_eq!(role_with(&company, Value::Null).await, None);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_rule_that_misses_says_so_and_names_nothing_but_its_own_group(db: PgPool) {
     let company = Company::start(db).await;
     for value in ["ENG", "staff", "audit", "*"] {

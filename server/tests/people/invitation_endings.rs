@@ -39,7 +39,7 @@ async fn remove(by: &Person, person: &Person) {
     by.rpc("teams/remove_member", &[("team", "payments"), ("account", &person.account.to_string())]).await.assert_ok();
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_removed_member_cannot_come_back_with_an_earlier_link(db: PgPool) {
     let (server, admin) = start(db).await;
     let bo = server.create_account("bo").await;
@@ -50,7 +50,7 @@ async fn a_removed_member_cannot_come_back_with_an_earlier_link(db: PgPool) {
     assert_eq!(accept(&bo, &invite(&admin, &bo.email).await).await, 200, "a new invitation works");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn joining_ends_every_spelling_of_the_address_and_no_other_invitation(db: PgPool) {
     let (server, admin) = start(db).await;
     server.add_member(server.create_team("other").await, &admin, Role::Admin).await;
@@ -74,7 +74,7 @@ async fn joining_ends_every_spelling_of_the_address_and_no_other_invitation(db: 
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_invitation_follows_a_person_who_joins_with_another_address_or_changes_it(db: PgPool) {
     let (server, admin) = start(db).await;
     let bo = server.create_account("bo").await;
@@ -87,7 +87,7 @@ async fn an_invitation_follows_a_person_who_joins_with_another_address_or_change
     assert_eq!([works(&server, &to_work).await, works(&server, &to_old).await], [false, false]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn leaving_a_demotion_and_a_suspension_end_them_too(db: PgPool) {
     let (server, admin) = start(db).await;
     for (name, function, field) in [
@@ -103,7 +103,7 @@ async fn leaving_a_demotion_and_a_suspension_end_them_too(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_rule_ends_them_both_ways_and_their_delayed_mail_is_not_sent(db: PgPool) {
     let company = Company::start(db).await;
     let (server, olive, mail) = (&company.server, &company.olive, company.server.mail.as_ref().unwrap());
@@ -141,9 +141,8 @@ const STORED: &str = "
     update accounts set suspended_at = now() where name = 'di';
 ";
 
-#[sqlx::test(migrations = false)]
+#[testkit::test(no_schema)]
 async fn an_upgrade_ends_the_stored_invitations_that_should_have_ended(db: PgPool) {
-    sqlx::raw_sql("drop schema public cascade; create schema public").execute(&db).await.unwrap();
     db::MIGRATIONS.run_to(43, &db).await.unwrap();
     let (server, _) = start(db).await;
     for name in ["bo", "cy", "di", "fay"] {

@@ -34,7 +34,7 @@ async fn events(server: &Server) -> Vec<String> {
     sqlx::query_scalar(query).fetch_all(&server.db).await.unwrap()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_pasted_list_invites_each_newcomer_once_or_nobody(db: PgPool) {
     let (server, ada, _) = start(db, false).await;
     invite(&ada, "bo@example.org").await.assert_ok();
@@ -49,7 +49,7 @@ async fn a_pasted_list_invites_each_newcomer_once_or_nobody(db: PgPool) {
     assert_eq!(events(&server).await, ["bo", "cy"].map(|name| format!("invited: editor in payments, for {name}@example.org")));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_suspended_person_is_not_invited(db: PgPool) {
     let (server, ada, _) = start(db, false).await;
     let bo = server.create_member(server.create_team("search").await, "bo", Role::Editor).await;
@@ -65,7 +65,7 @@ async fn a_suspended_person_is_not_invited(db: PgPool) {
     ada.rpc("teams/invite", &alone).await.assert_ok();
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn sending_again_extends_the_mailed_links_and_replaces_the_shown_one(db: PgPool) {
     let (server, ada, di) = start(db, true).await;
     let shown = invite(&ada, "bo@example.org").await.json::<Vec<Invited>>().remove(0).link.unwrap().link;
@@ -83,7 +83,7 @@ async fn sending_again_extends_the_mailed_links_and_replaces_the_shown_one(db: P
     assert_eq!(working().await, [false; 4], "whoever has seen the link is the inviter");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn only_the_link_from_the_mailbox_confirms_the_address(db: PgPool) {
     let (server, ada, _) = start(db, true).await;
     for (email, is_mailed_link) in [("bo@example.org", true), ("cy@example.org", false)] {
@@ -104,7 +104,7 @@ async fn only_the_link_from_the_mailbox_confirms_the_address(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_command_invites_and_sends_again_in_the_name_of_an_admin(db: PgPool) {
     let (server, ..) = start(db, true).await;
     let (mail, outsider) = (server.mail.as_ref().unwrap(), server.create_account("otto").await);

@@ -20,7 +20,7 @@ async fn sign_up(server: &Server, invitation: &str, email: &str) -> (Browser, Te
     (browser, answer)
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_invitation_can_be_used_once(db: PgPool) {
     let server = Server::start(db).await;
     let team = server.create_team("payments").await;
@@ -38,7 +38,7 @@ async fn an_invitation_can_be_used_once(db: PgPool) {
     assert_eq!(server.count_rows("accounts").await, 2);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn only_one_of_two_concurrent_uses_of_an_invitation_succeeds(db: PgPool) {
     let server = Server::start(db).await;
     let team = server.create_team("payments").await;
@@ -49,7 +49,7 @@ async fn only_one_of_two_concurrent_uses_of_an_invitation_succeeds(db: PgPool) {
     assert_eq!((statuses, server.count_rows("accounts").await), ([200, 404], 2));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_invitation_ends_when_it_expires_is_revoked_or_its_creator_is_demoted(db: PgPool) {
     let server = Server::start(db).await;
     let team = server.create_team("payments").await;
@@ -71,7 +71,7 @@ async fn an_invitation_ends_when_it_expires_is_revoked_or_its_creator_is_demoted
     assert_eq!(sign_up(&server, &orphaned, "c@example.org").await.1.status, 404);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_invalid_form_does_not_use_up_the_invitation(db: PgPool) {
     let server = Server::start(db).await;
     let team = server.create_team("payments").await;
@@ -82,7 +82,7 @@ async fn an_invalid_form_does_not_use_up_the_invitation(db: PgPool) {
     sign_up(&server, &secret, "new@example.org").await.1.assert_ok();
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_existing_account_can_accept_an_invitation(db: PgPool) {
     let server = Server::start(db).await;
     let team = server.create_team("payments").await;
@@ -95,7 +95,7 @@ async fn an_existing_account_can_accept_an_invitation(db: PgPool) {
     assert_eq!(seen.role, Role::Commenter);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_invitation_with_an_address_is_emailed_and_names_cannot_forge_headers(db: PgPool) {
     let server = Server::start_with(db, ServerOptions { mail: true, ..ServerOptions::default() }).await;
     let team = server.create_team("payments").await;
@@ -111,7 +111,7 @@ async fn an_invitation_with_an_address_is_emailed_and_names_cannot_forge_headers
     assert!(!head.lines().any(|line| line.starts_with("Bcc")), "{head}");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_team_has_at_most_a_hundred_unused_invitations(db: PgPool) {
     let server = Server::start(db).await;
     let team = server.create_team("payments").await;

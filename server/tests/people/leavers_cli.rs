@@ -29,7 +29,7 @@ async fn owner(server: &Server) -> String {
     sqlx::query_scalar("select name from accounts join designs on designs.owner = accounts.id").fetch_one(&server.db).await.unwrap()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_command_says_what_will_follow_and_waits_for_yes(db: PgPool) {
     let server = server_with_a_design(db).await;
     let remove = "team remove --team payments --account ada@example.org --successor cy@example.org";
@@ -53,7 +53,7 @@ async fn a_command_says_what_will_follow_and_waits_for_yes(db: PgPool) {
     quorum(&server, "audit verify").await.unwrap();
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn pages_redirect_from_a_former_slug_and_rest_answers_under_it(db: PgPool) {
     let server = server_with_a_design(db).await;
     let token = server.service.create_member_token("ada@example.org", "payments", "pipeline", Scope::Read, None).await.unwrap();

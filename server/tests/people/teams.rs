@@ -43,7 +43,7 @@ fn is_granted(answer: &TestResponse) -> bool {
     answer.status == 200 || answer.text.contains("This invitation does not exist")
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn team_permissions_follow_the_roles(db: PgPool) {
     let server = Server::start(db).await;
     let team = server.create_team("payments").await;
@@ -65,7 +65,7 @@ async fn team_permissions_follow_the_roles(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn outsiders_get_not_found_for_a_team(db: PgPool) {
     let server = Server::start(db).await;
     let team = server.create_team("payments").await;
@@ -82,7 +82,7 @@ async fn outsiders_get_not_found_for_a_team(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_operator_creates_teams_and_suspends_accounts(db: PgPool) {
     let server = Server::start(db).await;
     let (operator, bob) = (server.create_account("operator").await, server.create_account("bob").await);
@@ -105,7 +105,7 @@ async fn an_operator_creates_teams_and_suspends_accounts(db: PgPool) {
     assert_eq!(operator.rpc("teams/suspend", &[("account", &own), ("suspended", "true")]).await.status, 409);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_last_admin_cannot_leave_or_step_down(db: PgPool) {
     let server = Server::start(db).await;
     let team = server.create_team("payments").await;
@@ -121,7 +121,7 @@ async fn the_last_admin_cannot_leave_or_step_down(db: PgPool) {
     assert_eq!(admin.rpc("teams/get", &[("team", "payments")]).await.status, 404);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn only_one_of_two_admins_can_leave_concurrently(db: PgPool) {
     let server = Server::start(db).await;
     let team = server.create_team("payments").await;
@@ -136,7 +136,7 @@ async fn only_one_of_two_admins_can_leave_concurrently(db: PgPool) {
     assert_eq!((statuses, server.count_rows("members").await), ([200, 409], 1));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn leaving_a_team_invalidates_open_reviews_and_tokens(db: PgPool) {
     let server = Server::start(db).await;
     let team = server.create_team("payments").await;
@@ -169,7 +169,7 @@ async fn leaving_a_team_invalidates_open_reviews_and_tokens(db: PgPool) {
     while !matches!(hints.recv().await.expect("a hint"), Hint::Proposal { .. }) {}
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn every_access_change_notifies_open_sockets(db: PgPool) {
     let server = Server::start(db).await;
     let team = server.create_team("payments").await;
@@ -193,7 +193,7 @@ async fn every_access_change_notifies_open_sockets(db: PgPool) {
     assert_eq!(session.signed_in_name().await, None);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn members_are_listed_a_hundred_per_page_by_name(db: PgPool) {
     let server = Server::start(db).await;
     let team = server.create_team("payments").await;

@@ -17,7 +17,7 @@ async fn me(server: &Server, token: &str) -> TestResponse {
     TestResponse::send(server.browser().request_without_origin(Method::GET, "/api/v1/me").bearer_auth(token)).await
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_token_acts_as_its_creator_in_its_team(db: PgPool) {
     let server = Server::start(db).await;
     let team = server.create_team("payments").await;
@@ -38,7 +38,7 @@ async fn a_token_acts_as_its_creator_in_its_team(db: PgPool) {
     assert!(listed[0].used.is_some());
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_revoked_expired_or_unknown_token_is_refused(db: PgPool) {
     let server = Server::start(db).await;
     let team = server.create_team("payments").await;
@@ -64,7 +64,7 @@ async fn a_revoked_expired_or_unknown_token_is_refused(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_token_stops_working_when_its_owner_loses_access(db: PgPool) {
     let server = Server::start(db).await;
     let team = server.create_team("payments").await;
@@ -80,7 +80,7 @@ async fn a_token_stops_working_when_its_owner_loses_access(db: PgPool) {
     assert_eq!(me(&server, &token).await.status, 401);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_token_works_only_in_its_team_and_never_manages_people(db: PgPool) {
     let server = Server::start(db).await;
     let (team, other) = (server.create_team("payments").await, server.create_team("other").await);
@@ -106,7 +106,7 @@ async fn a_token_works_only_in_its_team_and_never_manages_people(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn operations_of_pages_refuse_tokens_and_rest_refuses_cookies(db: PgPool) {
     let server = Server::start(db).await;
     let team = server.create_team("payments").await;
@@ -117,7 +117,7 @@ async fn operations_of_pages_refuse_tokens_and_rest_refuses_cookies(db: PgPool) 
     assert_eq!(ada.browser.get("/api/v1/me").await.status, 401);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn only_a_hash_of_a_token_is_stored(db: PgPool) {
     let server = Server::start(db).await;
     let team = server.create_team("payments").await;
@@ -127,7 +127,7 @@ async fn only_a_hash_of_a_token_is_stored(db: PgPool) {
     assert!(!dump.contains(&token["quorum_".len() + 8..]));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_person_can_create_tokens_only_for_their_own_teams(db: PgPool) {
     let server = Server::start(db).await;
     server.create_team("payments").await;
@@ -135,7 +135,7 @@ async fn a_person_can_create_tokens_only_for_their_own_teams(db: PgPool) {
     assert_eq!(ada.rpc("tokens/create", &[("team", "payments"), ("name", "ci"), ("scope", "read")]).await.status, 404);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn rest_errors_are_problem_details(db: PgPool) {
     let server = Server::start(db).await;
     let browser = server.browser();
@@ -145,7 +145,7 @@ async fn rest_errors_are_problem_details(db: PgPool) {
     assert_eq!((wrong.status, wrong.header("allow")), (405, "GET,HEAD"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn rest_describes_itself(db: PgPool) {
     let server = Server::start(db).await;
     let description: Value = server.browser().get("/api/v1/openapi.json").await.json();
@@ -154,7 +154,7 @@ async fn rest_describes_itself(db: PgPool) {
     assert!(description["paths"]["/api/v1/me"]["get"]["responses"]["401"].is_object());
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_account_has_at_most_a_hundred_tokens(db: PgPool) {
     let server = Server::start(db).await;
     let team = server.create_team("payments").await;
@@ -172,7 +172,7 @@ async fn an_account_has_at_most_a_hundred_tokens(db: PgPool) {
     ada.rpc("tokens/create", &create).await.assert_ok();
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_sleeping_token_is_told_how_to_wake_it_and_a_revoked_one_is_not(db: PgPool) {
     let Company { server, team, olive, .. } = Company::start(db).await;
     let ada = server.create_member(team, "ada", Role::Editor).await;

@@ -13,7 +13,7 @@ use crate::rest::fixture::{ApiClient, World};
 
 const TEXT: &str = "# Ledger\n\nEvery payment is written twice.\n\nOne table holds the entries.\n";
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_agent_answers_and_sends_but_never_resolves_approves_or_merges(db: PgPool) {
     let world = World::new(db).await;
     let (agent, (_, id)) = (world.ada_with(Scope::Agent).await, world.create_design(TEXT).await);
@@ -46,7 +46,7 @@ async fn an_agent_answers_and_sends_but_never_resolves_approves_or_merges(db: Pg
     world.merge(&id, 2).await.assert_ok();
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_review_by_an_agent_resolves_none_of_its_persons_points(db: PgPool) {
     let world = World::new(db).await;
     let (_, id) = world.create_design(TEXT).await;
@@ -59,7 +59,7 @@ async fn a_review_by_an_agent_resolves_none_of_its_persons_points(db: PgPool) {
     assert_eq!(world.threads(&id).await[0]["state"], "open");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn what_came_by_a_token_says_so(db: PgPool) {
     let world = World::new(db).await;
     let (_, id) = world.create_design(TEXT).await;
@@ -87,7 +87,7 @@ async fn what_came_by_a_token_says_so(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_team_can_require_approvals_from_a_browser(db: PgPool) {
     let world = World::new(db).await;
     let (_, id) = world.create_design(TEXT).await;
@@ -103,7 +103,7 @@ async fn a_team_can_require_approvals_from_a_browser(db: PgPool) {
     world.merge(&id, revision).await.assert_ok();
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_admin_token_is_only_for_an_admin_and_ends_with_the_role(db: PgPool) {
     let world = World::new(db).await;
     assert!(world.server.service.issue_token(world.ada.person.account, world.team, "mine", Scope::Admin, None).await.is_err());
@@ -113,7 +113,7 @@ async fn an_admin_token_is_only_for_an_admin_and_ends_with_the_role(db: PgPool) 
     assert_eq!(admin.get("/me").await.status, 401);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_repeated_request_with_its_key_creates_nothing(db: PgPool) {
     let world = World::new(db).await;
     let create = async |markdown: &str| {

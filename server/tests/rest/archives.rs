@@ -45,7 +45,7 @@ async fn numbers(world: &World) -> Vec<i64> {
     serde_json::from_value(world.reader.get("/teams/payments/archive").await.json::<Value>()["taken"].clone()).unwrap()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn an_archive_keeps_its_numbers_states_and_links_and_comes_out_as_it_went_in(db: PgPool) {
     let world = World::new(db).await;
     let laptop = with_archive(&world).await;
@@ -102,7 +102,7 @@ async fn an_archive_keeps_its_numbers_states_and_links_and_comes_out_as_it_went_
     assert_eq!(numbers(&world).await.len(), 5);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_second_run_proposes_a_change_and_accepts_nothing(db: PgPool) {
     let world = World::new(db).await;
     let laptop = with_archive(&world).await;
@@ -118,7 +118,7 @@ async fn a_second_run_proposes_a_change_and_accepts_nothing(db: PgPool) {
     assert_eq!(world.reader.get("/teams/payments/designs/70/text").await.text, FILES[3].1);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn only_the_admin_scope_imports_a_decided_design(db: PgPool) {
     let world = World::new(db).await;
     let (laptop, admin) = (Laptop::new(&world).await, world.admin().await);
@@ -159,7 +159,7 @@ fn zip_of(files: &[(&[u8], &[u8])]) -> Vec<u8> {
     bytes
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn zips_from_windows_and_macos_work_and_a_bad_file_stops_no_other(db: PgPool) {
     let world = World::new(db).await;
     let laptop = Laptop::with_token(&world, &world.admin().await.token).await;
@@ -196,7 +196,7 @@ async fn zips_from_windows_and_macos_work_and_a_bad_file_stops_no_other(db: PgPo
     assert!(laptop.run(2, &["import", "payments", "bomb.zip"]).await.contains("more than 2 GB"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_picture_on_another_host_is_fetched_only_when_asked(db: PgPool) {
     let world = World::new(db).await;
     let laptop = Laptop::with_token(&world, &world.admin().await.token).await;
@@ -213,7 +213,7 @@ async fn a_picture_on_another_host_is_fetched_only_when_asked(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn an_appendix_has_a_page_for_those_who_can_read_its_design(db: PgPool) {
     let world = World::new(db).await;
     let admin = world.admin().await;
@@ -232,7 +232,7 @@ async fn an_appendix_has_a_page_for_those_who_can_read_its_design(db: PgPool) {
     assert_eq!([shows_it(&world.bo).await, shows_it(&admin).await], [[false; 3], [true; 3]]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_teams_prefix_and_an_old_name_both_link_a_design(db: PgPool) {
     let world = World::new(db).await;
     let admin = world.admin().await;

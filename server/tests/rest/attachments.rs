@@ -19,7 +19,7 @@ async fn attachments_on(world: &World, page: &str) -> Vec<String> {
     html.split("href=\"").filter(|rest| rest.starts_with("/teams/payments/attachments/")).map(|rest| rest[..64].to_owned()).collect()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn linked_files_come_along_later_too_and_come_out_again(db: PgPool) {
     let world = World::new(db).await;
     let (admin, browser) = (world.admin().await, &world.ada.person.browser);
@@ -68,7 +68,7 @@ async fn linked_files_come_along_later_too_and_come_out_again(db: PgPool) {
     assert!(laptop.run(0, &IMPORT).await.contains("adr/big.png was left out"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_restricted_designs_file_is_only_for_its_readers(db: PgPool) {
     let world = World::new(db).await;
     let admin = world.admin().await;
@@ -91,7 +91,7 @@ async fn a_restricted_designs_file_is_only_for_its_readers(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn the_repositorys_own_addresses_lead_to_what_was_imported(db: PgPool) {
     let world = World::new(db).await;
     let laptop = Laptop::with_token(&world, &world.admin().await.token).await;

@@ -47,8 +47,14 @@ impl<'a> Checkout<'a> {
     /// Returns whether git succeeded.
     fn git(&self, command: &str) -> bool {
         let home = self.laptop.0.path();
-        let mut git = Command::new("git");
-        git.args(command.split(' ')).current_dir(home).env_clear().env("HOME", home).env("PATH", std::env::var_os("PATH").unwrap());
+        // To search a PATH of the child's own, Rust would fork this large process, which takes longer than git.
+        let mut git = Command::new("/usr/bin/env");
+        git.arg("git")
+            .args(command.split(' '))
+            .current_dir(home)
+            .env_clear()
+            .env("HOME", home)
+            .env("PATH", std::env::var_os("PATH").unwrap());
         git.output().unwrap().status.success()
     }
 
@@ -88,7 +94,7 @@ impl<'a> Checkout<'a> {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_push_prints_what_it_changed(db: PgPool) {
     let world = World::new(db).await;
     let checkout = Checkout::new(&world, &[(FILE, TEXT)]).await;
@@ -102,7 +108,7 @@ async fn a_push_prints_what_it_changed(db: PgPool) {
     assert!(pushed["diff"].as_str().unwrap().contains("\n-One table"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn the_state_of_the_first_release_still_works_and_stays_small(db: PgPool) {
     let world = World::new(db).await;
     let checkout = Checkout::new(&world, &[(FILE, TEXT)]).await;

@@ -11,7 +11,7 @@ use crate::rest::laptop::Laptop;
 
 const TEXT: &str = "# Ledger\n\nEvery payment is written twice.\n\nOne table holds the entries.\n";
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn the_same_sentence_changed_on_both_sides_loses_neither(db: PgPool) {
     let world = World::new(db).await;
     let laptop = Laptop::new(&world).await;
@@ -37,7 +37,7 @@ async fn the_same_sentence_changed_on_both_sides_loses_neither(db: PgPool) {
     assert_eq!(laptop.read("a.md"), theirs);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn files_keep_their_format_and_make_no_false_changes(db: PgPool) {
     let world = World::new(db).await;
     let laptop = Laptop::new(&world).await;
@@ -57,7 +57,7 @@ async fn files_keep_their_format_and_make_no_false_changes(db: PgPool) {
     assert!(laptop.run(2, &["push", "spec.md"]).await.contains("plan.md cannot be read: The file is not UTF-8"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_change_to_an_accepted_design_is_a_proposal_that_code_can_wait_for(db: PgPool) {
     let world = World::new(db).await;
     let laptop = Laptop::new(&world).await;
@@ -93,7 +93,7 @@ async fn a_change_to_an_accepted_design_is_a_proposal_that_code_can_wait_for(db:
     assert_eq!(laptop.push(&["docs/a.md", "--design", "D-1"]).await, id);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_file_leaves_its_design_only_once_it_is_deleted(db: PgPool) {
     let world = World::new(db).await;
     let laptop = Laptop::new(&world).await;
@@ -110,7 +110,7 @@ async fn a_file_leaves_its_design_only_once_it_is_deleted(db: PgPool) {
     assert_eq!(world.text(&id).await, "# a\n\n# c\n\n# d\n");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_push_that_got_no_answer_is_neither_lost_nor_repeated(db: PgPool) {
     let world = World::new(db).await;
     let laptop = Laptop::new(&world).await;
@@ -131,7 +131,7 @@ async fn a_push_that_got_no_answer_is_neither_lost_nor_repeated(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn wait_returns_only_while_there_is_something_to_do(db: PgPool) {
     let world = World::new(db).await;
     let laptop = Laptop::new(&world).await;
@@ -152,7 +152,7 @@ async fn wait_returns_only_while_there_is_something_to_do(db: PgPool) {
     wait(3).await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn points_have_their_line_in_the_file_and_stay_text(db: PgPool) {
     let world = World::new(db).await;
     let laptop = Laptop::new(&world).await;
@@ -175,7 +175,7 @@ async fn points_have_their_line_in_the_file_and_stay_text(db: PgPool) {
     assert_eq!(serde_json::from_str::<Value>(&laptop.run(2, &["reply", "3", "Yes.", "--json"]).await).unwrap()["error"]["code"], "usage");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_token_is_private_and_goes_only_to_its_own_server(db: PgPool) {
     let world = World::new(db).await;
     let laptop = Laptop::new(&world).await;

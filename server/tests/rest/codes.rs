@@ -18,7 +18,7 @@ async fn propose(world: &World) -> String {
     made["id"].as_str().expect("an id").into()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_refused_merge_returns_the_code_of_its_cause(db: PgPool) {
     let world = World::new(db).await;
     let (_, proposal) = world.create_design("# One\n").await;
@@ -46,7 +46,7 @@ async fn a_refused_merge_returns_the_code_of_its_cause(db: PgPool) {
     assert_conflict(&world.merge(&second, 1).await, "base-moved");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_closed_proposal_returns_not_open(db: PgPool) {
     let world = World::new(db).await;
     let (_, proposal) = world.create_design("# One\n").await;
@@ -59,7 +59,7 @@ async fn a_closed_proposal_returns_not_open(db: PgPool) {
     assert_conflict(&world.merge(&proposal, 1).await, "not-in-review");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_refused_proposal_returns_the_code_of_its_cause(db: PgPool) {
     let world = World::new(db).await;
     let (_, proposal) = world.create_design("# One\n").await;

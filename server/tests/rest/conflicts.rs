@@ -5,7 +5,7 @@ use sqlx::PgPool;
 
 use crate::rest::fixture::World;
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_program_lists_and_resolves_conflicts(db: PgPool) {
     let world = World::new(db).await;
     let text = |seconds: u32| format!("# Calls\n\nThe timeout is {seconds} seconds.\n");

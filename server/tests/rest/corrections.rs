@@ -6,7 +6,7 @@ use sqlx::PgPool;
 use crate::rest::fixture::World;
 use crate::rest::laptop::Laptop;
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_second_import_shows_and_applies_corrections_once(db: PgPool) {
     let world = World::new(db).await;
     let laptop = Laptop::with_token(&world, &world.admin().await.token).await;
@@ -46,7 +46,7 @@ async fn a_second_import_shows_and_applies_corrections_once(db: PgPool) {
     assert_eq!((&world.design("5").await["state"], &world.design("1").await["title"]), (&json!("accepted"), &json!("Journal")));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_repeated_answer_accepts_nothing_that_people_have_sent_or_reopened_since(db: PgPool) {
     let world = World::new(db).await;
     let (laptop, colleague) = (Laptop::with_token(&world, &world.admin().await.token).await, Laptop::new(&world).await);

@@ -5,7 +5,7 @@ use sqlx::PgPool;
 
 use crate::rest::fixture::World;
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_merge_takes_a_summary(db: PgPool) {
     let world = World::new(db).await;
     let (_, proposal) = world.create_design("# Ledger\n\nEvery payment is written twice.\n").await;
@@ -17,7 +17,7 @@ async fn a_merge_takes_a_summary(db: PgPool) {
     assert_eq!(stored, "Twice is enough.");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_deferred_design_keeps_its_state_and_has_a_field_that_says_so(db: PgPool) {
     let world = World::new(db).await;
     let (number, proposal) = world.create_design("# Ledger\n\nEvery payment is written twice.\n").await;

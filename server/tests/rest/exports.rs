@@ -26,7 +26,7 @@ const DESIGNS: [Design; 9] = [
     ("1.MD", "# I\n", &[]),
 ];
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn every_exported_text_shows_its_own_pictures(db: PgPool) {
     let world = World::new(db).await;
     let admin = world.admin().await;

@@ -21,7 +21,7 @@ fn types(events: &[Value]) -> Vec<&str> {
     events.iter().map(|event| event["type"].as_str().unwrap()).filter(|kind| *kind != "proposal.turn").collect()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_review_is_told_in_order_and_without_its_words(db: PgPool) {
     let world = World::new(db).await;
     let (_, id) = world.create_design("# Ledger\n\nIt is written twice.\n").await;
@@ -42,7 +42,7 @@ async fn a_review_is_told_in_order_and_without_its_words(db: PgPool) {
     assert_eq!(world.reader.get("/teams/payments/events?after=1000").await.problem_code(), "cursor-expired");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_gate_is_announced_whatever_changes_it(db: PgPool) {
     let world = World::new(db).await;
     let ((_, id), mut cursor) = (world.create_design("# Ledger\n").await, "0".to_owned());
@@ -65,7 +65,7 @@ async fn a_gate_is_announced_whatever_changes_it(db: PgPool) {
     assert_eq!(announced().await, [false]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_event_that_commits_late_is_not_skipped(db: PgPool) {
     let world = World::new(db).await;
     let (_, id) = world.create_design("# Ledger\n").await;
@@ -79,7 +79,7 @@ async fn an_event_that_commits_late_is_not_skipped(db: PgPool) {
     assert_eq!(types(&read(&world, &format!("after={cursor}")).await.0), ["proposal.edited"]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_token_that_is_revoked_while_it_waits_hears_nothing(db: PgPool) {
     let world = World::new(db).await;
     let path = "/teams/payments/events?after=latest&wait=60";
@@ -91,7 +91,7 @@ async fn a_token_that_is_revoked_while_it_waits_hears_nothing(db: PgPool) {
     assert_eq!(world.reader.get(path).await.status, 401);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn waiting_requests_hold_neither_a_connection_nor_their_accounts_turn(db: PgPool) {
     let world = World::new(db).await;
     let (_, id) = world.create_design("# Ledger\n").await;

@@ -18,7 +18,7 @@ async fn start(db: PgPool) -> (Server, ApiClient, Receiver) {
     (server, admin, Receiver::start().await)
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_program_adds_tests_renews_and_removes_a_hook(db: PgPool) {
     let (server, admin, receiver) = start(db).await;
     let added: Value = admin.post(HOOKS, json!({ "url": receiver.url, "types": ["design.created"] })).await.json();
@@ -47,7 +47,7 @@ async fn a_program_adds_tests_renews_and_removes_a_hook(db: PgPool) {
     assert_eq!(server.count_rows("connections").await, 0);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_idempotency_key_adds_one_hook_and_stores_no_secret(db: PgPool) {
     let (server, admin, receiver) = start(db).await;
     let request = || admin.request(Method::POST, HOOKS).header("idempotency-key", "one").json(&json!({ "url": receiver.url }));
@@ -60,7 +60,7 @@ async fn an_idempotency_key_adds_one_hook_and_stores_no_secret(db: PgPool) {
     assert_eq!(server.count_rows("connections").await, 1);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_hook_has_a_name_and_outlasts_its_adder_once_another_admin_has_taken_it_over(db: PgPool) {
     let server = Server::start_with(db, ServerOptions { integrations: integrations(KEY), ..ServerOptions::default() }).await;
     let (team, receiver) = (server.create_team("payments").await, Receiver::start().await);

@@ -18,7 +18,7 @@ fn utf16(text: &str) -> Vec<u8> {
     format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_file_is_decoded_in_its_detected_or_declared_encoding(db: PgPool) {
     let world = World::new(db).await;
     for (kind, body) in [
@@ -33,7 +33,7 @@ async fn a_file_is_decoded_in_its_detected_or_declared_encoding(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn unreadable_encodings_and_damaged_characters_are_reported(db: PgPool) {
     let world = World::new(db).await;
     for (kind, body, cause) in [
@@ -49,14 +49,14 @@ async fn unreadable_encodings_and_damaged_characters_are_reported(db: PgPool) {
     assert!(made["warnings"][0].as_str().unwrap().contains("line 3"), "{made}");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_size_limit_applies_to_the_text_and_not_its_json(db: PgPool) {
     let world = World::new(db).await;
     let body = format!("{{\"markdown\": \"{}\"}}", "\\u00e9".repeat(1 << 20));
     assert_eq!(import(&world, "application/json", body).await.status, 201);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn unknown_parameters_are_reported_and_newer_endpoints_reject_them(db: PgPool) {
     let world = World::new(db).await;
     let made = world.ada.post(&format!("{DESIGNS}?dry"), json!({ "markdown": "# Ledger\n", "titel": "Books", "a\r\nb": 1 })).await;
@@ -68,7 +68,7 @@ async fn unknown_parameters_are_reported_and_newer_endpoints_reject_them(db: PgP
     assert_eq!(world.ada.get(&format!("{DESIGNS}/1/proposals?stat=draft")).await.problem_code(), "invalid");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_client_can_find_the_id_of_someone_elses_proposal(db: PgPool) {
     let world = World::new(db).await;
     let (_, id) = world.create_design("# Ledger\n").await;
@@ -79,7 +79,7 @@ async fn a_client_can_find_the_id_of_someone_elses_proposal(db: PgPool) {
     assert_eq!(world.reader.get(&format!("{DESIGNS}/1/gate")).await.json::<Value>()["proposals"][0]["id"], id);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_body_cannot_replace_a_part_of_the_path(db: PgPool) {
     let world = World::new(db).await;
     let ((_, named), (_, other)) = (world.create_design("# One\n").await, world.create_design("# Two\n").await);
@@ -89,7 +89,7 @@ async fn the_body_cannot_replace_a_part_of_the_path(db: PgPool) {
     assert_eq!((reopen(&other).await, reopen(&named).await), (409, 204));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_review_can_name_the_time_of_its_revision(db: PgPool) {
     let world = World::new(db).await;
     let (_, proposal) = world.create_design("# One\n").await;

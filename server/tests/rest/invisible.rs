@@ -14,7 +14,7 @@ use crate::rest::laptop::Laptop;
 const TEXT: &str = "# Ledger\n\nPay \u{202e}001 now.\n\nFine.\u{e006d}\u{e0065}\u{e0072}\u{e0067}\u{e0065}\n\nmi&shy;nus\n";
 const ORDINARY: &str = "# Ledger\n\nمی\u{200c}خواهم 👩\u{200d}💻 `&shy;`\n";
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn rest_mcp_and_the_command_line_name_invisible_characters(db: PgPool) {
     let world = World::new(db).await;
     let made = world.ada.post("/teams/payments/designs", json!({ "title": "Led\u{200b}ger", "markdown": TEXT })).await.json::<Value>();
@@ -55,7 +55,7 @@ async fn rest_mcp_and_the_command_line_name_invisible_characters(db: PgPool) {
     assert_eq!(read("D-1").await[1]["text"], notice);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn lists_and_outlines_spell_out_an_override(db: PgPool) {
     let world = World::new(db).await;
     let (_, id) = world.create_design("# Pay \u{202e}001\n\n## Keep \u{202e}03\n\nDays.\n\n## Risks\n\nNone.\n\n## Plan\n\nSoon.\n").await;
@@ -68,7 +68,7 @@ async fn lists_and_outlines_spell_out_an_override(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_warning_tells_nothing_of_another_designs_restricted_picture(db: PgPool) {
     let world = World::new(db).await;
     let svg = "<svg xmlns='http://www.w3.org/2000/svg'><set/></svg>";
@@ -83,7 +83,7 @@ async fn a_warning_tells_nothing_of_another_designs_restricted_picture(db: PgPoo
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_picture_that_changes_with_time_or_theme_is_flagged_under_review(db: PgPool) {
     let world = World::new(db).await;
     let svg = |inside: &str| format!("<svg xmlns='http://www.w3.org/2000/svg'>{inside}<text>Pay</text></svg>").into_bytes();

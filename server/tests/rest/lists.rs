@@ -49,7 +49,7 @@ async fn fetch_all_pages(world: &World, query: &[(&str, &str)]) -> (Vec<Value>, 
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn pagination_lists_each_design_once(db: PgPool) {
     let world = world_with_designs(db).await;
     let (items, pages) = fetch_all_pages(&world, &[]).await;
@@ -78,7 +78,7 @@ async fn pagination_lists_each_design_once(db: PgPool) {
     assert_eq!((&items[0]["owner"], &items[0]["open_threads"], &items[0]["archived"]), (&"ada".into(), &0.into(), &false.into()));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn filters_narrow_the_list(db: PgPool) {
     let world = world_with_designs(db).await;
     let (_, proposal) = world.create_design("# Zebra crossing\n\nStripes of paint.\n").await;
@@ -112,7 +112,7 @@ async fn filters_narrow_the_list(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_team_without_designs_has_an_empty_list(db: PgPool) {
     let world = World::new(db).await;
     assert_eq!(get_list(&world, &[]).await.json::<Value>(), serde_json::json!({ "items": [], "next": null }));

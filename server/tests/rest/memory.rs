@@ -39,7 +39,7 @@ async fn merge(world: &World, id: &str, summary: &str, risks: &[&str]) {
         .assert_ok();
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn an_amended_design_is_read_with_all_that_holds_and_why(db: PgPool) {
     let world = World::new(db).await;
     let laptop = Laptop::new(&world).await;
@@ -80,7 +80,7 @@ async fn an_amended_design_is_read_with_all_that_holds_and_why(db: PgPool) {
     assert_in_order(&why, &["## Line 7", "Amended by ada", "> A batch came back", "three", "seven"]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_comparison_takes_any_revision_and_comes_in_pages(db: PgPool) {
     let world = World::new(db).await;
     let laptop = Laptop::new(&world).await;
@@ -104,7 +104,7 @@ async fn a_comparison_takes_any_revision_and_comes_in_pages(db: PgPool) {
     assert!(laptop.run(2, &["diff", "D-1", "--from", "yesterday"]).await.contains("Cannot compare with “yesterday”"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_design_that_was_turned_down_says_so_and_can_be_read(db: PgPool) {
     let world = World::new(db).await;
     let laptop = Laptop::new(&world).await;
@@ -122,7 +122,7 @@ async fn a_design_that_was_turned_down_says_so_and_can_be_read(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_question_and_a_draft_both_find_a_rejected_design(db: PgPool) {
     let world = World::new(db).await;
     let laptop = Laptop::new(&world).await;
@@ -140,7 +140,7 @@ async fn a_question_and_a_draft_both_find_a_rejected_design(db: PgPool) {
     assert_eq!(related, format!("{row}\n  > Too dear."));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn an_older_server_is_searched_and_read_and_says_what_it_lacks(db: PgPool) {
     let world = World::new(db).await;
     world.create_design(TEXT).await;

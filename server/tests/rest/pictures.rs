@@ -10,7 +10,7 @@ use crate::rest::laptop::Laptop;
 
 const TEXT: &str = "# Ledger\n\n![Flow](img/flow.png)\n";
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_replaced_picture_makes_approvals_stale_and_shows_in_the_comparison(db: PgPool) {
     let world = World::new(db).await;
     let (design, id) = world.create_design(TEXT).await;
@@ -35,7 +35,7 @@ async fn a_replaced_picture_makes_approvals_stale_and_shows_in_the_comparison(db
     assert!(next["pictures"] != accepted["pictures"] && next["pictures_hash"] != accepted["pictures_hash"]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn push_sends_a_picture_once_and_again_when_its_file_changes(db: PgPool) {
     let world = World::new(db).await;
     let laptop = Laptop::new(&world).await;
@@ -53,7 +53,7 @@ async fn push_sends_a_picture_once_and_again_when_its_file_changes(db: PgPool) {
     assert!(second != id && shown(&second).await != first);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_svg_is_served_so_that_it_can_neither_run_nor_load_anything(db: PgPool) {
     let world = World::new(db).await;
     let svg = r#"<svg xmlns="http://www.w3.org/2000/svg" onload="alert(1)"/>"#;

@@ -93,7 +93,7 @@ fn use_case_errors(world: &World, proposal: &str) -> Vec<Case> {
     ]
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn every_error_has_the_same_shape(db: PgPool) {
     let world = World::new(db).await;
     let (_, proposal) = world.create_design("# Ledger\n").await;
@@ -109,7 +109,7 @@ async fn every_error_has_the_same_shape(db: PgPool) {
     assert_eq!((text.text.as_str(), world.server.count_rows("designs").await), ("# Ledger\n", 1), "nothing was changed");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_validation_error_names_its_field(db: PgPool) {
     let world = World::new(db).await;
     let (_, proposal) = world.create_design("# Ledger\n").await;
@@ -128,7 +128,7 @@ async fn a_validation_error_names_its_field(db: PgPool) {
     assert!(!whole.text.contains("\"field\""), "about the whole: {}", whole.text);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(own_database)]
 async fn rest_returns_503_without_its_database(db: PgPool) {
     let world = World::new(db).await;
     world.server.db.close().await;

@@ -96,7 +96,7 @@ async fn send(client: &ApiClient, (verb, path): (&str, &str), operation: &Value,
     TestResponse::send(request).await
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_request_made_from_each_schema_is_accepted(db: PgPool) {
     let server = Server::start_with(db, ServerOptions { integrations: integrations(KEY), ..ServerOptions::default() }).await;
     let (world, description, mut refused) = (World::on(server).await, description(), Vec::new());

@@ -31,7 +31,7 @@ async fn gate(world: &World, proposal: &str) -> (bool, Vec<String>) {
     (gate["met"].as_bool().expect("met or not"), missing.collect())
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_design_goes_from_a_file_to_an_accepted_text_through_rest_alone(db: PgPool) {
     let world = World::new(db).await;
     let made = world.ada.post("/teams/payments/designs", json!({ "title": "Ledger", "markdown": SENT })).await;
@@ -44,9 +44,9 @@ async fn a_design_goes_from_a_file_to_an_accepted_text_through_rest_alone(db: Pg
     assert_eq!((early.status, early.problem_code().as_str()), (404, "not-accepted-yet"));
     assert_eq!(gate(&world, &id).await, (false, ["in_review", "approved", "text_as_revised"].map(String::from).into()));
 
-    let send = json!({ "reviewers": ["bo@example.org"] });
+    let request = json!({ "reviewers": ["bo@example.org"] });
     for _ in 0..2 {
-        let sent: Value = world.ada.post(&format!("/proposals/{id}/revisions"), send.clone()).await.json();
+        let sent: Value = world.ada.post(&format!("/proposals/{id}/revisions"), request.clone()).await.json();
         assert_eq!(sent, json!({ "revision": 1 }), "sent twice without a change it is the same");
     }
     let review = world.review(&id, 1, "request_changes").await;
@@ -73,7 +73,7 @@ async fn a_design_goes_from_a_file_to_an_accepted_text_through_rest_alone(db: Pg
     assert_markdown(&world.bo.get("/teams/payments/designs/1/text").await, STORED);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_accepted_text_matches_the_revision_exactly_while_the_live_text_changes(db: PgPool) {
     let world = World::new(db).await;
     let (_, proposal) = world.create_design(SENT).await;
@@ -87,7 +87,7 @@ async fn the_accepted_text_matches_the_revision_exactly_while_the_live_text_chan
     assert_markdown(&world.bo.get("/teams/payments/designs/1/text").await, "👩‍👩‍👧 other\n");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_missing_title_is_taken_from_the_text(db: PgPool) {
     let world = World::new(db).await;
     world.create_design("---\ntitle: From the front matter\n---\n# Heading\n").await;
@@ -98,7 +98,7 @@ async fn a_missing_title_is_taken_from_the_text(db: PgPool) {
     assert_eq!(titles, ["Untitled design", "From the heading", "From the front matter"]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_large_file_can_be_imported_through_rest_and_rpc(db: PgPool) {
     let world = World::new(db).await;
     let file = format!("# Large\n\n{}", "A line of about fifty letters, again and again.\n".repeat(62_000));

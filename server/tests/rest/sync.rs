@@ -110,7 +110,7 @@ impl Repository {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn each_merge_becomes_a_commit_at_the_files_own_path(db: PgPool) {
     let repository = Repository::new(db).await;
     let Repository { world, laptop, .. } = &repository;
@@ -140,7 +140,7 @@ async fn each_merge_becomes_a_commit_at_the_files_own_path(db: PgPool) {
     assert_eq!(repository.sync(0).await, QUIET);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_picture_that_was_replaced_in_git_and_in_quorum_is_a_conflict(db: PgPool) {
     let repository = Repository::new(db).await;
     let world = &repository.world;
@@ -153,7 +153,7 @@ async fn a_picture_that_was_replaced_in_git_and_in_quorum_is_a_conflict(db: PgPo
     assert_eq!(conflicts.iter().map(|conflict| (conflict.picture(), conflict.version)).collect::<Vec<_>>(), [(Some("flow.png"), 2)]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_removed_picture_is_left_out_and_does_not_count_as_a_change(db: PgPool) {
     let repository = Repository::new(db).await;
     let Repository { world, laptop, .. } = &repository;
@@ -170,7 +170,7 @@ async fn a_removed_picture_is_left_out_and_does_not_count_as_a_change(db: PgPool
     assert!(world.server.service.audit_verify(None, None).await.unwrap().iter().all(|report| report.error.is_none()));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn without_commits_it_writes_the_latest_text_but_never_over_somebodys_work(db: PgPool) {
     let repository = Repository::new(db).await;
     for word in ["thrice", "once"] {
@@ -184,7 +184,7 @@ async fn without_commits_it_writes_the_latest_text_but_never_over_somebodys_work
     assert_eq!((repository.laptop.read(FILE).as_str(), repository.proposals(1).await), ("# Mine\n", 3));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn commits_become_one_proposal_which_needs_its_review(db: PgPool) {
     let repository = Repository::new(db).await;
     let (world, second) = (&repository.world, TEXT.replace("twice", "thrice").replace("One table", "A log"));
@@ -214,7 +214,7 @@ async fn commits_become_one_proposal_which_needs_its_review(db: PgPool) {
     assert_eq!((repository.laptop.read(FILE), world.text(&world.newest(1).await).await), (TEXT.into(), TEXT.into()));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn nobody_approves_what_they_wrote_in_git(db: PgPool) {
     let repository = Repository::new(db).await;
     let close = async || {
@@ -247,7 +247,7 @@ async fn nobody_approves_what_they_wrote_in_git(db: PgPool) {
     assert!(repository.bo_approves(1).await.unwrap_err().contains("an author's approval does not count"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_change_on_both_sides_leaves_the_file_alone_and_shows_its_conflict(db: PgPool) {
     let repository = Repository::new(db).await;
     repository.decide(1, &TEXT.replace("twice", "thrice")).await;
@@ -260,7 +260,7 @@ async fn a_change_on_both_sides_leaves_the_file_alone_and_shows_its_conflict(db:
     assert!(conflicts.contains("once") && conflicts.contains("thrice"), "{conflicts}");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_new_file_is_proposed_a_moved_one_followed_and_a_deleted_one_only_named(db: PgPool) {
     let repository = Repository::new(db).await;
     let (world, changed) = (&repository.world, TEXT.replace("twice", "thrice"));
@@ -283,7 +283,7 @@ async fn a_new_file_is_proposed_a_moved_one_followed_and_a_deleted_one_only_name
     assert_eq!(world.reader.get("/teams/payments/archive").await.json::<Value>()["taken"], json!([1, 5]));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn it_writes_no_restricted_design_and_through_no_link_and_refuses_a_shallow_clone(db: PgPool) {
     let repository = Repository::new(db).await;
     let Repository { world, laptop, .. } = &repository;
@@ -310,7 +310,7 @@ async fn it_writes_no_restricted_design_and_through_no_link_and_refuses_a_shallo
     assert!(laptop.run(2, &["sync", ".shallow"]).await.contains("git fetch --unshallow"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn only_an_admins_sync_offers_a_template_and_only_once(db: PgPool) {
     let repository = Repository::new(db).await;
     repository.commit("cy", "docs/0000-template.md", "# Title\n\n## Why\n");

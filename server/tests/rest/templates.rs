@@ -9,7 +9,7 @@ use crate::rest::laptop::Laptop;
 
 const TEXT: &str = "# Title\n\n## Accounts\n";
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn programs_list_templates_and_start_designs_from_them(db: PgPool) {
     let world = World::new(db).await;
     let form = [("team", "payments"), ("name", "Money / flows?"), ("text", TEXT), ("checklist", "api_change")];
@@ -44,7 +44,7 @@ async fn programs_list_templates_and_start_designs_from_them(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_template_can_be_as_long_as_its_limit(db: PgPool) {
     let world = World::new(db).await;
     let text = "я".repeat(model::template::MAX_TEXT_BYTES / 2 - 1);

@@ -14,7 +14,7 @@ async fn put(world: &World, id: &str, tag: Option<&str>, text: &str) -> TestResp
     TestResponse::send(tag.into_iter().fold(request, |request, tag| request.header("if-match", tag)).body(text.to_owned())).await
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn edits_apply_all_or_none(db: PgPool) {
     let world = World::new(db).await;
     let (_, id) = world.create_design(TEXT).await;
@@ -31,7 +31,7 @@ async fn edits_apply_all_or_none(db: PgPool) {
     assert_eq!(world.text(&id).await, "# Ledger\n\nEvery payment is written once.\n\n## Disks\n\nOne table holds every payment.\n");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_rewrite_needs_the_texts_tag_and_detaches_no_thread_whose_passage_it_keeps(db: PgPool) {
     let world = World::new(db).await;
     let (_, id) = world.create_design(TEXT).await;
@@ -52,7 +52,7 @@ async fn a_rewrite_needs_the_texts_tag_and_detaches_no_thread_whose_passage_it_k
     assert_eq!(places, [json!(["One table holds", 7]), json!(["written twice", 11])]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn revisions_can_be_read_and_compared(db: PgPool) {
     let world = World::new(db).await;
     let (_, id) = world.create_design(TEXT).await;

@@ -9,7 +9,7 @@ use crate::rest::fixture::{ApiClient, World};
 
 const PATH: &str = "/teams/payments/time-zone";
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_admin_sets_the_zone_in_which_the_gate_says_until_when(db: PgPool) {
     let world = World::new(db).await;
     let admin = ApiClient::new(&world.server, world.team, "di", Role::Admin, Scope::Write).await;

@@ -20,7 +20,7 @@ async fn operations(world: &World) -> Vec<(Method, String)> {
     description["paths"].as_object().expect("paths").iter().flat_map(of).collect()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_expired_revoked_or_unknown_token_is_refused_everywhere(db: PgPool) {
     let world = World::new(db).await;
     let ada = &world.ada.person;
@@ -54,7 +54,7 @@ async fn an_expired_revoked_or_unknown_token_is_refused_everywhere(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_read_only_token_can_read_but_not_write(db: PgPool) {
     let world = World::new(db).await;
     let (_, proposal) = world.create_design("# Ledger\n").await;
@@ -72,7 +72,7 @@ async fn a_read_only_token_can_read_but_not_write(db: PgPool) {
     assert_eq!(counts, (1, 0));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_error_names_a_reviewer_who_cannot_be_requested(db: PgPool) {
     let world = World::new(db).await;
     world.server.create_member(world.team, "vi", model::role::Role::Viewer).await;

@@ -20,7 +20,7 @@ fn assert_says(answer: &str, expected: &[&str]) {
     assert!(expected.iter().all(|words| answer.contains(words)), "{expected:?} in {answer}");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_list_is_short_and_follows_the_scope(db: PgPool) {
     let world = World::new(db).await;
     for (scope, count) in [(Scope::Read, 12), (Scope::Draft, 17), (Scope::Agent, 19), (Scope::Write, 19)] {
@@ -32,7 +32,7 @@ async fn the_list_is_short_and_follows_the_scope(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_long_text_is_read_by_section(db: PgPool) {
     let world = World::new(db).await;
     let text = format!("# Ledger\n\n## Goals\n\nFew.\n\n### Later\n\nMore.\n\n## Storage\n\n{}", "One table.\n\n".repeat(4_000));
@@ -50,7 +50,7 @@ async fn a_long_text_is_read_by_section(db: PgPool) {
     assert!(read(json!({ "name": "D-1", "revision": "one" })).await.unwrap_err().starts_with("Invalid arguments: revision:"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_text_is_analysed_without_being_saved(db: PgPool) {
     let world = World::new(db).await;
     let markdown = "```architecture\ndatabase orders backup none\nflow \"Buy\" shop -> orders\nservise web\n```\n";

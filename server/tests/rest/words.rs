@@ -33,7 +33,7 @@ const LABELS: [&str; 4] = [" aria-label=\"", " title=\"", " placeholder=\"", " d
 
 const TEXT: &str = "# Ledger\n\nEvery payment is written twice.\n\n## Storage\n\nOne table holds them all.\n";
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn pages_and_mail_use_the_everyday_words(db: PgPool) {
     let world = World::on(Server::start_with(db, ServerOptions { mail: true, ..ServerOptions::default() }).await).await;
     let (_, first) = world.create_design(TEXT).await;

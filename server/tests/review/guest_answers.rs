@@ -13,7 +13,7 @@ use sqlx::PgPool;
 use crate::review::guest_fixture::{RITA, Review, Visit};
 use crate::signing_in::provider::{Provider, claims};
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_guest_answers_once_and_the_team_is_told(db: PgPool) {
     let review = Review::start(db).await;
     let (rita, sam) = (review.admit("sign_off", RITA).await, review.admit("comment", ("Sam", "sam@bank.example")).await);
@@ -29,7 +29,7 @@ async fn a_guest_answers_once_and_the_team_is_told(db: PgPool) {
     assert_eq!(news, ["Rita Ray (guest) requested changes on revision 1"]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_answer_is_no_approval_even_from_a_members_address(db: PgPool) {
     let review = Review::start(db).await;
     let (service, ada) = (&review.server.service, review.ada.caller());
@@ -43,7 +43,7 @@ async fn an_answer_is_no_approval_even_from_a_members_address(db: PgPool) {
     assert_eq!(review.server.count_rows("decisions").await, 0, "{merge:?}");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_guest_blocks_no_merge_and_the_decision_keeps_their_answer(db: PgPool) {
     let review = Review::start(db).await;
     let (service, rita) = (&review.server.service, review.admit("sign_off", RITA).await);
@@ -69,7 +69,7 @@ async fn a_guest_blocks_no_merge_and_the_decision_keeps_their_answer(db: PgPool)
     assert!(rita.page().await.text.contains("On “Storage”"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_new_revision_closes_a_request_until_the_guest_is_asked_again(db: PgPool) {
     let review = Review::start(db).await;
     let first = review.admit("sign_off", RITA).await;
@@ -84,7 +84,7 @@ async fn a_new_revision_closes_a_request_until_the_guest_is_asked_again(db: PgPo
     assert!(links[0].summary.ends_with("approved revision 2") && links[1].again.is_none(), "{links:?}");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_guest_sees_and_joins_only_their_own_threads_and_gets_replies_by_mail(db: PgPool) {
     let review = Review::start(db).await;
     let (service, ada, proposal) = (&review.server.service, review.ada.caller(), review.proposal);
@@ -110,7 +110,7 @@ async fn a_guest_sees_and_joins_only_their_own_threads_and_gets_replies_by_mail(
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn what_a_guest_types_stays_text(db: PgPool) {
     let review = Review::start(db).await;
     let typed = "</textarea><marquee onstart=\"x()\">hello</marquee>";
@@ -126,7 +126,7 @@ async fn what_a_guest_types_stays_text(db: PgPool) {
     assert!(home.rows.iter().all(|row| !row.turn), "a guest mentions nobody");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_guest_becomes_a_person_by_company_sign_in_and_a_code(db: PgPool) {
     let review = Review::start(db).await;
     let (server, visit) = (&review.server, review.admit("comment", ("Rita", "rita@example.org")).await);

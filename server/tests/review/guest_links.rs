@@ -9,7 +9,7 @@ use time::Duration;
 use crate::common::picture;
 use crate::review::guest_fixture::{RITA, Review, SENTENCE, Visit};
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_read_link_shows_one_revision_and_takes_no_form(db: PgPool) {
     let review = Review::start(db).await;
     let visit = review.share("read", ("", "")).await;
@@ -25,7 +25,7 @@ async fn a_read_link_shows_one_revision_and_takes_no_form(db: PgPool) {
     assert_eq!(review.try_share(&review.ada, 1, "read", ("", "")).await.status, 409, "only the newest revision is shared");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_named_link_opens_only_with_a_code_sent_to_its_address_and_for_seven_days(db: PgPool) {
     let review = Review::start(db).await;
     let visit = review.share("sign_off", RITA).await;
@@ -45,7 +45,7 @@ async fn a_named_link_opens_only_with_a_code_sent_to_its_address_and_for_seven_d
     assert!(visit.page().await.text.contains("Send me a code"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn one_guests_code_or_cookie_does_not_open_the_link_of_another(db: PgPool) {
     let review = Review::start(db).await;
     let sams = review.admit("comment", ("Sam", "sam@bank.example")).await;
@@ -56,7 +56,7 @@ async fn one_guests_code_or_cookie_does_not_open_the_link_of_another(db: PgPool)
     assert_eq!((answer.status, ritas.reads().await), (404, false));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_expired_a_revoked_and_an_unknown_link_look_the_same(db: PgPool) {
     let review = Review::start(db).await;
     let unknown = review.server.browser().get("/shared/unknown").await;
@@ -73,7 +73,7 @@ async fn an_expired_a_revoked_and_an_unknown_link_look_the_same(db: PgPool) {
     assert_eq!(expiring.page().await.text, unknown.text);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn only_editors_share_and_only_while_the_team_allows_guests(db: PgPool) {
     let review = Review::start(db).await;
     let bo = review.server.create_member(review.team, "bo", Role::Commenter).await;
@@ -88,7 +88,7 @@ async fn only_editors_share_and_only_while_the_team_allows_guests(db: PgPool) {
     assert_eq!(review.try_share(&review.ada, 1, "read", ("", "")).await.status, 409);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_link_works_only_while_its_maker_could_make_it_and_ends_when_they_leave(db: PgPool) {
     let review = Review::start(db).await;
     let (visit, service, ada) = (review.share("read", ("", "")).await, &review.server.service, &review.ada);
@@ -107,7 +107,7 @@ async fn a_link_works_only_while_its_maker_could_make_it_and_ends_when_they_leav
     assert_eq!(visit.page().await.status, 404);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_restricted_design_keeps_only_its_named_links(db: PgPool) {
     let review = Review::start(db).await;
     let (anyone, rita) = (review.share("read", ("", "")).await, review.admit("comment", RITA).await);
@@ -117,7 +117,7 @@ async fn a_restricted_design_keeps_only_its_named_links(db: PgPool) {
     assert_eq!(review.try_share(&review.di, 1, "comment", RITA).await.status, 404, "an admin who is no reader");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_link_opens_the_pictures_of_its_revision_and_no_others(db: PgPool) {
     let review = Review::start(db).await;
     let (server, ada) = (&review.server, review.ada.caller());
@@ -140,7 +140,7 @@ async fn a_link_opens_the_pictures_of_its_revision_and_no_others(db: PgPool) {
     assert_eq!(visit.browser.get(&path(&shown)).await.status, 404);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_operator_lists_and_revokes_links_without_reading_the_design(db: PgPool) {
     let review = Review::start(db).await;
     let (visit, olive) = (review.admit("comment", RITA).await, review.server.create_account("olive").await);
@@ -151,7 +151,7 @@ async fn the_operator_lists_and_revokes_links_without_reading_the_design(db: PgP
     assert_eq!((visit.page().await.status, olive.rpc("operator/shares", &[]).await.text.as_str()), (404, "[]"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_guest_can_send_the_longest_comment_in_any_script(db: PgPool) {
     let review = Review::start(db).await;
     let (visit, words) = (review.admit("comment", RITA).await, "語".repeat(20_000));

@@ -7,8 +7,8 @@
 use plan::Plan;
 use runner::Runner;
 use sqlx::PgPool;
+use testkit::random::{cases, setting};
 
-use crate::common::random::{cases, setting};
 use crate::rooms::nodes::nats::Nats;
 
 mod check;
@@ -25,7 +25,7 @@ mod simulation;
 mod tally;
 mod time;
 
-/// The number of histories in `make test`, and the steps in each.
+/// The number of histories in `make test-slow`, and the steps in each.
 const HISTORIES: u64 = 40;
 const STEPS: u64 = 200;
 /// How often a saved plan is replayed, because it does not fix the timing between its steps.
@@ -41,7 +41,7 @@ fn saved_plan() -> Option<Plan> {
     Some(serde_json::from_slice(&plan).expect("a plan"))
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn every_random_history_converges_on_what_was_written(db: PgPool) {
     let nats = Nats::start().await;
     let (database, bus) = (db.connect_options().as_ref().clone(), nats.address.clone());

@@ -21,7 +21,7 @@ fn metric(world: &World, name: &str) -> u64 {
     text.lines().find_map(|line| line.strip_prefix(name)).unwrap().parse().unwrap()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_damaged_snapshot_is_never_served_nor_overwritten(db: PgPool) {
     let world = World::with_limits(&db, Limits { snapshot_rows: 2, ..test_limits() }).await;
     world.set_text("one").await.unwrap();
@@ -40,7 +40,7 @@ async fn a_damaged_snapshot_is_never_served_nor_overwritten(db: PgPool) {
     assert_eq!(ada.step2_received, 0);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_gap_in_the_log_is_reported_as_damage(db: PgPool) {
     let world = World::new(&db).await;
     world.set_text("one").await.unwrap();
@@ -50,7 +50,7 @@ async fn a_gap_in_the_log_is_reported_as_damage(db: PgPool) {
     assert_eq!(world.rooms.read(world.document).await.unwrap_err(), RoomError::Damaged);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_damaged_update_is_skipped_kept_and_resent_by_a_client(db: PgPool) {
     let world = World::new(&db).await;
     let server = Server::start(&world).await;
@@ -80,7 +80,7 @@ async fn a_damaged_update_is_skipped_kept_and_resent_by_a_client(db: PgPool) {
     assert_eq!(damaged_count(&world), 1);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_log_with_a_damaged_first_update_is_not_served(db: PgPool) {
     let world = World::new(&db).await;
     world.set_text("one").await.unwrap();
@@ -90,7 +90,7 @@ async fn a_log_with_a_damaged_first_update_is_not_served(db: PgPool) {
     assert_eq!(world.rooms.read(world.document).await.unwrap_err(), RoomError::Damaged);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_snapshot_with_a_wrong_checksum_is_detected_although_its_text_matches(db: PgPool) {
     let world = World::with_limits(&db, Limits { snapshot_rows: 2, ..test_limits() }).await;
     world.set_text("one").await.unwrap();
@@ -103,7 +103,7 @@ async fn a_snapshot_with_a_wrong_checksum_is_detected_although_its_text_matches(
     assert_eq!(world.rooms.read(world.document).await.unwrap_err(), RoomError::Damaged);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_update_damaged_while_its_room_is_open_is_kept_and_the_text_survives(db: PgPool) {
     let world = World::with_limits(&db, Limits { snapshot_rows: 3, ..test_limits() }).await;
     world.set_text("one").await.unwrap();
@@ -119,7 +119,7 @@ async fn an_update_damaged_while_its_room_is_open_is_kept_and_the_text_survives(
     assert_eq!(world.text().await, "one two three", "the room had what the log has not any more");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_room_that_diverges_from_its_log_reloads_it_and_never_overwrites_it(db: PgPool) {
     let world = World::with_limits(&db, Limits { snapshot_rows: 3, ..test_limits() }).await;
     world.set_text("one").await.unwrap();

@@ -34,7 +34,7 @@ async fn written(world: &World, text: &str) -> (Server, Client) {
     (server, ada)
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_short_text_that_is_wiped_outlasts_the_sessions_around_it(db: PgPool) {
     let world = World::new(&db).await;
     let (_server, mut ada) = written(&world, "Use UTC.").await;
@@ -49,7 +49,7 @@ async fn a_short_text_that_is_wiped_outlasts_the_sessions_around_it(db: PgPool) 
     assert_eq!(checkpoints(&world).await, [(1, "Use UTC.".into()), (4, "x y".into())]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_held_backspace_saves_the_text_from_before_its_first_step_once(db: PgPool) {
     let world = World::new(&db).await;
     let text = SENTENCE.repeat(30);
@@ -65,7 +65,7 @@ async fn a_held_backspace_saves_the_text_from_before_its_first_step_once(db: PgP
     assert_eq!(checkpoints(&world).await, [(1, text)]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_wipe_saves_what_a_colleague_has_just_written_in_another_process(db: PgPool) {
     let world = World::new(&db).await;
     let (_server, mut ada) = written(&world, SENTENCE).await;
@@ -83,7 +83,7 @@ async fn a_wipe_saves_what_a_colleague_has_just_written_in_another_process(db: P
     assert_eq!(checkpoints(&world).await, [(3, before)]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_deletion_made_offline_by_a_plain_yjs_client_is_saved_and_resending_it_saves_nothing(db: PgPool) {
     let world = World::new(&db).await;
     let text = SENTENCE.repeat(5);
@@ -101,7 +101,7 @@ async fn a_deletion_made_offline_by_a_plain_yjs_client_is_saved_and_resending_it
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn corrections_save_nothing(db: PgPool) {
     let world = World::new(&db).await;
     let (_server, mut ada) = written(&world, SENTENCE).await;
@@ -112,7 +112,7 @@ async fn corrections_save_nothing(db: PgPool) {
     assert_eq!(checkpoints(&world).await, []);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(own_database)]
 async fn a_deletion_whose_text_cannot_be_saved_is_not_stored_either(db: PgPool) {
     let world = World::new(&db).await;
     world.set_text(SENTENCE).await.unwrap();
@@ -121,7 +121,7 @@ async fn a_deletion_whose_text_cannot_be_saved_is_not_stored_either(db: PgPool) 
     assert_eq!(world.second_node().text().await, SENTENCE);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn deleting_cannot_fill_the_disk_and_what_others_wrote_is_saved_all_the_same(db: PgPool) {
     let world = World::with_limits(&db, Limits { deletion_bytes: 30_000, deletion_bytes_per_second: 0, ..test_limits() }).await;
     let (server, mut ada) = written(&world, &SENTENCE.repeat(20)).await;
@@ -142,7 +142,7 @@ async fn deleting_cannot_fill_the_disk_and_what_others_wrote_is_saved_all_the_sa
     assert_eq!(checkpoints(&world).await[3].1, ada.text());
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn someone_who_wrote_during_a_long_deletion_is_named_in_the_history(db: PgPool) {
     let world = World::new(&db).await;
     let (server, mut ada) = written(&world, &SENTENCE.repeat(30)).await;

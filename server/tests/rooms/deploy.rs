@@ -5,12 +5,12 @@ use std::time::Duration;
 use rand::rngs::StdRng;
 use rand::{Rng, SeedableRng};
 use sqlx::PgPool;
+use testkit::random::cases;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
 use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
 
-use crate::common::random::cases;
 use crate::rooms::nodes::nats::Nats;
 use crate::rooms::process::{Process, create_token};
 use crate::rooms::support::World;
@@ -115,7 +115,7 @@ async fn stop(process: Process, team: &str, token: &str, text: &str) {
     process.wait_for_exit().await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn processes_replaced_one_by_one_lose_no_edits_or_requests(db: PgPool) {
     let (deploys, seed) = cases("QUORUM_DEPLOYS", 2);
     let mut rng = StdRng::seed_from_u64(seed);

@@ -14,8 +14,7 @@ use rooms::scan::scan;
 use rooms::wire;
 use serde::Deserialize;
 use serde_json::{Value, json};
-
-use crate::common::random::{cases, print_replay_command};
+use testkit::random::{cases, print_replay_command};
 
 /// A Node process running Yjs, which exits when its input closes.
 pub struct Yjs {
@@ -180,7 +179,7 @@ fn clocks(state_vector: &str) -> Vec<(u64, u32)> {
     wire::parse_state_vector(&decode(state_vector)).unwrap()
 }
 
-#[test]
+#[testkit::test(slow)]
 fn what_yjs_wrote_reads_the_same_in_yrs_and_back_in_yjs() {
     let (cases, first) = cases("QUORUM_CASES", 500);
     let mut yjs = Yjs::start();

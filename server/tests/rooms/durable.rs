@@ -7,8 +7,8 @@ use platform::clock::Clock;
 use rooms::{Limits, RoomError, Rooms};
 use sqlx::postgres::PgPoolOptions;
 use sqlx::{Connection, PgConnection, PgPool};
+use testkit::outlet::room_channel;
 
-use crate::common::outlet::room_channel;
 use crate::rooms::client::{Client, Server};
 use crate::rooms::support::{World, test_limits};
 
@@ -24,7 +24,7 @@ async fn unblock(mut connection: PgConnection) {
     sqlx::raw_sql("rollback").execute(&mut connection).await.unwrap();
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(own_database)]
 async fn a_deletion_interrupted_before_its_commit_is_not_acknowledged_and_is_resent(db: PgPool) {
     let world = World::new(&db).await;
     let server = Server::start(&world).await;
@@ -51,7 +51,7 @@ async fn a_deletion_interrupted_before_its_commit_is_not_acknowledged_and_is_res
     assert_eq!(world.text().await, " this");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn during_slow_commits_editing_continues_and_nothing_is_acknowledged(db: PgPool) {
     let world = World::with_limits(&db, Limits { slow_commit: Duration::from_secs(2), ..test_limits() }).await;
     let server = Server::start(&world).await;
@@ -75,7 +75,7 @@ async fn during_slow_commits_editing_continues_and_nothing_is_acknowledged(db: P
     assert_eq!(world.text().await, "and answered: seen before it is saved");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn memory_for_uncommitted_edits_is_bounded(db: PgPool) {
     let world = World::with_limits(&db, Limits { slow_commit: Duration::from_secs(2), uncommitted_bytes: 2_000, ..test_limits() }).await;
     let server = Server::start(&world).await;
@@ -96,7 +96,7 @@ async fn memory_for_uncommitted_edits_is_bounded(db: PgPool) {
     assert_eq!(world.text().await.len(), 3_000);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(own_database)]
 async fn a_database_that_drops_every_connection_loses_nothing_acknowledged(db: PgPool) {
     let world = World::new(&db).await;
     let server = Server::start(&world).await;
@@ -127,7 +127,7 @@ async fn a_database_that_drops_every_connection_loses_nothing_acknowledged(db: P
     assert_eq!(world.text().await, expected);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_append_waits_while_its_document_is_locked(db: PgPool) {
     let world = World::new(&db).await;
     let server = Server::start(&world).await;
@@ -144,7 +144,7 @@ async fn an_append_waits_while_its_document_is_locked(db: PgPool) {
     assert_eq!(world.text().await, "");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn other_documents_are_written_while_one_is_locked(db: PgPool) {
     let world = World::new(&db).await;
     let other = crate::rooms::support::insert_proposal(&db, world.team).await;
@@ -163,7 +163,7 @@ async fn other_documents_are_written_while_one_is_locked(db: PgPool) {
     waits.wait_saved().await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_log_is_compacted_into_a_verified_snapshot_and_keeps_its_authors(db: PgPool) {
     let world = World::with_limits(&db, Limits { snapshot_rows: 20, ..test_limits() }).await;
     let server = Server::start(&world).await;
@@ -184,7 +184,7 @@ async fn the_log_is_compacted_into_a_verified_snapshot_and_keeps_its_authors(db:
     assert_eq!(world.text().await, "x".repeat(50));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn unused_rooms_are_unloaded_and_reopen(db: PgPool) {
     let limits = Limits { unload_after: Duration::from_millis(20), dormant_after: Duration::from_millis(20), ..test_limits() };
     let world = World::with_limits(&db, limits).await;
@@ -209,7 +209,7 @@ async fn unused_rooms_are_unloaded_and_reopen(db: PgPool) {
     assert_eq!(world.text().await, "rests well");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_stopping_server_saves_pending_edits_and_closes_with_the_restart_code(db: PgPool) {
     let world = World::new(&db).await;
     let server = Server::start(&world).await;
@@ -222,7 +222,7 @@ async fn a_stopping_server_saves_pending_edits_and_closes_with_the_restart_code(
     assert_eq!(Client::open(&server, &world, &world.ada).await.until_closed().await, 1012);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_end_of_a_writing_session_stores_the_text_and_its_authors(db: PgPool) {
     let world = World::new(&db).await;
     let server = Server::start(&world).await;
@@ -248,7 +248,7 @@ async fn the_end_of_a_writing_session_stores_the_text_and_its_authors(db: PgPool
     assert_eq!((seq, text.as_str(), authors), (2, "one two", both));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_edit_refused_during_shutdown_is_not_acknowledged(db: PgPool) {
     let world = World::new(&db).await;
     let server = Server::start(&world).await;
@@ -272,7 +272,7 @@ async fn an_edit_refused_during_shutdown_is_not_acknowledged(db: PgPool) {
 }
 
 /// A process's knowledge of a log is valid for one connection only, because the next may reach a database with less data.
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn after_an_idle_period_the_head_is_read_from_the_log(db: PgPool) {
     let world = World::new(&db).await;
     let server = Server::start(&world).await;
@@ -296,7 +296,7 @@ async fn after_an_idle_period_the_head_is_read_from_the_log(db: PgPool) {
     assert_eq!(world.restarted().await.text().await, ada.text());
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_cancelled_begin_leaves_no_connection_in_a_transaction(db: PgPool) {
     let one = PgPoolOptions::new().max_connections(1).test_before_acquire(false);
     let pool = one.connect_with(db.connect_options().as_ref().clone()).await.unwrap();

@@ -41,7 +41,7 @@ async fn json_of(request: reqwest::RequestBuilder) -> Option<Value> {
     request.send().await.ok()?.error_for_status().ok()?.json().await.ok()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_reader_sees_every_event_once_and_in_order_although_the_server_is_killed(db: PgPool) {
     let (writers, client, mut process) = (create_writers(&db, WRITERS).await, Client::new(), Process::start(&db).await);
     let (address, posted, is_stopped) = (watch::Sender::new(api(&process)), AtomicUsize::new(0), AtomicBool::new(false));
@@ -104,7 +104,7 @@ async fn a_reader_sees_every_event_once_and_in_order_although_the_server_is_kill
     assert_eq!(told, sqlx::query_scalar::<_, String>("select id::text from threads order by id").fetch_all(&db).await.unwrap());
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 #[ignore = "a benchmark: make bench"]
 async fn measure_waiting_clients(db: PgPool) {
     const CLIENTS: usize = 1_000;
@@ -133,7 +133,7 @@ async fn measure_waiting_clients(db: PgPool) {
     println!("their account's comment took {commented:.0?}, and all had heard of it after {:.0?}", start.elapsed());
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(own_database)]
 #[ignore = "a benchmark: make bench"]
 async fn measure_the_outbox(db: PgPool) {
     let (writers, process, client) = (create_writers(&db, 2).await, Process::start(&db).await, Client::new());

@@ -8,9 +8,9 @@ use rand::rngs::StdRng;
 use rand::{Rng, SeedableRng};
 use rooms::log::text_at_head;
 use sqlx::PgPool;
+use testkit::random::cases;
 use tokio::time::Instant;
 
-use crate::common::random::cases;
 use crate::rooms::nodes::nats::Nats;
 use crate::rooms::process::Process;
 use crate::rooms::support::World;
@@ -117,7 +117,7 @@ fn acknowledged(group: &WriterGroup) -> Vec<usize> {
     group.writers.iter().map(|writer| writer.acknowledged).collect()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_frozen_process_resumes_without_writing_edits_that_were_forbidden_meanwhile(db: PgPool) {
     let (freezes, seed) = cases("QUORUM_FREEZES", 1);
     let mut rng = StdRng::seed_from_u64(seed);

@@ -50,7 +50,7 @@ pub fn text_in(root: &str, text: &str) -> Vec<u8> {
     out
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn malformed_frames_close_their_sender_only(db: PgPool) {
     let (world, server, mut ada) = set_up(&db, test_limits()).await;
     let good = structs(5, 0, &[&text_in("content", "x")]);
@@ -86,7 +86,7 @@ async fn malformed_frames_close_their_sender_only(db: PgPool) {
     assert_room_works(&world, &mut ada).await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn only_plain_text_named_content_is_accepted(db: PgPool) {
     let (world, server, mut ada) = set_up(&db, test_limits()).await;
     let map = document();
@@ -111,7 +111,7 @@ async fn only_plain_text_named_content_is_accepted(db: PgPool) {
     assert_room_works(&world, &mut ada).await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn missing_dependencies_are_requested_and_incomplete_updates_are_not_stored(db: PgPool) {
     let (world, server, mut ada) = set_up(&db, test_limits()).await;
     let mut ben = Client::open_synced(&server, &world, &world.ben).await;
@@ -138,7 +138,7 @@ async fn missing_dependencies_are_requested_and_incomplete_updates_are_not_store
     assert_room_works(&world, &mut ada).await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_dependency_cycle_leaves_no_trace(db: PgPool) {
     let (world, server, mut ada) = set_up(&db, test_limits()).await;
     // 8:0 follows 9:0, which follows 8:0.
@@ -156,7 +156,7 @@ async fn a_dependency_cycle_leaves_no_trace(db: PgPool) {
     assert_room_works(&world, &mut ada).await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_log_whose_text_depends_on_row_order_is_never_compacted(db: PgPool) {
     let world = World::with_limits(&db, Limits { snapshot_rows: 2, ..test_limits() }).await;
     let server = Server::start(&world).await;
@@ -173,7 +173,7 @@ async fn a_log_whose_text_depends_on_row_order_is_never_compacted(db: PgPool) {
     assert_eq!(world.log_rows().await, rows);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_edit_over_the_document_size_limit_is_refused_permanently(db: PgPool) {
     let (world, server, mut ada) = set_up(&db, Limits { text_bytes: 1_000, message_bytes: 20_000, ..test_limits() }).await;
     for size in [993, 19_000, 25_000] {
@@ -192,7 +192,7 @@ async fn an_edit_over_the_document_size_limit_is_refused_permanently(db: PgPool)
     assert_room_works(&world, &mut ada).await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn text_frames_close_the_connection(db: PgPool) {
     let (world, server, mut ada) = set_up(&db, test_limits()).await;
     let mut ben = Client::open_synced(&server, &world, &world.ben).await;

@@ -5,9 +5,9 @@ use std::time::Duration;
 use rand::rngs::StdRng;
 use rand::{Rng, SeedableRng};
 use sqlx::PgPool;
+use testkit::random::cases;
 use tokio::time::Instant;
 
-use crate::common::random::cases;
 use crate::rooms::process::Process;
 use crate::rooms::support::World;
 use crate::rooms::writer::Writer;
@@ -17,7 +17,7 @@ use crate::rooms::writer_group::{WriterGroup, assert_durable};
 const TEXTS: usize = 3;
 const WRITERS: usize = 4;
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn every_acknowledged_or_seen_edit_survives_every_kill(db: PgPool) {
     let (kills, seed) = cases("QUORUM_KILLS", 5);
     let mut rng = StdRng::seed_from_u64(seed);

@@ -11,7 +11,7 @@ use sqlx::postgres::PgPoolOptions;
 use crate::rooms::client::{Client, Server};
 use crate::rooms::support::{World, insert_proposal, test_limits};
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn sockets_per_account_are_limited(db: PgPool) {
     let world = World::with_limits(&db, Limits { sockets_per_account: 2, ..test_limits() }).await;
     let server = Server::start(&world).await;
@@ -32,7 +32,7 @@ async fn sockets_per_account_are_limited(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_flood_of_messages_or_bytes_closes_the_connection(db: PgPool) {
     for limits in [
         Limits { burst_messages: 20, messages_per_second: 1, ..test_limits() },
@@ -48,7 +48,7 @@ async fn a_flood_of_messages_or_bytes_closes_the_connection(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn large_messages_are_refused_while_the_incoming_buffer_is_full(db: PgPool) {
     const PERMITS: u32 = 200_000;
     let world = World::with_limits(&db, Limits { incoming_bytes: PERMITS as usize, ..test_limits() }).await;
@@ -67,7 +67,7 @@ async fn large_messages_are_refused_while_the_incoming_buffer_is_full(db: PgPool
     let _all = world.rooms.incoming_budget().acquire_many_owned(PERMITS).await.unwrap();
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_peer_that_does_not_read_is_closed_and_does_not_block_others(db: PgPool) {
     let world = World::with_limits(&db, Limits { peer_frames: 8, ..test_limits() }).await;
     let server = Server::start(&world).await;
@@ -86,7 +86,7 @@ async fn a_peer_that_does_not_read_is_closed_and_does_not_block_others(db: PgPoo
     assert_eq!(world.text().await, "end");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_largest_document_fits_in_one_frame_and_cannot_grow(db: PgPool) {
     // The product's documented limits.
     let world = World::with_limits(&db, Limits::default()).await;
@@ -106,7 +106,7 @@ async fn the_largest_document_fits_in_one_frame_and_cannot_grow(db: PgPool) {
     assert!(world.text().await.starts_with("ten again\nten bytes\n"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn opening_many_rooms_at_once_leaves_database_connections_for_others(db: PgPool) {
     let world = World::new(&db).await;
     let pool = PgPoolOptions::new().max_connections(8).connect_with((*db.connect_options()).clone()).await.unwrap();

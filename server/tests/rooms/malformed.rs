@@ -10,8 +10,8 @@ use generator::FrameGenerator;
 use rand::rngs::StdRng;
 use rand::{Rng, SeedableRng};
 use sqlx::PgPool;
+use testkit::random::cases;
 
-use crate::common::random::cases;
 use crate::rooms::process::{Process, create_token};
 use crate::rooms::support::World;
 use crate::rooms::writer_group::{WriterGroup, create_document};
@@ -53,7 +53,7 @@ async fn targets(world: &World, group: &WriterGroup, frames: u64) -> Vec<Target>
     honest.into_iter().cycle().take(2 * count).chain(scratch.into_iter().cycle().take(count)).collect()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn malformed_frames_at_a_live_server_affect_only_their_senders(db: PgPool) {
     let (frames, seed) = cases("QUORUM_FRAMES", 30_000);
     let mut rng = StdRng::seed_from_u64(seed);

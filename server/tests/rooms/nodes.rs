@@ -11,8 +11,8 @@ use rand::{Rng, SeedableRng};
 use rooms::log::{load, text_hash};
 use rooms::{CommittedText, Rooms};
 use sqlx::{AssertSqlSafe, PgPool};
+use testkit::random::{cases, print_replay_command};
 
-use crate::common::random::{cases, print_replay_command};
 use crate::rooms::client::{Client, Server};
 use crate::rooms::support::{World, test_limits};
 
@@ -38,7 +38,7 @@ async fn wait_until_converged(ada: &mut Client, ben: &mut Client, world: &World)
     ben.until(|ben| ben.text() == text).await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn people_on_two_nodes_write_one_text_and_see_each_other(db: PgPool) {
     let nats = Nats::start().await;
     let world = World::new(&db).await;
@@ -61,7 +61,7 @@ async fn people_on_two_nodes_write_one_text_and_see_each_other(db: PgPool) {
     ada.until(|ada| ada.presence.get(&me).is_some_and(|(_, state)| state.is_null())).await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn holds_and_revoked_access_propagate_between_nodes(db: PgPool) {
     let nats = Nats::start().await;
     let world = World::new(&db).await;
@@ -83,7 +83,7 @@ async fn holds_and_revoked_access_propagate_between_nodes(db: PgPool) {
     assert_eq!(ada.until_closed().await, 4403);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_bus_that_loses_repeats_and_reorders_messages_loses_no_edits(db: PgPool) {
     let (buses, first) = cases("QUORUM_BUSES", 1);
     for seed in first..first + buses {
@@ -117,7 +117,7 @@ async fn write_over_a_bad_bus(db: &PgPool, seed: u64) {
     wait_until_converged(&mut ada, &mut ben, &world).await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn without_a_bus_nodes_find_each_others_edits_in_the_log(db: PgPool) {
     let world = World::new(&db).await;
     let nobody = "nats://127.0.0.1:1";
@@ -134,7 +134,7 @@ async fn without_a_bus_nodes_find_each_others_edits_in_the_log(db: PgPool) {
     assert_eq!((ada.closed, ben.closed), (None, None));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_unavailable_bus_does_not_block_editing(db: PgPool) {
     let world = World::new(&db).await;
     let one = node(&world, "nats://127.0.0.1:1", SubjectPrefix::default()).await;
@@ -149,7 +149,7 @@ async fn an_unavailable_bus_does_not_block_editing(db: PgPool) {
     ada.wait_saved().await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(own_database)]
 async fn a_text_compacted_by_another_process_during_a_read_is_not_damaged(db: PgPool) {
     let world = World::new(&db).await;
     world.set_text("one").await.unwrap();
@@ -186,7 +186,7 @@ async fn a_text_compacted_by_another_process_during_a_read_is_not_damaged(db: Pg
     assert_eq!((loaded.damaged, loaded.document.text().unwrap().as_str()), (0, "one two"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn both_nodes_compact_one_log_and_nothing_is_lost(db: PgPool) {
     let nats = Nats::start().await;
     let world = World::new(&db).await;

@@ -10,7 +10,7 @@ use yrs::{Doc, ReadTxn, StateVector, Transact, Update};
 use crate::rooms::client::{Client, Server, document};
 use crate::rooms::support::World;
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn two_people_see_each_others_edits_and_get_acknowledgements(db: PgPool) {
     let world = World::new(&db).await;
     let server = Server::start(&world).await;
@@ -26,7 +26,7 @@ async fn two_people_see_each_others_edits_and_get_acknowledgements(db: PgPool) {
     assert_eq!(ada.updates, 1, "an author is not sent their own edit");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn two_simultaneous_first_connections_share_one_room(db: PgPool) {
     let world = World::new(&db).await;
     world.set_text("first").await.unwrap();
@@ -37,7 +37,7 @@ async fn two_simultaneous_first_connections_share_one_room(db: PgPool) {
     assert_eq!(world.rooms.open_count(), 1);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn edits_made_offline_arrive_when_their_author_returns(db: PgPool) {
     let world = World::new(&db).await;
     let server = Server::start(&world).await;
@@ -61,7 +61,7 @@ async fn edits_made_offline_arrive_when_their_author_returns(db: PgPool) {
     assert_eq!(world.log_rows().await, rows);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_readers_edits_are_refused_without_closing_the_connection(db: PgPool) {
     let world = World::new(&db).await;
     let server = Server::start(&world).await;
@@ -91,7 +91,7 @@ async fn a_readers_edits_are_refused_without_closing_the_connection(db: PgPool) 
     assert_eq!(world.text().await, "ext");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn outsiders_and_unknown_documents_get_not_found(db: PgPool) {
     let world = World::new(&db).await;
     let server = Server::start(&world).await;
@@ -100,7 +100,7 @@ async fn outsiders_and_unknown_documents_get_not_found(db: PgPool) {
     assert_eq!(Client::open_with(&server, nowhere, &world.ada, document(), true).await.until_closed().await, 4404);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_change_of_role_reaches_open_sockets(db: PgPool) {
     let world = World::new(&db).await;
     let server = Server::start(&world).await;
@@ -120,7 +120,7 @@ async fn a_change_of_role_reaches_open_sockets(db: PgPool) {
     assert_eq!(ada.until_closed().await, 4403);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_signed_out_session_loses_its_sockets(db: PgPool) {
     let world = World::new(&db).await;
     let server = Server::start(&world).await;
@@ -130,7 +130,7 @@ async fn a_signed_out_session_loses_its_sockets(db: PgPool) {
     assert_eq!(ada.until_closed().await, 4401);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn access_revoked_only_in_the_database_refuses_the_append(db: PgPool) {
     let world = World::new(&db).await;
     let server = Server::start(&world).await;
@@ -145,7 +145,7 @@ async fn access_revoked_only_in_the_database_refuses_the_append(db: PgPool) {
     assert_eq!(world.text().await, "in time");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_edit_is_refused_while_the_document_is_closed_and_stored_when_it_reopens(db: PgPool) {
     let world = World::new(&db).await;
     let server = Server::start(&world).await;
@@ -164,7 +164,7 @@ async fn an_edit_is_refused_while_the_document_is_closed_and_stored_when_it_reop
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn edits_after_a_refused_deletion_wait_for_the_sync_reply_that_repeats_it(db: PgPool) {
     let world = World::new(&db).await;
     let server = Server::start(&world).await;
@@ -195,7 +195,7 @@ async fn edits_after_a_refused_deletion_wait_for_the_sync_reply_that_repeats_it(
     assert_eq!((again.text(), world.text().await), ("once".to_owned(), "once".to_owned()));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn carriage_returns_and_nul_are_removed_immediately(db: PgPool) {
     let world = World::new(&db).await;
     let server = Server::start(&world).await;
@@ -205,7 +205,7 @@ async fn carriage_returns_and_nul_are_removed_immediately(db: PgPool) {
     assert_eq!(world.text().await, "one\n💡two\n");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn split_surrogate_pairs_do_not_make_clients_diverge(db: PgPool) {
     let world = World::new(&db).await;
     let server = Server::start(&world).await;
@@ -224,7 +224,7 @@ async fn split_surrogate_pairs_do_not_make_clients_diverge(db: PgPool) {
     assert_eq!(fresh.text(), text);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn presence_uses_the_sessions_name_and_not_the_claimed_name(db: PgPool) {
     let world = World::new(&db).await;
     let server = Server::start(&world).await;
@@ -250,7 +250,7 @@ async fn presence_uses_the_sessions_name_and_not_the_claimed_name(db: PgPool) {
     ben.until(|ben| ben.presence[&7].1.is_null()).await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_yjs_client_belongs_to_the_account_that_first_sent_it(db: PgPool) {
     let world = World::new(&db).await;
     let server = Server::start(&world).await;

@@ -33,7 +33,7 @@ impl Outage {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(own_database)]
 async fn edits_made_during_an_outage_are_stored_afterwards(db: PgPool) {
     let world = World::new(&db).await;
     let server = Server::start(&world).await;
@@ -68,7 +68,7 @@ async fn edits_made_during_an_outage_are_stored_afterwards(db: PgPool) {
     assert_eq!(world.text().await, "during too ");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(own_database)]
 async fn new_connections_during_an_outage_are_told_to_retry(db: PgPool) {
     let world = World::new(&db).await;
     world.set_text("on disk").await.unwrap();
@@ -79,7 +79,7 @@ async fn new_connections_during_an_outage_are_told_to_retry(db: PgPool) {
     assert_eq!(Client::open_synced(&server, &world, &world.dot).await.text(), "on disk");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(own_database)]
 async fn a_client_that_may_have_lost_access_during_an_outage_is_disconnected(db: PgPool) {
     let world = World::new(&db).await;
     let server = Server::start(&world).await;
@@ -90,7 +90,7 @@ async fn a_client_that_may_have_lost_access_during_an_outage_is_disconnected(db:
     outage.end().await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(own_database)]
 async fn a_role_revoked_during_an_outage_applies_to_all_uncommitted_edits(db: PgPool) {
     let world = World::with_limits(&db, Limits { slow_commit: Duration::from_secs(2), ..test_limits() }).await;
     let server = Server::start(&world).await;
@@ -114,7 +114,7 @@ async fn a_role_revoked_during_an_outage_applies_to_all_uncommitted_edits(db: Pg
     assert_eq!(Client::open_synced(&server, &world, &world.ben).await.text(), "");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_hanging_credential_check_does_not_block_editing(db: PgPool) {
     let world = World::new(&db).await;
     let server = Server::start(&world).await;

@@ -9,9 +9,9 @@ use rand::rngs::StdRng;
 use rand::seq::SliceRandom;
 use rand::{Rng, SeedableRng};
 use rooms::log::text_at_head;
+use testkit::random::cases;
 use tokio::time::{Instant, sleep, timeout};
 
-use crate::common::random::cases;
 use crate::rooms::client::{Client, document};
 use crate::rooms::process::{Process, create_token};
 use crate::rooms::support::World;
@@ -125,7 +125,7 @@ async fn run_outage(outage: Outage, writing: Duration, cluster: &mut Cluster, gr
     group.assert_converged(async |writer| process.text(&writer.token, writer.proposal).await).await;
 }
 
-#[tokio::test]
+#[testkit::test(slow)]
 async fn every_acknowledged_or_seen_edit_survives_every_outage_of_the_database() {
     let (outages, seed) = cases("QUORUM_OUTAGES", 3);
     let mut rng = StdRng::seed_from_u64(seed);

@@ -42,7 +42,7 @@ fn assert_in_every_order(updates: &[Vec<u8>], orders: &[&[usize]], waits: &[usiz
 }
 
 /// 632: a client's structs start with a gap. Yjs waits for it for ever and shows a truncated text.
-#[test]
+#[testkit::test(slow)]
 fn structs_after_a_gap_are_refused_until_it_is_filled() {
     let updates = [
         structs(5, 0, &[&text_in("content", "1")]),
@@ -53,21 +53,21 @@ fn structs_after_a_gap_are_refused_until_it_is_filled() {
 }
 
 /// 582: text that is deleted before it arrives reappears.
-#[test]
+#[testkit::test(slow)]
 fn a_deletion_that_arrives_before_its_text_is_not_lost() {
     let updates = [structs(5, 0, &[&text_in("content", "foo")]), deletes(5, 0, 1)];
     assert_in_every_order(&updates, &[&[0, 1], &[1, 0], &[1, 1, 0, 1]], &[0, 1, 2], "oo");
 }
 
 /// 605: a deleted range starts in garbage-collected history, and the live text after it survives.
-#[test]
+#[testkit::test(slow)]
 fn a_deletion_that_starts_in_collected_history_deletes_the_text_after_it() {
     let updates = [structs(5, 0, &[&[0, 3], &text_in("content", "abc")]), deletes(5, 1, 4)];
     assert_in_every_order(&updates, &[&[0, 1], &[1, 0]], &[0, 1], "c");
 }
 
 /// 268: merging two clients' updates loses some of one client's content.
-#[test]
+#[testkit::test(slow)]
 fn merging_two_clients_updates_keeps_both() {
     let updates = [
         structs(1, 0, &[&text_in("content", "aaa"), &text(None, Some((1, 0)), "aaa")]),
@@ -77,7 +77,7 @@ fn merging_two_clients_updates_keeps_both() {
 }
 
 /// 386, 399: splitting a surrogate pair leaves one half too long and the other empty, and yrs underflows.
-#[test]
+#[testkit::test(slow)]
 fn a_split_surrogate_pair_becomes_replacement_characters_everywhere() {
     let updates = [
         structs(5, 0, &[&text_in("content", "🇿")]),
@@ -91,7 +91,7 @@ fn a_split_surrogate_pair_becomes_replacement_characters_everywhere() {
 }
 
 /// <https://github.com/reearth/ygo/issues/111>: text applied before its right neighbour ends up in the wrong place permanently.
-#[test]
+#[testkit::test(slow)]
 fn text_waits_for_its_missing_right_neighbour() {
     let updates = [
         structs(1, 0, &[&text_in("content", "12")]),
@@ -102,7 +102,7 @@ fn text_waits_for_its_missing_right_neighbour() {
 }
 
 /// <https://github.com/y-crdt/ypy/issues/31>: two clients start the same text, and a later insertion's position depends on arrival order.
-#[test]
+#[testkit::test(slow)]
 fn concurrent_first_insertions_have_one_order() {
     let updates = [
         structs(9, 0, &[&text_in("content", "a")]),

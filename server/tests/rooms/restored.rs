@@ -66,7 +66,7 @@ async fn reader(world: &World) -> Doc {
     doc
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn one_browser_brings_back_everyones_text_and_makes_nobody_an_author(db: PgPool) {
     let (world, _, bens) = lose_edits(&db).await;
     assert_eq!(world.text().await, "Kept.");
@@ -77,7 +77,7 @@ async fn one_browser_brings_back_everyones_text_and_makes_nobody_an_author(db: P
     assert_eq!(authors(&world).await, ["Ada"]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_owners_of_returned_clients_write_on_also_after_the_period(db: PgPool) {
     let (world, adas, bens) = lose_edits(&db).await;
     let mut ada = open(&Server::start(&world).await, &world, &world.ada, adas).await;
@@ -93,7 +93,7 @@ async fn the_owners_of_returned_clients_write_on_also_after_the_period(db: PgPoo
     assert_eq!(authors(&world).await, ["Ada", "Ben"]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn another_node_does_not_take_the_sender_for_the_owner(db: PgPool) {
     let nats = Nats::start().await;
     let (world, adas, bens) = lose_edits(&db).await;
@@ -110,7 +110,7 @@ async fn another_node_does_not_take_the_sender_for_the_owner(db: PgPool) {
     assert_eq!(authors(&world).await, ["Ada", "Ben"]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_returned_deletion_has_no_known_author(db: PgPool) {
     let (world, ..) = lose_edits(&db).await;
     let doc = reader(&world).await;
@@ -121,7 +121,7 @@ async fn a_returned_deletion_has_no_known_author(db: PgPool) {
     assert_eq!(authors(&world).await, ["Ada"]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn typing_and_reconnecting_after_a_restore_leave_the_authors_known(db: PgPool) {
     let (world, ..) = lose_edits(&db).await;
     let server = Server::start(&world).await;
@@ -136,7 +136,7 @@ async fn typing_and_reconnecting_after_a_restore_leave_the_authors_known(db: PgP
     assert_eq!(authors(&world).await, ["Ada", "Ben"]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn other_peoples_edits_are_refused_outside_a_restore(db: PgPool) {
     let (mut world, _, bens) = lose_edits(&db).await;
     for change in [
@@ -152,7 +152,7 @@ async fn other_peoples_edits_are_refused_outside_a_restore(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn only_a_writers_sync_brings_text_back(db: PgPool) {
     let (world, _, bens) = lose_edits(&db).await;
     let server = Server::start(&world).await;
@@ -163,7 +163,7 @@ async fn only_a_writers_sync_brings_text_back(db: PgPool) {
     assert_eq!(world.text().await, "Kept.");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_clients_of_an_accepted_text_stay_the_servers(db: PgPool) {
     let world = World::new(&db).await;
     let world = World { document: insert_proposal(&db, world.team).await, ..world };

@@ -8,7 +8,7 @@ use sqlx::PgPool;
 
 use crate::rooms::support::{World, insert_proposal};
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_edit_is_read_back_and_survives_a_restart(db: PgPool) {
     let world = World::new(&db).await;
     assert_eq!(world.set_text("# Ledger\n\nOne 💡 idea.\n").await, Ok(1));
@@ -20,14 +20,14 @@ async fn an_edit_is_read_back_and_survives_a_restart(db: PgPool) {
     assert_eq!(lineage::text(&reading.state).unwrap(), reading.text);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_unknown_document_is_not_found_and_not_kept_open(db: PgPool) {
     let world = World::new(&db).await;
     assert_eq!(world.rooms.read(ProposalId(fresh_id())).await.unwrap_err(), RoomError::NotFound);
     assert_eq!(world.rooms.open_count(), 0);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_edit_with_a_cause_is_applied_once(db: PgPool) {
     let world = World::new(&db).await;
     world.set_text("one two").await.unwrap();
@@ -41,7 +41,7 @@ async fn an_edit_with_a_cause_is_applied_once(db: PgPool) {
     assert_eq!(world.text().await, text);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_held_document_accepts_only_system_edits_and_a_closed_document_accepts_none(db: PgPool) {
     let world = World::new(&db).await;
     world.set_state("held").await;
@@ -61,7 +61,7 @@ async fn a_held_document_accepts_only_system_edits_and_a_closed_document_accepts
     assert_eq!(world.set_text("open").await, Ok(2));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_server_cannot_edit_for_a_person_who_may_not_write(db: PgPool) {
     let world = World::new(&db).await;
     world.set_role(world.ada.account, "commenter").await;
@@ -69,7 +69,7 @@ async fn the_server_cannot_edit_for_a_person_who_may_not_write(db: PgPool) {
     assert_eq!(world.text().await, "");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn ranges_follow_their_text_and_invalid_ranges_resolve_to_none(db: PgPool) {
     let world = World::new(&db).await;
     world.set_text("The 💡 ledger writes first.").await.unwrap();
@@ -87,7 +87,7 @@ async fn ranges_follow_their_text_and_invalid_ranges_resolve_to_none(db: PgPool)
     assert_eq!(world.rooms.resolve(world.document, vec![nonsense]).await.unwrap().1, [None]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn ranges_in_an_older_text_resolve_in_the_newer_text(db: PgPool) {
     let world = World::new(&db).await;
     let seq = world.set_text("alpha beta gamma").await.unwrap();
@@ -97,7 +97,7 @@ async fn ranges_in_an_older_text_resolve_in_the_newer_text(db: PgPool) {
     assert_eq!(places, [Some((23, 27))]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_import_records_an_author_and_a_fork_does_not(db: PgPool) {
     let world = World::new(&db).await;
     let version = lineage::advance(&[], "accepted text\n", lineage::random_client()).unwrap();
@@ -115,7 +115,7 @@ async fn an_import_records_an_author_and_a_fork_does_not(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_merged_version_is_applied_alongside_live_edits_and_raises_the_base(db: PgPool) {
     let world = World::new(&db).await;
     let one = lineage::advance(&[], "Alpha beta.\n", lineage::random_client()).unwrap();

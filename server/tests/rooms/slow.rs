@@ -64,7 +64,8 @@ async fn wait_for_length(clients: &mut [Client], bytes: usize) {
     join_all(clients.iter_mut().map(|client| client.until(move |client| length(client) as usize == bytes))).await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(own_process)]
+#[ignore = "exhaustive: make prove ONLY=sweeps"]
 async fn five_hundred_clients_that_never_read_are_closed_without_affecting_others(db: PgPool) {
     raise_file_limit();
     let world = World::new(&db).await;

@@ -55,7 +55,7 @@ async fn edit_and_read(process: &Process, token: &str, document: ProposalId) -> 
     answer.headers()["x-request-id"].to_str().unwrap().to_owned()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn request_open_and_commit_spans_reach_the_collector_by_shutdown(db: PgPool) {
     let world = World::new(&db).await;
     let token = create_token(&world, &world.ada).await;
@@ -82,7 +82,7 @@ async fn request_open_and_commit_spans_reach_the_collector_by_shutdown(db: PgPoo
     assert!(spans.iter().all(|span| !format!("{span:?}").contains(&token)));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn an_unavailable_or_silent_collector_does_not_block_the_server(db: PgPool) {
     let world = World::new(&db).await;
     let token = create_token(&world, &world.ada).await;

@@ -120,17 +120,17 @@ async fn replay(db: &PgPool, name: &str, trace: Trace) {
     assert!(world.text().await == trace.end_content, "{name} did not survive");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_sequential_trace_replays_to_its_final_text(db: PgPool) {
     replay(&db, "the generated trace", generated(1)).await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_concurrent_trace_converges(db: PgPool) {
     replay_concurrently(&db, generated(2)).await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 #[ignore = "needs CORPUS_TRACES: make prove ONLY=traces"]
 async fn outside_traces_replay_to_their_final_text(db: PgPool) {
     for name in ["friendsforever_flat", "rustcode", "seph-blog1", "sveltecomponent"] {
@@ -138,7 +138,7 @@ async fn outside_traces_replay_to_their_final_text(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 #[ignore = "needs CORPUS_TRACES: make prove ONLY=traces"]
 async fn outside_traces_of_two_authors_converge(db: PgPool) {
     replay_concurrently(&db, recorded("concurrent-friendsforever")).await;
@@ -194,7 +194,7 @@ async fn replay_concurrently(db: &PgPool, trace: Trace) {
 }
 
 /// Stock providers type concurrently, lose their connections, and converge with each other and the server.
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn stock_yjs_providers_converge_with_the_server(db: PgPool) {
     let world = World::new(&db).await;
     world.set_text("The ledger 💡 writes first.\n").await.unwrap();

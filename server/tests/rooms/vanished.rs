@@ -38,7 +38,7 @@ async fn wait_until(mut condition: impl AsyncFnMut() -> bool) {
     tokio::time::timeout(PATIENCE, waiting).await.expect("the condition holds");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn people_write_on_and_a_person_revoked_meanwhile_is_out_when_it_returns(db: PgPool) {
     let (world, relay) = (World::new(&db).await, Relay::start(&db.connect_options()).await);
     let process = start_behind(&db, &[&relay]).await;
@@ -70,7 +70,7 @@ async fn people_write_on_and_a_person_revoked_meanwhile_is_out_when_it_returns(d
     assert_eq!(by_ada.fetch_one(&db).await.unwrap(), 0);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn an_edit_whose_commit_was_never_answered_appears_once(db: PgPool) {
     let (world, relay) = (World::new(&db).await, Relay::start(&db.connect_options()).await);
     let process = start_behind(&db, &[&relay]).await;
@@ -90,7 +90,7 @@ async fn an_edit_whose_commit_was_never_answered_appears_once(db: PgPool) {
     assert_eq!(world.text().await, "exactly once, and on");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_request_to_a_vanished_host_gets_503_while_a_slow_one_is_not_cut_off(db: PgPool) {
     let (world, relay) = (World::new(&db).await, Relay::start(&db.connect_options()).await);
     let token = create_token(&world, &world.ada).await;
@@ -117,7 +117,7 @@ async fn a_request_to_a_vanished_host_gets_503_while_a_slow_one_is_not_cut_off(d
     assert_eq!(cut_off.text(&token, world.document).await, "");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn the_next_host_takes_over_from_one_that_has_vanished(db: PgPool) {
     let world = World::new(&db).await;
     let (first, second) = (Relay::start(&db.connect_options()).await, Relay::start(&db.connect_options()).await);

@@ -5,8 +5,8 @@ use std::time::Duration;
 use rooms::log::InitialContent;
 use rooms::{Limits, lineage, wire};
 use sqlx::{Connection, PgConnection, PgPool};
+use testkit::outlet::room_channel;
 
-use crate::common::outlet::room_channel;
 use crate::rooms::client::{Client, Server, document};
 use crate::rooms::support::{World, insert_proposal, test_limits};
 
@@ -30,7 +30,7 @@ async fn wait_for_blocked_append(db: &PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_edit_is_neither_shown_nor_acknowledged_before_it_is_committed(db: PgPool) {
     let world = World::with_limits(&db, never_degraded()).await;
     let server = Server::start(&world).await;
@@ -64,7 +64,7 @@ async fn an_edit_is_neither_shown_nor_acknowledged_before_it_is_committed(db: Pg
     assert_eq!(reading.await.unwrap().unwrap().text, "on its way");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_edit_that_is_finally_refused_is_never_shown(db: PgPool) {
     let world = World::with_limits(&db, never_degraded()).await;
     let server = Server::start(&world).await;
@@ -87,7 +87,7 @@ async fn an_edit_that_is_finally_refused_is_never_shown(db: PgPool) {
     assert_eq!((ben.text(), ada.text()), (String::new(), "too late".into()), "its author still has it");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(own_database)]
 async fn when_one_document_in_a_batch_fails_the_others_are_written(db: PgPool) {
     let world = World::new(&db).await;
     let (other, first) = (insert_proposal(&db, world.team).await, insert_proposal(&db, world.team).await);
@@ -126,7 +126,7 @@ async fn when_one_document_in_a_batch_fails_the_others_are_written(db: PgPool) {
     assert_eq!(world.rooms.read(other).await.unwrap().text, "not written");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_log_has_no_gaps_under_concurrent_writes(db: PgPool) {
     let world = World::new(&db).await;
     let server = Server::start(&world).await;
@@ -159,7 +159,7 @@ fn server_edit(world: &World, nth: i32) -> rooms::ServerEdit {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn frames_are_acknowledged_by_number_per_connection(db: PgPool) {
     let world = World::new(&db).await;
     let server = Server::start(&world).await;
@@ -183,7 +183,7 @@ async fn frames_are_acknowledged_by_number_per_connection(db: PgPool) {
 }
 
 /// A peer that joins while others type never receives an update before its dependencies.
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_client_that_joins_during_edits_gets_the_text_first_and_then_the_updates(db: PgPool) {
     let world = World::with_limits(&db, never_degraded()).await;
     world.set_text("before ").await.unwrap();

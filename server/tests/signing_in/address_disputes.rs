@@ -61,7 +61,7 @@ async fn ask_for_review(company: &Company, reviewer: &Me) -> ProposalId {
     proposal
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn another_subject_at_the_same_provider_is_stopped_and_shown_to_the_operator(db: PgPool) {
     let (company, adas_browser, _) = with_ada(db).await;
     for verified in [false, true] {
@@ -78,7 +78,7 @@ async fn another_subject_at_the_same_provider_is_stopped_and_shown_to_the_operat
     assert_eq!(adas_browser.signed_in_name().await.as_deref(), Some("ada"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn after_a_release_the_newcomer_gets_an_empty_account(db: PgPool) {
     let (company, adas_browser, ada) = with_ada(db).await;
     let (server, olive) = (&company.server, &company.olive);
@@ -96,7 +96,7 @@ async fn after_a_release_the_newcomer_gets_an_empty_account(db: PgPool) {
     assert_eq!((back.account, back.email.as_str(), back.teams.len()), (ada.account, "king@example.org", 1));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_same_person_gets_the_account_in_place_of_the_old_subject_and_later_votes_are_marked(db: PgPool) {
     let (company, adas_browser, ada) = with_ada(db).await;
     let (service, olive) = (&company.server.service, company.olive.caller());
@@ -122,7 +122,7 @@ async fn the_same_person_gets_the_account_in_place_of_the_old_subject_and_later_
     assert_eq!(arrive(&company, "ada", true).await.status, 403, "the old subject opens it no more");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn no_notification_goes_to_an_address_that_the_provider_has_given_away(db: PgPool) {
     let (company, _, ada) = with_ada(db).await;
     let sent = async || {
@@ -142,7 +142,7 @@ async fn no_notification_goes_to_an_address_that_the_provider_has_given_away(db:
     assert_eq!(sent().await, 2);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_address_that_moves_to_a_colleague_is_in_dispute_until_its_holder_has_another(db: PgPool) {
     let (company, _, ada) = with_ada(db).await;
     let (_, bo) = company.enter("bo", json!({})).await;
@@ -153,7 +153,7 @@ async fn an_address_that_moves_to_a_colleague_is_in_dispute_until_its_holder_has
     assert_eq!(company.enter("bo", json!({ "email": ADDRESS })).await.1.email, ADDRESS);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_address_of_a_suspended_account_with_only_a_password_goes_to_the_operator_too(db: PgPool) {
     let company = Company::start(db).await;
     let ada = company.server.create_account("ada").await;
@@ -161,7 +161,7 @@ async fn the_address_of_a_suspended_account_with_only_a_password_goes_to_the_ope
     assert_eq!((arrive(&company, "nia", true).await.status, disputes(&company).await.len()), (403, 1));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn the_commands_list_and_decide(db: PgPool) {
     let (company, _, ada) = with_ada(db).await;
     let run = async |line: &str| quorum(&company.server, &format!("account {line}")).await;
@@ -182,7 +182,7 @@ async fn the_commands_list_and_decide(db: PgPool) {
     assert!(run(&format!("release --email {ADDRESS} --yes")).await.unwrap().contains("is free"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn whoever_took_an_address_without_proof_keeps_no_way_into_the_account(db: PgPool) {
     let (company, _, ada) = with_ada(db).await;
     let server = &company.server;

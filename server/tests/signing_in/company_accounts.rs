@@ -20,7 +20,7 @@ async fn mailed_code(server: &Server, browser: &Browser) -> (String, String) {
     (mail.code(), mail.to)
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_subject_names_the_account_and_its_name_and_verified_address_follow(db: PgPool) {
     let company = Company::start(db).await;
     let (_, first) = company.enter("ada", json!({})).await;
@@ -32,7 +32,7 @@ async fn the_subject_names_the_account_and_its_name_and_verified_address_follow(
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_same_subject_at_another_provider_is_another_person(db: PgPool) {
     let company = Company::start(db).await;
     company.enter("ada", json!({})).await;
@@ -41,7 +41,7 @@ async fn the_same_subject_at_another_provider_is_another_person(db: PgPool) {
     assert_eq!(browser.signed_in_name().await, None);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_unverified_address_gets_an_account_only_with_a_code(db: PgPool) {
     let Company { server, acme, .. } = Company::start(db).await;
     let browser = server.browser();
@@ -58,7 +58,7 @@ async fn an_unverified_address_gets_an_account_only_with_a_code(db: PgPool) {
     assert_eq!(browser.signed_in_name().await.as_deref(), Some("ada"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn without_an_address_or_a_welcome_no_account_is_made(db: PgPool) {
     let Company { server, acme, .. } = Company::start(db).await;
     let refusal = async |changes| {
@@ -73,7 +73,7 @@ async fn without_an_address_or_a_welcome_no_account_is_made(db: PgPool) {
     assert_eq!(server.count_rows("accounts").await, 1);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_invitation_makes_one_account_whatever_its_domain(db: PgPool) {
     let Company { server, acme, olive, .. } = Company::start(db).await;
     let link: NewLink = olive.rpc("teams/invite", &[("team", "payments"), ("email", ""), ("role", "editor")]).await.json();
@@ -86,7 +86,7 @@ async fn an_invitation_makes_one_account_whatever_its_domain(db: PgPool) {
     assert_eq!([arrive("ada").await, arrive("bo").await], [Some(Role::Editor), None]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_existing_account_is_linked_by_its_password_and_never_by_its_address_alone(db: PgPool) {
     let company = Company::start(db).await;
     let (ada, browser) = (company.server.create_account("ada").await, company.server.browser());
@@ -101,7 +101,7 @@ async fn an_existing_account_is_linked_by_its_password_and_never_by_its_address_
     assert_eq!(company.enter("ada", json!({})).await.1.account, ada.account);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn linking_by_a_code_ends_every_earlier_way_in(db: PgPool) {
     let Company { server, acme, team, .. } = Company::start(db).await;
     let (earlier, browser) = (server.create_member(team, "ada", Role::Editor).await, server.browser());
@@ -117,7 +117,7 @@ async fn linking_by_a_code_ends_every_earlier_way_in(db: PgPool) {
     assert_eq!(server.browser().sign_in(&earlier.email, PASSWORD).await.status, 422);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn linking_in_the_settings_needs_the_password_and_an_identity_that_is_free(db: PgPool) {
     let company = Company::start(db).await;
     let (ada, acme) = (company.server.create_account("ada").await, &company.acme);
@@ -130,7 +130,7 @@ async fn linking_in_the_settings_needs_the_password_and_an_identity_that_is_free
     assert_eq!(company.enter("bo", json!({})).await.1.account, bo.account);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_sign_in_revives_no_suspended_account_and_opens_no_machines(db: PgPool) {
     let company = Company::start(db).await;
     let (server, (_, ada)) = (&company.server, company.enter("ada", json!({})).await);

@@ -22,7 +22,7 @@ async fn allow_passwords(company: &Company, allowed: bool) {
     company.olive.rpc("operator/passwords", &[("allowed", &allowed.to_string())]).await.assert_ok();
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn after_twelve_hours_the_provider_renews_the_same_session_without_a_form(db: PgPool) {
     let company = Company::start(db).await;
     let (browser, _) = company.enter("ada", json!({})).await;
@@ -39,7 +39,7 @@ async fn after_twelve_hours_the_provider_renews_the_same_session_without_a_form(
     assert_eq!(other_tab.signed_in_name().await.as_deref(), Some("ada"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_refused_renewal_ends_the_session(db: PgPool) {
     let company = Company::start(db).await;
     let ((browser, _), acme) = (company.enter("ada", json!({})).await, &company.acme);
@@ -50,7 +50,7 @@ async fn a_refused_renewal_ends_the_session(db: PgPool) {
     assert_eq!(company.problem().await, "", "it is no fault of the provider");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn another_persons_proof_does_not_renew_a_session(db: PgPool) {
     let company = Company::start(db).await;
     company.enter("bo", json!({})).await;
@@ -61,7 +61,7 @@ async fn another_persons_proof_does_not_renew_a_session(db: PgPool) {
     assert_eq!((browser.signed_in_name().await.as_deref(), adas_cookie.signed_in_name().await), (Some("bo"), None));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_proof_is_extended_once_while_the_provider_is_away(db: PgPool) {
     let company = Company::start(db).await;
     let (browser, _) = company.enter("ada", json!({})).await;
@@ -76,7 +76,7 @@ async fn a_proof_is_extended_once_while_the_provider_is_away(db: PgPool) {
     assert_eq!(morning().await, (303, true), "a new proof can be extended again");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn after_signing_out_the_provider_is_asked_to_let_the_person_choose(db: PgPool) {
     let company = Company::start(db).await;
     let ((browser, _), acme) = (company.enter("ada", json!({})).await, &company.acme);
@@ -87,7 +87,7 @@ async fn after_signing_out_the_provider_is_asked_to_let_the_person_choose(db: Pg
     assert!(without_a_chooser.header("location").contains("prompt=login"), "{without_a_chooser:?}");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn with_passwords_off_only_operators_can_use_or_get_one(db: PgPool) {
     let company = Company::start(db).await;
     let (server, olive, new) = (&company.server, &company.olive, "herons by the weir");
@@ -118,7 +118,7 @@ async fn with_passwords_off_only_operators_can_use_or_get_one(db: PgPool) {
     server.browser().sign_in(&ada.email, PASSWORD).await.assert_ok();
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn no_password_link_is_mailed_to_a_company_account_or_while_passwords_are_off(db: PgPool) {
     let company = Company::start(db).await;
     let server = &company.server;
@@ -136,7 +136,7 @@ async fn no_password_link_is_mailed_to_a_company_account_or_while_passwords_are_
     assert_eq!([links_after_asking("bo@example.org").await, links_after_asking("olive@example.org").await], [0, 1]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn with_passwords_off_a_persons_tokens_sleep_seven_days_after_the_last_proof(db: PgPool) {
     let company = Company::start(db).await;
     let (server, service) = (&company.server, &company.server.service);

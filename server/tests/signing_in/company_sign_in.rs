@@ -6,7 +6,7 @@ use time::Duration;
 
 use crate::signing_in::provider::{Company, FIRST_KEY, Key, Provider, Signature, claims};
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_first_sign_in_makes_an_account_and_returns_to_the_page(db: PgPool) {
     let Company { server, acme, .. } = Company::start(db).await;
     let browser = server.browser();
@@ -21,7 +21,7 @@ async fn a_first_sign_in_makes_an_account_and_returns_to_the_page(db: PgPool) {
     assert_eq!(browser.get(&back).await.status, 403, "an answer works once");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_sign_in_never_leads_to_another_site(db: PgPool) {
     let Company { server, acme, .. } = Company::start(db).await;
     for next in ["//other.example", "/%5Cother.example", "https://other.example", "/%09/other.example"] {
@@ -31,7 +31,7 @@ async fn a_sign_in_never_leads_to_another_site(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_token_that_fails_a_check_signs_nobody_in_and_the_operator_reads_why(db: PgPool) {
     let company = Company::start(db).await;
     let (browser, acme, now) = (company.server.browser(), &company.acme, company.server.service.clock().now().unix_timestamp());
@@ -56,24 +56,24 @@ async fn a_token_that_fails_a_check_signs_nobody_in_and_the_operator_reads_why(d
     company.enter("ada", json!({ "exp": company.server.service.clock().now().unix_timestamp() - 30 })).await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_answer_works_only_in_the_browser_that_asked(db: PgPool) {
     let Company { server, acme, .. } = Company::start(db).await;
-    let (asker, other) = (server.browser(), server.browser());
-    let (asked, others) = (acme.begin(&asker, "").await, acme.begin(&other, "").await);
+    let (browser, other) = (server.browser(), server.browser());
+    let (asked, others) = (acme.begin(&browser, "").await, acme.begin(&other, "").await);
     let back = acme.approve(&asked, &claims("ada", json!({})));
     assert_eq!(other.get(&back).await.status, 403);
     let with_its_own_state = acme.approve(&asked, &claims("ada", json!({}))).replace(&asked["state"], &others["state"]);
     assert_eq!((other.get(&with_its_own_state).await.status, other.signed_in_name().await), (403, None));
 
-    assert_eq!(asker.get(&back).await.status, 303);
+    assert_eq!(browser.get(&back).await.status, 303);
     // The start of a state names its cookie, and the rest must match too.
     let asked = acme.begin(&other, "").await;
     let longer = acme.approve(&asked, &claims("ada", json!({}))).replace("&code", "x&code");
     assert_eq!((other.get(&longer).await.status, other.signed_in_name().await), (403, None));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn two_tabs_can_sign_in_at_the_same_time(db: PgPool) {
     let Company { server, acme, .. } = Company::start(db).await;
     let browser = server.browser();
@@ -82,7 +82,7 @@ async fn two_tabs_can_sign_in_at_the_same_time(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn one_providers_answer_is_refused_at_the_address_of_another(db: PgPool) {
     let company = Company::start(db).await;
     let (browser, acme) = (company.server.browser(), &company.acme);
@@ -97,7 +97,7 @@ async fn one_providers_answer_is_refused_at_the_address_of_another(db: PgPool) {
     assert_eq!((company.problem().await.as_str(), browser.signed_in_name().await), ("Another issuer answered.", None));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn new_keys_are_fetched_when_they_are_needed_but_once_a_minute_at_most(db: PgPool) {
     let company = Company::start(db).await;
     let (browser, acme) = (company.server.browser(), &company.acme);
@@ -117,7 +117,7 @@ async fn new_keys_are_fetched_when_they_are_needed_but_once_a_minute_at_most(db:
     company.enter("ada", json!({})).await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_provider_that_is_away_or_refuses_is_named_on_a_page(db: PgPool) {
     let company = Company::start(db).await;
     let (browser, acme) = (company.server.browser(), &company.acme);

@@ -44,7 +44,7 @@ async fn remove_rule(company: &Company, value: &str) {
     company.olive.rpc("rules/remove", &[("team", "payments"), ("rule", &rule)]).await.assert_ok();
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn no_answer_removes_nobody_at_a_sign_in_and_the_operator_is_told(db: PgPool) {
     let company = with_rules(db).await;
     answer_groups(&company, json!(["engineers"]));
@@ -68,7 +68,7 @@ async fn no_answer_removes_nobody_at_a_sign_in_and_the_operator_is_told(db: PgPo
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn no_answer_demotes_nobody_when_a_session_is_confirmed(db: PgPool) {
     let company = with_rules(db).await;
     add_rule(&company.olive, "acme", ["*", "viewer", ""]).await.assert_ok();
@@ -84,7 +84,7 @@ async fn no_answer_demotes_nobody_when_a_session_is_confirmed(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_old_list_is_not_held_against_a_new_rule(db: PgPool) {
     let company = with_rules(db).await;
     company.olive.rpc("groups/make", &[("team", "payments"), ("name", "security")]).await.assert_ok();
@@ -107,7 +107,7 @@ async fn an_old_list_is_not_held_against_a_new_rule(db: PgPool) {
     assert_eq!(role(&company).await, None);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_busy_provider_counts_as_away(db: PgPool) {
     let company = Company::start(db).await;
     let acme = &company.acme;
@@ -123,7 +123,7 @@ async fn a_busy_provider_counts_as_away(db: PgPool) {
     assert!(company.problem().await.contains("429"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn only_a_newcomer_needs_the_address_from_userinfo(db: PgPool) {
     let company = with_rules(db).await;
     let bare = json!({ "email": null, "email_verified": null, "name": null, "preferred_username": "u1815" });

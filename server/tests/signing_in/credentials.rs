@@ -19,7 +19,7 @@ async fn post(server: &Server, token: &str, path: &str, body: Value) -> TestResp
         .await
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn short_and_common_passwords_are_refused_on_pages_but_old_ones_still_sign_in(db: PgPool) {
     let server = Server::start(db).await;
     let ada = server.create_account("ada").await;
@@ -39,7 +39,7 @@ async fn short_and_common_passwords_are_refused_on_pages_but_old_ones_still_sign
     server.browser().sign_in(&ada.email, "password").await.assert_ok();
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_draft_token_proposes_and_comments_but_never_approves(db: PgPool) {
     let server = Server::start(db).await;
     let team = server.create_team("payments").await;
@@ -64,7 +64,7 @@ async fn a_draft_token_proposes_and_comments_but_never_approves(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_socket_token_opens_only_sockets_and_only_for_minutes(db: PgPool) {
     let server = Server::start(db).await;
     let team = server.create_team("payments").await;
@@ -83,7 +83,7 @@ async fn a_socket_token_opens_only_sockets_and_only_for_minutes(db: PgPool) {
     assert!(matches!(first_frame().await, Message::Close(Some(frame)) if u16::from(frame.code) == 4401));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn changing_the_password_renews_the_session_identifier(db: PgPool) {
     let server = Server::start(db).await;
     let ada = server.create_account("ada").await;
@@ -99,7 +99,7 @@ async fn changing_the_password_renews_the_session_identifier(db: PgPool) {
     assert!(matches!(&last, Some(Ok(Message::Close(Some(frame)))) if u16::from(frame.code) == 1011), "{last:?}");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn all_other_sessions_end_at_once(db: PgPool) {
     let server = Server::start(db).await;
     let ada = server.create_account("ada").await;
@@ -108,7 +108,7 @@ async fn all_other_sessions_end_at_once(db: PgPool) {
     assert_eq!((ada.browser.signed_in_name().await.as_deref(), phone.signed_in_name().await), (Some("ada"), None));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_browser_must_ask_again_before_it_shows_a_cached_picture(db: PgPool) {
     let server = Server::start(db).await;
     let ada = server.create_member(server.create_team("payments").await, "ada", Role::Editor).await;
@@ -134,7 +134,7 @@ fn a_code_blocks_language_sets_no_class_of_its_own() {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn people_see_their_own_security_events_and_the_operator_sees_all(db: PgPool) {
     let server = Server::start(db).await;
     let team = server.create_team("payments").await;

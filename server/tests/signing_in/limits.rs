@@ -21,7 +21,7 @@ async fn until_limited(times: usize, attempt: impl AsyncFn(usize) -> u16) -> usi
     times
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn one_address_is_limited_across_accounts(db: PgPool) {
     let server = server(db).await;
     // Starts with a nearly empty bucket, because each guess costs a hash.
@@ -39,7 +39,7 @@ async fn one_address_is_limited_across_accounts(db: PgPool) {
     assert_eq!(until_limited(10, guess).await, 1, "one comes back every 15 seconds");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_unknown_account_is_limited_like_a_known_account(db: PgPool) {
     let server = server(db).await;
     server.create_account("ada").await;
@@ -51,7 +51,7 @@ async fn an_unknown_account_is_limited_like_a_known_account(db: PgPool) {
     assert_eq!(counts, [10, 10]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_set_up_code_cannot_be_guessed(db: PgPool) {
     let server = server(db).await;
     let form = |code| [("code", code), ("name", "Ada"), ("email", "ada@example.org"), ("password", PASSWORD), ("team", "Payments")];
@@ -63,7 +63,7 @@ async fn the_set_up_code_cannot_be_guessed(db: PgPool) {
     guesser.rpc("accounts/set_up", &form(SET_UP_CODE)).await.assert_ok();
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn links_cannot_be_guessed(db: PgPool) {
     let server = server(db).await;
     let guesser = server.browser().at_address("198.51.100.1");
@@ -80,7 +80,7 @@ async fn links_cannot_be_guessed(db: PgPool) {
     assert_eq!(until_limited(40, sign_up).await, 20);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_current_password_cannot_be_guessed_from_a_signed_in_browser(db: PgPool) {
     let server = server(db).await;
     let ada = server.create_account("ada").await;
@@ -91,7 +91,7 @@ async fn the_current_password_cannot_be_guessed_from_a_signed_in_browser(db: PgP
     assert_eq!(browser.signed_in_name().await.as_deref(), Some("ada"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn limits_survive_a_restart(db: PgPool) {
     let first = server(db.clone()).await;
     first.create_account("ada").await;

@@ -17,7 +17,7 @@ async fn link(provider: &Provider, person: &Person) {
     assert_eq!(person.browser.get(&back).await.status, 303);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_linked_account_gets_a_password_link_only_if_it_asks_while_signed_in(db: PgPool) {
     let Company { server, acme, team, .. } = Company::start(db).await;
     let ada = server.create_member(team, "ada", Role::Editor).await;
@@ -40,7 +40,7 @@ async fn a_linked_account_gets_a_password_link_only_if_it_asks_while_signed_in(d
     assert_eq!(reset(mail_after_asking(&ada.browser).await.secret()).await, 200);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_second_provider_gets_a_code_only_in_a_browser_that_is_signed_in_to_the_account(db: PgPool) {
     let company = Company::start(db).await;
     let (server, (_, ada)) = (&company.server, company.enter("ada", json!({})).await);
@@ -57,7 +57,7 @@ async fn a_second_provider_gets_a_code_only_in_a_browser_that_is_signed_in_to_th
     assert_eq!(company.acme.sign_in(&server.browser(), &claims("ada", json!({}))).await.header("location"), "/sign-in/confirm");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_operator_can_add_a_second_provider_to_an_account(db: PgPool) {
     let company = Company::start(db).await;
     let (server, (_, ada)) = (&company.server, company.enter("ada", json!({})).await);
@@ -70,7 +70,7 @@ async fn the_operator_can_add_a_second_provider_to_an_account(db: PgPool) {
     assert_eq!(company.enter("ada", json!({})).await.1.account, ada.account);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_code_that_was_mailed_before_the_account_was_linked_opens_nothing(db: PgPool) {
     let Company { server, acme, .. } = Company::start(db).await;
     let (ada, browser) = (server.create_account("ada").await, server.browser());
@@ -81,7 +81,7 @@ async fn a_code_that_was_mailed_before_the_account_was_linked_opens_nothing(db: 
     assert_eq!((browser.rpc("sign_in/link_by_code", &[("code", &code)]).await.status, browser.signed_in_name().await), (403, None));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_code_does_not_stand_in_for_a_passkey(db: PgPool) {
     let company = Company::start(db).await;
     let server = &company.server;
@@ -101,7 +101,7 @@ async fn a_code_does_not_stand_in_for_a_passkey(db: PgPool) {
     assert_eq!(disputes(&company).await.len(), 1);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_named_guest_link_stops_when_its_address_is_no_longer_the_accounts(db: PgPool) {
     let review = Review::start(db).await;
     let acme = Provider::add_to(&review.server, "acme").await;

@@ -29,7 +29,7 @@ async fn reset(server: &Server, link: &str) -> TestResponse {
     server.browser().rpc("accounts/reset_password", &[("link", link), ("password", NEW_PASSWORD)]).await
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_team_admin_cannot_create_a_password_link(db: PgPool) {
     let server = Server::start(db).await;
     let team = server.create_team("payments").await;
@@ -40,7 +40,7 @@ async fn a_team_admin_cannot_create_a_password_link(db: PgPool) {
     assert_eq!(server.count_rows("password_resets").await, 0);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn votes_after_an_operators_link_are_marked_until_the_person_resets_by_mail(db: PgPool) {
     let server = Server::start_with(db, ServerOptions { mail: true, ..ServerOptions::default() }).await;
     let (team, olive, service) = (server.create_team("payments").await, operator(&server, "olive").await, &server.service);
@@ -77,7 +77,7 @@ async fn votes_after_an_operators_link_are_marked_until_the_person_resets_by_mai
     assert!(!approved_gate().await.contains(mark));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_invitation_ends_when_its_maker_is_suspended(db: PgPool) {
     let server = Server::start(db).await;
     let (team, olive) = (server.create_team("payments").await, operator(&server, "olive").await);
@@ -88,7 +88,7 @@ async fn an_invitation_ends_when_its_maker_is_suspended(db: PgPool) {
     assert_eq!(answer.status, 404);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_password_link_ends_when_its_maker_is_no_longer_an_operator(db: PgPool) {
     let server = Server::start(db).await;
     let (olive, otto, bo) = (operator(&server, "olive").await, operator(&server, "otto").await, server.create_account("bo").await);
@@ -98,7 +98,7 @@ async fn a_password_link_ends_when_its_maker_is_no_longer_an_operator(db: PgPool
     server.browser().sign_in(&bo.email, PASSWORD).await.assert_ok();
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_reset_revokes_all_tokens_if_asked_to(db: PgPool) {
     let server = Server::start(db).await;
     let team = server.create_team("payments").await;

@@ -11,7 +11,7 @@ use crate::common::Server;
 use crate::signing_in::provider::Company;
 use crate::signing_in::provider_cli::quorum;
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn switching_passwords_off_ends_their_sessions_and_sockets_for_good(db: PgPool) {
     let company = Company::start(db).await;
     let (server, olive) = (&company.server, &company.olive);
@@ -35,7 +35,7 @@ async fn switching_passwords_off_ends_their_sessions_and_sockets_for_good(db: Pg
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_operators_password_session_ends_with_the_role(db: PgPool) {
     let Company { server, olive, .. } = Company::start(db).await;
     let otto = server.create_account("otto").await;
@@ -46,7 +46,7 @@ async fn an_operators_password_session_ends_with_the_role(db: PgPool) {
     assert_eq!(otto.browser.signed_in_name().await, None);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_sign_in_that_was_checked_just_before_the_switch_stores_no_session(db: PgPool) {
     let Company { server, olive, .. } = Company::start(db).await;
     let (ada, now) = (server.create_account("ada").await, server.service.clock().now());
@@ -57,9 +57,8 @@ async fn a_sign_in_that_was_checked_just_before_the_switch_stores_no_session(db:
     assert_eq!(db::sessions::find(&server.db, b"late", now).await.unwrap(), None);
 }
 
-#[sqlx::test(migrations = false)]
+#[testkit::test(no_schema)]
 async fn an_upgrade_ends_those_that_outlived_an_earlier_switch(db: PgPool) {
-    sqlx::raw_sql("drop schema public cascade; create schema public").execute(&db).await.unwrap();
     db::MIGRATIONS.run_to(43, &db).await.unwrap();
     let server = Server::start(db).await;
     let (ada, olive) = (server.create_account("ada").await, server.create_account("olive").await);

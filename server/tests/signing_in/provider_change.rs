@@ -30,7 +30,7 @@ async fn count_marked(server: &Server) -> i64 {
     sqlx::query_scalar("select count(operator_link_at) from accounts").fetch_one(&server.db).await.unwrap()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_linked_subject_opens_the_account_and_keeps_its_teams_when_the_old_provider_goes(db: PgPool) {
     let company = with_rules(db).await;
     let (server, next) = (&company.server, Provider::add_to(&company.server, "next").await);
@@ -52,7 +52,7 @@ async fn a_linked_subject_opens_the_account_and_keeps_its_teams_when_the_old_pro
     assert_eq!((back.account, back.teams.len()), (ada.account, 1));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_subject_is_taken_only_from_a_suspended_account(db: PgPool) {
     let company = Company::start(db).await;
     let (server, next) = (&company.server, Provider::add_to(&company.server, "next").await);
@@ -64,7 +64,7 @@ async fn a_subject_is_taken_only_from_a_suspended_account(db: PgPool) {
     assert_eq!(enter(server, &next, "king", json!({})).await.unwrap().account, ada.account);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn the_command_links_a_list_wholly_or_not_at_all_and_only_when_told_to(db: PgPool) {
     let company = Company::start(db).await;
     let (server, next, file) = (&company.server, Provider::add_to(&company.server, "next").await, NamedTempFile::new().unwrap());
@@ -84,7 +84,7 @@ async fn the_command_links_a_list_wholly_or_not_at_all_and_only_when_told_to(db:
     assert_eq!(enter(server, &next, "bo", json!({ "sub": "2" })).await.unwrap().account, bo.account);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn without_mail_or_a_password_an_attempt_shows_the_operator_the_new_subject(db: PgPool) {
     let server = Server::start(db).await;
     server.create_account("olive").await;
@@ -97,7 +97,7 @@ async fn without_mail_or_a_password_an_attempt_shows_the_operator_the_new_subjec
     assert_eq!(enter(&server, &next, "ada", json!({ "sub": "4711" })).await.unwrap().account, ada.account);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn the_operator_sees_the_groups_that_a_provider_last_sent(db: PgPool) {
     let company = Company::start(db).await;
     company.enter("ada", json!({ "groups": ["sales"] })).await;

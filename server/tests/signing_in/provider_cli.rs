@@ -31,7 +31,7 @@ fn assert_refused(result: Result<String, String>, reason: &str) {
     assert!(result.as_ref().is_err_and(|error| error.contains(reason)), "{result:?}");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_provider_is_set_listed_tested_and_removed(db: PgPool) {
     let server = Server::start(db).await;
     server.create_account("olive").await;
@@ -55,7 +55,7 @@ async fn a_provider_is_set_listed_tested_and_removed(db: PgPool) {
     assert_refused(quorum(&server, "provider remove acme").await, "no such way to sign in");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn another_issuer_gets_neither_the_stored_secret_nor_the_people(db: PgPool) {
     let company = Company::start(db).await;
     let server = &company.server;
@@ -66,7 +66,7 @@ async fn another_issuer_gets_neither_the_stored_secret_nor_the_people(db: PgPool
     assert_refused(quorum(server, &format!("{set} --secret-file -")).await, "People have signed in with this issuer");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn passwords_are_switched_off_only_while_there_is_a_provider(db: PgPool) {
     let server = Server::start(db).await;
     let team = server.create_team("payments").await;

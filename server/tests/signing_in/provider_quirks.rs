@@ -25,7 +25,7 @@ async fn refusal(company: &Company, changes: Value) -> String {
 }
 
 // zitadel.com/docs/apis/openidoauth/claims: `aud` has all client ids and the project's id, and `azp` the client that asked.
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn zitadels_token_for_several_audiences_counts_only_if_it_was_issued_to_quorum(db: PgPool) {
     const ROLES: &str = "urn:zitadel:iam:org:project:roles";
     let company = with_rules(db).await;
@@ -39,7 +39,7 @@ async fn zitadels_token_for_several_audiences_counts_only_if_it_was_issued_to_qu
 }
 
 // Keycloak's `OIDCWellKnownProvider` lists these values, and its earlier releases list none.
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn after_signing_out_a_provider_without_an_account_chooser_is_asked_for_its_form(db: PgPool) {
     let company = Company::start(db).await;
     let ((browser, _), acme) = (company.enter("ada", json!({})).await, &company.acme);
@@ -51,7 +51,7 @@ async fn after_signing_out_a_provider_without_an_account_chooser_is_asked_for_it
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_provider_says_whether_its_issuer_ends_in_a_slash(db: PgPool) {
     let company = Company::start(db).await;
     let (acme, service) = (&company.acme, &company.server.service);
@@ -69,7 +69,7 @@ async fn the_provider_says_whether_its_issuer_ends_in_a_slash(db: PgPool) {
     assert!(service.check_provider("acme").await.unwrap_err().to_string().contains("unexpected issuer"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_secret_is_sent_as_the_provider_takes_it_and_a_refused_one_is_named(db: PgPool) {
     const SECRET: &str = "a+b/c d";
     let company = Company::start(db).await;
@@ -89,7 +89,7 @@ async fn a_secret_is_sent_as_the_provider_takes_it_and_a_refused_one_is_named(db
 }
 
 // Okta answers with an error where its limit of 100 applies ("The groups claim matched too many groups"), and cuts no list short.
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn someone_with_exactly_100_groups_leaves_a_team_like_anyone_else(db: PgPool) {
     let company = with_rules(db).await;
     company.enter("ada", json!({ "groups": ["engineers"] })).await;
@@ -98,7 +98,7 @@ async fn someone_with_exactly_100_groups_leaves_a_team_like_anyone_else(db: PgPo
     assert_eq!(company.problem().await, "");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn authentik_without_a_signing_key_fails_its_test_with_the_remedy(db: PgPool) {
     let company = Company::start(db).await;
     company.acme.state().is_keyless = true;
@@ -127,7 +127,7 @@ pub async fn start_proxy(certificates: &Certificates, provider: &str) -> (String
     (address, requests)
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn requests_go_through_the_environments_proxy_unless_the_provider_is_on_this_machine(db: PgPool) {
     const ISSUER: &str = "https://id.acme.invalid";
     let (company, certificates) = (Company::start(db).await, Certificates::issued_for(&["id.acme.invalid"]));

@@ -14,7 +14,7 @@ fn invalid_field(error: &AppError) -> &str {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_session_id_planted_before_sign_in_is_invalid_afterwards(db: PgPool) {
     let server = Server::start(db).await;
     server.create_account("ada").await;
@@ -26,7 +26,7 @@ async fn a_session_id_planted_before_sign_in_is_invalid_afterwards(db: PgPool) {
     assert_eq!(server.browser().with_cookie(&planted).signed_in_name().await, None);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn signing_in_again_replaces_the_session(db: PgPool) {
     let server = Server::start(db).await;
     let (ada, _bob) = (server.create_account("ada").await, server.create_account("bob").await);
@@ -36,7 +36,7 @@ async fn signing_in_again_replaces_the_session(db: PgPool) {
     assert_eq!(server.browser().with_cookie(&before).signed_in_name().await, None);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn signing_out_invalidates_the_cookie(db: PgPool) {
     let server = Server::start(db).await;
     let ada = server.create_account("ada").await;
@@ -48,7 +48,7 @@ async fn signing_out_invalidates_the_cookie(db: PgPool) {
     assert_eq!(server.count_rows("sessions").await, 0);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_anonymous_client_gets_no_session(db: PgPool) {
     let server = Server::start(db).await;
     let browser = server.browser();
@@ -57,7 +57,7 @@ async fn an_anonymous_client_gets_no_session(db: PgPool) {
     assert_eq!((browser.cookies(), server.count_rows("sessions").await), (None, 0));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_session_ends_after_fourteen_idle_days_or_ninety_days_in_total(db: PgPool) {
     let server = Server::start(db).await;
     let ada = server.create_account("ada").await;
@@ -72,7 +72,7 @@ async fn a_session_ends_after_fourteen_idle_days_or_ninety_days_in_total(db: PgP
     assert_eq!(idle.signed_in_name().await, None);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn people_see_their_sessions_and_end_them(db: PgPool) {
     let server = Server::start(db).await;
     let (ada, bob) = (server.create_account("ada").await, server.create_account("bob").await);
@@ -86,7 +86,7 @@ async fn people_see_their_sessions_and_end_them(db: PgPool) {
     assert_eq!(ada.rpc("accounts/end_session", &[("key", "no such key")]).await.status, 404);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn beyond_a_hundred_sessions_the_least_recently_used_ends(db: PgPool) {
     let server = Server::start(db).await;
     let ada = server.create_account("ada").await;
@@ -101,7 +101,7 @@ async fn beyond_a_hundred_sessions_the_least_recently_used_ends(db: PgPool) {
     assert_eq!(browser.signed_in_name().await.as_deref(), Some("ada"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn changing_the_password_ends_the_other_sessions(db: PgPool) {
     let server = Server::start(db).await;
     let ada = server.create_account("ada").await;
@@ -115,7 +115,7 @@ async fn changing_the_password_ends_the_other_sessions(db: PgPool) {
     server.browser().sign_in("ada@example.org", "herons by the weir").await.assert_ok();
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn neither_sessions_nor_links_can_be_used_from_a_copy_of_the_database(db: PgPool) {
     let server = Server::start(db).await;
     let ada = server.create_account("ada").await;

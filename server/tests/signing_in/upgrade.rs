@@ -18,9 +18,8 @@ const SECRETS: &str = "
     select sha256('reset'), id, now(), now() + interval '1 hour' from accounts where name = 'bo';
 ";
 
-#[sqlx::test(migrations = false)]
+#[testkit::test(no_schema)]
 async fn sessions_passwords_tokens_and_links_of_format_0031_still_work(db: PgPool) {
-    sqlx::raw_sql("drop schema public cascade; create schema public").execute(&db).await.unwrap();
     db::MIGRATIONS.run_to(31, &db).await.unwrap();
     let server = Server::start(db).await;
     let ada = server.create_member(server.create_team("payments").await, "ada", Role::Admin).await;

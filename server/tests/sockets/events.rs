@@ -14,12 +14,11 @@ use platform::clock::fresh_id;
 use server::web::events;
 use server::web::upgrade::Upgrade;
 use sqlx::PgPool;
+use testkit::world::World;
 use tokio::net::TcpStream;
 use tokio_tungstenite::tungstenite::Message;
 use tokio_tungstenite::{MaybeTlsStream, WebSocketStream, connect_async};
 use tokio_util::sync::CancellationToken;
-
-use crate::common::world::World;
 
 /// A page's socket, and the caller that the server sees for it.
 struct Page {
@@ -95,7 +94,7 @@ impl Page {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_page_receives_hints_only_for_its_own_teams_and_account(db: PgPool) {
     let world = World::new(db).await;
     let mut page = Page::open(&world, &world.vi).await;
@@ -118,7 +117,7 @@ async fn a_page_receives_hints_only_for_its_own_teams_and_account(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_page_receives_the_hints_published_while_it_was_loading(db: PgPool) {
     let world = World::new(db).await;
     let (theirs, mine) = (Hint::Inbox { account: world.bo.account }, Hint::Threads { team: world.team, id: ProposalId(fresh_id()) });
@@ -132,7 +131,7 @@ async fn a_page_receives_the_hints_published_while_it_was_loading(db: PgPool) {
     assert_eq!(page.next_hint().await, Hint::Designs { team: world.team }, "each once");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_page_receives_no_hints_for_a_team_after_leaving_it(db: PgPool) {
     let world = World::new(db).await;
     let mut page = Page::open(&world, &world.vi).await;
@@ -144,7 +143,7 @@ async fn a_page_receives_no_hints_for_a_team_after_leaving_it(db: PgPool) {
     assert_eq!(page.next_hint().await, Hint::Inbox { account: world.vi.account });
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_socket_closes_when_its_caller_is_signed_out(db: PgPool) {
     let world = World::new(db).await;
     let mut page = Page::open(&world, &world.vi).await;
@@ -153,7 +152,7 @@ async fn a_socket_closes_when_its_caller_is_signed_out(db: PgPool) {
     assert_eq!(page.close_code().await, 4401);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_socket_closes_when_the_server_stops_or_the_page_sends_a_message(db: PgPool) {
     let world = World::new(db).await;
     let mut page = Page::open(&world, &world.vi).await;
@@ -164,7 +163,7 @@ async fn a_socket_closes_when_the_server_stops_or_the_page_sends_a_message(db: P
     assert_eq!(page.close_code().await, 1003);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_page_that_missed_hints_is_told_to_fetch_everything(db: PgPool) {
     let world = World::new(db).await;
     let mut page = Page::open(&world, &world.vi).await;

@@ -25,7 +25,7 @@ async fn act_on_ada(fixture: &Fixture, at: &Server, verb: &str, more: &[(&str, &
     at.signed_in_browser(fixture.admin.account).await.rpc(verb, &form).await.assert_ok();
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn removing_a_member_on_another_server_closes_their_documents(db: PgPool) {
     let fixture = Fixture::new(db).await;
     let mut editor = fixture.open_editor().await;
@@ -33,7 +33,7 @@ async fn removing_a_member_on_another_server_closes_their_documents(db: PgPool) 
     assert_eq!(promptly(editor.until_closed()).await, 4403);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn suspending_an_account_on_another_server_closes_all_its_sockets(db: PgPool) {
     let fixture = Fixture::new(db).await;
     let sockets = OpenSockets::open(&fixture).await;
@@ -41,7 +41,7 @@ async fn suspending_an_account_on_another_server_closes_all_its_sockets(db: PgPo
     sockets.assert_closed().await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn revoking_a_token_or_session_on_another_server_closes_its_sockets(db: PgPool) {
     let fixture = Fixture::new(db).await;
     let other = start_second_server(&fixture).await;
@@ -66,7 +66,7 @@ async fn revoking_a_token_or_session_on_another_server_closes_its_sockets(db: Pg
     kept.wait_handled().await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_role_change_on_another_server_applies_to_open_sockets(db: PgPool) {
     let fixture = Fixture::new(db).await;
     let other = start_second_server(&fixture).await;
@@ -84,7 +84,7 @@ async fn a_role_change_on_another_server_applies_to_open_sockets(db: PgPool) {
     assert_eq!(fixture.text().await, format!("mine {TEXT}"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn holding_releasing_or_deleting_on_another_server_applies_to_open_sockets(db: PgPool) {
     let fixture = Fixture::new(db).await;
     let other = start_second_server(&fixture).await.service;
@@ -114,7 +114,7 @@ async fn holding_releasing_or_deleting_on_another_server_applies_to_open_sockets
     assert_eq!(promptly(editor.until_closed()).await, 4404);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn each_change_is_found_once_after_its_commit_in_any_order(db: PgPool) {
     let fixture = Fixture::new(db.clone()).await;
     let (ada, admin) = (fixture.ada.account, fixture.admin.account);

@@ -13,7 +13,7 @@ async fn attend(fixture: &Fixture, who: &Person) -> Client {
     client
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn readers_see_each_other_under_their_real_names_until_they_leave(db: PgPool) {
     let fixture = Fixture::new(db).await;
     let mut ada = attend(&fixture, &fixture.ada).await;
@@ -30,7 +30,7 @@ async fn readers_see_each_other_under_their_real_names_until_they_leave(db: PgPo
     assert!(ada.presence[&2].1.is_null());
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_reader_neither_gets_nor_changes_the_text_and_writers_get_no_readers(db: PgPool) {
     let fixture = Fixture::new(db).await;
     let (mut reader, mut editor) = (attend(&fixture, &fixture.admin).await, fixture.open_editor().await);
@@ -46,7 +46,7 @@ async fn a_reader_neither_gets_nor_changes_the_text_and_writers_get_no_readers(d
     assert_eq!((reader.presence.len(), editor.presence.len(), editor.audience), (1, 1, None), "each sees only itself");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn pages_that_are_only_read_do_not_use_up_the_sockets_for_writing(db: PgPool) {
     let fixture = Fixture::new(db).await;
     let mut readers = Vec::new();
@@ -59,7 +59,7 @@ async fn pages_that_are_only_read_do_not_use_up_the_sockets_for_writing(db: PgPo
     assert_eq!(fixture.text().await, format!("New {TEXT}"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_reader_is_closed_when_the_membership_or_the_design_goes(db: PgPool) {
     let fixture = Fixture::new(db).await;
     let (mut ada, mut admin) = (attend(&fixture, &fixture.ada).await, attend(&fixture, &fixture.admin).await);

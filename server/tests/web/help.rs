@@ -50,7 +50,7 @@ fn dead_links(pages: &BTreeMap<String, String>, address: &str) -> Vec<String> {
     links.filter(|link| !link.starts_with("https://")).filter(is_dead).map(|link| format!("{address}: {link}")).collect()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn every_page_link_heading_and_picture_of_help_is_there(db: PgPool) {
     let server = Server::start(db).await;
     let browser = server.create_account("Ada").await.browser;
@@ -74,7 +74,7 @@ async fn every_page_link_heading_and_picture_of_help_is_there(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn earlier_addresses_of_help_work_and_nothing_else_is_served(db: PgPool) {
     let server = Server::start(db).await;
     let browser = server.create_account("Ada").await.browser;

@@ -10,7 +10,7 @@ use sqlx::PgPool;
 
 use crate::common::{Server, TestResponse};
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_offline_page_is_the_same_for_everyone(db: PgPool) {
     let server = Server::start(db).await;
     let ada = server.create_account("ada").await;
@@ -29,7 +29,7 @@ async fn the_offline_page_is_the_same_for_everyone(db: PgPool) {
     assert!(!pages[1].1.contains("ada"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_service_worker_is_revalidated_and_may_connect_only_to_its_origin(db: PgPool) {
     let server = Server::start(db).await;
     let worker = server.browser().get("/service-worker.js").await;
@@ -41,7 +41,7 @@ async fn the_service_worker_is_revalidated_and_may_connect_only_to_its_origin(db
     assert!(page.header("content-security-policy").contains("worker-src 'self'"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_admin_controls_offline_copies_and_pages_and_api_clients_see_the_setting(db: PgPool) {
     let server = Server::start(db).await;
     let team = server.create_team("payments").await;

@@ -12,7 +12,7 @@ use crate::common::Server;
 const ACCEPTED: &str = include_str!("openapi.json");
 
 /// The command that accepts a new description.
-const ACCEPT: &str = "SQLX_OFFLINE=true cargo test -p server --test server -- --ignored openapi::accept";
+const ACCEPT: &str = "cargo test --test server -- --ignored openapi::accept";
 
 /// Formats JSON with sorted keys and one item per line, so that diffs are readable.
 fn format_json(value: &Value) -> String {
@@ -62,7 +62,7 @@ fn accept() {
     std::fs::write(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/web/openapi.json"), format_json(&description())).expect("written");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_server_serves_the_description(db: PgPool) {
     let server = Server::start(db).await;
     let answer = server.browser().get("/api/v1/openapi.json").await;

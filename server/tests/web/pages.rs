@@ -7,7 +7,7 @@ use sqlx::PgPool;
 
 use crate::common::Server;
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn concurrently_rendered_pages_do_not_leak_into_each_other(db: PgPool) {
     let server = Server::start(db).await;
     let mut readers = Vec::new();

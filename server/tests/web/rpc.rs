@@ -18,7 +18,7 @@ async fn with_design(db: PgPool) -> (Server, Person) {
     (server, ada)
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_list_can_be_json_or_typed_into_a_form(db: PgPool) {
     let (_server, ada) = with_design(db).await;
     let labels = async || ada.rpc("designs/get", &DESIGN).await.json::<DesignPage>().labels;
@@ -31,7 +31,7 @@ async fn a_list_can_be_json_or_typed_into_a_form(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn unreadable_input_is_refused_with_its_cause(db: PgPool) {
     let (_server, ada) = with_design(db).await;
     let set_date = async |date| ada.rpc("designs/review_by", &[DESIGN[0], DESIGN[1], ("date", date)]).await.error();
@@ -44,7 +44,7 @@ async fn unreadable_input_is_refused_with_its_cause(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_form_without_scripts_returns_to_its_page_which_shows_the_error(db: PgPool) {
     let (server, ada) = with_design(db).await;
     let submit = async |from: &str, name: &str| {

@@ -38,7 +38,7 @@ async fn mutating_endpoints(server: &Server) -> Vec<(Method, String)> {
     functions.chain(rest).filter(|(method, _)| *method != Method::GET).collect()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn every_mutating_endpoint_refuses_cross_site_requests(db: PgPool) {
     let server = Server::start(db).await;
     let ada = server.create_account("ada").await;
@@ -64,7 +64,7 @@ async fn every_mutating_endpoint_refuses_cross_site_requests(db: PgPool) {
     assert_eq!(ada.browser.signed_in_name().await.as_deref(), Some("ada"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn sockets_refuse_cross_site_requests(db: PgPool) {
     let server = Server::start(db).await;
     let ada = server.create_account("ada").await;
@@ -81,7 +81,7 @@ async fn sockets_refuse_cross_site_requests(db: PgPool) {
     assert_eq!(TestResponse::send(upgrade(&ada.browser, "/events")).await.status, 403, "a cookie without an origin");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_get_request_changes_nothing(db: PgPool) {
     let server = Server::start(db).await;
     let ada = server.create_account("ada").await;
@@ -94,7 +94,7 @@ async fn a_get_request_changes_nothing(db: PgPool) {
     assert_eq!(server.count_rows("sessions").await, 1);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_page_runs_only_scripts_with_a_unique_nonce(db: PgPool) {
     let server = Server::start(db).await;
     let browser = server.browser();
@@ -114,7 +114,7 @@ async fn a_page_runs_only_scripts_with_a_unique_nonce(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn every_response_has_security_headers(db: PgPool) {
     let server = Server::start_with(db, ServerOptions { public_url: Some("https://quorum.example.org"), ..ServerOptions::default() }).await;
     let browser = server.browser();
@@ -144,7 +144,7 @@ async fn every_response_has_security_headers(db: PgPool) {
     assert_eq!(answers.map(|answer| answer.status), [200, 404, 401, 200, 200, 200, 404, 200, 404, 422]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_cookie_is_out_of_reach_of_scripts_and_of_other_sites(db: PgPool) {
     let server = Server::start_with(db, ServerOptions { public_url: Some("https://quorum.example.org"), ..ServerOptions::default() }).await;
     server.create_account("ada").await;
@@ -162,7 +162,7 @@ async fn the_cookie_is_out_of_reach_of_scripts_and_of_other_sites(db: PgPool) {
     assert_eq!(gone, "__Host-quorum=; Path=/; Max-Age=0; HttpOnly; SameSite=Lax; Secure");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn on_localhost_the_cookie_omits_the_secure_flag(db: PgPool) {
     let server = Server::start(db).await;
     server.create_account("ada").await;
@@ -170,7 +170,7 @@ async fn on_localhost_the_cookie_omits_the_secure_flag(db: PgPool) {
     assert!(cookie.starts_with("quorum=") && cookie.contains("HttpOnly") && cookie.contains("SameSite=Lax") && !cookie.contains("Secure"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn assets_are_compressed_and_cached_for_ever(db: PgPool) {
     let server = Server::start(db).await;
     let browser = server.browser();
@@ -191,7 +191,7 @@ async fn assets_are_compressed_and_cached_for_ever(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn pages_are_compressed_when_the_client_accepts_it(db: PgPool) {
     let server = Server::start(db).await;
     let browser = server.browser();
@@ -205,7 +205,7 @@ async fn pages_are_compressed_when_the_client_accepts_it(db: PgPool) {
     assert_eq!((tiny.status, tiny.header("content-encoding")), (200, ""), "what is small anyway stays as it is");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_link_header_preloads_what_every_page_needs(db: PgPool) {
     let server = Server::start(db).await;
     let page = server.browser().get("/sign-in").await;
@@ -217,7 +217,7 @@ async fn the_link_header_preloads_what_every_page_needs(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_diagram_frame_is_sandboxed_without_network_access(db: PgPool) {
     let server = Server::start(db).await;
     let frame = server.browser().get("/pkg/mermaid-frame.html").await;
@@ -226,7 +226,7 @@ async fn the_diagram_frame_is_sandboxed_without_network_access(db: PgPool) {
     assert!(policy.contains(&format!("script-src {}", server.url)) && !policy.contains("connect-src"), "{policy}");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_architecture_worker_may_run_only_its_own_module(db: PgPool) {
     let server = Server::start(db).await;
     let worker = server.browser().get("/pkg/architecture.2c41d07be5.js").await;
@@ -234,7 +234,7 @@ async fn the_architecture_worker_may_run_only_its_own_module(db: PgPool) {
     assert!(policy.starts_with("default-src 'none'; script-src 'wasm-unsafe-eval'; connect-src 'self';"), "{policy}");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_request_that_is_too_large_is_refused_before_it_is_read(db: PgPool) {
     let server = Server::start(db).await;
     let ada = server.create_account("ada").await;
@@ -269,7 +269,7 @@ async fn post_chunked(server: &Server, browser: &Browser, kilobytes: usize) -> S
     answer.lines().next().unwrap_or_default().to_owned()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(own_database)]
 async fn without_its_database_the_server_refuses_requests_and_leaks_nothing(db: PgPool) {
     let server = Server::start(db).await;
     let ada = server.create_account("ada").await;
@@ -282,7 +282,7 @@ async fn without_its_database_the_server_refuses_requests_and_leaks_nothing(db: 
     assert_eq!(server.browser().get("/healthz").await.status, 200);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn hostile_names_are_shown_as_text(db: PgPool) {
     let server = Server::start(db).await;
     let ada = server.create_account("ada").await;
@@ -293,7 +293,7 @@ async fn hostile_names_are_shown_as_text(db: PgPool) {
     assert!(!page.text.contains("<script>alert"), "escaped");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn u0000_in_a_lookup_is_refused_without_an_internal_error(db: PgPool) {
     let server = Server::start(db).await;
     let team = server.create_team("payments").await;

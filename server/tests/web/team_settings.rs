@@ -12,7 +12,7 @@ async fn with_admin(db: PgPool) -> (Server, Person) {
     (server, ada)
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn every_earlier_address_leads_to_its_group(db: PgPool) {
     let (_server, ada) = with_admin(db).await;
     for (old, new, group) in [
@@ -34,7 +34,7 @@ async fn every_earlier_address_leads_to_its_group(db: PgPool) {
     assert_eq!(ada.browser.get("/teams/payments/settings/nothing").await.status, 404);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_row_changes_its_own_setting_and_no_other(db: PgPool) {
     let (_server, ada) = with_admin(db).await;
     let team = ("team", "payments");

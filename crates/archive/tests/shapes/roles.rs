@@ -4,9 +4,6 @@ use archive::{Action, Entry, Inventory, describe, plan};
 
 use crate::{row, rows};
 
-#[path = "../../../render/tests/render/growth.rs"]
-mod growth;
-
 #[test]
 fn a_readme_with_a_title_and_a_status_is_a_design() {
     let all = rows(&[
@@ -62,7 +59,7 @@ fn templates_and_the_repositorys_own_files_are_no_designs() {
 fn planning_takes_linear_time() {
     let facts = describe("a.md", "# A\n\nDate: 05/02/2018\n");
     for pattern in ["12-ledger/note*x.md", "12-ledger/part*x/README.md", "adr/*-a.md"] {
-        growth::assert_linear(pattern, 4_000, |size| {
+        testkit::growth::assert_linear(pattern, 4_000, |size| {
             let entry =
                 |index: usize| Entry { path: pattern.replace('*', &index.to_string()), facts: Some(facts.clone()), ..Entry::default() };
             plan(&(0..size).map(entry).collect::<Vec<_>>(), &Inventory::default())

@@ -1,7 +1,8 @@
 //! Tests on whole design documents: our own, and under `make prove` those of an outside corpus.
 
+use testkit::whole_designs;
+
 use super::{apply, html};
-use crate::whole_designs;
 
 fn assert_rendering(documents: &[(String, String)]) {
     for (name, text) in documents {

@@ -2,8 +2,7 @@
 
 use model::diff::{DiffMode, SectionChange};
 use render::{compare, document, sections};
-
-use super::growth::assert_linear;
+use testkit::growth::assert_linear;
 
 const SECURITY: &str = "## Security\n\nKeys are rotated.\n\n";
 

@@ -1,9 +1,9 @@
 //! Script injection attempts, each rendered as a document, as a comment and as both sides of a comparison.
 
 use model::diff::DiffMode;
+use testkit::growth::assert_linear;
 
 use super::html;
-use crate::growth::assert_linear;
 
 /// These are Rust literals, so `\n` and `\x01` are the actual characters.
 const ATTEMPTS: &[&str] = &[

@@ -8,13 +8,11 @@ use render::{Targets, TextEdit};
 mod addresses;
 mod compare;
 mod corpus;
-mod edited_design;
 mod enclosures;
 mod excerpts;
 mod first_sentence;
 mod folds;
 mod for_review;
-mod growth;
 mod hostile;
 mod html;
 mod html_tables;
@@ -36,7 +34,6 @@ mod sections;
 mod structure;
 mod terms;
 mod text_map;
-mod whole_designs;
 
 /// Everything that the renderer treats specially.
 const PIECES: &[&str] = &[

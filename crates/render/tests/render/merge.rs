@@ -5,9 +5,8 @@ use model::conflict::ConflictKind::{Columns, Deletion, Edit, Order};
 use model::picture::{MappedPicture, PictureMap};
 use proptest::prelude::*;
 use render::{MergedText, merge_texts, merge_texts_with_pictures};
-
-use crate::edited_design::{Case, Edits};
-use crate::growth::assert_linear;
+use testkit::edited_design::{Case, Edits};
+use testkit::growth::assert_linear;
 
 mod citations;
 mod designs;

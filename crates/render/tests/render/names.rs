@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use model::diff::DiffMode;
 use model::request::Party;
 use render::Targets;
+use testkit::growth::assert_linear;
 
-use crate::growth::assert_linear;
 use crate::html;
 
 /// The URL of a person.

@@ -2,8 +2,8 @@
 
 use model::diff::DiffMode;
 use render::compare;
+use testkit::growth::assert_linear;
 
-use super::growth::assert_linear;
 use super::marks::Marks;
 
 const JOBS: &str = "| Job | Limit | Owner |\n|---|---|---|\n| purge | 20 | Ann |\n| report | 20 | Bo |\n| sync | 5 | Cy |\n";

@@ -1,6 +1,6 @@
 //! Glossary terms: which entries define a term, and where the text links to them.
 
-use crate::growth::assert_linear;
+use testkit::growth::assert_linear;
 
 /// Returns the text and number of each term link.
 fn term_links(markdown: &str) -> Vec<(String, String)> {

@@ -48,11 +48,11 @@ use model::thread::Kind::Blocking;
 use model::thread::{NewThread, Outcome};
 use model::token::Scope;
 use sqlx::PgPool;
+use testkit::world::SLUG;
 
 use self::race::{Loss, race};
 use self::scene::Scene;
 pub use self::scene::picture;
-use crate::fixture::SLUG;
 use crate::library::architecture_clicks::{DIAGRAM, acceptance, answer, shop};
 use crate::library::corrections::{attachment, correction, import};
 
@@ -63,7 +63,7 @@ mod scene;
 /// One test for each line: its name, the operation, and optionally what must be done before it can succeed.
 macro_rules! refused {
     ($losses:expr, |$scene:ident| $($name:ident: $operation:expr $(, after $prepare:expr)?;)*) => {$(
-        #[sqlx::test(migrator = "db::MIGRATIONS")]
+        #[testkit::test]
         async fn $name(db: PgPool) {
             let $scene = &Scene::new(db).await;
             $($prepare.await;)?
@@ -249,7 +249,7 @@ refused! { &[Loss::Removed], |scene|
     create_token: CreateToken { team: SLUG.into(), name: "ci".into(), scope: Scope::Read, days: None };
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn add_picture(db: PgPool) {
     let world = &Scene::new(db).await.world;
     race(world, &[Loss::Demoted, Loss::Removed], async || {

@@ -7,8 +7,7 @@ use model::error::Result;
 use model::page::Page;
 use model::review::Verdict;
 use sqlx::PgPool;
-
-use crate::fixture::{SLUG, World, invalid_field};
+use testkit::world::{SLUG, World, invalid_field};
 
 mod cursors;
 
@@ -26,7 +25,7 @@ async fn fetch_all_pages<T>(fetch: impl AsyncFn(Option<String>) -> Result<Page<T
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn proposals_are_listed_fifty_per_page_newest_first(db: PgPool) {
     let world = World::new(db).await;
     world.create_design().await;
@@ -51,7 +50,7 @@ async fn proposals_are_listed_fifty_per_page_newest_first(db: PgPool) {
     );
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn decisions_are_listed_fifty_per_page_newest_first(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -78,7 +77,7 @@ async fn decisions_are_listed_fifty_per_page_newest_first(db: PgPool) {
     );
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_exactly_full_last_page_has_no_next_page(db: PgPool) {
     let world = World::new(db).await;
     world.create_design().await;
@@ -89,7 +88,7 @@ async fn an_exactly_full_last_page_has_no_next_page(db: PgPool) {
     assert_eq!((page.items.len(), page.next), (50, None));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn invalid_cursors_are_refused(db: PgPool) {
     let world = World::new(db).await;
     world.create_design().await;
@@ -103,7 +102,7 @@ async fn invalid_cursors_are_refused(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_proposals_comments_reviews_and_revisions_are_limited(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -111,13 +110,13 @@ async fn a_proposals_comments_reviews_and_revisions_are_limited(db: PgPool) {
     let comments = "insert into comments (id, thread, author, body, created_at) select gen_random_uuid(), $1, $2, 'x', now() from generate_series(1, 499)";
     sqlx::query(comments).bind(thread.0).bind(world.bo.account.0).execute(&world.db).await.unwrap();
     assert_eq!(
-        crate::fixture::conflict_code(world.service.call(&world.ada, Reply { thread, body: "One more.".into() }).await),
+        testkit::world::conflict_code(world.service.call(&world.ada, Reply { thread, body: "One more.".into() }).await),
         "too-many-comments"
     );
     let reviews = "insert into reviews (id, proposal, revision, account, verdict, at)
         select gen_random_uuid(), $1, 1, $2, 'comment', now() from generate_series(1, 100)";
     sqlx::query(reviews).bind(proposal.0).bind(world.bo.account.0).execute(&world.db).await.unwrap();
-    assert_eq!(crate::fixture::conflict_code(world.review(&world.bo, proposal, 1, Verdict::Comment).await), "too-many-reviews");
+    assert_eq!(testkit::world::conflict_code(world.review(&world.bo, proposal, 1, Verdict::Comment).await), "too-many-reviews");
     world.review(&world.cy, proposal, 1, Verdict::Approve).await.unwrap();
     let revisions = "insert into revisions (proposal, number, title, text, content_hash, sections, state, seq, base, created_at)
         select proposal, n, title, text, content_hash, sections, state, seq, base, now() from revisions, generate_series(2, 250) n";

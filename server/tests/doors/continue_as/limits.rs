@@ -14,7 +14,7 @@ use crate::doors::matrix::classify;
 
 const EMAIL: &str = "jonas@sample.invalid";
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_sample_person_gets_no_way_in_and_no_other_place(db: PgPool) {
     let scene = Scene::new(db).await;
     let (server, nora, jonas) = (&scene.server, &scene.nora, scene.jonas.to_string());
@@ -52,7 +52,7 @@ async fn a_sample_person_gets_no_way_in_and_no_other_place(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn nothing_approved_in_a_sample_counts_elsewhere_even_after_others_have_joined(db: PgPool) {
     let scene = Scene::new(db).await;
     let (server, nora) = (&scene.server, &scene.nora);
@@ -76,7 +76,7 @@ async fn nothing_approved_in_a_sample_counts_elsewhere_even_after_others_have_jo
     assert!(server.service.clearance_by_slug("sample", 1, None, None).await.is_err());
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_loader_removes_the_sample_in_one_step_and_can_load_it_again(db: PgPool) {
     let server = Server::start(db).await;
     let nora = server.create_account("nora").await;
@@ -94,7 +94,7 @@ async fn the_loader_removes_the_sample_in_one_step_and_can_load_it_again(db: PgP
     assert_eq!(load().await, "sample");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn removing_a_sample_that_was_shared_can_be_undone_even_after_loading_another(db: PgPool) {
     let scene = Scene::new(db).await;
     let (server, nora, team) = (&scene.server, &scene.nora, [("team", "sample")]);

@@ -17,7 +17,7 @@ const SIGNED: &str = "
         union all select via from history union all select via from events union all select via from revisions
     ) as signed";
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_played_review_counts_and_names_its_player_until_they_are_erased(db: PgPool) {
     let scene = Scene::new(db).await;
     let (server, nora, jonas, proposal) = (&scene.server, &scene.nora, scene.jonas, scene.proposal);
@@ -50,7 +50,7 @@ async fn a_played_review_counts_and_names_its_player_until_they_are_erased(db: P
     assert_eq!(server.service.audit_verify(Some("sample"), None).await.unwrap()[0].error, None);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn typed_text_and_audited_changes_are_the_sample_persons_and_name_the_player(db: PgPool) {
     let scene = Scene::new(db).await;
     let (nora, jonas) = (&scene.nora, scene.jonas);

@@ -12,7 +12,7 @@ use crate::doors::role_changes::FORBIDDEN;
 use crate::doors::sockets::{NOT_FOUND, can_write, open, open_by_token, open_synced, socket_token};
 use crate::doors::table::Actor;
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn only_readers_open_the_document_and_others_lose_it(db: PgPool) {
     let fixture = Fixture::new(db).await;
     fixture.open_team().await;
@@ -40,7 +40,7 @@ async fn only_readers_open_the_document_and_others_lose_it(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn only_readers_see_who_reads_and_others_lose_it(db: PgPool) {
     let fixture = Fixture::new(db).await;
     fixture.open_team().await;
@@ -71,7 +71,7 @@ async fn only_readers_see_who_reads_and_others_lose_it(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn only_readers_receive_hints_about_the_proposal(db: PgPool) {
     let fixture = Fixture::new(db).await;
     restrict(&fixture).await;

@@ -23,7 +23,7 @@ fn posts(fixture: &Fixture, chat: &Chat) -> Vec<String> {
     chat.messages().iter().map(|message| texts(message).concat().replace(&team, "")).collect()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_channel_hears_of_a_revision_and_of_the_decision_and_of_nothing_between(db: PgPool) {
     let fixture = Fixture::new(db).await;
     let chat = Chat::connect(&fixture, MattermostChannel).await;
@@ -54,7 +54,7 @@ async fn a_channel_hears_of_a_revision_and_of_the_decision_and_of_nothing_betwee
     assert_eq!(posts(&fixture, &chat), [closed(3, "rejected"), closed(4, "deferred")]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_channel_hears_nothing_of_an_import_or_of_a_design_restricted_since(db: PgPool) {
     let fixture = Fixture::new(db).await;
     let chat = Chat::connect(&fixture, MattermostChannel).await;
@@ -69,7 +69,7 @@ async fn a_channel_hears_nothing_of_an_import_or_of_a_design_restricted_since(db
     assert!(chat.mock.requests().is_empty() && fixture.log(chat.id).await.is_empty());
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn slack_gets_a_message_a_second_and_none_during_the_pause_that_it_asks_for(db: PgPool) {
     let fixture = Fixture::new(db).await;
     let chat = Chat::connect(&fixture, SlackChannel).await;
@@ -91,7 +91,7 @@ async fn slack_gets_a_message_a_second_and_none_during_the_pause_that_it_asks_fo
     assert!(at.len() == 3 && at[1] - at[0] >= Duration::SECOND && at[2] - at[1] >= Duration::minutes(10), "{at:?}");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_message_that_is_an_hour_late_is_dropped(db: PgPool) {
     let fixture = Fixture::new(db).await;
     let chat = Chat::connect(&fixture, MattermostChannel).await;
@@ -105,7 +105,7 @@ async fn a_message_that_is_an_hour_late_is_dropped(db: PgPool) {
     assert_eq!(fixture.log(chat.id).await[0].state, DeliveryState::Failed);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_hiccup_a_week_after_an_outage_switches_nothing_off(db: PgPool) {
     let fixture = Fixture::new(db).await;
     let chat = Chat::connect(&fixture, MattermostChannel).await;

@@ -14,7 +14,7 @@ use super::mocks::{Chat, script, texts};
 use super::{confirm_addresses, send};
 use crate::integrations::fixture::{Answer, Fixture, SLUG};
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_bot_quotes_a_review_and_a_decision_to_the_author(db: PgPool) {
     let fixture = Fixture::new(db).await;
     fixture.service.correct_address(fixture.di.account, None, true).await.unwrap();
@@ -36,7 +36,7 @@ async fn a_bot_quotes_a_review_and_a_decision_to_the_author(db: PgPool) {
     assert_eq!(told().await, "Cy closed it.\n\n**Cy**\n\nToo costly.");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_round_is_one_direct_message_without_what_is_done_already(db: PgPool) {
     let fixture = Fixture::new(db).await;
     confirm_addresses(&fixture).await;
@@ -60,7 +60,7 @@ async fn a_round_is_one_direct_message_without_what_is_done_already(db: PgPool) 
     assert!(chat.messages().is_empty() && second.messages().is_empty(), "once");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_bot_gets_nothing_of_another_team_and_only_the_number_of_a_restricted_design(db: PgPool) {
     let fixture = Fixture::new(db).await;
     confirm_addresses(&fixture).await;
@@ -91,7 +91,7 @@ async fn a_bot_gets_nothing_of_another_team_and_only_the_number_of_a_restricted_
     assert_eq!(chat.messages(), [serde_json::json!({ "channel_id": "bot__bo", "message": message })]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_test_of_a_bot_goes_to_the_admin_once_their_address_is_confirmed(db: PgPool) {
     let fixture = Fixture::new(db).await;
     let chat = Chat::connect(&fixture, SlackBot).await;

@@ -43,7 +43,7 @@ fn cases() -> Vec<Case> {
 }
 
 /// These are the answers of `HandleIncomingWebhook` in `server/channels/app/webhook.go` when its database fails.
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_message_arrives_after_an_outage_of_mattermosts_database(db: PgPool) {
     let fixture = Fixture::new(db).await;
     let chat = Chat::connect(&fixture, MattermostChannel).await;
@@ -58,7 +58,7 @@ async fn a_message_arrives_after_an_outage_of_mattermosts_database(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_error_of_a_chat_is_explained_and_a_dead_address_is_switched_off(db: PgPool) {
     let fixture = Fixture::new(db).await;
     confirm_addresses(&fixture).await;

@@ -14,7 +14,7 @@ use crate::integrations::fixture::Fixture;
 
 const MARKUP: &str = "@channel <!here> <https://a.example|b> [c](https://d.example) www.e.example *f* &#64;all :tada: {{DATE(2027)}}";
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn titles_names_and_notes_ping_nobody_in_messages_that_the_products_own_libraries_accept(db: PgPool) {
     let fixture = Fixture::new(db).await;
     confirm_addresses(&fixture).await;
@@ -53,7 +53,7 @@ async fn titles_names_and_notes_ping_nobody_in_messages_that_the_products_own_li
     assert!(checked.status.success(), "{}", String::from_utf8_lossy(&checked.stderr));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_direction_override_is_spelled_out_in_chat(db: PgPool) {
     let fixture = Fixture::new(db).await;
     let chat = Chat::connect(&fixture, SlackChannel).await;
@@ -63,7 +63,7 @@ async fn a_direction_override_is_spelled_out_in_chat(db: PgPool) {
     assert!(shown.contains("Pay [U+202E]001") && shown.contains("Keep [U+202E]03"), "{shown}");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_longest_messages_fit_the_limits_of_each_chat(db: PgPool) {
     let fixture = Fixture::new(db).await;
     confirm_addresses(&fixture).await;

@@ -30,7 +30,7 @@ async fn sent_after(fixture: &Fixture, chat: &Chat, minutes: i64) -> (usize, usi
     (chat.messages().len(), before + mail().await)
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn each_person_chooses_chat_or_email_or_both(db: PgPool) {
     let (fixture, chat) = start(db, SlackBot).await;
     send(&fixture, "Ledger", "", vec![fixture.bo.account.into(), fixture.di.account.into()], None).await;
@@ -44,7 +44,7 @@ async fn each_person_chooses_chat_or_email_or_both(db: PgPool) {
     assert_eq!(fixture.service.call(&fixture.eve, GetChatting {}).await, Ok(None), "her team has no bot");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn unsubscribing_ends_email_and_leaves_direct_messages(db: PgPool) {
     let (fixture, chat) = start(db, SlackBot).await;
     let key = sqlx::query_scalar::<_, String>("select mail_key::text from accounts where id = $1").bind(fixture.bo.account.0);
@@ -53,7 +53,7 @@ async fn unsubscribing_ends_email_and_leaves_direct_messages(db: PgPool) {
     assert_eq!(sent_after(&fixture, &chat, 2).await, (1, 0));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn whoever_the_bot_cannot_find_or_reach_gets_an_email(db: PgPool) {
     let (fixture, chat) = start(db, MattermostBot).await;
     fixture.service.correct_address(fixture.cy.account, None, true).await.unwrap();

@@ -13,7 +13,7 @@ use time::Duration;
 use super::host::{COMMIT, Host, NEXT_COMMIT, accept_design, design, signature};
 use crate::integrations::fixture::{Fixture, SLUG};
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn only_a_current_secret_is_accepted(db: PgPool) {
     let f = Fixture::new(db).await;
     for kind in [Github, Gitlab] {
@@ -31,7 +31,7 @@ async fn only_a_current_secret_is_accepted(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn forms_pings_and_gitlabs_signing_token_work(db: PgPool) {
     let f = Fixture::new(db).await;
     for kind in [Github, Gitea] {
@@ -56,7 +56,7 @@ async fn forms_pings_and_gitlabs_signing_token_work(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_malformed_or_oversized_event_causes_no_request(db: PgPool) {
     let f = Fixture::new(db).await;
     let host = Host::connect(&f, Github, false).await;
@@ -73,7 +73,7 @@ async fn a_malformed_or_oversized_event_causes_no_request(db: PgPool) {
     assert_eq!(webhook.post(&[], "{}").await.status, 404);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_event_that_comes_late_changes_nothing(db: PgPool) {
     let f = Fixture::new(db).await;
     let host = Host::connect(&f, Github, false).await;
@@ -88,7 +88,7 @@ async fn an_event_that_comes_late_changes_nothing(db: PgPool) {
     assert_eq!(host.statuses().await, ["failure: D-1 does not exist or is restricted."]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_design_lists_its_pull_requests_and_offers_to_be_marked_after_the_last(db: PgPool) {
     let f = Fixture::new(db).await;
     accept_design(&f).await;

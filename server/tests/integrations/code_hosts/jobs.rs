@@ -10,7 +10,7 @@ use super::host::accept_design;
 use crate::integrations::fixture::{Fixture, SLUG};
 use crate::operating::support::{quorum, run, url_of};
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn the_command_asks_about_the_designs_that_a_file_names(db: PgPool) {
     let f = Fixture::new(db).await;
     accept_design(&f).await;
@@ -32,7 +32,7 @@ async fn the_command_asks_about_the_designs_that_a_file_names(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_restricted_design_passes_only_for_its_readers(db: PgPool) {
     let f = Fixture::new(db).await;
     accept_design(&f).await;

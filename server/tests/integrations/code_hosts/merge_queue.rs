@@ -26,7 +26,7 @@ async fn report(forge: &Forge<'_>, action: &str, number: i64) -> Vec<String> {
     forge.host.statuses().await
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_group_follows_the_designs_of_all_its_pull_requests_until_it_ends(db: PgPool) {
     let f = Fixture::new(db).await;
     accept_design(&f).await;
@@ -51,7 +51,7 @@ async fn a_group_follows_the_designs_of_all_its_pull_requests_until_it_ends(db: 
     assert_eq!(forge.passes(106), Some(false));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn each_unmerged_one_needs_its_own_design_also_if_its_event_was_lost(db: PgPool) {
     let f = Fixture::new(db).await;
     accept_design(&f).await;
@@ -66,7 +66,7 @@ async fn each_unmerged_one_needs_its_own_design_also_if_its_event_was_lost(db: P
     assert!(report(&forge, "checks_requested", 8).await[0].starts_with("failure: #7: Name a design"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_group_fails_unless_all_its_pull_requests_are_found_in_time(db: PgPool) {
     let f = Fixture::new(db).await;
     let forge = Forge::connect(&f, Github).await;

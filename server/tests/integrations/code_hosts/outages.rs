@@ -44,7 +44,7 @@ async fn recover(f: &Fixture, forge: &Forge<'_>, outage: &str) {
     f.deliver().await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn open_pull_requests_are_read_again_after_every_kind_of_outage(db: PgPool) {
     let f = Fixture::new(db).await;
     accept_design(&f).await;
@@ -71,7 +71,7 @@ async fn open_pull_requests_are_read_again_after_every_kind_of_outage(db: PgPool
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_reading_is_silent_unless_it_finds_news_such_as_a_pipeline(db: PgPool) {
     let f = Fixture::new(db).await;
     let forge = Forge::connect(&f, Gitlab).await;
@@ -94,7 +94,7 @@ async fn a_reading_is_silent_unless_it_finds_news_such_as_a_pipeline(db: PgPool)
     assert_eq!(forge.passes(7), Some(true), "a reading that has to wait holds up no status");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn admins_hear_once_that_statuses_cannot_be_set_and_not_of_a_hiccup(db: PgPool) {
     let f = Fixture::with(db, ServerOptions { mail: true, ..Default::default() }).await;
     accept_design(&f).await;
@@ -123,7 +123,7 @@ async fn admins_hear_once_that_statuses_cannot_be_set_and_not_of_a_hiccup(db: Pg
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_warning_returns_after_its_week_and_ends_also_if_an_older_process_sets_the_status(db: PgPool) {
     let f = Fixture::new(db).await;
     accept_design(&f).await;
@@ -144,7 +144,7 @@ async fn a_warning_returns_after_its_week_and_ends_also_if_an_older_process_sets
     assert!(!admin.get("/").await.text.contains("cannot set"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_restore_holds_again_what_lacks_a_required_design_though_the_token_cannot_read(db: PgPool) {
     let f = Fixture::new(db).await;
     let host = Host::connect(&f, Github, true).await;

@@ -63,7 +63,7 @@ fn answer(pipelines: &mut Vec<Value>, request: &Received) -> Answer {
     Answer::json(201, status)
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn each_merge_requests_head_pipeline_gets_the_status_once_and_no_newer_one_takes_it(db: PgPool) {
     let f = Fixture::new(db).await;
     let project = Project::connect(&f).await;
@@ -78,7 +78,7 @@ async fn each_merge_requests_head_pipeline_gets_the_status_once_and_no_newer_one
     assert_eq!(project.states(), json!(["failed", "success", "success", null, null]));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_forks_status_follows_its_pipeline_to_the_parent_and_to_merged_results(db: PgPool) {
     let f = Fixture::new(db).await;
     let project = Project::connect(&f).await;
@@ -91,7 +91,7 @@ async fn a_forks_status_follows_its_pipeline_to_the_parent_and_to_merged_results
     assert_eq!(project.states(), json!(["failed", "failed", "failed"]));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_commit_that_gets_no_pipeline_gets_its_status_on_the_branch(db: PgPool) {
     let f = Fixture::new(db).await;
     let project = Project::connect(&f).await;
@@ -104,7 +104,7 @@ async fn a_commit_that_gets_no_pipeline_gets_its_status_on_the_branch(db: PgPool
     assert_eq!(project.pipelines.lock().unwrap()[2]["ref"], "ledger");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_status_never_stands_in_for_late_tests(db: PgPool) {
     let f = Fixture::new(db).await;
     let project = Project::connect(&f).await;

@@ -15,7 +15,7 @@ fn readings(forge: &Forge<'_>) -> Vec<String> {
     asked.map(|path| path.rsplit(['/', '&']).next().unwrap().to_owned()).collect()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn one_repository_with_a_wrong_secret_does_not_cause_a_reading_at_every_event(db: PgPool) {
     let f = Fixture::new(db).await;
     let forge = Forge::connect(&f, Github).await;
@@ -27,7 +27,7 @@ async fn one_repository_with_a_wrong_secret_does_not_cause_a_reading_at_every_ev
     assert_eq!(readings(&forge), ["page=1"]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn gitlab_is_asked_only_for_the_pipelines_of_what_can_be_held(db: PgPool) {
     let f = Fixture::new(db).await;
     let forge = Forge::connect(&f, Gitlab).await;
@@ -38,7 +38,7 @@ async fn gitlab_is_asked_only_for_the_pipelines_of_what_can_be_held(db: PgPool) 
     assert_eq!(readings(&forge), ["page=1", "7"]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_reading_stops_at_half_of_the_rate_limit_and_goes_on_where_it_stopped(db: PgPool) {
     let f = Fixture::new(db).await;
     let forge = Forge::connect(&f, Github).await;

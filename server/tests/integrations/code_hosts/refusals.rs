@@ -21,7 +21,7 @@ async fn replace_token(host: &Host<'_>, token: &str) {
     f.service.call(&f.di, ReplaceToken { team: SLUG.into(), connection: host.id, token: token.into() }).await.unwrap();
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_test_only_reads_and_names_the_cause(db: PgPool) {
     let f = Fixture::new(db).await;
     for kind in [Github, Gitea, Gitlab] {
@@ -38,7 +38,7 @@ async fn the_test_only_reads_and_names_the_cause(db: PgPool) {
     assert!(test(&host).await.contains("the scope “api”"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn githubs_rate_limits_pause_the_whole_connection(db: PgPool) {
     let f = Fixture::new(db).await;
     let host = Host::connect(&f, Github, false).await;
@@ -60,7 +60,7 @@ async fn githubs_rate_limits_pause_the_whole_connection(db: PgPool) {
     assert_eq!(host.statuses().await.len(), 2);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_status_whose_answer_was_lost_is_not_taken_for_the_old_one(db: PgPool) {
     let f = Fixture::new(db).await;
     let host = Host::connect(&f, Gitlab, false).await;
@@ -80,7 +80,7 @@ async fn a_status_whose_answer_was_lost_is_not_taken_for_the_old_one(db: PgPool)
     assert!(host.statuses().await.is_empty(), "the retry does not bring the green one back");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_new_token_makes_up_for_a_status_that_was_refused(db: PgPool) {
     let f = Fixture::new(db).await;
     let host = Host::connect(&f, Github, false).await;
@@ -98,7 +98,7 @@ async fn a_new_token_makes_up_for_a_status_that_was_refused(db: PgPool) {
 }
 
 /// The answer is that of rust-lang/homu#141.
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_forks_commit_that_github_lacks_is_tried_again_quietly_for_a_while(db: PgPool) {
     let f = Fixture::new(db).await;
     let host = Host::connect(&f, Github, false).await;

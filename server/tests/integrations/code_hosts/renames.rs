@@ -15,7 +15,7 @@ async fn open_without_id(forge: &Forge<'_>, number: i64) {
     forge.host.report(number, "D-1", &commit(number)).await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_status_follows_its_repository_also_if_another_takes_the_old_name(db: PgPool) {
     let f = Fixture::new(db).await;
     accept_design(&f).await;
@@ -40,7 +40,7 @@ async fn a_status_follows_its_repository_also_if_another_takes_the_old_name(db: 
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_pull_request_from_before_ids_follows_a_redirect_and_learns_its_id(db: PgPool) {
     let f = Fixture::new(db).await;
     accept_design(&f).await;
@@ -62,7 +62,7 @@ async fn a_pull_request_from_before_ids_follows_a_redirect_and_learns_its_id(db:
     assert!(forges.iter().all(|forge| forge.passes(7) == Some(true)));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn no_status_goes_to_a_namesake_if_the_repository_cannot_be_found(db: PgPool) {
     let f = Fixture::new(db).await;
     accept_design(&f).await;
@@ -83,7 +83,7 @@ async fn no_status_goes_to_a_namesake_if_the_repository_cannot_be_found(db: PgPo
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_token_that_can_only_set_statuses_follows_a_rename_and_never_leaves_its_host(db: PgPool) {
     let f = Fixture::new(db).await;
     let (forge, elsewhere) = (Forge::connect(&f, Github).await, Receiver::start().await);

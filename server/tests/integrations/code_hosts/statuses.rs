@@ -22,7 +22,7 @@ use crate::operating::support::{empty_database, quorum, succeed};
 const GREEN: &str = "success: D-1 is approved and current.";
 const NOTHING: [&str; 0] = [];
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn in_each_host_a_pull_request_is_held_until_the_merge_and_after_a_withdrawal(db: PgPool) {
     let f = Fixture::new(db).await;
     let mut hosts = Vec::new();
@@ -46,7 +46,7 @@ async fn in_each_host_a_pull_request_is_held_until_the_merge_and_after_a_withdra
     assert!(names.len() == 3 && names.contains(&"acme/ledger!7".into()), "{names:?}");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_code_of_an_amendment_waits_for_that_proposal_and_each_commit_gets_one_status(db: PgPool) {
     let f = Fixture::new(db).await;
     accept_design(&f).await;
@@ -74,7 +74,7 @@ async fn the_code_of_an_amendment_waits_for_that_proposal_and_each_commit_gets_o
     assert_eq!(host.statuses().await.len(), 1);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn whatever_ends_a_design_turns_its_status_red_without_a_title(db: PgPool) {
     let f = Fixture::new(db).await;
     accept_design(&f).await;
@@ -118,7 +118,7 @@ async fn whatever_ends_a_design_turns_its_status_red_without_a_title(db: PgPool)
     assert_eq!(host.statuses().await, ["failure: D-3 does not exist or is restricted."]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn only_the_own_team_is_checked_also_under_a_former_slug(db: PgPool) {
     let f = Fixture::new(db).await;
     accept_design(&f).await;
@@ -137,7 +137,7 @@ async fn only_the_own_team_is_checked_also_under_a_former_slug(db: PgPool) {
     assert_eq!((&status["state"], &status["context"]), (&json!("success"), &json!("quorum/payments")));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_second_pull_request_on_the_same_commit_does_not_turn_it_green(db: PgPool) {
     let f = Fixture::new(db).await;
     let host = Host::connect(&f, Github, false).await;
@@ -147,7 +147,7 @@ async fn a_second_pull_request_on_the_same_commit_does_not_turn_it_green(db: PgP
     assert_eq!(moved, ["success: It names no design of payments.", "failure: D-1 does not exist or is restricted."]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_restore_from_before_the_merge_turns_the_status_red_again(db: PgPool) {
     let (f, folder) = (Fixture::new(db).await, TempDir::new().unwrap());
     let host = Host::connect(&f, Github, false).await;

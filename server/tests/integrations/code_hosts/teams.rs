@@ -11,7 +11,7 @@ use super::host::accept_design;
 use crate::common::ServerOptions;
 use crate::integrations::fixture::{Fixture, SLUG};
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_archived_team_keeps_answering_and_a_deleted_one_does_not(db: PgPool) {
     let f = Fixture::with(db, ServerOptions { mail: true, ..Default::default() }).await;
     accept_design(&f).await;

@@ -5,11 +5,11 @@ use api::proposals::{CloseProposal, MergeProposal, ReopenProposal};
 use model::design::DesignState;
 use model::proposal::ClosedAs;
 use sqlx::PgPool;
+use testkit::world::{SLUG, TEXT};
 
 use super::{Scene, assert_says};
-use crate::common::world::{SLUG, TEXT};
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn every_author_hears_of_a_closing_that_stands_and_it_is_not_their_turn(db: PgPool) {
     let scene = Scene::new(db).await;
     let proposal = scene.proposal;
@@ -28,7 +28,7 @@ async fn every_author_hears_of_a_closing_that_stands_and_it_is_not_their_turn(db
     scene.mails::<0>().await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_author_hears_that_their_design_is_retired_and_not_of_their_own_merge(db: PgPool) {
     let scene = Scene::new(db).await;
     for _ in 0..2 {

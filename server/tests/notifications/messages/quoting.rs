@@ -10,11 +10,11 @@ use model::review::Verdict;
 use model::thread::Kind;
 use service::{Actor, Heirs};
 use sqlx::PgPool;
+use testkit::world::SLUG;
 
 use super::{Scene, assert_says};
-use crate::common::world::SLUG;
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn titles_names_and_notes_stay_text(db: PgPool) {
     let scene = Scene::new(db).await;
     scene.service.call(&scene.ada, RenameDesign { team: SLUG.into(), number: 1, title: "<u>Q&A".into() }).await.unwrap();
@@ -29,7 +29,7 @@ async fn titles_names_and_notes_stay_text(db: PgPool) {
     assert_says(&mail, &["&lt;u&gt;Q&amp;A", "&lt;u&gt;Ada", "&lt;script&gt;", &link], &["<u>", "<script", "<img", "\"javascript"]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn nothing_unsent_withdrawn_deleted_or_erased_is_quoted(db: PgPool) {
     let scene = Scene::new(db).await;
     let (service, bo) = (&scene.service, &scene.bo);
@@ -50,14 +50,14 @@ async fn nothing_unsent_withdrawn_deleted_or_erased_is_quoted(db: PgPool) {
     assert_says(&scene.mails::<1>().await[0], &["Why twice?", "Or thrice?"], &["Hidden"]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_suggestion_is_quoted_with_its_new_words(db: PgPool) {
     let scene = Scene::new(db).await;
     scene.suggest(scene.proposal, "twice", "once").await;
     assert_says(&scene.mails::<1>().await[0], &["Bo suggested changes.", "[Suggestion] Replace “twice” with “once”."], &[]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_design_that_is_restricted_meanwhile_gives_readers_the_kind_of_news_and_others_nothing(db: PgPool) {
     let scene = Scene::new(db).await;
     scene.ask("Who goes?").await;

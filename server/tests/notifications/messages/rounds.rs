@@ -6,14 +6,14 @@ use api::threads::{AnswerPoint, Reply};
 use model::review::Verdict;
 use model::thread::{Kind, Outcome};
 use sqlx::PgPool;
+use testkit::world::{SLUG, TEXT};
 
 use super::{Scene, assert_says};
-use crate::common::world::{SLUG, TEXT};
 
 const SUMMARY: &str = "The routing is sound, and I want this. Two things worry me:\n\n* a timeout is treated as a **failure**;\n\
                        * the contract in [the letter of the bank](https://bank.example/letter) caps us at 20 %.";
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn two_rounds_are_one_thread_that_quotes_what_people_wrote(db: PgPool) {
     let scene = Scene::new(db).await;
     let (ada, bo, cy) = (&scene.ada, &scene.bo, &scene.cy);
@@ -66,7 +66,7 @@ async fn two_rounds_are_one_thread_that_quotes_what_people_wrote(db: PgPool) {
     assert_says(&scene.mails::<1>().await[0], &["Cy merged revision 2.\nThe design is accepted.", "/decisions/1", "One table."], &[]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_few_proposals_get_an_email_each_and_many_share_one(db: PgPool) {
     let scene = Scene::new(db).await;
     for _ in 0..2 {

@@ -15,7 +15,7 @@ fn to_repeat(server: &Running) -> Vec<Value> {
     lines.filter(|line| line["repeat"] == true).map(|line| json!([line["action"], line["subject_email"], line["detail"]])).collect()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn the_servers_log_lists_what_to_repeat_even_if_a_command_did_it(db: PgPool) {
     let world = World::new(db).await;
     let server = Running::start(&mut quorum(&world.url, &["serve", "--log-format", "json"])).await;
@@ -34,7 +34,7 @@ async fn the_servers_log_lists_what_to_repeat_even_if_a_command_did_it(db: PgPoo
     );
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn the_command_and_the_operators_page_say_what_a_restore_has_undone(db: PgPool) {
     let world = World::new(db.clone()).await;
     world.server.make_operator(&world.ada).await;

@@ -28,7 +28,8 @@ fn with_json(entries: &Entries, path: &str, change: impl Fn(&mut Value)) -> Vec<
     pack(&entries)
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
+#[ignore = "exhaustive: make prove ONLY=sweeps"]
 async fn every_entry_is_missed_when_it_is_lost_or_cut_and_noticed_when_it_is_changed(db: PgPool) {
     let world = World::new(db).await;
     let entries = unpack(&world.back_up().await);
@@ -51,7 +52,8 @@ async fn every_entry_is_missed_when_it_is_lost_or_cut_and_noticed_when_it_is_cha
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
+#[ignore = "exhaustive: make prove ONLY=sweeps"]
 async fn a_failed_restore_leaves_nothing_and_can_be_repeated(db: PgPool) {
     let world = World::new(db.clone()).await;
     let (file, target) = (world.back_up().await, empty_database(&db).await);
@@ -80,7 +82,7 @@ async fn a_failed_restore_leaves_nothing_and_can_be_repeated(db: PgPool) {
     assert_says(&restore(&target, &file, &[]).await, 0, "1 design");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn another_kind_of_file_is_named(db: PgPool) {
     let world = World::new(db).await;
     let file = world.back_up().await;

@@ -11,7 +11,7 @@ use crate::operating::support::{quorum, wait_until};
 
 const DATABASES: &str = "select count(*) from pg_database where pg_get_userbyid(datdba) = current_user";
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_drill_drops_its_database_however_it_ends(db: PgPool) {
     let world = World::new(db.clone()).await;
     let (file, owner) = (world.back_up().await, plain_owner(&db, "createdb").await);
@@ -39,7 +39,7 @@ async fn a_drill_drops_its_database_however_it_ends(db: PgPool) {
     assert_eq!(ask(&owner, DATABASES).await, "1");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_drill_in_a_given_database_names_damaged_texts_and_records(db: PgPool) {
     let world = World::new(db.clone()).await;
     let (_, proposal) = world.create_design(&world.server).await;

@@ -8,7 +8,7 @@ use tempfile::TempDir;
 use super::fixture::assert_says;
 use crate::operating::support::{quorum, run, url_of};
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_folder_keeps_the_newest_backups_and_all_other_files(db: PgPool) {
     let (url, folder) = (url_of(&db), TempDir::new().unwrap());
     let kept = ["notes.txt", "quorum-2020-01-03T000000Z.tar", "quorum-before-upgrade.tar"];
@@ -23,7 +23,7 @@ async fn a_folder_keeps_the_newest_backups_and_all_other_files(db: PgPool) {
     assert_eq!(new[0].metadata().unwrap().permissions().mode() & 0o777, 0o600);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_backup_that_cannot_be_written_says_why_and_is_not_recorded(db: PgPool) {
     let (url, folder) = (url_of(&db), TempDir::new().unwrap());
     assert_says(&run(quorum(&url, &["backup", "--keep", "2"]).arg(folder.path().join("one.tar"))).await, 2, "--keep needs a folder");

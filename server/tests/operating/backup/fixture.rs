@@ -116,7 +116,7 @@ pub async fn count_objects(url: &str) -> usize {
 
 /// Creates a role without any privilege but `rights`, and an empty database that it owns. Returns the URL with that role.
 pub async fn plain_owner(beside: &PgPool, rights: &str) -> String {
-    let (name, url) = (format!("owner_{}", platform::clock::fresh_id().simple()), url_of(beside));
+    let (name, url) = (testkit::database::unused_name(), url_of(beside));
     execute(&url, &format!("create role {name} login password 'plain' {rights}")).await;
     execute(&url, &format!("create database {name} owner {name} template template0")).await;
     PgConnectOptions::clone(&beside.connect_options()).username(&name).password("plain").database(&name).to_url_lossy().into()

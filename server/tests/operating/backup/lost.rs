@@ -13,7 +13,7 @@ use crate::common::ServerOptions;
 use crate::common::port::free_port;
 use crate::operating::support::{empty_database, quorum, run};
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn lost_pictures_are_named_until_each_is_uploaded_repaired_or_removed(db: PgPool) {
     let store = TempDir::new().unwrap();
     let pictures = PictureStorage::new(Some(PictureStore::open(&url_of(&store).parse().unwrap(), &[]).unwrap()), 10);

@@ -20,7 +20,7 @@ pub fn file_of(store: &Path, address: &str) -> PathBuf {
     store.read_dir().unwrap().next().unwrap().unwrap().path().join(address.rsplit('/').next().unwrap())
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn pictures_move_from_a_store_to_the_database_and_back_and_lost_ones_are_reported(db: PgPool) {
     let (first, second) = (TempDir::new().unwrap(), TempDir::new().unwrap());
     let pictures = PictureStorage::new(Some(PictureStore::open(&url_of(&first).parse().unwrap(), &[]).unwrap()), 10);

@@ -17,7 +17,7 @@ const BALLAST: &str = "insert into challenges (id, data, tries, expires_at)
     select sha256(n::text::bytea), to_jsonb(case when n = 1 then noise else repeat('x', 1000000) end), 0, now() + interval '1 day'
     from generate_series(1, 14) as n, (select string_agg(md5(i::text), '') as noise from generate_series(1, 12000) as i) as random";
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_backup_holds_one_moment_while_people_write_vote_and_upload(db: PgPool) {
     let world = World::new(db.clone()).await;
     execute(&world.url, BALLAST).await;
@@ -61,7 +61,7 @@ async fn a_backup_holds_one_moment_while_people_write_vote_and_upload(db: PgPool
     assert_eq!(world.get(&server, &late_picture).await.status, 404);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_plain_owner_gets_every_row_back_and_work_goes_on(db: PgPool) {
     let world = World::new(db.clone()).await;
     execute(&world.url, "insert into jobs (kind, payload, run_at, done_at) values ('old', '{}', now(), now())").await;
@@ -96,7 +96,7 @@ async fn a_plain_owner_gets_every_row_back_and_work_goes_on(db: PgPool) {
     assert_eq!(ask(&target, "select count(*) from decisions").await, "2");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow, own_database)]
 async fn a_copy_sends_no_mail_and_sessions_can_be_ended(db: PgPool) {
     let world = World::new(db.clone()).await;
     let target = empty_database(&db).await;
@@ -108,7 +108,7 @@ async fn a_copy_sends_no_mail_and_sessions_can_be_ended(db: PgPool) {
     assert_eq!(ask(&target, "select note from notes").await, "mine");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_restore_is_refused_while_another_quorum_is_connected(db: PgPool) {
     let folder = tempfile::TempDir::new().unwrap();
     let (url, file) = (url_of(&db), folder.path().join("backup.tar"));
@@ -118,7 +118,7 @@ async fn a_restore_is_refused_while_another_quorum_is_connected(db: PgPool) {
     assert_says(&restore(&url, &file, &[]).await, 2, "Another Quorum is connected");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn an_older_schema_is_backed_up_as_it_is_and_migrated_by_the_restore(db: PgPool) {
     let (old, target, folder) = (empty_database(&db).await, empty_database(&db).await, tempfile::TempDir::new().unwrap());
     let file = folder.path().join("backup.tar");

@@ -4,7 +4,7 @@ use db::backup::catalogue;
 use db::backup::catalogue::{LEFT_OUT, PORTABLE_TYPES};
 use sqlx::PgPool;
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn backups_can_handle_the_whole_schema(db: PgPool) {
     let mut db = db.acquire().await.unwrap();
     for table in catalogue::list_tables(&mut db).await.unwrap() {

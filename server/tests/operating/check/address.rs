@@ -15,7 +15,7 @@ async fn report(database_url: &str, public_url: &str) -> Report {
     Report::of(check(database_url).env("QUORUM_PUBLIC_URL", public_url)).await
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn check_tries_the_certificate_and_a_websocket_through_a_proxy(db: PgPool) {
     let certificates = Certificates::new();
     // Each needs the other's port, so the server's is chosen first.
@@ -30,7 +30,7 @@ async fn check_tries_the_certificate_and_a_websocket_through_a_proxy(db: PgPool)
     Report::of(command.env("SSL_CERT_FILE", &other.authority)).await.says("wrong address", &["The certificate of", "QUORUM_PUBLIC_URL"]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn check_tells_apart_the_ways_to_reach_the_wrong_quorum(db: PgPool) {
     let server = Running::start(&mut quorum(&url_of(&db), &["serve"])).await;
     report(&empty_database(&db).await, &server.url).await.says("wrong address", &["another database", "QUORUM_PUBLIC_URL"]);
@@ -47,7 +47,7 @@ async fn check_tells_apart_the_ways_to_reach_the_wrong_quorum(db: PgPool) {
     report("", &without_upgrade.await).await.says("wrong address", &["websocket", "400", "Upgrade", "QUORUM_PUBLIC_URL"]);
 }
 
-#[tokio::test]
+#[testkit::test(slow)]
 async fn check_tells_apart_what_else_may_answer_at_the_address() {
     for (status, text, part) in [
         (200, "It works!", "Another server"),

@@ -23,7 +23,7 @@ pub async fn shadow_settings(db: &PgPool, rows: &str) {
     shadow(db, "current_setting(text) returns text", &body).await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn check_names_a_database_that_cannot_be_reached(db: PgPool) {
     let mut missing = Url::parse(&url_of(&db)).unwrap();
     missing.set_path("missing");
@@ -33,7 +33,7 @@ async fn check_names_a_database_that_cannot_be_reached(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow, own_database)]
 async fn check_names_an_old_a_slow_and_a_read_only_database(db: PgPool) {
     let mut command = check(&url_of(&db));
     shadow_settings(&db, "('server_version_num', '140012')").await;
@@ -45,7 +45,7 @@ async fn check_names_an_old_a_slow_and_a_read_only_database(db: PgPool) {
     Report::of(&mut command).await.says("wrong database", &["read-only", "DATABASE_URL"]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow, own_database)]
 async fn check_warns_of_a_database_that_can_lose_commits_but_not_of_fsync_on_neon(db: PgPool) {
     shadow_settings(&db, "('fsync', 'off')").await;
     execute(&db, "alter database THIS set synchronous_commit = off").await;
@@ -61,9 +61,9 @@ async fn check_warns_of_a_database_that_can_lose_commits_but_not_of_fsync_on_neo
     assert!(!on_neon.says("warning database", &["synchronous_commit = on"]).has("warning database", &["fsync"]), "{}", on_neon.0);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow, own_database)]
 async fn check_names_a_missing_right(db: PgPool) {
-    let role = format!("role_{}", platform::clock::fresh_id().simple());
+    let role = testkit::database::unused_name();
     execute(&db, &format!("create role {role} login password 'hunter2'; revoke create on schema public from public")).await;
     let mut url = Url::parse(&url_of(&db)).unwrap();
     url.set_username(&role).unwrap();
@@ -75,7 +75,7 @@ async fn check_names_a_missing_right(db: PgPool) {
     execute(&db, &format!("drop owned by {role}; drop role {role}")).await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn check_leaves_an_empty_database_empty(db: PgPool) {
     let url = empty_database(&db).await;
     Report::of(&mut check(&url)).await.says("ok schema", &[]);
@@ -84,7 +84,7 @@ async fn check_leaves_an_empty_database_empty(db: PgPool) {
     assert_eq!(count.fetch_one(&mut empty).await.unwrap(), 0);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn check_names_a_schema_that_is_too_new(db: PgPool) {
     execute(&db, "insert into _sqlx_migrations values (9000, 'later', now(), true, '', 0)").await;
     Report::of(&mut check(&url_of(&db))).await.says("ok schema", &[]);
@@ -92,7 +92,7 @@ async fn check_names_a_schema_that_is_too_new(db: PgPool) {
     Report::of(&mut check(&url_of(&db))).await.says("wrong schema", &["9000"]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow, own_database)]
 async fn check_names_a_clock_that_differs(db: PgPool) {
     for (shift, start, part) in [("1 hour", "wrong", "ahead of"), ("-1 hour", "wrong", "behind"), ("1 second", "ok", "agree")] {
         shadow(&db, "clock_timestamp() returns timestamptz", &format!("select pg_catalog.clock_timestamp() + interval '{shift}'")).await;

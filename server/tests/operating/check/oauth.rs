@@ -17,7 +17,7 @@ fn check_oauth(microsoft: &Microsoft) -> Command {
     command
 }
 
-#[tokio::test]
+#[testkit::test(slow)]
 async fn check_signs_in_with_oauth_as_the_urls_user_and_with_a_secret_from_a_file_or_flag() {
     let (certificates, folder) = (Certificates::new(), TempDir::new().unwrap());
     let microsoft = Microsoft::start(Encryption::OnRequest(certificates.acceptor.clone())).await;
@@ -32,7 +32,7 @@ async fn check_signs_in_with_oauth_as_the_urls_user_and_with_a_secret_from_a_fil
     assert!(microsoft.mail.texts()[0].text.contains(" <designs@example.org>"), "{:?}", microsoft.mail.texts());
 }
 
-#[tokio::test]
+#[testkit::test(slow)]
 async fn check_names_the_oauth_setting_that_is_wrong() {
     let (microsoft, without_oauth) = (Microsoft::start(Encryption::Off).await, MailServer::start(Encryption::Off).await);
     let (page, closed) = (answer_with(200, "<h1>Sign in</h1>").await, format!("http://127.0.0.1:{}", free_port()));

@@ -42,7 +42,7 @@ async fn start_bucket(instead: Option<&'static str>) -> String {
     .await
 }
 
-#[tokio::test]
+#[testkit::test(slow)]
 async fn check_tries_a_folder_of_pictures_and_leaves_nothing_in_it() {
     let folder = TempDir::new().unwrap();
     let (url, mut command) = (format!("file://{}", folder.path().display()), check(""));
@@ -54,7 +54,7 @@ async fn check_tries_a_folder_of_pictures_and_leaves_nothing_in_it() {
     Report::of(command.env("QUORUM_PICTURES", format!("{url}/missing"))).await.says("wrong pictures", &["QUORUM_PICTURES"]);
 }
 
-#[tokio::test]
+#[testkit::test(slow)]
 async fn check_tries_a_bucket_with_the_keys_from_the_settings_file() {
     let (folder, endpoint) = (TempDir::new().unwrap(), start_bucket(None).await);
     let content =
@@ -71,7 +71,7 @@ async fn check_tries_a_bucket_with_the_keys_from_the_settings_file() {
         .says("wrong pictures", &["404", "QUORUM_PICTURES"]);
 }
 
-#[tokio::test]
+#[testkit::test(slow)]
 async fn check_sends_a_message_through_the_bus() {
     let port = free_port();
     let mut nats = Command::new("nats-server");
@@ -129,7 +129,7 @@ fn check_mail(port: u16) -> Command {
     command
 }
 
-#[tokio::test]
+#[testkit::test(slow)]
 async fn check_signs_in_to_the_mail_server_and_sends_only_when_asked() {
     let (port, heard) = start_mail_server("none").await;
     Report::of(&mut check_mail(port)).await.says("ok mail", &["--mail-to"]);
@@ -140,7 +140,7 @@ async fn check_signs_in_to_the_mail_server_and_sends_only_when_asked() {
     assert!(all.contains("RCPT TO:<ada@example.org>") && all.contains("Subject: Test from Quorum"), "{all}");
 }
 
-#[tokio::test]
+#[testkit::test(slow)]
 async fn check_names_what_the_mail_server_refuses() {
     for (refused, setting) in [("AUTH", "QUORUM_SMTP_URL"), ("MAIL", "QUORUM_MAIL_FROM"), ("RCPT", "--mail-to")] {
         let mut command = check_mail(start_mail_server(refused).await.0);

@@ -5,7 +5,7 @@ use sqlx::PgPool;
 use crate::rest::fixture::World;
 use crate::rest::laptop::Laptop;
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn the_preview_groups_files_by_their_status_word_and_one_option_maps_a_word(db: PgPool) {
     let world = World::new(db).await;
     let laptop = Laptop::with_token(&world, &world.admin().await.token).await;

@@ -10,7 +10,7 @@ use super::{Checkout, FILE, SECTION, TEXT};
 use crate::common::picture;
 use crate::rest::fixture::World;
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_renamed_or_cloned_file_is_the_same_design_and_removes_nothing(db: PgPool) {
     let world = World::new(db).await;
     for (steps, file) in [
@@ -34,7 +34,7 @@ async fn a_renamed_or_cloned_file_is_the_same_design_and_removes_nothing(db: PgP
     assert_eq!(checkout.quorum("push").await["kept"], Value::Null, "the other branch's push has not undone this one's");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_file_that_went_back_and_was_renamed_removes_nothing(db: PgPool) {
     let world = World::new(db).await;
     for steps in [
@@ -51,7 +51,7 @@ async fn a_file_that_went_back_and_was_renamed_removes_nothing(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_file_stays_left_out_through_a_committed_and_a_staged_rename(db: PgPool) {
     let world = World::new(db).await;
     let checkout = Checkout::new(&world, &[("docs/plan.md", TEXT)]).await;
@@ -64,7 +64,7 @@ async fn a_file_stays_left_out_through_a_committed_and_a_staged_rename(db: PgPoo
     assert_eq!(checkout.designs().await.len(), 1);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn another_file_with_the_same_name_is_another_design(db: PgPool) {
     let world = World::new(db).await;
     let checkout = Checkout::new(&world, &[("spec.md", SECTION)]).await;
@@ -86,7 +86,7 @@ async fn another_file_with_the_same_name_is_another_design(db: PgPool) {
     assert!(checkout.laptop.run(0, &["push", "done.md"]).await.contains("D-4"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn joined_files_are_found_together_and_come_back_when_deleted(db: PgPool) {
     let (world, spec) = (World::new(db).await, "# Spec\n\nMoney moves at once.\n");
     let checkout = Checkout::new(&world, &[("spec.md", spec), (FILE, TEXT)]).await;
@@ -103,7 +103,7 @@ async fn joined_files_are_found_together_and_come_back_when_deleted(db: PgPool) 
     assert_eq!(checkout.quorum("push").await["error"]["code"], "ambiguous", "a path from the server alone sends no file");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_deleted_file_is_pulled_again_and_an_unlinked_one_is_free(db: PgPool) {
     let world = World::new(db).await;
     let checkout = Checkout::new(&world, &[(FILE, TEXT)]).await;
@@ -121,7 +121,7 @@ async fn a_deleted_file_is_pulled_again_and_an_unlinked_one_is_free(db: PgPool) 
     assert!(checkout.laptop.run(0, &["sync", "."]).await.contains("It is now the file of D-2."));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_push_takes_a_title_and_a_picture_but_no_conflict_markers(db: PgPool) {
     let world = World::new(db).await;
     let checkout = Checkout::new(&world, &[(FILE, TEXT)]).await;
@@ -144,7 +144,7 @@ async fn a_push_takes_a_title_and_a_picture_but_no_conflict_markers(db: PgPool) 
     assert!(refused["error"]["detail"].as_str().unwrap().starts_with("plan.md:7 has the markers"), "{refused}");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_clone_knows_the_design_of_a_long_file(db: PgPool) {
     let world = World::new(db).await;
     let text = format!("{TEXT}\n{}\n", "Nothing is lost. ".repeat(5_000).trim());

@@ -8,9 +8,9 @@ use rand::seq::IndexedRandom;
 use rand::{Rng, SeedableRng};
 use serde_json::{Value, json};
 use sqlx::PgPool;
+use testkit::random::cases;
 
 use super::Checkout;
-use crate::common::random::cases;
 use crate::rest::fixture::World;
 
 const STEPS: usize = 60;
@@ -56,7 +56,7 @@ const CHOICES: [(Step, u32); 19] = [
     (Step::Sync(false), 1),
 ];
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn no_words_vanish_from_a_checkout_unless_somebody_deleted_them(db: PgPool) {
     let (count, first) = cases("QUORUM_CHECKOUTS", 1);
     let world = World::new(db).await;

@@ -28,7 +28,7 @@ pub(super) async fn play(checkout: &Checkout<'_>, steps: &str) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_file_that_went_back_removes_nothing(db: PgPool) {
     let (world, mut failed) = (World::new(db).await, Vec::new());
     for (steps, kept) in [
@@ -67,7 +67,7 @@ async fn a_file_that_went_back_removes_nothing(db: PgPool) {
     assert!(failed.is_empty(), "{failed:#?}");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_deliberate_change_arrives(db: PgPool) {
     let (world, mut failed) = (World::new(db).await, Vec::new());
     let histories = [
@@ -102,7 +102,7 @@ async fn a_deliberate_change_arrives(db: PgPool) {
     assert!(failed.is_empty(), "{failed:#?}");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_commit_that_was_never_pushed_does_not_undo_its_pushed_correction(db: PgPool) {
     let world = World::new(db).await;
     let checkout = Checkout::new(&world, &[(FILE, TEXT)]).await;
@@ -111,7 +111,7 @@ async fn a_commit_that_was_never_pushed_does_not_undo_its_pushed_correction(db: 
     assert_eq!(checkout.live().await, TEXT.to_owned() + &SECTION.replace("stops", "delays"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_branch_from_before_the_first_pull_removes_nothing(db: PgPool) {
     let world = World::new(db).await;
     let checkout = Checkout::new(&world, &[(FILE, TEXT)]).await;
@@ -122,7 +122,7 @@ async fn a_branch_from_before_the_first_pull_removes_nothing(db: PgPool) {
     assert!(printed.contains("quorum pull plan.md") && printed.contains("quorum push plan.md --force"), "{printed}");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn one_of_several_files_or_a_picture_can_go_back_alone(db: PgPool) {
     let world = World::new(db).await;
     let checkout = Checkout::new(&world, &[("spec.md", "# Spec\n\nMoney moves at once.\n"), (FILE, TEXT)]).await;

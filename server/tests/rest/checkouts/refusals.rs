@@ -9,7 +9,7 @@ use crate::rest::laptop::Laptop;
 
 const OTHER: &str = "# Search\n\nAn index finds each word.\n\nIt is rebuilt on Sundays.\n";
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn an_emptied_or_unrelated_file_needs_force(db: PgPool) {
     let world = World::new(db).await;
     for files in [&[(FILE, TEXT)][..], &[("spec.md", SECTION), (FILE, TEXT)]] {
@@ -44,7 +44,7 @@ async fn an_emptied_or_unrelated_file_needs_force(db: PgPool) {
     assert_eq!(checkout.quorum("push").await["error"]["code"], "unrelated", "git brought it, so the same title proves nothing");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn keep_settles_only_conflicts_that_were_shown(db: PgPool) {
     let world = World::new(db).await;
     for (side, kept) in [("mine", ["never", "noon"]), ("theirs", ["often", "dawn"])] {
@@ -61,7 +61,7 @@ async fn keep_settles_only_conflicts_that_were_shown(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn joined_files_do_not_mix_up_their_pictures(db: PgPool) {
     let world = World::new(db).await;
     let laptop = Laptop::new(&world).await;
@@ -81,7 +81,7 @@ async fn joined_files_do_not_mix_up_their_pictures(db: PgPool) {
     assert_eq!(shown(&joined).await, shown(&alone).await, "the picture beside the file that shows it");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn push_restricts_only_a_new_design(db: PgPool) {
     let world = World::new(db).await;
     let checkout = Checkout::new(&world, &[(FILE, TEXT)]).await;

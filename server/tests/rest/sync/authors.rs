@@ -81,7 +81,7 @@ async fn assert_approvals(repository: &Repository, cases: &[(&str, &str)]) {
     assert!(wrong.is_empty(), "{wrong:#?}");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn of_a_new_file(db: PgPool) {
     let repository = Repository::new(db).await;
     repository.shell(SETTINGS);
@@ -90,7 +90,7 @@ async fn of_a_new_file(db: PgPool) {
     assert_approvals(&repository, &NEW_FILES).await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn of_a_change(db: PgPool) {
     let repository = Repository::new(db).await;
     (10..).zip(CHANGES).for_each(|(number, _)| play(&repository, number, "text $n >$f; by bo"));
@@ -100,7 +100,7 @@ async fn of_a_change(db: PgPool) {
     assert_approvals(&repository, &CHANGES).await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn of_an_imported_draft(db: PgPool) {
     let repository = Repository::new(db).await;
     let cases = [

@@ -27,7 +27,8 @@ const CASES: [(&str, i32, &str); 13] = [
     ("git config core.autocrlf input", 0, "Committed"),
 ];
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
+#[ignore = "exhaustive: make prove ONLY=sweeps"]
 async fn an_altered_commit_is_taken_back_and_the_next_run_works(db: PgPool) {
     let repository = Repository::new(db).await;
     repository.commit("cy", "docs/0002-cache.md", "# Cache\n");
@@ -54,7 +55,7 @@ async fn an_altered_commit_is_taken_back_and_the_next_run_works(db: PgPool) {
     assert!(repository.sync(1).await.contains("names D-1@v14, but has another text"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn staged_and_unstaged_work_stays(db: PgPool) {
     let repository = Repository::new(db).await;
     repository.commit("cy", "code.txt", "Old.");

@@ -13,7 +13,7 @@ async fn pipeline(Repository { world, .. }: &Repository) -> String {
     ApiClient::new(&world.server, world.team, "pipeline", Role::Editor, Scope::Agent).await.token
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn what_was_pushed_is_not_proposed_again(db: PgPool) {
     let repository = Repository::new(db).await;
     let (Repository { world, laptop, .. }, token) = (&repository, pipeline(&repository).await);
@@ -45,7 +45,7 @@ async fn what_was_pushed_is_not_proposed_again(db: PgPool) {
     assert_eq!(world.text(&world.newest(2).await).await, laptop.read("docs/cache.md").replace("Step 1 ", "Stage 1 "));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_file_is_followed_wherever_it_goes(db: PgPool) {
     let repository = Repository::new(db).await;
     let Repository { world, laptop, .. } = &repository;
@@ -77,7 +77,7 @@ async fn a_file_is_followed_wherever_it_goes(db: PgPool) {
     assert_eq!(repository.proposals(1).await, 3);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn no_design_appears_unasked(db: PgPool) {
     let repository = Repository::new(db).await;
     let Repository { world, laptop, .. } = &repository;
@@ -101,7 +101,7 @@ async fn no_design_appears_unasked(db: PgPool) {
     assert_eq!(repository.numbers().await, json!([1, 2, 3, 4]));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_dry_run_tells_each_step_and_takes_none(db: PgPool) {
     let repository = Repository::new(db).await;
     let Repository { world, laptop, .. } = &repository;
@@ -121,7 +121,7 @@ async fn a_dry_run_tells_each_step_and_takes_none(db: PgPool) {
     assert_eq!(steps(&[]).await, told);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn another_users_checkout_is_not_imported_without_its_authors(db: PgPool) {
     let repository = Repository::new(db).await;
     let mut import = repository.laptop.command(&["import", "payments", "docs", "--yes"]);

@@ -106,17 +106,19 @@ async fn sweep(db: PgPool, kill_at: fn(usize) -> (usize, usize)) -> usize {
     kills
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
+#[ignore = "exhaustive: make prove ONLY=sweeps"]
 async fn after_any_request(db: PgPool) {
     assert_eq!(sweep(db, |step| (step, 0)).await, 4, "the move, the picture, the change and the new design");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
+#[ignore = "exhaustive: make prove ONLY=sweeps"]
 async fn before_any_git_command(db: PgPool) {
     assert_eq!(sweep(db, |step| (0, step)).await, 4, "two versions, each added and committed");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn between_a_picture_and_its_text(db: PgPool) {
     let repository = Repository::new(db).await;
     let (world, text) = (&repository.world, TEXT.replace("twice", "thrice"));

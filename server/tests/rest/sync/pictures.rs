@@ -9,7 +9,7 @@ fn pointer(file: &[u8]) -> String {
     format!("version https://git-lfs.github.com/spec/v1\noid sha256:{}\nsize {}\n", archive::hash(file), file.len())
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn neither_a_pointer_of_git_lfs_nor_the_line_ends_of_an_svg(db: PgPool) {
     let repository = Repository::new(db).await;
     let laptop = &repository.laptop;

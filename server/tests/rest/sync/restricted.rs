@@ -30,7 +30,7 @@ async fn open_paths(repository: &Repository) -> Vec<String> {
     designs.chain(inventory["files"].as_object().unwrap().keys().cloned()).collect()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn however_its_file_is_moved_or_copied(db: PgPool) {
     let repository = Repository::new(db).await;
     let play = |number: i32, script: &str| repository.shell(&format!("n={number} f=docs/{number}-plan.md\n{script}; by cy"));
@@ -61,7 +61,7 @@ async fn however_its_file_is_moved_or_copied(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn nor_by_a_request_that_has_no_history(db: PgPool) {
     let repository = Repository::new(db).await;
     restrict(&repository, 1).await;
@@ -71,7 +71,7 @@ async fn nor_by_a_request_that_has_no_history(db: PgPool) {
     assert_eq!(answer.problem_code(), "restricted-copy");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn its_template_is_no_secret(db: PgPool) {
     let repository = Repository::new(db).await;
     repository.shell("text house >docs/template.md; by cy; cp docs/template.md docs/2-plan.md; text foreign >docs/3-plan.md; by cy");
@@ -85,7 +85,7 @@ async fn its_template_is_no_secret(db: PgPool) {
     assert_eq!(open_paths(&repository).await, [super::FILE, "docs/4-plan.md", "docs/5-plan.md", "docs/template.md"]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn an_import_can_restrict_what_it_creates(db: PgPool) {
     let repository = Repository::new(db).await;
     repository.shell("text 2 >docs/2-plan.md; mkdir docs/2-plan; text costs >docs/2-plan/costs.md; text index >docs/README.md; by cy");

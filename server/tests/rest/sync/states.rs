@@ -6,7 +6,7 @@ use sqlx::PgPool;
 
 use super::{FILE, QUIET, Repository, TEXT};
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_reverted_commit_leaves_its_proposal(db: PgPool) {
     let repository = Repository::new(db).await;
     let (world, reviewed) = (&repository.world, TEXT.replace("One table", "A log"));
@@ -40,7 +40,7 @@ async fn a_reverted_commit_leaves_its_proposal(db: PgPool) {
     assert_eq!(repository.sync(0).await, QUIET);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn superseded_by_passes_both_ways(db: PgPool) {
     let repository = Repository::new(db).await;
     let Repository { world, laptop, .. } = &repository;

@@ -33,17 +33,17 @@ async fn assert_authors(db: PgPool, command: &[&str]) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn an_import_shows_no_movers_or_bots_but_whoever_changed_the_text_counts(db: PgPool) {
     assert_authors(db, &["import", "payments", "docs", "--yes"]).await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn sync_does_the_same(db: PgPool) {
     assert_authors(db, &["sync", "docs"]).await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_commit_shows_whether_the_day_comes_first(db: PgPool) {
     let repository = Repository::new(db).await;
     repository.shell("echo 'Date: 05/02/2018' >docs/2-a.md; by cy --date 2018-05-03T12:00:00");

@@ -11,7 +11,7 @@ use crate::rest::fixture::World;
 use crate::rest::laptop::Laptop;
 use crate::signing_in::provider_quirks::start_proxy;
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn arguments_are_taken_in_the_forms_that_clients_give_them(db: PgPool) {
     let world = World::new(db).await;
     let (_, id) = world.create_design("# Ledger\n\nOne, two, three.\n").await;
@@ -42,7 +42,7 @@ async fn arguments_are_taken_in_the_forms_that_clients_give_them(db: PgPool) {
     assert_eq!(world.text(&id).await, "# Ledger\n\nnull, 2.\n");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn fetch_metadata_is_ignored_only_with_a_token_and_without_an_origin(db: PgPool) {
     let world = World::new(db).await;
     for site in ["none", "cross-site", "same-site"] {
@@ -60,7 +60,7 @@ async fn fetch_metadata_is_ignored_only_with_a_token_and_without_an_origin(db: P
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn commands_go_through_the_environments_proxy(db: PgPool) {
     let world = World::new(db).await;
     // This address does not count as this machine's, and still no request leaves it.

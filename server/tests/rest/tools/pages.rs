@@ -19,7 +19,7 @@ pub async fn read_pages(world: &World, tool: &str, mut arguments: Value) -> Vec<
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn pages_lose_nothing_and_are_shorter_where_characters_cost_more(db: PgPool) {
     let world = World::new(db).await;
     for (piece, most) in [("plain\u{a0}words\r\n", 20_000), ("x[0]=f(&Y);\n", 9_000), ("設計書", 3_500), ("🦀", 2_000)] {
@@ -32,7 +32,7 @@ async fn pages_lose_nothing_and_are_shorter_where_characters_cost_more(db: PgPoo
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn points_stay_quoted_across_pages_and_a_shift_is_noticed(db: PgPool) {
     let world = World::new(db).await;
     let (_, id) = world.create_design("# Ledger\n\nOne. Two.\n").await;
@@ -49,7 +49,7 @@ async fn points_stay_quoted_across_pages_and_a_shift_is_noticed(db: PgPool) {
     assert!(ask("turn", next).await.unwrap_err().contains("Start again at page 1"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn only_tools_that_read_have_pages(db: PgPool) {
     let world = World::new(db).await;
     for tool in list_tools(&world.server, &world.ada.token).await {
@@ -59,7 +59,7 @@ async fn only_tools_that_read_have_pages(db: PgPool) {
     assert_eq!(world.server.count_rows("designs").await, 0);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn invisible_characters_are_named_with_their_page(db: PgPool) {
     let world = World::new(db).await;
     world.create_design(&format!("# Ledger\n{}a\u{202e}b\n", "some words\n".repeat(2_000))).await;
@@ -70,7 +70,7 @@ async fn invisible_characters_are_named_with_their_page(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_heading_is_found_however_it_is_spelled(db: PgPool) {
     let world = World::new(db).await;
     world.create_design("# L\n## The\u{a0}`any` type\n### Cost\nLow.\n## 設計\n### Cost\n高いです\n").await;

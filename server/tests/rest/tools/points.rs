@@ -27,7 +27,7 @@ async fn withdraw(world: &World, who: &ApiClient, id: &str) -> Result<String, St
     call(&world.server, &who.token, "withdraw", json!({ "id": id })).await
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn several_comments_are_posted_all_or_none_and_once_with_one_notification(db: PgPool) {
     let world = World::new(db).await;
     let (_, id) = world.create_design(TEXT).await;
@@ -55,7 +55,7 @@ async fn several_comments_are_posted_all_or_none_and_once_with_one_notification(
     assert_eq!(post(others).await.unwrap().matches("Started").count(), 2);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_reply_is_posted_once_and_taking_it_back_returns_the_turn(db: PgPool) {
     let world = World::new(db).await;
     let (agent, (_, id)) = (world.ada_with(Scope::Agent).await, world.create_design(TEXT).await);
@@ -78,7 +78,7 @@ async fn a_reply_is_posted_once_and_taking_it_back_returns_the_turn(db: PgPool) 
     assert_says(&world.reader.get("/teams/payments/events").await.text, &["withdrawn"]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn what_a_person_has_taken_up_cannot_be_taken_back(db: PgPool) {
     let world = World::new(db).await;
     let (_, id) = world.create_design(TEXT).await;
@@ -107,7 +107,7 @@ async fn what_a_person_has_taken_up_cannot_be_taken_back(db: PgPool) {
     assert_says(&withdraw(&world, &world.bo, &old).await.unwrap_err(), &["over a week ago"]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_point_names_its_section_and_shows_its_paragraph(db: PgPool) {
     let world = World::new(db).await;
     let (_, id) = world.create_design(&format!("{TEXT}\r\n{0} middle {0}\r\n", "語".repeat(500))).await;

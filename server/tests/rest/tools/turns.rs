@@ -13,7 +13,7 @@ async fn turn(world: &World, who: &ApiClient) -> String {
     call(&world.server, &who.token, "turn", json!({ "proposal": "D-1" })).await.unwrap()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn a_reviewer_has_the_turn_for_each_revision_and_not_for_the_authors_work(db: PgPool) {
     let world = World::new(db).await;
     let (laptop, (_, id)) = (Laptop::with_token(&world, &world.bo.token).await, world.create_design(TEXT).await);
@@ -35,7 +35,7 @@ async fn a_reviewer_has_the_turn_for_each_revision_and_not_for_the_authors_work(
     assert_says(&turn(&world, &world.bo).await, &["It is your turn.", "review revision 2. Read it"]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(slow)]
 async fn sending_to_nobody_says_so_and_lists_who_can_review(db: PgPool) {
     let world = World::new(db).await;
     let laptop = Laptop::new(&world).await;
@@ -53,7 +53,7 @@ async fn sending_to_nobody_says_so_and_lists_who_can_review(db: PgPool) {
     assert!(listed.contains("Nobody else can review it.") && !listed.contains("bo@"), "{listed}");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_reviewer_hears_that_a_suggestion_was_accepted(db: PgPool) {
     let world = World::new(db).await;
     let (agent, (_, id)) = (world.ada_with(Scope::Agent).await, world.create_design(TEXT).await);

@@ -4,8 +4,7 @@ use bytes::Bytes;
 use futures::FutureExt;
 use rooms::varint::{Malformed, Reader};
 use rooms::{CloseReason, Peer, wire};
-
-use crate::common::outlet::RoomReceiver;
+use testkit::outlet::RoomReceiver;
 
 pub struct Connection {
     peer: Peer,

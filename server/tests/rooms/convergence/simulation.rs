@@ -11,6 +11,7 @@ use rand::rngs::StdRng;
 use rand::{Rng, SeedableRng};
 use rooms::{Limits, Rooms, log};
 use sqlx::PgPool;
+use testkit::outlet::room_channel;
 use tokio::time::Instant;
 
 use super::connection::Connection;
@@ -20,7 +21,6 @@ use super::person::Person;
 use super::plan::{Plan, WRITERS};
 use super::replica::{Replica, YrsReplica};
 use super::time::Wait;
-use crate::common::outlet::room_channel;
 use crate::rooms::nodes::nats::Relay;
 use crate::rooms::support::{World, test_limits};
 

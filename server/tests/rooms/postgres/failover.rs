@@ -5,7 +5,7 @@ use crate::rooms::client::{Client, document};
 use crate::rooms::process::{Process, create_token};
 use crate::rooms::support::World;
 
-#[tokio::test]
+#[testkit::test(slow)]
 async fn the_writable_host_is_used_before_and_after_a_failover() {
     let mut primary = Cluster::start();
     let db = primary.connect().await;

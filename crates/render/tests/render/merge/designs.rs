@@ -3,8 +3,7 @@
 use rand::rngs::StdRng;
 use rand::{Rng, SeedableRng};
 use render::merge_texts;
-
-use crate::whole_designs;
+use testkit::whole_designs;
 
 /// Changes a word, adds a sentence, changes each sentence, or rewrites the paragraph.
 fn edit(paragraph: &str, word: &str, how: usize) -> String {

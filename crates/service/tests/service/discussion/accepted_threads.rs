@@ -9,8 +9,7 @@ use model::thread::{Anchor, Kind, NewThread, ThreadTarget};
 use rooms::AnchorRange;
 use rooms::document::Document;
 use sqlx::PgPool;
-
-use crate::fixture::{SLUG, TEXT, World};
+use testkit::world::{SLUG, TEXT, World};
 
 /// Returns the passage that a thread is anchored to in a version, if any.
 async fn anchored_text(world: &World, thread: ThreadId, version: i32) -> Option<String> {
@@ -35,7 +34,7 @@ async fn start_thread(world: &World, proposal: ProposalId, from: u32, to: u32) -
     world.service.call(&world.bo, StartThread { thread: new }).await.unwrap()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn threads_keep_their_exact_range_after_the_merge_and_in_later_versions(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -74,7 +73,7 @@ async fn threads_keep_their_exact_range_after_the_merge_and_in_later_versions(db
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn whole_document_and_detached_threads_stay_as_they_are(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -98,7 +97,7 @@ async fn whole_document_and_detached_threads_stay_as_they_are(db: PgPool) {
     assert_eq!(risks.len(), 2, "both are on the record");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_thread_whose_text_was_deleted_and_retyped_is_reattached_at_the_merge(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;

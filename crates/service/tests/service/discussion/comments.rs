@@ -10,9 +10,8 @@ use model::reaction::{Reaction, ReactionSummary};
 use model::review::Verdict;
 use model::thread::{Comment, Kind};
 use sqlx::PgPool;
+use testkit::world::{World, conflict_code, create_member};
 use time::OffsetDateTime;
-
-use crate::fixture::{World, conflict_code, create_member};
 
 /// Creates Ada's draft with Bo's question "Why?".
 async fn draft_with_question(world: &World) -> (ProposalId, CommentId) {
@@ -30,7 +29,7 @@ fn reacted(reaction: Reaction, count: u32, who: &str, mine: bool) -> ReactionSum
     ReactionSummary { reaction, count, who: who.into(), mine }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_reaction_counts_once_per_person_and_kind_and_can_be_removed(db: PgPool) {
     let world = World::new(db).await;
     let (proposal, comment) = draft_with_question(&world).await;
@@ -50,7 +49,7 @@ async fn a_reaction_counts_once_per_person_and_kind_and_can_be_removed(db: PgPoo
     assert_eq!(first_comment(&world, &world.ada, proposal).await.reactions, left);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn concurrent_identical_reactions_count_once(db: PgPool) {
     let world = World::new(db).await;
     let (proposal, comment) = draft_with_question(&world).await;
@@ -64,7 +63,7 @@ async fn concurrent_identical_reactions_count_once(db: PgPool) {
     assert!(refused.as_database_error().is_some_and(sqlx::error::DatabaseError::is_unique_violation), "{refused}");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_reaction_names_the_first_people_and_counts_the_rest(db: PgPool) {
     let world = World::new(db).await;
     let (proposal, comment) = draft_with_question(&world).await;
@@ -81,7 +80,7 @@ fn status<T>(answer: Result<T>) -> u16 {
 }
 
 /// Outsiders get 404, insufficient roles 403, and everyone else 200.
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_viewer_sees_reactions_and_earlier_versions_but_cannot_react(db: PgPool) {
     let world = World::new(db).await;
     let (_, comment) = draft_with_question(&world).await;
@@ -95,7 +94,7 @@ async fn a_viewer_sees_reactions_and_earlier_versions_but_cannot_react(db: PgPoo
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_reaction_affects_neither_the_gate_nor_inboxes(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -112,7 +111,7 @@ async fn a_reaction_affects_neither_the_gate_nor_inboxes(db: PgPool) {
     assert!(!before.0.is_empty(), "an approval is missing, before and after");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_reaction_is_broadcast_to_open_pages(db: PgPool) {
     let world = World::new(db).await;
     let (proposal, comment) = draft_with_question(&world).await;
@@ -123,7 +122,7 @@ async fn a_reaction_is_broadcast_to_open_pages(db: PgPool) {
     assert_eq!(told, [Hint::Threads { team: world.team, id: proposal }]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn reactions_are_still_allowed_after_the_merge(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -135,7 +134,7 @@ async fn reactions_are_still_allowed_after_the_merge(db: PgPool) {
     assert_eq!(first_comment(&world, &world.bo, proposal).await.reactions, [reacted(Reaction::Heart, 1, "Ada", false)]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn every_version_of_a_comment_is_stored_with_its_time_and_compared_with_the_previous(db: PgPool) {
     let world = World::new(db).await;
     let (proposal, comment) = draft_with_question(&world).await;
@@ -154,7 +153,7 @@ async fn every_version_of_a_comment_is_stored_with_its_time_and_compared_with_th
     assert!(wordings[0].at > wordings[1].at && wordings[1].at > wordings[2].at);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn saving_an_unchanged_comment_is_not_an_edit(db: PgPool) {
     let world = World::new(db).await;
     let (proposal, comment) = draft_with_question(&world).await;
@@ -163,7 +162,7 @@ async fn saving_an_unchanged_comment_is_not_an_edit(db: PgPool) {
     assert_eq!(world.service.call(&world.bo, ListCommentVersions { comment }).await.unwrap().len(), 1);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn concurrent_edits_are_all_stored_and_their_number_is_limited(db: PgPool) {
     let world = World::new(db).await;
     let (_, comment) = draft_with_question(&world).await;

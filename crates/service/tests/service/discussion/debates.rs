@@ -12,8 +12,7 @@ use model::ids::{ProposalId, ThreadId};
 use model::review::Verdict;
 use model::thread::Kind;
 use sqlx::PgPool;
-
-use crate::fixture::{SLUG, TEXT, World, conflict_code, invalid_field};
+use testkit::world::{SLUG, TEXT, World, conflict_code, invalid_field};
 
 async fn settle(world: &World, proposal: ProposalId, quote: &str, kind: Kind, answer: Option<&str>) -> ThreadId {
     let thread = world.start_thread(&world.bo, proposal, quote, kind).await;
@@ -57,7 +56,7 @@ async fn notified(world: &World, thread: ThreadId) -> Vec<String> {
     sqlx::query_scalar(names).bind(thread.0).fetch_all(&world.db).await.unwrap()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn only_resolved_points_that_blocked_or_got_a_reply_are_marked(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -73,7 +72,7 @@ async fn only_resolved_points_that_blocked_or_got_a_reply_are_marked(db: PgPool)
     assert_eq!(debate(&world, 1, open).await.unwrap().mark.standing, Standing::LeftOpen);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_debate_follows_its_passage_through_versions_and_keeps_its_own_change(db: PgPool) {
     let world = World::new(db).await;
     let first = world.sent_proposal().await;
@@ -94,7 +93,7 @@ async fn a_debate_follows_its_passage_through_versions_and_keeps_its_own_change(
     assert_eq!(debate(&world, 2, new).await.unwrap().change, None);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_debates_of_twenty_proposals_are_placed_and_an_older_one_when_it_is_opened(db: PgPool) {
     let world = World::new(db).await;
     let (mut threads, mut text) = (Vec::new(), TEXT.to_owned());
@@ -115,7 +114,7 @@ async fn the_debates_of_twenty_proposals_are_placed_and_an_older_one_when_it_is_
     assert_eq!(&text[from as usize..to as usize], "twice");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn questions_reach_the_people_of_the_debate_or_the_version_and_the_owner(db: PgPool) {
     let world = World::new(db).await;
     merge(&world, world.draft_proposal().await).await;
@@ -139,7 +138,7 @@ async fn questions_reach_the_people_of_the_debate_or_the_version_and_the_owner(d
     assert_eq!(marked(&world, 2, &text).await.len(), 2, "an answered question stays");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_question_needs_a_passage_of_an_accepted_text_that_is_not_archived(db: PgPool) {
     let world = World::new(db).await;
     merge(&world, world.draft_proposal().await).await;
@@ -150,7 +149,7 @@ async fn a_question_needs_a_passage_of_an_accepted_text_that_is_not_archived(db:
     assert_eq!(conflict_code(world.service.call(&world.bo, question(1, 2, 8)).await), "archived");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_restricted_debate_is_not_read_through_another_design(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -165,7 +164,7 @@ async fn a_restricted_debate_is_not_read_through_another_design(db: PgPool) {
     );
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_open_proposal_is_shown_at_the_passage_that_it_changes(db: PgPool) {
     let world = World::new(db).await;
     merge(&world, world.draft_proposal().await).await;

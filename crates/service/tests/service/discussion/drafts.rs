@@ -14,8 +14,7 @@ use model::suggestion::{Suggestion, SuggestionInput, SuggestionSaveResult, Sugge
 use model::thread::{Anchor, Kind, NewThread, Thread, ThreadTarget, describe_drafts};
 use model::token::Scope;
 use sqlx::PgPool;
-
-use crate::fixture::{SLUG, TEXT, World, conflict_code, invalid_field};
+use testkit::world::{SLUG, TEXT, World, conflict_code, invalid_field};
 
 /// Saves a draft comment on `quote`, or on the whole proposal if `quote` is empty.
 async fn save_draft(world: &World, who: &Caller, proposal: ProposalId, quote: &str, kind: Kind) -> Result<ThreadId> {
@@ -42,7 +41,7 @@ async fn dump_other_tables(db: &PgPool) -> Vec<(String, String)> {
     sqlx::query_as(sqlx::AssertSqlSafe(rows.collect::<Vec<_>>().join(" union all "))).fetch_all(db).await.unwrap()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_draft_is_visible_only_to_its_author(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -65,7 +64,7 @@ async fn a_draft_is_visible_only_to_its_author(db: PgPool) {
     assert!(matches!(draft.anchor, Anchor::At { changed: false, .. }) && draft.comments[0].mine);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn drafts_are_published_with_the_review_as_one_inbox_entry(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -99,7 +98,7 @@ async fn drafts_are_published_with_the_review_as_one_inbox_entry(db: PgPool) {
     assert_eq!(world.stored_turns(&world.ada).await, ["Bo reviewed revision 1"]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn draft_replies_and_suggestions_are_published_with_the_review(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -133,7 +132,7 @@ async fn draft_replies_and_suggestions_are_published_with_the_review(db: PgPool)
     assert_eq!(world.text(proposal).await, TEXT.replace("Every", "Each").replace("One table", "Two tables"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_draft_can_be_published_alone_and_a_discarded_draft_is_never_published(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -162,17 +161,17 @@ async fn a_draft_can_be_published_alone_and_a_discarded_draft_is_never_published
     assert!(seen.contains(&comment) && !seen.contains(&never), "{seen:?}");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_review_submitted_with_a_token_does_not_publish_drafts(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
     save_draft(&world, &world.bo, proposal, "One table", Kind::Nit).await.unwrap();
-    let program = Caller { token: Some(crate::fixture::used_token(world.team, Scope::Write)), ..world.bo.clone() };
+    let program = Caller { token: Some(testkit::world::used_token(world.team, Scope::Write)), ..world.bo.clone() };
     world.review(&program, proposal, 1, Verdict::Approve).await.unwrap();
     assert_eq!(threads(&world, &world.ada, proposal).await, []);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn only_its_author_can_edit_or_discard_a_draft(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -193,7 +192,7 @@ async fn only_its_author_can_edit_or_discard_a_draft(db: PgPool) {
     assert!(matches!(world.service.call(&world.bo, DiscardDraft { thread: id }).await, Err(AppError::NotFound(_))));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn drafts_have_the_same_checks_as_comments(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -207,7 +206,7 @@ async fn drafts_have_the_same_checks_as_comments(db: PgPool) {
     assert_eq!(conflict_code(save_draft(&world, &world.bo, proposal, "", Kind::Nit).await), "too-many-drafts");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_unpublished_draft_is_not_in_the_decision(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;

@@ -9,9 +9,9 @@ use model::ids::ProposalId;
 use model::revision::ComparisonSide::Live;
 use model::thread::{Anchor, Kind};
 use sqlx::PgPool;
+use testkit::world::{World, conflict_code};
 
 use super::twins::{DOORS, Door, draft, edit};
-use crate::fixture::{World, conflict_code};
 
 const LOOSE: &str =
     "Keys\n====\n\n* Keys are *never* kept for more\nthan 7 days.\n* A `sweeper` removes them.\n\n|Store|Days|\n|-|-|\n|Redis|3|\n";
@@ -31,7 +31,7 @@ async fn passages(world: &World, proposal: ProposalId) -> Vec<String> {
     passages.collect()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn formatting_moves_no_thread_and_outdates_no_suggestion(db: PgPool) {
     let world = World::new(db).await;
     for door in DOORS {
@@ -50,7 +50,7 @@ async fn formatting_moves_no_thread_and_outdates_no_suggestion(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_program_is_told_what_replaced_a_passage_as_the_page_is(db: PgPool) {
     let world = World::new(db).await;
     let proposal = draft(&world, LOOSE).await;
@@ -64,7 +64,7 @@ async fn a_program_is_told_what_replaced_a_passage_as_the_page_is(db: PgPool) {
     assert_eq!(passages(&world, proposal).await, ["Valkey", ""]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_comment_may_quote_in_any_spelling(db: PgPool) {
     let world = World::new(db).await;
     let proposal = draft(&world, TIDY).await;
@@ -78,7 +78,7 @@ async fn a_comment_may_quote_in_any_spelling(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_suggestion_in_another_spelling_changes_only_what_it_means_or_is_refused(db: PgPool) {
     let world = World::new(db).await;
     for (old, new, made) in [

@@ -8,8 +8,7 @@ use model::ids::{ProposalId, ThreadId};
 use model::review::Verdict;
 use model::thread::{Kind, NewThread, Outcome, Thread, ThreadTarget};
 use sqlx::PgPool;
-
-use crate::fixture::{SLUG, TEXT, World};
+use testkit::world::{SLUG, TEXT, World};
 
 async fn draft(world: &World, proposal: ProposalId, quote: &str) -> ThreadId {
     let (seq, from) = (world.service.rooms().read(proposal).await.unwrap().seq, u32::try_from(TEXT.find(quote).unwrap()).unwrap());
@@ -37,7 +36,7 @@ async fn questions(world: &World) -> Vec<(String, String)> {
     found
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn comments_suggestions_and_a_summary_become_questions(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -66,7 +65,7 @@ async fn comments_suggestions_and_a_summary_become_questions(db: PgPool) {
     assert_eq!(world.your_turn(&world.ada).await, ["Bo asked about the design: “Too soon.” (and 3 more)"]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_late_not_yet_is_only_said_and_discarding_the_rest_ends_the_turn(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;

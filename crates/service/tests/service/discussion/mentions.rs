@@ -7,10 +7,9 @@ use model::gate::RequirementName;
 use model::review::Verdict;
 use model::thread::Kind;
 use sqlx::PgPool;
+use testkit::world::World;
 
-use crate::fixture::World;
-
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_edited_comment_notifies_only_newly_mentioned_people(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -26,7 +25,7 @@ async fn an_edited_comment_notifies_only_newly_mentioned_people(db: PgPool) {
     assert_eq!(world.your_turn(&world.di).await, ["Bo mentioned you on “twice”"]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_review_does_not_hide_a_mention_on_home(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -36,7 +35,7 @@ async fn a_review_does_not_hide_a_mention_on_home(db: PgPool) {
     assert_eq!(world.your_turn(&world.ada).await, ["Bo requested changes on revision 1 (and 1 more)"]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_review_summary_notifies_and_links_the_people_it_mentions(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -62,7 +61,7 @@ async fn a_review_summary_notifies_and_links_the_people_it_mentions(db: PgPool) 
     assert!(html.contains(&format!("#person-{}", world.cy.account)), "{html}");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn every_reason_notifies_the_people_it_mentions(db: PgPool) {
     let world = World::new(db).await;
     let (service, reason) = (&world.service, "See @Cy.");

@@ -13,8 +13,7 @@ use model::revision::ComparisonSide::{self, Accepted, At, Live, Revision, Sugges
 use model::thread::{Anchor, Kind, NewThread, ThreadPlace, ThreadTarget};
 use rooms::{AnchorRange, ServerEdit, TextChange, lineage};
 use sqlx::PgPool;
-
-use crate::fixture::World;
+use testkit::world::World;
 
 const KEYS: &str = "# Keys\n\n## Storage\n\nKeys are kept in Redis. The API writes the key after the booking. Each belongs to one merchant.\n\n\
                     We store the whole answer, however large it is.\n\n## Failure\n\nA sweeper releases it after 60 seconds.\n";
@@ -51,7 +50,7 @@ fn held(text: &str, range: Option<(u32, u32)>) -> Option<&str> {
     range.map(|(from, to)| slice(text, from, to).unwrap())
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_rewritten_sentence_keeps_its_thread_in_every_text(db: PgPool) {
     let world = World::new(db).await;
     let proposal = sent(&world).await;
@@ -74,7 +73,7 @@ async fn a_rewritten_sentence_keeps_its_thread_in_every_text(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_comment_on_the_live_text_survives_a_rewrite_with_or_without_a_revision(db: PgPool) {
     let world = World::new(db).await;
     for sends in [true, false] {
@@ -90,7 +89,7 @@ async fn a_comment_on_the_live_text_survives_a_rewrite_with_or_without_a_revisio
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_moved_paragraph_is_followed_but_another_mention_of_a_term_is_not(db: PgPool) {
     let world = World::new(db).await;
     let proposal = sent(&world).await;
@@ -113,7 +112,7 @@ async fn a_moved_paragraph_is_followed_but_another_mention_of_a_term_is_not(db: 
     world.service.call(&world.bo, AttachThread { thread: term, place: ThreadTarget::Whole, quote: String::new() }).await.unwrap();
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_deleted_passage_leaves_its_thread_at_the_spot(db: PgPool) {
     let world = World::new(db).await;
     let proposal = sent(&world).await;
@@ -127,7 +126,7 @@ async fn a_deleted_passage_leaves_its_thread_at_the_spot(db: PgPool) {
     assert_eq!(world.service.rooms().resolve(proposal, vec![range]).await.unwrap().1, [new]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn what_a_deletion_leaves_behind_is_no_rewrite(db: PgPool) {
     let world = World::new(db).await;
     // The whole sentence around the quote, and all of the quote but its full stop.
@@ -141,7 +140,7 @@ async fn what_a_deletion_leaves_behind_is_no_rewrite(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn only_its_author_gets_a_drafts_place(db: PgPool) {
     let world = World::new(db).await;
     let proposal = sent(&world).await;

@@ -11,8 +11,7 @@ use model::ids::{CommentId, ProposalId, ThreadId};
 use model::review::Verdict;
 use model::thread::{Kind, Outcome, Thread};
 use sqlx::PgPool;
-
-use crate::fixture::{TEXT, World, conflict_code, invalid_field};
+use testkit::world::{TEXT, World, conflict_code, invalid_field};
 
 async fn answer(world: &World, who: &Caller, thread: ThreadId, outcome: Outcome, body: &str) -> Result<CommentId> {
     world.service.call(who, AnswerPoint { thread, outcome, body: body.into() }).await
@@ -28,7 +27,7 @@ async fn send(world: &World, proposal: ProposalId) -> i32 {
     world.service.call(&world.ada, request).await.unwrap()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn answers_stay_private_until_they_go_out_with_the_revision_as_one_notification(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -53,7 +52,7 @@ async fn answers_stay_private_until_they_go_out_with_the_revision_as_one_notific
     assert!(world.your_turn(&world.ada).await.is_empty());
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn answers_to_an_unchanged_text_wait_in_the_inbox_until_they_are_checked(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -75,7 +74,7 @@ async fn answers_to_an_unchanged_text_wait_in_the_inbox_until_they_are_checked(d
     assert!(world.your_turn(&world.bo).await.is_empty());
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn each_outcome_has_its_own_conditions(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -90,7 +89,7 @@ async fn each_outcome_has_its_own_conditions(db: PgPool) {
     assert_eq!(conflict_code(answer(&world, &world.ada, thread, Outcome::Done, "").await), "resolved");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_answer_is_edited_before_and_after_it_is_posted_and_is_stored_with_words(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -111,7 +110,7 @@ async fn an_answer_is_edited_before_and_after_it_is_posted_and_is_stored_with_wo
     assert_eq!(stored, "Done", "decisions and the previous release show this");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_reply_passes_the_turn_with_one_notification(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;

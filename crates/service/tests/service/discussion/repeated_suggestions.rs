@@ -8,10 +8,9 @@ use model::suggestion::SuggestionInput;
 use model::suggestion::SuggestionSaveResult::{Decided, Kept};
 use platform::clock::fresh_id;
 use sqlx::PgPool;
+use testkit::world::{World, conflict_code};
 
-use crate::fixture::{World, conflict_code};
-
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn after_the_merge_only_what_is_new_is_refused(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;

@@ -7,8 +7,7 @@ use model::review::Verdict;
 use model::revision::ComparisonSide;
 use model::thread::{Kind, NewThread, ThreadTarget};
 use sqlx::PgPool;
-
-use crate::fixture::{TEXT, World, conflict_code, invalid_field};
+use testkit::world::{TEXT, World, conflict_code, invalid_field};
 
 /// "twice" in revision 1.
 const TWICE: ThreadTarget = ThreadTarget::Frozen { side: ComparisonSide::Revision(1), from: 35, to: 40 };
@@ -18,7 +17,7 @@ fn replace(proposal: ProposalId, place: ThreadTarget, body: &str, draft: bool) -
     SuggestReplacement { thread, original: "twice".into(), replacement: "once,\r\nnot more".into() }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_suggestion_on_a_revision_waits_for_the_review_with_its_comment(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -32,7 +31,7 @@ async fn a_suggestion_on_a_revision_waits_for_the_review_with_its_comment(db: Pg
     assert_eq!(world.text(proposal).await, TEXT.replace("twice", "once,\nnot more"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_selection_in_the_editor_is_suggested_at_once_unless_it_has_changed(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -46,7 +45,7 @@ async fn a_selection_in_the_editor_is_suggested_at_once_unless_it_has_changed(db
     assert_eq!(conflict_code(world.service.call(&world.bo, suggestion).await), "passage-changed");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_suggestion_is_never_applied_to_the_words_that_replaced_its_passage(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;

@@ -17,8 +17,7 @@ use model::thread::{Anchor, Thread};
 use platform::clock::fresh_id;
 use rooms::{AnchorRange, RangeReplacement, RoomError, ServerEdit, TextChange};
 use sqlx::PgPool;
-
-use crate::fixture::{SLUG, TEXT, World, conflict_code, invalid_field};
+use testkit::world::{SLUG, TEXT, World, conflict_code, invalid_field};
 
 fn new_thread_id() -> ThreadId {
     ThreadId(fresh_id())
@@ -44,7 +43,7 @@ async fn suggestion(world: &World, proposal: ProposalId, id: ThreadId) -> Sugges
     thread(world, proposal, id).await.suggestion.expect("a suggestion")
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_suggestion_is_shown_in_its_thread_and_does_not_change_the_text(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -62,7 +61,7 @@ async fn a_suggestion_is_shown_in_its_thread_and_does_not_change_the_text(db: Pg
     assert_eq!(world.your_turn(&world.ada).await, ["Bo suggested changes"]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn accepting_applies_all_edits_and_makes_the_accepter_an_author_but_not_the_suggester(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -89,7 +88,7 @@ async fn accepting_applies_all_edits_and_makes_the_accepter_an_author_but_not_th
     assert_eq!((names(&decision.authors), names(&decision.suggesters)), (vec!["Ada".into(), "Cy".into()], vec!["Bo".into()]));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn accepting_twice_changes_the_text_once(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -101,7 +100,7 @@ async fn accepting_twice_changes_the_text_once(db: PgPool) {
     assert_eq!(world.text(proposal).await, TEXT.replace("twice", "twice and twice"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_suggestion_whose_text_changed_is_outdated_and_cannot_be_accepted(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -117,7 +116,7 @@ async fn a_suggestion_whose_text_changed_is_outdated_and_cannot_be_accepted(db: 
     assert_eq!(world.text(proposal).await, TEXT.replace("twice", "once"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_suggestion_reattaches_to_text_that_was_deleted_and_retyped(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -130,7 +129,7 @@ async fn a_suggestion_reattaches_to_text_that_was_deleted_and_retyped(db: PgPool
     assert_eq!(world.text(proposal).await, TEXT.replace("twice", "once"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn accepting_a_suggestion_outdates_another_for_the_same_passage(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -142,7 +141,7 @@ async fn accepting_a_suggestion_outdates_another_for_the_same_passage(db: PgPool
     assert!(!suggestion(&world, proposal, thrice).await.still_applies());
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn accepting_requires_the_current_edition(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -160,7 +159,7 @@ async fn accepting_requires_the_current_edition(db: PgPool) {
     assert_eq!(suggest(&world, &world.bo, proposal, id, vec![late]).await, Ok(SuggestionSaveResult::Decided));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_edit_for_a_different_edition_is_not_applied(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -176,7 +175,7 @@ async fn an_edit_for_a_different_edition_is_not_applied(db: PgPool) {
     world.service.call(&world.ada, AcceptSuggestion { thread: id, edition: 1 }).await.unwrap();
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_withdrawn_suggestion_disappears_unless_it_has_replies(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -191,7 +190,7 @@ async fn a_withdrawn_suggestion_disappears_unless_it_has_replies(db: PgPool) {
     assert_eq!(conflict_code(world.service.call(&world.ada, AcceptSuggestion { thread: discussed, edition: 1 }).await), "decided");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_rejected_suggestion_can_be_discussed_and_reopened(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -209,7 +208,7 @@ async fn a_rejected_suggestion_can_be_discussed_and_reopened(db: PgPool) {
     assert_eq!(world.text(proposal).await, TEXT.replace("twice", "once"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn every_use_case_checks_the_role(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -238,7 +237,7 @@ async fn every_use_case_checks_the_role(db: PgPool) {
     assert_eq!(world.text(proposal).await, TEXT);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_held_text_allows_suggesting_but_not_accepting(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -249,7 +248,7 @@ async fn a_held_text_allows_suggesting_but_not_accepting(db: PgPool) {
     world.service.call(&world.ada, AcceptSuggestion { thread: id, edition: 1 }).await.unwrap();
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_merge_leaves_open_suggestions_undecided(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -261,7 +260,7 @@ async fn a_merge_leaves_open_suggestions_undecided(db: PgPool) {
     assert!(suggest(&world, &world.bo, proposal, new_thread_id(), vec![late]).await.is_err());
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_text_can_be_read_and_compared_with_all_applicable_suggestions(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -279,7 +278,7 @@ async fn the_text_can_be_read_and_compared_with_all_applicable_suggestions(db: P
     assert_eq!(compared.places, 2, "{}", compared.html);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_empty_text_accepts_a_suggestion(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -293,7 +292,7 @@ async fn an_empty_text_accepts_a_suggestion(db: PgPool) {
     assert_eq!(world.text(proposal).await, "# Ledger\n");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn bad_input_is_refused_with_a_reason(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;

@@ -16,8 +16,7 @@ use model::revision::ComparisonSide;
 use model::thread::{Anchor, Kind, NewThread, Thread, ThreadTarget};
 use rooms::AnchorRange;
 use sqlx::PgPool;
-
-use crate::fixture::{SLUG, TEXT, World, conflict_code, invalid_field};
+use testkit::world::{SLUG, TEXT, World, conflict_code, invalid_field};
 
 /// Builds a position in the live text, as the editor does.
 async fn live_position(world: &World, proposal: ProposalId, quote: &str) -> ThreadTarget {
@@ -46,7 +45,7 @@ fn anchored_text(thread: &Thread, text: &str) -> (String, bool) {
     (text[from as usize..to as usize].to_owned(), changed)
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_thread_started_in_the_editor_is_anchored_to_its_selection(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -57,7 +56,7 @@ async fn a_thread_started_in_the_editor_is_anchored_to_its_selection(db: PgPool)
     assert_eq!((thread.quote.as_str(), thread.comments.len(), thread.revision), ("One table", 1, None));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_thread_started_in_the_reader_is_anchored_to_its_selection(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -74,7 +73,7 @@ async fn revision_position(world: &World, proposal: ProposalId, revision: i32, q
     ThreadTarget::Offsets { seq: read.seq.unwrap(), from, to: from + u32::try_from(quote.len()).unwrap() }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_thread_on_an_older_revision_is_on_the_same_words_of_the_live_text(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -89,7 +88,7 @@ async fn a_thread_on_an_older_revision_is_on_the_same_words_of_the_live_text(db:
     assert_eq!(thread.revision, Some(1));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_thread_on_text_that_was_since_deleted_is_created_detached(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -100,7 +99,7 @@ async fn a_thread_on_text_that_was_since_deleted_is_created_detached(db: PgPool)
     assert_eq!((thread.anchor, thread.quote.as_str(), thread.revision), (Anchor::Detached, "One table", Some(1)));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn text_that_a_proposal_removes_can_be_commented_on(db: PgPool) {
     let world = World::new(db).await;
     let first = world.approved_proposal().await;
@@ -131,7 +130,7 @@ async fn text_that_a_proposal_removes_can_be_commented_on(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_thread_follows_its_text_and_says_when_it_changed(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -144,7 +143,7 @@ async fn a_thread_follows_its_text_and_says_when_it_changed(db: PgPool) {
     assert_eq!(anchored_text(&only_thread(&world, proposal).await, &changed), ("One big table".into(), true));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_thread_detaches_when_its_text_is_deleted_and_reattaches_when_it_returns(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -169,7 +168,7 @@ async fn detached(world: &World) -> Vec<bool> {
     sqlx::query_scalar("select detached from threads order by id").fetch_all(&world.db).await.unwrap()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_thread_whose_quote_returns_twice_stays_detached_until_someone_attaches_it(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -185,7 +184,7 @@ async fn a_thread_whose_quote_returns_twice_stays_detached_until_someone_attache
     assert_eq!(conflict_code(world.service.call(&world.bo, AttachThread { thread, place, quote: "Storage".into() }).await), "not-detached");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_passage_that_changed_while_commenting_is_found_again_or_refused(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -202,7 +201,7 @@ async fn a_passage_that_changed_while_commenting_is_found_again_or_refused(db: P
     assert!(matches!(only_thread(&world, proposal).await.anchor, Anchor::At { .. }));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_invalid_position_is_refused(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -218,7 +217,7 @@ async fn an_invalid_position_is_refused(db: PgPool) {
     assert!(world.service.call(&world.bo, ListThreads { proposal }).await.unwrap().is_empty());
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn threads_are_listed_in_text_order_with_whole_document_first_and_detached_last(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -232,7 +231,7 @@ async fn threads_are_listed_in_text_order_with_whole_document_first_and_detached
     assert_eq!(listed, [whole, high, low, gone]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn comments_are_rendered_safely_and_only_their_authors_can_edit_them(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -252,7 +251,7 @@ async fn comments_are_rendered_safely_and_only_their_authors_can_edit_them(db: P
     assert_eq!((edited.body.as_str(), edited.edited.is_some()), ("Better.", true));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn empty_and_huge_comments_are_refused(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -262,7 +261,7 @@ async fn empty_and_huge_comments_are_refused(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn only_its_author_or_an_admin_can_change_a_threads_kind(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -274,7 +273,7 @@ async fn only_its_author_or_an_admin_can_change_a_threads_kind(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn resolving_twice_keeps_the_first_resolver(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -286,7 +285,7 @@ async fn resolving_twice_keeps_the_first_resolver(db: PgPool) {
     assert_eq!(only_thread(&world, proposal).await.resolved, None);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_closed_proposals_threads_are_read_only(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -300,7 +299,7 @@ async fn a_closed_proposals_threads_are_read_only(db: PgPool) {
     world.service.call(&world.bo, Reply { thread, body: "Good.".into() }).await.unwrap();
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_number_of_open_threads_is_bounded(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -312,7 +311,7 @@ async fn the_number_of_open_threads_is_bounded(db: PgPool) {
 }
 
 /// Outsiders get 404, insufficient roles 403, and everyone else 200.
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn every_use_case_checks_the_role(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;

@@ -11,8 +11,7 @@ use model::thread::{Anchor, Kind, NewThread, ThreadTarget};
 use platform::clock::fresh_id;
 use rooms::{ServerEdit, TextChange, lineage};
 use sqlx::PgPool;
-
-use crate::fixture::{World, conflict_code};
+use testkit::world::{World, conflict_code};
 
 /// How an edit reaches the text, which decides the characters that keep their identity.
 #[derive(Clone, Copy, Debug)]
@@ -86,7 +85,7 @@ async fn check(world: &World, cases: &[Case<'_>]) {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_suggestion_follows_its_passage_but_never_an_equal_one(db: PgPool) {
     let (one, two) = (format!("# Plan\n\n{STAGING}## End\n"), format!("# Plan\n\n{STAGING}{PRODUCTION}## End\n"));
     let (both, swapped, later) = (format!("{STAGING}{PRODUCTION}"), format!("{PRODUCTION}{STAGING}"), format!("{PRODUCTION}## End"));
@@ -124,7 +123,7 @@ async fn a_suggestion_follows_its_passage_but_never_an_equal_one(db: PgPool) {
     check(&World::new(db).await, cases).await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn white_space_outdates_no_suggestion_and_is_not_overwritten_where_it_has_a_meaning(db: PgPool) {
     let (text, yaml) = ("# Plan\n\nBackups are kept for 7 days. Then they go.\n", "```yaml\njob:\n  tries: 3\n  wait: 5\n```\n");
     let (seven, indent) = (Some(("7", "9")), ("  tries: 3\n  wait", "    tries: 3\n    wait"));
@@ -155,7 +154,7 @@ async fn white_space_outdates_no_suggestion_and_is_not_overwritten_where_it_has_
     check(&World::new(db).await, cases).await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn neither_a_thread_nor_a_suggestion_is_shown_at_an_earlier_or_a_later_twin(db: PgPool) {
     let world = World::new(db).await;
     for (door, is_later) in DOORS.into_iter().flat_map(|door| [(door, false), (door, true)]) {
@@ -177,7 +176,7 @@ async fn neither_a_thread_nor_a_suggestion_is_shown_at_an_earlier_or_a_later_twi
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_suggestion_that_an_older_release_stored_is_told_from_its_twin_by_the_earlier_text(db: PgPool) {
     let world = World::new(db).await;
     let proposal = draft(&world, &format!("# Plan\n\n{STAGING}{PRODUCTION}## End\n")).await;
@@ -194,7 +193,7 @@ async fn a_suggestion_that_an_older_release_stored_is_told_from_its_twin_by_the_
     assert_eq!(world.text(proposal).await, format!("# Plan\n\n{PRODUCTION}{}", STAGING.replace('7', "9")));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_suggestion_that_has_followed_its_passage_outlasts_a_new_heading(db: PgPool) {
     let world = World::new(db).await;
     let proposal = draft(&world, &format!("# Plan\n\n{STAGING}")).await;
@@ -206,7 +205,7 @@ async fn a_suggestion_that_has_followed_its_passage_outlasts_a_new_heading(db: P
     assert!(world.text(proposal).await.contains(LONGER.1));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_later_twin_is_recalled_however_many_edits_follow(db: PgPool) {
     let world = World::new(db).await;
     let proposal = draft(&world, &format!("# Plan\n\n{STAGING}## End\n")).await;
@@ -217,7 +216,7 @@ async fn a_later_twin_is_recalled_however_many_edits_follow(db: PgPool) {
     assert_eq!(conflict_code(world.service.call(&world.ada, AcceptSuggestion { thread, edition: 1 }).await), "outdated");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_selection_that_is_deleted_before_it_is_sent_does_not_become_its_twin(db: PgPool) {
     let world = World::new(db).await;
     let proposal = draft(&world, &format!("{STAGING}{PRODUCTION}")).await;
@@ -230,7 +229,7 @@ async fn a_selection_that_is_deleted_before_it_is_sent_does_not_become_its_twin(
     assert_eq!(conflict_code(world.service.call(&world.bo, suggestion).await), "passage-changed");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_suggestion_whose_passage_is_deleted_before_it_is_sent_keeps_its_words_on_request(db: PgPool) {
     let world = World::new(db).await;
     let proposal = draft(&world, &format!("# Plan\n\n{STAGING}{PRODUCTION}## End\n")).await;

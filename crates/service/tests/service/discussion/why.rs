@@ -17,8 +17,7 @@ use model::revision::ComparisonSide;
 use model::thread::Kind;
 use model::why::{ExplainedText, HistoryEntry, PassageHistory, PassageMark, Piece};
 use sqlx::PgPool;
-
-use crate::fixture::{SLUG, World, conflict_code, invalid_field};
+use testkit::world::{SLUG, World, conflict_code, invalid_field};
 
 const KEYS: &str = "# Keys 🔑\n\nA repeat is harmless for 24 hours. Nobody pays twice.\n\nOne table holds the keys.\n";
 
@@ -106,7 +105,7 @@ async fn explain(world: &World, request: ExplainPassages) -> Vec<Vec<String>> {
 const SEVEN: &str = "amended: Long weekends. A repeat is harmless for [-three-]{+seven+} days.";
 const DEBATE: &str = "settled!: Is a day enough? Three days covers a weekend.";
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_passage_leads_with_its_newest_amendment_and_an_older_version_knows_nothing_of_it(db: PgPool) {
     let world = World::new(db).await;
     let (thread, text) = amend_after_debate(&world).await;
@@ -127,7 +126,7 @@ async fn a_passage_leads_with_its_newest_amendment_and_an_older_version_knows_no
     assert_eq!(explain(&world, all_passages()).await, [["", removed, &SEVEN.replacen(':', "!:", 1), DEBATE]]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_quote_names_a_passage_also_inside_a_section_that_an_amendment_added(db: PgPool) {
     let world = World::new(db).await;
     let (_, text) = amend_after_debate(&world).await;
@@ -145,7 +144,7 @@ async fn a_quote_names_a_passage_also_inside_a_section_that_an_amendment_added(d
     assert_eq!(world.service.call(&world.vi, ExplainPassages { version: Some(9), ..all_passages() }).await.unwrap_err().status(), 404);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_proposal_sees_the_history_of_what_it_changes_and_its_rivals(db: PgPool) {
     let world = World::new(db).await;
     let (_, text) = amend_after_debate(&world).await;
@@ -170,7 +169,7 @@ async fn a_proposal_sees_the_history_of_what_it_changes_and_its_rivals(db: PgPoo
     assert_eq!(explain(&world, of_own()).await[0][1..], [SEVEN, DEBATE]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_restricted_history_is_read_neither_directly_nor_through_another_design(db: PgPool) {
     let world = World::new(db).await;
     let (thread, text) = amend_after_debate(&world).await;
@@ -187,13 +186,13 @@ async fn a_restricted_history_is_read_neither_directly_nor_through_another_desig
     assert_eq!(conflict_code(world.service.call(&world.vi, GetPassageHistory { text, id: thread }).await), "not-merged");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_imported_design_has_no_history_until_it_is_amended(db: PgPool) {
     let world = World::new(db).await;
     let file = serde_json::json!({
         "team": SLUG, "path": "keys.md", "text": KEYS.replace('\n', "\r\n"), "fingerprint": "1", "title": "Keys", "state": "accepted",
     });
-    world.service.call(&world.di, crate::fixture::read::<api::archives::ImportFile>(file).unwrap()).await.unwrap();
+    world.service.call(&world.di, testkit::world::read::<api::archives::ImportFile>(file).unwrap()).await.unwrap();
     assert!(marks(&world, accepted(1)).await.is_empty());
     let text = KEYS.replace("24", "48");
     amend(&world, &text, "Weekends.").await;

@@ -7,8 +7,7 @@ use api::teams::ChangeRole;
 use model::account::Caller;
 use model::role::Role;
 use sqlx::PgPool;
-
-use crate::fixture::{SLUG, World};
+use testkit::world::{SLUG, World};
 
 async fn ask(world: &World, who: &Caller, number: i32) {
     world.service.call(who, AskForAccess { team: SLUG.into(), number }).await.unwrap();
@@ -19,7 +18,7 @@ async fn asking(world: &World) -> Vec<String> {
     design.asking.into_iter().map(|asker| asker.name).collect()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn readers_hear_of_a_request_and_answer_it(db: PgPool) {
     let world = World::new(db).await;
     world.create_design().await;
@@ -41,7 +40,7 @@ async fn readers_hear_of_a_request_and_answer_it(db: PgPool) {
     assert_eq!(world.service.call(&world.vi, GetDesign { team: SLUG.into(), number: 1 }).await.unwrap_err().status(), 404);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn admins_hear_of_a_request_while_no_reader_is_an_editor(db: PgPool) {
     let world = World::new(db).await;
     let stranded = async |who: &Caller| {

@@ -12,8 +12,7 @@ use model::ids::ProposalId;
 use model::review::Verdict;
 use model::revision::ComparisonSide;
 use sqlx::PgPool;
-
-use crate::fixture::{World, conflict_code, invalid_field};
+use testkit::world::{World, conflict_code, invalid_field};
 
 pub const DIAGRAM: &str = "sequenceDiagram\n    app->>shop: buy 🦀\n    shop->>stock: take\n    stock-->>shop: taken\n";
 
@@ -51,7 +50,7 @@ pub async fn acceptance(world: &World, proposal: ProposalId, reason: &str) -> Ac
     AcceptFinding { proposal, finding: name(finding), reason: reason.into() }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_authors_answer_is_written_once_into_the_text_as_it_is_now(db: PgPool) {
     let world = World::new(db).await;
     let proposal = proposal_with(&world, &shop()).await;
@@ -70,7 +69,7 @@ async fn an_authors_answer_is_written_once_into_the_text_as_it_is_now(db: PgPool
     assert_eq!(world.text(proposal).await, text);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_reviewers_clicks_are_suggestions_and_their_approval_still_counts(db: PgPool) {
     let world = World::new(db).await;
     let proposal = proposal_with(&world, &shop()).await;
@@ -100,7 +99,7 @@ async fn a_reviewers_clicks_are_suggestions_and_their_approval_still_counts(db: 
     assert_eq!(conflict_code(world.service.call(&world.ada, late).await), "not-open");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_viewer_is_refused_a_held_text_gets_a_suggestion_and_a_closed_one_nothing(db: PgPool) {
     let world = World::new(db).await;
     let proposal = proposal_with(&world, &shop()).await;
@@ -114,7 +113,7 @@ async fn a_viewer_is_refused_a_held_text_gets_a_suggestion_and_a_closed_one_noth
     assert_eq!(world.text(proposal).await, shop());
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn any_reason_stays_one_comment(db: PgPool) {
     let world = World::new(db).await;
     let proposal = proposal_with(&world, &shop()).await;
@@ -130,7 +129,7 @@ async fn any_reason_stays_one_comment(db: PgPool) {
     assert_eq!(conflict_code(world.service.call(&world.ada, click).await), "finding-gone");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn any_reader_analyses_a_sequence_diagram_and_an_author_adds_its_flow(db: PgPool) {
     let world = World::new(db).await;
     let text = format!("# Reserve\n\n```mermaid\n{DIAGRAM}```");

@@ -6,12 +6,11 @@ use model::error::AppError;
 use model::revision::ComparisonSide;
 use service::DesignImport;
 use sqlx::PgPool;
-
-use crate::fixture::{SLUG, World};
+use testkit::world::{SLUG, World};
 
 const SHOP: &str = "# Shop\n\n```architecture\nservice web\ndatabase ledger\nweb -> ledger\nflow \"Pay\" web\n```\n";
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn any_reader_can_simulate_a_failure(db: PgPool) {
     let world = World::new(db).await;
     let import = DesignImport { title: "Shop".into(), markdown: SHOP.into(), restricted: false };

@@ -15,8 +15,7 @@ use model::role::Role;
 use model::thread::Kind;
 use serde_json::{Value, json};
 use sqlx::PgPool;
-
-use crate::fixture::{SLUG, World, conflict_code, invalid_field, read};
+use testkit::world::{SLUG, World, conflict_code, invalid_field, read};
 
 const TEXT: &str = "\u{feff}# Ledger\r\n\r\nTwo\u{a0}tables drift apart. See [the paper](raft.pdf).\r\n";
 
@@ -73,7 +72,7 @@ async fn told(world: &World, number: i32) -> String {
     all.split('"').filter(|part| part.parse::<uuid::Uuid>().is_err()).collect::<String>().replace(&number.to_string(), "N")
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_corrected_design_is_told_as_one_that_arrived_in_that_state(db: PgPool) {
     let world = World::new(db).await;
     let (designs, mut expected) = ((900_001..).zip(ImportState::ALL), Vec::new());
@@ -91,7 +90,7 @@ async fn a_corrected_design_is_told_as_one_that_arrived_in_that_state(db: PgPool
     assert_eq!(audit_error(&world).await, None);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(own_database)]
 async fn a_correction_is_appended_once_and_the_old_decision_is_still_verified(db: PgPool) {
     let world = World::new(db).await;
     import(&world, 7, "accepted").await;
@@ -124,7 +123,7 @@ async fn a_correction_is_appended_once_and_the_old_decision_is_still_verified(db
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_design_that_becomes_a_draft_needs_a_whole_review(db: PgPool) {
     let world = World::new(db).await;
     let proposal = import(&world, 7, "accepted").await;
@@ -147,7 +146,7 @@ async fn a_design_that_becomes_a_draft_needs_a_whole_review(db: PgPool) {
     assert_eq!(audit_error(&world).await, None);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn what_people_have_built_on_is_neither_corrected_nor_undone(db: PgPool) {
     let world = World::new(db).await;
     import(&world, 1, "proposed").await;
@@ -169,7 +168,7 @@ async fn what_people_have_built_on_is_neither_corrected_nor_undone(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_moved_design_takes_its_attachments_along_and_is_no_longer_corrected(db: PgPool) {
     let world = World::new(db).await;
     import(&world, 7, "accepted").await;

@@ -17,8 +17,7 @@ use model::review::Verdict;
 use model::thread::Kind;
 use service::DesignImport;
 use sqlx::PgPool;
-
-use crate::fixture::{SLUG, TEXT, World, conflict_code, invalid_field};
+use testkit::world::{SLUG, TEXT, World, conflict_code, invalid_field};
 
 /// Returns the design numbers on all pages of a filtered list.
 async fn numbers(world: &World, filter: DesignFilter) -> Vec<i32> {
@@ -46,7 +45,7 @@ async fn merged_proposal(world: &World) -> ProposalId {
     proposal
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_design_created_from_a_template_has_its_creator_as_author(db: PgPool) {
     let world = World::new(db).await;
     let templates = world.service.call(&world.ada, ListTemplates {}).await.unwrap();
@@ -102,7 +101,7 @@ async fn a_design_created_from_a_template_has_its_creator_as_author(db: PgPool) 
     );
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn numbers_have_no_gaps_under_concurrent_creation_and_are_never_reused(db: PgPool) {
     let world = World::new(db).await;
     let make = || async {
@@ -116,13 +115,13 @@ async fn numbers_have_no_gaps_under_concurrent_creation_and_are_never_reused(db:
             .unwrap()
             .number
     };
-    let (a, b, c, d, e) = tokio::join!(make(), make(), make(), make(), make());
-    assert_eq!(HashSet::from([a, b, c, d, e]), HashSet::from([1, 2, 3, 4, 5]));
+    let numbers = tokio::join!(make(), make(), make(), make(), make());
+    assert_eq!(HashSet::from(<[_; 5]>::from(numbers)), HashSet::from([1, 2, 3, 4, 5]));
     world.service.call(&world.di, DeleteDesign { team: SLUG.into(), number: 5, title: "One of many".into() }).await.unwrap();
     assert_eq!(make().await, 6);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(own_database)]
 async fn a_failed_creation_leaves_no_design_and_no_gap_in_the_numbers(db: PgPool) {
     let world = World::new(db).await;
     let make = || {
@@ -152,7 +151,7 @@ async fn a_failed_creation_leaves_no_design_and_no_gap_in_the_numbers(db: PgPool
     assert_eq!(rows, (3, 3, 3));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn pagination_lists_each_design_once_with_the_last_changed_first(db: PgPool) {
     let world = World::new(db).await;
     sqlx::query(
@@ -177,7 +176,7 @@ async fn pagination_lists_each_design_once_with_the_last_changed_first(db: PgPoo
     assert_eq!(invalid_field(world.service.call(&world.ada, ListDesigns { team: SLUG.into(), filter: bogus }).await), "after");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_summary_shows_state_reviewers_verdicts_and_open_threads(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -196,7 +195,7 @@ async fn a_summary_shows_state_reviewers_verdicts_and_open_threads(db: PgPool) {
     assert_eq!(line().await.reviewers[0].1, None);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_list_filters_by_owner_label_and_proposal_state(db: PgPool) {
     let world = World::new(db).await;
     world.sent_proposal().await;
@@ -217,7 +216,7 @@ async fn the_list_filters_by_owner_label_and_proposal_state(db: PgPool) {
     assert_eq!(numbers(&world, draft).await, [2]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn renaming_is_recorded_in_the_history(db: PgPool) {
     let world = World::new(db).await;
     world.create_design().await;
@@ -231,7 +230,7 @@ async fn renaming_is_recorded_in_the_history(db: PgPool) {
     );
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_archived_design_is_hidden_and_read_only_until_an_admin_restores_it(db: PgPool) {
     let world = World::new(db).await;
     let (_, proposal) = world.create_design().await;
@@ -252,7 +251,7 @@ async fn an_archived_design_is_hidden_and_read_only_until_an_admin_restores_it(d
     assert_eq!(history(&world, 1).await[..2], ["Di unarchived it", "Di archived it"]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_held_text_is_still_held_after_archiving_and_restoring(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -263,7 +262,7 @@ async fn a_held_text_is_still_held_after_archiving_and_restoring(db: PgPool) {
     assert_eq!(state, "held");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn deleting_needs_the_exact_title_and_no_decision(db: PgPool) {
     let world = World::new(db).await;
     let (_, proposal) = world.create_design().await;
@@ -282,7 +281,7 @@ async fn deleting_needs_the_exact_title_and_no_decision(db: PgPool) {
     assert_eq!(world.text(decided).await, TEXT);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_proposal_forks_the_accepted_text_and_several_can_be_open(db: PgPool) {
     let world = World::new(db).await;
     world.create_design().await;
@@ -315,7 +314,7 @@ async fn a_proposal_forks_the_accepted_text_and_several_can_be_open(db: PgPool) 
     assert_eq!(history(&world, 2).await[..2], ["Ada opened the proposal “Once”", "Cy opened the proposal “Three times”"]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_design_has_no_accepted_text_before_its_first_merge(db: PgPool) {
     let world = World::new(db).await;
     world.create_design().await;
@@ -325,7 +324,7 @@ async fn a_design_has_no_accepted_text_before_its_first_merge(db: PgPool) {
     assert!(world.service.call(&world.vi, ReadAccepted { team: SLUG.into(), number: 2 }).await.unwrap().html.contains("Every payment"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn history_comes_in_pages_of_fifty(db: PgPool) {
     let world = World::new(db).await;
     world.create_design().await;
@@ -339,7 +338,7 @@ async fn history_comes_in_pages_of_fifty(db: PgPool) {
     assert_eq!(rest.items[0].what, "renamed it from “Title 8” to “Title 9”");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_import_without_a_title_takes_it_from_the_text(db: PgPool) {
     let world = World::new(db).await;
     for (text, title) in

@@ -10,9 +10,8 @@ use proptest::strategy::{Strategy, ValueTree};
 use proptest::test_runner::TestRunner;
 use service::DesignImport;
 use sqlx::PgPool;
-
-use crate::fixture::{SLUG, World};
-use crate::whole_designs;
+use testkit::whole_designs;
+use testkit::world::{SLUG, World};
 
 async fn import(world: &World, bytes: &[u8]) -> Result<ProposalId, AppError> {
     let import = DesignImport { title: "A file".into(), markdown: bytes.to_vec(), restricted: false };
@@ -30,18 +29,18 @@ async fn assert_round_trips(db: PgPool, documents: Vec<(String, String)>) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn every_document_imports_renders_and_exports_identically(db: PgPool) {
     assert_round_trips(db, whole_designs::own()).await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 #[ignore = "needs CORPUS_DESIGNS: make prove ONLY=designs"]
 async fn outside_designs_import_render_and_export_identically(db: PgPool) {
     assert_round_trips(db, whole_designs::outside()).await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn line_endings_and_byte_order_mark_are_restored_on_request(db: PgPool) {
     let world = World::new(db).await;
     let bytes = "\u{feff}# Mixed\r\nlines\rof all\nkinds\r\n".as_bytes();
@@ -56,7 +55,7 @@ async fn line_endings_and_byte_order_mark_are_restored_on_request(db: PgPool) {
     );
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_accepted_text_can_be_exported_in_its_original_form(db: PgPool) {
     let world = World::new(db).await;
     let bytes = "\u{feff}# Mixed\r\nlines\rof all\nkinds".as_bytes();
@@ -75,7 +74,7 @@ async fn an_accepted_text_can_be_exported_in_its_original_form(db: PgPool) {
     assert_eq!(world.service.export_proposal(&world.vi, fork, true).await.unwrap(), bytes);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_invalid_file_is_refused_with_a_position_and_creates_nothing(db: PgPool) {
     let world = World::new(db).await;
     let message = async |bytes: &[u8]| match import(&world, bytes).await {
@@ -92,7 +91,7 @@ async fn an_invalid_file_is_refused_with_a_position_and_creates_nothing(db: PgPo
     assert_eq!(world.service.export_proposal(&world.vi, proposal, false).await.unwrap(), largest);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_compose_file_is_imported_as_an_architecture(db: PgPool) {
     let world = World::new(db).await;
     let proposal = import(&world, b"services:\r\n  web:\r\n    build: .\r\n    depends_on: [db]\r\n  db:\r\n    image: postgres:16\r\n")
@@ -107,7 +106,7 @@ async fn a_compose_file_is_imported_as_an_architecture(db: PgPool) {
     assert!(broken.to_string().starts_with("The file cannot be read: "), "{broken}");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn hostile_markdown_is_stored_unchanged_and_rendered_safely(db: PgPool) {
     let world = World::new(db).await;
     let text = format!("<script>alert(1)</script>\n\n<img src=x onerror=alert(1)>\n\n{} deep", ">".repeat(100_000));
@@ -117,7 +116,7 @@ async fn hostile_markdown_is_stored_unchanged_and_rendered_safely(db: PgPool) {
     assert!(!html.contains("<script") && !html.contains("<img src=\"x\""), "{}", &html[..500.min(html.len())]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn any_text_round_trips_byte_for_byte(db: PgPool) {
     let world = World::new(db).await;
     let mut runner = TestRunner::deterministic();

@@ -12,8 +12,7 @@ use model::decision_log::Week;
 use model::origin::ImportFacts;
 use serde_json::{Value, json};
 use sqlx::PgPool;
-
-use crate::fixture::{SLUG, World, read};
+use testkit::world::{SLUG, World, read};
 
 const SENTENCE: &str = "Two tables drift apart.";
 
@@ -57,7 +56,7 @@ async fn by_activity(world: &World) -> Vec<i32> {
     sqlx::query_scalar("select number from designs order by active_at desc, number").fetch_all(&world.db).await.unwrap()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_imported_design_shows_its_own_author_date_and_first_sentence(db: PgPool) {
     let world = World::new(db).await;
     import_archive(&world).await;
@@ -80,7 +79,7 @@ async fn an_imported_design_shows_its_own_author_date_and_first_sentence(db: PgP
     assert_eq!(facts(&world, 5).await.summary, SENTENCE, "what an earlier release indexed is indexed again");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_import_is_no_activity_until_somebody_writes(db: PgPool) {
     let world = World::new(db).await;
     import_archive(&world).await;
@@ -103,7 +102,7 @@ async fn an_import_is_no_activity_until_somebody_writes(db: PgPool) {
     assert_eq!((by_activity(&world).await[0], facts(&world, 5).await.is_untouched), (5, false));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_import_is_mine_for_its_authors_and_a_chosen_owner_but_never_for_the_importer(db: PgPool) {
     let world = World::new(db).await;
     import_archive(&world).await;

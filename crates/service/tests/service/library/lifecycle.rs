@@ -8,8 +8,7 @@ use model::error::{AppError, Result};
 use model::lifecycle::RelatedDesign;
 use serde_json::json;
 use sqlx::PgPool;
-
-use crate::fixture::{SLUG, World, conflict_code, invalid_field, read};
+use testkit::world::{SLUG, World, conflict_code, invalid_field, read};
 
 /// Changes a design's state.
 async fn change_state(world: &World, who: &Caller, number: i32, to: DesignState, successor: Option<i32>) -> Result<()> {
@@ -31,7 +30,7 @@ async fn obstacle(world: &World, number: i32) -> Option<String> {
     world.service.call(&world.vi, GetClearance { team: SLUG.into(), number, version: None, proposal: None }).await.unwrap().blocker()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_superseded_design_and_its_successor_link_to_each_other(db: PgPool) {
     let world = world_with_accepted_designs(db, 2).await;
     change_state(&world, &world.ada, 1, DesignState::Superseded, Some(2)).await.unwrap();
@@ -54,7 +53,7 @@ async fn a_superseded_design_and_its_successor_link_to_each_other(db: PgPool) {
     assert_eq!(invalid_field(change_state(&world, &world.ada, 2, DesignState::Superseded, Some(1)).await), "successor");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_withdrawn_design_cannot_change_until_an_admin_restores_it(db: PgPool) {
     let world = world_with_accepted_designs(db, 1).await;
     let (open, _) = world
@@ -90,7 +89,7 @@ async fn a_withdrawn_design_cannot_change_until_an_admin_restores_it(db: PgPool)
     );
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn invalid_transitions_and_successors_are_refused(db: PgPool) {
     let world = world_with_accepted_designs(db, 1).await;
     world.draft_proposal().await;
@@ -110,7 +109,7 @@ async fn invalid_transitions_and_successors_are_refused(db: PgPool) {
     assert_eq!(obstacle(&world, 1).await, None);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_review_date_uses_the_teams_time_zone_and_overdue_designs_are_listed(db: PgPool) {
     let world = world_with_accepted_designs(db, 2).await;
     let overdue = || async {
@@ -159,7 +158,7 @@ async fn a_review_date_uses_the_teams_time_zone_and_overdue_designs_are_listed(d
     );
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_pipeline_sees_open_proposals_and_their_gates(db: PgPool) {
     let world = World::new(db).await;
     world.sent_proposal().await;

@@ -10,8 +10,7 @@ use model::proposal::ClosedAs;
 use model::review::Verdict;
 use model::thread::Kind;
 use sqlx::PgPool;
-
-use crate::fixture::{SLUG, World, invalid_field};
+use testkit::world::{SLUG, World, invalid_field};
 
 async fn browse(world: &World, who: &Caller, query: ListQuery) -> Listing {
     world.service.call(who, BrowseDesigns { team: SLUG.into(), query }).await.unwrap()
@@ -81,7 +80,7 @@ async fn one_of_each(world: &World) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_row_says_what_was_decided_or_is_awaited_and_each_status_has_one_filter(db: PgPool) {
     let world = World::new(db).await;
     one_of_each(&world).await;
@@ -112,7 +111,7 @@ async fn a_row_says_what_was_decided_or_is_awaited_and_each_status_has_one_filte
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_restricted_design_is_in_no_count_label_or_line(db: PgPool) {
     let world = World::new(db).await;
     accept(&world, "One table.").await;
@@ -126,7 +125,7 @@ async fn a_restricted_design_is_in_no_count_label_or_line(db: PgPool) {
     assert_eq!((inside.total, inside.page.items[0].is_restricted, inside.labels), (2, true, vec!["secret".to_owned()]));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn every_order_pages_through_equal_designs_without_a_gap_or_a_repeat(db: PgPool) {
     // The clock stands, so all have the same last activity.
     let world = World::new(db).await.at(time::macros::datetime!(2026-03-02 10:00 UTC));

@@ -12,8 +12,7 @@ use model::review::Verdict;
 use model::revision::ComparisonSide;
 use service::DesignImport;
 use sqlx::PgPool;
-
-use crate::fixture::{SLUG, World};
+use testkit::world::{SLUG, World};
 
 const SHOP: &str = "# Shop\n\n```architecture\nservice web\nservice orders see Books\nweb -> orders https\n```\n";
 const BOOKS: &str = "# Books\n\n```architecture\nsystem Books\nservice orders\ndatabase ledger backup daily\norders -> ledger sql\n```\n";
@@ -46,7 +45,7 @@ async fn touching(world: &World, component: &str) -> Vec<String> {
     lists.flat_map(|list| list.rows).map(|row| format!("{} {}", row.name, row.says)).collect()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_map_shows_only_current_accepted_designs(db: PgPool) {
     let world = World::new(db).await;
     design(&world, BOOKS).await;
@@ -74,7 +73,7 @@ async fn the_map_shows_only_current_accepted_designs(db: PgPool) {
     assert_eq!(map(&world, "").await, None);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_component_lists_the_open_proposals_that_touch_it(db: PgPool) {
     let world = World::new(db).await;
     accepted(&world, SHOP).await;
@@ -95,7 +94,7 @@ async fn a_component_lists_the_open_proposals_that_touch_it(db: PgPool) {
     assert!(touching(&world, "ledger").await.is_empty());
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_review_says_what_a_change_does_to_other_systems(db: PgPool) {
     let world = World::new(db).await;
     accepted(

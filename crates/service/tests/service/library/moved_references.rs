@@ -13,8 +13,7 @@ use model::thread::Kind;
 use model::token::Scope;
 use service::DesignImport;
 use sqlx::PgPool;
-
-use crate::fixture::{SLUG, World, used_token};
+use testkit::world::{SLUG, World, used_token};
 
 const THERE: &str = "elsewhere";
 
@@ -82,7 +81,7 @@ async fn blocker(world: &World, who: &Caller, version: Option<i32>, proposal: Op
     world.service.call(who, GetClearance { team: SLUG.into(), number: 2, version, proposal }).await.unwrap().blocker().unwrap_or_default()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn carried_names_keep_their_meaning_and_new_ones_mean_the_new_team(db: PgPool) {
     let world = world_after_move(db, "D-1, itself as D-2, the unknown D-4, and [a file](1.md).\n").await;
     assert_eq!(links(&world, THERE, 4).await, "payments/1 elsewhere/4 payments/files/adr/1.md");
@@ -96,7 +95,7 @@ async fn carried_names_keep_their_meaning_and_new_ones_mean_the_new_team(db: PgP
     assert_eq!(links(&world, SLUG, 4).await, "payments/1 payments/4");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_comment_means_by_a_name_what_the_text_means(db: PgPool) {
     let world = world_after_move(db, "See D-1.\n").await;
     let proposal = propose(&world, "See D-1 again.\n").await;
@@ -106,7 +105,7 @@ async fn a_comment_means_by_a_name_what_the_text_means(db: PgPool) {
     assert_eq!(links_in(&serde_json::json!(threads)), "payments/1 elsewhere/3");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn designs_that_leave_a_team_together_stay_linked_after_its_removal(db: PgPool) {
     let world = world_after_move(db, "D-1 and D-3.\n").await;
     move_design(&world, SLUG, 1, THERE).await;
@@ -116,7 +115,7 @@ async fn designs_that_leave_a_team_together_stay_linked_after_its_removal(db: Pg
     assert_eq!(backlinks(&world, &world.eve, THERE, 5).await, "elsewhere/4");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn backlinks_cross_teams_only_for_readers_of_both(db: PgPool) {
     let world = world_after_move(db, "D-1 and D-2.\n").await;
     for (who, team, number, expected) in [
@@ -135,7 +134,7 @@ async fn backlinks_cross_teams_only_for_readers_of_both(db: PgPool) {
     assert_eq!(card.moved_to.unwrap().to_string(), "elsewhere/D-4");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_gate_of_the_old_number_follows_the_design_without_telling_its_state(db: PgPool) {
     let world = world_after_move(db, "Words.\n").await;
     let (vi, held) = (&world.vi, "It was moved to elsewhere/D-4, which does not pass or is restricted.");

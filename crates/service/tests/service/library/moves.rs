@@ -10,8 +10,7 @@ use model::review::Verdict;
 use model::role::Role;
 use service::Fidelity;
 use sqlx::PgPool;
-
-use crate::fixture::{SLUG, TEXT, World, conflict_code, invalid_field};
+use testkit::world::{SLUG, TEXT, World, conflict_code, invalid_field};
 
 const THERE: &str = "elsewhere";
 const PICTURE: &[u8] = br#"<svg xmlns="http://www.w3.org/2000/svg" width="8" height="8"/>"#;
@@ -24,7 +23,7 @@ async fn why(world: &World, team: &str) -> String {
     world.service.call(&world.di, GetClearance { team: team.into(), number: 1, version: None, proposal: None }).await.unwrap().why()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_text_pictures_and_restriction_arrive_and_the_old_design_leads_on(db: PgPool) {
     let world = World::new(db).await;
     let picture = world.service.add_picture(&world.ada, SLUG, PICTURE.into(), Fidelity::Exact).await.unwrap();
@@ -61,7 +60,7 @@ async fn the_text_pictures_and_restriction_arrive_and_the_old_design_leads_on(db
     assert!(world.service.audit_verify(None, None).await.unwrap().iter().all(|report| report.error.is_none() && report.valid > 0));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn only_an_admin_of_both_moves_and_only_what_is_settled(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -71,6 +70,6 @@ async fn only_an_admin_of_both_moves_and_only_what_is_settled(db: PgPool) {
     assert_eq!(conflict_code(move_first(&world).await), "not-accepted");
     world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await.unwrap();
     let propose = serde_json::json!({ "team": SLUG, "number": 1, "title": "More", "why": "" });
-    world.service.call(&world.ada, crate::fixture::read::<CreateProposal>(propose).unwrap()).await.unwrap();
+    world.service.call(&world.ada, testkit::world::read::<CreateProposal>(propose).unwrap()).await.unwrap();
     assert_eq!(conflict_code(move_first(&world).await), "open-proposals");
 }

@@ -11,8 +11,7 @@ use model::section::Section;
 use sha2::{Digest, Sha256};
 use sqlx::PgPool;
 use sqlx::types::Json;
-
-use crate::fixture::{SLUG, World};
+use testkit::world::{SLUG, World};
 
 const SECURITY: &str = "## Security\n\nKeys are rotated.\n\n";
 
@@ -37,7 +36,7 @@ async fn send(world: &World, proposal: ProposalId, text: &str) {
     world.send(proposal).await.unwrap();
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_owner_is_asked_about_whatever_reads_as_their_section(db: PgPool) {
     let world = World::new(db).await;
     let proposal = propose_on(&world, &design("", "")).await;
@@ -82,7 +81,7 @@ async fn store_as_released(db: &PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_approval_from_before_an_upgrade_covers_what_its_giver_saw_and_no_more(db: PgPool) {
     let plain: Vec<Section> = render::sections(&design("", "")).into_iter().map(|found| found.section).collect();
     assert_eq!(released_sections(&design("", "")), plain, "a text without such markup keeps its hashes");
@@ -110,7 +109,7 @@ async fn an_approval_from_before_an_upgrade_covers_what_its_giver_saw_and_no_mor
     assert_eq!(world.unmet_requirements(proposal).await, [Approved, OwnersApproved], "also if it was sent before the upgrade");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_heading_that_was_stored_without_its_aliases_is_read_again(db: PgPool) {
     let world = World::new(db).await;
     let proposal = propose_on(&world, &design("", "")).await;

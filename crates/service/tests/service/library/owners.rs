@@ -14,8 +14,7 @@ use model::policy::Policy;
 use model::review::Verdict;
 use serde_json::json;
 use sqlx::PgPool;
-
-use crate::fixture::{SLUG, TEXT, World, conflict_code, invalid_field, read};
+use testkit::world::{SLUG, TEXT, World, conflict_code, invalid_field, read};
 
 /// Makes someone the owner of a section of D-1, as Di.
 async fn add_owner(world: &World, heading: &str, who: &str) {
@@ -28,7 +27,7 @@ async fn owner_lines(world: &World) -> Vec<String> {
     owners.into_iter().map(|owner| format!("{}: {}", owner.heading, owner.name)).collect()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_admin_assigns_section_owners_and_the_history_records_it(db: PgPool) {
     let world = World::new(db).await;
     world.draft_proposal().await;
@@ -74,7 +73,7 @@ async fn an_admin_assigns_section_owners_and_the_history_records_it(db: PgPool) 
     );
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_revision_requests_only_the_owners_of_changed_sections(db: PgPool) {
     let world = World::new(db).await;
     let first = world.approved_proposal().await;
@@ -121,7 +120,7 @@ async fn a_revision_requests_only_the_owners_of_changed_sections(db: PgPool) {
     );
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_revision_requests_the_group_that_owns_a_changed_component(db: PgPool) {
     let world = World::new(db).await;
     world.create_group("payments", &["ada@example.org", "bo@example.org"]).await;
@@ -156,7 +155,7 @@ async fn a_revision_requests_the_group_that_owns_a_changed_component(db: PgPool)
     assert_eq!(send(proposal, "service web\ndatabase ledger backup daily owner @payments").await, none);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_label_applies_its_policy_and_owners_and_only_an_admin_can_remove_it(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -200,7 +199,7 @@ async fn a_label_applies_its_policy_and_owners_and_only_an_admin_can_remove_it(d
     assert_eq!(world.service.call(&world.vi, ListLabels { team: SLUG.into() }).await.unwrap(), [], "nothing is asked any more");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_merge_needs_an_approval_of_each_owner_whose_section_changes(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;

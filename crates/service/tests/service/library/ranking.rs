@@ -14,8 +14,7 @@ use rand::{Rng, SeedableRng};
 use serde_json::json;
 use service::DesignImport;
 use sqlx::PgPool;
-
-use crate::fixture::{SLUG, World, invalid_field, read};
+use testkit::world::{SLUG, World, invalid_field, read};
 
 mod backlog;
 mod index;
@@ -121,7 +120,7 @@ async fn library(db: PgPool) -> World {
     world
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_query_finds_what_it_says(db: PgPool) {
     let (world, mut wrong) = (library(db).await, Vec::new());
     for (typed, expected) in QUERIES {
@@ -134,7 +133,7 @@ async fn a_query_finds_what_it_says(db: PgPool) {
     assert_eq!(wrong, [""; 0]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_word_that_nothing_has_is_corrected_unless_that_is_switched_off(db: PgPool) {
     let world = library(db).await;
     let slips = [
@@ -158,7 +157,7 @@ async fn a_word_that_nothing_has_is_corrected_unless_that_is_switched_off(db: Pg
     assert_eq!(search(&world, "\"overnihgt\"").await, SearchResults::default());
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn any_text_and_any_query_give_rows_whose_only_markup_is_marks(db: PgPool) {
     const PIECES: [&str; 24] = [
         " ",
@@ -206,7 +205,7 @@ async fn any_text_and_any_query_give_rows_whose_only_markup_is_marks(db: PgPool)
 const CONTENTS: &str = "# Refunds\n\n* [Slow banks](#slow-banks)\n\n1. Slow banks\n\n## Goals\n\nBanks pay <i>fees</i> & `<b>`.\n\n\
     ## Slow banks\n\nA slow bank answers after a day.\n";
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_row_shows_the_decision_or_else_the_passage_and_what_is_missing(db: PgPool) {
     let world = World::new(db).await;
     let proposal = draft(&world, "Refunds <now>", CONTENTS).await;
@@ -230,7 +229,7 @@ async fn a_row_shows_the_decision_or_else_the_passage_and_what_is_missing(db: Pg
     assert_eq!(row.decision.as_deref(), Some("We refund at once."));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn results_are_filtered_and_paged_and_the_palette_covers_the_teams_that_one_can_read(db: PgPool) {
     let world = World::new(db).await;
     let queues = "insert into designs (id, team, number, title, created_at, changed_at)
@@ -258,7 +257,7 @@ async fn results_are_filtered_and_paged_and_the_palette_covers_the_teams_that_on
     assert_eq!((results.items.len(), results.total, results.items[0].team.as_str()), (6, 45, "elsewhere"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn in_rest_search_needs_every_word_and_query_ranks(db: PgPool) {
     let world = library(db).await;
     let list = async |fields| world.service.call(&world.vi, read::<QueryDesigns>(fields).unwrap()).await;
@@ -269,7 +268,7 @@ async fn in_rest_search_needs_every_word_and_query_ranks(db: PgPool) {
     assert_eq!(invalid_field(list(json!({ "team": SLUG, "query": "a", "search": "b" })).await.map(drop)), "query");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_item_is_left_out_as_a_table_of_contents_only_if_a_heading_has_all_of_it(db: PgPool) {
     let world = World::new(db).await;
     let text = "# RFC 17\n\n- RFC 2394\n- 10.42.7.19\n- PostgreSQL 16\n- 99 Goals\n- Goals\n\n## 2024\n\n## PostgreSQL\n\n## 2.1 Goals\n";
@@ -280,7 +279,7 @@ async fn an_item_is_left_out_as_a_table_of_contents_only_if_a_heading_has_all_of
     assert_eq!(render::plain_lines(text).iter().filter(|line| line.text.contains("Goals")).count(), 2);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_phrase_is_found_behind_many_designs_that_only_seem_to_have_it(db: PgPool) {
     let world = World::new(db).await;
     draft(&world, "Reliability", "Each team that runs a service writes an error budget plan in its first year.").await;

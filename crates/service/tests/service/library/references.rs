@@ -17,8 +17,7 @@ use model::thread::{Kind, NewThread, ThreadTarget};
 use platform::clock::fresh_id;
 use service::DesignImport;
 use sqlx::PgPool;
-
-use crate::fixture::{SLUG, World, invalid_field};
+use testkit::world::{SLUG, World, invalid_field};
 
 const NO_BACKLINKS: [(i32, bool); 0] = [];
 
@@ -50,7 +49,7 @@ fn mention(account: AccountId) -> String {
     format!("[@Somebody](/teams/{SLUG}/people#person-{account})")
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn backlinks_list_each_referring_design_once(db: PgPool) {
     let world = World::new(db).await;
     import(&world, "Ledger", "Of itself: D-1.\n").await;
@@ -62,7 +61,7 @@ async fn backlinks_list_each_referring_design_once(db: PgPool) {
     assert_eq!((links[0].title.as_str(), links[0].state), ("Queue", DesignState::Proposed));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_backlink_follows_the_live_text_and_stays_while_the_accepted_text_has_it(db: PgPool) {
     let world = World::new(db).await;
     import(&world, "Ledger", "Words.\n").await;
@@ -87,7 +86,7 @@ async fn a_backlink_follows_the_live_text_and_stays_while_the_accepted_text_has_
     assert_eq!(backlinks_of(&world, 1).await, NO_BACKLINKS);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn archived_and_deleted_designs_have_no_backlinks_and_numbers_are_not_reused(db: PgPool) {
     let world = World::new(db).await;
     import(&world, "Ledger", "Words.\n").await;
@@ -109,7 +108,7 @@ async fn archived_and_deleted_designs_have_no_backlinks_and_numbers_are_not_reus
     assert_eq!(backlinks_of(&world, 4).await, [(3, false)]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn backlinks_are_paginated_without_duplicates(db: PgPool) {
     let world = World::new(db).await;
     import(&world, "Ledger", "Words.\n").await;
@@ -123,7 +122,7 @@ async fn backlinks_are_paginated_without_duplicates(db: PgPool) {
     assert_eq!((first.items.len(), second.next), (50, None));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_job_indexes_the_references_of_existing_texts(db: PgPool) {
     let world = World::new(db).await;
     import(&world, "Ledger", "Words.\n").await;
@@ -136,7 +135,7 @@ async fn a_job_indexes_the_references_of_existing_texts(db: PgPool) {
     assert_eq!(backlinks_of(&world, 1).await, [(2, false)]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn another_teams_designs_are_not_revealed(db: PgPool) {
     let world = World::new(db).await;
     import(&world, "Ledger", "Words.\n").await;
@@ -153,7 +152,7 @@ async fn another_teams_designs_are_not_revealed(db: PgPool) {
     assert!(html.contains("/teams/elsewhere/designs/1") && !html.contains("designs/2"), "{html}");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn references_to_existing_designs_are_linked_in_texts_comments_and_summaries(db: PgPool) {
     let world = World::new(db).await;
     import(&world, "Ledger", "Words.\n").await;
@@ -201,7 +200,7 @@ async fn references_to_existing_designs_are_linked_in_texts_comments_and_summari
     assert!(leads(&world.service.call(&world.vi, GetDecision { team: SLUG.into(), number: 2, version: 1 }).await.unwrap().text.html));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn cards_describe_existing_designs_and_skip_unknown_numbers(db: PgPool) {
     let world = World::new(db).await;
     merge(&world, import(&world, "Ledger", "Words.\n").await).await;
@@ -221,7 +220,7 @@ async fn cards_describe_existing_designs_and_skip_unknown_numbers(db: PgPool) {
     );
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn designs_are_suggested_by_number_then_by_title_with_the_last_changed_first(db: PgPool) {
     let world = World::new(db).await;
     for title in ["Ledger", "Cache of the ledger", "Queue", "Table 1", "%_", "Old"] {
@@ -244,7 +243,7 @@ async fn designs_are_suggested_by_number_then_by_title_with_the_last_changed_fir
     assert_eq!(find("\\").await, [0_i32; 0]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_person_is_notified_once_when_a_revision_first_mentions_them(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -269,7 +268,7 @@ async fn a_person_is_notified_once_when_a_revision_first_mentions_them(db: PgPoo
     assert_eq!(world.turn_rows(&world.cy).await[0].link, "/teams/payments/designs/1/read");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn each_member_of_a_mentioned_group_is_notified_once(db: PgPool) {
     let world = World::new(db).await;
     let security = world.create_group("security", &["bo@example.org", "cy@example.org", "di@example.org", "ada@example.org"]).await;
@@ -290,7 +289,7 @@ async fn each_member_of_a_mentioned_group_is_notified_once(db: PgPool) {
     assert_eq!(world.your_turn(&world.cy).await, ["Ada mentioned @on-call in revision 2"], "the other one was mentioned before");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_merge_clears_mentions_and_accepted_mentions_do_not_notify_again(db: PgPool) {
     let world = World::new(db).await;
     let nobody = mention(AccountId(fresh_id()));
@@ -307,7 +306,7 @@ async fn a_merge_clears_mentions_and_accepted_mentions_do_not_notify_again(db: P
     assert_eq!(world.your_turn(&world.vi).await, [] as [String; 0]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_person_mentioned_in_a_comment_is_notified_once(db: PgPool) {
     let world = World::new(db).await;
     world.create_group("on-call", &["bo@example.org"]).await;

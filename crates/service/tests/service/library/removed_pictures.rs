@@ -12,8 +12,7 @@ use model::review::Verdict;
 use model::role::Role;
 use service::Fidelity;
 use sqlx::PgPool;
-
-use crate::fixture::{SLUG, TEXT, World, conflict_code};
+use testkit::world::{SLUG, TEXT, World, conflict_code};
 
 async fn upload(world: &World, who: &Caller) -> Result<PictureName> {
     let svg = br#"<svg xmlns="http://www.w3.org/2000/svg" width="8" height="8"/>"#;
@@ -36,7 +35,7 @@ async fn restrict_first(world: &World) {
     world.service.call(&world.ada, SetRestricted { team: SLUG.into(), number: 1, restricted: true }).await.unwrap();
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_picture_that_may_be_in_a_restricted_draft_is_listed_only_by_its_size(db: PgPool) {
     let world = World::new(db).await;
     world.create_design().await;
@@ -46,7 +45,7 @@ async fn a_picture_that_may_be_in_a_restricted_draft_is_listed_only_by_its_size(
     assert!(listed(&world).await.details.is_none());
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_picture_does_not_come_back_behind_an_approval(db: PgPool) {
     let world = World::new(db).await;
     let proposal = send_with(&world, &world.ada, &upload(&world, &world.ada).await.unwrap()).await;
@@ -59,7 +58,7 @@ async fn a_picture_does_not_come_back_behind_an_approval(db: PgPool) {
     assert_eq!(conflict_code(upload(&world, &world.di).await), "removed");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_move_leaves_behind_a_restricted_picture_whose_address_was_only_pasted(db: PgPool) {
     let world = World::new(db).await;
     let (secret, picture) = (world.draft_proposal().await, upload(&world, &world.ada).await.unwrap());

@@ -10,9 +10,8 @@ use model::page::Page;
 use platform::clock::Clock;
 use service::DesignImport;
 use sqlx::PgPool;
+use testkit::world::{SLUG, TEXT, World, service};
 use time::Duration;
-
-use crate::fixture::{SLUG, TEXT, World, service};
 
 pub async fn search(world: &World, words: &str) -> Page<DesignSummary> {
     let filter = DesignFilter { search: words.into(), ..Default::default() };
@@ -28,7 +27,7 @@ pub async fn import(world: &World, title: &str, text: &str) {
     world.service.import_design(&world.ada, SLUG, import).await.unwrap();
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn every_word_must_match_as_a_prefix(db: PgPool) {
     let world = World::new(db).await;
     import(&world, "Ledger", "# One\n\nPayments are booked in src/rooms.rs by ledger-db.\n\n# Two\n\nRefunds.\n").await;
@@ -40,7 +39,7 @@ async fn every_word_must_match_as_a_prefix(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn titles_rank_above_headings_and_headings_above_text(db: PgPool) {
     let world = World::new(db).await;
     import(&world, "First", "Words about retries.\n").await;
@@ -49,7 +48,7 @@ async fn titles_rank_above_headings_and_headings_above_text(db: PgPool) {
     assert_eq!(matching_numbers(&world, "retr").await, [3, 2, 1]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_number_finds_its_design_before_all_that_mention_it(db: PgPool) {
     let world = World::new(db).await;
     import(&world, "Ledger", "Words.\n").await;
@@ -62,7 +61,7 @@ async fn a_number_finds_its_design_before_all_that_mention_it(db: PgPool) {
     assert_eq!(matching_numbers(&world, "D-3").await, [0_i32; 0]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_best_passage_is_shown_escaped_with_marks(db: PgPool) {
     let world = World::new(db).await;
     import(&world, "Ledger", "# One\n\nNothing here.\n\n# Two\n\nA <b>needle</b> & 'hay'.\n").await;
@@ -74,7 +73,7 @@ async fn the_best_passage_is_shown_escaped_with_marks(db: PgPool) {
     assert!(search(&world, "sewing").await.items[0].hits[0].snippet.contains("<mark>sewing</mark>"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn other_teams_and_archived_designs_are_excluded(db: PgPool) {
     let world = World::new(db).await;
     import(&world, "Ledger", TEXT).await;
@@ -88,7 +87,7 @@ async fn other_teams_and_archived_designs_are_excluded(db: PgPool) {
     assert_eq!(world.service.call(&world.vi, ListDesigns { team: SLUG.into(), filter: archived }).await.unwrap().items.len(), 1);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_new_title_is_found_immediately(db: PgPool) {
     let world = World::new(db).await;
     import(&world, "Ledger", "Words.\n").await;
@@ -96,7 +95,7 @@ async fn a_new_title_is_found_immediately(db: PgPool) {
     assert_eq!((matching_numbers(&world, "ledger").await, matching_numbers(&world, "clear").await), (vec![], vec![1]));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_live_text_is_indexed_when_idle_which_updates_the_designs_change_time(db: PgPool) {
     let mut world = World::new(db).await;
     let clock_offset = Arc::new(AtomicI64::new(0));
@@ -115,7 +114,7 @@ async fn a_live_text_is_indexed_when_idle_which_updates_the_designs_change_time(
     assert_eq!(world.service.index_due_texts().await, Ok(0), "nothing changed since");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_edit_just_before_archiving_is_found_in_the_archive(db: PgPool) {
     let world = World::new(db).await;
     let (_, proposal) = world.create_design().await;
@@ -126,7 +125,7 @@ async fn an_edit_just_before_archiving_is_found_in_the_archive(db: PgPool) {
     assert_eq!(world.service.call(&world.vi, ListDesigns { team: SLUG.into(), filter }).await.unwrap().items.len(), 1);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn when_a_proposal_is_closed_the_accepted_text_is_found_again(db: PgPool) {
     let world = World::new(db).await;
     let first = world.approved_proposal().await;
@@ -146,7 +145,7 @@ async fn when_a_proposal_is_closed_the_accepted_text_is_found_again(db: PgPool) 
     assert_eq!((matching_numbers(&world, "sharding").await, matching_numbers(&world, "entries").await), (vec![], vec![1]));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn results_are_paginated_without_duplicates(db: PgPool) {
     let world = World::new(db).await;
     sqlx::query(
@@ -175,7 +174,7 @@ async fn results_are_paginated_without_duplicates(db: PgPool) {
     assert_eq!(numbers, (1..=120).collect::<Vec<_>>());
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn only_the_first_hundred_kilobytes_of_each_section_are_indexed(db: PgPool) {
     let world = World::new(db).await;
     // Uses emoji, so that the cut falls inside a character.
@@ -190,7 +189,7 @@ async fn only_the_first_hundred_kilobytes_of_each_section_are_indexed(db: PgPool
     assert_eq!(rows, 3, "the title and one row a section");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn words_are_found_and_marked_with_or_without_their_accents(db: PgPool) {
     let world = World::new(db).await;
     import(&world, "Łódź", "A naïve café in the Straße.\n").await;
@@ -200,7 +199,7 @@ async fn words_are_found_and_marked_with_or_without_their_accents(db: PgPool) {
     }
     assert_eq!(matching_numbers(&world, "lodz").await, [1]);
     assert_eq!(world.service.call(&world.vi, FindDesigns { team: SLUG.into(), like: "lodz".into() }).await.unwrap().len(), 1);
-    crate::fixture::create_member(&world.db, world.team, "Søren", "editor").await;
+    testkit::world::create_member(&world.db, world.team, "Søren", "editor").await;
     assert_eq!(
         world.service.call(&world.ada, FindCandidates { proposal: world.draft_proposal().await, like: "soren".into() }).await.unwrap()[0]
             .name,
@@ -208,7 +207,7 @@ async fn words_are_found_and_marked_with_or_without_their_accents(db: PgPool) {
     );
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn database_and_server_fold_words_as_the_palette_does(db: PgPool) {
     let cases: Vec<(String, String)> = serde_json::from_str(include_str!("../../../../../app/editor/test/folded.json")).unwrap();
     for (words, folded) in cases {
@@ -217,7 +216,7 @@ async fn database_and_server_fold_words_as_the_palette_does(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn words_are_found_in_scripts_without_spaces(db: PgPool) {
     let world = World::new(db).await;
     import(&world, "Chinese", "订单服务使用消息队列保存数据。使用Redis集群\n").await;
@@ -238,7 +237,7 @@ async fn words_are_found_in_scripts_without_spaces(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_text_without_spaces_is_found_as_it_is_now(db: PgPool) {
     let world = World::new(db).await;
     import(&world, "Orders", "# One\n\n使用消息队列\n\n# Two\n\n保存数据\n").await;

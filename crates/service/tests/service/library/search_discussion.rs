@@ -10,8 +10,8 @@ use model::proposal::ClosedAs;
 use model::search::HitKind;
 use model::thread::Kind;
 use sqlx::PgPool;
+use testkit::world::{SLUG, TEXT, World};
 
-use crate::fixture::{SLUG, TEXT, World};
 use crate::library::search::{import, matching_numbers, search};
 
 /// Returns the kind of each hit, and its link after the first design's address.
@@ -20,7 +20,7 @@ async fn places(world: &World, words: &str) -> Vec<(HitKind, String)> {
     hits.map(|hit| (hit.kind, hit.link.replace("/teams/payments/designs/1", ""))).collect()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_comment_is_found_as_it_is_now_and_only_once_published(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -42,7 +42,7 @@ async fn a_comment_is_found_as_it_is_now_and_only_once_published(db: PgPool) {
     assert_eq!(places(&world, "partitions").await, at_thread);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_mention_is_found_and_shown_as_it_was_typed(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -52,7 +52,7 @@ async fn a_mention_is_found_and_shown_as_it_was_typed(db: PgPool) {
     assert_eq!(places(&world, "people").await, []);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn after_a_merge_the_text_the_decision_and_the_thread_open_on_the_design(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -77,7 +77,7 @@ async fn after_a_merge_the_text_the_decision_and_the_thread_open_on_the_design(d
     assert_eq!(places(&world, "entries").await[0], text);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_reason_of_a_rejection_is_found_until_it_is_reopened(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -88,7 +88,7 @@ async fn the_reason_of_a_rejection_is_found_until_it_is_reopened(db: PgPool) {
     assert_eq!(matching_numbers(&world, "expensive").await, [0_i32; 0]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn texts_rank_above_threads_and_only_readers_find_a_restricted_thread(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -112,7 +112,7 @@ const EVERYWHERE: &str = "
     insert into threads (id, team, design, kind, created_at) select id, team, id, 'question', now() from designs;
     insert into comments (id, thread, body, created_at) select id, id, 'Which queue?', now() from threads";
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn pages_list_each_design_once_titles_first_and_threads_last(db: PgPool) {
     let world = World::new(db).await;
     sqlx::raw_sql(EVERYWHERE).execute(&world.db).await.unwrap();

@@ -13,8 +13,7 @@ use model::sharing::Sharing;
 use model::token::Scope;
 
 use sqlx::PgPool;
-
-use crate::fixture::{SLUG, World, create_member, invalid_field, read, used_token};
+use testkit::world::{SLUG, World, create_member, invalid_field, read, used_token};
 
 const ASKED: [&str; 1] = ["Ada asked you to take a look"];
 const NOTHING: [&str; 0] = [];
@@ -46,7 +45,7 @@ fn secret(link: &str) -> String {
     link.rsplit('/').next().unwrap().to_owned()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_request_stays_on_home_until_they_look_and_asking_twice_does_not_nag(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -72,7 +71,7 @@ async fn a_request_stays_on_home_until_they_look_and_asking_twice_does_not_nag(d
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_finished_design_reaches_home_too(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -91,7 +90,7 @@ async fn a_finished_design_reaches_home_too(db: PgPool) {
     assert_eq!(world.your_turn(&world.cy).await, ASKED);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_field_finds_members_and_groups_and_tells_an_outsider(db: PgPool) {
     let world = World::new(db).await;
     world.create_design().await;
@@ -112,7 +111,7 @@ async fn the_field_finds_members_and_groups_and_tells_an_outsider(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_machine_is_found_by_its_address_and_a_suspended_reader_stays_listed(db: PgPool) {
     let world = World::new(db).await;
     world.draft_proposal().await;
@@ -129,7 +128,7 @@ async fn a_machine_is_found_by_its_address_and_a_suspended_reader_stays_listed(d
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_restricted_design_keeps_those_listed_and_only_an_editor_lets_others_in(db: PgPool) {
     let world = World::new(db).await;
     world.approved_proposal().await;
@@ -197,7 +196,7 @@ async fn joins_and_finds_it(db: PgPool, meanwhile: Meanwhile) -> bool {
 
 macro_rules! invited {
     ($($name:ident: $meanwhile:ident => $finds:literal;)*) => {$(
-        #[sqlx::test(migrator = "db::MIGRATIONS")]
+        #[testkit::test]
         async fn $name(db: PgPool) {
             assert_eq!(joins_and_finds_it(db, Meanwhile::$meanwhile).await, $finds);
         }

@@ -15,8 +15,7 @@ use model::role::Role;
 use model::template::{MAX_TEMPLATES, MAX_TEXT_BYTES, TemplateSummary, TemplateText};
 use service::Fidelity;
 use sqlx::PgPool;
-
-use crate::fixture::{SLUG, World, conflict_code, invalid_field};
+use testkit::world::{SLUG, World, conflict_code, invalid_field};
 
 fn new(name: &str, text: &str) -> SaveTemplate {
     SaveTemplate { team: SLUG.into(), template: None, edition: String::new(), name: name.into(), text: text.into(), checklist: None }
@@ -63,7 +62,7 @@ async fn money_checklist(world: &World) -> ChecklistId {
     id
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_designs_first_heading_is_its_title_whatever_the_template_begins_with(db: PgPool) {
     let world = World::new(db).await;
     let cases = [
@@ -87,7 +86,7 @@ async fn a_designs_first_heading_is_its_title_whatever_the_template_begins_with(
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn saving_a_template_overwrites_nothing_unseen_and_keeps_the_limits(db: PgPool) {
     let world = World::new(db).await;
     let text = "# Title\n\n## Why\n\n<!-- Prompt: For *whom*? -->\n\n### Detail\n\n## How\n[how]: #how\n\nIn steps. Then more.\n";
@@ -111,7 +110,7 @@ async fn saving_a_template_overwrites_nothing_unseen_and_keeps_the_limits(db: Pg
     assert_eq!(conflict_code(save(&world, new("One more", "")).await), "too-many-templates");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn any_checklist_goes_with_any_text_and_outlives_its_template(db: PgPool) {
     let world = World::new(db).await;
     let id = money_checklist(&world).await;
@@ -147,7 +146,7 @@ async fn any_checklist_goes_with_any_text_and_outlives_its_template(db: PgPool) 
     assert_eq!(invalid_field(service.call(&world.ada, design("blank", money)).await), "checklist");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_design_takes_its_checklist_to_another_team(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -161,7 +160,7 @@ async fn a_design_takes_its_checklist_to_another_team(db: PgPool) {
     assert_eq!((Some(copy.id), copy.name.as_str(), copy.questions), (moved.kind, "Money", 2));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_archives_template_follows_its_file_until_an_admin_edits_or_deletes_it(db: PgPool) {
     let world = World::new(db).await;
     let paths = ["0000-template.md", "docs/adr/template.md", "keps/NNNN-kep-template/README.md", "ODH-ADR-0000-template.md", "template.md"];
@@ -179,7 +178,7 @@ async fn an_archives_template_follows_its_file_until_an_admin_edits_or_deletes_i
     assert_eq!([get(&world, "ADR template").await.text, get(&world, "ODH ADR template").await.text], ["## Ours\n", "## Second\n"]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_templates_picture_stays_the_teams_and_a_restricted_one_is_refused(db: PgPool) {
     let world = World::new(db).await;
     let upload = async |width: u8| {

@@ -7,10 +7,10 @@ use model::ids::ProposalId;
 use model::review::Verdict;
 use service::DesignImport;
 use sqlx::PgPool;
+use testkit::world::{SLUG, TEXT, World};
 use time::Duration;
 
 use super::search::matching_numbers;
-use crate::fixture::{SLUG, TEXT, World};
 
 fn headed(heading: &str) -> String {
     TEXT.replacen("# Ledger", heading, 1)
@@ -44,7 +44,7 @@ async fn count_records(db: &PgPool) -> i64 {
     sqlx::query_scalar(all).fetch_one(db).await.unwrap()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_title_follows_the_typed_heading_and_leaves_no_record(db: PgPool) {
     let world = World::new(db).await;
     let (proposal, huge) = (world.draft_proposal().await, format!("# {}", "é".repeat(500)));
@@ -66,7 +66,7 @@ async fn the_title_follows_the_typed_heading_and_leaves_no_record(db: PgPool) {
     assert_eq!(count_records(&world.db).await, records);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_title_follows_without_a_page_and_before_a_revision_freezes_it(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -84,7 +84,7 @@ async fn the_title_follows_without_a_page_and_before_a_revision_freezes_it(db: P
     assert_eq!(title(&world).await, "Accounts");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_title_that_differs_from_the_heading_stays(db: PgPool) {
     let world = World::new(db).await;
     let import = DesignImport { title: "RFC 7".into(), markdown: TEXT.into(), restricted: false };
@@ -100,7 +100,7 @@ async fn a_title_that_differs_from_the_heading_stays(db: PgPool) {
     assert_eq!(type_heading(&world, proposal, "# By a person").await, "Ledger", "a program changed the heading");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn after_the_first_merge_only_a_merge_or_a_rename_changes_the_title(db: PgPool) {
     let world = World::new(db).await;
     merge(&world, world.draft_proposal().await).await;

@@ -7,10 +7,9 @@ use model::gate::RequirementName;
 use model::review::Verdict;
 use model::role::Role;
 use sqlx::PgPool;
+use testkit::world::{SLUG, World, block_writes, in_order};
 
-use crate::fixture::{SLUG, World, block_writes, in_order};
-
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_approval_that_was_on_its_way_lapses_with_its_reviewer(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -23,7 +22,7 @@ async fn an_approval_that_was_on_its_way_lapses_with_its_reviewer(db: PgPool) {
     assert_eq!(world.unmet_requirements(proposal).await, [RequirementName::Approved]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_suspension_waits_for_a_running_write(db: PgPool) {
     let world = World::new(db).await;
     world.draft_proposal().await;
@@ -33,7 +32,7 @@ async fn a_suspension_waits_for_a_running_write(db: PgPool) {
     assert_eq!(in_order(&world, block_writes(&world, "history").await, rename, suspend).await, (Ok(()), Ok(())));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn of_two_admins_who_demote_each_other_the_first_wins(db: PgPool) {
     let world = World::new(db).await;
     world.service.call(&world.di, ChangeRole { team: SLUG.into(), account: world.cy.account, role: Role::Admin }).await.unwrap();

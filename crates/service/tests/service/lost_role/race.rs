@@ -2,8 +2,7 @@
 
 use model::error::{AppError, Result};
 use sqlx::PgExecutor;
-
-use crate::fixture::{World, wait_for_blocked_queries};
+use testkit::world::{World, wait_for_blocked_queries};
 
 #[derive(Clone, Copy, Debug)]
 pub enum Loss {

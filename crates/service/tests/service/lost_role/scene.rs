@@ -25,8 +25,8 @@ use model::thread::{NewThread, ThreadTarget};
 use platform::clock::fresh_id;
 use serde::de::DeserializeOwned;
 use sqlx::PgPool;
+use testkit::world::{SLUG, TEXT, World};
 
-use crate::fixture::{SLUG, TEXT, World};
 use crate::writing::unsent::Device;
 
 pub struct Scene {

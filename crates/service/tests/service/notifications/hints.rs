@@ -4,10 +4,9 @@ use bus::Hint;
 use model::ids::{ProposalId, TeamId};
 use platform::clock::fresh_id;
 use sqlx::PgPool;
+use testkit::world::World;
 
-use crate::fixture::World;
-
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_caller_receives_only_their_own_and_their_teams_hints(db: PgPool) {
     let world = World::new(db).await;
     let (me, other) = (world.ada.account, world.bo.account);

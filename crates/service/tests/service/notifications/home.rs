@@ -16,9 +16,8 @@ use model::thread::Kind;
 use model::token::Scope;
 use platform::clock::Clock;
 use sqlx::PgPool;
+use testkit::world::{SLUG, World, conflict_code, service};
 use time::Duration;
-
-use crate::fixture::{SLUG, World, conflict_code, service};
 
 async fn home(world: &World, who: &Caller, all_teams: bool) -> Home {
     world.service.call(who, GetHome { all_teams, rows: 0 }).await.unwrap()
@@ -59,7 +58,7 @@ fn send_to(proposal: ProposalId, reviewer: &Caller) -> SendForReview {
     SendForReview { proposal, reviewers: vec![reviewer.account.into()], due: None, editorial: false, note: String::new(), sections: vec![] }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_proposal_has_one_row_and_one_status_all_the_way(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -93,7 +92,7 @@ async fn a_proposal_has_one_row_and_one_status_all_the_way(db: PgPool) {
     assert_eq!((decided.status, decided.link.as_str()), (Status::Accepted, "/teams/payments/designs/1"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_request_leads_with_its_note_in_plain_words(db: PgPool) {
     let world = World::new(db).await;
     let request = SendForReview { note: "Is **one** `table` enough?".into(), ..send_to(world.draft_proposal().await, &world.bo) };
@@ -101,7 +100,7 @@ async fn a_request_leads_with_its_note_in_plain_words(db: PgPool) {
     assert_row(&world, &world.bo, NeedsYou, "Ada: “Is one table enough?” · asked you to review revision 1").await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_remembered_gate_gives_way_to_a_blocking_thread_and_to_an_edit(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -114,7 +113,7 @@ async fn a_remembered_gate_gives_way_to_a_blocking_thread_and_to_an_edit(db: PgP
     assert_status(&world, Status::InReview).await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_review_without_a_turn_for_three_days_is_stuck_and_can_be_nudged_once_a_day(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -131,7 +130,7 @@ async fn a_review_without_a_turn_for_three_days_is_stuck_and_can_be_nudged_once_
     later(&world, 5).service.call(&world.cy, Nudge { proposal }).await.unwrap();
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_nudge_to_check_an_answer_ends_with_the_check(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -143,7 +142,7 @@ async fn a_nudge_to_check_an_answer_ends_with_the_check(db: PgPool) {
     assert_eq!(counter(&world, &world.cy).await, 0);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_overdue_review_is_stuck_with_the_group_that_was_asked(db: PgPool) {
     let world = World::new(db).await;
     let (proposal, group) = (world.draft_proposal().await, world.create_group("security", &[&world.bo.email]).await);
@@ -153,7 +152,7 @@ async fn an_overdue_review_is_stuck_with_the_group_that_was_asked(db: PgPool) {
     assert_row(&later(&world, 2), &world.ada, Stuck, "Waiting for Bo to review revision 1 for @security").await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn after_a_request_for_changes_a_nudge_goes_to_the_author(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -168,7 +167,7 @@ async fn after_a_request_for_changes_a_nudge_goes_to_the_author(db: PgPool) {
     assert_eq!(counter(&world, &world.ada).await, 0);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn marking_a_row_as_done_ends_all_its_turns_and_can_be_undone(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -182,7 +181,7 @@ async fn marking_a_row_as_done_ends_all_its_turns_and_can_be_undone(db: PgPool) 
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_follow_up_needs_its_person_until_it_is_resolved(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -197,7 +196,7 @@ async fn a_follow_up_needs_its_person_until_it_is_resolved(db: PgPool) {
     assert_eq!((only_row(&world, &world.cy).await.section, counter(&world, &world.cy).await), (Decided, 0));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_owner_hears_of_a_change_under_its_own_title(db: PgPool) {
     let world = World::new(db).await;
     let first = world.approved_proposal().await;
@@ -221,18 +220,18 @@ async fn an_owner_hears_of_a_change_under_its_own_title(db: PgPool) {
     assert_eq!(world.your_turn(&world.ada).await, ["Cy merged a change to your design"]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn all_my_teams_adds_the_work_of_others_but_no_other_teams(db: PgPool) {
     let world = World::new(db).await;
     world.sent_proposal().await;
     let elsewhere = world.service.get_me(&world.eve).await.unwrap().teams[0].team;
-    let token = Caller { token: Some(crate::fixture::used_token(elsewhere, Scope::Read)), ..world.ada.clone() };
+    let token = Caller { token: Some(testkit::world::used_token(elsewhere, Scope::Read)), ..world.ada.clone() };
     for (who, all_teams, rows) in [(&world.vi, false, 0), (&world.vi, true, 1), (&world.eve, true, 0), (&token, true, 0)] {
         assert_eq!(home(&world, who, all_teams).await.rows.len(), rows, "{} {all_teams}", who.name);
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn more_rows_come_on_request(db: PgPool) {
     let world = World::new(db).await;
     for _ in 0..23 {
@@ -243,7 +242,7 @@ async fn more_rows_come_on_request(db: PgPool) {
     assert_eq!((first.rows.len() < 23, first.more, all.rows.len(), all.more), (true, true, 23, false));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn somebody_without_a_team_learns_whom_to_ask(db: PgPool) {
     let world = World::new(db).await;
     world.make_operator(&world.di).await;
@@ -252,7 +251,7 @@ async fn somebody_without_a_team_learns_whom_to_ask(db: PgPool) {
     assert_eq!((home.has_team, home.ask.iter().map(|person| person.name.as_str()).collect::<Vec<_>>()), (false, vec!["Di"]));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_sidebar_has_recent_designs_unless_they_are_restricted(db: PgPool) {
     let world = World::new(db).await;
     world.approved_proposal().await;
@@ -262,7 +261,7 @@ async fn the_sidebar_has_recent_designs_unless_they_are_restricted(db: PgPool) {
     assert!(links(&world.ada).await.is_empty());
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn nobody_waits_for_a_reviewer_who_has_left(db: PgPool) {
     let world = World::new(db).await;
     world.sent_proposal().await;
@@ -271,7 +270,7 @@ async fn nobody_waits_for_a_reviewer_who_has_left(db: PgPool) {
     assert_row(&world, &world.ada, Waiting, "Next: ask a reviewer").await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_successor_has_the_turns_until_the_opener_sends_a_revision(db: PgPool) {
     let world = World::new(db).await;
     let (proposal, di) = (world.sent_proposal().await, &world.di);
@@ -290,7 +289,7 @@ async fn a_successor_has_the_turns_until_the_opener_sends_a_revision(db: PgPool)
     assert!(!page().await.is_author(di.account));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_proposal_is_passed_on_once_and_only_to_somebody_who_can_write(db: PgPool) {
     let world = World::new(db).await;
     world.sent_proposal().await;

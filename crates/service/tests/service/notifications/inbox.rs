@@ -13,13 +13,12 @@ use model::review::Verdict;
 use model::thread::Kind;
 use model::token::Scope;
 use sqlx::PgPool;
-
-use crate::fixture::{SLUG, World};
+use testkit::world::{SLUG, World};
 
 mod old_clients;
 mod requests;
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_request_waits_until_the_newest_revision_is_reviewed(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -33,7 +32,7 @@ async fn a_request_waits_until_the_newest_revision_is_reviewed(db: PgPool) {
     assert_eq!(world.your_turn(&world.bo).await, [] as [String; 0]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_new_revision_requests_a_review_from_all_requested_and_current_reviewers(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -50,7 +49,7 @@ async fn a_new_revision_requests_a_review_from_all_requested_and_current_reviewe
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_review_stays_in_the_authors_inbox_until_they_send_again(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -64,7 +63,7 @@ async fn a_review_stays_in_the_authors_inbox_until_they_send_again(db: PgPool) {
     assert_eq!(world.your_turn(&world.ada).await, [] as [String; 0]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_review_notifies_every_author_except_the_reviewer(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -77,7 +76,7 @@ async fn a_review_notifies_every_author_except_the_reviewer(db: PgPool) {
     assert_eq!(world.your_turn(&world.cy).await, ["Cy reviewed revision 1, Bo approved"]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_reply_notifies_everyone_else_in_the_thread_until_they_answer(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -95,7 +94,7 @@ async fn a_reply_notifies_everyone_else_in_the_thread_until_they_answer(db: PgPo
     assert_eq!(world.your_turn(&world.cy).await, ["Ada replied on “twice”"], "somebody else's resolving is not one's own");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_merge_clears_every_inbox(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -107,14 +106,14 @@ async fn a_merge_clears_every_inbox(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_person_can_end_only_their_own_turn(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
     let end = async |who| world.service.call(who, SetTurnDone { proposal, done: true }).await;
     end(&world.ada).await.unwrap();
     assert!(matches!(end(&world.eve).await, Err(AppError::NotFound(_))));
-    let reading = Caller { token: Some(crate::fixture::used_token(world.team, Scope::Read)), ..world.bo.clone() };
+    let reading = Caller { token: Some(testkit::world::used_token(world.team, Scope::Read)), ..world.bo.clone() };
     assert!(matches!(end(&reading).await, Err(AppError::Forbidden(_))));
     let row = world.turn_rows(&world.bo).await.remove(0);
     assert_eq!(row.link, "/teams/payments/designs/1/review");
@@ -124,7 +123,7 @@ async fn a_person_can_end_only_their_own_turn(db: PgPool) {
     assert_eq!(world.your_turn(&world.bo).await, NOTHING);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn entries_are_hidden_after_leaving_their_team(db: PgPool) {
     let world = World::new(db).await;
     world.sent_proposal().await;
@@ -133,7 +132,7 @@ async fn entries_are_hidden_after_leaving_their_team(db: PgPool) {
     assert_eq!(db::home::count_needing(&world.db, world.bo.account).await.unwrap(), 0);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn pages_are_notified_when_an_inbox_changes(db: PgPool) {
     let world = World::new(db).await;
     let mut hints = world.service.bus().subscribe();
@@ -148,7 +147,7 @@ async fn pages_are_notified_when_an_inbox_changes(db: PgPool) {
     tokio::time::timeout(std::time::Duration::from_secs(10), told).await.expect("Bo's pages are told");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_review_board_shows_who_else_a_proposal_waits_for(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -169,7 +168,7 @@ async fn the_review_board_shows_who_else_a_proposal_waits_for(db: PgPool) {
 
 const NOTHING: [String; 0] = [];
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_review_clears_the_reviewers_mention(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -180,7 +179,7 @@ async fn a_review_clears_the_reviewers_mention(db: PgPool) {
     assert_eq!(world.your_turn(&world.cy).await, NOTHING);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn entries_are_hidden_while_a_proposal_is_closed_or_its_design_is_archived(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -195,7 +194,7 @@ async fn entries_are_hidden_while_a_proposal_is_closed_or_its_design_is_archived
     assert_eq!((world.your_turn(&world.bo).await.len(), count().await), (1, 1));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_watcher_has_a_row_without_it_being_their_turn(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -216,7 +215,7 @@ async fn a_watcher_has_a_row_without_it_being_their_turn(db: PgPool) {
     assert!(matches!(world.service.call(&world.eve, SetWatching { proposal, watched: true }).await, Err(AppError::NotFound(_))));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_count_is_correct_under_concurrent_changes(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;

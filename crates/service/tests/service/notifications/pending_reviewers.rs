@@ -13,8 +13,7 @@ use model::review::{ReviewStatus, Verdict};
 use model::role::Role;
 use model::thread::Kind;
 use sqlx::PgPool;
-
-use crate::fixture::{SLUG, World};
+use testkit::world::{SLUG, World};
 
 /// Returns the pending reviewers, after checking that their inboxes, the reviewer list and the gate agree.
 async fn pending_reviewers(world: &World, proposal: ProposalId) -> Vec<String> {
@@ -60,7 +59,7 @@ async fn sent_to_group(world: &World) -> (ProposalId, model::ids::GroupId) {
     (proposal, security)
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_comment_only_review_leaves_the_reviewer_and_their_group_pending(db: PgPool) {
     let world = World::new(db).await;
     let (proposal, _) = sent_to_group(&world).await;
@@ -72,7 +71,7 @@ async fn a_comment_only_review_leaves_the_reviewer_and_their_group_pending(db: P
     assert_eq!(pending_reviewers(&world, proposal).await, [""; 0]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn pending_reviewers_follow_changes_to_a_requested_group(db: PgPool) {
     let world = World::new(db).await;
     let (proposal, security) = sent_to_group(&world).await;
@@ -84,7 +83,7 @@ async fn pending_reviewers_follow_changes_to_a_requested_group(db: PgPool) {
     assert_eq!(pending_reviewers(&world, proposal).await, [""; 0]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_viewer_is_not_pending_until_they_can_review_again(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -95,7 +94,7 @@ async fn a_viewer_is_not_pending_until_they_can_review_again(db: PgPool) {
     assert_eq!(pending_reviewers(&world, proposal).await, ["Bo"]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_approval_of_a_viewer_or_suspended_account_is_kept_but_does_not_count(db: PgPool) {
     let world = World::new(db).await;
     let (proposal, operator) = (world.approved_proposal().await, world.make_operator(&world.di).await);
@@ -126,7 +125,7 @@ async fn the_approval_of_a_viewer_or_suspended_account_is_kept_but_does_not_coun
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_archived_request_returns_only_with_the_next_revision(db: PgPool) {
     let world = World::new(db).await;
     let (proposal, security) = sent_to_group(&world).await;
@@ -143,7 +142,7 @@ async fn an_archived_request_returns_only_with_the_next_revision(db: PgPool) {
     assert_eq!(pending_reviewers(&world, proposal).await, ["Bo", "Cy", "Di"]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_review_with_its_comments_is_one_inbox_entry_for_the_author(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -157,7 +156,7 @@ async fn a_review_with_its_comments_is_one_inbox_entry_for_the_author(db: PgPool
     assert_eq!(world.your_turn(&world.ada).await, ["Bo requested changes on revision 1 (4 open points)"]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_proposal_is_mergeable_only_when_its_gate_is_met(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -167,7 +166,7 @@ async fn a_proposal_is_mergeable_only_when_its_gate_is_met(db: PgPool) {
     assert!(mergeable(&world.ada).await && !mergeable(&world.bo).await);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_reviewer_requested_by_name_stays_pending_when_no_owned_section_changes(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;

@@ -11,8 +11,7 @@ use model::role::Role;
 use model::thread::Kind;
 use serde_json::Value;
 use sqlx::PgPool;
-
-use crate::fixture::{SLUG, World, create_member};
+use testkit::world::{SLUG, World, create_member};
 
 /// Returns the first invalid entry of the team's audit log and the reason.
 async fn first_invalid_entry(world: &World) -> Option<(i64, String)> {
@@ -43,7 +42,7 @@ async fn world_with_history(db: PgPool) -> World {
     world
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn audited_actions_are_recorded_once_and_in_order(db: PgPool) {
     let world = world_with_history(db).await;
     world
@@ -72,7 +71,7 @@ const RESTORE: &str = "delete from audit; insert into audit table kept.audit;
     update decisions set why = kept.why, votes = kept.votes, summary = kept.summary
         from kept.decisions as kept where decisions.version = kept.version";
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(own_database)]
 async fn tampering_is_detected_and_described(db: PgPool) {
     let world = world_with_history(db).await;
     run(&world, BACK_UP).await;
@@ -95,7 +94,7 @@ async fn tampering_is_detected_and_described(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_exported_hash_is_found_unless_the_log_was_rewritten(db: PgPool) {
     let world = world_with_history(db).await;
     let kept = world.service.audit_heads(Some(SLUG)).await.unwrap().remove(0);
@@ -115,7 +114,7 @@ async fn an_exported_hash_is_found_unless_the_log_was_rewritten(db: PgPool) {
     assert!(world.service.audit_verify(None, Some("no hash")).await.is_err());
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn decisions_that_predate_the_audit_log_are_added_with_the_next_entry(db: PgPool) {
     let world = World::new(db).await;
     for number in 1..=2 {
@@ -130,7 +129,7 @@ async fn decisions_that_predate_the_audit_log_are_added_with_the_next_entry(db: 
     assert_eq!(first_invalid_entry(&world).await, None);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn concurrent_entries_form_a_single_chain(db: PgPool) {
     let world = World::new(db).await;
     let mut newcomers = Vec::new();
@@ -153,14 +152,14 @@ async fn concurrent_entries_form_a_single_chain(db: PgPool) {
     assert_eq!(first_invalid_entry(&world).await, None, "dense, and no entry follows two others");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn deleting_an_account_keeps_the_audit_log_valid(db: PgPool) {
     let world = world_with_history(db).await;
     run(&world, "delete from accounts where name in ('Ada', 'Bo', 'Cy')").await;
     assert_eq!(first_invalid_entry(&world).await, None);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_decision_records_resolved_threads_and_dismissed_reviews(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;

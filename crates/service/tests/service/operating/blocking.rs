@@ -59,7 +59,7 @@ async fn others_are_served_while_the_answer_about_a_long_text_is_encoded() {
     assert_eq!(request.await.unwrap(), Ok(()));
 }
 
-#[tokio::test]
+#[testkit::test(own_process)]
 async fn long_work_is_bounded_and_short_work_passes_it() {
     let cores = available_parallelism().map_or(2, NonZero::get);
     let (gate, (begun, count)) = (Arc::new(RwLock::new(())), mpsc::channel());

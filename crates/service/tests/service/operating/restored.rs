@@ -10,9 +10,8 @@ use platform::clock::Clock;
 use rooms::{lineage, wire};
 use serde_json::json;
 use sqlx::PgPool;
-
-use crate::fixture::{SLUG, TEXT, World, conflict_code, invalid_field, read, service};
-use crate::outlet::room_channel;
+use testkit::outlet::room_channel;
+use testkit::world::{SLUG, TEXT, World, conflict_code, invalid_field, read, service};
 
 /// Returns a server that has started on a restored database.
 async fn restored(world: World) -> World {
@@ -47,7 +46,7 @@ async fn approved_with_unknown_authors(db: PgPool) -> (World, ProposalId, i64) {
     (world, proposal, seq)
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_merge_waits_until_an_admin_has_named_the_authors(db: PgPool) {
     let (world, proposal, seq) = approved_with_unknown_authors(db).await;
     assert_eq!(world.unmet_requirements(proposal).await, [AuthorsKnown]);
@@ -72,7 +71,7 @@ async fn a_merge_waits_until_an_admin_has_named_the_authors(db: PgPool) {
     world.service.call(&world.ada, MergeProposal::new(proposal, 1)).await.unwrap();
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_approval_of_a_named_author_does_not_count_and_the_naming_is_on_record(db: PgPool) {
     let (world, proposal, seq) = approved_with_unknown_authors(db).await;
     // Cy's own first edit is later than the revision.
@@ -89,7 +88,7 @@ async fn the_approval_of_a_named_author_does_not_count_and_the_naming_is_on_reco
     assert_eq!(sqlx::query_scalar::<_, i64>(audited).fetch_one(&world.db).await.unwrap(), 1);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn text_that_comes_back_while_the_form_is_open_is_asked_about_again(db: PgPool) {
     let (world, proposal, seq) = approved_with_unknown_authors(db).await;
     send_back(&world, &world.cy, proposal, "Later.\n").await;
@@ -98,7 +97,7 @@ async fn text_that_comes_back_while_the_form_is_open_is_asked_about_again(db: Pg
     assert_eq!(returned(&world, &world.di, proposal).await.unwrap().senders, ["cy@example.org"]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn only_members_can_be_named_and_at_least_one_must_be(db: PgPool) {
     let (world, proposal, seq) = approved_with_unknown_authors(db).await;
     for emails in ["", " , ", "\0", "ada@example.org, eve@example.org", &"ada@example.org,".repeat(101)] {
@@ -108,7 +107,7 @@ async fn only_members_can_be_named_and_at_least_one_must_be(db: PgPool) {
     assert_eq!(world.unmet_requirements(proposal).await, [AuthorsKnown]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_page_that_shows_a_lost_revision_cannot_review_the_one_that_took_its_number(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;

@@ -16,8 +16,7 @@ use model::ids::ProposalId;
 use model::proposal::ProposalState::{Closed, Draft, InReview, Merged};
 use model::review::Verdict;
 use sqlx::PgPool;
-
-use crate::fixture::{World, conflict_code};
+use testkit::world::{World, conflict_code};
 
 const TEAM: &str = "sample";
 
@@ -29,7 +28,7 @@ async fn first_proposal(world: &World, visitor: &Caller, design: i32) -> Proposa
     world.service.call(visitor, GetProposal { team: TEAM.into(), design, number: 1 }).await.unwrap().id
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn two_presses_load_one_sample_with_a_past_and_a_second_round(db: PgPool) {
     let world = World::new(db).await;
     assert!(matches!(world.service.call(&world.di, LoadSample {}).await, Err(AppError::Forbidden(_))));
@@ -106,7 +105,7 @@ async fn finish_second_round(world: &World, visitor: &Caller) {
     world.service.call(visitor, MergeProposal::new(proposal, 2)).await.unwrap();
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(own_database)]
 async fn a_load_that_fails_or_dies_leaves_nothing_in_the_way(db: PgPool) {
     let world = World::new(db).await;
     let visitor = world.make_operator(&world.eve).await;

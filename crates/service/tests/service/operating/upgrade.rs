@@ -6,8 +6,7 @@ use model::design::DesignFilter;
 use model::error::AppError;
 use serde_json::{Value, json};
 use sqlx::PgPool;
-
-use crate::fixture::{SLUG, World};
+use testkit::world::{SLUG, World};
 
 /// A revision in review in format 0031. Bo's comment ended his request, Cy archived hers, and Di is requested again after a verdict.
 const IN_REVIEW: &str = "
@@ -30,9 +29,8 @@ const IN_REVIEW: &str = "
     from designs, revisions, accounts where revisions.number = 2 and name in ('Bo', 'Cy', 'Di');
 ";
 
-#[sqlx::test(migrations = false)]
+#[testkit::test(no_schema)]
 async fn format_0031_keeps_its_review_requests_and_is_searched_without_accents(db: PgPool) {
-    sqlx::raw_sql("drop schema public cascade; create schema public").execute(&db).await.unwrap();
     db::MIGRATIONS.run_to(31, &db).await.unwrap();
     let world = World::new(db).await;
     sqlx::raw_sql(IN_REVIEW).execute(&world.db).await.unwrap();
@@ -64,9 +62,8 @@ const PICTURES: &str = "
     select id, 1, '\\x00ff'::bytea || convert_to('/pictures/' || repeat('2', 64) || '-1x1.png', 'utf8'), now() from designs where restricted;
 ";
 
-#[sqlx::test(migrations = false)]
+#[testkit::test(no_schema)]
 async fn format_0043_gives_the_pictures_of_restricted_designs_to_their_readers(db: PgPool) {
-    sqlx::raw_sql("drop schema public cascade; create schema public").execute(&db).await.unwrap();
     db::MIGRATIONS.run_to(43, &db).await.unwrap();
     let world = World::new(db).await;
     sqlx::raw_sql(PICTURES).execute(&world.db).await.unwrap();
@@ -110,9 +107,8 @@ const LEAVERS: &str = "
     update accounts set name = 'former member', suspended_at = now(), erased_at = now() where name = 'Bo';
 ";
 
-#[sqlx::test(migrations = false)]
+#[testkit::test(no_schema)]
 async fn format_0061_stops_the_connections_of_leavers_and_masks_erased_authors(db: PgPool) {
-    sqlx::raw_sql("drop schema public cascade; create schema public").execute(&db).await.unwrap();
     db::MIGRATIONS.run_to(61, &db).await.unwrap();
     let world = World::new(db).await;
     sqlx::raw_sql(LEAVERS).execute(&world.db).await.unwrap();
@@ -147,9 +143,8 @@ const IMPORTED: &str = "
     insert into history (id, team, design, account, verb, at) select id, team, id, owner, 'imported', now() from designs;
 ";
 
-#[sqlx::test(migrations = false)]
+#[testkit::test(no_schema)]
 async fn imports_of_format_0069_get_their_own_dates(db: PgPool) {
-    sqlx::raw_sql("drop schema public cascade; create schema public").execute(&db).await.unwrap();
     db::MIGRATIONS.run_to(69, &db).await.unwrap();
     let world = World::new(db).await;
     sqlx::raw_sql(IMPORTED).execute(&world.db).await.unwrap();
@@ -170,9 +165,8 @@ const MOVED: &str = "
     insert into backlinks (design, number, team, accepted) select id, 1, team, true from designs where number > 1;
 ";
 
-#[sqlx::test(migrations = false)]
+#[testkit::test(no_schema)]
 async fn the_names_in_a_design_that_format_0073_moved_get_their_meaning_back(db: PgPool) {
-    sqlx::raw_sql("drop schema public cascade; create schema public").execute(&db).await.unwrap();
     db::MIGRATIONS.run_to(73, &db).await.unwrap();
     let world = World::new(db).await;
     sqlx::raw_sql(MOVED).execute(&world.db).await.unwrap();

@@ -21,8 +21,7 @@ use model::thread::Kind;
 use platform::clock::Clock;
 use serde_json::json;
 use sqlx::PgPool;
-
-use crate::fixture::{SLUG, TEXT, World, conflict_code, create_member, invalid_field, read};
+use testkit::world::{SLUG, TEXT, World, conflict_code, create_member, invalid_field, read};
 
 mod columns;
 
@@ -91,7 +90,7 @@ async fn erase(world: &World, operator: &Caller, who: &Caller, confirm: &str) ->
     world.service.call(operator, ErasePerson { account: who.account, confirm: confirm.into(), successors: [].into() }).await
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn only_decisions_keep_the_name_and_do_not_show_it(db: PgPool) {
     let (world, quax, operator) = world_with_quax(db).await;
     let (team, number) = (SLUG.to_owned(), 1);
@@ -114,7 +113,7 @@ async fn only_decisions_keep_the_name_and_do_not_show_it(db: PgPool) {
     assert_eq!(conflict_code(world.service.call(&operator, SetSuspended { account: quax.account, suspended: false }).await), "erased");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_erasure_follows_a_moved_risk_into_a_team_that_they_never_joined(db: PgPool) {
     let world = World::new(db).await;
     let quax = create_member(&world.db, world.team, "Quax", "editor").await;
@@ -128,7 +127,7 @@ async fn an_erasure_follows_a_moved_risk_into_a_team_that_they_never_joined(db: 
     assert_eq!(moved.risks[0].words, "@former member watches the disk");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_changed_name_in_a_decision_is_noticed_although_the_entry_lacks_it(db: PgPool) {
     let (world, ..) = world_with_quax(db).await;
     sqlx::query("update decisions set votes = jsonb_set(votes, '{0,by,name}', '\"Di\"')").execute(&world.db).await.unwrap();
@@ -136,7 +135,7 @@ async fn a_changed_name_in_a_decision_is_noticed_although_the_entry_lacks_it(db:
     assert!(error.as_ref().is_some_and(|error| error.contains("“votes”")), "{error:?}");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_next_holder_of_the_address_is_left_alone(db: PgPool) {
     let (world, quax, operator) = world_with_quax(db).await;
     let invite = || world.service.call(&world.di, Invite { team: SLUG.into(), email: Some(EMAIL.into()), role: Role::Editor });
@@ -151,7 +150,7 @@ async fn the_next_holder_of_the_address_is_left_alone(db: PgPool) {
     assert_eq!(sqlx::query_scalar::<_, i64>(about_them).bind(quax.account.0).fetch_one(&world.db).await.unwrap(), 0);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_plan_says_where_the_name_was_typed_and_refuses_the_last_admin(db: PgPool) {
     let (world, quax, operator) = world_with_quax(db).await;
     let proposal = world.draft_proposal().await;
@@ -167,7 +166,7 @@ async fn the_plan_says_where_the_name_was_typed_and_refuses_the_last_admin(db: P
     assert_eq!(conflict_code(erase(&world, &operator, &operator, &operator.email).await), "oneself");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn nothing_shows_the_name_in_a_reason_from_sync_or_in_a_decision_s_mentions(db: PgPool) {
     let (world, quax, operator) = world_with_quax(db).await;
     sync_by_quax(&world).await;
@@ -193,7 +192,7 @@ async fn nothing_shows_the_name_in_a_reason_from_sync_or_in_a_decision_s_mention
     assert_eq!(service.audit_verify(Some(SLUG), None).await.unwrap()[0].error, None);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn commits_and_links_cannot_give_a_person_a_colleague_s_name_or_push_out_their_own(db: PgPool) {
     let (world, quax, operator) = world_with_quax(db).await;
     sync_by_quax(&world).await;
@@ -209,7 +208,7 @@ async fn commits_and_links_cannot_give_a_person_a_colleague_s_name_or_push_out_t
     assert_eq!(json!(decision)["why"], "Changed in the file cache.md, by Cy and former member.");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_typed_note_is_listed_in_any_spelling_of_a_mention_or_an_address_and_stays(db: PgPool) {
     let (world, quax, operator) = world_with_quax(db).await;
     let notes = [LATER_NAME, "@zed quaxley", "Quax@Example.org", "zed quaxleys"].map(|words| format!("Ask {words} first."));

@@ -9,8 +9,7 @@ use model::gate::RequirementName::Approved;
 use model::review::{ReviewStatus, Verdict};
 use model::thread::Kind;
 use sqlx::PgPool;
-
-use crate::fixture::{SLUG, World};
+use testkit::world::{SLUG, World};
 
 const FORMER_MEMBER: &str = "former member";
 
@@ -22,7 +21,7 @@ fn former_member() -> Person {
     Person { id: None, name: FORMER_MEMBER.into(), via: None }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_deleted_accounts_text_revisions_and_comments_stay_without_its_name(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -48,7 +47,7 @@ async fn a_deleted_accounts_text_revisions_and_comments_stay_without_its_name(db
     assert_eq!(world.turn_rows(&world.bo).await[0].by, former_member());
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_deleted_accounts_reviews_are_shown_but_do_not_count(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -76,7 +75,7 @@ async fn unmet_requirements(world: &World, proposal: model::ids::ProposalId) -> 
     gate.requirements.into_iter().filter(|requirement| !requirement.passes()).map(|requirement| requirement.name).collect()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn decisions_keep_their_votes_and_lose_their_names(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;

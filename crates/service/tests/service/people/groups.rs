@@ -9,8 +9,7 @@ use model::ids::GroupId;
 use model::request::Party;
 use model::review::Verdict;
 use sqlx::PgPool;
-
-use crate::fixture::{SLUG, World, conflict_code, create_member, invalid_field};
+use testkit::world::{SLUG, World, conflict_code, create_member, invalid_field};
 
 /// Returns the groups as lines like "@security: Bo, Cy".
 async fn group_lines(world: &World) -> Vec<String> {
@@ -19,7 +18,7 @@ async fn group_lines(world: &World) -> Vec<String> {
     groups.iter().map(|group| format!("@{}: {}", group.name, names(group))).collect()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_admin_creates_renames_fills_and_removes_groups(db: PgPool) {
     let world = World::new(db).await;
     let security = world.create_group("@security", &["cy@example.org", "BO@example.org", "bo@example.org"]).await;
@@ -39,7 +38,7 @@ async fn an_admin_creates_renames_fills_and_removes_groups(db: PgPool) {
     assert!(matches!(world.service.call(&world.di, RemoveGroup { team: SLUG.into(), group: security }).await, Err(AppError::NotFound(_))));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn group_names_members_and_the_number_of_groups_are_validated(db: PgPool) {
     let world = World::new(db).await;
     let security = world.create_group("security", &[]).await;
@@ -66,7 +65,7 @@ async fn group_names_members_and_the_number_of_groups_are_validated(db: PgPool) 
     );
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn leaving_the_team_removes_a_person_from_its_groups(db: PgPool) {
     let world = World::new(db).await;
     let sam = create_member(&world.db, world.team, "Sam", "commenter").await;
@@ -75,7 +74,7 @@ async fn leaving_the_team_removes_a_person_from_its_groups(db: PgPool) {
     assert_eq!(group_lines(&world).await, ["@security: Bo"]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_audit_log_records_changes_to_a_group(db: PgPool) {
     let world = World::new(db).await;
     let security = world.create_group("security", &["bo@example.org", "bo@example.org"]).await;
@@ -89,7 +88,7 @@ async fn the_audit_log_records_changes_to_a_group(db: PgPool) {
 const REVIEW_REQUESTED: [&str; 1] = ["Ada asked you to review revision 1"];
 const NOTHING: [&str; 0] = [];
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn any_member_can_review_for_a_requested_group(db: PgPool) {
     let world = World::new(db).await;
     let security = world.create_group("security", &["ada@example.org", "bo@example.org", "cy@example.org", "di@example.org"]).await;
@@ -126,7 +125,7 @@ async fn any_member_can_review_for_a_requested_group(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_group_is_pending_again_when_its_reviewer_leaves(db: PgPool) {
     let world = World::new(db).await;
     let security = world.create_group("security", &["bo@example.org", "cy@example.org", "di@example.org"]).await;
@@ -161,7 +160,7 @@ async fn a_group_is_pending_again_when_its_reviewer_leaves(db: PgPool) {
     assert_eq!(world.your_turn(&world.di).await, REVIEW_REQUESTED);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_group_is_a_review_candidate_and_is_requested_again_with_each_revision(db: PgPool) {
     let world = World::new(db).await;
     let (security, empty) =

@@ -10,8 +10,7 @@ use model::account::Caller;
 use model::design::DesignPage;
 use model::thread::Kind;
 use sqlx::PgPool;
-
-use crate::fixture::{SLUG, World, invalid_field};
+use testkit::world::{SLUG, World, invalid_field};
 
 /// Ada owns D-1 with a section and an open point, a label, and the restricted D-2, which only she reads.
 async fn world_of_ada(db: PgPool) -> World {
@@ -47,7 +46,7 @@ async fn assert_cy_took_over(world: &World) {
     assert_eq!(world.service.audit_verify(Some(SLUG), None).await.unwrap()[0].error, None);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_list_names_only_what_its_viewer_can_read(db: PgPool) {
     let world = world_of_ada(db).await;
     let holdings = world.service.call(&world.di, GetHoldings { team: SLUG.into(), account: world.ada.account }).await.unwrap();
@@ -67,7 +66,7 @@ async fn the_list_names_only_what_its_viewer_can_read(db: PgPool) {
     assert_eq!(all[0].passes_on[0], "Owns D-1 and D-2.");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn removing_somebody_passes_everything_on_or_nothing(db: PgPool) {
     let world = world_of_ada(db).await;
     for unfit in [&world.vi, &world.eve, &world.ada] {
@@ -81,14 +80,14 @@ async fn removing_somebody_passes_everything_on_or_nothing(db: PgPool) {
     assert_eq!(history.items[0].what, "handed somebody’s part in it over to Cy");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn readers_are_told_when_an_admin_takes_over(db: PgPool) {
     let world = world_of_ada(db).await;
     world.service.call(&world.di, hand_over(&world, &world.di, false)).await.unwrap();
     assert!(world.your_turn(&world.ada).await.contains(&"Di became a reader of this restricted design as a successor".into()));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_successor_can_be_named_after_somebody_has_left(db: PgPool) {
     let world = world_of_ada(db).await;
     world.service.call(&world.ada, RemoveMember { team: SLUG.into(), account: world.ada.account }).await.unwrap();
@@ -97,7 +96,7 @@ async fn a_successor_can_be_named_after_somebody_has_left(db: PgPool) {
     assert_cy_took_over(&world).await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_operator_suspends_with_a_successor_for_each_team(db: PgPool) {
     let world = world_of_ada(db).await;
     let operator = world.make_operator(&world.eve).await;
@@ -109,7 +108,7 @@ async fn the_operator_suspends_with_a_successor_for_each_team(db: PgPool) {
     assert_cy_took_over(&world).await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn its_owner_or_an_admin_gives_a_design_another_owner(db: PgPool) {
     let world = world_of_ada(db).await;
     let set = |number, email: &str| SetDesignOwner { team: SLUG.into(), number, email: email.into() };
@@ -122,7 +121,7 @@ async fn its_owner_or_an_admin_gives_a_design_another_owner(db: PgPool) {
     assert_eq!(design(&world, &world.vi, 1).await.owner.name, "Bo");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_successor_is_asked_for_the_reviews_that_wait_unless_they_wrote_the_text(db: PgPool) {
     let world = World::new(db).await;
     let (waiting, by_cy) = (world.sent_proposal().await, world.draft_proposal().await);

@@ -10,9 +10,8 @@ use model::review::Verdict;
 use model::team_life::{GRACE, TeamState};
 use rooms::{ServerEdit, TextChange};
 use sqlx::PgPool;
+use testkit::world::{SLUG, TEXT, World, conflict_code, invalid_field};
 use time::Duration;
-
-use crate::fixture::{SLUG, TEXT, World, conflict_code, invalid_field};
 
 async fn rename(world: &World, admin: &Caller, team: &str, slug: &str) -> Result<()> {
     world.service.call(admin, RenameTeam { team: team.into(), name: Some("Money".into()), slug: Some(slug.into()) }).await
@@ -31,7 +30,7 @@ async fn can_read(world: &World, who: &Caller) -> bool {
     world.service.call(who, GetDesign { team: SLUG.into(), number: 1 }).await.is_ok()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_former_slug_leads_to_its_team_and_to_no_other(db: PgPool) {
     let world = World::new(db).await;
     rename(&world, &world.di, SLUG, "money").await.unwrap();
@@ -45,7 +44,7 @@ async fn a_former_slug_leads_to_its_team_and_to_no_other(db: PgPool) {
     assert_eq!(world.service.call(&world.vi, GetTeam { team: "money".into() }).await.unwrap().slug, SLUG);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_archived_team_is_read_and_not_changed_until_that_is_undone(db: PgPool) {
     let world = World::new(db).await;
     world.service.call(&world.ada, MergeProposal::new(world.approved_proposal().await, 1)).await.unwrap();
@@ -67,7 +66,7 @@ async fn an_archived_team_is_read_and_not_changed_until_that_is_undone(db: PgPoo
     assert_eq!(world.service.audit_verify(Some(SLUG), None).await.unwrap()[0].error, None);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_deletion_can_be_undone_for_thirty_days_and_then_leaves_nothing(db: PgPool) {
     let world = World::new(db).await;
     world.service.call(&world.ada, MergeProposal::new(world.approved_proposal().await, 1)).await.unwrap();

@@ -5,16 +5,15 @@ use api::teams::CreateTeam;
 use api::time_zones::{GetTimeZone, SetTimeZone};
 use model::error::Result;
 use sqlx::PgPool;
+use testkit::world::{SLUG, World, invalid_field};
 use time::OffsetDateTime;
 use time::macros::{date, datetime};
-
-use crate::fixture::{SLUG, World, invalid_field};
 
 async fn set_zone(world: &World, zone: &str) -> Result<()> {
     world.service.call(&world.di, SetTimeZone { team: SLUG.into(), time_zone: zone.into() }).await
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_new_team_gets_the_zone_of_its_creators_browser_or_else_of_their_first_team(db: PgPool) {
     let world = World::new(db).await;
     let operator = world.make_operator(&world.di).await;
@@ -30,7 +29,7 @@ async fn a_new_team_gets_the_zone_of_its_creators_browser_or_else_of_their_first
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn reminders_come_in_the_teams_morning_also_after_it_changes_its_zone(db: PgPool) {
     // It is still 4 January in California.
     let world = World::new(db).await.at(datetime!(2027-01-05 03:00 UTC));

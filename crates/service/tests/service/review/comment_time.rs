@@ -10,10 +10,9 @@ use model::gate::RequirementName::CommentTime;
 use model::policy::Policy;
 use model::review::Verdict;
 use sqlx::PgPool;
+use testkit::world::{SLUG, World, conflict_code, invalid_field};
 use time::macros::datetime;
 use time::{Duration, OffsetDateTime};
-
-use crate::fixture::{SLUG, World, conflict_code, invalid_field};
 
 /// Two days before summer time begins in Berlin.
 const APPROVED: OffsetDateTime = datetime!(2027-03-26 12:00 UTC);
@@ -29,7 +28,7 @@ async fn notices(world: &World, days: i64) -> i64 {
     count.bind(world.ada.account.0).fetch_one(&world.db).await.unwrap()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_merge_waits_until_the_time_that_the_gate_names(db: PgPool) {
     let world = World::new(db).await.at(APPROVED);
     world.service.call(&world.di, SetTimeZone { team: SLUG.into(), time_zone: "Europe/Berlin".into() }).await.unwrap();
@@ -44,7 +43,7 @@ async fn a_merge_waits_until_the_time_that_the_gate_names(db: PgPool) {
     world.at(end).service.call(&world.ada, MergeProposal::new(proposal, 1)).await.unwrap();
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_authors_are_told_once_when_it_has_passed(db: PgPool) {
     let world = World::new(db).await.at(APPROVED);
     set_days(&world, Some(3)).await.unwrap();
@@ -63,7 +62,7 @@ async fn the_authors_are_told_once_when_it_has_passed(db: PgPool) {
     assert_eq!((later.unmet_requirements(proposal).await, notices(&world, 20).await), (vec![], 1));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_rule_applies_to_approved_proposals_and_an_admin_can_override_it(db: PgPool) {
     let world = World::new(db).await.at(APPROVED);
     let proposal = world.approved_proposal().await;
@@ -75,7 +74,7 @@ async fn the_rule_applies_to_approved_proposals_and_an_admin_can_override_it(db:
     assert_eq!((world.unmet_requirements(proposal).await, notices(&world, 2).await), (vec![], 1));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn rules_that_do_not_name_the_days_keep_them(db: PgPool) {
     let world = World::new(db).await;
     let days = async || world.service.call(&world.vi, GetTeam { team: SLUG.into() }).await.unwrap().policy.comment_time();

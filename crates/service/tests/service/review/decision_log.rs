@@ -10,10 +10,9 @@ use model::account::Caller;
 use model::decision_log::{DecisionFilter, Outcome, Week};
 use model::proposal::ClosedAs;
 use sqlx::PgPool;
+use testkit::world::{SLUG, World, invalid_field};
 use time::macros::datetime;
 use time::{Duration, OffsetDateTime};
-
-use crate::fixture::{SLUG, World, invalid_field};
 
 /// Monday in UTC, and still Sunday in California.
 const MONDAY: OffsetDateTime = datetime!(2027-01-11 03:00 UTC);
@@ -36,7 +35,7 @@ async fn accept(world: &World, days: i64, summary: &str) {
     world.at(MONDAY).service.call(&world.ada, MergeProposal { summary: summary.into(), ..MergeProposal::new(proposal, 1) }).await.unwrap();
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_log_has_every_yes_and_no_with_its_reason(db: PgPool) {
     let world = World::new(db).await;
     let old = world.approved_proposal().await;
@@ -54,7 +53,7 @@ async fn the_log_has_every_yes_and_no_with_its_reason(db: PgPool) {
     assert_eq!(log(&world, &world.vi).await, all[1..]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn weeks_follow_the_teams_time_zone_and_have_the_median_time(db: PgPool) {
     let world = World::new(db).await;
     for days in [1, 2, 30] {
@@ -66,7 +65,7 @@ async fn weeks_follow_the_teams_time_zone_and_have_the_median_time(db: PgPool) {
     assert_eq!(weeks(&world, &world.vi).await, week("4 January 2027"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_decision_counts_only_for_those_who_can_read_its_design(db: PgPool) {
     let world = World::new(db).await;
     accept(&world, 1, "We buy Kestrel.").await;
@@ -78,7 +77,7 @@ async fn a_decision_counts_only_for_those_who_can_read_its_design(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn pages_list_decisions_of_the_same_moment_once_each(db: PgPool) {
     let world = World::new(db).await;
     let fill = "
@@ -104,7 +103,7 @@ async fn pages_list_decisions_of_the_same_moment_once_each(db: PgPool) {
     assert_eq!(invalid_field(world.service.call(&world.vi, GetDecisionLog { after: Some("x".into()) }).await), "after");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_list_is_filtered_and_has_a_chart_from_five_decisions(db: PgPool) {
     let world = World::new(db).await;
     let tuesday = world.at(MONDAY + Duration::DAY);

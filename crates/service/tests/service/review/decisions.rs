@@ -10,10 +10,9 @@ use model::review::Verdict;
 use model::suggestion::SuggestionState;
 use model::thread::Kind;
 use sqlx::PgPool;
+use testkit::world::{SLUG, World};
 
-use crate::fixture::{SLUG, World};
-
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_decision_keeps_votes_gate_risks_and_text(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -51,7 +50,7 @@ async fn a_decision_keeps_votes_gate_risks_and_text(db: PgPool) {
     assert!(decision.text.html.contains("<strong"), "{}", decision.text.html);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_gate_that_was_stored_without_states_is_still_readable(db: PgPool) {
     let world = World::new(db).await;
     world.service.call(&world.ada, MergeProposal::new(world.approved_proposal().await, 1)).await.unwrap();
@@ -64,7 +63,7 @@ async fn a_gate_that_was_stored_without_states_is_still_readable(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_decision_keeps_the_names_that_people_had_at_the_merge(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -74,7 +73,7 @@ async fn a_decision_keeps_the_names_that_people_had_at_the_merge(db: PgPool) {
     assert_eq!((decision.votes[0].by.name.as_str(), decision.votes[0].by.id), ("Bo", Some(world.bo.account)));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn decisions_are_listed_newest_first_for_members_only(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -106,7 +105,7 @@ async fn decisions_are_listed_newest_first_for_members_only(db: PgPool) {
     ));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_design_with_a_decision_cannot_be_deleted(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -115,7 +114,7 @@ async fn a_design_with_a_decision_cannot_be_deleted(db: PgPool) {
     assert!(world.service.call(&world.di, GetDecision { team: SLUG.into(), number: 1, version: 1 }).await.is_ok());
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_decision_shows_suggestions_and_their_outcomes(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;

@@ -16,10 +16,9 @@ use model::review::{ReviewStatus, Verdict};
 use model::role::Role;
 use model::thread::Kind;
 use sqlx::PgPool;
+use testkit::world::{SLUG, TEXT, World, conflict_code, invalid_field};
 
-use crate::fixture::{SLUG, TEXT, World, conflict_code, invalid_field};
-
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_draft_has_unmet_requirements_and_an_approved_revision_has_none(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -30,7 +29,7 @@ async fn a_draft_has_unmet_requirements_and_an_approved_revision_has_none(db: Pg
     assert_eq!(world.unmet_requirements(proposal).await, []);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_edit_closes_the_gate_and_reverting_it_opens_the_gate(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -40,7 +39,7 @@ async fn an_edit_closes_the_gate_and_reverting_it_opens_the_gate(db: PgPool) {
     assert_eq!(world.unmet_requirements(proposal).await, []);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_new_revision_makes_the_approval_stale(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -52,7 +51,7 @@ async fn a_new_revision_makes_the_approval_stale(db: PgPool) {
     assert_eq!(world.unmet_requirements(proposal).await, [], "revision 3 reads as revision 1, which Bo approved");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_reviewer_who_edits_loses_their_approval(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -68,7 +67,7 @@ async fn a_reviewer_who_edits_loses_their_approval(db: PgPool) {
     assert_eq!(world.unmet_requirements(proposal).await, [Approved], "revision 3 reads as revision 1, but Cy is an author of it");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_request_for_changes_outlives_new_revisions_until_its_reviewer_or_an_admin_ends_it(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -91,7 +90,7 @@ async fn a_request_for_changes_outlives_new_revisions_until_its_reviewer_or_an_a
     assert_eq!(world.unmet_requirements(proposal).await, []);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_blocking_thread_closes_the_gate_until_it_is_resolved_or_its_kind_changes(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -106,7 +105,7 @@ async fn a_blocking_thread_closes_the_gate_until_it_is_resolved_or_its_kind_chan
     assert_eq!(world.unmet_requirements(proposal).await, []);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_detached_blocking_thread_is_still_open(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -116,7 +115,7 @@ async fn a_detached_blocking_thread_is_still_open(db: PgPool) {
     assert!(world.unmet_requirements(proposal).await.contains(&NoBlockingThread));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_accepted_version_that_is_not_applied_yet_closes_the_gate(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -124,7 +123,7 @@ async fn an_accepted_version_that_is_not_applied_yet_closes_the_gate(db: PgPool)
     assert_eq!(world.unmet_requirements(proposal).await, [BaseCurrent]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn reviews_stop_counting_when_their_author_leaves_the_team_even_if_they_rejoin(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -144,7 +143,7 @@ async fn reviews_stop_counting_when_their_author_leaves_the_team_even_if_they_re
     assert_eq!(world.unmet_requirements(proposal).await, []);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn withdrawing_a_request_for_changes_does_not_restore_an_earlier_approval(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -154,7 +153,7 @@ async fn withdrawing_a_request_for_changes_does_not_restore_an_earlier_approval(
     assert_eq!(world.unmet_requirements(proposal).await, [Approved]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_approval_of_an_older_revision_never_counts_for_a_newer_one(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -167,7 +166,7 @@ async fn an_approval_of_an_older_revision_never_counts_for_a_newer_one(db: PgPoo
     assert_eq!((board.reviews[0].revision, &board.reviews[0].standing), (1, &ReviewStatus::Stands), "it is kept where it was given");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn objections_to_another_proposal_do_not_close_the_gate(db: PgPool) {
     let world = World::new(db).await;
     let (one, other) = (world.approved_proposal().await, world.approved_proposal().await);
@@ -194,7 +193,7 @@ const BY_SECTION: Policy = Policy {
     browser_approvals: None,
 };
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_admin_sets_the_teams_policy_and_can_replace_it_for_one_design(db: PgPool) {
     let world = World::new(db).await;
     let (proposal, other) = (world.approved_proposal().await, world.approved_proposal().await);
@@ -223,7 +222,7 @@ async fn an_admin_sets_the_teams_policy_and_can_replace_it_for_one_design(db: Pg
     assert!(matches!(world.service.call(&world.ada, SetPolicy { team: SLUG.into(), policy: two }).await, Err(AppError::Forbidden(_))));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_per_section_approval_stays_valid_for_unchanged_sections(db: PgPool) {
     let world = World::new(db).await;
     world.service.call(&world.di, SetPolicy { team: SLUG.into(), policy: BY_SECTION }).await.unwrap();
@@ -240,7 +239,7 @@ async fn a_per_section_approval_stays_valid_for_unchanged_sections(db: PgPool) {
     assert!(decision.votes.iter().all(|vote| vote.counted), "{:?}", decision.votes);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn per_section_approval_is_needed_only_for_changes_to_the_accepted_text(db: PgPool) {
     let world = World::new(db).await;
     world.service.call(&world.di, SetPolicy { team: SLUG.into(), policy: BY_SECTION }).await.unwrap();
@@ -264,7 +263,7 @@ async fn per_section_approval_is_needed_only_for_changes_to_the_accepted_text(db
     assert_eq!(world.unmet_requirements(proposal).await, []);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_admins_override_applies_to_one_revision_and_is_recorded(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -308,7 +307,7 @@ async fn an_admins_override_applies_to_one_revision_and_is_recorded(db: PgPool) 
     assert_eq!(kept.overridden.unwrap().by.name, "former member");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_new_objection_ends_an_override(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -343,7 +342,7 @@ async fn a_new_objection_ends_an_override(db: PgPool) {
     assert_eq!(world.unmet_requirements(proposal).await, [NoBlockingThread]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_architecture_error_closes_the_gate_until_it_is_fixed_accepted_or_overridden(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;

@@ -15,11 +15,10 @@ use model::status::Status;
 use model::thread::Kind;
 use platform::clock::Clock;
 use sqlx::PgPool;
+use testkit::world::{SLUG, TEXT, World};
 use tracing::instrument::WithSubscriber;
 use tracing_subscriber::Layer;
 use tracing_subscriber::layer::{Context, SubscriberExt};
-
-use crate::fixture::{SLUG, TEXT, World};
 
 /// The requirement that a proposal misses, and whether an admin overrides it.
 const CASES: [(Option<RequirementName>, bool); 7] = [
@@ -74,7 +73,8 @@ async fn first_visit(world: &World, proposals: &[ProposalId]) -> (Home, usize) {
     (home, count.load(Ordering::Relaxed))
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+/// `tracing` decides once for each process whether anybody listens to an event, and another test's thread would decide that nobody does.
+#[testkit::test(own_process)]
 async fn home_agrees_with_each_gate_and_sends_no_more_statements_for_more_proposals(db: PgPool) {
     let (world, mut proposals, mut counts) = (World::new(db).await, Vec::new(), Vec::new());
     for _ in 0..2 {

@@ -12,10 +12,9 @@ use model::review::Verdict;
 use model::thread::{Anchor, Kind};
 use rooms::{RoomError, lineage};
 use sqlx::PgPool;
+use testkit::world::{SLUG, TEXT, World, conflict_code};
 
-use crate::fixture::{SLUG, TEXT, World, conflict_code};
-
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_merge_makes_the_revision_the_accepted_text_byte_for_byte(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -34,7 +33,7 @@ async fn a_merge_makes_the_revision_the_accepted_text_byte_for_byte(db: PgPool) 
     assert_eq!((frame.state, frame.merged_version), (ProposalState::Merged, Some(1)));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_second_version_builds_on_the_first_under_another_client(db: PgPool) {
     let world = World::new(db).await;
     let first = world.approved_proposal().await;
@@ -56,7 +55,7 @@ async fn a_second_version_builds_on_the_first_under_another_client(db: PgPool) {
     assert_eq!(lineage::text(&rows[1].1).unwrap(), text);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_merged_text_is_permanently_read_only(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -69,7 +68,7 @@ async fn a_merged_text_is_permanently_read_only(db: PgPool) {
     assert!(world.service.call(&world.ada, ReopenProposal { proposal }).await.is_err());
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn every_refusal_has_its_code_and_says_what_can_be_done(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -100,7 +99,7 @@ async fn every_refusal_has_its_code_and_says_what_can_be_done(db: PgPool) {
     assert_eq!(merge(2).await.unwrap().version, 1);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_refused_merge_changes_nothing(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -113,7 +112,7 @@ async fn a_refused_merge_changes_nothing(db: PgPool) {
     world.write(&world.ada, proposal, "Still open.").await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn only_editors_and_admins_merge(db: PgPool) {
     let world = World::new(db).await;
     for (who, status) in [(&world.eve, 404), (&world.vi, 403), (&world.bo, 403), (&world.cy, 200), (&world.di, 200)] {
@@ -125,7 +124,7 @@ async fn only_editors_and_admins_merge(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_held_proposal_can_be_merged_which_releases_the_hold(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -134,7 +133,7 @@ async fn a_held_proposal_can_be_merged_which_releases_the_hold(db: PgPool) {
     assert_eq!(world.service.call(&world.ada, GetProposal { team: SLUG.into(), design: 1, number: 1 }).await.unwrap().held_by, None);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn open_threads_move_to_the_accepted_text_and_resolved_threads_stay(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -169,7 +168,7 @@ fn offsets(anchor: &Anchor) -> Option<(u32, u32)> {
     if let Anchor::At { from, to, .. } = anchor { Some((*from, *to)) } else { None }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_merge_queues_a_job_to_apply_the_version_to_other_proposals(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -179,7 +178,7 @@ async fn a_merge_queues_a_job_to_apply_the_version_to_other_proposals(db: PgPool
     assert_eq!((kind.as_str(), design), ("arrive", page.id.to_string()));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_unapproved_title_is_not_merged(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -192,7 +191,7 @@ async fn an_unapproved_title_is_not_merged(db: PgPool) {
     assert_eq!(world.unmet_requirements(proposal).await, [RequirementName::Approved, RequirementName::TextAsRevised]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn two_proposals_merged_one_after_the_other_never_undo_each_other(db: PgPool) {
     let world = World::new(db).await;
     let first = world.approved_proposal().await;
@@ -225,7 +224,7 @@ async fn two_proposals_merged_one_after_the_other_never_undo_each_other(db: PgPo
     assert_eq!(world.service.export_accepted(&world.vi, SLUG, 1, false).await.unwrap(), both.as_bytes());
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn merging_without_later_edits_moves_them_to_a_new_proposal(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;

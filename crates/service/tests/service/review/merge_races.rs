@@ -14,8 +14,7 @@ use model::review::Verdict;
 use model::thread::Kind;
 use rooms::{RoomError, lineage};
 use sqlx::PgPool;
-
-use crate::fixture::{SLUG, TEXT, World, conflict_code, in_order, wait_for_blocked_queries};
+use testkit::world::{SLUG, TEXT, World, conflict_code, in_order, wait_for_blocked_queries};
 
 /// Appends an edit by Ada in `tx`, as the committer would.
 async fn append_edit(world: &World, tx: &mut sqlx::PgConnection, proposal: ProposalId, text: &str) {
@@ -30,7 +29,7 @@ async fn append_edit(world: &World, tx: &mut sqlx::PgConnection, proposal: Propo
     assert!(appended[0].head.is_some(), "{appended:?}");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_edit_that_commits_while_a_merge_waits_fails_the_merge(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -45,7 +44,7 @@ async fn an_edit_that_commits_while_a_merge_waits_fails_the_merge(db: PgPool) {
     assert_eq!(conflict_code(merging.await.unwrap()), "text-moved-on");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_edit_is_refused_once_a_merge_has_locked_the_document(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -65,7 +64,7 @@ async fn an_edit_is_refused_once_a_merge_has_locked_the_document(db: PgPool) {
     assert_eq!(text, TEXT);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_review_that_commits_while_a_merge_waits_counts(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -82,7 +81,7 @@ async fn a_review_that_commits_while_a_merge_waits_counts(db: PgPool) {
     assert_eq!(conflict_code(merging.await.unwrap()), "gate-not-met");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn reviews_and_thread_changes_that_wait_for_a_merge_do_not_affect_it(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -113,7 +112,7 @@ async fn reviews_and_thread_changes_that_wait_for_a_merge_do_not_affect_it(db: P
     assert_eq!(risks[0]["kind"], "nit", "the record says what was open at the merge, not what it became afterwards");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_close_that_commits_while_a_merge_waits_fails_the_merge(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -134,7 +133,7 @@ async fn a_close_that_commits_while_a_merge_waits_fails_the_merge(db: PgPool) {
     assert_eq!(conflict_code(merging.await.unwrap()), "not-in-review");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn two_concurrent_merges_create_one_version(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -145,7 +144,7 @@ async fn two_concurrent_merges_create_one_version(db: PgPool) {
     assert_eq!(conflict_code(lost), "not-in-review");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_role_lost_while_waiting_for_the_lock_prevents_reviewing_sending_and_merging(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -183,7 +182,7 @@ const STRICTER: Policy = Policy {
     browser_approvals: None,
 };
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_policy_that_commits_while_a_merge_waits_applies_to_the_merge(db: PgPool) {
     let world = World::new(db).await;
     let (one, other) = (world.approved_proposal().await, world.approved_proposal().await);
@@ -202,7 +201,7 @@ async fn a_policy_that_commits_while_a_merge_waits_applies_to_the_merge(db: PgPo
     assert_eq!(conflict_code(world.service.call(&world.ada, MergeProposal::new(other, 1)).await), "gate-not-met");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn policy_changes_wait_for_a_merge_in_progress(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -235,7 +234,7 @@ async fn policy_changes_wait_for_a_merge_in_progress(db: PgPool) {
     assert_eq!(conflict_code(late), "not-open");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_merge_and_the_search_indexer_do_not_deadlock(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;

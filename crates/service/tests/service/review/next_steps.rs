@@ -11,8 +11,7 @@ use model::proposal::ProposalPage;
 use model::review::Verdict;
 use model::thread::Kind;
 use sqlx::PgPool;
-
-use crate::fixture::{SLUG, TEXT, World};
+use testkit::world::{SLUG, TEXT, World};
 
 mod acts;
 mod agreement;
@@ -79,7 +78,7 @@ async fn accept(world: &World, proposal: ProposalId) {
     world.service.run_due_jobs().await.unwrap();
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn after_keep_mine_it_is_the_authors_turn_to_send(db: PgPool) {
     let scene = Scene::new(World::new(db).await).await;
     let Scene { world, proposal, .. } = &scene;
@@ -107,7 +106,7 @@ async fn after_keep_mine_it_is_the_authors_turn_to_send(db: PgPool) {
     );
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_version_without_conflicts_also_asks_the_author_for_a_new_revision(db: PgPool) {
     let scene = Scene::new(World::new(db).await).await;
     scene.world.send(scene.proposal).await.unwrap();
@@ -117,7 +116,7 @@ async fn a_version_without_conflicts_also_asks_the_author_for_a_new_revision(db:
     assert_eq!((row.section, row.sentence.as_str()), (Section::NeedsYou, sentence));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_later_approval_hides_no_request_for_changes(db: PgPool) {
     let scene = Scene::new(World::new(db).await).await;
     let Scene { world, proposal, .. } = &scene;

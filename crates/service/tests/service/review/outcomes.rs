@@ -10,8 +10,7 @@ use model::proposal::ClosedAs;
 use model::review::Verdict;
 use model::thread::Kind;
 use sqlx::PgPool;
-
-use crate::fixture::{SLUG, World, conflict_code, invalid_field};
+use testkit::world::{SLUG, World, conflict_code, invalid_field};
 
 const SUMMARY: &str = "We write twice. One lost entry costs more than the disk.";
 
@@ -51,7 +50,7 @@ async fn audit_error(world: &World) -> Option<String> {
     world.service.audit_verify(Some(SLUG), None).await.unwrap().remove(0).error
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn unsorted_points_become_risks_and_nits_are_offered_to_be_dropped(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -80,7 +79,7 @@ async fn unsorted_points_become_risks_and_nits_are_offered_to_be_dropped(db: PgP
     assert_eq!(record(&world).await.outcomes.len(), 3);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_merge_without_outcomes_resolves_no_thread(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -90,7 +89,7 @@ async fn a_merge_without_outcomes_resolves_no_thread(db: PgPool) {
     assert_eq!(threads.iter().map(|thread| thread.resolved.is_some()).collect::<Vec<_>>(), [false]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn words_for_a_point_that_was_just_resolved_reach_the_decision(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -111,7 +110,7 @@ async fn words_for_a_point_that_was_just_resolved_reach_the_decision(db: PgPool)
     assert_eq!(shown.follow_ups.iter().map(|one| (one.words.as_str(), one.done)).collect::<Vec<_>>(), [("Load test", false)]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_follow_up_notifies_its_person_and_stays_on_the_design_until_it_is_done(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -141,7 +140,7 @@ async fn a_follow_up_notifies_its_person_and_stays_on_the_design_until_it_is_don
     assert_eq!(audit_error(&world).await, None);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_follow_up_that_was_agreed_earlier_is_kept_even_if_its_date_has_passed(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -156,7 +155,7 @@ async fn a_follow_up_that_was_agreed_earlier_is_kept_even_if_its_date_has_passed
     assert!(!card(&world, &world.cy).await.can_tick);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_merge_with_a_bad_outcome_changes_nothing(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -177,7 +176,7 @@ async fn a_merge_with_a_bad_outcome_changes_nothing(db: PgPool) {
     assert_eq!(leading(&world, &world.vi).await, None);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_audit_log_covers_the_summary_and_the_outcomes(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -192,7 +191,7 @@ async fn the_audit_log_covers_the_summary_and_the_outcomes(db: PgPool) {
     assert!(audit_error(&world).await.unwrap().contains("“outcomes”"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_record_shows_what_had_been_said_at_the_merge(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -217,7 +216,7 @@ async fn the_record_shows_what_had_been_said_at_the_merge(db: PgPool) {
     assert_eq!(card(&world, &world.vi).await.risks[0].words, "Why?");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_design_shows_its_rejection_until_the_proposal_is_reopened(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;

@@ -7,10 +7,9 @@ use model::diff::SectionChange;
 use model::review::Verdict;
 use model::revision::ComparisonSide::{Accepted, Live, Revision};
 use sqlx::PgPool;
+use testkit::world::{SLUG, TEXT, World};
 
-use crate::fixture::{SLUG, TEXT, World};
-
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_outline_says_what_changed_and_what_the_caller_has_viewed(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -26,7 +25,7 @@ async fn the_outline_says_what_changed_and_what_the_caller_has_viewed(db: PgPool
     assert!(outline(&world.cy, None, Revision(1)).await.iter().all(|entry| !entry.viewed && entry.change.is_none()));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn what_still_stands_as_a_template_had_it_is_found(db: PgPool) {
     let world = World::new(db).await;
     let (_, proposal) = world.create_design().await;
@@ -45,7 +44,7 @@ async fn what_still_stands_as_a_template_had_it_is_found(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_offset_is_carried_in_both_directions(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -57,7 +56,7 @@ async fn an_offset_is_carried_in_both_directions(db: PgPool) {
     assert_eq!(carry(Revision(1), Live, u32::MAX).await as usize, text.len());
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_revision_shows_the_html_comments_that_the_accepted_design_hides(db: PgPool) {
     let world = World::new(db).await;
     let (number, proposal) = world.create_design().await;

@@ -14,8 +14,7 @@ use model::policy::Policy;
 use model::practice::{AnswerChoice, DesignKind, Practice, Question, QuestionStatus};
 use model::review::Verdict;
 use sqlx::PgPool;
-
-use crate::fixture::{SLUG, World, conflict_code, invalid_field};
+use testkit::world::{SLUG, World, conflict_code, invalid_field};
 
 /// An architecture in which the ledger database is a single point of failure.
 const TEXT: &str = "\
@@ -44,7 +43,7 @@ async fn checklist_item(world: &World, proposal: ProposalId, question: &str) -> 
     checklist.asked.into_iter().find(|asked| asked.question.id == question).unwrap()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn high_risk_questions_need_good_answers_which_the_next_proposal_inherits(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -98,7 +97,7 @@ async fn high_risk_questions_need_good_answers_which_the_next_proposal_inherits(
     assert_eq!((taken.len(), taken[0].by.name.as_str(), taken[0].taken_over), (1, "Cy", true));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_admin_chooses_the_questions_and_can_override_open_questions(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;

@@ -10,9 +10,8 @@ use model::request::{Party, ReadingList};
 use model::review::{ReviewBoard, Verdict};
 use model::thread::Kind;
 use sqlx::PgPool;
+use testkit::world::{SLUG, TEXT, World, conflict_code, invalid_field};
 use time::macros::date;
-
-use crate::fixture::{SLUG, TEXT, World, conflict_code, invalid_field};
 
 fn request(proposal: ProposalId, reviewers: Vec<Party>) -> SendForReview {
     SendForReview { proposal, reviewers, due: None, editorial: false, note: String::new(), sections: vec![] }
@@ -22,7 +21,7 @@ async fn board(world: &World, who: &Caller, proposal: ProposalId) -> ReviewBoard
     world.service.call(who, GetReviewBoard { proposal }).await.unwrap()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_note_stays_with_its_revision_until_someone_replaces_it(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -40,7 +39,7 @@ async fn a_note_stays_with_its_revision_until_someone_replaces_it(db: PgPool) {
     assert_eq!(world.your_turn(&world.di).await, ["Ada mentioned you: “Is it safe, @Di?”"]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_notes_design_holds_its_pictures(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -54,7 +53,7 @@ async fn a_notes_design_holds_its_pictures(db: PgPool) {
     assert_eq!(sqlx::query_scalar::<_, i64>("select count(*) from picture_holders").fetch_one(&world.db).await.unwrap(), 1);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn sections_reach_the_members_of_a_group_without_asking_them_by_name(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -79,7 +78,7 @@ async fn sections_reach_the_members_of_a_group_without_asking_them_by_name(db: P
     assert_eq!(asked(&world.cy).await.0, [("Storage".to_owned(), "s-ours".to_owned())], "under a new heading, and beside a namesake");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_reviewer_is_added_without_sending_the_edits(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -93,7 +92,7 @@ async fn a_reviewer_is_added_without_sending_the_edits(db: PgPool) {
     assert_eq!(needs, ["Send your edits", "One approval"]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_new_revision_keeps_the_due_date_unless_it_was_met_and_has_passed(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -121,7 +120,7 @@ async fn a_new_revision_keeps_the_due_date_unless_it_was_met_and_has_passed(db: 
     assert_eq!(revise_later("never").await, None);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_page_and_the_histories_know_the_reviews_and_later_edits(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;

@@ -14,10 +14,9 @@ use model::thread::Kind;
 use model::token::Scope;
 use sqlx::PgPool;
 use sqlx::types::Json;
+use testkit::world::{SLUG, TEXT, World, conflict_code, create_member, invalid_field};
 
-use crate::fixture::{SLUG, TEXT, World, conflict_code, create_member, invalid_field};
-
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn sending_freezes_text_title_state_and_sections(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -35,7 +34,7 @@ async fn sending_freezes_text_title_state_and_sections(db: PgPool) {
     assert_eq!((page.state, page.revisions.len()), (ProposalState::InReview, 1));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn sending_twice_without_a_change_returns_the_same_revision(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -45,7 +44,7 @@ async fn sending_twice_without_a_change_returns_the_same_revision(db: PgPool) {
     assert_eq!(world.send(proposal).await, Ok(2));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_new_title_creates_a_new_revision(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -54,7 +53,7 @@ async fn a_new_title_creates_a_new_revision(db: PgPool) {
     assert!(!world.unmet_requirements(proposal).await.is_empty(), "the approval was of the other title");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_last_reviewed_revision_is_the_last_with_a_submitted_review(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -73,7 +72,7 @@ async fn the_last_reviewed_revision_is_the_last_with_a_submitted_review(db: PgPo
     assert_eq!(seen(&world.cy).await, Some(2));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn two_concurrent_sends_create_one_revision(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -87,7 +86,7 @@ async fn two_concurrent_sends_create_one_revision(db: PgPool) {
     assert_eq!((one, other), (Ok(1), Ok(1)));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_empty_text_cannot_be_sent(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -95,7 +94,7 @@ async fn an_empty_text_cannot_be_sent(db: PgPool) {
     assert_eq!(invalid_field(world.send(proposal).await), "");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn only_people_who_can_review_can_be_requested(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -120,7 +119,7 @@ async fn only_people_who_can_review_can_be_requested(db: PgPool) {
     assert_eq!(page.state, ProposalState::Draft, "a refused request freezes nothing");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_verdict_is_current_until_its_reviewer_gives_another(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -141,7 +140,7 @@ async fn a_verdict_is_current_until_its_reviewer_gives_another(db: PgPool) {
     assert_eq!(board.reviewers[0].why, "Asked by Ada");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn only_its_reviewer_can_carry_an_approval_over_an_editorial_revision(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -180,7 +179,7 @@ async fn only_its_reviewer_can_carry_an_approval_over_an_editorial_revision(db: 
     );
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_viewed_mark_is_personal_and_lasts_until_its_section_changes(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -210,7 +209,7 @@ async fn a_viewed_mark_is_personal_and_lasts_until_its_section_changes(db: PgPoo
     assert_eq!(viewed(&world.vi, 2).await, [false, false]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_summary_is_rendered_safely(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -229,7 +228,7 @@ async fn a_summary_is_rendered_safely(db: PgPool) {
     assert!(!review.summary_html.contains("<script") && !review.summary_html.contains("<img"), "{}", review.summary_html);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_summary_over_the_limit_or_with_a_nul_is_refused(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -245,7 +244,7 @@ async fn a_summary_over_the_limit_or_with_a_nul_is_refused(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_draft_or_a_missing_revision_cannot_be_reviewed(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -257,7 +256,7 @@ async fn a_draft_or_a_missing_revision_cannot_be_reviewed(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_older_revision_can_be_reviewed_and_keeps_its_verdict(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -269,7 +268,7 @@ async fn an_older_revision_can_be_reviewed_and_keeps_its_verdict(db: PgPool) {
     assert!(!board.gate.is_met());
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_person_can_withdraw_only_their_own_review(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -282,7 +281,7 @@ async fn a_person_can_withdraw_only_their_own_review(db: PgPool) {
     assert_eq!((&board.reviews[0].standing, board.reviewers[0].verdict), (&ReviewStatus::Withdrawn, None));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_admin_dismisses_a_review_with_a_recorded_reason(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -295,7 +294,7 @@ async fn an_admin_dismisses_a_review_with_a_recorded_reason(db: PgPool) {
     assert_eq!(conflict_code(world.service.call(&world.di, DismissReview { review, reason: "Again.".into() }).await), "not-standing");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_expired_review_stays_on_record_and_does_not_block(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -306,7 +305,7 @@ async fn an_expired_review_stays_on_record_and_does_not_block(db: PgPool) {
     assert!(board.gate.requirements[2].passes());
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_authors_approval_is_shown_and_does_not_count(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -316,7 +315,7 @@ async fn an_authors_approval_is_shown_and_does_not_count(db: PgPool) {
     assert!(!board.gate.requirements[1].passes());
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_closed_proposal_accepts_no_reviews(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -329,7 +328,7 @@ async fn a_closed_proposal_accepts_no_reviews(db: PgPool) {
 }
 
 /// Outsiders get 404, insufficient roles 403, and everyone else 200.
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn every_use_case_checks_the_role(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -367,20 +366,20 @@ async fn every_use_case_checks_the_role(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_read_only_token_cannot_review_and_another_teams_token_sees_nothing(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
-    let reading = Caller { token: Some(crate::fixture::used_token(world.team, Scope::Read)), ..world.bo.clone() };
+    let reading = Caller { token: Some(testkit::world::used_token(world.team, Scope::Read)), ..world.bo.clone() };
     assert!(world.service.call(&reading, GetGate { proposal }).await.is_ok());
     let refused = world.review(&reading, proposal, 1, Verdict::Approve).await;
     assert!(matches!(refused, Err(AppError::Forbidden(_))), "{refused:?}");
     let elsewhere = model::ids::TeamId(platform::clock::fresh_id());
-    let bound = Caller { token: Some(crate::fixture::used_token(elsewhere, Scope::Write)), ..world.bo.clone() };
+    let bound = Caller { token: Some(testkit::world::used_token(elsewhere, Scope::Write)), ..world.bo.clone() };
     assert!(matches!(world.service.call(&bound, GetGate { proposal }).await, Err(AppError::NotFound(_))));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_former_or_suspended_member_has_no_access(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;

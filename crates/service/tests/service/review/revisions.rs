@@ -21,10 +21,9 @@ use platform::public_url::PublicUrl;
 use rooms::{Limits, Peer, lineage, wire};
 use service::{Links, Passwords, Service, ServiceConfig};
 use sqlx::PgPool;
+use testkit::outlet::{RoomReceiver, room_channel};
+use testkit::world::{SLUG, TEXT, World, wait_for_blocked_queries};
 use tokio_util::task::TaskTracker;
-
-use crate::fixture::{SLUG, TEXT, World, wait_for_blocked_queries};
-use crate::outlet::{RoomReceiver, room_channel};
 
 /// Creates a service with custom limits.
 fn service(db: &PgPool, limits: Limits) -> Service {
@@ -54,7 +53,7 @@ async fn wait_for_message(receiver: &mut RoomReceiver, wanted: Bytes) {
     while receiver.next().await.expect("the connection stays") != wanted {}
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_senders_pending_edit_is_committed_and_included_in_the_revision(db: PgPool) {
     let mut world = World::new(db).await;
     world.service = service(&world.db, Limits { slow_commit: Duration::from_hours(1), ..Limits::default() });
@@ -75,7 +74,7 @@ async fn the_senders_pending_edit_is_committed_and_included_in_the_revision(db: 
     assert_eq!((text, seq), (format!("{TEXT}\nLast words.\n"), 2));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn later_edits_never_change_a_revision(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -92,7 +91,7 @@ async fn later_edits_never_change_a_revision(db: PgPool) {
     assert_eq!(titles, ["Ledger", "Ledger", "Journal"]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_revisions_hash_covers_its_title_and_text(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -112,7 +111,7 @@ async fn a_revisions_hash_covers_its_title_and_text(db: PgPool) {
     assert_eq!(world.send(proposal).await, Ok(4), "and revision 1's content is no change of revision 4");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn ranges_in_a_revisions_state_resolve_in_the_later_live_text(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -127,7 +126,7 @@ async fn ranges_in_a_revisions_state_resolve_in_the_later_live_text(db: PgPool) 
     assert_eq!(&reading.text[from as usize..to as usize], "One table");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_server_returns_503_while_the_log_cannot_be_written_and_then_recovers(db: PgPool) {
     let mut world = World::new(db).await;
     world.service = service(&world.db, Limits { slow_commit: Duration::from_secs(2), ..Limits::default() });

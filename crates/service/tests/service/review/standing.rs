@@ -16,8 +16,7 @@ use model::review::Verdict;
 use model::role::Role;
 use model::thread::{Comment, Kind, Outcome};
 use sqlx::PgPool;
-
-use crate::fixture::{SLUG, TEXT, World, conflict_code, invalid_field};
+use testkit::world::{SLUG, TEXT, World, conflict_code, invalid_field};
 
 async fn standing(world: &World, who: &Caller) -> Standing {
     world.service.call(who, GetStanding { team: SLUG.into(), number: 1 }).await.unwrap()
@@ -65,7 +64,7 @@ async fn audit_error(world: &World) -> Option<String> {
     world.service.audit_verify(Some(SLUG), None).await.unwrap().remove(0).error
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_first_decision_stays_and_every_merge_adds_to_it(db: PgPool) {
     let world = amended_world(db).await;
     let Standing { first, risks, amendments, can_retire, .. } = standing(&world, &world.vi).await;
@@ -82,7 +81,7 @@ async fn the_first_decision_stays_and_every_merge_adds_to_it(db: PgPool) {
     assert!(audit_error(&world).await.unwrap().contains("“outcomes”"), "the log covers an added risk");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_editor_retires_a_risk_once_and_no_decision_changes(db: PgPool) {
     let world = amended_world(db).await;
     let stored =
@@ -117,7 +116,7 @@ async fn an_editor_retires_a_risk_once_and_no_decision_changes(db: PgPool) {
     assert_eq!(conflict_code(world.service.call(&world.ada, retire(added, "Learnt.")).await), "archived");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(own_database)]
 async fn the_upgrade_retires_the_risks_whose_threads_were_resolved(db: PgPool) {
     let world = amended_world(db).await;
     let thread = standing(&world, &world.vi).await.risks[0].thread.unwrap();
@@ -129,7 +128,7 @@ async fn the_upgrade_retires_the_risks_whose_threads_were_resolved(db: PgPool) {
     assert_eq!(retired, [Some("Bo".to_owned()), None, None]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_moved_design_takes_along_what_holds(db: PgPool) {
     let world = amended_world(db).await;
     let first = standing(&world, &world.ada).await.risks[0].id;
@@ -143,7 +142,7 @@ async fn a_moved_design_takes_along_what_holds(db: PgPool) {
     assert!(world.service.audit_verify(None, None).await.unwrap().iter().all(|report| report.error.is_none()));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_move_keeps_the_newest_amendments_when_not_all_fit(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -158,7 +157,7 @@ async fn a_move_keeps_the_newest_amendments_when_not_all_fit(db: PgPool) {
     assert!(summary.chars().count() <= MAX_SUMMARY);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_risk_is_parked_for_an_older_page_and_a_parked_point_is_no_risk(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -174,7 +173,7 @@ async fn a_risk_is_parked_for_an_older_page_and_a_parked_point_is_no_risk(db: Pg
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_merge_lists_what_was_concluded_or_declined_even_if_it_is_resolved(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -227,7 +226,7 @@ async fn a_merge_lists_what_was_concluded_or_declined_even_if_it_is_resolved(db:
     assert_eq!(audit_error(&world).await, None);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_design_stands_as_undecided_deferred_or_withdrawn(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;

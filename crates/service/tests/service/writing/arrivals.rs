@@ -9,9 +9,8 @@ use model::ids::ProposalId;
 use model::review::Verdict;
 use platform::clock::Clock;
 use sqlx::PgPool;
+use testkit::world::{SLUG, TEXT, World, conflict_code, wait_for_blocked_queries};
 use tokio_util::sync::CancellationToken;
-
-use crate::fixture::{SLUG, TEXT, World, conflict_code, wait_for_blocked_queries};
 
 /// Creates a design with an accepted text and no open proposal.
 async fn create_accepted_design(world: &World) {
@@ -43,7 +42,7 @@ async fn base(world: &World, proposal: ProposalId) -> i32 {
     sqlx::query_scalar("select base from proposals where id = $1").bind(proposal.0).fetch_one(&world.db).await.unwrap()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn several_versions_are_applied_in_order_alongside_local_edits(db: PgPool) {
     let world = World::new(db).await;
     create_accepted_design(&world).await;
@@ -66,7 +65,7 @@ async fn several_versions_are_applied_in_order_alongside_local_edits(db: PgPool)
     assert_eq!(world.service.export_accepted(&world.vi, SLUG, 1, false).await.unwrap(), expected.as_bytes());
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_version_is_applied_to_a_held_proposal_too(db: PgPool) {
     let world = World::new(db).await;
     create_accepted_design(&world).await;
@@ -80,7 +79,7 @@ async fn a_version_is_applied_to_a_held_proposal_too(db: PgPool) {
     assert_eq!(conflict_code(world.service.call(&world.ada, MergeProposal::new(held, 1)).await), "text-moved-on");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_merged_or_closed_proposal_keeps_its_text(db: PgPool) {
     let world = World::new(db).await;
     create_accepted_design(&world).await;
@@ -94,7 +93,7 @@ async fn a_merged_or_closed_proposal_keeps_its_text(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_damaged_proposal_does_not_keep_a_version_from_the_others(db: PgPool) {
     let world = World::new(db).await;
     create_accepted_design(&world).await;
@@ -115,7 +114,7 @@ async fn a_damaged_proposal_does_not_keep_a_version_from_the_others(db: PgPool) 
     assert_eq!((world.text(broken).await, base(&world, broken).await), (TEXT.replace("twice", "once"), 2));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_proposal_opened_before_the_job_runs_does_not_get_the_version_twice(db: PgPool) {
     let world = World::new(db).await;
     create_accepted_design(&world).await;
@@ -127,7 +126,7 @@ async fn a_proposal_opened_before_the_job_runs_does_not_get_the_version_twice(db
     assert_eq!(rows, 0);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn two_concurrent_workers_apply_a_version_once(db: PgPool) {
     let world = World::new(db).await;
     create_accepted_design(&world).await;
@@ -156,7 +155,7 @@ async fn two_concurrent_workers_apply_a_version_once(db: PgPool) {
     assert_eq!((head, landed, world.text(open).await), (1, 1, TEXT.replace("twice", "once and again")));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_stuck_index_job_does_not_delay_a_merged_version(db: PgPool) {
     let world = World::new(db).await;
     create_accepted_design(&world).await;
@@ -184,7 +183,7 @@ async fn a_stuck_index_job_does_not_delay_a_merged_version(db: PgPool) {
     assert_eq!(world.text(open).await, TEXT.replace("twice", "once"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_job_of_a_newer_version_is_left_to_that_version(db: PgPool) {
     let world = World::new(db).await;
     sqlx::query("insert into jobs (kind, payload, run_at) values ('translate', '{}', 'epoch')").execute(&world.db).await.unwrap();
@@ -193,7 +192,7 @@ async fn a_job_of_a_newer_version_is_left_to_that_version(db: PgPool) {
     assert!(sqlx::query_scalar::<_, bool>(untouched).fetch_one(&world.db).await.unwrap());
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_job_whose_worker_died_is_retried_after_its_lease_expires(db: PgPool) {
     let world = World::new(db).await;
     create_accepted_design(&world).await;
@@ -210,7 +209,7 @@ async fn a_job_whose_worker_died_is_retried_after_its_lease_expires(db: PgPool) 
     assert!(db::jobs::claim(&world.db, "arrive", later, lease).await.unwrap().is_some_and(|job| job.attempts == 2));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn reviewers_see_the_applied_version_and_the_approvals_it_invalidates(db: PgPool) {
     let world = World::new(db).await;
     create_accepted_design(&world).await;

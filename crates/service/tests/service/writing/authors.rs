@@ -9,9 +9,8 @@ use model::review::Verdict;
 use rooms::document::Document;
 use rooms::{lineage, wire};
 use sqlx::PgPool;
-
-use crate::fixture::{SLUG, TEXT, World};
-use crate::outlet::room_channel;
+use testkit::outlet::room_channel;
+use testkit::world::{SLUG, TEXT, World};
 
 /// Returns the names of a document's authors up to its newest revision.
 async fn authors(world: &World, proposal: ProposalId) -> Vec<String> {
@@ -35,7 +34,7 @@ async fn type_in_browser(world: &World, who: &Caller, proposal: ProposalId, text
     while receiver.next().await.expect("the connection stays") != saved {}
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn deleting_text_makes_a_person_an_author(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -50,7 +49,7 @@ async fn deleting_text_makes_a_person_an_author(db: PgPool) {
     assert_eq!(world.unmet_requirements(proposal).await, [Approved]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn two_people_who_only_delete_are_both_authors(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -61,7 +60,7 @@ async fn two_people_who_only_delete_are_both_authors(db: PgPool) {
     assert_eq!(authors(&world, proposal).await, ["Ada", "Cy", "Di"]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn restoring_a_shorter_text_makes_a_person_an_author(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -70,7 +69,7 @@ async fn restoring_a_shorter_text_makes_a_person_an_author(db: PgPool) {
     assert!(world.service.call(&world.cy, GetProposal { team: SLUG.into(), design: 1, number: 1 }).await.unwrap().wrote);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_undone_edit_still_makes_a_person_an_author(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -81,7 +80,7 @@ async fn an_undone_edit_still_makes_a_person_an_author(db: PgPool) {
     assert_eq!(world.unmet_requirements(proposal).await, [Approved]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn editing_after_a_revision_was_sent_does_not_make_a_person_its_author(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -93,7 +92,7 @@ async fn editing_after_a_revision_was_sent_does_not_make_a_person_its_author(db:
     assert_eq!(authors(&world, proposal).await, ["Ada"]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_applied_version_does_not_change_the_authors(db: PgPool) {
     let world = World::new(db).await;
     let first = world.approved_proposal().await;
@@ -118,7 +117,7 @@ async fn an_applied_version_does_not_change_the_authors(db: PgPool) {
     assert_eq!(authors(&world, right).await, ["Di"], "neither Cy, who forked it, nor Ada, whose version arrived");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn authors_survive_compaction(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;

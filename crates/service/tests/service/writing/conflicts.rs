@@ -17,10 +17,9 @@ use model::revision::ComparisonSide;
 use rooms::{ServerEdit, TextChange};
 use service::DesignImport;
 use sqlx::PgPool;
-
-use crate::edited_design::{Case, Edits};
-use crate::fixture::{SLUG, World, conflict_code, invalid_field};
-use crate::random::cases;
+use testkit::edited_design::{Case, Edits};
+use testkit::random::cases;
+use testkit::world::{SLUG, World, conflict_code, invalid_field};
 
 mod behind;
 mod linked;
@@ -96,7 +95,7 @@ async fn collision(db: PgPool) -> (World, ProposalId) {
     (world, proposal)
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_draft_keeps_its_words_gets_the_rest_and_its_authors_are_told(db: PgPool) {
     let world = World::new(db).await;
     accept(&world, TEXT).await;
@@ -112,7 +111,7 @@ async fn a_draft_keeps_its_words_gets_the_rest_and_its_authors_are_told(db: PgPo
     assert_eq!(world.your_turn(&world.ada).await, [as_owner]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_revision_does_not_seem_to_undo_a_later_version(db: PgPool) {
     let world = World::new(db).await;
     accept(&world, TEXT).await;
@@ -124,7 +123,7 @@ async fn a_revision_does_not_seem_to_undo_a_later_version(db: PgPool) {
     assert!(html.contains("60") && !html.contains("journal"), "{html:?}");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn neither_an_approval_nor_an_override_merges_an_open_conflict(db: PgPool) {
     let (world, proposal) = collision(db).await;
     let revision = approve(&world, proposal).await;
@@ -147,7 +146,7 @@ async fn neither_an_approval_nor_an_override_merges_an_open_conflict(db: PgPool)
     assert_eq!(conflict_code(world.service.call(&world.di, MergeRevisionOnly::new(proposal, revision)).await), "gate-not-met");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_unchanged_text_needs_a_new_revision_and_new_approvals_after_a_conflict(db: PgPool) {
     let (world, proposal) = collision(db).await;
     assert_eq!(approve(&world, proposal).await, 2);
@@ -164,7 +163,7 @@ async fn an_unchanged_text_needs_a_new_revision_and_new_approvals_after_a_confli
     assert_eq!(world.service.export_accepted(&world.vi, SLUG, 1, false).await.unwrap(), TEXT.replace("30", "60").as_bytes());
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn restoring_an_approved_revision_does_not_undo_a_version_under_the_old_approval(db: PgPool) {
     let world = World::new(db).await;
     accept(&world, TEXT).await;
@@ -179,7 +178,7 @@ async fn restoring_an_approved_revision_does_not_undo_a_version_under_the_old_ap
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn taking_theirs_is_an_edit_by_whoever_chooses_it(db: PgPool) {
     let (world, proposal) = collision(db).await;
     let Conflict { id, .. } = conflicts(&world, proposal).await.remove(0);
@@ -191,7 +190,7 @@ async fn taking_theirs_is_an_edit_by_whoever_chooses_it(db: PgPool) {
     assert_eq!((world.text(proposal).await, authors(&world, proposal).await), (TEXT.replace("30", "10"), vec!["Ada".into(), "Cy".into()]));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_conflict_follows_its_passage_and_never_replaces_words_that_were_not_seen(db: PgPool) {
     let (world, proposal) = collision(db).await;
     let seen = conflicts(&world, proposal).await.remove(0);
@@ -207,7 +206,7 @@ async fn a_conflict_follows_its_passage_and_never_replaces_words_that_were_not_s
     assert_eq!(world.text(proposal).await, edited.replace("The timeout is 65", "It is 45"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_conflict_whose_passage_is_gone_stays_open_until_it_is_resolved(db: PgPool) {
     let (world, proposal) = collision(db).await;
     world.write(&world.ada, proposal, &TEXT.replace("The timeout is 30 seconds.\n\n", "")).await;
@@ -216,7 +215,7 @@ async fn a_conflict_whose_passage_is_gone_stays_open_until_it_is_resolved(db: Pg
     resolve(&world, &world.ada, proposal, Resolution::Mine).await.unwrap();
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_hold_allows_only_keeping_the_text(db: PgPool) {
     let (world, proposal) = collision(db).await;
     world.service.call(&world.ada, HoldProposal { proposal, held: true }).await.unwrap();
@@ -224,7 +223,7 @@ async fn a_hold_allows_only_keeping_the_text(db: PgPool) {
     resolve(&world, &world.ada, proposal, Resolution::Mine).await.unwrap();
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_deleted_passage_can_be_taken_back_wherever_it_was(db: PgPool) {
     let world = World::new(db).await;
     let theirs = TEXT.replace("30", "10").replace("Wait 5", "Wait 9").replace("One table", "One log");
@@ -240,7 +239,7 @@ async fn a_deleted_passage_can_be_taken_back_wherever_it_was(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_later_version_replaces_the_conflict_with_an_earlier_one(db: PgPool) {
     let (world, proposal) = collision(db).await;
     merge_text(&world, &TEXT.replace("30", "20")).await;
@@ -253,7 +252,7 @@ fn moved(text: &str) -> String {
     format!("{}{}\n{}\n", &text[..start], &text[end..], text[start..end].trim_end())
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_accepted_edit_follows_the_section_that_the_proposal_has_moved(db: PgPool) {
     let world = World::new(db).await;
     accept(&world, TEXT).await;
@@ -264,7 +263,7 @@ async fn an_accepted_edit_follows_the_section_that_the_proposal_has_moved(db: Pg
     assert_eq!((world.text(proposal).await, conflicts(&world, proposal).await), (edited(&moved(TEXT)), Vec::new()));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_merge_that_is_repeated_after_a_restore_arrives_once(db: PgPool) {
     let world = World::new(db).await;
     accept(&world, TEXT).await;
@@ -278,7 +277,7 @@ async fn a_merge_that_is_repeated_after_a_restore_arrives_once(db: PgPool) {
     assert_eq!((world.text(proposal).await, conflicts(&world, proposal).await), (accepted(&now.text), Vec::new()));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn random_proposals_lose_no_edit_and_gain_no_word(db: PgPool) {
     let world = World::new(db).await;
     let (count, first) = cases("QUORUM_MERGES", 24);

@@ -4,12 +4,11 @@ use api::suggestions::AcceptSuggestion;
 use api::timelines::{GetTimeline, RestoreText};
 use model::sentence::list_names;
 use sqlx::PgPool;
-
-use crate::fixture::{TEXT, World};
+use testkit::world::{TEXT, World};
 
 const ADDED: &str = "Refunds are entries too, and they point to the payment that they take back, which stays as it was.\n";
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_wiped_text_is_listed_with_its_author_and_can_be_restored(db: PgPool) {
     let world = World::new(db).await;
     let (proposal, text) = (world.draft_proposal().await, format!("{TEXT}{ADDED}"));
@@ -23,7 +22,7 @@ async fn a_wiped_text_is_listed_with_its_author_and_can_be_restored(db: PgPool) 
     assert_eq!(world.text(proposal).await, text);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_accepted_suggestion_saves_the_passage_that_it_deletes(db: PgPool) {
     let world = World::new(db).await;
     let (proposal, text) = (world.draft_proposal().await, format!("{TEXT}{ADDED}"));

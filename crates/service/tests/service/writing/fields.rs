@@ -4,10 +4,9 @@ use api::fields::{ListFieldDrafts, SaveFieldDraft};
 use api::teams::RemoveMember;
 use model::error::AppError;
 use sqlx::PgPool;
+use testkit::world::{SLUG, World};
 
-use crate::fixture::{SLUG, World};
-
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_field_draft_is_private_and_removed_when_emptied_or_its_author_leaves(db: PgPool) {
     let world = World::new(db).await;
     let service = &world.service;
@@ -20,7 +19,7 @@ async fn a_field_draft_is_private_and_removed_when_emptied_or_its_author_leaves(
     assert_eq!(db::field_drafts::list(&world.db, world.team, world.bo.account).await.unwrap(), []);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_draft_beyond_six_megabytes_in_total_is_refused_and_the_others_stay(db: PgPool) {
     let world = World::new(db).await;
     let long = "a".repeat(4 << 20);

@@ -7,9 +7,8 @@ use platform::clock::{Clock, fresh_id};
 use proptest::strategy::{Strategy, ValueTree};
 use proptest::test_runner::TestRunner;
 use sqlx::PgPool;
+use testkit::world::{World, create_member};
 use uuid::Uuid;
-
-use crate::fixture::{World, create_member};
 
 /// An empty update, because only its row matters here.
 const EMPTY_UPDATE: &[u8] = &[0, 0];
@@ -49,7 +48,7 @@ async fn row_counts(world: &World) -> (i64, i64, i64, i64) {
     sqlx::query_as(ask).fetch_one(&world.db).await.unwrap()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn only_members_with_write_access_can_append(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -75,7 +74,7 @@ async fn only_members_with_write_access_can_append(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_held_text_accepts_only_system_edits_and_a_closed_text_accepts_none(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -95,7 +94,7 @@ async fn a_held_text_accepts_only_system_edits_and_a_closed_text_accepts_none(db
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn each_document_in_a_batch_is_written_atomically_and_independently(db: PgPool) {
     let world = World::new(db).await;
     let (good, bad) = (world.draft_proposal().await, world.draft_proposal().await);
@@ -117,7 +116,7 @@ async fn each_document_in_a_batch_is_written_atomically_and_independently(db: Pg
     assert_eq!(base, 0, "what rides along stays behind too");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_cause_is_applied_once_and_raises_the_base_atomically(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -140,7 +139,7 @@ async fn a_cause_is_applied_once_and_raises_the_base_atomically(db: PgPool) {
     assert_eq!(append_batch(&world, &arrival(2)).await[0].refused.as_deref(), Some("landed"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_yjs_client_stays_with_the_account_that_first_sent_it(db: PgPool) {
     let world = World::new(db).await;
     let (proposal, other) = (world.draft_proposal().await, world.draft_proposal().await);
@@ -163,7 +162,7 @@ async fn a_yjs_client_stays_with_the_account_that_first_sent_it(db: PgPool) {
     assert_eq!(row, (world.cy.account.0, 2), "and it is known since when");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn locked_or_deleted_documents_are_skipped_without_waiting(db: PgPool) {
     let world = World::new(db).await;
     let (locked, free) = (world.draft_proposal().await, world.draft_proposal().await);
@@ -186,7 +185,7 @@ async fn locked_or_deleted_documents_are_skipped_without_waiting(db: PgPool) {
 }
 
 /// The fast statement writes a document's rows only if the full statement would accept all of them.
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_fast_append_follows_the_same_rules(db: PgPool) {
     let world = World::new(db).await;
     let (proposal, beside) = (world.draft_proposal().await, world.draft_proposal().await);
@@ -217,7 +216,7 @@ async fn the_fast_append_follows_the_same_rules(db: PgPool) {
 }
 
 /// Every document's log is numbered 1, 2, 3 … up to its head, whatever is appended.
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn every_log_has_no_gaps_after_any_history(db: PgPool) {
     let world = World::new(db).await;
     let documents = [world.draft_proposal().await, world.draft_proposal().await, world.draft_proposal().await];
@@ -225,10 +224,10 @@ async fn every_log_has_no_gaps_after_any_history(db: PgPool) {
     let mut runner = TestRunner::deterministic();
     let rows = proptest::collection::vec((0..3_usize, 0..4_usize, 1..5_i32), 1..6);
     for turn in 0..60 {
-        let plan = rows.new_tree(&mut runner).unwrap().current();
+        let chosen = rows.new_tree(&mut runner).unwrap().current();
         let mut batch = Batch::default();
         for (place, document) in documents.iter().enumerate() {
-            let own: Vec<_> = plan.iter().filter(|(which, ..)| *which == place).collect();
+            let own: Vec<_> = chosen.iter().filter(|(which, ..)| *which == place).collect();
             if !own.is_empty() {
                 batch.documents.push(document.0);
             }
@@ -246,7 +245,7 @@ async fn every_log_has_no_gaps_after_any_history(db: PgPool) {
                 plain.push_rows(
                     document,
                     head(&world, document).await,
-                    plan.iter().map(|(_, who, _)| (EMPTY_UPDATE, people[*who].account)),
+                    chosen.iter().map(|(_, who, _)| (EMPTY_UPDATE, people[*who].account)),
                 );
             }
             append_plain(&mut connection, &plain, Clock::system().now()).await.unwrap();
@@ -267,7 +266,7 @@ async fn every_log_has_no_gaps_after_any_history(db: PgPool) {
 }
 
 /// Only the last committer knows the log's head. The document's row stops every other committer, whatever head it assumes.
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn only_the_last_committer_can_use_the_fast_append(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -305,7 +304,7 @@ async fn only_the_last_committer_can_use_the_fast_append(db: PgPool) {
 }
 
 /// Committers append concurrently and repeatedly. None blocks or uses a stale head, and the log has no gaps.
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn competing_committers_leave_no_gaps(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;

@@ -18,8 +18,7 @@ use model::revision::ComparisonSide;
 use platform::clock::Clock;
 use rooms::{RoomError, ServerEdit, TextChange};
 use sqlx::PgPool;
-
-use crate::fixture::{SLUG, TEXT, World, conflict_code, create_member, invalid_field};
+use testkit::world::{SLUG, TEXT, World, conflict_code, create_member, invalid_field};
 
 fn edit(who: &Caller, text: &str) -> ServerEdit {
     ServerEdit { account: Some(who.account), cause: None, change: TextChange::Text(text.into()) }
@@ -46,7 +45,7 @@ async fn approve_and_merge(world: &World, proposal: ProposalId) {
     world.service.call(&world.ada, MergeProposal::new(proposal, revision)).await.unwrap();
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_accepted_revision_and_live_texts_can_each_be_read(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -61,7 +60,7 @@ async fn the_accepted_revision_and_live_texts_can_each_be_read(db: PgPool) {
     assert!(matches!(read(ComparisonSide::Revision(9)).await, Err(AppError::NotFound(_))));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_comparison_says_what_changed_in_text_and_title(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -83,7 +82,7 @@ async fn a_comparison_says_what_changed_in_text_and_title(db: PgPool) {
     assert_eq!(compare(ComparisonSide::Accepted, ComparisonSide::Live).await.titles, None, "nothing accepted has no title");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_held_text_cannot_be_written_until_it_is_released(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -100,7 +99,7 @@ async fn a_held_text_cannot_be_written_until_it_is_released(db: PgPool) {
     assert_eq!(refusal(&world, proposal).await, None);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn restoring_a_revision_is_a_new_edit_that_makes_a_person_an_author(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -114,7 +113,7 @@ async fn restoring_a_revision_is_a_new_edit_that_makes_a_person_an_author(db: Pg
     assert_eq!(entry.link.as_deref(), Some("/teams/payments/designs/1/proposals/1/read"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_closed_proposal_is_read_only_until_it_is_reopened_as_it_was(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -131,7 +130,7 @@ async fn a_closed_proposal_is_read_only_until_it_is_reopened_as_it_was(db: PgPoo
     world.write(&world.ada, proposal, "Yes.").await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn two_proposals_merged_one_after_the_other_never_undo_each_other(db: PgPool) {
     let world = World::new(db).await;
     let first = world.draft_proposal().await;
@@ -168,7 +167,7 @@ async fn two_proposals_merged_one_after_the_other_never_undo_each_other(db: PgPo
     assert_eq!(arrived.who, None, "nobody did it");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_version_is_applied_once_however_often_the_job_runs(db: PgPool) {
     let world = World::new(db).await;
     let first = world.draft_proposal().await;
@@ -193,7 +192,7 @@ async fn a_version_is_applied_once_however_often_the_job_runs(db: PgPool) {
     assert_eq!((world.text(right).await, world.service.rooms().read(right).await.unwrap().seq), once);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_reopened_proposal_catches_up_with_every_version_it_missed(db: PgPool) {
     let world = World::new(db).await;
     let first = world.draft_proposal().await;
@@ -221,7 +220,7 @@ async fn a_reopened_proposal_catches_up_with_every_version_it_missed(db: PgPool)
     assert_eq!(world.service.call(&world.vi, GetProposal { team: SLUG.into(), design: 1, number }).await.unwrap().base, 3);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_failed_job_is_retried_later(db: PgPool) {
     let world = World::new(db).await;
     let first = world.draft_proposal().await;
@@ -249,7 +248,7 @@ async fn a_failed_job_is_retried_later(db: PgPool) {
     assert_eq!(world.text(open).await, TEXT.replace("twice", "once"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn review_candidates_are_found_by_name_or_email(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -264,7 +263,7 @@ async fn review_candidates_are_found_by_name_or_email(db: PgPool) {
     assert_eq!(names("cy@EXAMPLE").await, ["Cy"]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn api_clients_name_reviewers_by_email_and_groups_by_name(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;

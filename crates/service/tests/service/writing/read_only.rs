@@ -15,8 +15,7 @@ use model::revision::ComparisonSide;
 use model::thread::{Kind, NewThread, ThreadTarget};
 use rooms::{RoomError, ServerEdit, TextChange};
 use sqlx::PgPool;
-
-use crate::fixture::{SLUG, TEXT, World};
+use testkit::world::{SLUG, TEXT, World};
 
 /// A proposal with everything that can be changed.
 struct PopulatedProposal {
@@ -124,14 +123,14 @@ async fn assert_read_only(world: &World, populated: &PopulatedProposal, code: &s
     assert_eq!(world.service.call(&world.vi, ListThreads { proposal: populated.proposal }).await.unwrap().len(), 2);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_closed_proposal_refuses_every_change_until_it_is_reopened(db: PgPool) {
     let world = World::new(db).await;
     let populated = populate(&world).await;
     world.service.call(&world.ada, CloseProposal::new(populated.proposal, "Not now.")).await.unwrap();
     assert_read_only(&world, &populated, "not-open").await;
     let reply = Reply { thread: populated.resolved, body: "And?".into() };
-    assert_eq!(crate::fixture::conflict_code(world.service.call(&world.bo, reply).await), "not-open");
+    assert_eq!(testkit::world::conflict_code(world.service.call(&world.bo, reply).await), "not-open");
     let page = world.service.call(&world.ada, GetProposal { team: SLUG.into(), design: 1, number: 1 }).await.unwrap();
     assert!(!page.can_write() && page.close_reason.as_deref() == Some("Not now."));
     world.service.call(&world.ada, ReopenProposal { proposal: populated.proposal }).await.unwrap();
@@ -139,28 +138,28 @@ async fn a_closed_proposal_refuses_every_change_until_it_is_reopened(db: PgPool)
     world.service.call(&world.ada, MergeProposal::new(populated.proposal, 1)).await.unwrap();
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_merged_proposal_refuses_every_change_permanently(db: PgPool) {
     let world = World::new(db).await;
     let populated = populate(&world).await;
     world.service.call(&world.ada, MergeProposal::new(populated.proposal, 1)).await.unwrap();
     assert_read_only(&world, &populated, "not-open").await;
     let reopened = world.service.call(&world.ada, ReopenProposal { proposal: populated.proposal }).await;
-    assert_eq!(crate::fixture::conflict_code(reopened), "not-open");
+    assert_eq!(testkit::world::conflict_code(reopened), "not-open");
     // Open threads continue in the accepted text, and resolved ones still take replies (see `debates.rs`).
     world.service.call(&world.ada, Reply { thread: populated.open, body: "Two, later.".into() }).await.unwrap();
     world.service.call(&world.bo, ResolveThread { thread: populated.open, resolved: true }).await.unwrap();
     assert_eq!(world.service.call(&world.vi, GetProposal { team: SLUG.into(), design: 1, number: 1 }).await.unwrap().open_threads, 0);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_archived_design_refuses_every_change_until_it_is_restored(db: PgPool) {
     let world = World::new(db).await;
     let populated = populate(&world).await;
     world.service.call(&world.di, ArchiveDesign { team: SLUG.into(), number: 1, archived: true }).await.unwrap();
     assert_read_only(&world, &populated, "archived").await;
     assert_eq!(
-        crate::fixture::conflict_code(
+        testkit::world::conflict_code(
             world.service.call(&world.ada, RenameDesign { team: SLUG.into(), number: 1, title: "Other".into() }).await
         ),
         "archived"
@@ -169,13 +168,13 @@ async fn an_archived_design_refuses_every_change_until_it_is_restored(db: PgPool
     world.service.call(&world.ada, MergeProposal::new(populated.proposal, 1)).await.unwrap();
     world.service.call(&world.di, ArchiveDesign { team: SLUG.into(), number: 1, archived: true }).await.unwrap();
     assert_eq!(
-        crate::fixture::conflict_code(
+        testkit::world::conflict_code(
             world.service.call(&world.ada, CreateProposal { team: SLUG.into(), number: 1, title: "More".into(), why: String::new() }).await
         ),
         "archived"
     );
     assert_eq!(
-        crate::fixture::conflict_code(world.service.call(&world.ada, Reply { thread: populated.open, body: "More.".into() }).await),
+        testkit::world::conflict_code(world.service.call(&world.ada, Reply { thread: populated.open, body: "More.".into() }).await),
         "archived"
     );
     assert!(world.service.call(&world.vi, GetDecision { team: SLUG.into(), number: 1, version: 1 }).await.is_ok(), "decisions stay");

@@ -7,14 +7,13 @@ use model::stored::StoredSubject;
 use model::thread::Kind;
 use platform::clock::fresh_id;
 use sqlx::PgPool;
-
-use crate::fixture::{SLUG, World, invalid_field};
+use testkit::world::{SLUG, World, invalid_field};
 
 fn place(design: Option<i32>) -> StoredSubject {
     StoredSubject::Place { team: SLUG.into(), design }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn everything_about_a_restricted_design_is_lost_to_those_who_are_no_readers(db: PgPool) {
     let world = World::new(db).await;
     let (number, proposal) = world.create_design().await;
@@ -32,7 +31,7 @@ async fn everything_about_a_restricted_design_is_lost_to_those_who_are_no_reader
     assert_eq!(invalid_field(world.service.call(&world.bo, ListStoredAccess { subjects: vec![place(None); 501] }).await), "subjects");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn what_does_not_exist_is_lost_unless_a_restore_may_have_taken_it(db: PgPool) {
     let world = World::new(db).await;
     let subjects = vec![StoredSubject::Id { id: fresh_id() }, place(Some(7))];

@@ -18,9 +18,8 @@ use model::timeline::{TimelineEntry, TimelineKind};
 use platform::clock::Clock;
 use sqlx::PgPool;
 use sqlx::postgres::types::PgInterval;
+use testkit::world::{SLUG, TEXT, World, invalid_field};
 use time::{Duration, OffsetDateTime};
-
-use crate::fixture::{SLUG, TEXT, World, invalid_field};
 
 mod restore;
 
@@ -36,7 +35,7 @@ impl TimedWorld {
         let (clock_offset, start) = (Arc::new(AtomicI64::new(0)), Clock::system().now());
         let told = clock_offset.clone();
         let clock = Clock::from_fn(move || start + Duration::seconds(told.load(Ordering::SeqCst)));
-        let world = World { service: crate::fixture::service(&db, clock.clone()), ..World::new(db).await };
+        let world = World { service: testkit::world::service(&db, clock.clone()), ..World::new(db).await };
         Self { world, clock_offset, clock }
     }
 
@@ -89,7 +88,7 @@ fn strip_tags(html: &str) -> String {
     pieces.collect::<String>().trim().to_owned()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_timeline_lists_everything_in_order_and_each_point_has_its_text(db: PgPool) {
     let timed = TimedWorld::new(db).await;
     let world = &timed.world;
@@ -126,7 +125,7 @@ async fn the_timeline_lists_everything_in_order_and_each_point_has_its_text(db: 
     );
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn any_two_texts_can_be_compared(db: PgPool) {
     let timed = TimedWorld::new(db).await;
     let world = &timed.world;
@@ -155,7 +154,7 @@ async fn any_two_texts_can_be_compared(db: PgPool) {
     assert!(matches!(nothing, Err(AppError::NotFound(_))), "{nothing:?}");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn pagination_lists_each_timeline_entry_once(db: PgPool) {
     let timed = TimedWorld::new(db).await;
     let world = &timed.world;
@@ -194,7 +193,7 @@ async fn pagination_lists_each_timeline_entry_once(db: PgPool) {
     assert_eq!(invalid_field(world.service.call(&world.vi, GetTimeline { proposal, after: Some("'; --".into()) }).await), "after");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_forked_proposals_timeline_starts_with_its_version_and_lists_applied_versions(db: PgPool) {
     let world = World::new(db).await;
     let first = world.approved_proposal().await;
@@ -236,7 +235,7 @@ async fn a_forked_proposals_timeline_starts_with_its_version_and_lists_applied_v
     assert_eq!(told[1], "Cy restored the text to the accepted text (v1)");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_text_is_compared_with_the_previous_text_across_pages(db: PgPool) {
     let timed = TimedWorld::new(db).await;
     let world = &timed.world;

@@ -14,10 +14,9 @@ use model::ids::ProposalId;
 use model::review::Verdict;
 use model::unsent::RecoveredProposal;
 use sqlx::PgPool;
+use testkit::world::{SLUG, TEXT, World, conflict_code, invalid_field};
 use yrs::updates::decoder::Decode;
 use yrs::{ClientID, Doc, GetString, OffsetKind, Options, ReadTxn, Text, TextRef, Transact, Update};
-
-use crate::fixture::{SLUG, TEXT, World, conflict_code, invalid_field};
 
 /// A device with an offline copy of a proposal's text.
 pub struct Device {
@@ -70,7 +69,7 @@ async fn load_proposal(world: &World, who: &Caller, number: i32) -> model::propo
     world.service.call(who, GetProposal { team: SLUG.into(), design: 1, number }).await.unwrap()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_reader_can_preview_unsent_changes(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -87,7 +86,7 @@ async fn a_reader_can_preview_unsent_changes(db: PgPool) {
     ));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn changes_to_a_merged_proposal_become_a_new_proposal_on_the_newest_version(db: PgPool) {
     let world = World::new(db).await;
     let (number, proposal) = world.create_design().await;
@@ -115,7 +114,7 @@ async fn changes_to_a_merged_proposal_become_a_new_proposal_on_the_newest_versio
     approve_and_merge(&world, new.id).await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn only_the_unsent_changes_are_taken_from_a_closed_proposal(db: PgPool) {
     let world = World::new(db).await;
     let (number, first) = world.create_design().await;
@@ -136,7 +135,7 @@ async fn only_the_unsent_changes_are_taken_from_a_closed_proposal(db: PgPool) {
     assert_eq!(new.title, "Width");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_passage_that_the_accepted_text_changed_too_becomes_a_conflict(db: PgPool) {
     let world = World::new(db).await;
     let (number, proposal) = world.create_design().await;
@@ -161,7 +160,7 @@ async fn a_passage_that_the_accepted_text_changed_too_becomes_a_conflict(db: PgP
     );
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn changes_that_are_already_accepted_create_no_proposal(db: PgPool) {
     let world = World::new(db).await;
     let (number, proposal) = world.create_design().await;
@@ -182,7 +181,7 @@ async fn changes_that_are_already_accepted_create_no_proposal(db: PgPool) {
     ));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn changes_to_a_closed_first_proposal_cannot_become_a_proposal(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -195,7 +194,7 @@ async fn changes_to_a_closed_first_proposal_cannot_become_a_proposal(db: PgPool)
     );
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_commenter_can_turn_unsent_changes_into_suggestions(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -217,7 +216,7 @@ async fn a_commenter_can_turn_unsent_changes_into_suggestions(db: PgPool) {
     assert_eq!(world.text(proposal).await, TEXT.replace("twice", "three times").replace("One table holds", "Two tables hold"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn invalid_changes_are_refused(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;

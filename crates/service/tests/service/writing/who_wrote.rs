@@ -10,8 +10,7 @@ use model::revision::ComparisonSide;
 use model::timeline::{ClientSpan, TextOrigin};
 use rooms::lineage;
 use sqlx::PgPool;
-
-use crate::fixture::{SLUG, TEXT, World, invalid_field};
+use testkit::world::{SLUG, TEXT, World, invalid_field};
 
 /// Returns every Yjs client of a live text.
 async fn clients(world: &World, proposal: ProposalId) -> Vec<u64> {
@@ -23,7 +22,7 @@ async fn new_clients(world: &World, proposal: ProposalId, before: &[u64]) -> Vec
     clients(world, proposal).await.into_iter().filter(|client| !before.contains(client)).collect()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_passage_is_attributed_to_its_authors_and_origins(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -59,7 +58,7 @@ async fn a_passage_is_attributed_to_its_authors_and_origins(db: PgPool) {
     assert_eq!(invalid_field(world.service.call(&world.ada, GetPassageAuthors { proposal, passage: many }).await), "passage");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn accepted_text_has_no_author_and_a_suggestion_names_suggester_and_accepter(db: PgPool) {
     let world = World::new(db).await;
     let first = world.approved_proposal().await;

@@ -8,10 +8,10 @@ use model::ids::{ProposalId, ThreadId};
 use model::revision::ComparisonSide::Live;
 use model::thread::{Anchor, Kind, NewThread, ThreadTarget};
 use sqlx::PgPool;
+use testkit::whole_designs;
+use testkit::world::{World, create_member};
 
 use crate::discussion::twins::{Door, draft, edit};
-use crate::fixture::{World, create_member};
-use crate::whole_designs;
 
 const PRETTIER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../target/prettier/node_modules/.bin/prettier");
 
@@ -72,7 +72,7 @@ async fn misplaced(world: &World, proposal: ProposalId, threads: &HashMap<Thread
     rest.into_iter().map(|told| told.thread.quote).collect()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 #[ignore = "needs CORPUS_DESIGNS: make prove ONLY=prettier"]
 async fn outside_prettier_leaves_each_thread_on_its_words(db: PgPool) {
     let (world, mut wrong) = (World::new(db).await, Vec::new());

@@ -4,11 +4,11 @@ use api::threads::DiffPoints;
 use model::revision::ComparisonSide::Live;
 use model::thread::Kind;
 use sqlx::PgPool;
+use testkit::world::{World, invalid_field};
 
 use super::{KEYS, SENTENCE, draft, paste, sent};
-use crate::fixture::{World, invalid_field};
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_point_is_compared_with_its_revision_or_else_with_its_quote(db: PgPool) {
     let world = World::new(db).await;
     for proposal in [sent(&world).await, draft(&world).await] {
@@ -24,7 +24,7 @@ async fn a_point_is_compared_with_its_revision_or_else_with_its_quote(db: PgPool
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_detached_point_shows_its_quote_as_deleted_and_other_proposals_threads_are_left_out(db: PgPool) {
     let world = World::new(db).await;
     let (proposal, other) = (draft(&world).await, draft(&world).await);

@@ -10,11 +10,11 @@ use model::review::Verdict;
 use model::suggestion::SuggestionState;
 use model::thread::{Kind, NewThread, Outcome, ThreadTarget};
 use sqlx::PgPool;
+use testkit::world::{SLUG, World};
 
 use super::{answer, seen_by};
-use crate::fixture::{SLUG, World};
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn not_yet_reopens_a_point_with_the_review_and_ends_an_override(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -34,7 +34,7 @@ async fn not_yet_reopens_a_point_with_the_review_and_ends_an_override(db: PgPool
     assert_eq!((reopened.yours, reopened.suggestion.unwrap().state), (true, SuggestionState::Open));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_satisfied_starter_becomes_the_resolver_and_no_one_loses_their_credit(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -50,7 +50,7 @@ async fn a_satisfied_starter_becomes_the_resolver_and_no_one_loses_their_credit(
     assert_eq!(db::suggestions::list_credited(&world.db, proposal).await.unwrap()[0].name, "Bo");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_decision_names_who_decided_a_suggestion_and_not_who_was_satisfied(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -67,7 +67,7 @@ async fn the_decision_names_who_decided_a_suggestion_and_not_who_was_satisfied(d
     assert_eq!(decision.settled.iter().map(|thread| thread.resolver.name.as_str()).collect::<Vec<_>>(), ["Ada", "Ada"]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_approval_resolves_exactly_the_points_that_the_page_counted(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;

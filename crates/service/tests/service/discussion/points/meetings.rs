@@ -12,10 +12,10 @@ use model::ids::ThreadId;
 use model::review::Verdict;
 use model::thread::{Kind, Outcome};
 use sqlx::PgPool;
+use testkit::world::{SLUG, World, conflict_code, invalid_field};
 use time::macros::date;
 
 use super::{answer, seen_by};
-use crate::fixture::{SLUG, World, conflict_code, invalid_field};
 
 fn conclude(thread: ThreadId, outcome: Outcome, body: &str) -> ConcludePoint {
     ConcludePoint { thread, outcome, body: body.into(), to: None, due: None }
@@ -25,7 +25,7 @@ fn follow_up(world: &World, thread: ThreadId) -> ConcludePoint {
     ConcludePoint { to: Some(world.cy.account), due: Some(date!(2099 - 06 - 12)), ..conclude(thread, Outcome::FollowUp, "Measure `it`.") }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn agreed_gives_a_point_to_the_authors_and_parking_passes_no_turn(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -43,7 +43,7 @@ async fn agreed_gives_a_point_to_the_authors_and_parking_passes_no_turn(db: PgPo
     assert_eq!((said.outcome, said.body.as_str(), seen.resolved.is_none()), (Some(Outcome::Agreed), "Write it once.", true));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_follow_up_reaches_its_person_and_the_merge(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -64,7 +64,7 @@ async fn a_follow_up_reaches_its_person_and_the_merge(db: PgPool) {
     assert_eq!((offered.fate, offered.person, offered.words.as_str()), (Fate::FollowUp, Some(world.cy.account), "Measure it."));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_decision_shows_what_the_meeting_concluded(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -83,7 +83,7 @@ async fn the_decision_shows_what_the_meeting_concluded(db: PgPool) {
     assert_eq!(said.replies[0].body, "Settled: We can afford it.");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_approval_leaves_follow_ups_and_parked_points_to_the_decision(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -109,7 +109,7 @@ async fn an_approval_leaves_follow_ups_and_parked_points_to_the_decision(db: PgP
     assert!(home.rows[0].sentence.contains("Measure it."), "{:?}", home.rows);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_follow_up_outlasts_its_suggestion(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -124,7 +124,7 @@ async fn a_follow_up_outlasts_its_suggestion(db: PgPool) {
     assert_eq!(fates, threads.map(|thread| (thread, Fate::FollowUp)));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_incomplete_or_misplaced_outcome_posts_nothing(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;

@@ -17,10 +17,10 @@ use proptest::test_runner::{Config, RngAlgorithm, TestRng, TestRunner};
 use rooms::document::Document;
 use rooms::{CommittedText, RangeReplacement, ServerEdit, TextChange};
 use sqlx::PgPool;
+use testkit::random::cases;
+use testkit::world::{World, service};
 
 use super::writer::{Writer, passage};
-use crate::fixture::{World, service};
-use crate::random::cases;
 
 /// The number of histories in `make test`.
 const TEXTS: u64 = 30;
@@ -253,7 +253,7 @@ async fn play(world: &World, before: Vec<Step>, passages: Vec<(Index, usize)>, a
     play.check_threads().await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn whatever_is_done_to_a_text_its_threads_follow_the_anchoring_rule(db: PgPool) {
     let (cases, seed) = cases("QUORUM_TEXTS", TEXTS);
     let cases = u32::try_from(cases).expect("so many texts nobody plays");

@@ -6,15 +6,14 @@ use model::error::AppError;
 use model::ids::{AccountId, ProposalId};
 use model::thread::Kind;
 use sqlx::PgPool;
-
-use crate::fixture::{World, conflict_code, invalid_field};
+use testkit::world::{World, conflict_code, invalid_field};
 
 /// Counts the threads in which it is a person's turn, as the page lists them.
 async fn count_turns(world: &World, who: &Caller, proposal: ProposalId) -> usize {
     world.service.call(who, ListThreads { proposal }).await.unwrap().iter().filter(|thread| thread.yours).count()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_answered_thread_waits_for_its_author_until_they_resolve_it(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -45,7 +44,7 @@ async fn an_answered_thread_waits_for_its_author_until_they_resolve_it(db: PgPoo
     assert_eq!(count_turns(&world, &world.ada, proposal).await, 1, "it is to be answered anew");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_assigned_thread_is_only_the_assignees_turn(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;

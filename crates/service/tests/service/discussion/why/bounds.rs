@@ -4,22 +4,22 @@ use api::threads::{Reply, ResolveThread};
 use api::why::ExplainPassages;
 use model::thread::Kind;
 use sqlx::PgPool;
+use testkit::world::{TEXT, World};
 
 use super::{DEBATE, SEVEN, accepted, all_passages, amend, amend_after_debate, explain, marks, merge, propose};
-use crate::fixture::{TEXT, World};
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_damaged_proposal_takes_nothing_else_from_a_history(db: PgPool) {
     let world = World::new(db).await;
     amend_after_debate(&world).await;
-    let create = api::designs::CreateProposal { team: crate::fixture::SLUG.into(), number: 1, title: "Broken".into(), why: String::new() };
+    let create = api::designs::CreateProposal { team: testkit::world::SLUG.into(), number: 1, title: "Broken".into(), why: String::new() };
     let (broken, _) = world.service.call(&world.cy, create).await.unwrap();
     sqlx::query("update snapshots set crc = crc # 1 where document = $1").bind(broken.0).execute(&world.db).await.unwrap();
     assert!(world.service.rooms().read(broken).await.is_err());
     assert_eq!(explain(&world, all_passages()).await[0][1..], [SEVEN, DEBATE]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_long_thread_is_not_repeated_in_every_passage_that_it_covers(db: PgPool) {
     let world = World::new(db).await;
     let sentences = |wait: &str| (0..30).map(|n| format!("Call c{n} waits {wait} seconds.")).collect::<Vec<_>>().join(" ");
@@ -39,7 +39,7 @@ async fn a_long_thread_is_not_repeated_in_every_passage_that_it_covers(db: PgPoo
     assert!(last[0].last().unwrap().starts_with("settled"), "asked for by itself, a passage has all of its history");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_request_places_the_threads_of_twenty_proposals_and_the_next_goes_on(db: PgPool) {
     let world = World::new(db).await;
     for version in 1..=21 {

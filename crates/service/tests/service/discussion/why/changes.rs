@@ -1,9 +1,9 @@
 //! Which changes earn a history, and how it follows its passage.
 
 use sqlx::PgPool;
+use testkit::world::World;
 
 use super::{all_passages, amend, entry_line, explain, merge};
-use crate::fixture::World;
 
 /// An old text, a new one, and the excerpt of each change.
 const CASES: &[(&str, &str, &[&str])] = &[
@@ -37,7 +37,7 @@ const CASES: &[(&str, &str, &[&str])] = &[
     ("## A\n\nSee [it] now.\n\n## B\n\n[it]: /a", "## A\n\nSee [it] later.\n\n## B\n\n[it]: /a", &["See it [-now-]{+later+}."]),
 ];
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn only_words_that_a_reader_sees_count_as_changed(db: PgPool) {
     let world = World::new(db).await;
     let mut wrong = Vec::new();
@@ -45,7 +45,7 @@ async fn only_words_that_a_reader_sees_count_as_changed(db: PgPool) {
         let (number, first) = world.create_design().await;
         world.write(&world.ada, first, &format!("# T\n\n{old}\n")).await;
         merge(&world, first, "First.").await;
-        let create = api::designs::CreateProposal { team: crate::fixture::SLUG.into(), number, title: "C".into(), why: String::new() };
+        let create = api::designs::CreateProposal { team: testkit::world::SLUG.into(), number, title: "C".into(), why: String::new() };
         let (second, _) = world.service.call(&world.ada, create).await.unwrap();
         world.write(&world.ada, second, &format!("# T\n\n{new}\n")).await;
         let passages = world.service.call(&world.vi, api::why::ExplainPassages { number, ..all_passages() }).await.unwrap();
@@ -57,7 +57,7 @@ async fn only_words_that_a_reader_sees_count_as_changed(db: PgPool) {
     assert!(wrong.is_empty(), "{wrong:#?}");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_history_follows_its_passage_through_moves_splits_and_new_wrapping(db: PgPool) {
     let world = World::new(db).await;
     let text = |wait: &str, row: &str, item: &str| {
@@ -89,7 +89,7 @@ async fn a_history_follows_its_passage_through_moves_splits_and_new_wrapping(db:
     assert_eq!(passages, [&item[..], &["| write | 20 |", "amended: Second. write · [-10-]{+20+}"], &wait]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_history_stays_with_its_passage_when_other_sections_change(db: PgPool) {
     let world = World::new(db).await;
     let text =

@@ -7,11 +7,11 @@ use model::decision::{Fate, ThreadOutcome};
 use model::review::Verdict;
 use model::thread::{Kind, Outcome};
 use sqlx::PgPool;
+use testkit::world::{SLUG, TEXT, World};
 
 use super::{all_passages, explain, merge, propose};
-use crate::fixture::{SLUG, TEXT, World};
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn what_a_meeting_settled_explains_its_passage(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.approved_proposal().await;
@@ -24,7 +24,7 @@ async fn what_a_meeting_settled_explains_its_passage(db: PgPool) {
     assert_eq!(explain(&world, all_passages()).await, [["Every payment is written twice.", "settled: Why? For the batch."]]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_risk_on_words_that_an_amendment_added_is_listed_until_it_is_retired(db: PgPool) {
     let world = World::new(db).await;
     merge(&world, world.draft_proposal().await, "First.").await;

@@ -4,9 +4,9 @@ use api::debates::AskAboutPassage;
 use api::threads::{Reply, ResolveThread};
 use model::ids::ThreadId;
 use sqlx::PgPool;
+use testkit::world::{SLUG, World};
 
 use super::{DEBATE, SEVEN, accepted, all_passages, amend, amend_after_debate, explain, marks};
-use crate::fixture::{SLUG, World};
 
 /// Returns the thread of the first review, and today's text. Nothing waits for anybody.
 async fn settled_design(world: &World) -> (ThreadId, String) {
@@ -23,7 +23,7 @@ async fn ask(world: &World) -> ThreadId {
     world.service.call(&world.di, ask).await.unwrap()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_question_leads_the_card_and_stays_on_home_until_it_is_answered(db: PgPool) {
     let world = World::new(db).await;
     let (_, text) = settled_design(&world).await;
@@ -48,7 +48,7 @@ async fn a_question_leads_the_card_and_stays_on_home_until_it_is_answered(db: Pg
     assert!(!is_asked(&world.ada).await && !marks(&world, accepted(3)).await[0].has_open_question);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_late_reply_in_a_settled_thread_is_a_question_and_quotes_no_deleted_words(db: PgPool) {
     let world = World::new(db).await;
     let (thread, _) = settled_design(&world).await;
@@ -62,7 +62,7 @@ async fn a_late_reply_in_a_settled_thread_is_a_question_and_quotes_no_deleted_wo
     assert_eq!(explain(&world, all_passages()).await[0][1..], ["question: Still true? No.", SEVEN, DEBATE]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn neither_a_remark_nor_thanks_is_a_question(db: PgPool) {
     let world = World::new(db).await;
     let (settled, _) = settled_design(&world).await;
@@ -83,7 +83,7 @@ async fn neither_a_remark_nor_thanks_is_a_question(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_question_after_a_remark_reaches_the_owner(db: PgPool) {
     let world = World::new(db).await;
     let (thread, _) = settled_design(&world).await;
@@ -94,7 +94,7 @@ async fn a_question_after_a_remark_reaches_the_owner(db: PgPool) {
     assert_eq!(explain(&world, all_passages()).await[0][1..], ["open_question: Still true?", SEVEN, &format!("{DEBATE} Shipped.")]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_bystander_who_joins_a_question_does_not_answer_it(db: PgPool) {
     let world = World::new(db).await;
     settled_design(&world).await;

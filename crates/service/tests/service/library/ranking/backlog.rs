@@ -2,17 +2,17 @@
 
 use api::search::SearchTeams;
 use sqlx::PgPool;
+use testkit::world::{SLUG, World, block_writes, wait_for_blocked_queries};
 
 use super::related::related;
 use super::{draft, numbers, search};
-use crate::fixture::{SLUG, World, block_writes, wait_for_blocked_queries};
 
 async fn count(world: &World, table: &str) -> i64 {
     let ask = sqlx::AssertSqlSafe(format!("select count(distinct design) from {table}"));
     sqlx::query_scalar(ask).fetch_one(&world.db).await.unwrap()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(own_database)]
 async fn a_search_indexes_what_it_needs_first_and_hands_the_rest_to_the_background(db: PgPool) {
     let world = World::new(db).await;
     for title in ["Kestrel one", "Kestrel two", "Kestrel three", "Cache", "Logs", "Osprey"] {
@@ -26,7 +26,7 @@ async fn a_search_indexes_what_it_needs_first_and_hands_the_rest_to_the_backgrou
     assert_eq!(numbers(&world, "D-4").await, [4]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn all_teams_of_a_search_share_one_budget(db: PgPool) {
     let world = World::new(db).await;
     let queues = "insert into designs (id, team, number, title, created_at, changed_at)
@@ -37,7 +37,7 @@ async fn all_teams_of_a_search_share_one_budget(db: PgPool) {
     assert_eq!(world.service.call(&world.vi, palette).await.unwrap().total, 25);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_large_design_and_the_draft_that_asks_are_left_to_the_background(db: PgPool) {
     let world = World::new(db).await;
     draft(&world, "Large", &"Some words. ".repeat(17_000)).await;
@@ -48,7 +48,7 @@ async fn a_large_design_and_the_draft_that_asks_are_left_to_the_background(db: P
     assert_eq!(search(&world, "words").await.total, 2);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_search_answers_while_an_indexer_is_stuck(db: PgPool) {
     let world = World::new(db).await;
     draft(&world, "Cache", "Some words.").await;

@@ -13,10 +13,10 @@ use model::search::HitKind;
 use model::thread::Kind;
 use serde_json::json;
 use sqlx::PgPool;
+use testkit::world::{SLUG, TEXT, World, read};
 use time::Duration;
 
 use super::{accept, draft, first, library, numbers, reject, request, search};
-use crate::fixture::{SLUG, TEXT, World, read};
 
 async fn count_postings(world: &World) -> i64 {
     sqlx::query_scalar("select count(*) from search_postings").fetch_one(&world.db).await.unwrap()
@@ -27,7 +27,7 @@ async fn pause(world: &World) {
     world.at(world.service.clock().now() + Duration::MINUTE).service.index_due_texts().await.unwrap();
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn accepted_open_and_rejected_texts_and_their_decisions_are_found(db: PgPool) {
     let world = World::new(db).await;
     accept(&world, world.draft_proposal().await, "For simplicity.").await;
@@ -59,7 +59,7 @@ async fn accepted_open_and_rejected_texts_and_their_decisions_are_found(db: PgPo
     assert_eq!(first(&world, "blockchain").await.detail_html, "Too expensive.");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_row_never_gives_an_amended_decision_as_current(db: PgPool) {
     let world = World::new(db).await;
     accept(&world, world.draft_proposal().await, "One table, for simplicity.").await;
@@ -72,7 +72,7 @@ async fn a_row_never_gives_an_amended_decision_as_current(db: PgPool) {
     assert_eq!(first(&world, "simplicity").await.detail_html, "Amended since: One table, for <mark>simplicity</mark>.");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_published_comment_or_summary_is_a_row_of_its_own(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -102,7 +102,7 @@ async fn a_published_comment_or_summary_is_a_row_of_its_own(db: PgPool) {
     assert_eq!(search(&world, "replicas").await.total, 0);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn edits_leave_the_postings_that_a_new_index_has_and_deleting_leaves_none(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -123,7 +123,7 @@ async fn edits_leave_the_postings_that_a_new_index_has_and_deleting_leaves_none(
     assert_eq!(count_postings(&world).await, 0);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(own_database)]
 async fn after_an_upgrade_or_a_restore_search_answers_while_the_index_is_built(db: PgPool) {
     let world = library(db).await;
     let before = search(&world, "queue of letters").await;
@@ -134,13 +134,13 @@ async fn after_an_upgrade_or_a_restore_search_answers_while_the_index_is_built(d
     assert_eq!(search(&world, "queue of letters").await, before);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_edit_is_stored_while_its_design_is_being_indexed(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
-    let blocker = crate::fixture::block_writes(&world, "search_postings").await;
+    let blocker = testkit::world::block_writes(&world, "search_postings").await;
     let edit = async {
-        crate::fixture::wait_for_blocked_queries(&world.db, 1).await;
+        testkit::world::wait_for_blocked_queries(&world.db, 1).await;
         world.write(&world.ada, proposal, "Typed meanwhile.").await;
         blocker.rollback().await.unwrap();
     };
@@ -149,7 +149,7 @@ async fn an_edit_is_stored_while_its_design_is_being_indexed(db: PgPool) {
     assert_eq!(numbers(&world, "meanwhile").await, [1]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_comment_that_is_deleted_while_it_is_being_indexed_is_not_counted(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -158,9 +158,9 @@ async fn a_comment_that_is_deleted_while_it_is_being_indexed_is_not_counted(db: 
         world.service.rank_due_designs().await.unwrap();
         world.service.call(&world.cy, Reply { thread, body: "A walrus.".into() }).await.unwrap();
         // Lets the triggers delete postings, and stops the indexer after it has read the comment.
-        let mut blocker = crate::fixture::block_writes(&world, "search_postings").await;
+        let mut blocker = testkit::world::block_writes(&world, "search_postings").await;
         let deletion = async {
-            crate::fixture::wait_for_blocked_queries(&world.db, 1).await;
+            testkit::world::wait_for_blocked_queries(&world.db, 1).await;
             sqlx::query(delete).execute(&mut *blocker).await.unwrap();
             blocker.commit().await.unwrap();
         };
@@ -169,7 +169,7 @@ async fn a_comment_that_is_deleted_while_it_is_being_indexed_is_not_counted(db: 
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_erasure_masks_whole_names_and_queues_only_the_designs_that_have_them(db: PgPool) {
     let world = World::new(db).await;
     accept(&world, draft(&world, "Format", "Plain files.").await, "Use Markdown, says @Ada Lovelace.").await;
@@ -182,7 +182,7 @@ async fn an_erasure_masks_whole_names_and_queues_only_the_designs_that_have_them
     assert_eq!((numbers(&world, "markdown").await, numbers(&world, "lovelace").await), (vec![1], vec![]));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_moved_design_is_found_in_its_new_team_and_among_the_archived_of_the_old(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;

@@ -7,9 +7,9 @@ use model::ids::ProposalId;
 use model::proposal::ClosedAs;
 use model::search::EarlierDecision;
 use sqlx::PgPool;
+use testkit::world::{SLUG, World};
 
 use super::{accept, draft, reject};
-use crate::fixture::{SLUG, World};
 
 pub(super) const REFUNDS: &str = "A merchant who wants to refund a payment writes a ticket to support, and waits. We propose a refund \
     button on each payment in the dashboard. Large refunds wait for a second person.";
@@ -32,7 +32,7 @@ pub(super) async fn related(world: &World, proposal: ProposalId) -> Vec<EarlierD
     world.service.call(&world.vi, ListRelatedDesigns { proposal }).await.unwrap()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_draft_meets_the_decided_designs_on_its_subject_as_it_is_typed(db: PgPool) {
     let world = World::new(db).await;
     let by_link = decide(&world).await;
@@ -69,7 +69,7 @@ async fn a_draft_meets_the_decided_designs_on_its_subject_as_it_is_typed(db: PgP
     assert_eq!(imported_from("keys.md").await, "Keys rotate daily.", "an import writes no decision");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn two_designs_are_not_alike_because_of_their_template(db: PgPool) {
     let world = World::new(db).await;
     for template in sample::templates::all() {

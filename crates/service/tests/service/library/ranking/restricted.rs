@@ -11,10 +11,10 @@ use model::thread::Kind;
 use serde_json::json;
 use service::DesignImport;
 use sqlx::PgPool;
+use testkit::world::{SLUG, World, read};
 
 use super::related::{REFUNDS, decide, related};
 use super::{draft, request, search};
-use crate::fixture::{SLUG, World, read};
 
 /// It has common words and its own, a phrase, a word that others have corrected, and one that is a correction.
 const SECRET: &str = "The kestrel merchant refunds a payment, refunds a ticket and refunds a second person. Dashbaord. Refurbish the logs.";
@@ -33,7 +33,7 @@ async fn answers(world: &World, proposal: ProposalId) -> Vec<String> {
     answers
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn adding_a_restricted_design_changes_no_byte_for_a_non_reader(db: PgPool) {
     let world = World::new(db).await;
     decide(&world).await;

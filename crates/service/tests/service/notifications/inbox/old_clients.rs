@@ -10,11 +10,11 @@ use model::review::Verdict;
 use model::thread::Kind;
 use model::token::Scope;
 use sqlx::PgPool;
+use testkit::world::{World, conflict_code, invalid_field};
 
 use super::NOTHING;
-use crate::fixture::{World, conflict_code, invalid_field};
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_four_lists_come_in_pages_and_their_items_are_marked_as_done_and_restored(db: PgPool) {
     let world = World::new(db).await;
     let clear = async || sqlx::query("delete from inbox").execute(&world.db).await.unwrap();
@@ -71,7 +71,7 @@ async fn check_marking_as_done(world: &World) {
         let answer = world.service.call(stranger, MarkInboxItemDone { item: id }).await;
         assert!(matches!(answer, Err(AppError::NotFound(_))), "{answer:?}");
     }
-    let reading = Caller { token: Some(crate::fixture::used_token(world.team, Scope::Read)), ..world.bo.clone() };
+    let reading = Caller { token: Some(testkit::world::used_token(world.team, Scope::Read)), ..world.bo.clone() };
     assert!(matches!(world.service.call(&reading, MarkInboxItemDone { item: id }).await, Err(AppError::Forbidden(_))));
     world.service.call(&world.bo, MarkInboxItemDone { item: id }).await.unwrap();
     world.service.call(&world.bo, MarkInboxItemDone { item: id }).await.unwrap();

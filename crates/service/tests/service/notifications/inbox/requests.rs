@@ -4,11 +4,11 @@ use api::proposals::{FindCandidates, SendForReview};
 use api::reviews::{DeclineReview, DismissReview, ExcuseReviewer, GetReviewBoard, WithdrawReview};
 use model::review::Verdict;
 use sqlx::PgPool;
+use testkit::world::{World, conflict_code, create_member, invalid_field};
 
 use super::NOTHING;
-use crate::fixture::{World, conflict_code, create_member, invalid_field};
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_reviewer_who_became_a_viewer_is_not_requested_again(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -43,7 +43,7 @@ async fn a_reviewer_who_became_a_viewer_is_not_requested_again(db: PgPool) {
     assert!(world.service.call(&world.ada, FindCandidates { proposal, like: "Sam".into() }).await.unwrap().is_empty());
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_reviewer_who_declines_is_not_pending_until_requested_by_name_again(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -80,7 +80,7 @@ async fn a_reviewer_who_declines_is_not_pending_until_requested_by_name_again(db
     assert_eq!(world.your_turn(&world.bo).await, ["Ada asked you to review revision 2"]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_excused_reviewer_is_not_pending_until_requested_by_name_again(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -92,7 +92,7 @@ async fn an_excused_reviewer_is_not_pending_until_requested_by_name_again(db: Pg
     assert_eq!(world.your_turn(&world.bo).await, ["Ada asked you to review revision 1"]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_review_can_be_reassigned_only_to_an_eligible_reviewer(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -111,7 +111,7 @@ async fn a_review_can_be_reassigned_only_to_an_eligible_reviewer(db: PgPool) {
     assert_eq!(world.reviewers(proposal).await, ["Bo: Asked by Ada; passed the review to someone else", "Cy: Reviewing for Bo, awaited"]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_withdrawn_or_dismissed_review_is_pending_again_and_leaves_the_authors_inbox(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;

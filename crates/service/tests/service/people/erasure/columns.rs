@@ -206,7 +206,7 @@ fn assert_within(some: &BTreeSet<String>, all: &BTreeSet<String>, complaint: &st
     assert!(others.is_empty(), "{complaint}: {others:?}");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn every_column_that_can_hold_words_is_on_a_list(db: PgPool) {
     let existing: BTreeSet<String> = catalogue(&db).await.into_iter().map(|(name, _)| name).collect();
     let known = columns(&[ERASED, MASKED, LISTED, COPIES, IMPERSONAL].concat());
@@ -214,7 +214,7 @@ async fn every_column_that_can_hold_words_is_on_a_list(db: PgPool) {
     assert_within(&known, &existing, "these columns no longer exist");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_erased_columns_lose_the_name_and_only_masked_ones_keep_it(db: PgPool) {
     let (world, quax, operator) = world_with_quax(db).await;
     sync_by_quax(&world).await;
@@ -230,7 +230,7 @@ async fn the_erased_columns_lose_the_name_and_only_masked_ones_keep_it(db: PgPoo
     assert_eq!(plan.still_named_in, [""; 0], "the plan lists nothing that goes");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_name_that_is_typed_into_a_listed_column_is_in_the_plan(db: PgPool) {
     let (world, quax, _) = world_with_quax(db).await;
     sync_by_quax(&world).await;

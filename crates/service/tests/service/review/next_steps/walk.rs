@@ -11,19 +11,19 @@ use rand::rngs::StdRng;
 use rand::seq::IndexedRandom;
 use rand::{Rng, SeedableRng};
 use sqlx::PgPool;
+use testkit::random::cases;
+use testkit::world::{SLUG, World, service};
 
 use super::Scene;
-use crate::fixture::{SLUG, World, service};
-use crate::random::cases;
 
 const RANDOM_ACTS: usize = 16;
 
 /// Far more than four willing people need.
 const MAX_STEPS: usize = 40;
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn somebody_always_has_a_next_step_and_every_surface_names_it(db: PgPool) {
-    let (world, (count, first)) = (World::new(db).await, cases("QUORUM_REVIEWS", 2));
+    let (world, (count, first)) = (World::new(db).await, cases("QUORUM_REVIEWS", 5));
     let (mut met, mut emails) = (HashSet::new(), 0);
     for seed in first..first + count {
         let mut random = StdRng::seed_from_u64(seed);

@@ -8,7 +8,7 @@ async fn set_cover(world: &World, cover: ApprovalScope) {
     world.service.call(&world.di, SetPolicy { team: SLUG.into(), policy: Policy { cover, ..Policy::default() } }).await.unwrap();
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_unchanged_text_is_sent_again_and_reviewed_from_the_new_version(db: PgPool) {
     let world = World::new(db).await;
     accept(&world, TEXT).await;
@@ -32,7 +32,7 @@ async fn an_unchanged_text_is_sent_again_and_reviewed_from_the_new_version(db: P
     merge(&world, proposal).await;
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn going_back_to_the_revision_does_not_undo_a_version_even_with_an_override(db: PgPool) {
     let world = World::new(db).await;
     accept(&world, TEXT).await;

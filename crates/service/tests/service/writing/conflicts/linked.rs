@@ -3,14 +3,14 @@
 use api::conflicts::ResolveConflict;
 use model::conflict::Resolution;
 use sqlx::PgPool;
+use testkit::world::{World, conflict_code};
 
 use super::{accept, conflicts, merge, propose, resolve};
-use crate::fixture::{World, conflict_code};
 
 const FOOTNOTES: [&str; 3] = ["One.\n\nTwo.\n", "One.[^a]\n\nTwo.\n\n[^a]: Mine.\n", "One.\n\nTwo.[^a]\n\n[^a]: Theirs.\n"];
 const LINK: [&str; 3] = ["Read it.\n\nEnd.\n\n[a]: /a\n", "Read it.\n\nEnd.\n", "Read [a].\n\nEnd.\n\n[a]: /a\n"];
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn one_choice_settles_a_definition_and_its_citations(db: PgPool) {
     let world = World::new(db).await;
     for ([base, mine, theirs], chosen, resolution) in
@@ -35,7 +35,7 @@ async fn one_choice_settles_a_definition_and_its_citations(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn passages_that_were_rewritten_by_hand_are_resolved_alone(db: PgPool) {
     let (world, [base, mine, theirs]) = (World::new(db).await, FOOTNOTES);
     accept(&world, base).await;

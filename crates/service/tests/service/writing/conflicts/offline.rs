@@ -10,10 +10,10 @@ use model::ids::ProposalId;
 use model::review::Verdict;
 use rooms::wire;
 use sqlx::PgPool;
+use testkit::outlet::room_channel;
+use testkit::world::{SLUG, World};
 
 use super::{TEXT, accept, authors, conflicts, merge_text, moved, propose, resolve, sides};
-use crate::fixture::{SLUG, World};
-use crate::outlet::room_channel;
 use crate::writing::unsent::Device;
 
 /// Returns a proposal of Ada's without changes, and a device that has it.
@@ -38,7 +38,7 @@ async fn come_back(world: &World, proposal: ProposalId, device: &Device) {
     world.service.run_due_jobs().await.unwrap();
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_offline_edit_conflicts_with_a_version_that_it_has_missed(db: PgPool) {
     let (world, proposal, device) = go_offline(db).await;
     device.replace("30", "60");
@@ -59,7 +59,7 @@ async fn an_offline_edit_conflicts_with_a_version_that_it_has_missed(db: PgPool)
     assert_eq!(world.text(proposal).await, TEXT.replace("30", "10").replace('5', "9"));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn offline_edits_and_deletions_follow_a_section_that_was_moved(db: PgPool) {
     let world = World::new(db).await;
     accept(&world, TEXT).await;
@@ -78,7 +78,7 @@ async fn offline_edits_and_deletions_follow_a_section_that_was_moved(db: PgPool)
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_offline_edit_of_the_accepted_words_is_no_conflict(db: PgPool) {
     let (world, proposal, _) = go_offline(db).await;
     merge_text(&world, &TEXT.replace("30", "10")).await;
@@ -89,7 +89,7 @@ async fn an_offline_edit_of_the_accepted_words_is_no_conflict(db: PgPool) {
     assert_eq!((world.text(proposal).await, conflicts(&world, proposal).await), (expected, Vec::new()));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_version_that_a_browser_returns_after_the_repeated_merge_is_not_doubled(db: PgPool) {
     let (world, proposal, device) = go_offline(db).await;
     device.replace("One table", "One wide table");
@@ -98,7 +98,7 @@ async fn a_version_that_a_browser_returns_after_the_repeated_merge_is_not_double
     assert_eq!((world.text(proposal).await, conflicts(&world, proposal).await), (TEXT.replace("One table", "One wide table"), Vec::new()));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_offline_edit_that_a_hold_has_delayed_still_conflicts(db: PgPool) {
     let (world, proposal, device) = go_offline(db).await;
     device.replace("30", "60");
@@ -116,7 +116,7 @@ async fn an_offline_edit_that_a_hold_has_delayed_still_conflicts(db: PgPool) {
     assert_eq!(sides(&world, proposal).await, [["The timeout is 60 seconds.", "The timeout is 10 seconds."]]);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn an_offline_edit_conflicts_in_the_new_proposal_if_its_own_was_closed_or_merged(db: PgPool) {
     let world = World::new(db).await;
     accept(&world, TEXT).await;
@@ -139,7 +139,7 @@ async fn an_offline_edit_conflicts_in_the_new_proposal_if_its_own_was_closed_or_
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test(own_database)]
 async fn an_offline_edit_waits_while_it_cannot_be_checked(db: PgPool) {
     let (world, proposal, device) = go_offline(db.clone()).await;
     device.replace("30", "60");

@@ -177,11 +177,11 @@ fn fill(part: usize, value: usize, pictures: &[String; VALUES]) -> String {
     FORMS[part].replace('#', &if part == UPLOADED { pictures[value].clone() } else { (value + 1).to_string() })
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn no_merge_removes_an_accepted_change_without_a_later_approval(db: PgPool) {
     let (world, mut tally) = (World::new(db).await, Tally::default());
     let pictures = upload(&world).await;
-    let (count, first) = cases("QUORUM_PARALLEL", 4);
+    let (count, first) = cases("QUORUM_PARALLEL", 12);
     for seed in first..first + count {
         let mut play = Play::new(&world, &pictures, seed).await;
         for _ in 0..STEPS {

@@ -42,7 +42,7 @@ async fn shown(world: &World, proposal: ProposalId) -> String {
     world.service.call(&world.vi, ListPictures { proposal }).await.unwrap().pictures[PATH].clone()
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn two_replacements_conflict_and_either_can_be_kept(db: PgPool) {
     let world = World::new(db).await;
     let [old, mine, theirs] = upload(&world).await;
@@ -62,7 +62,7 @@ async fn two_replacements_conflict_and_either_can_be_kept(db: PgPool) {
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_later_picture_replaces_the_conflict_and_an_accepted_one_follows_it(db: PgPool) {
     let world = World::new(db).await;
     let [old, mine, first, second] = upload(&world).await;
@@ -75,7 +75,7 @@ async fn a_later_picture_replaces_the_conflict_and_an_accepted_one_follows_it(db
     assert_eq!((shown(&world, same).await, conflicts(&world, same).await), (second, Vec::new()));
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_replacement_conflicts_with_a_removal_on_either_side(db: PgPool) {
     let world = World::new(db).await;
     let [old, mine, theirs] = upload(&world).await;

@@ -15,13 +15,13 @@ use rooms::{ServerEdit, TextChange};
 use serde_json::json;
 use sqlx::PgPool;
 use sqlx::postgres::types::PgInterval;
+use testkit::world::{SLUG, TEXT, World, conflict_code, invalid_field};
 use time::{Duration, OffsetDateTime};
 use uuid::Uuid;
 
 use super::{TimedWorld, count_restores, entries, sentences, text};
-use crate::fixture::{SLUG, TEXT, World, conflict_code, invalid_field};
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn restoring_a_text_is_an_attributed_edit_that_can_be_undone(db: PgPool) {
     let timed = TimedWorld::new(db).await;
     let world = &timed.world;
@@ -64,7 +64,7 @@ async fn restoring_a_text_is_an_attributed_edit_that_can_be_undone(db: PgPool) {
     assert_eq!(same.before, None, "it reads so already");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn the_initial_text_can_be_replaced_immediately_and_restored(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
@@ -77,7 +77,7 @@ async fn the_initial_text_can_be_replaced_immediately_and_restored(db: PgPool) {
     assert_eq!(world.text(proposal).await, TEXT);
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_replaced_text_is_kept_when_later_sessions_are_combined(db: PgPool) {
     let timed = TimedWorld::new(db).await;
     let world = &timed.world;
@@ -104,7 +104,7 @@ async fn a_replaced_text_is_kept_when_later_sessions_are_combined(db: PgPool) {
     assert!(matches!(gone, Err(AppError::NotFound(_))), "{gone:?}");
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn restoring_requires_write_access_and_a_writable_proposal(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
@@ -139,17 +139,17 @@ async fn restoring_requires_write_access_and_a_writable_proposal(db: PgPool) {
     assert!(restore(&world.cy).await.unwrap().before.is_some());
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn edits_made_during_a_restore_are_not_lost(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.sent_proposal().await;
     let mut words = Vec::new();
     let writing = async {
         for n in 0..40 {
-            let word = format!("word{n} ");
-            let text = format!("{word}{}", world.text(proposal).await);
+            let typed = format!("word{n} ");
+            let text = format!("{typed}{}", world.text(proposal).await);
             world.write(&world.di, proposal, &text).await;
-            words.push(word);
+            words.push(typed);
         }
     };
     let restoring = async {
@@ -162,12 +162,12 @@ async fn edits_made_during_a_restore_are_not_lost(db: PgPool) {
     let (texts, told) = count_restores(&world).await;
     assert_eq!(texts, told, "each says whose it is");
     let live = world.text(proposal).await;
-    for word in words {
-        assert!(live.contains(&word) || kept.iter().any(|text| text.contains(&word)), "“{word}” is nowhere");
+    for typed in words {
+        assert!(live.contains(&typed) || kept.iter().any(|text| text.contains(&typed)), "“{typed}” is nowhere");
     }
 }
 
-#[sqlx::test(migrator = "db::MIGRATIONS")]
+#[testkit::test]
 async fn a_restore_that_changes_nothing_stores_nothing(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;

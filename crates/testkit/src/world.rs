@@ -1,4 +1,4 @@
-//! The fixture of the service tests: a team, its people, and helpers that take a proposal through review.
+//! A team, its people, and helpers that take a proposal through review.
 
 use std::time::Duration;
 
@@ -71,6 +71,7 @@ impl World {
     }
 
     /// Returns the same world with a service whose clock stands at `now`.
+    #[must_use]
     pub fn at(&self, now: time::OffsetDateTime) -> Self {
         Self { service: service(&self.db, Clock::from_fn(move || now)), ..self.clone() }
     }

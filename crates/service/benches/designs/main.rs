@@ -4,11 +4,8 @@
 //! `DATABASE_URL=postgres://… cargo bench -p service --bench designs` creates a temporary database on that server, fills it (about five
 //! minutes), measures through the service and drops it. It does not use criterion, because the targets are percentiles, not means.
 
-#[path = "designs/crowded.rs"]
 mod crowded;
-#[path = "designs/fill.rs"]
 mod fill;
-#[path = "designs/ranked.rs"]
 mod ranked;
 
 use std::time::{Duration, Instant};

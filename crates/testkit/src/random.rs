@@ -1,4 +1,4 @@
-//! Settings for randomised tests: `make test` runs the same few cases every time, `make prove` runs many others.
+//! Settings for randomised tests: a normal run tries the same few cases every time, and `make prove` many others.
 
 /// Reads a number from the environment.
 #[expect(clippy::disallowed_methods, reason = "a test has no settings but these")]

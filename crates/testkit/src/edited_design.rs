@@ -5,8 +5,6 @@
 use rand::rngs::StdRng;
 use rand::{Rng, SeedableRng};
 
-// The service's tests include this file by its path.
-#[path = "edited_design/checks.rs"]
 mod checks;
 
 /// Words that repeat, as in real prose.

@@ -3,7 +3,7 @@
 use std::process::ExitCode;
 
 use clap::{CommandFactory, Parser};
-use quorum_client::cli::{self, Command};
+use client::cli::{self, Command};
 
 /// Write a design in a local file, and take it through its review in Quorum.
 #[derive(Parser)]
