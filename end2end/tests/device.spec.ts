@@ -9,7 +9,7 @@ test.use({ serviceWorkers: 'allow' })
 
 const TEXT = '# Ledger\n\nEvery payment is written twice.\n'
 
-test('a previously opened proposal opens offline, and its edits arrive once', async ({ team }) => {
+test('a previously opened proposal opens offline, and its edits arrive once', { tag: '@main' }, async ({ team }) => {
   const { page, context, email } = await team.signInAs('Ann')
   const design = await team.restClient(email).createDesign('Ledger', TEXT)
   await openAndCache(page, team, design)

@@ -12,7 +12,7 @@ async function addDraftComment (page: Page, passage: string, words: string): Pro
   await expect(card(page, words)).toContainText('Only you see this')
 }
 
-test('draft comments are private until the review is submitted', async ({ team }) => {
+test('draft comments are private until the review is submitted', { tag: '@main' }, async ({ team }) => {
   const [ann, rita] = [await team.signInAs('Ann'), await team.signInAs('Rita', 'commenter')]
   const api = team.restClient(ann.email)
   const { proposal } = await api.createDesign('Ledger', TEXT)

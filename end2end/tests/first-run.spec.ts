@@ -80,7 +80,7 @@ async function countFirstHints(): Promise<number> {
   return document.querySelectorAll('.cm-hint').length
 }
 
-test('the guide leads from the printed link to a merged review and a "Why?"', async ({ servers }) => {
+test('the guide leads from the printed link to a merged review and a "Why?"', { tag: '@main' }, async ({ servers }) => {
   const visitor = await Visitor.arrive(servers, { width: 1440, height: 900 })
   const { page, guide } = visitor
   await visitor.expectStep('Mira has answered them')

@@ -61,7 +61,7 @@ test('an editor who opens a ready design can merge or review it at once', async 
   await expect(bo.page.getByRole('dialog', { name: 'Merge revision 1' })).toBeVisible()
 })
 
-test('`e` goes on from the last point into the other changes, and Finish names those that are left', async ({ team }) => {
+test('`e` goes on from the last point into the other changes, and Finish names those that are left', { tag: '@main' }, async ({ team }) => {
   const filler = 'It is booked once and checked twice. '.repeat(70)
   const parts = ['Keys', 'Storage', 'Retries', 'Rollout'].map(
     (name) => `## ${name}\n\nThe ${name.toLowerCase()} plan is old. ${filler}\n\n${filler}\n`,

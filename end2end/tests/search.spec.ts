@@ -7,7 +7,7 @@ const TEXT = `# Orders\n\n${'Filler.\n\n'.repeat(60)}## Storage\n\n${PASSAGE}\n`
 const SUMMARY = 'Fine, as long as the backlog is watched.'
 const OBJECTION = 'Redis loses data in a failover.'
 
-test('a word leads to its passage and to its thread, before and after the merge', async ({ team }) => {
+test('a word leads to its passage and to its thread, before and after the merge', { tag: '@main' }, async ({ team }) => {
   const { page, email } = await team.signInAs('Ann')
   const api = team.restClient(email)
   const { proposal } = await api.createDesign('Orders', TEXT)

@@ -11,7 +11,7 @@ const NEW_PASSWORD = 'another horse, another staple'
 /** Rejected forms show up as console errors. */
 const REJECTED = /status of (401|403|404|422|503)/
 
-test('signing in returns to the original page, also after a wrong password, and never to another site', async ({ team }) => {
+test('signing in returns to the original page, also after a wrong password, and never to another site', { tag: '@main' }, async ({ team }) => {
   team.allowErrors(REJECTED)
   const email = team.addMember('Ann')
   const { page } = await team.visit()

@@ -5,7 +5,7 @@ import { createGroup } from '../fixtures/groups.ts'
 import { button, card, comment } from '../fixtures/points.ts'
 import { bar, chooseMode, createDesign, editor, hydrated, openChecks, submitReview, replaceWords, saved, sendForReview, typeAtEnd } from '../fixtures/proposal.ts'
 
-test('two people write a proposal, two others review it, it is merged and survives a restart', async ({ team, quorum, servers }) => {
+test('two people write a proposal, two others review it, it is merged and survives a restart', { tag: '@main' }, async ({ team, quorum, servers }) => {
   const [author, second, reviewer] = [await team.signInAs('Ann Author'), await team.signInAs('Sam Second'), await team.signInAs('Rita Reviewer', 'commenter')]
   const guard = await team.signInAs('Gus Guard', 'commenter')
   await createGroup((await team.signInAs('Ada Admin', 'admin')).page, team.slug, '@security', [guard])

@@ -6,7 +6,7 @@ import { open } from '../fixtures/review.ts'
 
 const TEXT = '# Ledger\n\nEvery payment is written twice.\n\nOne table holds the entries.\n'
 
-test('a commenter suggests, undoes and suggests again, an editor accepts, and both see the same text', async ({ team }) => {
+test('a commenter suggests, undoes and suggests again, an editor accepts, and both see the same text', { tag: '@main' }, async ({ team }) => {
   const { ann, bo } = await openForTwo(team, TEXT, 'commenter')
   await expect(editor(bo.page)).toHaveAttribute('aria-label', /Your edits become suggestions/)
   const card = ann.page.getByRole('article', { name: 'Suggestion by Bo' })

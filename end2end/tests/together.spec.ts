@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test'
 import { expect, test } from '../fixtures/quorum.ts'
 import { editor, exportedText, openForTwo, saved, status, typeAtEnd } from '../fixtures/proposal.ts'
 
-test('concurrent and offline edits reach both browsers and the server', async ({ team }) => {
+test('concurrent and offline edits reach both browsers and the server', { tag: '@main' }, async ({ team }) => {
   const { ann, bo: ben } = await openForTwo(team, 'Begin.\n', 'editor')
   for (const { page } of [ann, ben]) await expect(editor(page)).toContainText('Begin.')
 

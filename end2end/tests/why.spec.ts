@@ -11,7 +11,7 @@ const ANSWER = 'Three days covers a weekend.'
 const REASON = 'A batch came back on day five.'
 const SUMMARY = 'Every payment carries a key.'
 
-test('a stranger gets from one word to the passage, the argument and the decision in three clicks', async ({ team }) => {
+test('a stranger gets from one word to the passage, the argument and the decision in three clicks', { tag: '@main' }, async ({ team }) => {
   await mergeAfterDebate(team)
   const { page } = await team.signInAs('Vera', 'viewer')
   await page.goto(`/teams/${team.slug}`)
