@@ -1,3 +1,4 @@
+import path from 'node:path'
 import { defineConfig } from '@playwright/test'
 import { EVERY_VARIANT } from './fixtures/accessibility.ts'
 
@@ -23,7 +24,8 @@ export default defineConfig({
   // The longest tests take two minutes while a shared machine is at its slowest.
   timeout: 240_000,
   expect: { timeout: 30_000 },
-  reporter: [['list']],
+  // The path is absolute, because configurations in other folders extend this one.
+  reporter: [['list'], [path.join(import.meta.dirname, 'fixtures/page-loads-reporter.ts')]],
   use: {
     launchOptions: { ...chromium, args: [...args, ...SHORT_LIVED] },
     viewport: { width: 1280, height: 800 },
