@@ -1,5 +1,6 @@
 // A team's first year: a new name, a leaver with an heir, a new hire with her address, a moved design and an erased person.
 import type { Locator, Page } from '@playwright/test'
+import { RestClient } from '../fixtures/program.ts'
 import { hydrated } from '../fixtures/proposal.ts'
 import { audit, expect, signIn, test } from '../fixtures/quorum.ts'
 import { restrictToListed } from '../fixtures/share.ts'
@@ -26,13 +27,14 @@ async function confirm(dialog: Locator, button: string): Promise<void> {
 
 test('a team lives through a year', { tag: '@prove' }, async ({ team, quorum }) => {
   team.allowErrors(/status of 404/)
-  const [lea, { page: heir }, { page: admin, email }] = [
-    team.addMember(LEAVER),
-    await team.signInAs('Hal'),
-    await team.signInAs('Ada', 'admin'),
-  ]
+  // The commands also write to the logs, from which her name must be erased.
+  const lea = `lea.quaxley@${team.slug}.example.org`
+  quorum.insertAccount(lea, LEAVER)
+  quorum.command('team', 'add', '--team', team.slug, '--account', lea, '--role', 'editor')
+  const token = quorum.command('token', 'create', '--account', lea, '--team', team.slug, '--scope', 'write')
+  const [{ page: heir }, { page: admin, email }] = [await team.signInAs('Hal'), await team.signInAs('Ada', 'admin')]
   const [old, slug, other] = [`/teams/${team.slug}`, `${team.slug}-new`, `${team.slug}-core`]
-  const [byLea, byAda] = [team.restClient(lea), team.restClient(email)]
+  const [byLea, byAda] = [new RestClient(team.url, team.slug, token), team.restClient(email)]
   for (const [title, author, reviewer, asked] of [
     ['Ledger', byLea, byAda, email],
     ['Queues', byAda, byLea, lea],
