@@ -1,15 +1,16 @@
 // Where e-mail is set up, an address is confirmed by a mailed code.
-import { call, REFUSED, test } from '../fixtures/company.ts'
+import { REFUSED, test } from '../fixtures/company.ts'
 import { openDialog } from '../fixtures/dialogs.ts'
 import { hydrated } from '../fixtures/proposal.ts'
 import { expect, PASSWORD } from '../fixtures/quorum.ts'
+import { callAs } from '../fixtures/rpc.ts'
 
 test('signing up asks for the code that was mailed to the address', async ({ team, mail }) => {
   team.allowErrors(REFUSED)
-  const invited = await call(team, await team.signInAs('Ada Admin', 'admin'), 'teams/invite', { team: team.slug, email: '', role: 'editor' })
+  const { link } = await callAs<{ link: string }>(team, team.admin, 'teams/invite', { team: team.slug, email: '', role: 'editor' })
   const email = `nia@${team.slug}.example.org`
   const { page } = await team.visit()
-  await page.goto((await invited.json() as { link: string }).link)
+  await page.goto(link)
   await hydrated(page)
   await page.getByLabel('Your name').fill('Nia New')
   await page.getByLabel('E-mail').fill(email)

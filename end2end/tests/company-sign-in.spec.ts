@@ -1,8 +1,9 @@
 // The first sign-in through a company's provider, and whose account it opens.
 import type { Page } from '@playwright/test'
-import { arrive, call, hire, REFUSED, signInWithAcme, test } from '../fixtures/company.ts'
+import { arrive, hire, REFUSED, signInWithAcme, test } from '../fixtures/company.ts'
 import { hydrated } from '../fixtures/proposal.ts'
 import { audit, expect, PASSWORD } from '../fixtures/quorum.ts'
+import { callAs } from '../fixtures/rpc.ts'
 
 test('a mailed link leads through the first company sign-in to the proposal that it names', async ({ team, quorum, provider, mail }) => {
   const rita = team.addMember('Rita', 'commenter')
@@ -24,7 +25,7 @@ test('a mailed link leads through the first company sign-in to the proposal that
 
   // A colleague to whom she forwards it has no account yet. He gets one, and a rule lets him in.
   const rule = { team: team.slug, 'rule[provider]': 'acme', 'rule[value]': '*', 'rule[role]': 'viewer', 'rule[group]': '' }
-  await expect(await call(team, await team.signInAs('Ada Admin', 'admin'), 'rules/add', rule)).toBeOK()
+  await callAs(team, team.admin, 'rules/add', rule)
   hire(provider, team, 'Noah')
   const noah = await arrive(team, 'Noah', link)
   await expect(noah.page).toHaveURL(revision)

@@ -1,6 +1,7 @@
 // The log of decisions, and time zones.
 import { hydrated } from '../fixtures/proposal.ts'
-import { audit, expect, signIn, test, type Visitor } from '../fixtures/quorum.ts'
+import { audit, expect, test, type Visitor } from '../fixtures/quorum.ts'
+import { startSession } from '../fixtures/rpc.ts'
 
 async function moveToTokyo({ page, context }: Visitor): Promise<void> {
   await (await context.newCDPSession(page)).send('Emulation.setTimezoneOverride', { timezoneId: 'Asia/Tokyo' })
@@ -44,8 +45,7 @@ test('a new team is in its creator’s time zone, which an admin can change', as
   const operator = await team.visit()
   const { page } = operator
   await moveToTokyo(operator)
-  await page.goto('/sign-in')
-  await signIn(page, 'operator@example.org')
+  await startSession(operator.context, team.url, 'operator@example.org')
   await page.goto('/operator/teams')
   await hydrated(page)
   await page.getByRole('button', { name: 'New team' }).click()

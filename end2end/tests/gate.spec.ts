@@ -2,7 +2,8 @@
 import { confirmMerge, openRecord } from '../fixtures/merge.ts'
 import type { Page } from '@playwright/test'
 import { audit, expect, test } from '../fixtures/quorum.ts'
-import { act, hydrated, openChecks, submitReview } from '../fixtures/proposal.ts'
+import { act, hydrated, openChecks } from '../fixtures/proposal.ts'
+import { callAs } from '../fixtures/rpc.ts'
 
 test('an admin sets the merge rules for the team and for one design', async ({ team }) => {
   const { page } = await team.signInAs('Ada Admin', 'admin')
@@ -26,13 +27,13 @@ test('an admin sets the merge rules for the team and for one design', async ({ t
 
 test('an admin overrides an unmet requirement, and the decision records it', async ({ team }) => {
   const { page } = await team.signInAs('Ada Admin', 'admin')
-  const reviewer = await team.signInAs('Rita Reviewer', 'commenter')
+  const reviewer = team.addMember('Rita Reviewer', 'commenter')
   const api = team.restClient(team.addMember('Ed'))
   const { proposal } = await api.createDesign('Ledger', '# Ledger\n\nEvery payment is written twice.\n')
   await api.send(proposal)
   const review = `/teams/${team.slug}/designs/1/proposals/1/review`
-  await open(reviewer.page, review)
-  await submitReview(reviewer.page, 'Request changes', 'Three times.')
+  const judge = (verdict: string, summary: string): Promise<unknown> => callAs(team, reviewer, 'reviews/submit', { proposal: proposal.id, revision: 1, verdict, summary })
+  await judge('request_changes', 'Three times.')
   await open(page, review)
   const gate = (await openChecks(page)).getByRole('region', { name: 'Things left' })
   // Rita's approval would meet two requirements, and is one thing.
@@ -51,7 +52,7 @@ test('an admin overrides an unmet requirement, and the decision records it', asy
   await demand.getByLabel(/^More about/).click()
   await demand.getByRole('button', { name: 'Remove override' }).click()
   await expect(gate.getByText('Not met:')).toHaveCount(1)
-  await submitReview(reviewer.page, 'Approve', 'Twice will do.')
+  await judge('approve', 'Twice will do.')
   await expect(gate).toContainText('Nothing left to do')
 
   await act(page, 'Merge')

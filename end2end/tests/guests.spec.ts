@@ -7,6 +7,7 @@ import type { Proposal, RestClient } from '../fixtures/program.ts'
 import { chooseMode, hydrated, openChecks, saved, typeAtEnd } from '../fixtures/proposal.ts'
 import { audit, expect, type TestTeam } from '../fixtures/quorum.ts'
 import { openShare } from '../fixtures/share.ts'
+import { callAs } from '../fixtures/rpc.ts'
 
 const WORDS = 'Every payment is written twice.'
 const LINK = /http:\S+\/shared\/\S+/
@@ -14,7 +15,13 @@ const ENDED = 'This link has expired or was revoked.'
 
 test('a named guest is asked again about a newer revision and signs off, and the link opens nothing for someone it is forwarded to', async ({ team, mail }) => {
   team.allowErrors(REFUSED)
-  const { page, rita, api, proposal } = await openReview(team)
+  const { page } = await team.signInAs('Ada Admin', 'admin')
+  await page.goto(`/teams/${team.slug}/settings/access`)
+  await hydrated(page)
+  await page.getByRole('switch', { name: /guests$/ }).click()
+  await page.getByRole('button', { name: 'Allow guests' }).click()
+  await expect(page.getByText('Saved', { exact: true })).toBeVisible()
+  const { rita, api, proposal } = await openReview(team, page)
   await shareWithRita(page, rita)
   await audit(page)
   const guest = await enter(team, mail, await mail.take(rita, LINK), rita)
@@ -62,7 +69,9 @@ test('a named guest is asked again about a newer revision and signs off, and the
 })
 
 test('a read link works for anyone until it is revoked', async ({ team }) => {
-  const { page } = await openReview(team)
+  const { page } = await team.signInAs('Ada Admin', 'admin')
+  await callAs(team, team.admin, 'teams/guests', { team: team.slug, allowed: true })
+  await openReview(team, page)
   const { page: guest } = await team.visit()
   await guests(page).getByText('Share revision 1').click()
   await guests(page).getByRole('radio', { name: 'Anyone with the link can read' }).check()
@@ -84,21 +93,15 @@ test('a read link works for anyone until it is revoked', async ({ team }) => {
 /** The list of guest links in Share. */
 const guests = (page: Page): Locator => page.getByRole('region', { name: 'Guest links' })
 
-/** Allows guests, sends a design for review and opens Share as the admin. */
-async function openReview (team: TestTeam): Promise<{ page: Page, rita: string, api: RestClient, proposal: Proposal }> {
-  const { page, email } = await team.signInAs('Ada Admin', 'admin')
-  const api = team.restClient(email)
+/** Sends a design for review and opens Share on the admin's page. */
+async function openReview (team: TestTeam, page: Page): Promise<{ rita: string, api: RestClient, proposal: Proposal }> {
+  const api = team.restClient(team.admin)
   const { proposal } = await api.createDesign('Ledger', `# Ledger\n\n${WORDS}\n`)
   await api.send(proposal)
-  await page.goto(`/teams/${team.slug}/settings/access`)
-  await hydrated(page)
-  await page.getByRole('switch', { name: /guests$/ }).click()
-  await page.getByRole('button', { name: 'Allow guests' }).click()
-  await expect(page.getByText('Saved', { exact: true })).toBeVisible()
   await page.goto(`/teams/${team.slug}/designs/1/proposals/1/review`)
   await hydrated(page)
   await openShare(page)
-  return { page, rita: `rita@${team.slug}.bank.example`, api, proposal }
+  return { rita: `rita@${team.slug}.bank.example`, api, proposal }
 }
 
 async function shareWithRita (page: Page, email: string): Promise<void> {

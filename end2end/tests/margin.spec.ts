@@ -3,14 +3,14 @@ import type { Page } from '@playwright/test'
 import { audit, expect, delayRequests, test } from '../fixtures/quorum.ts'
 import { card, confirmed, filterThreads } from '../fixtures/points.ts'
 import { boxOf, chooseMode, hydrated, selectPassage } from '../fixtures/proposal.ts'
-import { openInRead } from '../fixtures/reading.ts'
+import { openInRead, prepareReading } from '../fixtures/reading.ts'
 
 const TEXT = '# Ledger\n\nEvery payment is written twice.\n\nThe ledger has one replica.\n'
 
 test('a passage is highlighted from its selection, even before the script loads, to its card', async ({ team }) => {
-  const { page } = await openInRead(team, TEXT)
+  const { page, address } = await prepareReading(team, TEXT)
   const release = await delayRequests(page, '**/pkg/reader-*.js')
-  await page.reload()
+  await page.goto(address)
   await selectPassage(page, 'one replica')
   release()
   await expect(page.getByRole('button', { name: 'Comment', exact: true })).toBeVisible()

@@ -2,9 +2,10 @@
 import type { Locator, Page } from '@playwright/test'
 import { takeAccess } from '../fixtures/disruptions.ts'
 import { openAccountMenu } from '../fixtures/account-menu.ts'
-import { audit, expect, test, type Person, type TestTeam } from '../fixtures/quorum.ts'
+import { audit, expect, test, type Person, type Role, type TestTeam } from '../fixtures/quorum.ts'
 import type { Design } from '../fixtures/program.ts'
 import { bar, chooseMode, createDesign, editor, exportedText, hydrated, replaceWords, saved, status, typeAtEnd } from '../fixtures/proposal.ts'
+import { callAs } from '../fixtures/rpc.ts'
 
 const STORED_OFFLINE = /Offline, \d+ changes? kept on this device/
 const TEXT = '# Ledger\n\nEvery payment is written twice.\n'
@@ -231,12 +232,11 @@ test('offline suggestions for a closed proposal are kept and sent when it reopen
 })
 
 test('offline edits become suggestions after write access is lost', async ({ team }) => {
-  const admin = await team.signInAs('Ada Admin', 'admin')
   const ann = await team.signInAs('Ann')
   const { page, context } = ann
   const design = await team.restClient(ann.email).createDesign('Ledger', TEXT)
   await openOffline(ann, team, design, 1, '\nMine.')
-  await takeAccess(context, () => setRole(admin.page, team, 'Ann', 'Commenter'))
+  await takeAccess(context, () => setRole(team, ann, 'commenter'))
   await context.setOffline(false)
 
   const panel = unsavedPanel(page)
@@ -256,12 +256,11 @@ test('offline edits become suggestions after write access is lost', async ({ tea
 })
 
 test('rejected edits can be downloaded, and are discarded only after confirmation', async ({ team }) => {
-  const admin = await team.signInAs('Ada Admin', 'admin')
   const ann = await team.signInAs('Ann')
   const { page, context } = ann
   const design = await team.restClient(ann.email).createDesign('Ledger', TEXT)
   await openOffline(ann, team, design, 1, '\nMine.')
-  await takeAccess(context, () => setRole(admin.page, team, 'Ann', 'Viewer'))
+  await takeAccess(context, () => setRole(team, ann, 'viewer'))
   await context.setOffline(false)
 
   const panel = unsavedPanel(page)
@@ -331,12 +330,10 @@ async function merge (team: TestTeam, ann: Person, rita: string, { proposal }: D
   await api.merge(proposal, revision)
 }
 
-async function setRole (page: Page, team: TestTeam, name: string, role: string): Promise<void> {
-  await page.goto(`/teams/${team.slug}/people`)
-  await hydrated(page)
-  const answered = page.waitForResponse('**/rpc/teams/change_role')
-  await page.getByLabel(`Role of ${name}`).selectOption(role)
-  expect((await answered).ok()).toBe(true)
+async function setRole (team: TestTeam, { email }: Person, role: Role): Promise<void> {
+  const { items } = await callAs<{ items: { account: string, email: string }[] }>(team, team.admin, 'teams/members', { team: team.slug })
+  const { account } = items.find((member) => member.email === email)!
+  await callAs(team, team.admin, 'teams/change_role', { team: team.slug, account, role })
 }
 
 /** Counts the unsent changes of all accounts on this device. */

@@ -3,7 +3,8 @@ import type { Page } from '@playwright/test'
 import { endSession } from '../fixtures/disruptions.ts'
 import { arrive, hire, OPERATOR, REFUSED, test } from '../fixtures/company.ts'
 import { hydrated } from '../fixtures/proposal.ts'
-import { audit, expect, signIn, type TestTeam } from '../fixtures/quorum.ts'
+import { audit, expect, type TestTeam } from '../fixtures/quorum.ts'
+import { startSession } from '../fixtures/rpc.ts'
 
 test('the operator tests a provider, and sees who is affected before turning passwords off', async ({ team, provider }) => {
   const ann = team.addMember('Ann')
@@ -84,9 +85,9 @@ test('the operator sees someone’s groups and who depends on a provider, and li
 })
 
 async function openAsOperator (team: TestTeam, path: string): Promise<Page> {
-  const { page } = await team.visit()
+  const { page, context } = await team.visit()
+  await startSession(context, team.url, OPERATOR)
   await page.goto(path)
-  await signIn(page, OPERATOR)
   await hydrated(page)
   return page
 }

@@ -1,15 +1,15 @@
 // With passwords switched off, only company sign-in and operators get in.
-import { call, hire, OPERATOR, REFUSED, signInWithAcme, test } from '../fixtures/company.ts'
+import { hire, OPERATOR, REFUSED, signInWithAcme, test } from '../fixtures/company.ts'
 import { hydrated } from '../fixtures/proposal.ts'
 import { audit, expect, PASSWORD, signIn } from '../fixtures/quorum.ts'
+import { callAs } from '../fixtures/rpc.ts'
 
 const OFF = 'Passwords are switched off on this Quorum.'
 
 test('pages offer only company sign-in, and the form for passwords lets only the operator in', async ({ team, quorum, provider }) => {
   team.allowErrors(REFUSED)
   const ann = team.addMember('Ann')
-  const invited = await call(team, await team.signInAs('Ada Admin', 'admin'), 'teams/invite', { team: team.slug, email: '', role: 'editor' })
-  const { link: invitation } = await invited.json() as { link: string }
+  const { link: invitation } = await callAs<{ link: string }>(team, team.admin, 'teams/invite', { team: team.slug, email: '', role: 'editor' })
   expect(quorum.command('sign-in', 'passwords', 'operators')).toContain(ann)
   expect(() => quorum.command('account', 'reset', '--email', ann, '--public-url', quorum.url)).toThrow(OFF)
 

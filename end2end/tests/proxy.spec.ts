@@ -3,7 +3,8 @@ import type { Page } from '@playwright/test'
 import type { Gateway } from '../fixtures/gateway.ts'
 import { insertFiles } from '../fixtures/picture.ts'
 import { editor, hydrated, saved } from '../fixtures/proposal.ts'
-import { expect, signIn, test as base } from '../fixtures/quorum.ts'
+import { expect, test as base } from '../fixtures/quorum.ts'
+import { startSession } from '../fixtures/rpc.ts'
 
 const PROXY_LIMIT = /A proxy in front of Quorum refused this as too large\. Ask the operator .* client_max_body_size/
 
@@ -14,8 +15,7 @@ const test = base.extend<{ proxied: { page: Page, gateway: Gateway } }>({
     server.createAccount('olive@example.org', 'Olive')
     server.command('team', 'create', '--slug', 'payments', '--name', 'Payments', '--admin', 'olive@example.org')
     const page = await context.newPage()
-    await page.goto('/sign-in')
-    await signIn(page, 'olive@example.org')
+    await startSession(context, gateway.url, 'olive@example.org')
     await use({ page, gateway })
   },
 })

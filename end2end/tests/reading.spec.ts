@@ -5,7 +5,7 @@ import { openAccountMenu } from '../fixtures/account-menu.ts'
 import { confirmed } from '../fixtures/points.ts'
 import { audit, expect, delayRequests, test } from '../fixtures/quorum.ts'
 import { boxOf, chooseMode, editor, hydrated } from '../fixtures/proposal.ts'
-import { cardsLoaded, CODE_AND_DIAGRAM, openInRead } from '../fixtures/reading.ts'
+import { cardsLoaded, CODE_AND_DIAGRAM, openInRead, prepareReading } from '../fixtures/reading.ts'
 
 const TEXT = `# Ledger
 
@@ -62,12 +62,12 @@ test('a rendered text takes comments and leads on to other pages', async ({ team
 })
 
 test('formulas and footnotes are rendered', async ({ team }) => {
-  const { page } = await openInRead(team, TEXT)
+  const { page, address } = await prepareReading(team, TEXT)
 
   await test.step('a formula shows its source until the renderer can be loaded', async () => {
     const reconnect = await cutRequests(page, /\/maths-/)
     const refused = page.waitForEvent('requestfailed', (request) => /\/maths-/.test(request.url()))
-    await page.reload()
+    await page.goto(address)
     await refused
     const formula = page.locator('.prose p .maths').first()
     await expect(formula).toHaveText('a^2 + b')

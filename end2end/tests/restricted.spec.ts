@@ -7,20 +7,22 @@ import { Hands } from '../fixtures/hands.ts'
 import { editor, hydrated, saved, status, typeAtEnd } from '../fixtures/proposal.ts'
 import { audit, expect, test, type TestTeam } from '../fixtures/quorum.ts'
 import { participant, restrictToListed, share } from '../fixtures/share.ts'
+import { callAs } from '../fixtures/rpc.ts'
 
 const SECRET = /zanzibar/i
 const TEXT = '# Zanzibar merger\n\nThe takeover of Zanzibar builds on D-1.\n\n```architecture\nservice zanzibar "Zanzibar"\n```\n'
 
 test('a writer who loses access far down a long text is shown the unsaved changes', async ({ team }) => {
-  const [ann, bo] = [await team.signInAs('Ann'), await team.signInAs('Bo')]
-  const api = team.restClient(ann.email)
+  const [ann, bo] = [team.addMember('Ann'), await team.signInAs('Bo')]
+  const api = team.restClient(ann)
   await api.createDesign('Ledger', '# Ledger\n')
   await bo.page.goto(writeUrl(team, await api.createDesign('Zanzibar merger', TEXT + '\nMore.\n'.repeat(100))))
   await hydrated(bo.page)
   await saved(bo.page)
   await bo.context.setOffline(true)
   await typeAtEnd(bo.page, 'Last words')
-  await takeAccess(bo.context, () => restrict(ann.page, team))
+  await expect(status(bo.page)).toContainText(/Offline, \d+ changes? kept on this device/)
+  await takeAccess(bo.context, () => callAs(team, ann, 'sharing/restrict', { team: team.slug, number: 2 }))
   await bo.context.setOffline(false)
   const warning = bo.page.getByRole('region', { name: 'Unsaved changes' })
   await expect(warning).toBeFocused()
@@ -69,8 +71,8 @@ test('Share restricts a design under an open editor, lets its writer back in by 
 })
 
 test('the next page load removes the copy, the drafts and the recent choices of a design that was restricted', async ({ team }) => {
-  const [ann, bo] = [await team.signInAs('Ann'), await team.signInAs('Bo')]
-  const api = team.restClient(ann.email)
+  const [ann, bo] = [team.addMember('Ann'), await team.signInAs('Bo')]
+  const api = team.restClient(ann)
   const designs = [await api.createDesign('Ledger', '# Ledger\n'), await api.createDesign('Zanzibar merger', TEXT)]
   for (const [at, word] of ['Ledger', 'Zanzibar'].entries()) {
     await bo.page.goto(`/teams/${team.slug}/designs/${at + 1}`)
@@ -89,7 +91,7 @@ test('the next page load removes the copy, the drafts and the recent choices of 
   await typeAtEnd(bo.page, 'Mine.')
   await expect(status(bo.page)).toContainText('Offline, 5 changes kept on this device')
   await bo.page.close()
-  await takeAccess(bo.context, () => restrict(ann.page, team))
+  await takeAccess(bo.context, () => callAs(team, ann, 'sharing/restrict', { team: team.slug, number: 2 }))
   await bo.context.setOffline(false)
 
   const page = await bo.context.newPage()

@@ -3,8 +3,9 @@ import type { Locator, Page, Request } from '@playwright/test'
 import { openDialog } from '../fixtures/dialogs.ts'
 import { endSession } from '../fixtures/disruptions.ts'
 import { openAccountMenu } from '../fixtures/account-menu.ts'
-import { expect, PASSWORD, signIn, test, type Visitor } from '../fixtures/quorum.ts'
+import { expect, PASSWORD, signIn, test, type Role, type TestTeam, type Visitor } from '../fixtures/quorum.ts'
 import { createDesign, hydrated, saved, typeAtEnd } from '../fixtures/proposal.ts'
+import { callAs, startSession } from '../fixtures/rpc.ts'
 
 const NEW_PASSWORD = 'another horse, another staple'
 
@@ -86,7 +87,7 @@ test('signing out removes all of the account’s data from the device', async ({
 test('changing the password ends every other session', async ({ team }) => {
   team.allowErrors(/status of 422/)
   const ann = await team.signInAs('Ann')
-  const elsewhere = await signInElsewhere(team.visit, ann.email)
+  const elsewhere = await signInElsewhere(team, ann.email)
 
   const [hints] = await Promise.all([ann.page.waitForEvent('websocket'), ann.page.goto('/settings/security')])
   await hydrated(ann.page)
@@ -115,14 +116,14 @@ test('changing the password ends every other session', async ({ team }) => {
 
   await ann.page.reload()
   await expect(ann.page.getByRole('heading', { name: 'Your account' })).toBeVisible()
-  await elsewhere.page.reload()
+  await elsewhere.page.goto('/')
   await elsewhere.page.waitForURL(/\/sign-in/)
   await signIn(elsewhere.page, ann.email, NEW_PASSWORD)
 })
 
 test('sessions are listed and can be ended', async ({ team }) => {
   const ann = await team.signInAs('Ann')
-  const elsewhere = await signInElsewhere(team.visit, ann.email)
+  const elsewhere = await signInElsewhere(team, ann.email)
   await ann.page.goto('/settings/security')
   await hydrated(ann.page)
   const sessions = ann.page.getByRole('region', { name: 'Where you are signed in' }).getByRole('listitem')
@@ -166,7 +167,7 @@ test('a forgotten password is reset by an e-mailed link that works once', async 
 
 test('an invitation creates an account, and its form survives a weak password', async ({ team }) => {
   team.allowErrors(REJECTED)
-  const link = await createInvitation(await team.signInAs('Ada Admin', 'admin'), team.slug, 'Commenter')
+  const link = await createInvitation(team, 'commenter')
   const { page } = await team.visit()
   await page.goto(link)
   await hydrated(page)
@@ -185,7 +186,7 @@ test('an invitation creates an account, and its form survives a weak password', 
 })
 
 test('an existing account joins by invitation without creating another', async ({ team, quorum }) => {
-  const link = await createInvitation(await team.signInAs('Ada Admin', 'admin'), team.slug, 'Editor')
+  const link = await createInvitation(team, 'editor')
   const email = `otto@${team.slug}.example.org`
   quorum.createAccount(email, 'Otto Outside')
   const { page } = await team.visit()
@@ -209,10 +210,9 @@ async function trySignIn (page: Page, email: string, password: string): Promise<
 }
 
 /** Signs the same account in from a second browser context. */
-async function signInElsewhere (visit: () => Promise<Visitor>, email: string): Promise<Visitor> {
-  const visitor = await visit()
-  await visitor.page.goto('/sign-in')
-  await signIn(visitor.page, email)
+async function signInElsewhere (team: TestTeam, email: string): Promise<Visitor> {
+  const visitor = await team.visit()
+  await startSession(visitor.context, team.url, email)
   return visitor
 }
 
@@ -230,14 +230,9 @@ async function setPassword (page: Page, link: string, password: string): Promise
   await page.getByRole('button', { name: 'Set password' }).click()
 }
 
-/** Creates an invitation on the People page and returns its link. */
-async function createInvitation ({ page }: Visitor, slug: string, role: string): Promise<string> {
-  await page.goto(`/teams/${slug}/people`)
-  await hydrated(page)
-  await openDialog(page, 'Invite someone')
-  await page.getByLabel('Role', { exact: true }).selectOption(role)
-  await page.getByRole('button', { name: 'Create invitation link' }).click()
-  return await page.getByLabel('Invitation link').inputValue()
+/** Returns the link of a new invitation. */
+async function createInvitation (team: TestTeam, role: Role): Promise<string> {
+  return (await callAs<{ link: string }>(team, team.admin, 'teams/invite', { team: team.slug, email: '', role })).link
 }
 
 /** Returns the names of the offline copies in this browser. */

@@ -1,14 +1,14 @@
 // The main workflow: two people write a proposal, two others review it, it is merged, the pipeline gate passes, and everything survives a restart.
 import { confirmMerge, mergeDialog, openRecord } from '../fixtures/merge.ts'
 import { expect, test } from '../fixtures/quorum.ts'
-import { createGroup } from '../fixtures/groups.ts'
+import { addGroup } from '../fixtures/groups.ts'
 import { button, card, comment } from '../fixtures/points.ts'
 import { bar, chooseMode, createDesign, editor, hydrated, openChecks, submitReview, replaceWords, saved, sendForReview, typeAtEnd } from '../fixtures/proposal.ts'
 
 test('two people write a proposal, two others review it, it is merged and survives a restart', { tag: '@main' }, async ({ team, quorum, servers }) => {
   const [author, second, reviewer] = [await team.signInAs('Ann Author'), await team.signInAs('Sam Second'), await team.signInAs('Rita Reviewer', 'commenter')]
   const guard = await team.signInAs('Gus Guard', 'commenter')
-  await createGroup((await team.signInAs('Ada Admin', 'admin')).page, team.slug, '@security', [guard])
+  await addGroup(team, '@security', guard.email)
 
   // 1. The author creates a design from a template.
   await createDesign(author.page, team.slug, 'Ledger of payments')
