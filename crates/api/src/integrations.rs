@@ -5,13 +5,11 @@
 use model::ids::{ConnectionId, DeliveryId};
 use model::integration::{Connection, ConnectionKind, Connections, Delivery, NewSecret};
 use model::page::Page;
-use utoipa::ToSchema;
 
 use self::answers::{Hook, HookDelivery, HookDeliveryPage, HookList, HookWithSecret};
 use crate::input;
-use crate::rest::Answer;
 use crate::rest::Route::{Delete, Get, Patch, Post};
-use crate::rest::enums::ConnectionKinds;
+use crate::rest::{Answer, ToSchema, enums};
 
 pub mod answers;
 pub mod pull_requests;
@@ -36,7 +34,7 @@ operations! {
         team: String,
         /// `webhook` if it is left out.
         #[serde(default)]
-        #[schema(value_type = ConnectionKinds)]
+        #[schema(value_type = enums::ConnectionKinds)]
         kind: ConnectionKind,
         /// What it is for, such as `Deploy bot`. At most 100 characters.
         #[serde(default)]

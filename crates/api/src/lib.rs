@@ -6,6 +6,8 @@
 //! [`model::error::AppError::Conflict`]. These are not repeated for each operation: `archived` for a change to an archived design, and
 //! `not-open` for a change to a merged or closed proposal.
 
+#![cfg_attr(target_family = "wasm", expect(unused_imports, reason = "some types are named only in schemas, which the browser lacks"))]
+
 #[macro_use]
 mod operation;
 

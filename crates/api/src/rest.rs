@@ -3,15 +3,16 @@
 use std::any::Any;
 
 use serde::Serialize;
-use utoipa::ToSchema;
-use utoipa::openapi::{RefOr, Schema};
 
 use crate::Operation;
 
-pub(crate) mod enums;
 mod people;
+#[cfg_attr(target_family = "wasm", path = "rest/no_schemas.rs")]
+mod schemas;
 
 pub use people::PersonRef;
+pub use schemas::Schemas;
+pub(crate) use schemas::{ToSchema, enums};
 
 /// A method and a path below `/api/v1`.
 ///
@@ -83,19 +84,4 @@ fn write<O: Operation, Body: From<O::Output> + Serialize>(output: Box<dyn Any + 
 /// Converts each item to its form in an answer.
 pub(crate) fn all<T, Item: From<T>>(items: Vec<T>) -> Vec<Item> {
     items.into_iter().map(Item::from).collect()
-}
-
-/// A type's schema, and those that it refers to.
-pub struct Schemas {
-    pub name: String,
-    pub own: RefOr<Schema>,
-    pub others: Vec<(String, RefOr<Schema>)>,
-}
-
-impl Schemas {
-    fn of<T: ToSchema>() -> Self {
-        let mut others = Vec::new();
-        T::schemas(&mut others);
-        Self { name: T::name().into_owned(), own: T::schema(), others }
-    }
 }

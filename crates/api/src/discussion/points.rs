@@ -3,11 +3,10 @@
 use model::ids::{CommentId, ProposalId, ThreadId};
 use model::thread::Kind;
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use uuid::Uuid;
 
 use crate::rest::Route::{Delete, Post};
-use crate::rest::{Answer, enums};
+use crate::rest::{Answer, ToSchema, enums};
 
 operations! {
     /// Starts several threads, all or none, with one notification. Role: commenter. Conflicts: as for [`crate::threads::CommentOnQuote`].

@@ -5,10 +5,9 @@
 use model::ids::{ProposalId, ThreadId};
 use model::suggestion::{SuggestionInput, SuggestionSaveResult};
 use model::thread::{NewThread, ThreadTarget};
-use utoipa::ToSchema;
 
-use crate::rest::Answer;
 use crate::rest::Route::Post;
+use crate::rest::{Answer, ToSchema};
 use crate::threads::answers::Created;
 
 operations! {

@@ -10,8 +10,7 @@ use self::answers::{Created, ThreadList};
 use crate::input;
 use crate::points::Posted;
 use crate::rest::Route::{Get, Patch, Post};
-use crate::rest::{Answer, enums};
-use utoipa::ToSchema;
+use crate::rest::{Answer, ToSchema, enums};
 
 pub mod answers;
 

@@ -2,11 +2,10 @@
 
 use model::ids::ThreadId;
 use model::why::{ExplainedText, PassageHistory, PassageMark};
-use utoipa::ToSchema;
 
 use self::answers::PassageList;
-use crate::rest::Answer;
 use crate::rest::Route::Get;
+use crate::rest::{Answer, ToSchema};
 
 pub mod answers;
 

@@ -5,18 +5,16 @@ use model::integration::{Connection, ConnectionKind, Connections, Delivery, NewS
 use model::page::Page;
 use serde::Serialize;
 use time::OffsetDateTime;
-use utoipa::ToSchema;
 use uuid::Uuid;
 
-use crate::rest::all;
-use crate::rest::enums::ConnectionKinds;
+use crate::rest::{ToSchema, all, enums};
 
 /// A team's connection to a webhook receiver, a chat or a code host.
 #[derive(Serialize, ToSchema)]
 #[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub struct Hook {
     id: Uuid,
-    #[schema(value_type = ConnectionKinds)]
+    #[schema(value_type = enums::ConnectionKinds)]
     kind: ConnectionKind,
     /// What an admin has called it.
     name: Option<String>,

@@ -2,10 +2,9 @@
 
 use model::pull_request::{CodeGate, PullRequest};
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
-use crate::rest::Answer;
 use crate::rest::Route::Post;
+use crate::rest::{Answer, ToSchema};
 
 operations! {
     /// Returns whether the team's designs that a pull request names let it proceed. It stores nothing.

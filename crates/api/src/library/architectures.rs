@@ -6,11 +6,10 @@ use model::architecture::{ArchitecturePage, ArchitectureQuery};
 use model::architecture_edit::{ArchitectureEdit, FindingName, SequenceAnalysis};
 use model::ids::ProposalId;
 use model::revision::ComparisonSide;
-use utoipa::ToSchema;
 
 use self::answers::Findings;
-use crate::rest::Answer;
 use crate::rest::Route::{Get, Post};
+use crate::rest::{Answer, ToSchema};
 
 pub mod answers;
 

@@ -2,7 +2,6 @@
 
 use model::origin::FileTarget;
 use model::picture::PictureMap;
-use utoipa::ToSchema;
 
 pub use self::answers::{AcceptedFile, ExportedFile, ExportedFiles, Imported, Inventory, Source, StoredDesign, Updated};
 pub use self::attachments::{AttachFile, ExportedAttachment, LinkedFile, RemoveAttachment, StoredAttachment};
@@ -12,8 +11,8 @@ pub use self::identity::{
 };
 pub use self::plan::{Action, Author, Entry, Facts, ImportState, PictureFile, Plan, Row, TextFile};
 use crate::pictures::MappedPictureSchema;
-use crate::rest::Answer;
 use crate::rest::Route::{Get, Post};
+use crate::rest::{Answer, ToSchema};
 
 mod answers;
 mod attachments;

@@ -11,13 +11,12 @@ use model::practice::DesignKind;
 use model::proposal::{ProposalState, ProposalSummary, RenderedText};
 use model::references::CarriedNames;
 use time::Date;
-use utoipa::ToSchema;
 
 use self::answers::{DesignGate, DesignList, DesignListing, ProposalList, ProposalRef};
 use self::record::{DecisionList, DecisionRecord, DesignDetails, FollowUpList, HistoryList};
 use crate::input;
 use crate::rest::Route::{Get, Post};
-use crate::rest::{Answer, enums};
+use crate::rest::{Answer, ToSchema, enums};
 use crate::texts::InvisibleCharacters;
 
 pub mod answers;

@@ -5,10 +5,9 @@
 use model::ids::OwnerId;
 use model::label::Label;
 use model::policy::Policy;
-use utoipa::ToSchema;
 
-use crate::rest::Answer;
 use crate::rest::Route::Get;
+use crate::rest::{Answer, ToSchema};
 use crate::teams::answers::LabelList;
 
 operations! {

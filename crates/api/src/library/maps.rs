@@ -1,11 +1,10 @@
 //! The map: the combined architecture of a team's designs.
 
 use model::map::{MapQuery, MapView};
-use utoipa::ToSchema;
 
 use crate::architectures::answers::TeamMap;
-use crate::rest::Answer;
 use crate::rest::Route::Get;
+use crate::rest::{Answer, ToSchema};
 
 operations! {
     /// Returns the map around the components that match the query, or the whole map. Returns `None` if no accepted

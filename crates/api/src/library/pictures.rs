@@ -6,10 +6,9 @@ use model::ids::ProposalId;
 use model::page::Page;
 use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
-use utoipa::ToSchema;
 
-use crate::rest::Answer;
 use crate::rest::Route::{Get, Post};
+use crate::rest::{Answer, ToSchema};
 
 operations! {
     /// Returns what the editor needs to show a proposal's pictures and to follow its relative links.

@@ -6,10 +6,9 @@ use model::proposal::ClosedAs;
 use model::search::{EarlierDecision, SearchResults};
 use serde::Serialize;
 use time::OffsetDateTime;
-use utoipa::ToSchema;
 
 use crate::rest::Route::Get;
-use crate::rest::{Answer, all, enums};
+use crate::rest::{Answer, ToSchema, all, enums};
 
 operations! {
     /// Ranks a team's designs and comments by the words in `filter.search`, 20 per page. Any word is enough, but a phrase in quotation

@@ -4,9 +4,9 @@ use model::ids::{InvitationId, ProposalId};
 use model::role::Role;
 use model::sharing::{Contacts, Sharing};
 use model::team::NewLink;
-use utoipa::ToSchema;
 
 use crate::rest::Route::Post;
+use crate::rest::ToSchema;
 
 operations! {
     /// Returns who takes part in a design and who can see it.

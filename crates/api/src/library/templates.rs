@@ -3,10 +3,9 @@
 use model::practice::{ChecklistSummary, DesignKind};
 use model::template::{TemplateList, TemplateSummary, TemplateText};
 use serde::Serialize;
-use utoipa::ToSchema;
 
-use crate::rest::Answer;
 use crate::rest::Route::Get;
+use crate::rest::{Answer, ToSchema};
 
 operations! {
     /// Lists the templates and checklists that a team's new design can start with.

@@ -6,11 +6,10 @@ use model::ids::ProposalId;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use time::OffsetDateTime;
-use utoipa::ToSchema;
 use uuid::Uuid;
 
-use crate::rest::Answer;
 use crate::rest::Route::Get;
+use crate::rest::{Answer, ToSchema};
 
 operations! {
     /// Lists up to 100 events that the caller may read, oldest first, and waits if there is none. Conflicts: `cursor-expired`.

@@ -2,11 +2,10 @@
 
 use model::home::Home;
 use model::ids::ProposalId;
-use utoipa::ToSchema;
 
 use self::answers::HomeList;
-use crate::rest::Answer;
 use crate::rest::Route::Get;
+use crate::rest::{Answer, ToSchema};
 
 pub mod answers;
 

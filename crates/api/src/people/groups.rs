@@ -2,10 +2,9 @@
 
 use model::group::Group;
 use model::ids::{AccountId, GroupId};
-use utoipa::ToSchema;
 
-use crate::rest::Answer;
 use crate::rest::Route::Get;
+use crate::rest::{Answer, ToSchema};
 use crate::teams::answers::GroupList;
 
 operations! {

@@ -8,9 +8,8 @@ use model::team::{Invitation, Member, NewLink, Team};
 
 use self::answers::{MemberList, MergeRules};
 use crate::input;
-use crate::rest::Answer;
 use crate::rest::Route::Get;
-use utoipa::ToSchema;
+use crate::rest::{Answer, ToSchema};
 
 pub mod answers;
 

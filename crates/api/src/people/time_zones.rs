@@ -1,10 +1,9 @@
 //! A team's time zone, in which its due dates, reminders and weeks are counted.
 
 use serde::Serialize;
-use utoipa::ToSchema;
 
-use crate::rest::Answer;
 use crate::rest::Route::{Get, Post};
+use crate::rest::{Answer, ToSchema};
 
 operations! {
     /// Lists the zones that a team can have, by name.

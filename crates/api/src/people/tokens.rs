@@ -5,10 +5,9 @@
 use model::ids::TokenId;
 use model::token::{ApiToken, Scope};
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
-use crate::rest::Answer;
 use crate::rest::Route::Get;
+use crate::rest::{Answer, ToSchema};
 
 operations! {
     /// Lists the caller's active tokens, newest first (at most 100).

@@ -2,8 +2,9 @@
 
 use model::account::Person;
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use uuid::Uuid;
+
+use crate::rest::ToSchema;
 
 /// A person, and the token that they acted through.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]

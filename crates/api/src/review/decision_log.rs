@@ -2,11 +2,10 @@
 
 use model::decision_log::{DecisionChart, DecisionFilter, DecisionList, LogEntry};
 use model::page::Page;
-use utoipa::ToSchema;
 
 use crate::designs::record::DecisionLog;
-use crate::rest::Answer;
 use crate::rest::Route::Get;
+use crate::rest::{Answer, ToSchema};
 
 operations! {
     /// Lists the merges and the rejected and deferred designs, newest first, 50 per page.

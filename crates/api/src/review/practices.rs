@@ -4,11 +4,10 @@
 
 use model::ids::{ChecklistId, ProposalId};
 use model::practice::{AnswerChoice, Checklist, DesignKind, Question};
-use utoipa::ToSchema;
 
 use self::answers::QuestionList;
 use crate::rest::Route::{Get, Post};
-use crate::rest::{Answer, enums};
+use crate::rest::{Answer, ToSchema, enums};
 
 pub mod answers;
 

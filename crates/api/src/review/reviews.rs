@@ -3,12 +3,11 @@
 use model::gate::{Gate, RequirementName};
 use model::ids::{AccountId, ProposalId, ReviewId};
 use model::review::{ReviewBoard, Verdict};
-use utoipa::ToSchema;
 
 use self::answers::{GateState, ReviewList, ReviewRef};
 use crate::input;
 use crate::rest::Route::{Get, Post};
-use crate::rest::{Answer, enums};
+use crate::rest::{Answer, ToSchema, enums};
 
 pub mod answers;
 

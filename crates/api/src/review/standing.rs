@@ -5,11 +5,10 @@ use model::design::DesignState;
 use model::ids::RiskId;
 use model::lifecycle::Lifecycle;
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use self::answers::DesignStanding;
-use crate::rest::Answer;
 use crate::rest::Route::{Get, Post};
+use crate::rest::{Answer, ToSchema};
 
 pub mod answers;
 

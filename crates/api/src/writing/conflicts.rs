@@ -2,11 +2,10 @@
 
 use model::conflict::{Conflict, Resolution};
 use model::ids::{ConflictId, ProposalId};
-use utoipa::ToSchema;
 
 use self::answers::ConflictList;
 use crate::rest::Route::{Get, Post};
-use crate::rest::{Answer, enums};
+use crate::rest::{Answer, ToSchema, enums};
 
 pub mod answers;
 

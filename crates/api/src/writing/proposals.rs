@@ -8,12 +8,11 @@ use model::proposal::{ClosedAs, MergeResult, ProposalPage, RenderedText};
 use model::request::{Candidate, Party, ReadingList};
 use model::revision::ComparisonSide;
 use time::Date;
-use utoipa::ToSchema;
 
 use self::answers::{CandidateList, MergedVersion, ProposalDetails, RevisionRef};
 use crate::input;
 use crate::rest::Route::{Get, Post};
-use crate::rest::{Answer, enums};
+use crate::rest::{Answer, ToSchema, enums};
 
 pub mod answers;
 pub mod outcomes;

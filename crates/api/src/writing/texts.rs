@@ -3,11 +3,10 @@
 use model::ids::ProposalId;
 use model::revision::ComparisonSide;
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use crate::input;
-use crate::rest::Answer;
 use crate::rest::Route::{Get, Patch, Post};
+use crate::rest::{Answer, ToSchema};
 
 operations! {
     /// Replaces passages of the live text, all or none. Role: editor. Conflicts: `quote-not-found`, `ambiguous-quote`, `held`.

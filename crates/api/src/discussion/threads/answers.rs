@@ -5,10 +5,9 @@ use model::suggestion::Suggestion;
 use model::thread::{Anchor, Comment, LocatedThread, Outcome};
 use serde::Serialize;
 use time::OffsetDateTime;
-use utoipa::ToSchema;
 use uuid::Uuid;
 
-use crate::rest::{PersonRef, all, enums};
+use crate::rest::{PersonRef, ToSchema, all, enums};
 
 /// A new thread.
 #[derive(Serialize, ToSchema)]

@@ -3,10 +3,9 @@
 use model::why::{HistoryEntry, PassageHistory, before_and_after};
 use serde::Serialize;
 use time::OffsetDateTime;
-use utoipa::ToSchema;
 use uuid::Uuid;
 
-use crate::rest::{PersonRef, all};
+use crate::rest::{PersonRef, ToSchema, all};
 use crate::threads::answers::CommentItem;
 
 /// The passages that have a history.

@@ -2,7 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
-use utoipa::ToSchema;
+
+use crate::rest::ToSchema;
 
 /// The analysis of a text's architecture.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]

@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 
 use model::picture::PictureMap;
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use super::{PictureFile, Ties};
 use crate::pictures::MappedPictureSchema;
+use crate::rest::ToSchema;
 
 /// A team's designs and files, as far as the caller can read them.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]

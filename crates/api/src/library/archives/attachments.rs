@@ -1,10 +1,10 @@
 //! Attachments: the PDFs and pictures that an imported text links to.
 
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use uuid::Uuid;
 
 use crate::rest::Route::{Delete, Post};
+use crate::rest::ToSchema;
 
 operations! {
     /// Stores a file that a text links to, or replaces it. Role: admin. Conflicts: `no-room`, `restricted-copy`, `archived`.

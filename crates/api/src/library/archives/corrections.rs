@@ -1,11 +1,10 @@
 //! Correcting what an import made of a file.
 
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use super::{Author, ImportState};
-use crate::rest::Answer;
 use crate::rest::Route::{Get, Post};
+use crate::rest::{Answer, ToSchema};
 
 operations! {
     /// Lists what can be corrected. Role: admin.

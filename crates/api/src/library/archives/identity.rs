@@ -2,11 +2,10 @@
 
 use model::ids::ProposalId;
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 use uuid::Uuid;
 
-use crate::rest::Answer;
 use crate::rest::Route::{Get, Post};
+use crate::rest::{Answer, ToSchema};
 
 operations! {
     /// Records that files were pushed to a design or pulled from it. Role: editor.

@@ -8,11 +8,10 @@ use model::proposal::{ClosedAs, ProposalSummary};
 use model::search::{Correction, SearchHit, SearchResult, SearchResults};
 use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
-use utoipa::ToSchema;
 use uuid::Uuid;
 
 use super::imported::ImportedDesign;
-use crate::rest::{all, enums};
+use crate::rest::{ToSchema, all, enums};
 use crate::reviews::answers::GateState;
 
 /// What listing a team's designs in REST comes to.

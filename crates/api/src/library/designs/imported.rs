@@ -2,7 +2,8 @@
 
 use model::origin::ImportFacts;
 use serde::Serialize;
-use utoipa::ToSchema;
+
+use crate::rest::ToSchema;
 
 /// What an imported design's own file says.
 #[derive(Serialize, ToSchema)]

@@ -6,12 +6,11 @@ use model::design::{DesignPage, HistoryEntry};
 use model::page::Page;
 use serde::Serialize;
 use time::OffsetDateTime;
-use utoipa::ToSchema;
 use uuid::Uuid;
 
 use super::imported::ImportedDesign;
 use crate::pull_requests::PullRequestItem;
-use crate::rest::{PersonRef, all, enums};
+use crate::rest::{PersonRef, ToSchema, all, enums};
 use crate::reviews::answers::GateState;
 use crate::standing::answers::RiskItem;
 use crate::teams::answers::{MergeRules, OwnerItem};

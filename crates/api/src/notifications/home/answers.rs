@@ -4,10 +4,9 @@ use model::home::{Home, HomeRow, Section};
 use model::status::Status;
 use serde::Serialize;
 use time::OffsetDateTime;
-use utoipa::ToSchema;
 use uuid::Uuid;
 
-use crate::rest::{PersonRef, all};
+use crate::rest::{PersonRef, ToSchema, all};
 
 /// The work of the token's account in its team.
 #[derive(Serialize, ToSchema)]

@@ -7,10 +7,9 @@ use model::page::Page;
 use model::policy::Policy;
 use model::team::{Member, Team};
 use serde::Serialize;
-use utoipa::ToSchema;
 use uuid::Uuid;
 
-use crate::rest::{PersonRef, all};
+use crate::rest::{PersonRef, ToSchema, all};
 
 /// What a merge needs.
 #[derive(Serialize, ToSchema)]

@@ -2,7 +2,8 @@
 
 use model::practice::{AnswerChoice, Checklist, QuestionStatus};
 use serde::Serialize;
-use utoipa::ToSchema;
+
+use crate::rest::ToSchema;
 
 /// The questions that a proposal must answer.
 #[derive(Serialize, ToSchema)]

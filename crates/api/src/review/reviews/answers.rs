@@ -4,10 +4,9 @@ use model::gate::{Gate, Override, Requirement};
 use model::ids::ReviewId;
 use model::review::{Review, ReviewBoard, ReviewStatus};
 use serde::Serialize;
-use utoipa::ToSchema;
 use uuid::Uuid;
 
-use crate::rest::{PersonRef, all, enums};
+use crate::rest::{PersonRef, ToSchema, all, enums};
 
 /// A newly published review.
 #[derive(Serialize, ToSchema)]

@@ -3,12 +3,11 @@
 use model::decision::{Amendment, FirstDecision, Refusal, Retirement, Risk, Standing};
 use serde::Serialize;
 use time::OffsetDateTime;
-use utoipa::ToSchema;
 use uuid::Uuid;
 
 use super::StandingAndState;
 use crate::designs::record::FollowUpItem;
-use crate::rest::{all, enums};
+use crate::rest::{ToSchema, all, enums};
 
 /// What holds today for a design. All words are plain text.
 #[derive(Serialize, ToSchema)]

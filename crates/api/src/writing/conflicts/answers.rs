@@ -2,10 +2,9 @@
 
 use model::conflict::{Conflict, ConflictKind};
 use serde::Serialize;
-use utoipa::ToSchema;
 use uuid::Uuid;
 
-use crate::rest::enums;
+use crate::rest::{ToSchema, enums};
 
 /// A proposal's unresolved conflicts.
 #[derive(Serialize, ToSchema)]

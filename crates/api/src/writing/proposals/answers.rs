@@ -7,10 +7,9 @@ use model::revision::RevisionSummary;
 use model::status::Status;
 use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
-use utoipa::ToSchema;
 use uuid::Uuid;
 
-use crate::rest::{PersonRef, enums};
+use crate::rest::{PersonRef, ToSchema, enums};
 use crate::texts::InvisibleCharacters;
 
 /// A revision's number.

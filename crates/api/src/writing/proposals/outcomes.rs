@@ -1,9 +1,8 @@
 //! [`model::decision::ThreadOutcome`] in the OpenAPI document.
 
-use utoipa::ToSchema;
 use uuid::Uuid;
 
-use crate::rest::enums;
+use crate::rest::{ToSchema, enums};
 
 /// What becomes of a thread at the merge.
 #[derive(ToSchema)]
