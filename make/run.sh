@@ -6,11 +6,7 @@ port=${PORT:-3000}
 [ -e target/debug/quorum ] || say "The first build takes about 20 minutes on two processors."
 bash make/tools.sh
 # In parallel, because each has long single-threaded phases.
-node make/site/build.mjs --quick &
-site=$!
-say "building the server"
-build_server
-wait $site
+node make/progress.mjs "the server" build_server "the pages" "node make/site/build.mjs --quick"
 
 if [ -z "${DATABASE_URL:-}" ]; then
     DATABASE_URL=$(bash make/database.sh start postgres)

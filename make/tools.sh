@@ -10,7 +10,7 @@ programs() {
     local folder=$root/$1 installer
     shift
     [ "$(cat "$folder/.installed" 2>/dev/null)" != "$*" ] || return 0
-    installer=$(command -v micromamba || command -v conda) || fail "Install micromamba, which fetches these from conda-forge: $*"
+    installer=$(command -v micromamba || command -v conda) || fail "Install micromamba, which fetches these from conda-forge into $folder: $*"
     say "installing $*"
     rm -rf "$folder"
     "$installer" create --quiet --yes --prefix "$folder" --override-channels --channel conda-forge "$@" >/dev/null
@@ -100,24 +100,16 @@ fi
 if [ "${1:-}" = engines ]; then
     packages firefox-esr webkit2gtk-driver xvfb
     # Debian has no geckodriver.
-    [ -e target/gecko/bin/geckodriver ] || micromamba create --quiet --yes --prefix "$root/target/gecko" --channel conda-forge geckodriver ||
-        fail "Install micromamba, or put Mozilla's geckodriver at target/gecko/bin/geckodriver."
+    [ -e target/gecko/bin/geckodriver ] || programs target/gecko geckodriver
 fi
 if [ "${1:-}" = contracts ]; then
     python3 -c 'import ensurepip' 2>/dev/null || packages python3-venv
     [ -e target/schemathesis/bin/schemathesis ] || { python3 -m venv target/schemathesis && target/schemathesis/bin/pip install --quiet schemathesis==4.32.5; }
     [ -e target/conformance/node_modules ] || npm install --silent --prefix target/conformance @modelcontextprotocol/conformance@0.2.0-alpha.12
     # The suite needs a newer Node.js than everything else.
-    [ -e target/node22/bin/node ] || micromamba create --quiet --yes --prefix "$root/target/node22" --channel conda-forge nodejs=22 ||
-        fail "Install micromamba, or put Node.js 22 or newer at target/node22/bin/node."
+    [ -e target/node22/bin/node ] || programs target/node22 nodejs=22
 fi
 command -v cc >/dev/null || packages gcc libc6-dev
-if [ "${1:-}" = test ] && ! cargo nextest show-config version >/dev/null 2>&1; then
-    version=$(sed -n 's/^nextest-version = "\(.*\)"$/\1/p' .config/nextest.toml)
-    say "building cargo-nextest $version, once; https://nexte.st has it ready-built"
-    # Without optimisation and its updater, which take minutes to build and which starting tests does not need.
-    CARGO_PROFILE_RELEASE_OPT_LEVEL=0 cargo install --quiet --locked --no-default-features --features default-no-update cargo-nextest --version "$version"
-fi
 
 # The wasm build needs the standard library's source: from rustup if it can be fetched, otherwise with Debian's compiler.
 if [ ! -d "$(rustc --print sysroot)/lib/rustlib/src/rust/library/std" ] && [ ! -e target/.debian-wasm ]; then
@@ -134,7 +126,3 @@ if [ "${1:-}" = test ]; then
     modules end2end
     modules server/tests/sync
 fi
-
-# Built before the parallel builds, because cargo allows one build at a time per target folder.
-[ -e target/debug/wasm-parts ] || say "building make/wasm-parts"
-cargo build --quiet --package wasm-parts

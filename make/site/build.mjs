@@ -50,7 +50,7 @@ function compress (file) {
 }
 
 function buildWasm () {
-  const packing = ['make/site/wasm.mjs', 'make/site/names.mjs', 'make/site/shrink.mjs', ...files('make/wasm-parts'), 'Cargo.lock', 'app/editor/package-lock.json']
+  const packing = ['make/site/wasm.mjs', 'make/site/names.mjs', 'make/site/shrink.mjs', 'make/site/unsplit.mjs', ...files('make/wasm-parts'), 'Cargo.lock', 'app/editor/package-lock.json']
   // Cargo always runs, because only it knows all of a module's inputs.
   const [app, analysis] = [compile(mode, strict), compileArchitecture(mode, strict)]
   return [

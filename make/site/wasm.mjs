@@ -4,6 +4,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { digest, files, run } from '../lib.mjs'
 import { dropNames } from './names.mjs'
+import { joinParts } from './unsplit.mjs'
 
 const tools = 'app/editor/node_modules/.bin'
 
@@ -19,11 +20,11 @@ const MODES = {
 
 /** Compiles the app. */
 export function compile (mode, strict) {
-  // A release keeps its data in many segments, so that each can move to its part. In other builds, listing them in every part and
-  // spelling out the types in every symbol would take more room than the code.
-  const flags = mode === 'release' ? ['-Clink-arg=--no-merge-data-segments'] : ['-Zunstable-options', '-Csymbol-mangling-version=hashed']
-  // The splitter moves functions and data, so it needs all relocations.
-  return compileCrate(mode, strict, ['-p', 'app', '--lib', '--features', 'hydrate'], ['-Clink-arg=--emit-relocs', ...flags])
+  // The splitter moves functions and data, so it needs all relocations, and data in many segments.
+  const forSplitting = ['-Clink-arg=--emit-relocs', '-Clink-arg=--no-merge-data-segments']
+  // The loader calls back through the table. Spelling out the types in every symbol would take more room than the code.
+  const forJoining = ['-Clink-arg=--export-table', '-Zunstable-options', '-Csymbol-mangling-version=hashed']
+  return compileCrate(mode, strict, ['-p', 'app', '--lib', '--features', 'hydrate'], mode === 'release' ? forSplitting : forJoining)
 }
 
 /** Compiles the editor's architecture worker. */
@@ -52,7 +53,8 @@ function compileCrate (mode, strict, crate, flags = []) {
 /** Writes app.<hash>.js, app.<hash>_bg.wasm, parts.<hash>.js and parts.<hash>.<part>.bin; returns their paths. */
 export function pack (wasm, pkg, mode) {
   const out = 'target/wasm/packed'
-  const needs = JSON.parse(wasmParts('split', wasm, out, 'app'))
+  const printed = wasmParts(mode === 'release' ? 'split' : 'bind', wasm, out, 'app', mode)
+  const { needs, links } = mode === 'release' ? { needs: JSON.parse(printed), links: '' } : joinParts(out)
   if (fs.existsSync(`${out}/snippets`)) throw new Error('a crate brought JavaScript snippets: give them hashed names here first')
   const all = files(out).filter((file) => file.endsWith('.wasm'))
   shrink(all, mode)
@@ -61,7 +63,7 @@ export function pack (wasm, pkg, mode) {
     .map(([part, modules]) => ({ part, modules, bytes: bundle(modules.map((name) => fs.readFileSync(`${out}/${name}.wasm`))) }))
   const main = fs.readFileSync(`${out}/app_bg.wasm`)
   const script = fs.readFileSync(`${out}/app.js`, 'utf8')
-  const loader = fs.readFileSync('make/site/parts.js', 'utf8') + (mode === 'dev' ? fs.readFileSync('make/site/reload.js', 'utf8') : '')
+  const loader = fs.readFileSync('make/site/parts.js', 'utf8') + links + (mode === 'dev' ? fs.readFileSync('make/site/reload.js', 'utf8') : '')
   // One hash for all, because the parts call each other by table index and only work together.
   const hash = digest(script, loader, main, ...bundles.map(({ bytes }) => bytes))
 
@@ -91,14 +93,21 @@ export function packArchitecture (wasm, pkg, mode) {
 
 /** Generates <name>.js and <name>_bg.wasm in their own folder. */
 export function bind (wasm, out, name, mode) {
-  wasmParts('bind', wasm, out, name)
+  wasmParts('bind', wasm, out, name, mode)
   shrink([`${out}/${name}_bg.wasm`], mode)
 }
 
-/** Clears the output folder, runs make/wasm-parts (built by make/tools.sh) and returns what it prints. */
-function wasmParts (verb, wasm, out, name) {
+/**
+ * Clears the output folder, builds and runs make/wasm-parts, and returns what it prints.
+ *
+ * The quick build shares the program's dependencies with the server. The other builds have more work for the program, and so optimise it.
+ */
+function wasmParts (verb, wasm, out, name, mode) {
   fs.rmSync(out, { recursive: true, force: true })
-  return execFileSync('target/debug/wasm-parts', [verb, wasm, out, name], { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] })
+  if (mode === 'quick') run('bash', ['-c', 'source make/lib.sh; build_program wasm-parts'])
+  else run('cargo', ['build', '--release', '--package', 'wasm-parts', ...(mode === 'release' ? ['--features', 'split'] : [])])
+  const program = `target/${mode === 'quick' ? 'debug' : 'release'}/wasm-parts`
+  return execFileSync(program, [verb, wasm, out, name], { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] })
 }
 
 /** Shrinks modules in place: fully for a release, and otherwise only by dropping names. */
