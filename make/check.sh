@@ -45,4 +45,4 @@ if [ "$queries" != "$(cat target/queries 2>/dev/null)" ]; then
     diff -rq .sqlx target/sqlx-fresh || fail "Run 'make queries' and commit .sqlx."
     echo "$queries" >target/queries
 fi
-clippy --quiet
+node make/progress.mjs "the Rust code" clippy

@@ -7,7 +7,7 @@ import { once } from 'node:events'
 import { createInterface } from 'node:readline'
 import { stripVTControlCharacters } from 'node:util'
 
-/** @typedef {{ name: string, step: string, child: import('node:child_process').ChildProcess }} Build */
+/** @typedef {{ name: string, step: string, cargo: string, child: import('node:child_process').ChildProcess }} Build */
 
 const isTerminal = process.stderr.isTTY
 /** A terminal has one line that is redrawn, and a log gets a new one each time. */
@@ -28,7 +28,7 @@ function elapsed() {
 
 /** @returns {void} */
 function report() {
-  const line = `· ${elapsed()}  ${builds.map(({ name, step }) => `${name}: ${step}`).join(' · ')}`
+  const line = `· ${elapsed()}  ${builds.map(({ name, step, cargo }) => `${name}: ${cargo || step}`).join(' · ')}`
   process.stderr.write(isTerminal ? CLEAR_LINE + line.slice(0, (process.stderr.columns || 80) - 1) : `${line}\n`)
 }
 
@@ -48,17 +48,18 @@ function stopAll(message, code) {
 /** @type {(build: Build) => never} */
 const fail = ({ name }) => stopAll(`Building ${name} failed after ${elapsed()}. The cause is above.`, 1)
 
-/** @type {(build: Build, line: string) => void} Takes a line of a build's output as its new step, or else shows the line. */
+/** @type {(build: Build, line: string) => void} Takes a line of output as the build's step or Cargo's state, or else shows the line. */
 function read(build, line) {
   const text = stripVTControlCharacters(line).trimEnd()
   const crates = /^ +Building \[.*\] +(\d+)\/(\d+)/.exec(text)
-  if (crates) build.step = `${crates[1]} of ${crates[2]} crates`
-  else if (/^ +(Download(ing|ed)|Updating|Fetch) /.test(text)) build.step = 'downloading crates'
-  else if (/^ +Blocking /.test(text)) build.step = 'waiting for another build'
+  if (crates) build.cargo = `${crates[1]} of ${crates[2]} crates`
+  else if (/^ +(Download(ing|ed)|Updating|Fetch) /.test(text)) build.cargo = 'downloading crates'
+  else if (/^ +Blocking /.test(text)) build.cargo = 'waiting for another build'
+  else if (/^ +Finished /.test(text)) build.cargo = ''
   else if (text.startsWith('· ')) build.step = text.slice(2)
   // Cargo itself would first wait for its other compilers, which can take minutes.
   else if (text.startsWith('warning: build failed, waiting for other jobs')) fail(build)
-  else if (text && !/^ +(Compiling|Checking|Finished|Executable) /.test(text)) process.stderr.write(`${CLEAR_LINE}${line}\n`)
+  else if (text && !/^ +(Compiling|Checking|Executable) /.test(text)) process.stderr.write(`${CLEAR_LINE}${line}\n`)
 }
 
 /** @type {(name: string, command: string) => Promise<void>} */
@@ -69,7 +70,7 @@ async function start(name, command) {
     stdio: ['ignore', 'pipe', 'inherit'],
     env: { ...process.env, ...CARGO },
   })
-  const build = { name, step: 'starting', child }
+  const build = { name, step: 'starting', cargo: '', child }
   builds.push(build)
   createInterface(child.stdout).on('line', (line) => read(build, line))
   const [code] = await once(child, 'close')

@@ -145,5 +145,3 @@ await mkdir(out, { recursive: true });
 const metafile = await buildModules();
 assertSingle(metafile);
 await listEditor(metafile);
-const entry = Object.entries(metafile.outputs).find(([, output]) => output.entryPoint?.endsWith("src/frame.ts"));
-console.log(`${Object.keys(metafile.outputs).length} scripts, entry ${basename(entry[0])}`);
