@@ -22,7 +22,7 @@ const CONNECTIONS: u32 = 5;
 /// A socket works only as long as the runtime that opened it, so the connections that outlast a test are opened on this one.
 static SHARED: LazyLock<Runtime> = LazyLock::new(|| Builder::new_multi_thread().worker_threads(1).enable_all().build().expect("a runtime"));
 
-/// A database that this process has created. It is removed when dropped.
+/// A database that this process has created. It is removed when dropped, which must happen outside a runtime.
 pub struct Database {
     name: String,
 }
@@ -38,6 +38,8 @@ impl Database {
             });
             template
         });
+        // First, so that every test reports an unusable server, and not only the test that tried to create the template.
+        server();
         Self::copy(&TEMPLATE.name)
     }
 

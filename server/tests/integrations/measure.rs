@@ -48,7 +48,7 @@ fn report(what: &str, mut times: Vec<Duration>) {
     println!("{what}: {count} times, median {median:.1?}, mean {mean:.1?}, p95 {p95:.1?}, worst {worst:.1?}");
 }
 
-#[testkit::test]
+#[testkit::test(own_database)]
 #[ignore = "a benchmark: make bench"]
 async fn measure_webhooks(db: PgPool) {
     let (f, server, client) = (Fixture::new(db.clone()).await, serve(&db).await, Client::new());

@@ -104,7 +104,7 @@ async fn a_reader_sees_every_event_once_and_in_order_although_the_server_is_kill
     assert_eq!(told, sqlx::query_scalar::<_, String>("select id::text from threads order by id").fetch_all(&db).await.unwrap());
 }
 
-#[testkit::test]
+#[testkit::test(own_database)]
 #[ignore = "a benchmark: make bench"]
 async fn measure_waiting_clients(db: PgPool) {
     const CLIENTS: usize = 1_000;

@@ -44,6 +44,9 @@ async fn make_a_mess(db: PgPool) {
     let world = World::new(db.clone()).await;
     world.approved_proposal().await;
     db.execute("delete from schema_stop; update _sqlx_migrations set checksum = ''").await.unwrap();
+    db.acquire().await.unwrap().close().await.unwrap();
+    // This takes every connection, and so opens one on the test's own runtime.
+    sessions(&db).await;
     let mut pooled = db.acquire().await.unwrap();
     pooled.execute("set lock_timeout = 7; select pg_advisory_lock(1)").await.unwrap();
     pooled.execute("begin; select pg_current_xact_id()").await.unwrap();

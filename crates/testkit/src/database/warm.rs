@@ -42,6 +42,8 @@ const FINGERPRINT: &str = "select array[count(*), sum(xmin::text::bigint)::bigin
 
 pub struct WarmDatabase {
     pool: PgPool,
+    /// The process ids of the pool's connections that were opened between tests.
+    lasting: Vec<i32>,
     /// A connection on which no trigger fires, because deleting a row would otherwise write others, such as events.
     cleaner: PgConnection,
     /// The statements that bring back the rows and sequences of a new database.
@@ -53,22 +55,14 @@ pub struct WarmDatabase {
 impl WarmDatabase {
     pub fn create() -> Self {
         let database = Database::migrated();
-        SHARED.block_on(async {
-            let mut cleaner = database.connect().await;
-            let tables = sqlx::query_scalar("select format('%I', tablename) from pg_tables where schemaname = 'public'");
-            let tables: Vec<String> = tables.fetch_all(&mut cleaner).await.unwrap();
-            // New statistics would discard the plans.
-            let no_vacuum: Vec<_> = tables.iter().map(|table| format!("alter table {table} set (autovacuum_enabled = off);")).collect();
-            execute(&mut cleaner, &no_vacuum.concat()).await.unwrap();
-            execute(&mut cleaner, "set session_replication_role = replica; set jit = off; set idle_session_timeout = 0").await.unwrap();
-            let emptying = [delete_all(&tables), restore_seeds(&mut cleaner, &tables).await.unwrap()];
-            let fingerprint = sqlx::query_scalar(FINGERPRINT).fetch_one(&mut cleaner).await.unwrap();
-            let pool =
-                pool_options().test_before_acquire(false).idle_timeout(None).max_lifetime(None).connect_lazy_with(database.options());
-            let warm = Self { pool, cleaner, emptying, fingerprint, database };
-            warm.reset_connections().await;
-            warm
-        })
+        let mut cleaner = SHARED.block_on(database.connect());
+        let emptying = SHARED.block_on(prepare_emptying(&mut cleaner)).expect("a database that can be emptied");
+        let fingerprint = SHARED.block_on(sqlx::query_scalar(FINGERPRINT).fetch_one(&mut cleaner)).unwrap();
+        let options = pool_options().test_before_acquire(false).idle_timeout(None).max_lifetime(None);
+        let pool = SHARED.block_on(async { options.connect_lazy_with(database.options()) });
+        let mut warm = Self { pool, lasting: Vec::new(), cleaner, emptying, fingerprint, database };
+        SHARED.block_on(warm.reset_connections());
+        warm
     }
 
     /// Runs a test, and returns the emptied database.
@@ -96,9 +90,9 @@ impl WarmDatabase {
     async fn empty(&mut self) {
         let advice = "Mark the test with #[testkit::test(own_database)].";
         assert!(!self.pool.is_closed(), "The test has closed a shared pool. {advice}");
-        let kept = self.reset_connections().await;
+        self.reset_connections().await;
         let lost = |error| -> i64 { panic!("The test has ended the connections of a shared database ({error}). {advice}") };
-        while sqlx::query_scalar(END_OTHER_SESSIONS).bind(&kept).fetch_one(&mut self.cleaner).await.unwrap_or_else(lost) > 0 {
+        while sqlx::query_scalar(END_OTHER_SESSIONS).bind(&self.lasting).fetch_one(&mut self.cleaner).await.unwrap_or_else(lost) > 0 {
             time::sleep(Duration::from_millis(1)).await;
         }
         let fingerprint: Vec<i64> = sqlx::query_scalar(FINGERPRINT).fetch_one(&mut self.cleaner).await.unwrap();
@@ -108,20 +102,21 @@ impl WarmDatabase {
         }
     }
 
-    /// Fills the pool with connections that work and carry nothing over, and returns their process ids.
-    async fn reset_connections(&self) -> Vec<i32> {
+    /// Fills the pool with connections that work and carry nothing over.
+    async fn reset_connections(&mut self) {
         let tuned = self.database.options().statement_cache_capacity(CACHED_STATEMENTS);
         self.pool.set_connect_options(tuned.options([("plan_cache_mode", "force_generic_plan")]));
-        let (mut connections, mut ids) = (Vec::new(), Vec::new());
+        let (mut connections, lasting) = (Vec::new(), std::mem::take(&mut self.lasting));
         while connections.len() < CONNECTIONS as usize {
+            let is_new = self.pool.num_idle() == 0;
             let mut connection = self.pool.acquire().await.expect("a connection");
             match reset(&mut connection).await {
-                Ok(id) => {
+                Ok(id) if is_new || lasting.contains(&id) => {
                     connections.push(connection);
-                    ids.push(id);
+                    self.lasting.push(id);
                 }
-                // Such as one that was opened during the test, and has ended with the test's runtime.
-                Err(_) => drop(connection.detach()),
+                // One that was opened during the test has lost its runtime, and fails as soon as it must wait for an answer.
+                _ => drop(connection.detach()),
             }
         }
         for mut connection in connections {
@@ -129,7 +124,6 @@ impl WarmDatabase {
         }
         // A test passes these options on to the programs that it starts.
         self.pool.set_connect_options(self.database.options());
-        ids
     }
 }
 
@@ -138,6 +132,17 @@ async fn reset(connection: &mut PgConnection) -> sqlx::Result<i32> {
     execute(connection, &format!("begin; {RESET_SESSION}")).await?;
     db::connection::configure(connection).await?;
     db::connection::process_id(connection).await
+}
+
+/// Sets up a new database and its cleaner, and returns the statements that empty the database.
+async fn prepare_emptying(cleaner: &mut PgConnection) -> sqlx::Result<[String; 2]> {
+    let tables = sqlx::query_scalar("select format('%I', tablename) from pg_tables where schemaname = 'public'");
+    let tables: Vec<String> = tables.fetch_all(&mut *cleaner).await?;
+    // New statistics would discard the plans.
+    let no_vacuum: Vec<_> = tables.iter().map(|table| format!("alter table {table} set (autovacuum_enabled = off);")).collect();
+    execute(cleaner, &no_vacuum.concat()).await?;
+    execute(cleaner, "set session_replication_role = replica; set jit = off; set idle_session_timeout = 0").await?;
+    Ok([delete_all(&tables), restore_seeds(cleaner, &tables).await?])
 }
 
 /// Deletes, because truncating would discard the plans.
