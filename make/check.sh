@@ -30,8 +30,8 @@ colours() { grep -oE 'oklch\(([0-9.]+ ){2}[0-9.]+' "$1" | sort -u; }
 ! cargo tree -p service -e normal --prefix none | grep '^leptos' >/dev/null || fail "A crate below the doors needs Leptos: see 'cargo tree -p service -i leptos'"
 features=$(grep -rn 'cfg(feature' app/src | wc -l)
 [ "$features" -le 2 ] || fail "$features cfg(feature) lines in app; two at most"
-! grep -rnE 'cfg\(test\)|#\[(\w+::)?test' app/src server/src crates/{api,db,service}/src ||
-    fail "Tests in these crates never run. Move the code to a pure crate, or test it from crates/service/tests or server/tests."
+! git grep -l '^test = false' '*/Cargo.toml' | sed 's|Cargo.toml$|src/|' | xargs git grep --untracked -nE '^ *#\[(cfg\(test\)|(\w+::)?test)' -- ||
+    fail "Tests in a crate with 'test = false' never run. Move the code to a pure crate, or test it from crates/service/tests or server/tests."
 node --test make/checks/migrations.test.mjs >/dev/null || fail "The guard for migrations is broken: see 'node --test make/checks/migrations.test.mjs'."
 node make/checks/migrations.mjs
 

@@ -116,7 +116,7 @@ test('changing the password ends every other session', async ({ team }) => {
 
   await ann.page.reload()
   await expect(ann.page.getByRole('heading', { name: 'Your account' })).toBeVisible()
-  await elsewhere.page.goto('/')
+  await elsewhere.page.reload()
   await elsewhere.page.waitForURL(/\/sign-in/)
   await signIn(elsewhere.page, ann.email, NEW_PASSWORD)
 })
@@ -209,10 +209,11 @@ async function trySignIn (page: Page, email: string, password: string): Promise<
   await page.getByRole('button', { name: 'Sign in' }).click()
 }
 
-/** Signs the same account in from a second browser context. */
+/** Signs the same account in from a second browser context, and leaves Home open there. */
 async function signInElsewhere (team: TestTeam, email: string): Promise<Visitor> {
   const visitor = await team.visit()
   await startSession(visitor.context, team.url, email)
+  await visitor.page.goto('/')
   return visitor
 }
 

@@ -1,4 +1,4 @@
-//! Keyset pagination. No list in the product is unbounded.
+//! Keyset pagination, and how a shown list takes fresh rows. No list in the product is unbounded.
 
 use std::collections::HashMap;
 

@@ -1,6 +1,7 @@
-//! Markdown rendering, sections and diffs. Pure, and server-only because a parser would add 60 to 95 KB to the browser's download.
+//! Markdown rendering, sections, diffs, search snippets and architecture pages.
+//! Pure, and server-only because a parser would add 60 to 95 KB to the browser's download.
 //!
-//! Every function here takes up to about 100 ms of CPU for a 1 MB text, so the service calls it through `run_cpu`.
+//! Rendering or comparing a 1 MB text takes up to about 100 ms of CPU, so the service does both through `run_cpu`.
 //!
 //! A text is parsed into a [`tree`], written as HTML ([`write`]) and finally sanitised ([`sanitise`]). A diff aligns two trees
 //! ([`compare`]).
