@@ -165,7 +165,7 @@ impl Fixture {
                 "select '{table}', coalesce(jsonb_agg(to_jsonb({table}) - 'used_at' order by to_jsonb({table})::text), '[]')::text from {table}"
             )
         });
-        sqlx::query_as(sqlx::AssertSqlSafe(rows.join(" union all "))).fetch_all(&self.server.db).await.expect("a copy")
+        sqlx::query_as(sqlx::AssertSqlSafe(rows.join(" union all ") + " order by 1")).fetch_all(&self.server.db).await.expect("a copy")
     }
 
     /// Restores removed members and their reviews.

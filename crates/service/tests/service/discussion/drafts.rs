@@ -38,7 +38,7 @@ async fn dump_other_tables(db: &PgPool) -> Vec<(String, String)> {
     let rows = tables
         .iter()
         .map(|table| format!("select '{table}', coalesce(jsonb_agg(to_jsonb(t) order by t::text), '[]')::text from {table} t"));
-    sqlx::query_as(sqlx::AssertSqlSafe(rows.collect::<Vec<_>>().join(" union all "))).fetch_all(db).await.unwrap()
+    sqlx::query_as(sqlx::AssertSqlSafe(rows.collect::<Vec<_>>().join(" union all ") + " order by 1")).fetch_all(db).await.unwrap()
 }
 
 #[testkit::test]
