@@ -2,12 +2,14 @@
 //!
 //! The binary crate embeds the files and passes them in, so that a changed asset does not recompile this library.
 
+use std::borrow::Cow;
+use std::collections::BTreeMap;
 use std::fmt;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 use app::shell::Assets;
 use axum::Router;
-use axum::body::Body;
+use axum::body::{Body, Bytes};
 use axum::extract::{Request, State};
 use axum::response::{IntoResponse, Response};
 use axum::routing::get;
@@ -30,17 +32,45 @@ const SERVICE_WORKER: &str = "service-worker.js";
 /// The file name prefix of the editor's architecture worker; its hash follows.
 const ARCHITECTURE_WORKER: &str = "pkg/architecture.";
 
+/// The contents of a file, ready to be sent. Cheap to clone.
+#[derive(Clone)]
+pub(super) struct File {
+    bytes: Bytes,
+    etag: String,
+}
+
+impl From<EmbeddedFile> for File {
+    fn from(file: EmbeddedFile) -> Self {
+        let etag = format!("\"{}\"", HEXLOWER.encode(&file.metadata.sha256_hash()[..16]));
+        let bytes = match file.data {
+            Cow::Borrowed(embedded) => embedded.into(),
+            Cow::Owned(read) => read.into(),
+        };
+        Self { bytes, etag }
+    }
+}
+
 /// The files of `target/site`. Cheap to clone.
 #[derive(Clone)]
 pub struct Site {
     get: fn(&str) -> Option<EmbeddedFile>,
-    names: Arc<[String]>,
+    /// Every name, with its file once that has been kept.
+    files: Arc<BTreeMap<String, OnceLock<Option<File>>>>,
 }
 
 impl Site {
     /// Wraps the files that a crate embeds.
     pub fn embedded<E: RustEmbed>() -> Self {
-        Self { get: E::get, names: E::iter().map(String::from).collect() }
+        Self { get: E::get, files: Arc::new(E::iter().map(|name| (name.into(), OnceLock::new())).collect()) }
+    }
+
+    /// Returns a file. One with a hash in its name never changes and is kept, because a debug build would read and hash it each time.
+    fn file(&self, name: &str) -> Option<File> {
+        let read = || (self.get)(name).map(File::from);
+        match self.files.get(name) {
+            Some(kept) if is_hashed(name) => kept.get_or_init(read).clone(),
+            _ => read(),
+        }
     }
 
     /// Returns a file as text.
@@ -50,14 +80,14 @@ impl Site {
 
     /// Returns the file names of the application's lazily loaded parts.
     fn parts(&self) -> Vec<String> {
-        let names = self.names.iter().filter_map(|name| name.strip_prefix("pkg/"));
+        let names = self.files.keys().filter_map(|name| name.strip_prefix("pkg/"));
         names.filter(|name| name.starts_with("parts.") && name.rsplit('.').next() == Some("bin")).map(String::from).collect()
     }
 
     /// Returns the hashed file names that pages load.
     pub fn assets(&self) -> Assets {
         let named = |prefix: &str, suffix: &str| {
-            let names = self.names.iter().filter_map(|name| name.strip_prefix("pkg/"));
+            let names = self.files.keys().filter_map(|name| name.strip_prefix("pkg/"));
             names.filter(|name| name.starts_with(prefix) && name.ends_with(suffix)).min().unwrap_or_default().to_owned()
         };
         let wasm = named("app.", ".js");
@@ -76,15 +106,15 @@ impl Site {
 
 /// Serves everything under `/pkg`, and the few files that browsers expect at the root.
 pub fn routes(site: &Site) -> Router<AppState> {
-    let at_root = site.names.iter().filter(|name| !name.contains('/'));
+    let at_root = site.files.keys().filter(|name| !name.contains('/'));
     at_root.fold(Router::new().route("/pkg/{*name}", get(file)), |router, name| router.route(&format!("/{name}"), get(file)))
 }
 
 async fn file(State(state): State<AppState>, request: Request) -> Response {
     let (path, headers) = (request.uri().path().trim_start_matches('/').to_owned(), request.headers().clone());
-    let brotli = accepts_brotli(&headers).then(|| (state.site.get)(&format!("{path}.br"))).flatten();
+    let brotli = accepts_brotli(&headers).then(|| state.site.file(&format!("{path}.br"))).flatten();
     let compressed = brotli.is_some();
-    let Some(file) = brotli.or_else(|| (state.site.get)(&path)) else { return not_found(request).await };
+    let Some(file) = brotli.or_else(|| state.site.file(&path)) else { return not_found(request).await };
     let mut response = file_response(file, &path, &headers, compressed);
     match path.as_str() {
         DIAGRAM_FRAME => drop(response.headers_mut().insert(CONTENT_SECURITY_POLICY, frame_policy(&state.config))),
@@ -96,12 +126,11 @@ async fn file(State(state): State<AppState>, request: Request) -> Response {
 }
 
 /// Responds with a file, or with 304 if the browser has it.
-pub(super) fn file_response(file: EmbeddedFile, name: &str, request_headers: &HeaderMap, compressed: bool) -> Response {
-    let etag = format!("\"{}\"", HEXLOWER.encode(&file.metadata.sha256_hash()[..16]));
+pub(super) fn file_response(File { bytes, etag }: File, name: &str, request_headers: &HeaderMap, compressed: bool) -> Response {
     let mut response = if request_headers.get(IF_NONE_MATCH).is_some_and(|cached_etag| cached_etag.as_bytes() == etag.as_bytes()) {
         StatusCode::NOT_MODIFIED.into_response()
     } else {
-        Body::from(file.data).into_response()
+        Body::from(bytes).into_response()
     };
     set_headers(response.headers_mut(), name, &etag, compressed);
     response
@@ -145,6 +174,6 @@ pub fn accepts_brotli(headers: &HeaderMap) -> bool {
 
 impl fmt::Debug for Site {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_tuple("Site").field(&self.names).finish()
+        f.debug_tuple("Site").field(&self.files.keys()).finish()
     }
 }

@@ -15,7 +15,7 @@ pub fn routes() -> Router<AppState> {
 
 async fn picture(Path(name): Path<String>, request: Request) -> Response {
     match service::help_picture(&name) {
-        Some(file) => file_response(file, &name, request.headers(), false),
+        Some(file) => file_response(file.into(), &name, request.headers(), false),
         None => not_found(request).await,
     }
 }
