@@ -3,7 +3,7 @@
 source "$(dirname "$0")/lib.sh"
 port=${PORT:-3000}
 
-[ -e target/debug/quorum ] || say "The first build takes 25 to 30 minutes on two slow cores."
+[ -e target/debug/quorum ] || say "The first build takes almost half an hour on two slow cores."
 bash make/tools.sh
 # In parallel, because each has long single-threaded phases.
 node make/progress.mjs "the server" build_server "the pages" "node make/site/build.mjs --quick"
