@@ -36,6 +36,8 @@ node --test make/checks/migrations.test.mjs >/dev/null || fail "The guard for mi
 node make/checks/migrations.mjs
 
 stage "Clippy and queries${LINTED:+, building the tests}"
+# Only a release builds the splitter.
+cargo clippy --quiet --package wasm-parts --features split -- -Dwarnings
 # Asking a database about the queries compiles `db` and all above it anew, so it is done only when something has changed.
 queries=$(git ls-files -z --cached --others --exclude-standard crates/db migrations .sqlx Cargo.lock | xargs -0 sha256sum 2>&1 | sha256sum) || true
 if [ "$queries" != "$(cat target/queries 2>/dev/null)" ]; then

@@ -67,11 +67,8 @@ properties() {
 # `make operations` tries the binary of `make test`.
 operations() { build_server --quiet && start_site && wait "$site" && make operations ONLY=; }
 
-# Lints the splitter, which only a release builds. Then plays the main story on the browser half as it is released, and checks its budget.
-released() {
-    cargo clippy --quiet --package wasm-parts --features split -- -Dwarnings &&
-        SITE=release make browser ONLY=/story.spec TIMES=1 && node make/site/budget.mjs
-}
+# Plays the main story on the browser half as it is released, and holds that to its budget.
+released() { SITE=release make browser ONLY=/story.spec TIMES=1 && node make/site/budget.mjs; }
 
 # Runs one file of end2end/contracts.
 contract() { bash make/tools.sh contracts && CONTRACT=$1 make browser ONLY=--config=contracts TIMES=1; }
