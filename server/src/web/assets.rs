@@ -54,7 +54,7 @@ impl From<EmbeddedFile> for File {
 #[derive(Clone)]
 pub struct Site {
     get: fn(&str) -> Option<EmbeddedFile>,
-    /// Every name, with its file once that has been kept.
+    /// Each file's name, with a slot for its cached contents.
     files: Arc<BTreeMap<String, OnceLock<Option<File>>>>,
 }
 
@@ -64,7 +64,7 @@ impl Site {
         Self { get: E::get, files: Arc::new(E::iter().map(|name| (name.into(), OnceLock::new())).collect()) }
     }
 
-    /// Returns a file. One with a hash in its name never changes and is kept, because a debug build would read and hash it each time.
+    /// Returns a file. Files with a hash in their name are cached, because a debug build reads and hashes a file for every request.
     fn file(&self, name: &str) -> Option<File> {
         let read = || (self.get)(name).map(File::from);
         match self.files.get(name) {
