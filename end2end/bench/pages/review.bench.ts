@@ -6,11 +6,14 @@ import { test as base } from '../../fixtures/quorum.ts'
 import { QuorumServer } from '../../fixtures/server.ts'
 import { inNewContext, printRow, repeat } from './common.ts'
 import { forwardWithRoundTrip, network } from './network.ts'
-import { type SecondRound, secondRound } from './second-round.ts'
-import { timeClick, timeOpening } from './stopwatch.ts'
+import { firstRound, type SecondRound, secondRound } from './second-round.ts'
+import { type Result, timeClick, timeOpening } from './stopwatch.ts'
 
-/** A card or its pin is placed once the page has hydrated and the passages are marked. */
-const COMMENTS_ANSWER = { css: '.thread[data-placed], .pins > span' }
+/** A card counts once it stands beside its passage, or once its pin does. A list's first card is open from the start. */
+const IN_MARGIN = '.margin-cards > article:first-of-type[data-placed]'
+const IN_LIST = '.pins:has(> [style]) ~ .rail .margin-cards > article:nth-of-type(2)'
+const opened = (card: string): Result => ({ css: `${card}[data-active=true]`, pressed: `${card}[data-active=false]` })
+const REPLY = { css: '.reply textarea:focus', pressed: `${IN_MARGIN}[data-active=false], ${IN_MARGIN} .reply:not([open]) > summary` }
 /** How long a person looks at a page before the next gesture. */
 const LOOKING_MS = 1500
 
@@ -53,17 +56,45 @@ async function warmUp(page: Page, address: string): Promise<void> {
   await page.goto('about:blank')
 }
 
+async function open(name: string, context: BrowserContext, address: string, result = opened(IN_MARGIN)): Promise<number> {
+  const page = await context.newPage()
+  const measured = await timeOpening(name, page, address, result)
+  await hydrated(page)
+  await page.close()
+  return measured
+}
+
 test('opening a design', async ({ team, review: { address, newcomer, checker } }) => {
-  const open = async (name: string, context: BrowserContext): Promise<number> => {
-    const page = await context.newPage()
-    const measured = await timeOpening(name, page, address, COMMENTS_ANSWER)
-    await page.close()
-    return measured
-  }
   for (const { page } of [newcomer, checker]) await warmUp(page, address)
-  await measure('opening with empty caches', (name) => inNewContext(team, newcomer, (context) => open(name, context)))
-  await measure('opening', (name) => open(name, newcomer.context))
-  await measure('opening the changes', (name) => open(name, checker.context))
+  await measure('opening with empty caches', (name) => inNewContext(team, newcomer, (context) => open(name, context, address)))
+  await measure('opening', (name) => open(name, newcomer.context, address))
+  await measure('opening the changes', (name) => open(name, checker.context, address, opened(IN_LIST)))
+  await measure('until a reply can be typed', (name) => open(name, newcomer.context, address, REPLY))
+})
+
+test('what each comment costs', async ({ team }) => {
+  const [author, reviewer] = [await team.signInAs('Ann'), await team.signInAs('Rita')]
+  for (const comments of [1, 12, 60, 500]) {
+    const [name, address] = [`opening with ${comments} comments`, await firstRound(team, author, reviewer, comments)]
+    await warmUp(reviewer.page, address)
+    printRow(name, await repeat(() => open(name, reviewer.context, address)), 0)
+  }
+})
+
+test('what a comment costs its readers', async ({ review: { address, freePassages, newcomer, checker, author } }) => {
+  await lookAt(newcomer.page, address)
+  for (const [who, { page }] of Object.entries({ 'a reviewer': checker, 'the author': author })) {
+    await lookAt(page, address)
+    const form = await compose(newcomer.page, freePassages.shift() ?? '')
+    await form.getByLabel('Your comment').fill('Who pays for this?')
+    await page.waitForTimeout(2 * LOOKING_MS)
+    const requests: string[] = []
+    page.on('request', (request) => requests.push(new URL(request.url()).pathname))
+    await button(form, 'Post now').click()
+    await page.waitForTimeout(2 * LOOKING_MS)
+    console.log(`requests by ${who} for one new comment: ${requests.length} (${requests.join(' ')})`)
+    await page.close()
+  }
 })
 
 test('from a list to a design', async ({

@@ -2,7 +2,7 @@
 # Times pages in a real browser: `bash end2end/bench/pages/run.sh`, about ten minutes; set RUNS=9 for more runs. Needs the release
 # binary and its site (`make release` builds both). Prints medians and 95th percentiles in ms.
 # `run.sh review` times only the gestures of a review. For those, DESIGN names a Markdown file by its absolute path, to use in place of a
-# generated text, and TRACES a folder for Chromium's profile of each gesture.
+# generated text, and TRACES a folder for Chromium's profile of each gesture. BASELINE names another release's binary, which is timed first.
 source "$(dirname "$0")/../../../make/lib.sh"
 bash make/needs.sh tests browser
 use_postgres
@@ -12,4 +12,7 @@ if [ -z "${DATABASE_URL:-}" ]; then
 fi
 export DATABASE_URL
 [ -d server/tests/sync/node_modules ] || (cd server/tests/sync && npm ci --silent)
-(cd end2end && npx playwright test --config bench/pages/playwright.config.ts "$@")
+for binary in ${BASELINE:+"$BASELINE"} "${QUORUM_BINARY:-$root/target/release/quorum}"; do
+    say "$binary"
+    (cd end2end && QUORUM_BINARY=$binary npx playwright test --config bench/pages/playwright.config.ts "$@")
+done

@@ -4,6 +4,7 @@ import type { Person, TestTeam } from '../../fixtures/quorum.ts'
 import { call, longText } from './common.ts'
 
 const COMMENTS = 60
+const QUESTION = 'Does this **also** hold while a zone is down, and who is told?'
 
 export interface SecondRound {
   address: string
@@ -25,9 +26,28 @@ function passagesOf(text: string, count: number): string[] {
   return unique.filter((_, index) => Math.floor((index * count) / unique.length) !== Math.floor(((index - 1) * count) / unique.length))
 }
 
-export async function secondRound(team: TestTeam): Promise<SecondRound> {
+function designText(): string {
   const file = process.env.DESIGN
-  const text = file ? readFileSync(file, 'utf8') : longText(150).replace(/The ledger/g, (_, offset) => `Ledger ${offset}`)
+  return file ? readFileSync(file, 'utf8') : longText(150).replace(/The ledger/g, (_, offset) => `Ledger ${offset}`)
+}
+
+/** Sends the same text for its first review, spreads comments over the text, and returns the design's address. */
+export async function firstRound(team: TestTeam, author: Person, reviewer: Person, comments: number): Promise<string> {
+  const [text, api] = [designText(), team.restClient(author.email)]
+  const { number, proposal } = await api.createDesign(`${comments} comments`, text)
+  await api.send(proposal, reviewer.email)
+  const { seq } = await call<{ seq: number }>(team, author, 'proposals/read', { proposal: proposal.id, side: 'live' })
+  const passages = [...text.matchAll(/<!--.*?-->|```.*?```|\b([a-z]+ [a-z]+ [a-z]+)\b/gs)].filter(([, words]) => words)
+  for (let count = 0; count < comments; count++) {
+    const { 0: quote, index } = passages[Math.floor((count * passages.length) / comments)]!
+    const place = { offsets: { seq, from: index, to: index + quote.length } }
+    await call(team, author, 'threads/start', { thread: { proposal: proposal.id, place, quote, kind: 'question', body: QUESTION } })
+  }
+  return `/teams/${team.slug}/designs/${number}`
+}
+
+export async function secondRound(team: TestTeam): Promise<SecondRound> {
+  const text = designText()
   const [author, checker, newcomer] = [await team.signInAs('Ann'), await team.signInAs('Rita'), await team.signInAs('Cem')]
   const [ann, rita, bo] = [team.restClient(author.email), team.restClient(checker.email), team.restClient(team.addMember('Bo'))]
   const { number, proposal } = await ann.createDesign('A long design', text)
@@ -35,11 +55,7 @@ export async function secondRound(team: TestTeam): Promise<SecondRound> {
   const passages = passagesOf(text, 1.5 * COMMENTS)
   const points = new Map<string, string>()
   for (const [index, passage] of passages.filter((_, index) => index % 3 !== 0).entries()) {
-    const thread = await (index % 3 === 0 ? rita : bo).comment(
-      proposal,
-      passage,
-      'Does this **also** hold while a zone is down, and who is told?',
-    )
+    const thread = await (index % 3 === 0 ? rita : bo).comment(proposal, passage, QUESTION)
     if (index % 3 === 0) points.set(thread, passage)
   }
   await rita.review(proposal, 1, 'request_changes', 'See my points.')

@@ -6,6 +6,8 @@ import type { Locator, Page } from '@playwright/test'
 export interface Result {
   css: string
   words?: string
+  /** What an impatient user clicks in every frame until then. */
+  pressed?: string
 }
 
 declare global {
@@ -19,13 +21,14 @@ const AIMING_MS = 200
 const TRACED = ['devtools.timeline', 'disabled-by-default-devtools.timeline', 'disabled-by-default-v8.cpu_profiler', 'blink.user_timing']
 
 /** Runs in the page. The time counts from the next click, or else from the start of the navigation. */
-function watch({ css, words = '', fromClick }: Result & { fromClick: boolean }): void {
+function watch({ css, words = '', pressed, fromClick }: Result & { fromClick: boolean }): void {
   if (window !== top) return
   const isShown = (): boolean => [...document.querySelectorAll(css)].some((element) => words === '' || element.textContent.includes(words))
   if (isShown()) throw new Error(`${css} is there before the gesture`)
   window.measured = new Promise((resolve) => {
     const look = (start: number): void => {
       requestAnimationFrame(() => {
+        if (pressed) document.querySelector<HTMLElement>(pressed)?.click()
         if (isShown())
           void scheduler.postTask(() => resolve(performance.measure('gesture', { start }).duration), { priority: 'user-blocking' })
         else look(start)
