@@ -1,4 +1,4 @@
-// Strips function names from a wasm module. They are most of a small module, only debuggers use them, and binaryen warns about them.
+// Strips function names from a wasm module. They are most of a small module, and only debuggers use them.
 import fs from 'node:fs'
 
 /** Removes the name section from a module file, in place. */

@@ -112,8 +112,8 @@ function wasmParts (verb, wasm, out, name, mode) {
 
 /** Shrinks modules in place: fully for a release, and otherwise only by dropping names. */
 function shrink (modules, mode) {
-  modules.forEach(dropNames)
   if (mode === 'release') run('node', ['make/site/shrink.mjs', ...modules])
+  else modules.forEach(dropNames)
 }
 
 /**
