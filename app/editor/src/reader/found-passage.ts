@@ -39,6 +39,21 @@ export function bestPassage<T extends Passage>(passages: Iterable<T>, link: Foun
   return best?.passage ?? null;
 }
 
+/** Returns which of a passage's matches the result quoted. `pieces` is the passage's text, cut before each match. */
+export function quotedMatch(pieces: string[], { near }: FoundLink): number {
+  const [parts, wanted] = [pieces.map((piece) => wordsOf(piece).join("")), near.join("")];
+  const letters = parts.join("");
+  const run = letters.indexOf(wanted);
+  let at = 0;
+  const scores = parts.slice(0, -1).map(({ length }) => {
+    at += length;
+    const around = letters.slice(Math.max(0, at - wanted.length), at + wanted.length);
+    // Without the whole run, the passage was edited after the search.
+    return run >= 0 ? Number(at >= run) : near.filter((word) => around.includes(word)).length;
+  });
+  return scores.indexOf(Math.max(...scores));
+}
+
 /** Compares letters only, because the server reads Markdown and the page shows it rendered. */
 function scorePassage({ text, isContents }: Passage, { words, near }: FoundLink): number {
   const [letters, wanted] = [wordsOf(text).join(""), near.join("")];

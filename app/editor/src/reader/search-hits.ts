@@ -2,7 +2,7 @@
 import { expandAncestors } from "../ui/dom.ts";
 import { isReturning } from "../viewport/return.ts";
 import { goToWords } from "../viewport/words.ts";
-import { bestPassage, parseFoundLink, type FoundLink, type Passage } from "./found-passage.ts";
+import { bestPassage, parseFoundLink, quotedMatch, type FoundLink, type Passage } from "./found-passage.ts";
 
 const NAME = "found-words";
 const BLOCKS = "p, li, tr, pre, summary, dt, dd, h1, h2, h3, h4, h5, h6, [data-b]";
@@ -19,8 +19,10 @@ export function revealSearchHits(root: HTMLElement): { refresh(): void; stop(): 
   let block: HTMLElement | null = null;
   let link: FoundLink | null = null;
   let ranges: Range[] = [];
+  let quoted: Range | null = null;
   const refresh = (): void => {
     ranges = block && link ? findWords(block, link) : [];
+    quoted = (block && link && ranges[quotedMatch(cutBefore(block, ranges), link)]) ?? null;
     // Older browsers only scroll to it.
     if (typeof Highlight === "undefined" || !("highlights" in CSS)) return;
     if (ranges.length === 0) return void CSS.highlights.delete(NAME);
@@ -40,7 +42,7 @@ export function revealSearchHits(root: HTMLElement): { refresh(): void; stop(): 
     // The router scrolls to the top of a new page first.
     requestAnimationFrame(() => {
       if (!block || isReturning()) return;
-      goToWords(block, () => ranges[0] ?? null);
+      goToWords(block, () => quoted);
       if (ranges.length > 0) hideRingOnce(block);
     });
   };
@@ -107,6 +109,17 @@ function findWords(block: HTMLElement, { words }: FoundLink): Range[] {
       return range;
     }),
   );
+}
+
+/** Returns a block's text in pieces, cut before each of the ranges. */
+function cutBefore(block: HTMLElement, ranges: Range[]): string[] {
+  return [...ranges, null].map((next, index) => {
+    const [piece, last] = [new Range(), ranges[index - 1]];
+    piece.selectNodeContents(block);
+    if (last) piece.setStart(last.startContainer, last.startOffset);
+    if (next) piece.setEnd(next.startContainer, next.startOffset);
+    return String(piece);
+  });
 }
 
 function textNodes(root: HTMLElement): Text[] {

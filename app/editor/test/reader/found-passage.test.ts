@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { bestPassage, parseFoundLink } from "../../src/reader/found-passage.ts";
+import { bestPassage, parseFoundLink, quotedMatch } from "../../src/reader/found-passage.ts";
 
 const PASSAGES = [
   { text: "Rollout", isContents: true },
@@ -35,4 +35,12 @@ test("found words are marked whole, whatever characters they have", () => {
   assert.deepEqual(marks("Redis 队列", "消息队列使用Redis集群, rediscovered"), ["队列", "Redis"]);
   assert.deepEqual(marks("( [a\\ -", "f ( [a\\ -"), ["(", "[a\\", "-"]);
   assert.equal(parseFoundLink("#s-found"), null);
+});
+
+test("of several matches in a passage, the link chooses the one that the result quoted", () => {
+  const pieces = "Each retry is logged with its reason and its time. A failed retry pages the owner. No retry is free.".split(/(?=retry)/);
+  const chosen = ["", "A failed retry pages the", "No retry is free", "A failed retry wakes the owner"].map((near) =>
+    quotedMatch(pieces, parseFoundLink(fragment("retry", near))!),
+  );
+  assert.deepEqual(chosen, [0, 1, 2, 1]);
 });
