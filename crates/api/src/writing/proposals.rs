@@ -4,6 +4,7 @@ use model::decision::{MergeChoices, ThreadOutcome};
 use model::diff::{Comparison, DiffMode};
 use model::ids::ProposalId;
 use model::outline::OutlineEntry;
+use model::proposal::refresh::Refreshed;
 use model::proposal::{ClosedAs, MergeResult, ProposalPage, RenderedText};
 use model::request::{Candidate, Party, ReadingList};
 use model::revision::ComparisonSide;
@@ -20,6 +21,11 @@ pub mod outcomes;
 operations! {
     /// Returns what a proposal's page needs in every mode.
     GetProposal { team: String, design: i32, number: i32 } -> ProposalPage, rpc: "/rpc/proposals/get", continue_as: true;
+
+    /// Returns all that an open page fetches after a change. With `to`, that includes the threads, placed in the text `to` and compared
+    /// with `from`. With `me`, that includes the caller's sidebar.
+    RefreshProposal { proposal: ProposalId, from: Option<ComparisonSide>, to: Option<ComparisonSide>, #[serde(default)] me: bool } -> Refreshed,
+        rpc: "/rpc/proposals/refresh", continue_as: true;
 
     /// Says that typing has paused, so that the design's title follows the first heading without waiting for the indexer. Role: editor.
     FollowHeading { proposal: ProposalId } -> (), rpc: "/rpc/proposals/follow_heading", continue_as: true;

@@ -7,7 +7,7 @@ mod turn;
 mod wire;
 
 pub use drafts::describe_drafts;
-pub use place::{PointDiff, ThreadPlace};
+pub use place::{PointDiff, ThreadPlace, points_to_compare, text_to_compare};
 pub use point::{Outcome, PointState, Round};
 use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
@@ -144,6 +144,14 @@ pub struct Thread {
 }
 
 impl Thread {
+    /// Compares all but the anchors, whose offsets change whenever somebody types above the passage.
+    pub fn reads_like(&self, other: &Self) -> bool {
+        let Self { id, draft, kind, anchor: _, quote, revision, resolved, answered, assignee, due, yours, suggestion, comments } = self;
+        (*id, *draft, *kind, *revision, *yours) == (other.id, other.draft, other.kind, other.revision, other.yours)
+            && (resolved, answered, assignee, due) == (&other.resolved, &other.answered, &other.assignee, &other.due)
+            && (quote, suggestion, comments) == (&other.quote, &other.suggestion, &other.comments)
+    }
+
     /// Returns whether the page shows the whole thread ahead of the server, which may not know its id yet.
     pub fn is_provisional(&self) -> bool {
         self.comments.first().is_some_and(|first| first.is_provisional && first.id.0 == self.id.0)

@@ -17,6 +17,7 @@ use crate::status::Status;
 
 pub mod landing;
 pub mod mode;
+pub mod refresh;
 pub mod view;
 pub mod why;
 

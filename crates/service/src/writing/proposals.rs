@@ -13,6 +13,7 @@ pub(crate) mod invisible;
 mod leftovers;
 mod outline;
 mod page;
+mod refresh;
 mod sides;
 
 pub(crate) use sides::SideText;

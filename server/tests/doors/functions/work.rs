@@ -193,6 +193,7 @@ fn practices() -> Vec<Row> {
 fn threads() -> Vec<Row> {
     vec![
         function("threads/list", Read, "shows Why kestrels?", proposal),
+        function("proposals/refresh", Read, "shows Why kestrels?", |ids| form(&[("proposal", &ids.proposal), ("to", "live")])),
         function("threads/places", Read, "done", |ids| form(&[("proposal", &ids.proposal), ("from", "accepted"), ("to", "live")])),
         function("threads/diffs", Read, "done", |ids| {
             Body::Json(json!({ "proposal": ids.proposal, "to": "live", "threads": [ids.thread] }))

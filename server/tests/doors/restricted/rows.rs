@@ -106,6 +106,7 @@ pub const WITH_SECRET: &[&str] = &[
     "/rpc/proposals/merge_choices",
     "/rpc/proposals/outline",
     "/rpc/proposals/read",
+    "/rpc/proposals/refresh",
     "/rpc/reviews/board",
     "/rpc/search/designs",
     "/rpc/search/related",

@@ -2,8 +2,9 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::Anchor;
+use super::{Anchor, PointState, Round, Thread};
 use crate::ids::ThreadId;
+use crate::revision::ComparisonSide;
 
 /// A thread's passage in the texts on the screen, in UTF-16 offsets. It is for display only.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -37,4 +38,17 @@ pub struct PointDiff {
     /// Sanitised, with `<del>`, `<ins>` and the passage in `<mark>`.
     pub html: String,
     pub changed: bool,
+}
+
+/// Returns the points whose cards show a [`PointDiff`]. A suggestion's card shows its change already.
+pub fn points_to_compare(threads: &[Thread], round: Round) -> Vec<ThreadId> {
+    let is_in_hand =
+        |thread: &&Thread| matches!(thread.point_state(round), PointState::ToAnswer | PointState::ToCheck | PointState::Drafted(_));
+    let on_passages = threads.iter().filter(|thread| thread.anchor != Anchor::Whole && thread.suggestion.is_none());
+    on_passages.filter(is_in_hand).map(|thread| thread.id).collect()
+}
+
+/// Returns the text that points are compared with. Beside an older text too, that is the newest revision.
+pub fn text_to_compare(shown: ComparisonSide, newest_revision: Option<i32>) -> ComparisonSide {
+    newest_revision.filter(|_| shown != ComparisonSide::Live).map_or(shown, ComparisonSide::Revision)
 }

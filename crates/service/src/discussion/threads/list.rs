@@ -35,7 +35,7 @@ impl Handle<ListThreads> for Service {
 
 impl Service {
     /// Also returns what their anchors and quotes find in the live text, if there are any threads.
-    pub(super) async fn load_threads(&self, caller: &Caller, proposal: ProposalId) -> Result<(Vec<Thread>, Option<LocatedRows>)> {
+    pub(crate) async fn load_threads(&self, caller: &Caller, proposal: ProposalId) -> Result<(Vec<Thread>, Option<LocatedRows>)> {
         let team = self.authorize_proposal(caller, proposal, Permission::Read).await?.team;
         let (rows, mut draft_comments) = self.visible_threads(caller, proposal).await?;
         if rows.is_empty() {
@@ -69,7 +69,7 @@ impl Service {
 }
 
 /// The live text, and the threads with their places in it.
-pub(super) struct LocatedRows {
+pub(crate) struct LocatedRows {
     pub live: CommittedText,
     pub rows: Vec<ThreadRow>,
     /// What their anchors resolve to.

@@ -9,10 +9,11 @@ use db::context::ProposalContext;
 use db::revisions::RevisionRow;
 use model::account::Caller;
 use model::approval::{current_verdict_of, current_verdicts};
+use model::ids::ProposalId;
 use model::next_step::StepFacts;
 use model::proposal::{ProposalPage, ProposalState};
 use model::review::Verdict;
-use model::role::Permission;
+use model::role::{Permission, Role};
 
 use crate::library::designs::MAX_PULL_REQUESTS;
 use crate::review::gate_input::gate_input_as_revised;
@@ -29,11 +30,17 @@ const ROOM_DEADLINE: Duration = Duration::from_millis(300);
 impl Handle<GetProposal> for Service {
     async fn handle(&self, caller: &Caller, GetProposal { team, design, number }: GetProposal) -> Result<ProposalPage> {
         let (grant, design) = self.authorize_design(caller, &team, design, Permission::Read).await?;
+        let id = db::proposals::find_by_number(&self.db, design, number).await?.ok_or_else(|| Error::not_found("proposal"))?;
+        self.proposal_page(caller, grant.role, id).await
+    }
+}
+
+impl Service {
+    pub(super) async fn proposal_page(&self, caller: &Caller, role: Role, id: ProposalId) -> Result<ProposalPage> {
         let missing = || Error::not_found("proposal");
-        let id = db::proposals::find_by_number(&self.db, design, number).await?.ok_or_else(missing)?;
-        let mut frame = db::proposals::find_page(&self.db, id, caller.account, grant.role).await?.ok_or_else(missing)?;
+        let mut frame = db::proposals::find_page(&self.db, id, caller.account, role).await?.ok_or_else(missing)?;
         if frame.is_design() && caller.token.is_none() {
-            frame.pull_requests = db::pull_requests::list(&self.db, design, Some(caller.account), MAX_PULL_REQUESTS).await?;
+            frame.pull_requests = db::pull_requests::list(&self.db, frame.design, Some(caller.account), MAX_PULL_REQUESTS).await?;
         }
         let revisions = db::proposals::list_revisions(&self.db, id, MAX_REVISIONS).await?;
         let facts = db::next_steps::load(&self.db, &[id], caller.account, self.clock.now()).await?.pop().map(|row| row.facts);
@@ -53,7 +60,7 @@ impl Handle<GetProposal> for Service {
             current_verdicts(&verdicts).any(|one| (one.verdict, one.revision) == (Verdict::RequestChanges, newest.number));
         let last_reviewed = verdicts.iter().filter(|one| one.by.id == Some(caller.account)).map(|one| one.revision).max();
         let last_reviewed = last_reviewed.filter(|reviewed| revisions.iter().any(|one| (one.number, one.base) == (*reviewed, newest.base)));
-        let (verdict, mergeable) = (current_verdict_of(&verdicts, caller.account), ready && grant.role.may(Permission::Write));
+        let (verdict, mergeable) = (current_verdict_of(&verdicts, caller.account), ready && role.may(Permission::Write));
         let edited = frame.state != ProposalState::Merged && self.is_edited(&context, &newest).await?;
         let next = facts.map(|facts| StepFacts { is_edited: edited, obstacle, ..facts }.next_step());
         Ok(ProposalPage { mergeable, ready, edited, changes_requested, last_reviewed, verdict, revisions, next, ..frame })

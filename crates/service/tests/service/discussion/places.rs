@@ -2,7 +2,7 @@
 
 mod diffs;
 
-use api::proposals::MergeProposal;
+use api::proposals::{MergeProposal, RefreshProposal};
 use api::threads::{AttachThread, ListThreads, PlaceThreads, StartThread};
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
@@ -149,4 +149,28 @@ async fn only_its_author_gets_a_drafts_place(db: PgPool) {
     let thread = world.service.call(&world.bo, StartThread { id: None, thread: new }).await.unwrap();
     assert_eq!(place(&world, proposal, thread, None, Revision(1)).await.new, Some((2, 6)));
     assert_eq!(world.service.call(&world.ada, PlaceThreads { proposal, from: None, to: Live }).await, Ok(vec![]));
+    for (caller, count) in [(&world.bo, 1), (&world.ada, 0)] {
+        let refresh = RefreshProposal { proposal, from: None, to: Some(Live), me: false };
+        let discussion = world.service.call(caller, refresh).await.unwrap().discussion.unwrap();
+        assert_eq!((discussion.threads.len(), discussion.places.unwrap().len()), (count, count));
+    }
+}
+
+#[testkit::test]
+async fn a_refresh_brings_the_threads_with_their_places_and_diffs_only_if_asked(db: PgPool) {
+    let world = World::new(db).await;
+    let proposal = sent(&world).await;
+    let thread = world.start_thread(&world.bo, proposal, SENTENCE, Kind::Question).await;
+    paste(&world, proposal, &KEYS.replace(SENTENCE, REWRITTEN)).await;
+    world.send(proposal).await.unwrap();
+    let refresh = async |to, me| world.service.call(&world.ada, RefreshProposal { proposal, from: None, to, me }).await.unwrap();
+
+    let plain = refresh(None, false).await;
+    assert_eq!((plain.page.newest_revision(), plain.discussion, plain.me), (Some(2), None, None));
+    let whole = refresh(Some(Revision(1)), true).await;
+    let discussion = whole.discussion.unwrap();
+    assert_eq!(discussion.threads, world.service.call(&world.ada, ListThreads { proposal }).await.unwrap());
+    assert_eq!(discussion.places.unwrap(), [place(&world, proposal, thread, None, Revision(1)).await]);
+    assert!(discussion.diffs.unwrap()[0].changed, "beside an older text too, the point is compared with the newest");
+    assert_eq!(whole.me.unwrap().account, world.ada.account);
 }
