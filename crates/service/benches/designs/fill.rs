@@ -54,6 +54,7 @@ pub async fn fill(db: &PgPool) -> Caller {
     for first in (0..DESIGNS).step_by(250) {
         insert_designs(db, team, &people, first, &mut random).await;
     }
+    sqlx::query("update teams set next_design = (select max(number) + 1 from designs)").execute(db).await.expect("the next number");
     insert_proposals(db).await;
     insert_comments(db, &people, &mut random).await;
     insert_inbox_entries(db, &people).await;

@@ -6,6 +6,7 @@
 
 mod crowded;
 mod fill;
+mod planning;
 mod ranked;
 
 use std::time::{Duration, Instant};
@@ -62,6 +63,10 @@ async fn measure(db: &PgPool) -> bool {
     let began = Instant::now();
     let caller = fill::fill(db).await;
     println!("{} designs and {} comments filled in {:.0?}", fill::DESIGNS, fill::COMMENTS, began.elapsed());
+    if std::env::args().any(|argument| argument == "planning") {
+        planning::measure(db, &caller).await;
+        return true;
+    }
     let service = new_service(db);
     ranked::build_index(db, &service).await;
     let mut within_target = true;
