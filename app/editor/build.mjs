@@ -1,5 +1,5 @@
-// Bundles the browser scripts: `node build.mjs [folder] [--dev]`. Writes hashed modules and `editor.json`, which lists the
-// editor's chunks, into the folder (default ../../target/site/pkg).
+// Bundles the browser scripts: `node build.mjs [folder] [--dev]`. Writes hashed modules with `editor.json` and `reader.json`,
+// which list the chunks of each, into the folder (default ../../target/site/pkg).
 import { build as esbuild } from "esbuild";
 import { mkdir, readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { basename, dirname, join, resolve } from "node:path";
@@ -122,8 +122,8 @@ function assertSingle(metafile) {
   }
 }
 
-/** Lists the editor's static imports for preloading. Discovering them would cost one round trip per level. */
-async function listEditor({ outputs }) {
+/** Lists a module's static imports for preloading. Discovering them would cost one round trip per level. */
+async function listChunks({ outputs }, entry, list) {
   const wanted = new Set();
   const add = (file) => {
     if (wanted.has(file)) return;
@@ -131,9 +131,9 @@ async function listEditor({ outputs }) {
     for (const { path, kind } of outputs[file].imports) if (kind === "import-statement") add(path);
   };
   add(Object.keys(outputs).find((file) => outputs[file].entryPoint?.endsWith("src/frame.ts")));
-  add(Object.keys(outputs).find((file) => outputs[file].entryPoint?.endsWith("src/editor.ts")));
-  await writeFile(join(out, "editor.json"), JSON.stringify([...wanted].map((file) => basename(file))));
-  if (!dev) await Promise.all([...wanted].map(addEagerCompileHint));
+  add(Object.keys(outputs).find((file) => outputs[file].entryPoint?.endsWith(entry)));
+  await writeFile(join(out, list), JSON.stringify([...wanted].map((file) => basename(file))));
+  return [...wanted];
 }
 
 /** Adds the hint that makes supporting browsers compile a whole script in the background while it downloads, instead of lazily. */
@@ -144,4 +144,5 @@ async function addEagerCompileHint(file) {
 await mkdir(out, { recursive: true });
 const metafile = await buildModules();
 assertSingle(metafile);
-await listEditor(metafile);
+const preloaded = [await listChunks(metafile, "src/editor.ts", "editor.json"), await listChunks(metafile, "src/reader/index.ts", "reader.json")];
+if (!dev) await Promise.all([...new Set(preloaded.flat())].map(addEagerCompileHint));

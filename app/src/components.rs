@@ -13,8 +13,9 @@ mod ui;
 mod why;
 
 pub use document::diff_view::{DiffBody, DiffView};
+pub use document::marks::served_marks;
 pub use document::mount_point::MountPoint;
-pub use document::outline::{Outline, OutlineRowState, OutlineState};
+pub use document::outline::{Outline, OutlineState, SectionMarks, Tick};
 pub use document::position::ReadingPosition;
 pub use document::status_line::StatusLine;
 pub use document::text_event::TextEvent;
@@ -42,6 +43,7 @@ pub use loading::mail_state::{delivery_badge, poll_while_queued, refetch_while_q
 pub use loading::pagination::{Pagination, ShowMore};
 pub use loading::refetchable::Refetchable;
 pub use loading::resource::{PageResource, ResourceView, live_resource, page_resource};
+pub use loading::resting::Resting;
 pub use reviews::guest_list::{GuestList, guest_row};
 pub use reviews::pending_replies::PendingReplies;
 pub use reviews::review_actions::ReviewActions;

@@ -1,6 +1,8 @@
-//! Bindings to browser APIs and to `window.quorum`, the TypeScript side (`app/editor`). This is the only `extern "C"` block.
+//! Bindings to browser APIs and to `window.quorum`, the TypeScript side (`app/editor`). Only this module has `extern "C"` blocks.
 //!
 //! Everything here panics outside a browser; call it from effects and event handlers only.
+
+pub mod margin;
 
 use std::time::Duration;
 
@@ -37,9 +39,18 @@ extern "C" {
     #[wasm_bindgen(method, js_name = scrollToThread)]
     pub fn scroll_to_thread(this: &Mounted, thread: &str, y: i32);
 
-    /// Returns the reading position as JSON, or nothing at the top of the page.
+    /// A place in the text and where that place stands in the window.
+    pub type Position;
+
+    #[wasm_bindgen(method, getter)]
+    pub fn offset(this: &Position) -> u32;
+
+    #[wasm_bindgen(method, getter)]
+    pub fn y(this: &Position) -> i32;
+
+    /// Returns the reading position, or `None` at the top of the page.
     #[wasm_bindgen(method)]
-    pub fn position(this: &Mounted) -> String;
+    pub fn position(this: &Mounted) -> Option<Position>;
 
     /// Puts a UTF-16 offset of the source at `y` px from the window's top.
     #[wasm_bindgen(method, js_name = scrollTo)]
@@ -173,29 +184,13 @@ extern "C" {
     #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = isSingleKey)]
     pub fn is_single_key(event: &web_sys::KeyboardEvent) -> bool;
 
-    /// Scrolls the list so that a card is near `y`, or just in view if `y` is negative. Returns the height for its passage, or -1.
-    #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = revealCard)]
-    pub fn reveal_card(id: &str, y: i32) -> i32;
-
-    /// Returns how many px a card must move from `top` to be wholly in the window. `None` says that no card is open.
-    #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = fitCard)]
-    pub fn fit_card(card: Option<&HtmlElement>, top: i32) -> i32;
-
     /// Returns whether a key was pressed a moment ago.
     #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = isTyping)]
     pub fn is_typing() -> bool;
 
-    /// Returns whether the user has just come back to a place in the text, which then wins over the target of a link.
-    #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = isReturning)]
-    pub fn is_returning() -> bool;
-
-    /// Returns the lowest top at which a card is wholly in the window.
-    #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = lowestTopOf)]
-    pub fn lowest_top_of(card: &HtmlElement) -> i32;
-
-    /// Returns an element's distance from the window's top, in px.
-    #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = topOf)]
-    pub fn top_of(element: &web_sys::Element) -> i32;
+    /// Calls `wake` just before the pointer, the focus or a click reaches an element.
+    #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = wakeOnUse)]
+    pub fn wake_on_use(element: &web_sys::Element, wake: JsValue);
 
     /// Stores a field's draft on the device. An empty text deletes it.
     #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = keepField)]
@@ -223,6 +218,9 @@ extern "C" {
 
     #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = keptFields)]
     fn find_kept_fields(prefix: &str, path: Option<String>) -> Promise;
+
+    #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = keptFieldNames)]
+    fn find_kept_field_names(path: Option<String>) -> Promise;
 
     #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = keptField)]
     fn find_kept_field(field: &str, path: Option<String>) -> Promise;
@@ -272,7 +270,16 @@ pub async fn load_field_draft(field: &str, path: Option<String>) -> Option<Strin
 
 /// Does the same for every field whose name starts with `prefix`.
 pub async fn load_field_drafts(prefix: &str, path: Option<String>) -> Vec<String> {
-    let Ok(texts) = JsFuture::from(find_kept_fields(prefix, path)).await else { return Vec::new() };
+    await_texts(find_kept_fields(prefix, path)).await
+}
+
+/// Returns the names of the fields that may have a stored draft.
+pub async fn list_field_drafts(path: Option<String>) -> Vec<String> {
+    await_texts(find_kept_field_names(path)).await
+}
+
+async fn await_texts(promise: Promise) -> Vec<String> {
+    let Ok(texts) = JsFuture::from(promise).await else { return Vec::new() };
     js_sys::Array::from(&texts).iter().filter_map(|text| text.as_string()).collect()
 }
 
@@ -305,7 +312,7 @@ async fn await_text(promise: Promise) -> Result<String, AppError> {
     }
 }
 
-/// Calls `callback` once the server-rendered editor has its text, or after a timeout.
+/// Calls `callback` once the text of a server-rendered page can be used, or after a timeout.
 pub fn when_opened(callback: fn()) {
     call_when_opened(&Closure::once_into_js(callback));
 }

@@ -12,10 +12,11 @@ pub mod pages;
 pub mod shell;
 mod unconfirmed;
 
-/// Hydrates the server-rendered page. It waits until the editor accepts input, because hydration takes longer than that.
+/// Hydrates the server-rendered page. It waits until the text can be used, because hydration takes longer than that.
 #[cfg(feature = "hydrate")]
 #[wasm_bindgen::prelude::wasm_bindgen]
 pub fn hydrate() {
     console_error_panic_hook::set_once();
+    wasm_bindgen_futures::spawn_local(routes::lazy::preload_document());
     editor::when_opened(|| leptos::mount::hydrate_lazy(routes::App));
 }

@@ -1,5 +1,7 @@
 //! Hints from the server that something changed, so that open pages refetch it.
 
+use std::time::Duration;
+
 use leptos::prelude::*;
 use serde::Deserialize;
 use uuid::Uuid;
@@ -10,14 +12,15 @@ use crate::editor::{
     Listening, {self},
 };
 
+/// The hints of one change arrive within this time.
+pub const HINT_BURST: Duration = Duration::from_millis(40);
+
 /// What changed, as `crates/bus/src/lib.rs` encodes it.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
-#[serde(tag = "noun", rename_all = "snake_case")]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum PageHint {
     /// A proposal's metadata, revisions, reviews or gate.
     Proposal { id: Uuid },
     /// A proposal's threads or the user's draft comments. `id` is the proposal's.
-    #[serde(alias = "drafts")]
     Threads { id: Uuid },
     /// A team's list of designs.
     Designs { team: Uuid },
@@ -27,9 +30,30 @@ pub enum PageHint {
     Access,
     /// Anything may have changed, because hints were missed while disconnected.
     All,
-    /// A hint from a newer server that this page does not know.
-    #[serde(other)]
-    Unknown,
+}
+
+/// A plain struct, because an enum that is tagged by a field needs several times the code to decode.
+#[derive(Deserialize)]
+struct HintFields {
+    noun: String,
+    id: Option<Uuid>,
+    team: Option<Uuid>,
+}
+
+impl PageHint {
+    /// Returns `None` for a hint from a newer server that this page does not know.
+    fn decode(json: &str) -> Option<Self> {
+        let HintFields { noun, id, team } = serde_json::from_slice(json.as_bytes()).ok()?;
+        Some(match noun.as_str() {
+            "proposal" => Self::Proposal { id: id? },
+            "threads" | "drafts" => Self::Threads { id: id? },
+            "designs" => Self::Designs { team: team? },
+            "inbox" => Self::Inbox,
+            "access" => Self::Access,
+            "all" => Self::All,
+            _ => return None,
+        })
+    }
 }
 
 /// Calls `handler` with every hint while the calling component is mounted. Does nothing on the server.
@@ -37,7 +61,7 @@ pub fn on_hint(handler: impl Fn(PageHint) + Clone + 'static) {
     Effect::new(move || {
         let handler = handler.clone();
         let callback = Closure::new(move |json: String| {
-            if let Ok(hint) = serde_json::from_slice(json.as_bytes()) {
+            if let Some(hint) = PageHint::decode(&json) {
                 handler(hint);
             }
         });

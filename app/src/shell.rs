@@ -28,10 +28,14 @@ pub struct Assets {
     pub parts: Vec<String>,
     /// The editor's scripts.
     pub editor: Vec<String>,
+    /// The scripts that enhance a rendered text.
+    pub reader: Vec<String>,
 }
 
 /// The name of the chunk that consists of the editor's scripts instead of wasm.
 pub const EDITOR: &str = "editor";
+/// The same for the reader's scripts.
+pub const READER: &str = "reader";
 
 impl Assets {
     /// Returns the `Link` headers for what every page needs for its first paint, so that the browser requests it with the first bytes
@@ -45,10 +49,11 @@ impl Assets {
         ]
     }
 
-    /// Returns the additional `Link` headers for a chunk, which may be [`EDITOR`].
+    /// Returns the additional `Link` headers for a chunk, which may be [`EDITOR`] or [`READER`].
     pub fn links(&self, part: &str) -> Vec<String> {
-        if part == EDITOR {
-            return self.editor.iter().map(|name| format!("</pkg/{name}>; rel=modulepreload")).collect();
+        if part == EDITOR || part == READER {
+            let scripts = if part == EDITOR { &self.editor } else { &self.reader };
+            return scripts.iter().map(|name| format!("</pkg/{name}>; rel=modulepreload")).collect();
         }
         let ends = format!(".{part}.bin");
         let needed = self.parts.iter().filter(|name| name.ends_with(&ends));

@@ -33,10 +33,10 @@ test('a passage is highlighted from its selection, even before the script loads,
   for (const mode of ['Read', 'Edit'] as const) {
     await chooseMode(page, mode)
     await hoverWords(page, 'written twice')
-    await expect(above).toHaveAttribute('data-hovered', 'true')
-    await expect(below).toHaveAttribute('data-hovered', 'false')
+    await expect(above).toHaveAttribute('data-hovered')
+    await expect(below).not.toHaveAttribute('data-hovered')
     await page.mouse.move(5, 5)
-    await expect(above).toHaveAttribute('data-hovered', 'false')
+    await expect(above).not.toHaveAttribute('data-hovered')
   }
 })
 

@@ -289,7 +289,7 @@ test('a failed comment stays at its passage, and is neither taken for its twin n
 
   await test.step('one that has arrived after all keeps the focus', async () => {
     const reconnect = await cutRequests(rita, /threads\/start/)
-    const release = await delayRequests(rita, '**/rpc/threads/list')
+    const release = await delayRequests(rita, '**/rpc/proposals/refresh')
     await rita.route('**/rpc/threads/start', (route) => route.fetch().then(() => route.fallback()), { times: 1 })
     await post()
     await expect(failed).toBeFocused()

@@ -26,7 +26,7 @@ test('a reload, Back and Forward return to the same paragraph, and a link opens 
         await hands.screen.atRest()
         return Math.abs(((await hands.screen.boxOf('Note 14 second'))?.y ?? Infinity) - y)
       }
-      await expect(page.locator('.pins > *')).toHaveCount(1)
+      await expect(page.locator('.pins > [data-placed]')).toHaveCount(1)
       await expect.poll(distance, { message: `px that ${after} moves the passage in ${view}` }).toBeLessThanOrEqual(LINE)
     }
 
@@ -46,7 +46,7 @@ test('a reload, Back and Forward return to the same paragraph, and a link opens 
 
   await page.goForward()
   await row.click()
-  await expect(page.locator('.pins > *')).toHaveCount(1)
+  await expect(page.locator('.pins > [data-placed]')).toHaveCount(1)
   await hands.screen.expectPassage('Note 9 third')
 })
 
@@ -59,4 +59,31 @@ test('the outline reaches a late heading of a long text, although the heights ab
   const hands = new Hands(page)
   await hands.click(page.locator('.outline-list').getByRole('link', { name: 'Last' }), { moves: true })
   expect((await hands.screen.expectSeen(page.getByRole('heading', { name: 'Last' }))).y).toBeLessThan(200)
+})
+
+test('an unfinished review opens where its reviewer stopped, and a search hit at the line that it quoted', async ({ team }) => {
+  const [ann, { page, email, context }] = [team.restClient(team.addMember('Ann')), await team.signInAs('Rita')]
+  const code = `retry(${'argument, '.repeat(30)})\n${'retry()\n'.repeat(80)}retry until the ledger answers`
+  const { proposal } = await ann.createDesign('Payments', `${DESIGN}\n\`\`\`\n${code}\n\`\`\`\n`)
+  await ann.send(proposal, email)
+  await open(page, team, '')
+  const hands = new Hands(page)
+  await hands.wheelToWords('Note 14 second', 200)
+  const { y } = (await hands.screen.boxOf('Note 14 second'))!
+  await page.close()
+
+  const later = await context.newPage()
+  const { screen } = new Hands(later)
+  const distance = async (): Promise<number> => Math.abs(((await screen.boxOf('Note 14 second'))?.y ?? Infinity) - y)
+  await open(later, team, '')
+  await expect.poll(distance).toBeLessThanOrEqual(LINE)
+  await later.locator('.crumbs a').first().click()
+  await later.getByRole('main').getByRole('link', { name: 'Payments', exact: true }).click()
+  await expect(later.locator('.desk-text')).toBeVisible()
+  await expect.poll(distance).toBeLessThanOrEqual(LINE)
+
+  await open(later, team, 'read?text=live#found=retry&near=retry+until+the+ledger+answers')
+  await screen.expectPassage('until the ledger answers')
+  const overflow = await later.locator('.prose pre', { hasText: 'argument' }).evaluate((pre) => pre.scrollWidth - pre.clientWidth)
+  expect(overflow, 'long lines of code wrap').toBe(0)
 })

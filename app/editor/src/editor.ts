@@ -9,7 +9,7 @@ import { remoteCarets } from "./presence/carets.ts";
 import { cleanInput } from "./document/clean-text.ts";
 import { typeOverLines } from "./document/type-over.ts";
 import { MARGINS, textEditing } from "./document/text-editing.ts";
-import type { EditorHandle, EditorOptions, Emit, LiveThread, Mode, PageEvent, Person } from "./bridge/contract.ts";
+import type { EditorHandle, EditorOptions, Emit, LiveThread, Mode, PageEvent, Person, Position } from "./bridge/contract.ts";
 import { caretOnFocus } from "./document/caret-on-focus.ts";
 import { placeInitialCaret } from "./document/initial-caret.ts";
 import type { PeopleBar } from "./presence/index.ts";
@@ -129,9 +129,8 @@ class Editor implements EditorHandle {
     return this.#place.showIfAway(id);
   }
 
-  position(evenAtTop?: boolean): string {
-    const position = this.#place.position(evenAtTop);
-    return position ? JSON.stringify(position) : "";
+  position(evenAtTop?: boolean): Position | null {
+    return this.#place.position(evenAtTop);
   }
 
   scrollTo(offset: number, y: number): void {

@@ -1,7 +1,7 @@
 /** The small entry point of every page. It sets `window.quorum` before wasm starts and loads everything else on demand. */
 import { syncThemeAcrossTabs, setTheme } from "./ui/color-scheme.ts";
-import type { EditorHandle, EditorOptions, ReaderHandle, ReaderOptions } from "./bridge/contract.ts";
-import { deferredEditor, deferredReader, type OnEvent } from "./bridge/deferred.ts";
+import type { EditorHandle, EditorOptions, MarginHandle, ReaderHandle, ReaderOptions } from "./bridge/contract.ts";
+import { deferredEditor, deferredReader, type Host, type OnEvent } from "./bridge/deferred.ts";
 import { deferredMeeting } from "./bridge/deferred-meeting.ts";
 import { loadEditor, loadReader, preloadTextCode } from "./bridge/text-code.ts";
 import { loadWriter } from "./bridge/writer.ts";
@@ -10,7 +10,9 @@ import { newCommentId } from "./comments/id.ts";
 import type { SignedInUser } from "./offline/startup.ts";
 import { lockRelease } from "./offline/release-lock.ts";
 import { accountsOf, clearUser, lastUser, storeUser } from "./offline/last-user.ts";
-import { EarlyEditor } from "./bridge/early-editor.ts";
+import { EarlyText } from "./bridge/early-text.ts";
+import { wakeOnUse, wakeRestingElements } from "./bridge/resting.ts";
+import { Margin } from "./margin/margin.ts";
 import { FieldDrafts } from "./offline/field-drafts.ts";
 import { installFocusRecovery } from "./viewport/focus-recovery.ts";
 import { installPointerCapture } from "./page/pointer-capture.ts";
@@ -41,11 +43,12 @@ import { keepFragmentThroughSignIn } from "./page/sign-in-fragment.ts";
 import { enhanceTemplateFields } from "./page/template-fields.ts";
 import { isTyping, trackTyping } from "./page/typing.ts";
 import { closeMenusOnChoice } from "./page/menus.ts";
-import { fitCard, keepFormsInView, lowestTopOf, revealCard, topOf, trackListScrolling } from "./viewport/cards.ts";
+import { keepFormsInView, trackListScrolling } from "./viewport/cards.ts";
 import { openDialog } from "./viewport/dialogs.ts";
 import { focusAndReveal, focusById, focusInPlace } from "./viewport/focus.ts";
 import { holdThroughRedraw } from "./viewport/redraw.ts";
-import { isReturning, trackReturns } from "./viewport/return.ts";
+import { forgetReviews } from "./viewport/resume.ts";
+import { trackReturns } from "./viewport/return.ts";
 import { reveal } from "./viewport/scroll.ts";
 import { countMemoryOnlyChanges } from "./offline/memory-only.ts";
 
@@ -53,8 +56,8 @@ import { countMemoryOnlyChanges } from "./offline/memory-only.ts";
 let editor: EditorHandle | null = null;
 /** The most recently mounted editor or reader. */
 let shownText: ReaderHandle | null = null;
-/** An editor that the app has not adopted yet. */
-let early: EarlyEditor | null = null;
+/** An editor or reader that the app has not adopted yet. */
+let early: EarlyText<ReaderHandle> | null = null;
 /** The last argument of `arrive`. */
 let userJson = "";
 /** The last argument of `showGuide`. */
@@ -63,6 +66,20 @@ let resolveCleanup: () => void = () => undefined;
 /** Resolves once disallowed offline copies are removed. */
 const cleanupDone = new Promise<void>((resolve) => (resolveCleanup = resolve));
 const drafts = new FieldDrafts();
+const margin = new Margin();
+
+/** A text's own frame tells, because a new page is not in the document yet. */
+function hostOf(root: HTMLElement, onEvent: OnEvent): Host {
+  return { root, margin: root.closest("[data-rail]") ? margin : null, onEvent };
+}
+
+function mountReader(element: HTMLElement, options: string, onEvent: OnEvent): ReaderHandle {
+  const parsed = JSON.parse(options) as ReaderOptions;
+  return deferredReader(async (emit) => {
+    const { openReader } = await whenLoaded(loadReader);
+    return () => openReader(element, parsed, emit);
+  }, hostOf(element, onEvent));
+}
 
 function mount(element: HTMLElement, options: string, onEvent: OnEvent): EditorHandle {
   const parsed = JSON.parse(options) as EditorOptions;
@@ -71,18 +88,18 @@ function mount(element: HTMLElement, options: string, onEvent: OnEvent): EditorH
     // Preloaded so that unsent changes can be downloaded offline.
     void whenLoaded(() => import("./offline/download.ts"));
     return () => openEditor(element, parsed, emit);
-  }, onEvent);
+  }, hostOf(element, onEvent));
 }
 
 const quorum = {
   /** Mounts the live text into an empty element. Options: `EditorOptions`; events: `PageEvent`; both JSON. */
   mountEditor(element: HTMLElement, options: string, onEvent: OnEvent) {
-    editor = early?.adopt(element, options, onEvent) ?? mount(element, options, onEvent);
+    editor = (early?.adopt(element, options, onEvent) && editor) ?? mount(element, options, onEvent);
     early = null;
     shownText = editor;
     return editor;
   },
-  /** Calls back once the early editor has its text or times out, or immediately if there is none. */
+  /** Calls back once the early text can be used or times out, or immediately if there is none. */
   whenOpened(action: () => void): void {
     if (!early) return action();
     // Also waits two frames for it to paint, since it measures its lines in the first. Hidden pages do not paint.
@@ -90,11 +107,8 @@ const quorum = {
   },
   /** Enhances the rendered text in an element. Options: `ReaderOptions`; events: `PageEvent`; both JSON. */
   mountReader(element: HTMLElement, options: string, onEvent: OnEvent) {
-    const parsed = JSON.parse(options) as ReaderOptions;
-    shownText = deferredReader(async (emit) => {
-      const { openReader } = await whenLoaded(loadReader);
-      return () => openReader(element, parsed, emit);
-    }, onEvent);
+    shownText = early?.adopt(element, options, onEvent) ?? mountReader(element, options, onEvent);
+    early = null;
     return shownText;
   },
   /** Joins the people on a proposal's page. Commands: `MeetingCommand` as JSON. */
@@ -104,15 +118,12 @@ const quorum = {
   focusAndReveal,
   reveal,
   holdThroughRedraw,
-  isReturning,
   announceChange: (mark: Element): void => void loadNow(() => import("./reader/spoken-change.ts")).then((code) => code?.announceChange(mark)),
   openDialog,
   isSingleKey,
   isTyping,
-  revealCard,
-  fitCard,
-  lowestTopOf,
-  topOf,
+  margin: margin as MarginHandle,
+  wakeOnUse,
   /** For the parts of the WebAssembly module (`make/site/parts.js`). */
   whenLoaded,
   /** Subscribes to server change hints until closed. */
@@ -153,6 +164,8 @@ const quorum = {
   keptFields(prefix: string, path?: string): Promise<(string | null)[]> {
     return drafts.loadAll(currentTeam(path) ?? "", prefix);
   },
+  /** Returns the names of the fields that may have a draft. */
+  keptFieldNames: (path?: string): Promise<string[]> => drafts.names(currentTeam(path) ?? ""),
   writeComment,
   newCommentId,
   typedComment,
@@ -199,6 +212,7 @@ const quorum = {
   /** Removes an account's offline copies, drafts and recent choices. Check `unsent` first. */
   async wipe(account: string): Promise<void> {
     forgetChoices(account);
+    forgetReviews();
     const accounts = accountsOf(account);
     for (const own of accounts) drafts.wipe(own);
     broadcastSignOut();
@@ -240,8 +254,10 @@ installCommentFields();
 closeMenusOnChoice();
 holdBackRouter();
 preloadTextCode();
-early = EarlyEditor.mountIn(document, mount);
-editor = early?.handle ?? null;
+wakeRestingElements();
+const earlyEditor = EarlyText.editorIn(document, mount);
+editor = earlyEditor?.handle ?? null;
+early = earlyEditor ?? EarlyText.readerIn(document, mountReader, loadReader);
 if (document.documentElement.hasAttribute("data-offline")) void whenLoaded(() => import("./offline/offline-page.ts")).then(({ showOfflinePage }) => showOfflinePage());
 else listenForShortcuts(() => editor, () => shownText);
 addEventListener("input", ({ target }) => {

@@ -1,7 +1,7 @@
 //! The text of a document: the mounted editor or reader, its outline, save status and diff.
 
 pub mod diff_view;
-mod marks;
+pub mod marks;
 pub mod mount_point;
 pub mod outline;
 pub mod position;

@@ -9,3 +9,4 @@ pub mod mail_state;
 pub mod pagination;
 pub mod refetchable;
 pub mod resource;
+pub mod resting;

@@ -30,7 +30,7 @@ pub use self::team_crumb::TeamCrumb;
 pub use self::team_frame::{TeamFrame, TeamTab};
 use crate::backend;
 use crate::components::{ErrorView, PageResource, RoutedPath, live_resource};
-use crate::live::{PageHint, on_hint};
+use crate::live::{HINT_BURST, PageHint, on_hint};
 
 /// The signed-in user, provided to the pages inside the frame.
 #[derive(Clone, Copy, Debug)]
@@ -39,9 +39,32 @@ pub struct Session {
     pub me: PageResource<Option<Me>>,
     /// True while signing out. Hints are then ignored, so that the page is left only after the offline copies are removed.
     pub signing_out: RwSignal<bool>,
+    has_new_turns: StoredValue<bool>,
 }
 
 impl Session {
+    /// Returns whether the user's turns have changed. The caller then has to fetch `me`.
+    pub fn take_new_turns(self) -> bool {
+        self.has_new_turns.try_update_value(std::mem::take) == Some(true)
+    }
+
+    pub fn refetch(self) {
+        if self.signing_out.try_get_untracked() == Some(false) {
+            self.me.refetch();
+        }
+    }
+
+    /// Leaves a proposal's page the time to fetch the turns with its own request.
+    fn on_new_turns(self) {
+        self.has_new_turns.set_value(true);
+        let refetch = move || {
+            if self.take_new_turns() {
+                self.refetch();
+            }
+        };
+        set_timeout(refetch, 2 * HINT_BURST);
+    }
+
     /// Returns the user, or [`AppError::SignedOut`].
     pub async fn me(self) -> Result<Me, AppError> {
         self.me.await?.ok_or(AppError::SignedOut)
@@ -76,17 +99,16 @@ pub struct MergeWanted(pub RwSignal<Option<ProposalId>>);
 #[component]
 pub fn Frame() -> impl IntoView {
     let me = live_resource(|| (), |()| load_me());
-    let leaving = RwSignal::new(false);
-    let session = Session { me, signing_out: leaving };
+    let session = Session { me, signing_out: RwSignal::new(false), has_new_turns: StoredValue::new(false) };
     provide_context(session);
     provide_context(MergeWanted(RwSignal::new(None)));
     provide_context(RoutedPath(use_location().pathname));
     provide_context(SignOutState::new(session));
     let waiting = expect_context::<TurnCount>();
-    on_hint(move |hint| {
-        if matches!(hint, PageHint::Inbox | PageHint::Access | PageHint::All) && !leaving.get_untracked() {
-            me.refetch();
-        }
+    on_hint(move |hint| match hint {
+        PageHint::Inbox => session.on_new_turns(),
+        PageHint::Access | PageHint::All => session.refetch(),
+        _ => {}
     });
     let around = move || {
         let waiting = waiting.clone();

@@ -98,7 +98,7 @@ pub const DOCUMENT: LazyPage = LazyPage {
     preload: || Box::pin(preload_document()),
 };
 
-async fn preload_document() {
+pub(crate) async fn preload_document() {
     // Hydration cannot wait for a chunk, so the chunks of what the server has rendered must be loaded first.
     for chunk in rendered_chunks().unwrap_or_default().split(' ') {
         match chunk {

@@ -101,6 +101,7 @@ impl Site {
             names.filter(|name| name.starts_with(prefix) && name.ends_with(suffix)).min().unwrap_or_default().to_owned()
         };
         let wasm = named("app.", ".js");
+        let scripts = |list: &str| self.text(list).and_then(|names| serde_json::from_str(&names).ok()).unwrap_or_default();
         Assets {
             wasm: wasm.strip_suffix(".js").filter(|name| !name.is_empty()).unwrap_or("app").to_owned(),
             frame: named("frame-", ".js"),
@@ -109,7 +110,8 @@ impl Site {
             font: named("inter-latin-", ".woff2"),
             icons: named("icons-", ".svg"),
             parts: self.parts(),
-            editor: self.text("pkg/editor.json").and_then(|names| serde_json::from_str(&names).ok()).unwrap_or_default(),
+            editor: scripts("pkg/editor.json"),
+            reader: scripts("pkg/reader.json"),
         }
     }
 }

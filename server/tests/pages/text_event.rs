@@ -12,8 +12,6 @@ fn every_editor_event_deserialises() {
         r#"{"selection":{"selection":{"from":1,"to":4,"quote":"abc","start":"AA==","end":"AQ==","top":12}}}"#.to_owned(),
         format!(r#"{{"layout":{{"tops":{{"{id}":10}}}}}}"#),
         format!(r#"{{"thread":{{"thread":"{id}"}}}}"#),
-        format!(r#"{{"hover":{{"thread":"{id}"}}}}"#),
-        r#"{"hover":{"thread":null}}"#.to_owned(),
         r#"{"first-edit":{}}"#.to_owned(),
         r#"{"compose":{"suggest":true}}"#.to_owned(),
         r#"{"paused":{}}"#.to_owned(),

@@ -1,4 +1,4 @@
-/** The interface between the Rust pages (`app/src/editor.rs`) and this package. Values cross it as JSON strings. */
+/** The interface between the Rust pages (`app/src/editor.rs`) and this package. Options, passages and events cross it as JSON. */
 
 /** Options of `mountEditor`. */
 export interface EditorOptions {
@@ -136,7 +136,7 @@ export interface Position {
   y: number;
 }
 
-/** Events that the editor and the reader send to the page. */
+/** Events of the editor and the reader. Beside a rail, `layout`, `draft-moved` and `hover` end at the margin, and the page gets the rest. */
 export type PageEvent =
   | {
       type: "status";
@@ -183,8 +183,8 @@ export interface ReaderHandle {
   scrollToThread(id: string, y: number): void;
   /** Shows a thread's passage if it has one that is off the screen. Returns whether that was so. */
   showIfAway(id: string): boolean;
-  /** Returns a `Position` as JSON: of the active passage, the selection or the first text on the screen. Empty at the top of the page, unless `evenAtTop`. */
-  position(evenAtTop?: boolean): string;
+  /** Returns the position of the active passage, the selection or the first text on the screen. Null at the top of the page, unless `evenAtTop`. */
+  position(evenAtTop?: boolean): Position | null;
   /** Puts an offset at `y`, and keeps it there until the user scrolls. */
   scrollTo(offset: number, y: number): void;
   destroy(): void;
@@ -206,6 +206,25 @@ export interface EditorHandle extends ReaderHandle {
   changes(): Promise<string>;
   /** Discards those changes, here and in the offline copy. Call only after the user confirms, and remount afterwards. */
   discard(): Promise<void>;
+}
+
+/** Why the text should go to a passage: the user `asked` for it, a `link` names it, or it is first in a `list` that the user or the page's `opening` chose. */
+export type Visit = "asked" | "link" | "list" | "opening";
+
+/** All that a proposal's page says about positions (`app/src/editor/margin.rs`). No measurement goes back. */
+export interface MarginHandle {
+  /** Says that the page handles clicks on cards from now on. Returns the thread that the user has opened before. */
+  takeOver(): string | undefined;
+  /** Passes the passages to `setThreads` of the mounted text. */
+  mark(passages: string): void;
+  /** Says which thread is open, and the `top` of the selection that the form for a new thread is about. */
+  open(thread: string | undefined, draftTop: number | undefined): void;
+  /** Says that cards have come or gone. */
+  arrange(): void;
+  /** Scrolls a list so that the open card is level with its passage. */
+  level(): void;
+  /** Scrolls the text to a thread's passage. */
+  visit(thread: string, why: Visit): void;
 }
 
 export interface Closable {

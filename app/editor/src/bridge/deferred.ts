@@ -1,5 +1,6 @@
 /** Handles that can be used before their code has loaded. Calls are queued and replayed in order. */
-import type { EditorHandle, Emit, ReaderHandle } from "./contract.ts";
+import type { EditorHandle, Emit, Position, ReaderHandle } from "./contract.ts";
+import type { Margin } from "../margin/margin.ts";
 import { holdRoom } from "../viewport/room.ts";
 
 /** Receives an event as JSON, tagged by its type: `{"status": {…}}`. */
@@ -8,18 +9,28 @@ export type OnEvent = (json: string) => void;
 /** Loads the code and returns a function that creates the handle. */
 type LoadHandle<H> = (emit: Emit) => Promise<() => H>;
 
+/** Where a text is mounted, and who hears its events. */
+export interface Host {
+  root: HTMLElement;
+  /** Null for a text without a rail. */
+  margin: Margin | null;
+  onEvent: OnEvent;
+}
+
 /** Queues calls until the handle exists, and forwards its events until it is destroyed. */
 class Deferred<H extends ReaderHandle> {
   #handle: H | null = null;
   #queued: ((handle: H) => void)[] = [];
   #destroyed = false;
-  /** The position that waits for the handle, as JSON. */
-  #wanted = "";
+  /** The position that waits for the handle. */
+  #wanted: Position | null = null;
 
-  constructor(load: LoadHandle<H>, onEvent: OnEvent) {
+  constructor(load: LoadHandle<H>, { root, margin, onEvent }: Host) {
+    margin?.follow({ root, call: (what) => this.call(what) });
     // A destroyed editor may live on until its last changes are acknowledged, but must not call its page.
-    const emit: Emit = ({ type, ...what }) => {
-      if (!this.#destroyed) onEvent(JSON.stringify({ [type]: what }));
+    const emit: Emit = (event) => {
+      const { type, ...what } = event;
+      if (!this.#destroyed && !margin?.take(event)) onEvent(JSON.stringify({ [type]: what }));
     };
     void load(emit).then((create) => {
       // Destroyed while loading.
@@ -45,9 +56,9 @@ class Deferred<H extends ReaderHandle> {
       setActiveThread: (id) => this.call((handle) => handle.setActiveThread(id)),
       scrollToThread: (id, y) => this.call((handle) => handle.scrollToThread(id, y)),
       showIfAway: (id) => this.#handle?.showIfAway(id) ?? false,
-      position: (evenAtTop) => this.#handle?.position(evenAtTop) ?? this.#wanted,
+      position: (evenAtTop) => (this.#handle ? this.#handle.position(evenAtTop) : this.#wanted),
       scrollTo: (offset, y) => {
-        this.#wanted = JSON.stringify({ offset, y });
+        this.#wanted = { offset, y };
         this.call((handle) => handle.scrollTo(offset, y));
       },
       destroy: () => this.destroy(),
@@ -64,8 +75,8 @@ class Deferred<H extends ReaderHandle> {
   }
 }
 
-export function deferredEditor(load: LoadHandle<EditorHandle>, onEvent: OnEvent): EditorHandle {
-  const deferred = new Deferred(load, onEvent);
+export function deferredEditor(load: LoadHandle<EditorHandle>, host: Host): EditorHandle {
+  const deferred = new Deferred(load, host);
   return {
     ...deferred.common(),
     setMode: (mode) => deferred.call((handle) => handle.setMode(mode)),
@@ -79,6 +90,6 @@ export function deferredEditor(load: LoadHandle<EditorHandle>, onEvent: OnEvent)
   };
 }
 
-export function deferredReader(load: LoadHandle<ReaderHandle>, onEvent: OnEvent): ReaderHandle {
-  return new Deferred(load, onEvent).common();
+export function deferredReader(load: LoadHandle<ReaderHandle>, host: Host): ReaderHandle {
+  return new Deferred(load, host).common();
 }

@@ -38,7 +38,7 @@ export class EditorPlace {
   /** Call when the text has first arrived. */
   onReady(): void {
     this.#isReady = true;
-    const returned = takePosition();
+    const returned = takePosition(this.#text.root);
     const waiting = this.#waiting ?? returned;
     this.#waiting = null;
     if (!waiting) void Promise.all([this.#showLinkedPassage(), this.#showLinkedHeading()]).catch(() => undefined);

@@ -1,5 +1,5 @@
 /** Converts between a window and a `View`, which means the same in windows of any size. */
-import type { Position, ReaderHandle } from "../bridge/contract.ts";
+import type { ReaderHandle } from "../bridge/contract.ts";
 import type { MeetingPage } from "../bridge/meeting-contract.ts";
 import type { Band } from "../viewport/screen.ts";
 import type { View } from "./attendee.ts";
@@ -9,8 +9,7 @@ const LOWEST = 0.7;
 
 /** Returns what the user looks at. A draft is private, and so is its id. */
 export function currentView(page: MeetingPage, shown: Pick<ReaderHandle, "position"> | null, { top, bottom }: Band): View {
-  const json = /^(write|read|review)\b/.test(page.text) ? shown?.position(true) : "";
-  const position = json ? (JSON.parse(json) as Position) : null;
+  const position = /^(write|read|review)\b/.test(page.text) ? shown?.position(true) : null;
   const at = position ? Math.round((100 * (position.y - top)) / Math.max(1, bottom - top)) / 100 : 0;
   return { text: page.text, offset: position?.offset ?? null, at, thread: page.activeIsPublic ? page.active : null };
 }

@@ -72,10 +72,15 @@ export class FieldDrafts {
 
   /** Loads every field whose name starts with `prefix`, in the order of the names. */
   async loadAll(team: string, prefix: string): Promise<(string | null)[]> {
+    const fields = (await this.names(team)).filter((field) => field.startsWith(prefix));
+    return Promise.all(fields.sort().map((field) => this.load(team, field)));
+  }
+
+  /** Returns the names of the fields that may have a draft. */
+  async names(team: string): Promise<string[]> {
     await this.#userKnown;
     const here = [...localDrafts(this.#writerIn(team)), ...this.#outgoing.values()].map(({ field }) => field);
-    const fields = [...new Set([...here, ...(await this.#list(team)).keys()])].filter((field) => field.startsWith(prefix));
-    return Promise.all(fields.sort().map((field) => this.load(team, field)));
+    return [...new Set([...here, ...(await this.#list(team)).keys()])];
   }
 
   /** Returns the drafts that signing out would lose. */

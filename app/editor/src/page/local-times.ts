@@ -1,4 +1,4 @@
-/** Shows every `<time datetime>` in the user's time zone. The server writes UTC, and the text is replaced only after hydration, which compares it. */
+/** Shows every `<time datetime>` in the user's time zone. The server writes UTC. */
 import { formatAge, formatAgo, formatDate, formatDateTime, formatRecord, formatShort } from "./relative-time.ts";
 
 const REFRESH_MS = 30_000;
@@ -22,6 +22,8 @@ export function localiseTimes(): void {
   }).observe(root, { subtree: true, childList: true, attributes: true, attributeFilter: ["datetime", "data-hydrated"] });
   setInterval(localiseAll, REFRESH_MS);
   localiseAll();
+  // The cards are placed before hydration, and a shorter time can change their height.
+  document.querySelectorAll<HTMLTimeElement>(".thread time").forEach(localise);
 }
 
 function localise(time: HTMLTimeElement): void {
@@ -33,11 +35,12 @@ function localise(time: HTMLTimeElement): void {
   const isRecord = time.dateTime.includes(" ");
   const formatRecent = time.closest(".row-when") ? formatShort : time.closest(".thread") ? formatAge : formatAgo;
   const text = isRecord ? formatRecord(then) : (formatRecent(then, now) ?? formatDate(then, now));
-  const title = formatDateTime(then);
+  // The first use of a date format is slow, so the tooltip waits.
+  const title = document.documentElement.hasAttribute("data-hydrated") ? formatDateTime(then) : "";
   if (time.title !== title) time.title = title;
   if (time.textContent === text) return;
-  // The framework may hold a reference to the text node, so change it in place.
+  // Leptos holds the text node, and hydration expects the marker after that node.
   const first = time.firstChild;
-  if (first instanceof Text && time.childNodes.length === 1) first.data = text;
+  if (first instanceof Text) first.data = text;
   else time.textContent = text;
 }

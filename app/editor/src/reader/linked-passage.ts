@@ -68,6 +68,8 @@ class LinkedPassage {
 
   /** Shows a notice above the text, which is in view because nothing was scrolled. */
   #showNotice(text: string): void {
+    // Hydration must find only the server's elements around the text.
+    if (!document.documentElement.hasAttribute("data-hydrated")) return void requestAnimationFrame(() => this.#showNotice(text));
     const note = createEl("div", "notice linked-note");
     note.setAttribute("role", "status");
     const close = createEl("button", "button quiet compact", "Close");

@@ -1,5 +1,5 @@
 /** Enhances a server-rendered text or comparison with selection, thread highlights, code, diagrams and outline tracking. */
-import type { Emit, ReaderHandle, ReaderOptions, ReadThread } from "../bridge/contract.ts";
+import type { Emit, Position, ReaderHandle, ReaderOptions, ReadThread } from "../bridge/contract.ts";
 import { revealTarget } from "../page/link-targets.ts";
 import { showDesignCards } from "../references/design-cards.ts";
 import { followOutline } from "../viewport/outline.ts";
@@ -93,8 +93,9 @@ class Reader implements ReaderHandle {
       this.#listen(),
     ];
     offerDrawingComments(root, (drawing) => this.#selection.compose(false, drawing));
-    const returned = takePosition();
-    if (returned) this.scrollTo(returned.offset, returned.y);
+    const returned = takePosition(root);
+    // After the first passages have opened their folds.
+    if (returned) queueMicrotask(() => this.#cleanups.length > 0 && this.scrollTo(returned.offset, returned.y));
   }
 
   setThreads(json: string): void {
@@ -117,9 +118,8 @@ class Reader implements ReaderHandle {
     return this.#place.showIfAway(id);
   }
 
-  position(evenAtTop?: boolean): string {
-    const position = this.#place.position(evenAtTop);
-    return position ? JSON.stringify(position) : "";
+  position(evenAtTop?: boolean): Position | null {
+    return this.#place.position(evenAtTop);
   }
 
   scrollTo(offset: number, y: number): void {

@@ -34,8 +34,8 @@ export class SelectionToolbar {
     if (names !== this.#names) this.#element.replaceChildren(...buttons);
     this.#names = names;
     buttons[0]!.tabIndex = 0;
-    // Outside the text, whose selections are mapped to the source.
-    if (!this.#element.isConnected) this.#root.after(this.#element);
+    // Outside the text, whose selections are mapped to the source, and after the markers that hydration expects there.
+    if (!this.#element.isConnected) this.#root.parentElement?.insertBefore(this.#element, this.#root.nextElementSibling);
     if (!this.#range) addEventListener("keydown", this.#onKey);
     this.#range = range;
     this.place();

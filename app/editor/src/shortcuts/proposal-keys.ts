@@ -18,6 +18,8 @@ export function handleProposalKey(event: KeyboardEvent, text: ReaderHandle | nul
   if (!document.querySelector("main.proposal")) return false;
   if (key === "j" || key === "k") return stepInText(key === "j" ? 1 : -1);
   if (!`cs${BUTTON_KEYS}`.includes(key)) return false;
+  // A key that waited for the page to start would decide a point later than it was pressed.
+  if (BUTTON_KEYS.includes(key) && !document.documentElement.hasAttribute("data-hydrated")) return true;
   // A key that is held down would answer points unseen.
   if (!event.repeat) queue.press(key);
   return true;

@@ -2,6 +2,7 @@
 import type { Position } from "../bridge/contract.ts";
 import { hold, isHolding } from "./pin.ts";
 import { keepOnResize } from "./resize.ts";
+import { storeReviewPosition } from "./resume.ts";
 import { leaveText, storePosition } from "./return.ts";
 import { isOnScreen, readingBand, sheetTop } from "./screen.ts";
 
@@ -120,7 +121,9 @@ export class PlaceKeeper {
   /** No event tells that the router is about to leave the page, so the position is stored whenever scrolling pauses. */
   #notePosition(): Position | null {
     const position = scrollY < 1 ? null : this.#firstVisible();
-    if (this.#text.root.isConnected) storePosition(position);
+    if (!this.#text.root.isConnected) return position;
+    storePosition(position);
+    storeReviewPosition(this.#text.root, position);
     return position;
   }
 

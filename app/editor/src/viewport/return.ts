@@ -1,5 +1,6 @@
 /** Carries the reading position over a reload, Back and Forward, where the browser's own would point into estimated heights. */
 import type { Position } from "../bridge/contract.ts";
+import { takeReviewPosition } from "./resume.ts";
 
 /** A fragment names no other text. */
 const currentKey = (): string => `position ${location.pathname}${location.search}`;
@@ -8,18 +9,18 @@ const currentKey = (): string => `position ${location.pathname}${location.search
 let shown: string | null = null;
 /** The key of the address that the user has returned to, until its text is there. */
 let awaited: string | null = null;
-/** The same key, from then until the user's next gesture. */
-let restored: string | null = null;
+/** Whether a position was restored, until the user's next gesture. */
+let isRestored = false;
 
 export function trackReturns(): void {
   const [load] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
   if (load?.type === "reload" || load?.type === "back_forward") awaited = currentKey();
   addEventListener("popstate", () => {
-    restored = null;
+    isRestored = false;
     awaited = currentKey() === shown ? null : currentKey();
   });
   const giveUp = (event: Event): void => {
-    if (!isPartOfReturn(event)) awaited = restored = null;
+    if (!isPartOfReturn(event)) [awaited, isRestored] = [null, false];
   };
   for (const type of ["wheel", "touchmove", "click", "keydown"]) addEventListener(type, giveUp, { capture: true, passive: true });
 }
@@ -32,7 +33,7 @@ function isPartOfReturn(event: Event): boolean {
 
 /** Whether the user has just come back to a position, which then wins over the target of a link. */
 export function isReturning(): boolean {
-  return restored === currentKey() || awaitedPosition() !== null;
+  return isRestored || awaitedPosition() !== null;
 }
 
 /** Stores the position at this address, for this browser tab. */
@@ -61,10 +62,11 @@ export function awaitedPosition(): Position | null {
   }
 }
 
-/** Returns that position once. */
-export function takePosition(): Position | null {
-  const position = awaitedPosition();
-  if (position) restored = awaited;
+/** Returns that position once, or else where the user left an unfinished review of the text in `root`. */
+export function takePosition(root: HTMLElement): Position | null {
+  const resumed = takeReviewPosition(root);
+  const position = awaitedPosition() ?? resumed;
+  isRestored = position !== null;
   awaited = null;
   return position;
 }

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import type { EditorHandle } from "../../src/bridge/contract.ts";
-import { EarlyEditor } from "../../src/bridge/early-editor.ts";
+import { EarlyText } from "../../src/bridge/early-text.ts";
 
 /** Returns a page with an editor placeholder, and records what is mounted there. */
 function page() {
@@ -11,7 +11,7 @@ function page() {
   const document = { querySelector: () => place } as unknown as ParentNode;
   const mounted: { say: (json: string) => void; destroyed: boolean } = { say: () => undefined, destroyed: false };
   const handle = { destroy: () => (mounted.destroyed = true) } as unknown as EditorHandle;
-  const early = EarlyEditor.mountIn(document, (_element, _options, onEvent) => {
+  const early = EarlyText.editorIn(document, (_element, _options, onEvent) => {
     mounted.say = onEvent;
     return handle;
   })!;
@@ -57,5 +57,5 @@ test("it counts as open when its text arrives or on timeout", async (t) => {
 
 test("a page without a placeholder has no early editor", () => {
   const document = { querySelector: () => null } as unknown as ParentNode;
-  assert.equal(EarlyEditor.mountIn(document, () => assert.fail("mounted")), null);
+  assert.equal(EarlyText.editorIn(document, () => assert.fail("mounted")), null);
 });

@@ -59,7 +59,7 @@ test("a view keeps its share of the window's height, and never names a draft", (
     mayAssign: true,
     agenda: [],
   };
-  const [shown, band] = [{ position: (): string => '{"offset":12,"y":450}' }, { top: 50, bottom: 850 }];
+  const [shown, band] = [{ position: (): { offset: number; y: number } => ({ offset: 12, y: 450 }) }, { top: 50, bottom: 850 }];
   const view = currentView(page, shown, band);
   assert.deepEqual(view, { text: "read?text=1", offset: 12, at: 0.5, thread: "t" });
   assert.equal(heightOf(view, { top: 56, bottom: 356 }), 206);

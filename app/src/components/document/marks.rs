@@ -3,23 +3,14 @@
 use leptos::prelude::*;
 use model::ids::ThreadId;
 use model::outgoing::{Act, Outgoing};
+use model::rail::find_place;
 use model::revision::ComparisonSide;
 use model::selection::ShownTexts;
 use model::suggestion::{AnchoredEdit, Suggestion, SuggestionState};
-use model::thread::{Anchor, Kind, PointState, Thread, ThreadTarget};
+use model::thread::{Anchor, Kind, PointState, Thread, ThreadPlace, ThreadTarget};
 use serde::Serialize;
 
 use crate::components::{MarginState, ThreadedText};
-
-struct PlacedThread {
-    /// With its anchor in the shown text.
-    thread: Thread,
-    /// Its range in the old text of a comparison.
-    old: Option<(u32, u32)>,
-    is_listed: bool,
-    /// False for a resolved point that the user has yet to check.
-    is_settled: bool,
-}
 
 /// A passage to highlight. The editor uses the relative positions and the reader uses the offsets.
 #[derive(Serialize)]
@@ -65,27 +56,27 @@ fn to_mark_edit(AnchoredEdit { anchor, original, replacement, .. }: &AnchoredEdi
     MarkEdit { start, end, original, replacement }
 }
 
-fn to_mark(PlacedThread { thread, old, is_listed, is_settled }: &PlacedThread) -> Option<ThreadMark<'_>> {
-    let Thread { id, kind, anchor, suggestion, .. } = thread;
+fn plain_mark<'a>(id: ThreadId, anchor: &'a Anchor, kind: &'static str) -> ThreadMark<'a> {
     let (from, to, start, end) = match anchor {
         Anchor::At { from, to, start, end, .. } => (*from, *to, start.as_str(), end.as_str()),
-        // A suggestion for an empty text, which the editor places itself.
-        Anchor::Whole if suggestion.is_some() => (0, 0, "", ""),
-        Anchor::Whole | Anchor::Detached => return None,
+        Anchor::Whole | Anchor::Detached => (0, 0, "", ""),
     };
-    let suggestion = suggestion.as_ref().map(to_mark_suggestion);
-    Some(ThreadMark {
-        id: *id,
-        from,
-        to,
-        old: *old,
-        start,
-        end,
-        kind: kind.as_str(),
-        resolved: *is_settled,
-        listed: *is_listed,
-        suggestion,
-    })
+    ThreadMark { id, from, to, old: None, start, end, kind, resolved: false, listed: false, suggestion: None }
+}
+
+fn to_mark<'a>(thread: &'a Thread, place: Option<&'a ThreadPlace>) -> Option<ThreadMark<'a>> {
+    let Thread { id, kind, anchor, suggestion, .. } = thread;
+    let own = ThreadMark { suggestion: suggestion.as_ref().map(to_mark_suggestion), ..plain_mark(*id, anchor, kind.as_str()) };
+    match (place, anchor) {
+        (Some(ThreadPlace { old, new, positions, .. }), _) => {
+            let (start, end) = positions.as_ref().map_or((own.start, own.end), |(start, end)| (start, end));
+            new.map(|(from, to)| ThreadMark { from, to, old: *old, start, end, ..own })
+        }
+        (None, Anchor::At { .. }) => Some(own),
+        // A suggestion for an empty text, which the editor places itself.
+        (None, Anchor::Whole) => suggestion.is_some().then_some(own),
+        (None, Anchor::Detached) => None,
+    }
 }
 
 /// The server cannot place a comment that it never got, so the passage is marked only in the text in which it was selected.
@@ -102,40 +93,32 @@ fn to_failed_mark(failed: &Outgoing, shown: ThreadedText, texts: ShownTexts) -> 
 
 /// Returns the marks for a text as JSON. An effect that calls this runs again when they change.
 pub fn marks_json(margin: &MarginState, shown: ThreadedText, texts: ShownTexts) -> String {
-    let (is_live, has_places) = (shown.to == ComparisonSide::Live, margin.places.with(|(text, _)| *text == Some(shown)));
+    let (places, filter, round) = (margin.places.read(), margin.filter.get(), margin.round.get());
+    let (is_live, places) = (shown.to == ComparisonSide::Live, if places.0 == Some(shown) { places.1.as_slice() } else { &[] });
     // The cards go with the last conflict, and do not announce that their marks have gone too.
     let conflicts = if margin.conflicts.get() == 0 || !is_live { Vec::new() } else { margin.conflict_marks.get() };
-    let placed = |thread: &Thread| {
-        let is_listed = shown.from.is_some() && margin.filter.get().matches(thread, margin.round.get());
-        let is_settled = thread.point_state(margin.round.get()) == PointState::Settled;
-        match margin.place_of(thread.id).filter(|_| has_places) {
-            Some(place) => Some(PlacedThread { thread: margin.placed(thread), old: place.old, is_listed, is_settled }),
+    let (failed, histories) = (margin.failed_acts(), margin.history_marks.get());
+    margin.threads.with(|threads| {
+        let mut marks = Vec::new();
+        for thread in threads {
+            let place = find_place(places, thread.id);
             // Until its place arrives, a thread's offsets fit only the live text.
-            None => is_live.then(|| PlacedThread { thread: thread.clone(), old: None, is_listed, is_settled }),
+            let Some(mark) = to_mark(thread, place).filter(|_| is_live || place.is_some()) else { continue };
+            let (resolved, listed) =
+                (thread.point_state(round) == PointState::Settled, shown.from.is_some() && filter.matches(thread, round));
+            marks.push(ThreadMark { resolved, listed, ..mark });
         }
-    };
-    let threads: Vec<PlacedThread> = margin.threads.with(|threads| threads.iter().filter_map(placed).collect());
-    let mut failed = margin.failed_acts();
-    failed.retain(|one| threads.iter().all(|placed| placed.thread.id != one.thread()));
-    let mut marks: Vec<ThreadMark<'_>> = threads.iter().filter_map(to_mark).collect();
-    marks.extend(failed.iter().filter_map(|one| to_failed_mark(one, shown, texts)));
-    let histories = margin.history_marks.get();
-    for (index, (id, anchor)) in conflicts.iter().chain(&histories).enumerate() {
-        let is_history = index >= conflicts.len();
-        if let Anchor::At { from, to, start, end, .. } = anchor {
-            marks.push(ThreadMark {
-                id: *id,
-                from: *from,
-                to: *to,
-                old: None,
-                start,
-                end,
-                kind: if is_history { "history" } else { Kind::Blocking.as_str() },
-                resolved: is_history,
-                listed: false,
-                suggestion: None,
-            });
+        let unknown = failed.iter().filter(|one| threads.iter().all(|thread| thread.id != one.thread()));
+        marks.extend(unknown.filter_map(|one| to_failed_mark(one, shown, texts)));
+        for (others, kind, resolved) in [(&conflicts, Kind::Blocking.as_str(), false), (&histories, "history", true)] {
+            let anchored = others.iter().filter(|(_, anchor)| matches!(anchor, Anchor::At { .. }));
+            marks.extend(anchored.map(|(id, anchor)| ThreadMark { resolved, ..plain_mark(*id, anchor, kind) }));
         }
-    }
-    serde_json::to_string(&marks).unwrap_or_else(|_| "[]".into())
+        serde_json::to_string(&marks).unwrap_or_else(|_| "[]".into())
+    })
+}
+
+/// On the server, returns the marks that the reader starts with before the page is hydrated.
+pub fn served_marks(margin: &MarginState, shown: ThreadedText) -> Option<String> {
+    if cfg!(feature = "ssr") { Some(untrack(|| marks_json(margin, shown, ShownTexts::default()))) } else { None }
 }

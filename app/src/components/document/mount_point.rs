@@ -6,10 +6,9 @@ use model::selection::ShownTexts;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 
-use super::marks::marks_json;
 use super::text_event::TextEvent;
 use crate::components::{MarginState, ThreadedText};
-use crate::editor::{self, Mounted};
+use crate::editor::Mounted;
 
 type MountedWithCallback = (Mounted, Closure<dyn Fn(String)>);
 
@@ -107,7 +106,7 @@ impl MountPoint {
         self.is_mounted.try_set(false);
     }
 
-    /// Keeps the highlighted passages and the scroll position in step with the rail.
+    /// Tells the rail which text is there, and restores the reading position.
     fn sync(self, margin: &MarginState, shown: ThreadedText) {
         let margin = *margin;
         Effect::new(move || {
@@ -119,28 +118,7 @@ impl MountPoint {
                 margin.shown.set(shown);
             }
         });
-        Effect::new(move || self.with_mounted(|mounted| mounted.set_threads(&marks_json(&margin, shown, self.texts.get_value()))));
-        Effect::new(move || {
-            let active = margin.hovered.get().or(margin.active.get()).map(|id| id.to_string()).unwrap_or_default();
-            self.with_mounted(|mounted| mounted.set_active_thread(&active));
-        });
+        Effect::new(move || self.with_mounted(|_| margin.mounted.set(Some((shown, self.texts.get_value())))));
         Effect::new(move || self.with_mounted(|mounted| margin.position.restore(shown.to, mounted)));
-        Effect::new(move || {
-            // The URL may request a thread before there is a text to scroll.
-            let Some(target) = margin.scroll_target.get().filter(|_| self.is_mounted.get()) else { return };
-            margin.scroll_target.set(None);
-            margin.position.forget();
-            let is_beside = untrack(|| margin.is_beside());
-            let (is_gentle, before) = (margin.gentle_target.try_update_value(Option::take).flatten() == Some(target), window().scroll_y());
-            // At once too, because the next key may come before the next frame.
-            untrack(|| self.with_mounted(|mounted| mounted.scroll_to_thread(&target.to_string(), -1)));
-            let stays = is_gentle && window().scroll_y() == before;
-            // In a list the passage comes level with the card, once that has opened.
-            request_animation_frame(move || {
-                let y = if is_beside || stays { -1 } else { editor::reveal_card(&format!("thread-{target}"), -1) };
-                untrack(|| self.with_mounted(|mounted| mounted.scroll_to_thread(&target.to_string(), y)));
-                margin.relayout.notify();
-            });
-        });
     }
 }

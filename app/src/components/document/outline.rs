@@ -1,13 +1,16 @@
 //! A document's outline, with the current heading marked.
 
+mod row;
+
 use std::collections::{BTreeMap, BTreeSet};
 
 use leptos::ev::MouseEvent;
 use leptos::prelude::*;
-use model::invisible::spell_out;
 use model::section::{Heading, NestedHeading, nest_headings};
 
-use crate::components::Icon;
+use self::row::{OutlineRow, RowState};
+pub use self::row::{SectionMarks, Tick};
+use crate::components::Resting;
 
 /// Only this many headings are rendered before hydration, because the browser must parse them all before it reaches the text.
 const INITIAL_HEADINGS: usize = 100;
@@ -19,17 +22,6 @@ pub struct OutlineState {
     chosen: RwSignal<BTreeMap<String, bool>>,
     /// Whether all headings are rendered.
     show_all: RwSignal<bool>,
-}
-
-/// A row of the outline, for what stands beside its heading.
-#[derive(Clone, Copy)]
-pub struct OutlineRowState {
-    /// The heading's index.
-    pub index: usize,
-    /// Whether its subheadings are hidden.
-    pub is_folded: Memo<bool>,
-    /// Whether it is being read, or one of its hidden subheadings.
-    pub is_current: Memo<bool>,
 }
 
 /// Links to the headings of a rendered text.
@@ -44,9 +36,12 @@ pub fn Outline(
     /// The anchors of the headings that are folded until the user unfolds them.
     #[prop(optional, into)]
     folded_at_first: Signal<BTreeSet<String>>,
-    /// Renders what stands beside a heading.
+    /// Returns what stands beside a heading, given its index and whether its subheadings are hidden.
     #[prop(optional)]
-    marks: Option<Callback<OutlineRowState, AnyView>>,
+    marks: Option<Callback<(usize, bool), SectionMarks>>,
+    /// Called with a heading's index when its tick is clicked.
+    #[prop(optional)]
+    on_tick: Option<Callback<usize>>,
     /// Called with a heading's index when its link is clicked.
     #[prop(optional)]
     on_choose: Option<Callback<(usize, MouseEvent)>>,
@@ -75,17 +70,22 @@ pub fn Outline(
     });
     let count = entries.with_value(Vec::len);
     let visible_count = Memo::new(move |_| if show_all.get() { count } else { count.min(INITIAL_HEADINGS) });
+    let state_of = move |index: usize, entry: &NestedHeading| {
+        let is_folded = |anchor| folded.with(|folded| folded.contains(anchor));
+        let (is_hidden, is_folded) = (entry.ancestors.iter().any(is_folded), is_folded(&entry.heading.anchor));
+        let is_current = marked.with(|marked| marked.as_ref() == Some(&entry.heading.anchor));
+        RowState { is_hidden, is_folded, is_current, marks: marks.map(|marks| marks.run((index, is_folded))).unwrap_or_default() }
+    };
     let list = move || {
-        let entries = entries.with_value(|entries| entries[..visible_count.get()].to_vec());
-        let row = |(index, entry): (usize, NestedHeading)| {
-            let anchor = StoredValue::new(entry.heading.anchor.clone());
-            let is_folded = Memo::new(move |_| folded.with(|folded| anchor.with_value(|anchor| folded.contains(anchor))));
-            let is_current = Memo::new(move |_| marked.with(|marked| anchor.with_value(|anchor| marked.as_ref() == Some(anchor))));
-            let state = OutlineRowState { index, is_folded, is_current };
-            let on_click = move |event| on_choose.map_or((), |on_choose| on_choose.run((index, event)));
-            view! { <OutlineRow entry state folded chosen on_click>{marks.map(|marks| marks.run(state))}</OutlineRow> }
+        let row = |(index, entry): (usize, &NestedHeading)| {
+            let (first, entry) = (untrack(|| state_of(index, entry)), entry.clone());
+            Resting::new(first, move |state| view! { <OutlineRow index entry state chosen on_choose on_tick/> }.into_any())
         };
-        untrack(|| entries.into_iter().enumerate().map(row).collect_view())
+        let (rows, views): (Vec<_>, Vec<_>) = entries.with_value(|all| all.iter().take(visible_count.get()).enumerate().map(row).unzip());
+        Effect::new(move || {
+            entries.with_value(|all| rows.iter().enumerate().for_each(|(index, row)| row.update(|_| state_of(index, &all[index]))));
+        });
+        views
     };
     (count > 0).then(|| {
         view! {
@@ -94,39 +94,4 @@ pub fn Outline(
             </nav>
         }
     })
-}
-
-/// A heading's link and the button that collapses its subheadings.
-#[component]
-fn OutlineRow(
-    entry: NestedHeading,
-    state: OutlineRowState,
-    folded: Memo<BTreeSet<String>>,
-    chosen: RwSignal<BTreeMap<String, bool>>,
-    on_click: impl Fn(MouseEvent) + 'static,
-    children: Children,
-) -> impl IntoView {
-    let NestedHeading { heading: Heading { text, anchor, .. }, depth, ancestors: above, has_children: parent } = entry;
-    let (text, link) = (spell_out(&text), format!("#{anchor}"));
-    let (closed, is_current) = (state.is_folded, move || state.is_current.get().then_some("location"));
-    let hidden = move || folded.with(|folded| above.iter().any(|anchor| folded.contains(anchor)));
-    let toggle = move |_| {
-        let is_folded = !closed.get_untracked();
-        chosen.update(|chosen| chosen.extend([(anchor.clone(), is_folded)]));
-    };
-    let fold = parent.then(|| {
-        let name = format!("Subsections of “{text}”");
-        view! {
-            <button type="button" class="outline-fold" aria-label=name aria-expanded=move || (!closed.get()).to_string() on:click=toggle>
-                <Icon name=Signal::derive(move || if closed.get() { "chevron-right" } else { "chevron-down" })/>
-            </button>
-        }
-    });
-    view! {
-        <li data-depth=depth.to_string() hidden=hidden>
-            <a href=link aria-current=is_current on:click=on_click>{text}</a>
-            {fold}
-            {children()}
-        </li>
-    }
 }

@@ -4,13 +4,12 @@ use api::proposals::CarryOffset;
 use leptos::prelude::*;
 use model::ids::ProposalId;
 use model::revision::ComparisonSide;
-use serde::Deserialize;
 
 use crate::backend;
 use crate::editor::Mounted;
 
 /// A place in a text and where it stands in the window: `Position` in `app/editor/src/bridge/contract.ts`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Position {
     offset: u32,
     y: i32,
@@ -39,7 +38,7 @@ impl ReadingPosition {
 
     /// Remembers the position in a text that is about to go.
     pub(super) fn keep(self, text: ComparisonSide, mounted: &Mounted) {
-        let position = serde_json::from_slice(mounted.position().as_bytes()).ok();
+        let position = mounted.position().map(|position| Position { offset: position.offset(), y: position.y() });
         self.wanted.try_update_untracked(|wanted| *wanted = wanted.or(position.map(|position| (text, position))));
     }
 

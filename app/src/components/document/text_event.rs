@@ -27,18 +27,16 @@ pub enum TextEvent {
     },
     /// The selection changed.
     Selection { selection: Option<RawSelection> },
-    /// The positions of passages that have threads.
+    /// Only without a rail: the positions of passages that have threads.
     Layout {
         /// In whole px from the top of the text.
         tops: BTreeMap<ThreadId, i32>,
     },
     /// The user clicked a thread's passage.
     Thread { thread: ThreadId },
-    /// The pointer entered or left a thread's passage.
-    Hover { thread: Option<ThreadId> },
     /// The user wants to comment on the selection, or to suggest a replacement.
     Compose { suggest: bool },
-    /// The passage of the new thread has moved to this many px from the top of the text.
+    /// Only without a rail: the passage of the new thread has moved to this many px from the top of the text.
     DraftMoved { top: i32 },
     /// Editor only: typing has paused, and the server has the text.
     Paused {},
@@ -59,19 +57,15 @@ pub enum TextEvent {
 impl TextEvent {
     /// Applies the event to the margin, or returns it if the margin does not handle it.
     pub fn apply_to_margin(self, margin: &MarginState, texts: ShownTexts) -> Option<Self> {
-        use leptos::prelude::{GetUntracked, Notify, Set, Update};
+        use leptos::prelude::{GetUntracked, Notify, Set};
         match self {
             Self::Selection { selection } => margin.selection.set(selection.and_then(|selected| selected.into_selection(texts))),
-            Self::Layout { tops } => margin.tops.set(tops),
             Self::Thread { thread } => margin.show_card(thread),
-            Self::Hover { thread } => margin.hovered.set(thread),
             Self::Compose { suggest } => margin.compose(margin.selection.get_untracked(), suggest),
-            // A form on the whole proposal has no height to follow.
-            Self::DraftMoved { top } => margin.draft_top.update(|known| *known = known.and(Some(top))),
             Self::Paused {} => margin.paused.notify(),
             Self::Heading { anchor } => margin.reading_at.set(ReadingAt::Heading(anchor)),
             Self::Scrolled { offset } => margin.reading_at.set(ReadingAt::Offset(offset)),
-            Self::Changes { uncovered } => margin.uncovered.set(uncovered),
+            Self::Changes { uncovered } => margin.changes.uncovered.set(uncovered),
             other => return Some(other),
         }
         None

@@ -2,12 +2,14 @@
 
 use std::future::Future;
 use std::pin::Pin;
+use std::sync::Arc;
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use model::error::{AppError, Result};
 
-type Fetch<T> = Box<dyn Fn() -> Pin<Box<dyn Future<Output = Result<T>>>> + Send + Sync>;
+type Answer<T> = Pin<Box<dyn Future<Output = Result<T>>>>;
+type Fetch<T> = Arc<dyn Fn(Refetchable<T>) + Send + Sync>;
 
 /// Starts with the page's initial data. A failed fetch keeps the current value; the status line reports the outage.
 pub struct Refetchable<T: Send + Sync + 'static> {
@@ -19,7 +21,7 @@ pub struct Refetchable<T: Send + Sync + 'static> {
     fetcher: StoredValue<Fetcher<T>>,
 }
 
-struct Fetcher<T> {
+struct Fetcher<T: Send + Sync + 'static> {
     fetch: Fetch<T>,
     /// Counts fetches, so that a slow older response never overwrites a newer one.
     turn: u32,
@@ -39,7 +41,16 @@ impl<T: Clone + PartialEq + Send + Sync + 'static> Refetchable<T> {
     where
         F: Future<Output = Result<T>> + 'static,
     {
-        let fetch: Fetch<T> = Box::new(move || Box::pin(fetch()));
+        Self::with_fetch(first, Arc::new(move |own| own.fetch(&|| Box::pin(fetch()))))
+    }
+
+    /// For a value that shares its request with others. A refetch only sets `is_stale`, and the sender of that request calls
+    /// [`Self::begin`] and [`Self::finish`].
+    pub fn shared(first: T, is_stale: RwSignal<bool>) -> Self {
+        Self::with_fetch(first, Arc::new(move |_| is_stale.set(true)))
+    }
+
+    fn with_fetch(first: T, fetch: Fetch<T>) -> Self {
         let fetcher = StoredValue::new(Fetcher { fetch, turn: 0, holds: 0 });
         Self { value: RwSignal::new(first), error: RwSignal::new(None), confirmed: Trigger::new(), fetcher }
     }
@@ -98,24 +109,37 @@ impl<T: Clone + PartialEq + Send + Sync + 'static> Refetchable<T> {
 
     /// Fetches the value again. Browser only.
     pub fn refetch(self) {
-        let asked = self.fetcher.try_update_value(|Fetcher { fetch, turn, holds }| {
+        if let Some(fetch) = self.fetcher.try_with_value(|fetcher| fetcher.fetch.clone()) {
+            fetch(self);
+        }
+    }
+
+    fn fetch(self, ask: &dyn Fn() -> Answer<T>) {
+        let Some(turn) = self.begin() else { return };
+        let answer = ask();
+        spawn_local(async move { _ = self.finish(turn, answer.await) });
+    }
+
+    /// Returns the turn of a new fetch, or `None` during a hold.
+    pub fn begin(self) -> Option<u32> {
+        let next = |Fetcher { turn, holds, .. }: &mut Fetcher<T>| {
             *turn += 1;
-            (*holds == 0).then(|| (*turn, fetch()))
-        });
-        let Some((turn, answer)) = asked.flatten() else { return };
-        spawn_local(async move {
-            let answer = answer.await;
-            // The page may have been left, which disposes these signals.
-            let newest = self.fetcher.try_with_value(|fetcher| fetcher.turn) == Some(turn);
-            if newest {
-                self.error.try_set(answer.as_ref().err().cloned());
-            }
-            let Ok(answer) = answer else { return };
-            match self.value.try_with_untracked(|current| *current == answer).filter(|_| newest) {
-                Some(true) => self.confirmed.notify(),
-                Some(false) => self.value.set(answer),
-                None => {}
-            }
-        });
+            (*holds == 0).then_some(*turn)
+        };
+        self.fetcher.try_update_value(next).flatten()
+    }
+
+    /// Takes the answer of a fetch. Returns false if a later fetch or a hold has begun, or if the page was left.
+    pub fn finish(self, turn: u32, answer: Result<T>) -> bool {
+        if self.fetcher.try_with_value(|fetcher| fetcher.turn) != Some(turn) {
+            return false;
+        }
+        self.error.set(answer.as_ref().err().cloned());
+        match answer {
+            Ok(answer) if self.value.with_untracked(|current| *current == answer) => self.confirmed.notify(),
+            Ok(answer) => self.value.set(answer),
+            Err(_) => {}
+        }
+        true
     }
 }

@@ -73,7 +73,7 @@ fn ConflictCard(first: Conflict, conflicts: Refetchable<Vec<Conflict>>) -> impl 
             <p>{explanation}</p>
             {versions}
             {linked}
-            <Show when=move || margin.is_editor.get() fallback=|| view! { <p class="muted">"An editor can resolve it."</p> }>
+            <Show when=move || margin.user.is_editor.get() fallback=|| view! { <p class="muted">"An editor can resolve it."</p> }>
                 <ConflictActions conflict conflicts/>
             </Show>
         </article>
@@ -112,11 +112,6 @@ fn ConflictActions(conflict: Memo<Conflict>, conflicts: Refetchable<Vec<Conflict
     let (resolve, draft) = (Call::<ResolveConflict>::new(), RwSignal::new(None::<String>));
     // Refetches after an error too, which means that the card is out of date.
     Effect::watch(move || resolve.version().get(), move |_, _, _| conflicts.refetch(), false);
-    Effect::new(move || {
-        conflict.track();
-        resolve.value().track();
-        margin.relayout.notify();
-    });
     let send = move |resolution: Resolution| {
         let Conflict { id, mine, .. } = conflict.get_untracked();
         resolve.send(&ResolveConflict { proposal: margin.proposal, conflict: id, resolution, mine });
@@ -127,7 +122,7 @@ fn ConflictActions(conflict: Memo<Conflict>, conflicts: Refetchable<Vec<Conflict
     };
     // A memo, so that the change of the page that removes the card does not also wake its buttons.
     let cannot_edit =
-        Memo::new(move |_| resolve.pending().get() || !margin.may_write.get() || conflict.with(|conflict| conflict.mine.is_none()));
+        Memo::new(move |_| resolve.pending().get() || !margin.user.may_write.get() || conflict.with(|conflict| conflict.mine.is_none()));
     let is_text = conflict.with_untracked(|conflict| conflict.picture.is_none());
     let choices = move || {
         view! {

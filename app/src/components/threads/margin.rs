@@ -2,30 +2,30 @@
 
 mod accept_all;
 mod announcer;
-mod attach;
 mod batches;
+mod bridge;
+mod cards;
 mod composer;
 mod deep_links;
 mod footer;
 mod head;
 mod keys;
-mod layout;
 mod open_form;
 mod opening;
 mod pins;
 mod places;
 mod replacement;
+mod shape;
 mod state;
 mod stored_draft;
 mod unseen;
 
-use leptos::html::Div;
 use leptos::prelude::*;
 use model::rail::Group;
 
 use self::accept_all::AcceptAll;
 use self::announcer::CommentAnnouncer;
-pub use self::attach::{AttachHere, is_lost};
+use self::cards::ThreadCards;
 use self::composer::Composer;
 use self::footer::RailFooter;
 use self::head::RailHead;
@@ -33,7 +33,6 @@ use self::pins::Pins;
 pub use self::pins::point_mark;
 pub use self::places::{load_initial_diffs, load_places};
 pub use self::state::{MarginState, Permissions, ReadingAt, ThreadedText};
-use super::card::ThreadCard;
 use super::conflicts::ConflictCards;
 use super::outbox::FailedCards;
 
@@ -50,17 +49,16 @@ pub fn ThreadRail(
     children: Children,
 ) -> impl IntoView {
     let margin = expect_context::<MarginState>();
-    let cards = NodeRef::<Div>::new();
     keys::listen_for_keys();
-    layout::place_cards(cards);
-    layout::keep_active_card_level();
+    shape::follow_window();
     deep_links::follow_links();
     opening::open_first_point();
     places::track_places();
     open_form::track_writing();
-    let nudge = move || margin.relayout.notify();
+    bridge::report_state();
     // On a phone the sheet shows one card, until it is pulled up.
-    let is_single = move || !margin.sheet_expanded.get() && (margin.active.get().is_some() || margin.draft.with(Option::is_some));
+    let is_single =
+        move || !margin.shape.sheet_expanded.get() && (margin.active.get().is_some() || margin.composer.draft.with(Option::is_some));
     view! {
         // Outside the drawer, because screen readers ignore hidden content.
         <CommentAnnouncer/>
@@ -70,12 +68,10 @@ pub fn ThreadRail(
             id="threads"
             aria-label="Comments"
             tabindex="-1"
-            data-open=move || margin.drawer_open.get().to_string()
+            data-open=move || margin.shape.drawer_open.get().to_string()
             data-single=is_single
-            on:click=move |_| nudge()
-            on:input=move |_| nudge()
             on:keydown=move |event| {
-                if event.key() == "Escape" && margin.is_drawer.get_untracked() {
+                if event.key() == "Escape" && margin.shape.is_drawer.get_untracked() {
                     margin.close_drawer();
                 }
             }
@@ -86,7 +82,7 @@ pub fn ThreadRail(
                 <AcceptAll/>
                 <ThreadGroup name="Detached" group=Group::Detached/>
                 <ThreadGroup name="On the whole text" group=Group::Whole/>
-                <div class="margin-cards" node_ref=cards>
+                <div class="margin-cards">
                     <Composer/>
                     <FailedCards/>
                     <Show when=move || margin.conflicts.get() != 0><ConflictCards/></Show>
@@ -97,25 +93,6 @@ pub fn ThreadRail(
             </div>
             <RailFooter>{foot.run()}</RailFooter>
         </section>
-    }
-    .into_any()
-}
-
-#[component]
-fn ThreadCards(group: Group) -> impl IntoView {
-    let margin = expect_context::<MarginState>();
-    let limit = batches::use_card_limit();
-    let ids = move || {
-        // Before the limit, which is derived from the list, or Leptos would miss a new thread.
-        margin.listed.track();
-        let limit = limit.get();
-        margin.listed.with(|listed| listed.iter().filter(|one| one.group == group).take(limit).map(|one| one.id).collect::<Vec<_>>())
-    };
-    let card = move |id| margin.threads.with_untracked(|all| all.iter().find(|thread| thread.id == id).cloned());
-    view! {
-        <For each=ids key=|id| *id let(id)>
-            {card(id).map(|first| view! { <ThreadCard first/> })}
-        </For>
     }
     .into_any()
 }
@@ -139,9 +116,9 @@ fn ThreadGroup(name: &'static str, group: Group) -> impl IntoView {
 #[component]
 fn EmptyRail() -> impl IntoView {
     let margin = expect_context::<MarginState>();
-    let is_empty = move || margin.threads.with(Vec::is_empty) && margin.draft.with(Option::is_none) && margin.conflicts.get() == 0;
+    let is_empty = move || margin.threads.with(Vec::is_empty) && margin.composer.draft.with(Option::is_none) && margin.conflicts.get() == 0;
     view! {
-        <Show when=move || is_empty() && margin.outbox.with(Vec::is_empty) && margin.may_discuss.get()>
+        <Show when=move || is_empty() && margin.outbox.with(Vec::is_empty) && margin.user.may_discuss.get()>
             <p class="margin-empty muted">"Select a passage to comment on it."</p>
         </Show>
     }

@@ -49,12 +49,6 @@ impl MarginState {
         });
     }
 
-    /// Returns whether a thread is shown with something that has not come from the server.
-    pub fn is_unconfirmed(&self, thread: &Thread) -> bool {
-        self.outbox.with(|all| all.iter().any(|one| one.failure.is_none() && one.thread() == thread.id))
-            || thread.comments.iter().any(|comment| comment.is_provisional)
-    }
-
     /// Returns the acts that failed, oldest first.
     pub fn failed_acts(&self) -> Vec<Outgoing> {
         self.outbox.with(|all| all.iter().filter(|one| one.failure.is_some()).cloned().collect())

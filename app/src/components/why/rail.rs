@@ -36,10 +36,7 @@ pub fn PassageCards(team: String, number: i32) -> impl IntoView {
         margin.history_marks.try_update_untracked(Vec::clear);
     });
     let listed = Memo::new(move |_| marks.with(|marks| with_lines(marks, opened.get())));
-    Effect::new(move || {
-        listed.track();
-        history.with(|_| margin.relayout.notify());
-    });
+    Effect::new(move || listed.with(|_| editor::margin::arrange()));
     view! { <For each=move || listed.get() key=|id| *id let(id)><PassageCard id marks history design/></For> }.into_any()
 }
 
@@ -63,9 +60,9 @@ fn load(margin: &MarginState, marks: Refetchable<Vec<PassageMark>>, history: Loa
             history.refetch();
         }
     };
-    Effect::watch(move || margin.paused.track(), move |(), _, _| refetch(), false);
+    Effect::watch(move || [margin.paused, margin.design_changed].iter().for_each(Track::track), move |(), _, _| refetch(), false);
     on_hint(move |hint| {
-        if hint == PageHint::All || hint == (PageHint::Proposal { id: margin.proposal.0 }) {
+        if hint == PageHint::All {
             refetch();
         }
     });

@@ -27,6 +27,7 @@ pub(crate) mod rail;
 pub(crate) mod read;
 mod reading;
 pub(crate) mod recovery;
+mod refresh;
 mod request_note;
 mod reviewer_picker;
 pub(crate) mod route;

@@ -1,7 +1,6 @@
 //! Which threads the rail lists, and in which order.
 
 mod filter;
-pub mod stack;
 
 pub use filter::ThreadFilter;
 

@@ -11,6 +11,7 @@ use model::thread::{PointState, Thread};
 use self::answer::AnswerForm;
 use self::check::CheckButtons;
 use self::draft::DraftActions;
+use super::state::Card;
 use crate::components::threads::margin::MarginState;
 use crate::editor;
 
@@ -23,12 +24,12 @@ pub(super) fn CardActions(thread: Memo<Thread>, state: Memo<PointState>, is_acti
     // The key includes the text, which identifies the reply.
     let key = |(draft, reply): &(ThreadId, Option<String>)| (*draft, reply.clone());
     let may_answer =
-        move || thread.with(|thread| thread.suggestion.is_none()) && margin.is_editor.get() && margin.round.get().sent.is_some();
+        move || thread.with(|thread| thread.suggestion.is_none()) && margin.user.is_editor.get() && margin.round.get().sent.is_some();
     let is_written_in = move || margin.writing_in.get() == Some(thread.with_untracked(|thread| thread.id));
     let is_answering = Memo::new(move |before| state.get() == PointState::ToAnswer || (before == Some(&true) && is_written_in()));
     view! {
         <Show when=move || was_active.get() && is_answering.get() && may_answer()><AnswerForm thread/></Show>
-        <Show when=move || state.get() == PointState::ToCheck><CheckButtons thread/></Show>
+        <Show when=move || state.get() == PointState::ToCheck><CheckButtons thread is_active/></Show>
         <For each=drafts key=key let((draft, reply))><DraftActions thread draft reply/></For>
     }
     .into_any()
@@ -46,15 +47,14 @@ pub(super) fn advance(margin: &MarginState, from: ThreadId) {
     } else {
         margin.active.set(None);
         editor::focus_in_place("threads");
-        if untrack(|| margin.is_reviewer.get() && margin.reads_only_others()) {
+        if untrack(|| margin.user.is_reviewer.get() && margin.reads_only_others()) {
             margin.show_unseen_change();
         }
     }
 }
 
 /// Returns the shortcut of a button, which only the active card has.
-pub(super) fn key_if_active(margin: &MarginState, thread: ThreadId, key: &'static str) -> Signal<Option<&'static str>> {
-    let (active, threads) = (margin.active, margin.threads);
-    let is_new = move || threads.with(|all| all.iter().any(|one| one.id == thread && one.is_provisional()));
-    Signal::derive(move || (active.get() == Some(thread) && !is_new()).then_some(key))
+pub(super) fn key_if_active(key: &'static str) -> Signal<Option<&'static str>> {
+    let card = expect_context::<Card>();
+    Signal::derive(move || card.with(|card| card.is_active && !card.thread.is_provisional()).then_some(key))
 }

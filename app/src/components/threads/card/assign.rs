@@ -29,13 +29,7 @@ pub(super) fn AssignForm(thread: Memo<Thread>) -> impl IntoView {
     let assign_to = move |to: Option<AccountId>| assign.send(&AssignThread { thread: thread.with_untracked(|thread| thread.id), to });
     let assigned = move || thread.with(|thread| thread.assignee.is_some());
     view! {
-        <details
-            class="fold"
-            on:toggle=move |_| {
-                candidates.refetch();
-                margin.relayout.notify();
-            }
-        >
+        <details class="fold" on:toggle=move |_| candidates.refetch()>
             <summary>"Follow-up"</summary>
             <input
                 class="input"

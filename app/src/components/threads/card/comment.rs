@@ -11,6 +11,7 @@ use super::edit_history::EditHistoryDialog;
 use super::line::KindTag;
 use super::passage::ThreadPassage;
 use super::reactions::ReactionList;
+use super::state::Card;
 use crate::components::forms::field_draft::on_stored_draft;
 use crate::components::threads::margin::MarginState;
 use crate::components::ui::focus::{focus_after_render, focus_field};
@@ -103,7 +104,7 @@ fn EditedLink(id: CommentId) -> impl IntoView {
 /// The comment's reactions, and the buttons that add one and that edit it.
 #[component]
 fn CommentTools(id: CommentId, now: Memo<Comment>, editing: RwSignal<bool>, on_edit: Callback<()>) -> impl IntoView {
-    let margin = expect_context::<MarginState>();
+    let card = expect_context::<Card>();
     let choosing = RwSignal::new(false);
     let summaries = Memo::new(move |_| now.with(|now| now.reactions.clone()));
     // Stays mounted once shown, because the user who removes the last reaction still has the focus here.
@@ -118,7 +119,7 @@ fn CommentTools(id: CommentId, now: Memo<Comment>, editing: RwSignal<bool>, on_e
     view! {
         <div class="signs">
             <Show when=move || shown.get()><ReactionList id summaries choosing/></Show>
-            <div class="comment-tools" inert=now.with_untracked(|now| now.is_provisional) hidden=move || !margin.may_discuss.get() || editing.get()>
+            <div class="comment-tools" inert=now.with_untracked(|now| now.is_provisional) hidden=move || !card.read().user.may_discuss || editing.get()>
                 <button
                     type="button"
                     class="button quiet square compact sign-choice"

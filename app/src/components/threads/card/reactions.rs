@@ -8,6 +8,7 @@ use leptos::web_sys::Element;
 use model::ids::CommentId;
 use model::reaction::{Reaction, ReactionSummary};
 
+use super::state::Card;
 use crate::components::threads::margin::MarginState;
 use crate::components::{Call, CallError};
 use crate::editor::focus_element;
@@ -22,12 +23,6 @@ pub fn ReactionList(id: CommentId, summaries: Memo<Vec<ReactionSummary>>, choosi
         Some(Ok(())) => margin.threads.refetch(),
         Some(Err(_)) => pressed.set_value(false),
         None => {}
-    });
-    // Repositions the cards below.
-    Effect::new(move |_| {
-        choosing.track();
-        let _ = summaries.get();
-        margin.relayout.notify();
     });
     // Closes the picker once the user's reaction arrives. Removing a reaction may have removed the focused button.
     Effect::watch(
@@ -78,7 +73,7 @@ fn ReactionButton(
     choosing: RwSignal<bool>,
     press: impl Fn(Reaction, bool) + Copy + Send + Sync + 'static,
 ) -> impl IntoView {
-    let margin = expect_context::<MarginState>();
+    let card = expect_context::<Card>();
     let reacted = Memo::new(move |_| summaries.with(|summaries| summaries.iter().find(|summary| summary.reaction == reaction).cloned()));
     let mine = move || reacted.with(|reacted| reacted.as_ref().is_some_and(|reacted| reacted.mine));
     let count = move || reacted.with(|reacted| reacted.as_ref().map(|reacted| reacted.count));
@@ -88,7 +83,7 @@ fn ReactionButton(
         })
     };
     let click = move |_| {
-        if margin.may_discuss.get_untracked() {
+        if card.read_untracked().user.may_discuss {
             press(reaction, !untrack(mine));
         }
     };
@@ -101,7 +96,7 @@ fn ReactionButton(
                 title=who
                 aria-pressed=move || mine().to_string()
                 // Not `disabled`, so that users who may not react can still focus and read it.
-                aria-disabled=move || (!margin.may_discuss.get()).to_string()
+                aria-disabled=move || (!card.read().user.may_discuss).to_string()
                 on:click=click
             >
                 <span aria-hidden="true">{reaction.emoji()}</span>

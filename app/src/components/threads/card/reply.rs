@@ -40,7 +40,6 @@ pub(super) fn ReplyBox(
     /// Whether a stored draft was found.
     has_reply: RwSignal<bool>,
 ) -> impl IntoView {
-    let margin = expect_context::<MarginState>();
     let fold = ReplyBoxState { element: NodeRef::new(), open: RwSignal::new(false), restored: StoredValue::new(false) };
     Effect::new(move |_| {
         if let Some(element) = fold.element.get().filter(|element| has_reply.get() && !element.open()) {
@@ -50,13 +49,10 @@ pub(super) fn ReplyBox(
     });
     // Stays mounted once opened, so that typed text is not lost.
     let wanted = Memo::new(move |before| before == Some(&true) || fold.open.get());
-    let toggled = move |_| {
-        fold.open.set(fold.element.get_untracked().is_some_and(|fold| fold.open()));
-        margin.relayout.notify();
-    };
+    let toggled = move |_| fold.open.set(fold.element.get_untracked().is_some_and(|fold| fold.open()));
     view! {
         <details class="reply" node_ref=fold.element on:toggle=toggled>
-            <summary data-key=key_if_active(&margin, thread.with_untracked(|thread| thread.id), "r")>"Reply"</summary>
+            <summary data-key=key_if_active("r")>"Reply"</summary>
             <Show when=move || wanted.get()><ReplyForm thread fold/></Show>
         </details>
     }
@@ -90,7 +86,6 @@ fn ReplyForm(thread: Memo<Thread>, fold: ReplyBoxState) -> impl IntoView {
         fold.restored.set_value(false);
         // The form is not in the document until the next frame.
         request_animation_frame(move || {
-            margin.relayout.notify();
             if !restored {
                 focus_element(Some(text_input.into()));
             }
@@ -110,11 +105,11 @@ fn ReplyForm(thread: Memo<Thread>, fold: ReplyBoxState) -> impl IntoView {
                 on:keydown=submit_on_enter
             ></textarea>
             <div class="line">
-                <Show when=move || margin.is_reviewer.get()>
+                <Show when=move || margin.user.is_reviewer.get()>
                     <button type="button" class="button soft compact" data-usual="" on:click=move |_| post(true)>"Add to my review"</button>
                 </Show>
-                <button class=move || if margin.is_reviewer.get() { "button quiet compact" } else { "button soft compact" }>
-                    {move || if margin.is_reviewer.get() { "Reply now" } else { "Reply" }}
+                <button class=move || if margin.user.is_reviewer.get() { "button quiet compact" } else { "button soft compact" }>
+                    {move || if margin.user.is_reviewer.get() { "Reply now" } else { "Reply" }}
                 </button>
             </div>
         </form>

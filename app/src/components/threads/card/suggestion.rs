@@ -6,6 +6,7 @@ use model::suggestion::{Suggestion, SuggestionState};
 use model::thread::{Anchor, Thread};
 
 use super::actions::{advance, key_if_active};
+use super::state::Card;
 use crate::components::threads::margin::MarginState;
 use crate::components::{Avatar, Call, CallError, CallForm, suggested_edits, via_token};
 
@@ -14,18 +15,13 @@ use crate::components::{Avatar, Call, CallError, CallForm, suggested_edits, via_
 pub fn SuggestionView(thread: Memo<Thread>) -> impl IntoView {
     let margin = expect_context::<MarginState>();
     let suggestion = Memo::new(move |_| thread.with(|thread| thread.suggestion.clone()));
-    // Repositions the cards below, because this changes as the text is edited.
-    Effect::new(move |_| {
-        suggestion.track();
-        margin.relayout.notify();
-    });
     let fits = move || suggestion.with(|suggestion| suggestion.as_ref().is_some_and(Suggestion::still_applies));
     let note = move || suggestion.with(|suggestion| suggestion.as_ref().map(status_suffix));
     let by = suggestion.get_untracked().map(|Suggestion { by, mine, .. }| {
         view! { <Avatar person=by.clone() size="small"/> <strong>{if mine { "You".to_owned() } else { by.name }}</strong> {via_token(by.via)} }
     });
     let edits = move || suggestion.with(|suggestion| suggestion.as_ref().map(|suggestion| suggested_edits(&suggestion.edits)));
-    let show = move |_| margin.scroll_target.set(Some(thread.with_untracked(|thread| thread.id)));
+    let show = move |_| margin.show_passage(thread.with_untracked(|thread| thread.id));
     view! {
         <div class="comment-head">
             {by} <span class="muted">{note}</span>
@@ -55,7 +51,7 @@ fn status_suffix(suggestion: &Suggestion) -> &'static str {
 
 #[component]
 fn SuggestionActions(thread: Memo<Thread>, suggestion: Memo<Option<Suggestion>>, fits: Signal<bool>) -> impl IntoView {
-    let margin = expect_context::<MarginState>();
+    let (margin, card) = (expect_context::<MarginState>(), expect_context::<Card>());
     let (accept, reject, keep) = (Call::<AcceptSuggestion>::new(), Call::<RejectSuggestion>::new(), Call::<MoveSuggestionToDrafts>::new());
     let thread_id = thread.with_untracked(|thread| thread.id);
     Effect::new(move |_| {
@@ -63,7 +59,7 @@ fn SuggestionActions(thread: Memo<Thread>, suggestion: Memo<Option<Suggestion>>,
         if is_accepted {
             margin.suggestion_accepted.notify();
         }
-        if (is_accepted || matches!(reject.value().get(), Some(Ok(())))) && margin.as_list.get_untracked() {
+        if (is_accepted || matches!(reject.value().get(), Some(Ok(())))) && margin.shape.as_list.get_untracked() {
             advance(&margin, thread_id);
         }
     });
@@ -75,7 +71,7 @@ fn SuggestionActions(thread: Memo<Thread>, suggestion: Memo<Option<Suggestion>>,
             }
         });
     }
-    let (id, key) = (move || thread_id.to_string(), key_if_active(&margin, thread_id, "e"));
+    let (id, key) = (move || thread_id.to_string(), key_if_active("e"));
     let is = move |part: fn(&Suggestion) -> bool| suggestion.with(|suggestion| suggestion.as_ref().is_some_and(part));
     let open = move || is(|suggestion| suggestion.state == SuggestionState::Open);
     let mine = move || is(|suggestion| suggestion.mine);
@@ -85,9 +81,9 @@ fn SuggestionActions(thread: Memo<Thread>, suggestion: Memo<Option<Suggestion>>,
     let is_published = move || thread.with(|thread| !thread.draft);
     let unanswered = move || thread.with(|thread| thread.comments.is_empty());
     view! {
-        <Show when=move || open() && is_published() && (margin.may_write.get() || mine())>
+        <Show when=move || open() && is_published() && (card.read().user.may_write || mine())>
             <div class="line suggestion-buttons">
-                <Show when=move || margin.may_write.get()>
+                <Show when=move || card.read().user.may_write>
                     <CallForm to=accept>
                         <input type="hidden" name="thread" value=id/>
                         <input type="hidden" name="edition" value=edition/>
@@ -99,7 +95,7 @@ fn SuggestionActions(thread: Memo<Thread>, suggestion: Memo<Option<Suggestion>>,
                     <input type="hidden" name="edition" value=edition/>
                     <button class="button compact" disabled=busy>{move || if mine() { "Withdraw" } else { "Reject" }}</button>
                 </CallForm>
-                <Show when=move || mine() && unanswered() && margin.is_reviewer.get()>
+                <Show when=move || mine() && unanswered() && card.read().user.is_reviewer>
                     <CallForm to=keep>
                         <input type="hidden" name="thread" value=id/>
                         <button class="button compact" title="Only you see it until you finish your review" disabled=busy>

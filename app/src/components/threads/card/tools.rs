@@ -23,7 +23,7 @@ pub(super) fn CardTools(thread: Memo<Thread>, state: Memo<PointState>, is_active
     on_stored_draft(draft_key(thread), Box::new(move |_| _ = has_reply.try_set(true)));
     let has_buttons = Memo::new(move |_| match state.get() {
         PointState::ToCheck => true,
-        PointState::ToAnswer => margin.is_editor.get() && margin.round.get().sent.is_some(),
+        PointState::ToAnswer => margin.user.is_editor.get() && margin.round.get().sent.is_some(),
         _ => false,
     });
     let is_folded = Memo::new(move |_| has_buttons.get() && !thread.with(|thread| is_discussed(thread, state.get())));
@@ -32,7 +32,7 @@ pub(super) fn CardTools(thread: Memo<Thread>, state: Memo<PointState>, is_active
     let is_new = move || thread.with(Thread::is_provisional);
     let is_plain = move || thread.with(|thread| thread.suggestion.is_none());
     let is_open = move || thread.with(|thread| thread.resolved.is_none() && !thread.draft);
-    let may_change_kind = move || is_plain() && (thread.with(Thread::is_started_by_caller) || margin.is_admin.get());
+    let may_change_kind = move || is_plain() && (thread.with(Thread::is_started_by_caller) || margin.user.is_admin.get());
     // Suggestions are accepted or rejected instead, and Satisfied resolves a point that is being checked.
     let may_resolve = move || thread.with(|thread| !thread.draft && !thread.is_open_suggestion()) && state.get() != PointState::ToCheck;
     view! {
@@ -51,7 +51,7 @@ pub(super) fn CardTools(thread: Memo<Thread>, state: Memo<PointState>, is_active
             <div class="thread-tools" inert=is_new data-shown=move || is_active.get() && is_wanted()>
                 <Show when=move || !thread.with(|thread| thread.draft)><ReplyBox thread has_reply/></Show>
                 <Show when=may_resolve><ResolveButton thread has_buttons/></Show>
-                <Show when=move || is_open() && is_plain() && margin.is_editor.get()><AssignForm thread/></Show>
+                <Show when=move || is_open() && is_plain() && margin.user.is_editor.get()><AssignForm thread/></Show>
                 <Show when=may_change_kind><KindPicker thread/></Show>
             </div>
         </Show>
@@ -79,7 +79,7 @@ fn ResolveButton(thread: Memo<Thread>, has_buttons: Memo<bool>) -> impl IntoView
         }
     };
     // Not on the user's own draft answer, which `e` has just made.
-    let key = key_if_active(&margin, id, "e");
+    let key = key_if_active("e");
     let key = move || key.get().filter(|_| !resolved() && !has_buttons.get() && !thread.with(Thread::has_drafts));
     view! {
         <CallForm to=resolve>

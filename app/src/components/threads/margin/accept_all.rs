@@ -13,7 +13,7 @@ use crate::components::{Call, CallError, CallForm};
 pub fn AcceptAll() -> impl IntoView {
     let margin = expect_context::<MarginState>();
     let count = Memo::new(move |_| margin.threads.with(|all| count_applicable(all)));
-    view! { <Show when=move || { margin.may_write.get() && count.get() > 1 }><AcceptAllForm count/></Show> }.into_any()
+    view! { <Show when=move || { margin.user.may_write.get() && count.get() > 1 }><AcceptAllForm count/></Show> }.into_any()
 }
 
 /// Counts the published open suggestions that still apply.

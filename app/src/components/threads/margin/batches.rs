@@ -18,12 +18,15 @@ pub fn use_card_limit() -> Memo<usize> {
     let margin = expect_context::<MarginState>();
     let reached = RwSignal::new(if cfg!(feature = "ssr") || is_hydrating() { SERVED_CARDS } else { BATCH });
     let limit = Memo::new(move |before: Option<&usize>| {
+        if before == Some(&usize::MAX) {
+            return usize::MAX;
+        }
         let active = margin.active.get().and_then(|active| margin.number_of(active));
         reached.get().max(active.max(before.copied()).unwrap_or_default())
     });
     Effect::new(move || {
         let rendered = limit.get();
-        margin.relayout.notify();
+        editor::margin::arrange();
         if rendered < margin.listed.with_untracked(Vec::len) {
             raise_after_typing(reached, rendered + BATCH);
         } else if rendered != usize::MAX {

@@ -46,7 +46,7 @@ pub fn Composer() -> impl IntoView {
         }
     });
     view! {
-        <Show when=move || margin.draft.with(Option::is_some)>
+        <Show when=move || margin.composer.draft.with(Option::is_some)>
             <ComposerForm suggest/>
         </Show>
     }
@@ -56,24 +56,25 @@ pub fn Composer() -> impl IntoView {
 #[component]
 fn ComposerForm(suggest: Call<SuggestReplacement>) -> impl IntoView {
     let (margin, toasts) = (expect_context::<MarginState>(), expect_context::<Toasts>());
-    let (text_input, replacement) = (NodeRef::<Textarea>::new(), margin.replacement);
-    let replaced =
-        Memo::new(move |_| margin.draft.get().and_then(|draft| draft.on).filter(|_| margin.draft_kind.get() == Kind::Suggestion));
+    let (text_input, replacement) = (NodeRef::<Textarea>::new(), margin.composer.replacement);
+    let replaced = Memo::new(move |_| {
+        margin.composer.draft.get().and_then(|draft| draft.on).filter(|_| margin.composer.kind.get() == Kind::Suggestion)
+    });
     let suggests = move || replaced.with(Option::is_some);
     let busy = move || suggest.pending().get();
     Effect::new(move |_| stored_draft::store(&margin));
     // Also when the form moves on to another passage.
     Effect::new(move || {
-        if text_input.get().is_some() && margin.draft.with(Option::is_some) {
+        if text_input.get().is_some() && margin.composer.draft.with(Option::is_some) {
             focus_field(text_input);
         }
     });
     let submit = move |event: leptos::ev::SubmitEvent| {
         event.prevent_default();
-        let Some(draft) = margin.draft.get_untracked().filter(|_| !untrack(busy)) else { return };
-        let on = draft.on.map(|on| Selection { top: margin.draft_top.get_untracked().unwrap_or(on.top), ..on });
-        let (kind, body) = (margin.draft_kind.get_untracked(), margin.draft_body.get_untracked());
-        let draft = margin.is_reviewer.get_untracked() && !event.submitter().is_some_and(|button| button.has_attribute("data-now"));
+        let Some(draft) = margin.composer.draft.get_untracked().filter(|_| !untrack(busy)) else { return };
+        let on = draft.on;
+        let (kind, body) = (margin.composer.kind.get_untracked(), margin.composer.body.get_untracked());
+        let draft = margin.user.is_reviewer.get_untracked() && !event.submitter().is_some_and(|button| button.has_attribute("data-now"));
         if kind == Kind::Suggestion {
             let (Some(replacement), Some(Selection { place, quote, .. })) = (replacement.get_untracked(), on) else { return };
             send_suggestion(suggest, NewThread { proposal: margin.proposal, place, quote, kind, body, draft }, replacement, toasts);
@@ -82,14 +83,14 @@ fn ComposerForm(suggest: Call<SuggestReplacement>) -> impl IntoView {
             stored_draft::discard(&margin);
         }
     };
-    let quote = move || margin.draft.with(|draft| draft.as_ref().and_then(|draft| draft.on.as_ref()).map(|on| on.quote.clone()));
+    let quote = move || margin.composer.draft.with(|draft| draft.as_ref().and_then(|draft| draft.on.as_ref()).map(|on| on.quote.clone()));
     view! {
         <form
             class="thread composer thread-form"
             id="new-thread"
             aria-label="New comment"
             data-active="true"
-            data-whole=move || margin.draft.with(|draft| draft.as_ref().is_some_and(|draft| draft.on.is_none()))
+            data-whole=move || margin.composer.draft.with(|draft| draft.as_ref().is_some_and(|draft| draft.on.is_none()))
             data-replaced=move || margin.has_typed_replacement()
             on:submit=submit
             on:focusin=move |_| margin.active.set(None)
@@ -104,8 +105,8 @@ fn ComposerForm(suggest: Call<SuggestReplacement>) -> impl IntoView {
                 placeholder=move || if suggests() { "Why? (optional)" } else { "Write a comment" }
                 required=move || !suggests()
                 node_ref=text_input
-                prop:value=margin.draft_body
-                on:input=move |event| margin.draft_body.set(event_target_value(&event))
+                prop:value=margin.composer.body
+                on:input=move |event| margin.composer.body.set(event_target_value(&event))
                 on:keydown=submit_on_enter
             ></textarea>
             <Show when=move || !suggests()><KindToggles/></Show>
@@ -124,7 +125,7 @@ fn cancel(margin: &MarginState) {
 
 /// Escape never throws words away.
 fn cancel_if_empty(margin: &MarginState, event: &KeyboardEvent) {
-    if event.key() == "Escape" && !untrack(|| margin.has_typed_replacement()) && margin.draft_body.with_untracked(String::is_empty) {
+    if event.key() == "Escape" && !untrack(|| margin.has_typed_replacement()) && margin.composer.body.with_untracked(String::is_empty) {
         cancel(margin);
     }
 }
@@ -134,8 +135,8 @@ fn ComposerButtons(verb: Signal<&'static str>, busy: Signal<bool>) -> impl IntoV
     let margin = expect_context::<MarginState>();
     view! {
         <div class="line">
-            <button class="button soft compact" disabled=busy>{move || if margin.is_reviewer.get() { "Add to my review" } else { verb.get() }}</button>
-            <Show when=move || margin.is_reviewer.get()>
+            <button class="button soft compact" disabled=busy>{move || if margin.user.is_reviewer.get() { "Add to my review" } else { verb.get() }}</button>
+            <Show when=move || margin.user.is_reviewer.get()>
                 <button class="button quiet compact" data-now="true" title="Everyone sees it before you finish your review" disabled=busy>
                     "Post now"
                 </button>
@@ -151,9 +152,9 @@ fn ComposerButtons(verb: Signal<&'static str>, busy: Signal<bool>) -> impl IntoV
 fn KindToggles() -> impl IntoView {
     let margin = expect_context::<MarginState>();
     let toggle = move |kind: Kind| {
-        let press = move |_| margin.draft_kind.update(|now| *now = if *now == kind { Kind::Question } else { kind });
+        let press = move |_| margin.composer.kind.update(|now| *now = if *now == kind { Kind::Question } else { kind });
         view! {
-            <button type="button" class="chip kind-choice" aria-pressed=move || (margin.draft_kind.get() == kind).to_string() on:click=press>
+            <button type="button" class="chip kind-choice" aria-pressed=move || (margin.composer.kind.get() == kind).to_string() on:click=press>
                 {kind_choice(kind)}
             </button>
         }

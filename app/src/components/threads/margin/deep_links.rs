@@ -7,6 +7,7 @@ use model::thread::Thread;
 use super::state::MarginState;
 use crate::components::Toasts;
 use crate::editor;
+use crate::editor::margin::Visit;
 
 /// Shows the thread or comment that the URL names, now and whenever it changes.
 pub fn follow_links() {
@@ -24,7 +25,7 @@ pub fn follow_links() {
         if let Some(thread) = margin.threads.with_untracked(|threads| threads.iter().find(is_target).map(|thread| thread.id)) {
             margin.opening.set(None);
             margin.show_card(thread);
-            margin.scroll_target.set((!editor::is_returning()).then_some(thread));
+            margin.scroll_target.set(Some((thread, Visit::Link)));
             editor::focus_in_place(&named);
         } else if let Some(toasts) = toasts {
             toasts.show("The linked comment no longer exists.");

@@ -11,9 +11,11 @@ use crate::components::document::diff_view::ChangeNavigation;
 pub(super) fn RailFooter(children: Children) -> impl IntoView {
     let margin = expect_context::<MarginState>();
     let only_others = Memo::new(move |_| margin.reads_only_others());
-    let changes = Memo::new(move |_| if only_others.get() { margin.uncovered.get() } else { (1..=margin.changes.get()).collect() });
-    let is_past_points =
-        move || only_others.get() && margin.is_reviewer.get() && margin.listed.with(|all| all.iter().all(|one| !one.state.is_pending()));
+    let changes =
+        Memo::new(move |_| if only_others.get() { margin.changes.uncovered.get() } else { (1..=margin.changes.count.get()).collect() });
+    let is_past_points = move || {
+        only_others.get() && margin.user.is_reviewer.get() && margin.listed.with(|all| all.iter().all(|one| !one.state.is_pending()))
+    };
     let unseen = Memo::new(move |_| if is_past_points() { margin.unseen_changes().len() } else { 0 });
     let is_answer = |thread: &&Thread| thread.drafted_outcome().is_some_and(|outcome| outcome != Outcome::NotYet);
     let answers = move || match margin.threads.with(|all| all.iter().filter(is_answer).count()) {
@@ -32,7 +34,7 @@ pub(super) fn RailFooter(children: Children) -> impl IntoView {
                     </button>
                 </p>
             </Show>
-            <ChangeNavigation changes only_others wanted=margin.wanted_change/>
+            <ChangeNavigation changes only_others wanted=margin.changes.wanted/>
             {move || answers().map(|text| view! { <p class="muted"><Icon name="send"/> {text}</p> })}
         </div>
     }

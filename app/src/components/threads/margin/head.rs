@@ -11,8 +11,8 @@ use crate::components::Icon;
 pub(super) fn RailHead() -> impl IntoView {
     let margin = expect_context::<MarginState>();
     let layout = move |name: &'static str, as_list: bool| {
-        let choose = move |_| margin.as_list.set(as_list);
-        view! { <button type="button" aria-pressed=move || (margin.as_list.get() == as_list).to_string() on:click=choose>{name}</button> }
+        let choose = move |_| margin.shape.as_list.set(as_list);
+        view! { <button type="button" aria-pressed=move || (margin.shape.as_list.get() == as_list).to_string() on:click=choose>{name}</button> }
     };
     let has_comments = move || margin.threads.with(|all| !all.is_empty());
     view! {
@@ -21,13 +21,13 @@ pub(super) fn RailHead() -> impl IntoView {
                 type="button"
                 class="sheet-handle"
                 aria-label="All listed comments"
-                aria-expanded=move || margin.sheet_expanded.get().to_string()
-                on:click=move |_| margin.sheet_expanded.update(|expanded| *expanded = !*expanded)
+                aria-expanded=move || margin.shape.sheet_expanded.get().to_string()
+                on:click=move |_| margin.shape.sheet_expanded.update(|expanded| *expanded = !*expanded)
             ></button>
             <Show when=has_comments><FilterMenu/></Show>
             <span class="rail-due muted small" aria-live="polite">{move || margin.listed.with(|listed| describe_due(listed))}</span>
             <Stepper/>
-            <Show when=move || margin.may_discuss.get()>
+            <Show when=move || margin.user.may_discuss.get()>
                 <button
                     type="button"
                     class="button quiet square compact whole"
@@ -53,7 +53,7 @@ pub(super) fn RailHead() -> impl IntoView {
 #[component]
 fn FilterMenu() -> impl IntoView {
     let margin = expect_context::<MarginState>();
-    let heading = move || margin.listed.with(|listed| margin.filter.get().heading(listed, margin.is_reviewer.get()));
+    let heading = move || margin.listed.with(|listed| margin.filter.get().heading(listed, margin.user.is_reviewer.get()));
     let choice = move |(filter, name): (ThreadFilter, &'static str)| {
         let count = move || margin.threads.with(|all| all.iter().filter(|thread| filter.matches(thread, margin.round.get())).count());
         view! {

@@ -3,10 +3,10 @@
 use api::threads::{DiffPoints, PlaceThreads};
 use leptos::prelude::*;
 use leptos::task::spawn_local;
-use model::ids::{ProposalId, ThreadId};
+use model::ids::ProposalId;
+use model::rail::find_place;
 use model::revision::ComparisonSide;
-use model::suggestion::SuggestionState;
-use model::thread::{Anchor, PointDiff, PointState, Round, Thread, ThreadPlace};
+use model::thread::{Anchor, PointDiff, Round, Thread, ThreadPlace, points_to_compare, text_to_compare};
 
 use super::state::{MarginState, ThreadedText};
 use crate::backend;
@@ -26,79 +26,92 @@ pub async fn load_initial_diffs(proposal: ProposalId, to: ComparisonSide, thread
 
 /// Returns the threads' places in a text, sorted by thread.
 pub async fn load_places(proposal: ProposalId, ThreadedText { from, to }: ThreadedText) -> Option<Vec<ThreadPlace>> {
-    let mut places = backend::call(PlaceThreads { proposal, from, to }).await.ok()?;
-    places.sort_unstable_by_key(|place| place.thread);
-    Some(places)
+    backend::call(PlaceThreads { proposal, from, to }).await.ok().map(sorted)
 }
 
-/// Fetches both again when the threads or the text change. After a failure the threads stay where they were.
+/// Inserting spares the first load the code of a sort.
+fn sorted(places: Vec<ThreadPlace>) -> Vec<ThreadPlace> {
+    let mut sorted: Vec<ThreadPlace> = Vec::with_capacity(places.len());
+    for place in places {
+        sorted.insert(sorted.partition_point(|other| other.thread < place.thread), place);
+    }
+    sorted
+}
+
+/// Fetches both again when the text changes. When the threads change, both come with the threads.
 pub fn track_places() {
     let margin = expect_context::<MarginState>();
-    let newest = StoredValue::new(0_u32);
     // Typing sends no hint, and only the list of threads says whether a suggestion still applies.
     let on_pause = move || {
-        if margin.threads.with_untracked(|all| all.iter().any(has_open_suggestion)) {
+        if margin.threads.with_untracked(|all| all.iter().any(Thread::is_open_suggestion)) {
             margin.threads.refetch();
+        } else {
+            fetch_places(&margin, false);
         }
     };
-    Effect::watch(move || margin.paused.track(), move |(), _, _| on_pause(), false);
-    Effect::new(move || {
-        margin.paused.track();
-        let (proposal, shown, round) = (margin.proposal, margin.shown.get(), margin.round.get());
-        let to = shown.to;
-        let (has_passages, points) = margin.threads.with(|all| (all.iter().any(has_passage), points_to_compare(all, round)));
-        // Beside an older text too, a point is checked against the newest revision.
-        let compared = margin.newest_revision.get().filter(|_| to != ComparisonSide::Live).map_or(to, ComparisonSide::Revision);
-        newest.update_value(|newest| *newest += 1);
-        let turn = newest.get_value();
-        let is_current = move || newest.try_get_value() == Some(turn) && margin.shown.try_get_untracked() == Some(shown);
-        // The answer would take away the place of a thread that is still on its way.
-        if !has_passages || margin.threads.with(|all| all.iter().any(Thread::is_provisional)) {
-            return;
+    Effect::watch(move || margin.paused.track(), move |(), _, _| untrack(on_pause), false);
+    let texts = move || (margin.shown.get(), margin.round.get(), margin.newest_revision.get());
+    Effect::watch(texts, move |_, before, _| untrack(|| fetch_places(&margin, before.is_none())), true);
+}
+
+/// At first, a revision's page has both already. After a failure the threads stay where they were.
+fn fetch_places(margin: &MarginState, is_first: bool) {
+    let (margin, proposal, shown) = (*margin, margin.proposal, margin.shown.get());
+    let threads = margin.threads.with(|all| points_to_compare(all, margin.round.get()));
+    let has_diffs = margin.diffs.with(|diffs| threads.iter().all(|id| diffs.iter().any(|diff| diff.thread == *id)));
+    let is_known = is_first && has_diffs && shown.to != ComparisonSide::Live && margin.places.with(|(text, _)| *text == Some(shown));
+    if is_known || margin.threads.with(|all| all.iter().all(|thread| thread.anchor == Anchor::Whole)) {
+        return;
+    }
+    let (placing, to) = (margin.begin_placing(), text_to_compare(shown.to, margin.newest_revision.get()));
+    spawn_local(async move {
+        margin.finish_placing(placing, load_places(proposal, shown).await, None);
+        if !threads.is_empty() {
+            margin.finish_placing(placing, None, backend::call(DiffPoints { proposal, to, threads }).await.ok());
         }
-        spawn_local(async move {
-            if let Some(places) = load_places(proposal, shown).await.filter(|_| is_current()) {
-                apply_places(&margin, shown, places);
-            }
-            if !points.is_empty()
-                && let Some(diffs) =
-                    backend::call(DiffPoints { proposal, to: compared, threads: points }).await.ok().filter(|_| is_current())
-            {
-                margin.diffs.set(diffs);
-                margin.relayout.notify();
-            }
-        });
     });
 }
 
-fn has_passage(thread: &Thread) -> bool {
-    thread.anchor != Anchor::Whole
-}
+/// A request for places: its turn, and the text that it is about.
+#[derive(Clone, Copy, PartialEq)]
+pub struct Placing(u32, ThreadedText);
 
-fn has_open_suggestion(thread: &Thread) -> bool {
-    thread.suggestion.as_ref().is_some_and(|suggestion| suggestion.state == SuggestionState::Open)
-}
-
-/// A suggestion's card shows its change already.
-fn points_to_compare(threads: &[Thread], round: Round) -> Vec<ThreadId> {
-    let is_in_hand =
-        |thread: &Thread| matches!(thread.point_state(round), PointState::ToAnswer | PointState::ToCheck | PointState::Drafted(_));
-    threads
-        .iter()
-        .filter(|thread| has_passage(thread) && thread.suggestion.is_none() && is_in_hand(thread))
-        .map(|thread| thread.id)
-        .collect()
-}
-
-fn apply_places(margin: &MarginState, shown: ThreadedText, places: Vec<ThreadPlace>) {
-    let places = (Some(shown), places);
-    if margin.places.with_untracked(|before| *before == places) {
-        return;
+impl MarginState {
+    pub fn begin_placing(&self) -> Placing {
+        self.placings.update_value(|count| *count += 1);
+        Placing(self.placings.get_value(), self.shown.get_untracked())
     }
-    margin.places.set(places);
-    // An undo can give a passage back to its own anchor, which only the list of threads has.
-    let lacks_positions = |thread: &Thread| matches!(margin.placed(thread).anchor, Anchor::At { start, .. } if start.is_empty());
-    if untrack(|| margin.shown.get().to == ComparisonSide::Live && margin.threads.with(|all| all.iter().any(lacks_positions))) {
-        margin.threads.refetch();
+
+    /// Takes the answer to the newest request, and returns whether this was that request.
+    pub fn finish_placing(&self, Placing(turn, shown): Placing, places: Option<Vec<ThreadPlace>>, diffs: Option<Vec<PointDiff>>) -> bool {
+        if self.placings.try_get_value() != Some(turn) || self.shown.get_untracked() != shown {
+            return false;
+        }
+        // The answer would take away the place of a thread that is still on its way.
+        if let Some(places) = places.filter(|_| !self.threads.with_untracked(|all| all.iter().any(Thread::is_provisional))) {
+            self.set_places(shown, sorted(places));
+        }
+        if let Some(diffs) = diffs.filter(|diffs| self.diffs.with_untracked(|before| before != diffs)) {
+            self.diffs.set(diffs);
+        }
+        true
+    }
+
+    /// For new threads whose own places were overtaken by a request that knew nothing of those threads.
+    pub fn place_again(&self) {
+        untrack(|| fetch_places(self, false));
+    }
+
+    fn set_places(&self, shown: ThreadedText, places: Vec<ThreadPlace>) {
+        if self.places.with_untracked(|(text, before)| *text == Some(shown) && *before == places) {
+            return;
+        }
+        // An undo can give a passage back to its own anchor, which only the list of threads has.
+        let is_at_anchor = |place: &ThreadPlace| place.new.is_some() && place.positions.is_none();
+        let is_back = |thread: &Thread| thread.anchor == Anchor::Detached && find_place(&places, thread.id).is_some_and(is_at_anchor);
+        if shown.to == ComparisonSide::Live && self.threads.with_untracked(|all| all.iter().any(is_back)) {
+            self.threads.refetch();
+        }
+        self.places.set((Some(shown), places));
     }
 }

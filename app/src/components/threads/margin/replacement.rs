@@ -39,9 +39,8 @@ pub(super) fn ReplacementField(on: Selection, replacement: RwSignal<Option<Repla
         }
     });
     field.on_load(move |_| {
-        margin.relayout.notify();
         // Somebody who has begun to type the reason keeps the focus.
-        if margin.draft_body.with_untracked(String::is_empty) {
+        if margin.composer.body.with_untracked(String::is_empty) {
             focus_field(field);
         }
     });

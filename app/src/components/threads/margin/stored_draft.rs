@@ -13,7 +13,7 @@ pub(super) fn draft_key(margin: &MarginState) -> String {
 
 /// Stores the current draft. Tracks the signals that it reads.
 pub(super) fn store(margin: &MarginState) {
-    let (Some(draft), kind, body) = (margin.draft.get(), margin.draft_kind.get(), margin.draft_body.get()) else { return };
+    let (Some(draft), kind, body) = (margin.composer.draft.get(), margin.composer.kind.get(), margin.composer.body.get()) else { return };
     let head = serde_json::to_string(&(draft.on, kind)).unwrap_or_default();
     editor::keep_field(&draft_key(margin), &if body.is_empty() && kind != Kind::Suggestion { body } else { format!("{head}\n{body}") });
 }
@@ -27,19 +27,19 @@ pub(super) fn replacement_key(margin: &MarginState) -> String {
 pub(super) fn discard(margin: &MarginState) {
     editor::keep_field(&draft_key(margin), "");
     editor::keep_field(&replacement_key(margin), "");
-    margin.draft.set(None);
-    margin.draft_body.set(String::new());
-    margin.replacement.set(None);
-    margin.draft_kind.set(Kind::Question);
+    margin.composer.draft.set(None);
+    margin.composer.body.set(String::new());
+    margin.composer.replacement.set(None);
+    margin.composer.kind.set(Kind::Question);
 }
 
 /// Reopens a stored draft, unless another is being written or the page was left.
 pub(super) fn restore(margin: &MarginState, stored: &str) {
     let (head, body) = stored.split_once('\n').unwrap_or(("", stored));
-    if margin.draft.try_with_untracked(Option::is_none) == Some(true) {
+    if margin.composer.draft.try_with_untracked(Option::is_none) == Some(true) {
         let (on, kind): (Option<Selection>, Kind) = serde_json::from_slice(head.as_bytes()).unwrap_or((None, Kind::Question));
-        margin.draft_body.set(body.to_owned());
-        margin.draft_kind.set(kind);
+        margin.composer.body.set(body.to_owned());
+        margin.composer.kind.set(kind);
         margin.compose(on, kind == Kind::Suggestion);
     }
 }

@@ -8,6 +8,18 @@ use super::state::{MarginState, ThreadedText};
 /// A change's number, and the heading of its section.
 pub type NamedChange = (u32, String);
 
+/// The changes of the comparison on the screen.
+#[derive(Clone, Copy, Default)]
+pub struct Changes {
+    pub count: RwSignal<u32>,
+    /// The numbers of those that no listed thread is about.
+    pub uncovered: RwSignal<Vec<u32>>,
+    /// Those of the latest comparison that have not been on the screen.
+    unseen: RwSignal<Option<(ThreadedText, Vec<NamedChange>)>>,
+    /// The change that the text should scroll to.
+    pub(super) wanted: RwSignal<Option<u32>>,
+}
+
 impl MarginState {
     /// Returns whether the user goes through their points, whose cards show the changes there.
     pub fn reads_only_others(&self) -> bool {
@@ -16,7 +28,7 @@ impl MarginState {
 
     /// Takes the reader's report. What was seen stays seen when the same comparison comes back, as after the changes switch.
     pub fn report_unseen(&self, text: ThreadedText, mut changes: Vec<NamedChange>) {
-        self.unseen.update(|unseen| {
+        self.changes.unseen.update(|unseen| {
             if let Some((_, before)) = unseen.as_ref().filter(|(of, _)| *of == text) {
                 changes.retain(|(number, _)| before.binary_search_by_key(number, |(number, _)| *number).is_ok());
             }
@@ -26,8 +38,9 @@ impl MarginState {
 
     /// Returns those of the comparison on the screen, in order.
     pub fn unseen_changes(&self) -> Vec<NamedChange> {
-        let is_due = |(number, _): &&NamedChange| !self.reads_only_others() || self.uncovered.with(|all| all.binary_search(number).is_ok());
-        self.unseen.with(|unseen| {
+        let is_due =
+            |(number, _): &&NamedChange| !self.reads_only_others() || self.changes.uncovered.with(|all| all.binary_search(number).is_ok());
+        self.changes.unseen.with(|unseen| {
             let shown = unseen.iter().filter(|(of, _)| *of == self.shown.get());
             shown.flat_map(|(_, changes)| changes).filter(is_due).cloned().collect()
         })
@@ -37,9 +50,9 @@ impl MarginState {
     pub fn show_unseen_change(&self) -> bool {
         let Some((first, _)) = untrack(|| self.unseen_changes()).into_iter().next() else { return false };
         self.active.set(None);
-        self.wanted_change.set(Some(first));
+        self.changes.wanted.set(Some(first));
         // Not left to the reader's report, so that a quick second key press goes on.
-        self.unseen.update(|unseen| unseen.iter_mut().for_each(|(_, changes)| changes.retain(|(number, _)| *number != first)));
+        self.changes.unseen.update(|unseen| unseen.iter_mut().for_each(|(_, changes)| changes.retain(|(number, _)| *number != first)));
         true
     }
 }

@@ -12,14 +12,13 @@ use crate::editor;
 pub(super) fn open(margin: &MarginState, thread: ThreadId, on: Option<&Selection>) {
     // An earlier attempt may have been on another passage.
     margin.places.update(|(_, places)| places.retain(|other| other.thread != thread));
-    if let Some(Selection { place, range, top, .. }) = on {
+    if let Some(Selection { place, range, .. }) = on {
         let old = matches!(place, ThreadTarget::Frozen { .. }).then_some(*range);
         let new = Some(old.map_or(*range, |(from, _)| (from, from)));
         // No places were fetched for a text without passages.
         if margin.threads.with_untracked(|all| all.iter().all(|one| one.id == thread || one.anchor == Anchor::Whole)) {
             margin.places.set((Some(margin.shown.get_untracked()), Vec::new()));
         }
-        margin.tops.update(|tops| _ = tops.insert(thread, *top));
         margin.places.update(|(_, places)| {
             places.insert(places.partition_point(|other| other.thread < thread), ThreadPlace { thread, old, new, positions: None });
         });
@@ -31,7 +30,6 @@ pub(super) fn open(margin: &MarginState, thread: ThreadId, on: Option<&Selection
 /// The card of the failure takes the thread's place, and its focus.
 pub(super) fn remove(margin: &MarginState, thread: ThreadId) {
     margin.threads.update(|all| all.retain(|one| one.id != thread));
-    margin.hovered.set(None);
     if has_focus(thread) {
         focus(thread);
     }

@@ -116,8 +116,8 @@ fn ThreadsButton() -> impl IntoView {
     let open =
         move || margin.threads.with(|all| all.iter().filter(|thread| thread.resolved.is_none()).count()) + margin.conflicts.get() as usize;
     let toggle = move |_| {
-        margin.drawer_open.update(|open| *open = !*open);
-        if margin.drawer_open.get_untracked() {
+        margin.shape.drawer_open.update(|open| *open = !*open);
+        if margin.shape.drawer_open.get_untracked() {
             focus_first(".rail-head .drawer-only");
         }
     };
@@ -126,7 +126,7 @@ fn ThreadsButton() -> impl IntoView {
             type="button"
             class="button quiet drawer-only to-threads"
             aria-controls="threads"
-            aria-expanded=move || margin.drawer_open.get().to_string()
+            aria-expanded=move || margin.shape.drawer_open.get().to_string()
             data-command="Comments"
             on:click=toggle
         >

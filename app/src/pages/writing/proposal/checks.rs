@@ -57,7 +57,7 @@ fn LoadedChecks() -> impl IntoView {
     let answers = part(|board| board.shares.iter().flat_map(|all| &all.links).filter(|link| link.is_answered).cloned().collect::<Vec<_>>());
     let practices = part(|board| board.practices.clone());
     let excusing = Callback::new(move |account: AccountId| {
-        let may = ctx.margin.is_editor.get() && state.get().is_open() && account != me;
+        let may = ctx.margin.user.is_editor.get() && state.get().is_open() && account != me;
         may.then(|| view! { <ExcuseButton account proposal changed/> }).into_any()
     });
     view! {
@@ -65,7 +65,7 @@ fn LoadedChecks() -> impl IntoView {
         <Show when=move || state.get().is_open()><MergeRequirements changed/></Show>
         <div class="reviewer-part">
             {move || view! { <ReviewerList reviewers=reviewers.get() me newest=newest.get() actions=excusing due=due.get()/> }}
-            <Show when=move || ctx.margin.is_editor.get() && state.get() == ProposalState::InReview><AddReviewersForm proposal changed/></Show>
+            <Show when=move || ctx.margin.user.is_editor.get() && state.get() == ProposalState::InReview><AddReviewersForm proposal changed/></Show>
         </div>
         {move || view! { <PendingReplies owed=pending_turns.get()/> }}
         <Show when=move || state.get().is_open() && practices.with(Option::is_some)><PracticeChecklist summary=practices changed/></Show>

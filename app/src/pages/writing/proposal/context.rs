@@ -1,7 +1,6 @@
 //! The state that the parts of a proposal's page share.
 
 use api::proposals::{CompareSides, GetProposal, ReadProposal};
-use api::threads::ListThreads;
 use leptos::html::Div;
 use leptos::prelude::*;
 use model::account::{Me, Membership, Person};
@@ -61,15 +60,21 @@ pub(super) struct ProposalPageContext {
     pub suggesting: Memo<Option<bool>>,
     /// Whether reviews or the gate changed since the page was loaded. Set again on every change.
     pub reviews_stale: RwSignal<bool>,
+    /// Whether the threads changed since they were last requested.
+    pub threads_stale: RwSignal<bool>,
+    /// The seq of the live text that the threads were last fetched for.
+    pub threads_seq: StoredValue<Option<i64>>,
+    /// Whether the lazy code that fetches all changes in one request has started.
+    pub is_followed: StoredValue<bool>,
     initial: StoredValue<InitialData>,
 }
 
 impl ProposalPageContext {
     pub fn new(first: ProposalData, routing: Routing) -> Self {
         let ProposalData { team, me, page, threads, diffs, places, initial } = first;
-        let (id, design, number, slug, account) = (page.id, page.design_number, page.number, team.clone(), me.account);
+        let (design, number, slug, account) = (page.design_number, page.number, team.clone(), me.account);
         let page = Refetchable::new(page, move || backend::call(GetProposal { team: slug.clone(), design, number }));
-        let threads = Refetchable::new(threads, move || backend::call(ListThreads { proposal: id }));
+        let threads_stale = RwSignal::new(false);
         let place = routing.own_place();
         let (agreed, address) = (RwSignal::new(false), use_address(place));
         // The page is not tracked, so that a new revision does not replace the one being reviewed.
@@ -90,7 +95,7 @@ impl ProposalPageContext {
             has_parts: Memo::new(move |_| is_preloaded || hydrated.get()),
             summaries: RwSignal::default(),
             decided_before: RwSignal::new(0),
-            margin: new_margin(page, threads, account, agreed),
+            margin: new_margin(page, Refetchable::shared(threads, threads_stale), account, agreed),
             view,
             on_screen: RwSignal::new(view.get_untracked().reading().filter(|_| initial.has_text)),
             save_state: RwSignal::new(None),
@@ -99,16 +104,13 @@ impl ProposalPageContext {
             accepted_authorship: agreed,
             suggesting,
             reviews_stale: RwSignal::new(false),
+            threads_stale,
+            threads_seq: StoredValue::new(None),
+            is_followed: StoredValue::new(false),
             initial: StoredValue::new(initial),
         };
-        if let Some(Reading { from, to, .. }) = view.get_untracked().reading() {
-            ctx.margin.shown.set(ThreadedText { from, to });
-            if let Some(places) = places {
-                ctx.margin.places.set((Some(ThreadedText { from, to }), places));
-            }
-        }
-        ctx.margin.diffs.set(diffs);
-        ctx.margin.my_name.set_value(ctx.me.with_value(|me| me.name.clone()));
+        let shown = view.get_untracked().reading().map_or(ThreadedText::LIVE, |Reading { from, to, .. }| ThreadedText { from, to });
+        ctx.margin.start(ctx.me.with_value(|me| me.name.clone()), shown, places, diffs);
         untrack(|| ctx.arrange_rail(false));
         name_proposal(&ctx, place, Memo::new(move |_| named.get().is_none()));
         Effect::watch(move || view.get(), move |_, _, _| ctx.on_screen.set(None), false);
@@ -206,7 +208,9 @@ impl ProposalPageContext {
 
     /// Refetches the proposal and marks its reviews as stale. Thread changes count too, because they affect the gate.
     pub fn refresh(&self) {
-        self.page.refetch();
+        if self.is_followed.try_get_value() == Some(false) {
+            self.page.refetch();
+        }
         self.reviews_stale.try_set(true);
     }
 

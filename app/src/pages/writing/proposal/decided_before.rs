@@ -30,7 +30,7 @@ pub(super) fn DecidedBefore() -> impl IntoView {
     let has_cards = move || {
         margin.threads.with(|all| !all.is_empty())
             || summaries.with(|all| !all.is_empty())
-            || margin.draft.with(Option::is_some)
+            || margin.composer.draft.with(Option::is_some)
             || margin.conflicts.get() != 0
     };
     let (is_hovered, has_focus, chosen) = (RwSignal::new(false), RwSignal::new(false), RwSignal::new(None::<bool>));
@@ -46,7 +46,6 @@ pub(super) fn DecidedBefore() -> impl IntoView {
     let count = Memo::new(move |_| rows.with(Vec::len));
     let closest = move || rows.with(|rows| rows.first().map(|design: &EarlierDecision| spell_out(&design.title)));
     let is_open = Memo::new(move |_| chosen.get().unwrap_or_else(|| has_room.get()));
-    Effect::watch(move || is_open.get(), move |_, _, _| margin.relayout.notify(), false);
     view! {
         <Show when=move || count.get() != 0>
             <section

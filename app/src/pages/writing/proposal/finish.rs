@@ -38,7 +38,7 @@ pub(super) fn Finish(outline: Refetchable<Vec<OutlineEntry>>) -> impl IntoView {
             |number| ctx.page.with_untracked(|page| Some(page.revisions.iter().find(|one| one.number == number)?.at.unix_timestamp()));
         ctx.on_screen.get().and_then(Reading::revision).filter(is_new).map(|number| (number, sent(number))).or(before)
     });
-    let may_review = Memo::new(move |_| ctx.margin.may_discuss.get() && ctx.page.with(|page| page.state == ProposalState::InReview));
+    let may_review = Memo::new(move |_| ctx.margin.user.may_discuss.get() && ctx.page.with(|page| page.state == ProposalState::InReview));
     let (finishing, hash) = (expect_context::<Dialogs>().finishing, use_location().hash);
     Effect::new(move || {
         if hash.get().trim_start_matches('#') == "judgement" && ctx.view.get_untracked().reading().and_then(Reading::revision).is_some() {

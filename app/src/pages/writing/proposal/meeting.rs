@@ -110,8 +110,8 @@ fn describe(ctx: &ProposalPageContext, agenda: Vec<AgendaPoint>) -> MeetingPage 
         active_is_public: margin
             .threads
             .with(|all| all.iter().any(|thread| Some(thread.id) == active && !thread.draft && !thread.is_provisional())),
-        may_conclude: margin.may_discuss.get() && ctx.page.with(|page| page.state.is_open()),
-        may_assign: margin.is_editor.get(),
+        may_conclude: margin.user.may_discuss.get() && ctx.page.with(|page| page.state.is_open()),
+        may_assign: margin.user.is_editor.get(),
         agenda,
     }
 }
@@ -120,24 +120,25 @@ fn obey(ctx: &ProposalPageContext, dialogs: Dialogs, command: Command, open: &dy
     let margin = ctx.margin;
     match command {
         Command::Begin {} => {
-            margin.as_list.set(false);
+            margin.shape.as_list.set(false);
             margin.filter.set(ThreadFilter::Open);
         }
         Command::Open { text } => open(&text),
         Command::Show { thread: Some(thread), scroll } => {
-            margin.hovered.set(None);
             margin.show_card(thread);
-            margin.scroll_target.set(scroll.then_some(thread));
+            if scroll {
+                margin.show_passage(thread);
+            }
         }
         Command::Show { thread: None, .. } => {
             margin.active.set(None);
-            margin.drawer_open.set(false);
+            margin.shape.drawer_open.set(false);
         }
         Command::Scroll { offset, y } => {
             margin.position.show(ctx.view.get().reading().map_or(ComparisonSide::Live, |reading| reading.to), offset, y);
         }
         Command::Posted {} => margin.threads.refetch(),
-        Command::End {} if margin.is_reviewer.get() && margin.may_discuss.get() => {
+        Command::End {} if margin.user.is_reviewer.get() && margin.user.may_discuss.get() => {
             // Somebody who reads another text keeps that text. A notice already offers a newer revision.
             if ctx.on_screen.get().and_then(Reading::revision) == Some(ctx.newest_revision()) {
                 dialogs.finishing.set(true);

@@ -8,6 +8,7 @@ use super::board::Board;
 use super::context::ProposalPageContext;
 use super::decided_before::DecidedBefore;
 use crate::components::{Avatar, LazyView, ThreadRail, VerdictBadge, use_hydrated, via_token};
+use crate::editor;
 use crate::routes::proposal_parts;
 
 /// Authors read the summaries with the points that they sum up. Everyone finds all reviews in the checks.
@@ -23,7 +24,7 @@ pub(super) fn share_summaries(board: Board) {
         });
         if ctx.summaries.with_untracked(|before| *before != summaries) {
             ctx.summaries.set(summaries);
-            ctx.margin.relayout.notify();
+            editor::margin::arrange();
         }
     });
 }

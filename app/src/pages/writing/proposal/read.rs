@@ -5,6 +5,7 @@ use leptos::html::Div;
 use leptos::prelude::*;
 use model::diff::Comparison;
 use model::error::Result;
+use model::next_step::MainAction;
 use model::proposal::mode::clicks_edit;
 use model::proposal::view::Reading;
 use model::proposal::{ProposalPage, RenderedText};
@@ -13,7 +14,7 @@ use model::selection::ShownTexts;
 
 use super::context::ProposalPageContext;
 use super::reading::{RenderedBody, refetch_with_threads};
-use crate::components::{AsyncView, DiffBody, MountPoint, Notice, Refetchable, TextEvent, ThreadedText};
+use crate::components::{AsyncView, DiffBody, MountPoint, Notice, Refetchable, TextEvent, ThreadedText, served_marks};
 use crate::{backend, editor};
 
 #[component]
@@ -47,12 +48,12 @@ async fn load(ctx: &ProposalPageContext, reading: Reading) -> Result<AnyView> {
 #[component]
 fn TextFrame(reading: Reading, changes: u32, is_commentable: bool, children: Children) -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
-    let (page, may_discuss, me) = (ctx.page, ctx.margin.may_discuss, ctx.account());
+    let (page, may_discuss, me) = (ctx.page, ctx.margin.user.may_discuss, ctx.account());
     Effect::new(move || {
         ctx.forget_initial();
         ctx.on_screen.set(Some(reading));
-        ctx.margin.changes.set(changes);
-        ctx.margin.uncovered.set(Vec::new());
+        ctx.margin.changes.count.set(changes);
+        ctx.margin.changes.uncovered.set(Vec::new());
     });
     let note = match reading.to {
         _ if is_commentable => None,
@@ -66,11 +67,14 @@ fn TextFrame(reading: Reading, changes: u32, is_commentable: bool, children: Chi
         <article
             class="desk-text"
             aria-label="Text"
+            data-rail=""
             data-may-comment=move || is_commentable && may_discuss.get()
             data-may-suggest=move || is_commentable && page.with(ProposalPage::can_suggest)
             data-proposal=ctx.margin.proposal.to_string()
             data-text=serde_json::to_string(&reading.to).ok()
             data-clicks-edit=move || page.with(|page| clicks_edit(page, me))
+            data-reviewer=move || page.with(|page| page.main_action(me) == Some(MainAction::Finish)).then(|| me.to_string())
+            data-marks=served_marks(&ctx.margin, ThreadedText { from: reading.from, to: reading.to })
         >
             {children()}
         </article>
@@ -85,7 +89,7 @@ fn PlainText(text: RenderedText, to: ComparisonSide) -> impl IntoView {
     let proposal = margin.proposal;
     let text = Refetchable::new(text, move || backend::call(ReadProposal { proposal, side: to }));
     if matches!(to, ComparisonSide::Live | ComparisonSide::Suggested) {
-        refetch_with_threads(text);
+        refetch_with_threads(text, to);
     }
     view! { <RenderedBody text mount_point=MountPoint::beside(&margin, ThreadedText { from: None, to })/> }.into_any()
 }

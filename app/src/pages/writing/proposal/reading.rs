@@ -6,6 +6,7 @@ use leptos::html::Div;
 use leptos::prelude::*;
 use model::markup::Markup;
 use model::proposal::RenderedText;
+use model::revision::ComparisonSide;
 use model::selection::ShownTexts;
 
 use super::context::ProposalPageContext;
@@ -16,7 +17,7 @@ use crate::editor;
 const REFETCH_DEBOUNCE: Duration = Duration::from_millis(300);
 
 /// Refetches the text when threads or conflicts change, because their offsets refer to the text at the time they were fetched.
-pub(super) fn refetch_with_threads(text: Refetchable<RenderedText>) {
+pub(super) fn refetch_with_threads(text: Refetchable<RenderedText>, side: ComparisonSide) {
     let ctx = expect_context::<ProposalPageContext>();
     let timer = StoredValue::new(None::<TimeoutHandle>);
     let stop = move || {
@@ -24,14 +25,17 @@ pub(super) fn refetch_with_threads(text: Refetchable<RenderedText>) {
             timer.clear();
         }
     };
-    Effect::watch(
-        move || ctx.margin.threads.with(|_| ctx.margin.conflict_marks.track()),
-        move |(), _, _| {
-            stop();
-            timer.set_value(set_timeout_with_handle(move || text.refetch(), REFETCH_DEBOUNCE).ok());
-        },
-        false,
-    );
+    let refetch_soon = move || {
+        stop();
+        timer.set_value(set_timeout_with_handle(move || text.refetch(), REFETCH_DEBOUNCE).ok());
+    };
+    let on_threads = move || {
+        if side != ComparisonSide::Live || ctx.threads_seq.get_value() > text.with_untracked(|text| text.seq) {
+            refetch_soon();
+        }
+    };
+    Effect::watch(move || ctx.margin.threads.with(|_| ()), move |(), _, _| on_threads(), false);
+    Effect::watch(move || ctx.margin.conflict_marks.track(), move |(), _, _| refetch_soon(), false);
     on_cleanup(stop);
 }
 

@@ -81,7 +81,7 @@ pub(super) fn ReviewerPicker(
 
 /// Says that nobody could answer a request, and what to do about that.
 fn alone_notice(ctx: &ProposalPageContext) -> AnyView {
-    let invite = if ctx.margin.is_admin.get_untracked() {
+    let invite = if ctx.margin.user.is_admin.get_untracked() {
         view! { <a href=ctx.team.with_value(|team| links::people(team))>"Invite a colleague"</a> " under People." }.into_any()
     } else {
         "Ask an admin to invite a colleague.".into_any()

@@ -16,6 +16,7 @@ use super::context::ProposalPageContext;
 use super::finish::{Finish, UnsentReview};
 use super::meeting::Meeting;
 use super::rail::share_summaries;
+use super::refresh::follow_changes;
 use super::request_note::RequestCard;
 use super::upstream_changes::UpstreamChangesNotice;
 use crate::components::{FailedActsNotice, Icon};
@@ -30,13 +31,12 @@ pub(crate) fn Side() -> impl IntoView {
     let (board, outline, element) = (new_board(&ctx, first), use_outline(first_outline), NodeRef::<Aside>::new());
     provide_context(board);
     Effect::new(move || {
-        if ctx.reviews_stale.get() || board.with_untracked(Option::is_none) {
+        if board.with_untracked(Option::is_none) {
             board.refetch();
         }
     });
     share_summaries(board);
-    // What stands above the text moves the passages.
-    Effect::new(move || board.with(|_| ctx.page.with(|_| ctx.margin.relayout.notify())));
+    follow_changes(board);
     let arrived = Memo::new(move |_| board.with(|board| board.as_ref()?.arrived.clone()));
     // Fails harmlessly where it is no drawer.
     let close = Callback::new(move |()| drop(element.get_untracked().map(|element| element.hide_popover())));

@@ -7,7 +7,7 @@ use model::proposal::view::{PageView, Reading, newest_text, review_start};
 use model::revision::ComparisonSide::{self, Accepted, Live, Revision, Suggested, Version};
 
 use super::initial_data::{diff_view_param, text_side_param};
-use crate::shell::EDITOR;
+use crate::shell::{EDITOR, READER};
 
 /// Parses an address's last segment and its query. Returns `None` if they leave the choice to [`model::proposal::landing`].
 pub fn view_from_url(state: &str, query: &ParamsMap, page: &ProposalPage) -> Option<PageView> {
@@ -41,7 +41,7 @@ pub fn suggesting_from_query(query: &ParamsMap) -> Option<bool> {
 pub(super) fn view_chunks(view: PageView) -> &'static [&'static str] {
     match view {
         PageView::Edit => &[EDITOR],
-        PageView::Read(_) => &["review"],
+        PageView::Read(_) => &[READER, "review"],
         PageView::Architecture => &["architecture", "review"],
         PageView::History => &["history", "review"],
         PageView::Unknown => &[],

@@ -40,8 +40,8 @@ pub(super) fn WriteView() -> impl IntoView {
     Effect::new(move |_| mount_point.with_mounted(|editor| editor.set_mode(mode.get().as_str())));
     Effect::new(move |_| mount_point.with_mounted(|editor| editor.set_source(ctx.shows_source.get())));
     Effect::new(move || {
-        ctx.margin.changes.set(0);
-        ctx.margin.uncovered.set(Vec::new());
+        ctx.margin.changes.count.set(0);
+        ctx.margin.changes.uncovered.set(Vec::new());
         spawn_local(ctx.margin.position.carry_to(ComparisonSide::Live));
     });
     view! {
@@ -51,7 +51,8 @@ pub(super) fn WriteView() -> impl IntoView {
         <article
             class="desk-text"
             aria-label="Text"
-            data-may-comment=ctx.margin.may_discuss
+            data-rail=""
+            data-may-comment=ctx.margin.user.may_discuss
             data-may-suggest=move || ctx.page.with(ProposalPage::can_suggest)
         >
             // Owned by the editor, so nothing here re-renders it. On a server-rendered page the editor mounts before hydration.

@@ -39,7 +39,7 @@ pub(super) fn AnswerForm(thread: Memo<Thread>) -> impl IntoView {
                 aria-label="Your answer"
                 data-comment=""
                 placeholder="Answer"
-                data-key=key_if_active(&margin, id, "r")
+                data-key=key_if_active("r")
                 prop:value=note.text
                 on:click=move |_| focus_id(format!("answer-{id}"))
                 on:input=move |event| note.on_input(event)
@@ -49,7 +49,7 @@ pub(super) fn AnswerForm(thread: Memo<Thread>) -> impl IntoView {
                 <button
                     type="button"
                     class="button soft compact"
-                    data-key=key_if_active(&margin, id, "e")
+                    data-key=key_if_active("e")
                     on:click=move |event| send(event, Some(Outcome::Done))
                 >
                     <Icon name="check"/> "Done"

@@ -11,7 +11,7 @@ use crate::components::threads::margin::MarginState;
 use crate::components::{FieldDraft, Icon, Toasts, focus_id, submit_on_enter};
 
 #[component]
-pub(super) fn CheckButtons(thread: Memo<Thread>) -> impl IntoView {
+pub(super) fn CheckButtons(thread: Memo<Thread>, is_active: Memo<bool>) -> impl IntoView {
     let (margin, toasts) = (expect_context::<MarginState>(), expect_context::<Toasts>());
     let id = thread.with_untracked(|thread| thread.id);
     let (reason, asked) = (FieldDraft::new(format!("not yet {id}"), String::new()), RwSignal::new(false));
@@ -29,14 +29,14 @@ pub(super) fn CheckButtons(thread: Memo<Thread>) -> impl IntoView {
         focus_id(format!("reason-{id}"));
     };
     // Without an answer, neither button is the likelier one.
-    let is_likely = move || margin.active.get() == Some(id) && thread.with(|thread| thread.answered.is_some() || thread.resolved.is_some());
+    let is_likely = move || is_active.get() && thread.with(|thread| thread.answered.is_some() || thread.resolved.is_some());
     let buttons = move || {
         view! {
             <div class="line">
-                <button type="button" class="button compact" class:soft=is_likely data-key=key_if_active(&margin, id, "e") on:click=satisfied>
+                <button type="button" class="button compact" class:soft=is_likely data-key=key_if_active("e") on:click=satisfied>
                     <Icon name="check"/> "Satisfied"
                 </button>
-                <button type="button" class="button compact" data-key=key_if_active(&margin, id, "r") on:click=not_yet>"Not yet"</button>
+                <button type="button" class="button compact" data-key=key_if_active("r") on:click=not_yet>"Not yet"</button>
             </div>
         }
     };

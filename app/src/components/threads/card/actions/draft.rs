@@ -45,7 +45,7 @@ pub(super) fn DraftActions(
         .filter(|reply| !reply.is_empty() && thread.with_untracked(|thread| thread.drafted_outcome().is_none()))
         .map_or_else(|| "this".to_owned(), |excerpt| format!("“{}”", truncate_quote(&excerpt, QUOTE_CHARS)));
     let visibility_note = move || {
-        let suffix = match (is_answer, margin.is_reviewer.get()) {
+        let suffix = match (is_answer, margin.user.is_reviewer.get()) {
             (true, _) if margin.round.get().sent.is_some() => " It is sent with the next revision.",
             (false, true) => " It is sent with your review.",
             _ => "",

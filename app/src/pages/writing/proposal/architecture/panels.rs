@@ -40,11 +40,11 @@ fn RehearsalOutcome(rehearsal: FailureSimulation) -> impl IntoView {
     let navigate = StoredValue::new(use_navigate());
     // The comment is written beside the text.
     let start_comment = move |_| {
-        margin.draft_body.set(exhibit.get_value());
+        margin.composer.body.set(exhibit.get_value());
         margin.compose(None, false);
         navigate.with_value(|navigate| navigate(&ctx.url("read"), NavigateOptions::default()));
     };
-    let may_comment = move || margin.may_discuss.get() && margin.draft.with(Option::is_none);
+    let may_comment = move || margin.user.may_discuss.get() && margin.composer.draft.with(Option::is_none);
     view! {
         {(!flows.is_empty()).then(|| view! { <EntryList entries=flows/> })}
         <div class="line">

@@ -26,7 +26,7 @@ pub fn ActionItems() -> impl IntoView {
         None => {}
     });
     let main = Memo::new(move |_| ctx.main_action());
-    let may_change = move || ctx.margin.is_editor.get() && ctx.page.with(|page| page.state.is_open());
+    let may_change = move || ctx.margin.user.is_editor.get() && ctx.page.with(|page| page.state.is_open());
     let in_review = move || ctx.page.with(|page| page.state == ProposalState::InReview);
     let is_other = move |action| main.get() != Some(action);
     let is_held = move || ctx.page.with(|page| page.held_by.is_some());
@@ -39,7 +39,7 @@ pub fn ActionItems() -> impl IntoView {
         <Show when=move || may_change() && is_other(MainAction::Send)>
             <button type="button" on:click=move |_| dialogs.sending.set(true)><Icon name="send"/>{move || ctx.with_visit(send_label)}</button>
         </Show>
-        <Show when=move || ctx.margin.may_discuss.get() && in_review() && is_other(MainAction::Finish)>
+        <Show when=move || ctx.margin.user.may_discuss.get() && in_review() && is_other(MainAction::Finish)>
             <FinishButton class="to-review" label="Review…".to_owned() in_menu=true/>
         </Show>
         <Show when=move || may_change() && in_review() && is_other(MainAction::Merge)>
@@ -55,7 +55,7 @@ pub fn ActionItems() -> impl IntoView {
                 </button>
             </CallForm>
         </Show>
-        <Show when=move || ctx.margin.may_discuss.get()>
+        <Show when=move || ctx.margin.user.may_discuss.get()>
             <button type="button" class="to-present" on:click=move |_| dialogs.presenting.set(true)><Icon name="monitor"/>"Present"</button>
         </Show>
         <Show when=move || !ctx.page.with(has_text_menu)><TextItems/> <hr/></Show>

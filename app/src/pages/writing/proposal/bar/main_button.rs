@@ -18,7 +18,8 @@ pub(super) fn MainButton() -> impl IntoView {
     let action = Memo::new(move |_| ctx.main_action());
     let verdict = Memo::new(move |_| ctx.page.with(|page| page.verdict.filter(|_| page.state == ProposalState::InReview)));
     // The verdict takes the place of "Finish review" on the same button, which so keeps the focus.
-    let shown = Memo::new(move |_| action.get().or(verdict.get().filter(|_| ctx.margin.may_discuss.get()).map(|_| MainAction::Finish)));
+    let shown =
+        Memo::new(move |_| action.get().or(verdict.get().filter(|_| ctx.margin.user.may_discuss.get()).map(|_| MainAction::Finish)));
     let drafts = move || ctx.margin.threads.with(|all| all.iter().map(|thread| thread.drafts().len()).sum::<usize>());
     let finish_label = move || match (verdict.get().filter(|_| action.get().is_none()), drafts()) {
         (Some((verdict, number)), _) => format!("You {} revision {number}", verdict.past_tense()),
@@ -35,7 +36,7 @@ pub(super) fn MainButton() -> impl IntoView {
                 let label = move || ctx.with_visit(answer_label);
                 let show = move |_| {
                     ctx.arrange_rail(true);
-                    ctx.margin.drawer_open.set(true);
+                    ctx.margin.shape.drawer_open.set(true);
                 };
                 view! { <button type="button" class="button primary" data-key="f" on:click=show>{label}</button> }.into_any()
             }

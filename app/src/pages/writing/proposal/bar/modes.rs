@@ -24,9 +24,9 @@ pub(super) fn use_modes() -> Memo<Vec<ModeLink>> {
     // An author who leaves the editor wants to read what they wrote, and a reviewer what they were reviewing.
     let reading = Memo::new(move |before: Option<&Reading>| match (ctx.view.get(), before) {
         (PageView::Read(reading), _) => reading,
-        (PageView::Edit, Some(before)) if before.to == ComparisonSide::Live || ctx.margin.is_reviewer.get() => *before,
+        (PageView::Edit, Some(before)) if before.to == ComparisonSide::Live || ctx.margin.user.is_reviewer.get() => *before,
         (PageView::Architecture | PageView::History, Some(before)) => *before,
-        _ if ctx.margin.is_reviewer.get() => ctx.page.with(Reading::for_review),
+        _ if ctx.margin.user.is_reviewer.get() => ctx.page.with(Reading::for_review),
         _ => Reading::plain(ComparisonSide::Live),
     });
     Memo::new(move |_| {

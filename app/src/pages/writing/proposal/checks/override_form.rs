@@ -54,7 +54,7 @@ pub(super) fn OverrideForm(
     let may_override = requirement.state == RequirementStatus::Unmet && requirement.name.can_be_overridden();
     let has_override = requirement.overridden.is_some();
     move || {
-        let is_admin = ctx.margin.is_admin.get();
+        let is_admin = ctx.margin.user.is_admin.get();
         if is_admin && may_override { Some(adding(revision.get())) } else { (is_admin && has_override).then(removing) }
     }
 }

@@ -77,7 +77,7 @@ fn AnswerableQuestion(asked: QuestionStatus, changed: Callback<()>) -> impl Into
     let ctx = expect_context::<ProposalPageContext>();
     let question = asked.question.clone();
     let form =
-        move || ctx.margin.is_editor.get().then(|| view! { <AnswerForm id=question.id.clone() asks=question.asks.clone() changed/> });
+        move || ctx.margin.user.is_editor.get().then(|| view! { <AnswerForm id=question.id.clone() asks=question.asks.clone() changed/> });
     view! { <QuestionRow asked>{form}</QuestionRow> }.into_any()
 }
 

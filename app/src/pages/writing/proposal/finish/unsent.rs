@@ -16,7 +16,7 @@ use crate::{backend, unconfirmed};
 #[component]
 pub fn UnsentReview() -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
-    let version = Memo::new(move |_| ctx.page.with(|page| page.merged_version).filter(|_| ctx.margin.may_discuss.get()));
+    let version = Memo::new(move |_| ctx.page.with(|page| page.merged_version).filter(|_| ctx.margin.user.may_discuss.get()));
     move || version.get().map(|version| view! { <UnsentOffer version/> })
 }
 

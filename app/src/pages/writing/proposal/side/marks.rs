@@ -2,11 +2,13 @@
 
 use api::reviews::SetSectionViewed;
 use leptos::prelude::*;
+use model::diff::SectionChange;
 use model::outline::OutlineEntry;
+use model::outline::share::{is_asked, with_subsections};
 use model::thread::{Kind, PointState};
 
-use super::outline::ticks_sections;
-use crate::components::{MarginState, Refetchable, Toasts};
+use super::outline::{ticks_sections, use_asked};
+use crate::components::{MarginState, Refetchable, SectionMarks, Tick, Toasts};
 use crate::pages::writing::proposal::context::ProposalPageContext;
 use crate::{backend, unconfirmed};
 
@@ -14,12 +16,6 @@ use crate::{backend, unconfirmed};
 pub(super) struct OpenThreads {
     count: u32,
     blocks: bool,
-}
-
-impl OpenThreads {
-    pub fn and(self, other: Self) -> Self {
-        Self { count: self.count + other.count, blocks: self.blocks || other.blocks }
-    }
 }
 
 /// Counts the open threads in each section.
@@ -38,69 +34,48 @@ pub(super) fn count_threads(sections: &[OutlineEntry], margin: &MarginState) -> 
     counts
 }
 
-#[component]
-pub(super) fn SectionMarks(
-    section: Memo<Option<OutlineEntry>>,
-    count: Memo<OpenThreads>,
-    /// Whether the user was asked to read it.
-    is_mine: Memo<bool>,
-    is_current: Memo<bool>,
+/// Returns the outline's `marks` and `on_tick`. `counts` has an entry for each of `sections`.
+pub(super) fn use_marks(
     outline: Refetchable<Vec<OutlineEntry>>,
-) -> impl IntoView {
-    let ctx = expect_context::<ProposalPageContext>();
-    let change = Memo::new(move |_| section.with(|section| section.as_ref()?.change));
-    // In a comparison only the changed sections need a look.
-    let has_tick =
-        move || ticks_sections(&ctx) && (change.get().is_some() || ctx.view.get().reading().is_some_and(|reading| reading.from.is_none()));
-    let threads = move || {
-        let OpenThreads { count, blocks } = count.get();
-        let spoken = if blocks { " open, blocking" } else { " open" };
-        (count > 0).then(|| view! { <span class="open-count" class:blocks=blocks>{count} <span class="aside">{spoken}</span></span> })
+    sections: Memo<Vec<OutlineEntry>>,
+    counts: Memo<Vec<OpenThreads>>,
+) -> (Callback<(usize, bool), SectionMarks>, Callback<usize>) {
+    let (ctx, toasts, asked) = (expect_context::<ProposalPageContext>(), expect_context::<Toasts>(), use_asked());
+    let on_their_way = RwSignal::new(Vec::new());
+    let ticks = Memo::new(move |_| (ticks_sections(&ctx), ctx.view.get().reading().is_some_and(|reading| reading.from.is_none())));
+    let marks = move |(index, is_folded): (usize, bool)| {
+        let (sections, counts, (has_ticks, is_plain)) = (sections.read(), counts.read(), ticks.get());
+        let Some(section) = sections.get(index) else { return SectionMarks::default() };
+        let mut open = counts.iter().skip(index).take(if is_folded { with_subsections(&sections, index).len() } else { 1 });
+        let is_unconfirmed = on_their_way.read().contains(&section.wording);
+        // In a comparison only the changed sections need a look.
+        let has_tick = has_ticks && (is_plain || section.change.is_some());
+        SectionMarks {
+            change: section.change.map(SectionChange::label),
+            is_mine: is_asked(section, &asked.read()),
+            open_threads: open.clone().map(|open| open.count).sum(),
+            is_blocked: open.any(|open| open.blocks),
+            tick: has_tick.then(|| Tick { heading: section.heading.clone(), is_viewed: section.viewed, is_unconfirmed }),
+        }
     };
-    view! {
-        {move || change.get().map(|change| view! { <span class="changed-mark"><span class="aside">{change.label()}</span></span> })}
-        {move || is_mine.get().then(|| view! { <span class="for-you">"For you"</span> })}
-        {threads}
-        <Show when=has_tick><ViewedTick section is_current outline/></Show>
-    }
-    .into_any()
-}
-
-/// The tick belongs to this wording of the section, so it goes when the section changes.
-#[component]
-fn ViewedTick(section: Memo<Option<OutlineEntry>>, is_current: Memo<bool>, outline: Refetchable<Vec<OutlineEntry>>) -> impl IntoView {
-    let (proposal, toasts) = (expect_context::<MarginState>().proposal, expect_context::<Toasts>());
-    let is_viewed = move || section.with(|section| section.as_ref().is_some_and(|section| section.viewed));
+    // A tick belongs to one wording of its section, so the tick goes when the section changes.
     let set = move |wording: &str, viewed: bool| {
         outline.update(|outline| outline.iter_mut().filter(|entry| entry.wording == wording).for_each(|entry| entry.viewed = viewed));
     };
-    let on_their_way = RwSignal::new(0_u32);
-    let toggle = move |_| {
-        let Some(OutlineEntry { wording, viewed, heading, .. }) = section.get_untracked() else { return };
+    let toggle = move |index: usize| {
+        let Some(OutlineEntry { wording, viewed, heading, .. }) = sections.with_untracked(|all| all.get(index).cloned()) else { return };
         outline.hold();
         set(&wording, !viewed);
-        on_their_way.update(|count| *count += 1);
-        unconfirmed::send(backend::call(SetSectionViewed { proposal, wording: wording.clone(), viewed: !viewed }), move |answer| {
+        on_their_way.update(|all| all.push(wording.clone()));
+        let call = backend::call(SetSectionViewed { proposal: ctx.margin.proposal, wording: wording.clone(), viewed: !viewed });
+        unconfirmed::send(call, move |answer| {
             if let Err(error) = answer {
                 set(&wording, viewed);
                 toasts.show(format!("The tick for “{heading}” was not saved. {error}"));
             }
-            on_their_way.try_update(|count| *count -= 1);
+            on_their_way.try_update(|all| all.iter().position(|one| *one == wording).map(|at| all.remove(at)));
             outline.release();
         });
     };
-    // A button, because a checkbox with the focus would take the page's single keys.
-    view! {
-        <button
-            type="button"
-            class="tick"
-            role="checkbox"
-            aria-checked=move || is_viewed().to_string()
-            aria-busy=move || (on_their_way.get() != 0).then_some("true")
-            aria-label=move || section.with(|section| section.as_ref().map(|section| format!("Viewed: {}", section.heading)))
-            data-key=move || is_current.get().then_some("v")
-            on:click=toggle
-        ></button>
-    }
-    .into_any()
+    (Callback::new(marks), Callback::new(toggle))
 }

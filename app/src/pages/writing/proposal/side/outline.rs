@@ -7,15 +7,15 @@ use leptos::ev::MouseEvent;
 use leptos::prelude::*;
 use model::diff::DiffMode;
 use model::outline::OutlineEntry;
-use model::outline::share::{Share, folded_at_first, is_asked, listed_sections, with_subsections};
+use model::outline::share::{Share, folded_at_first, listed_sections};
 use model::proposal::view::{PageView, Reading};
 use model::review::RequestNote;
 use model::revision::ComparisonSide;
 use model::section::Heading;
 
-use super::marks::{OpenThreads, SectionMarks, count_threads};
+use super::marks::{count_threads, use_marks};
 use crate::backend;
-use crate::components::{Outline, OutlineRowState, OutlineState, ReadingAt, Refetchable};
+use crate::components::{Outline, OutlineState, ReadingAt, Refetchable};
 use crate::pages::writing::proposal::board::use_board;
 use crate::pages::writing::proposal::context::ProposalPageContext;
 
@@ -82,20 +82,12 @@ pub(super) fn SideOutline(outline: Refetchable<Vec<OutlineEntry>>, close: Callba
     });
     let sections = Memo::new(move |_| outline.with(|outline| listed_sections(outline).get(stretch.get()).unwrap_or_default().to_vec()));
     let headings = Memo::new(move |_| sections.with(|sections| to_headings(sections, stretch.get().start == 0)));
-    let counts = Memo::new(move |_| outline.with(|outline| count_threads(listed_sections(outline), &ctx.margin)));
+    let counts = Memo::new(move |_| {
+        outline.with(|outline| count_threads(listed_sections(outline), &ctx.margin)).get(stretch.get()).unwrap_or_default().to_vec()
+    });
     let current_anchor = Memo::new(move |_| outline.with(|outline| listed_sections(outline).get(current.get())?.anchor.clone()));
     let asked = use_asked();
-    let marks = Callback::new(move |OutlineRowState { index, is_folded, is_current }| {
-        let section = Memo::new(move |_| sections.with(|sections| sections.get(index).cloned()));
-        let count = Memo::new(move |_| {
-            let rows = if is_folded.get() { sections.with(|sections| with_subsections(sections, index).len()) } else { 1 };
-            counts.with(|counts| {
-                counts.iter().skip(stretch.get().start + index).take(rows).copied().fold(OpenThreads::default(), OpenThreads::and)
-            })
-        });
-        let is_mine = Memo::new(move |_| section.with(|section| section.as_ref().is_some_and(|one| asked.with(|all| is_asked(one, all)))));
-        view! { <SectionMarks section count is_mine is_current outline/> }.into_any()
-    });
+    let (marks, on_tick) = use_marks(outline, sections, counts);
     // Only a rendered text has the link's target.
     let on_choose = Callback::new(move |(index, event): (usize, MouseEvent)| {
         close.run(());
@@ -115,14 +107,14 @@ pub(super) fn SideOutline(outline: Refetchable<Vec<OutlineEntry>>, close: Callba
     };
     view! {
         <p class="side-label">{label}</p>
-        <div class="outline-list">{move || view! { <Outline headings=headings.get() current=current_anchor folds folded_at_first marks on_choose/> }}</div>
+        <div class="outline-list">{move || view! { <Outline headings=headings.get() current=current_anchor folds folded_at_first marks on_tick on_choose/> }}</div>
     }
     .into_any()
 }
 
 /// Returns whether the user ticks sections as viewed, which reviewers do while they read.
 pub(super) fn ticks_sections(ctx: &ProposalPageContext) -> bool {
-    ctx.margin.is_reviewer.get() && ctx.margin.may_discuss.get() && ctx.view.get().reading().is_some()
+    ctx.margin.user.is_reviewer.get() && ctx.margin.user.may_discuss.get() && ctx.view.get().reading().is_some()
 }
 
 /// The bar has the title. A row for the text under the title is called "Top", and a title that is the only heading gets none.

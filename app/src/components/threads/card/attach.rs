@@ -2,28 +2,19 @@
 
 use api::threads::AttachThread;
 use leptos::prelude::*;
-use model::thread::{Anchor, Thread};
+use model::thread::Thread;
 
-use super::state::MarginState;
-use crate::components::{Call, CallError};
-
-/// Returns whether a thread's passage is gone, even if the spot where it stood is known.
-pub fn is_lost(anchor: &Anchor) -> bool {
-    match anchor {
-        Anchor::At { from, to, .. } => from == to,
-        Anchor::Detached => true,
-        Anchor::Whole => false,
-    }
-}
+use super::state::Card;
+use crate::components::{Call, CallError, MarginState};
 
 /// Shown on threads whose passage is gone.
 #[component]
 pub fn AttachHere(thread: Memo<Thread>) -> impl IntoView {
-    let margin = expect_context::<MarginState>();
+    let card = expect_context::<Card>();
     let detached = move || {
         // A detached suggestion cannot be applied elsewhere, and a detached draft is simply written again.
-        let lost = thread.with(|thread| is_lost(&thread.anchor) && thread.suggestion.is_none() && !thread.draft);
-        lost && !thread.with(Thread::is_provisional) && margin.may_discuss.get()
+        let lost = card.read().passage.is_lost && thread.with(|thread| thread.suggestion.is_none() && !thread.draft);
+        lost && !thread.with(Thread::is_provisional) && card.read().user.may_discuss
     };
     view! { <Show when=detached><AttachButton thread/></Show> }.into_any()
 }
@@ -31,7 +22,7 @@ pub fn AttachHere(thread: Memo<Thread>) -> impl IntoView {
 /// The button, enabled while text is selected.
 #[component]
 fn AttachButton(thread: Memo<Thread>) -> impl IntoView {
-    let margin = expect_context::<MarginState>();
+    let (margin, card) = (expect_context::<MarginState>(), expect_context::<Card>());
     let attach = Call::<AttachThread>::new();
     Effect::new(move |_| {
         if matches!(attach.value().get(), Some(Ok(()))) {
@@ -52,7 +43,7 @@ fn AttachButton(thread: Memo<Thread>) -> impl IntoView {
             type="button"
             class="button compact attach"
             title="Select a passage first"
-            disabled=move || margin.selection.with(Option::is_none) || attach.pending().get()
+            disabled=move || !card.read().passage.can_move || attach.pending().get()
             on:mousedown=|event| event.prevent_default()
             on:click=attach_here
         >
