@@ -1,4 +1,4 @@
-// Random gestures on a long design, as its reviewer and as its author. The page holds still, and nothing typed is lost.
+// Random gestures on a long design, as its reviewer and as its author. The page holds still, and nothing typed is lost or doubled.
 import { Colleague } from '../fixtures/colleague.ts'
 import { longDesign } from '../fixtures/long-design.ts'
 import { exportedText, saved } from '../fixtures/proposal.ts'
@@ -14,12 +14,14 @@ const WALKS = Number(process.env.QUORUM_WALKS ?? 1)
 /** With the gestures that each consists of, some hundred in a walk. */
 const STEPS = 45
 const IS_SHORT = !process.env.QUORUM_WALKS && !process.env.QUORUM_SEED
-/** A short walk ends here, or as soon after as it has left a comment. */
+/** A short walk ends here, or as soon after as it has left a comment. It has each interruption once, at its end. */
 const LEAST_STEPS = IS_SHORT ? 20 : STEPS
 
 for (let seed = SEED; seed < SEED + WALKS; seed++) {
   for (const role of IS_SHORT ? ['author'] : ['reviewer', 'author']) {
-    test(`the ${role} walks at random (to play it again: QUORUM_SEED=${seed} make browser ONLY=walk)`, async ({ team }) => {
+    test(`the ${role} walks at random (to play it again: ${IS_SHORT ? '' : `QUORUM_SEED=${seed} `}make browser ONLY=walk)`, async ({
+      team,
+    }) => {
       test.slow()
       const [ann, rita, isAuthor] = [await team.signInAs('Ann'), await team.signInAs('Rita', 'commenter'), role === 'author']
       const [api, pick, { page }] = [team.restClient(ann.email), picker(2 * seed + Number(isAuthor)), isAuthor ? ann : rita]
@@ -36,15 +38,17 @@ for (let seed = SEED; seed < SEED + WALKS; seed++) {
       const walker = new Walker(page, isAuthor, colleague, pick)
       await walker.arrive()
       for (let step = 1; step <= STEPS; step++) {
-        const [name, make] = pick(walker.gestures)
+        const [name, make] = pick([...walker.gestures, ...(IS_SHORT ? [] : walker.interruptions)])
         await test.step(`${step}: ${name}`, make)
         if (step >= LEAST_STEPS && walker.commented.length > 0) break
       }
+      for (const [name, make] of walker.interruptions) await test.step(name, make)
 
       expect(walker.commented).not.toEqual([])
       if (page.url().includes('/write')) await saved(page)
       await open(page, team, 'write')
-      for (const words of walker.commented) await expect(page.locator('#threads')).toContainText(words)
+      for (const words of walker.commented)
+        await expect(page.locator('#threads :is(li.comment, .suggested-edit)', { hasText: words })).toHaveCount(1)
       for (const words of walker.written) expect(await exportedText(page)).toContain(words)
     })
   }
