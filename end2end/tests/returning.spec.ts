@@ -66,6 +66,8 @@ test('an unfinished review opens where its reviewer stopped, and a search hit at
   const code = `retry(${'argument, '.repeat(30)})\n${'retry()\n'.repeat(80)}retry until the ledger answers`
   const { proposal } = await ann.createDesign('Payments', `${DESIGN}\n\`\`\`\n${code}\n\`\`\`\n`)
   await ann.send(proposal, email)
+  await ann.edit(proposal, 'Part 1 describes', 'Part 1 explains')
+  await ann.send(proposal)
   await open(page, team, '')
   const hands = new Hands(page)
   await hands.wheelToWords('Note 14 second', 200)
@@ -81,6 +83,13 @@ test('an unfinished review opens where its reviewer stopped, and a search hit at
   await later.getByRole('main').getByRole('link', { name: 'Payments', exact: true }).click()
   await expect(later.locator('.desk-text')).toBeVisible()
   await expect.poll(distance).toBeLessThanOrEqual(LINE)
+
+  await test.step('also where the changes have folded that text', async () => {
+    await open(later, team, 'review?from=1&to=2')
+    await expect(later.locator('.desk-text > .diff')).toBeVisible()
+    await expect.poll(distance).toBeLessThanOrEqual(LINE)
+    await expect(later.getByText('Part 15 describes')).toBeVisible()
+  })
 
   await open(later, team, 'read?text=live#found=retry&near=retry+until+the+ledger+answers')
   await screen.expectPassage('until the ledger answers')

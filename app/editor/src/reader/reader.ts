@@ -64,7 +64,8 @@ class Reader implements ReaderHandle {
     this.#emit = emit;
     const source = new TextSource(root, compared);
     this.#marks = new ThreadHighlights(root, source, emit);
-    this.#place = new PlaceKeeper(new RenderedText(root, source, this.#marks, () => selectedRange() ?? this.#selection.draft));
+    const text = new RenderedText(root, source, this.#marks, () => selectedRange() ?? this.#selection.draft);
+    this.#place = new PlaceKeeper(text);
     this.#selection = new SelectionTracker(root, source, emit);
     this.#cursor = new BlockCursor(root);
     this.#linked = showLinkedPassage(root, source.omitted.filter((side) => side !== undefined));
@@ -95,7 +96,11 @@ class Reader implements ReaderHandle {
     offerDrawingComments(root, (drawing) => this.#selection.compose(false, drawing));
     const returned = takePosition(root);
     // After the first passages have opened their folds.
-    if (returned) queueMicrotask(() => this.#cleanups.length > 0 && this.scrollTo(returned.offset, returned.y));
+    queueMicrotask(() => {
+      if (!returned || this.#cleanups.length === 0) return;
+      text.reopenFrom(returned.offset);
+      this.scrollTo(returned.offset, returned.y);
+    });
   }
 
   setThreads(json: string): void {

@@ -60,6 +60,16 @@ export class RenderedText implements ShownText {
     }
   }
 
+  /** Opens a comparison's fold around an offset, and those that follow until they fill the window. */
+  reopenFrom(offset: number): void {
+    const character = this.source.shown.characterAt(offset);
+    if (!character) return;
+    for (let fold = startOf(character).closest("details.same"); fold?.matches("details.same:not([open])"); fold = fold.nextElementSibling) {
+      fold.setAttribute("open", "");
+      if (fold.getBoundingClientRect().bottom - topOfRange(character) > innerHeight) return;
+    }
+  }
+
   uncoverThread(id: string): void {
     const range = this.marks.rangeOf(id);
     if (!range) return;

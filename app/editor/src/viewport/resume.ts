@@ -15,7 +15,7 @@ interface Review {
 /** `reading` is null unless the user has a review to finish. */
 function describe(root: HTMLElement): { proposal: string; reading: string | null } {
   const { proposal = "", reviewer, text } = root.parentElement?.dataset ?? {};
-  return { proposal, reading: reviewer ? `${reviewer} ${text} ${root.matches(".diff")}` : null };
+  return { proposal, reading: reviewer ? `${reviewer} ${text}` : null };
 }
 
 function load(): Review[] {
