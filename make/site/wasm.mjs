@@ -112,7 +112,8 @@ function wasmParts (verb, wasm, out, name, mode) {
 
 /** Shrinks modules in place: fully for a release, and otherwise only by dropping names. */
 function shrink (modules, mode) {
-  if (mode === 'release') run('node', ['make/site/shrink.mjs', ...modules])
+  // The output shows only after a failure, because binaryen warns about the names of labels in every module.
+  if (mode === 'release') execFileSync('node', ['make/site/shrink.mjs', ...modules], { stdio: 'pipe' })
   else modules.forEach(dropNames)
 }
 
