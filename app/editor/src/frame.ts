@@ -68,7 +68,7 @@ const cleanupDone = new Promise<void>((resolve) => (resolveCleanup = resolve));
 const drafts = new FieldDrafts();
 const margin = new Margin();
 
-/** A text's own frame tells, because a new page is not in the document yet. */
+/** Looks at the text's ancestors, because the rail may not be in the document yet. */
 function hostOf(root: HTMLElement, onEvent: OnEvent): Host {
   return { root, margin: root.closest("[data-rail]") ? margin : null, onEvent };
 }

@@ -29,7 +29,7 @@ pub async fn load_places(proposal: ProposalId, ThreadedText { from, to }: Thread
     backend::call(PlaceThreads { proposal, from, to }).await.ok().map(sorted)
 }
 
-/// Inserting spares the first load the code of a sort.
+/// An insertion sort, because the standard sort would make the first download larger.
 fn sorted(places: Vec<ThreadPlace>) -> Vec<ThreadPlace> {
     let mut sorted: Vec<ThreadPlace> = Vec::with_capacity(places.len());
     for place in places {
@@ -38,7 +38,7 @@ fn sorted(places: Vec<ThreadPlace>) -> Vec<ThreadPlace> {
     sorted
 }
 
-/// Fetches both again when the text changes. When the threads change, both come with the threads.
+/// Fetches the places and diffs again when the text changes. A refresh of the threads brings its own.
 pub fn track_places() {
     let margin = expect_context::<MarginState>();
     // Typing sends no hint, and only the list of threads says whether a suggestion still applies.
@@ -54,7 +54,7 @@ pub fn track_places() {
     Effect::watch(texts, move |_, before, _| untrack(|| fetch_places(&margin, before.is_none())), true);
 }
 
-/// At first, a revision's page has both already. After a failure the threads stay where they were.
+/// Skips the first fetch if the page came with the places and diffs. After a failure the threads stay where they were.
 fn fetch_places(margin: &MarginState, is_first: bool) {
     let (margin, proposal, shown) = (*margin, margin.proposal, margin.shown.get());
     let threads = margin.threads.with(|all| points_to_compare(all, margin.round.get()));
