@@ -5,6 +5,7 @@ mod forms;
 mod gate;
 mod lists;
 mod loading;
+mod picker;
 mod reviews;
 mod settings;
 mod share;
@@ -44,11 +45,15 @@ pub use loading::pagination::{Pagination, ShowMore};
 pub use loading::refetchable::Refetchable;
 pub use loading::resource::{PageResource, ResourceView, live_resource, page_resource};
 pub use loading::resting::Resting;
+pub use picker::{
+    ChosenRows, FIELD_HINT, InvitationControls, MadeLink, Picker, PickerField, chosen_row, person_row, remove_button, saved_role,
+};
 pub use reviews::guest_list::{GuestList, guest_row};
 pub use reviews::pending_replies::PendingReplies;
 pub use reviews::review_actions::ReviewActions;
 pub use reviews::review_list::{ReviewList, carried_suffix};
 pub use reviews::reviewer_list::ReviewerList;
+pub use reviews::summary_question::{SummaryAnswer, SummaryQuestion};
 pub use reviews::verdict_badge::{VerdictBadge, verdict_name};
 pub use reviews::watch_button::WatchButton;
 pub use settings::controls::{SecondSelect, SelectRow, SwitchRow, TextRow};

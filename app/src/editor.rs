@@ -172,6 +172,22 @@ extern "C" {
     #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = announceChange)]
     pub fn announce_change(mark: &web_sys::Element);
 
+    /// Pastes into the event's field with semicolons for line breaks, and returns the field's text.
+    #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = pasteList)]
+    pub fn paste_list(event: &web_sys::Event) -> String;
+
+    /// Keeps a choice in this browser. Never for users' text, which must go when they sign out.
+    #[wasm_bindgen(js_namespace = ["window", "quorum"])]
+    pub fn remember(key: &str, value: &str);
+
+    /// Returns an empty string if nothing is remembered.
+    #[wasm_bindgen(js_namespace = ["window", "quorum"])]
+    pub fn recall(key: &str) -> String;
+
+    /// Scrolls to the first part of a comparison's change that has not been on the screen.
+    #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = readOn)]
+    pub fn read_on(number: u32);
+
     /// Keeps the reading position when the content of a rendered text is replaced next.
     #[wasm_bindgen(js_namespace = ["window", "quorum"], js_name = holdThroughRedraw)]
     pub fn hold_through_redraw(text: &web_sys::Element);

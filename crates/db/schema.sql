@@ -1,4 +1,4 @@
--- The schema after migrations/0081_passage_ids.sql. `make queries` writes this file; only a new migration changes the schema.
+-- The schema after migrations/0083_authors.sql. `make queries` writes this file; only a new migration changes the schema.
 -- In the spelling of PostgreSQL 15.
 
 CREATE FUNCTION accepted_pictures(of_design uuid, up_to integer) RETURNS jsonb
@@ -696,6 +696,18 @@ CREATE FUNCTION later_copies(design uuid) RETURNS TABLE(id uuid, moves integer)
     select id, moves from copies
 $_$;
 
+CREATE FUNCTION leading_words(amended designs) RETURNS TABLE(words text, amended_on date)
+    LANGUAGE sql STABLE
+    AS $$
+    select coalesce(summaries.words, nullif(coalesce(decided.summary, decided.why), ''), proposals.title),
+        case when summaries.words is null then (decided.at at time zone usable_zone(teams.time_zone))::date end
+    from written_decisions as decided
+    join proposals on proposals.id = decided.proposal
+    join teams on teams.id = amended.team
+    left join summaries on summaries.design = amended.id and summaries.version = amended.version
+    where amended.version > 1 and decided.design = amended.id and decided.version = amended.version
+$$;
+
 CREATE FUNCTION log_bytes(of_document uuid) RETURNS bigint
     LANGUAGE sql STABLE
     AS $$
@@ -1041,6 +1053,100 @@ begin
 end
 $$;
 
+CREATE TABLE drafts (
+    id uuid NOT NULL,
+    proposal uuid NOT NULL,
+    account uuid NOT NULL,
+    kind text,
+    anchor_start bytea,
+    anchor_end bytea,
+    quote text DEFAULT ''::text NOT NULL,
+    quote_before text DEFAULT ''::text NOT NULL,
+    quote_after text DEFAULT ''::text NOT NULL,
+    revision integer,
+    body text,
+    created_at timestamp with time zone NOT NULL,
+    thread uuid,
+    edits jsonb,
+    edition integer DEFAULT 1 NOT NULL,
+    withdrawn boolean DEFAULT false NOT NULL,
+    outcome text,
+    surroundings jsonb,
+    is_shared boolean DEFAULT false NOT NULL,
+    CONSTRAINT drafts_body_check CHECK (((length(body) >= 1) AND (length(body) <= 20000))),
+    CONSTRAINT drafts_kind_check CHECK ((kind = ANY (ARRAY['blocking'::text, 'question'::text, 'suggestion'::text, 'nit'::text, 'praise'::text]))),
+    CONSTRAINT drafts_outcome_check CHECK ((outcome = ANY (ARRAY['done'::text, 'wont_do'::text, 'not_yet'::text]))),
+    CONSTRAINT drafts_place CHECK ((num_nonnulls(thread, kind) = 1)),
+    CONSTRAINT drafts_words CHECK ((num_nonnulls(body, edits) > 0))
+);
+
+CREATE TABLE members (
+    team uuid NOT NULL,
+    account uuid NOT NULL,
+    role text NOT NULL,
+    joined_at timestamp with time zone NOT NULL,
+    by_rule boolean DEFAULT false NOT NULL,
+    CONSTRAINT members_role_check CHECK ((role = ANY (ARRAY['viewer'::text, 'commenter'::text, 'editor'::text, 'admin'::text])))
+);
+
+CREATE TABLE proposals (
+    id uuid NOT NULL,
+    design uuid NOT NULL,
+    number integer NOT NULL,
+    title text NOT NULL,
+    why text DEFAULT ''::text NOT NULL,
+    base integer NOT NULL,
+    state text DEFAULT 'draft'::text NOT NULL,
+    created_by uuid,
+    created_at timestamp with time zone NOT NULL,
+    held_by uuid,
+    held_at timestamp with time zone,
+    closed_by uuid,
+    closed_at timestamp with time zone,
+    close_reason text,
+    merged_version integer,
+    due date,
+    closed_as text,
+    nudged_at timestamp with time zone,
+    comment_time_told timestamp with time zone,
+    met boolean DEFAULT false NOT NULL,
+    pictures jsonb DEFAULT '{}'::jsonb NOT NULL,
+    successor uuid,
+    left_out_of integer,
+    CONSTRAINT proposals_closed_as_check CHECK ((closed_as = ANY (ARRAY['rejected'::text, 'deferred'::text]))),
+    CONSTRAINT proposals_state_check CHECK ((state = ANY (ARRAY['draft'::text, 'in_review'::text, 'merged'::text, 'closed'::text]))),
+    CONSTRAINT proposals_title_check CHECK (((length(title) >= 1) AND (length(title) <= 200)))
+);
+
+CREATE VIEW shared_answers AS
+ SELECT drafts.id,
+    drafts.proposal,
+    drafts.thread,
+    drafts.account,
+    drafts.body,
+    drafts.outcome,
+    drafts.created_at
+   FROM ((((drafts
+     JOIN proposals ON (((proposals.id = drafts.proposal) AND (proposals.state = ANY (ARRAY['draft'::text, 'in_review'::text])))))
+     JOIN designs ON (((designs.id = proposals.design) AND readable(designs.*, drafts.account))))
+     JOIN members ON (((members.team = designs.team) AND (members.account = drafts.account) AND (members.role = ANY (ARRAY['editor'::text, 'admin'::text])))))
+     JOIN accounts ON (((accounts.id = drafts.account) AND (accounts.suspended_at IS NULL))))
+  WHERE drafts.is_shared;
+
+CREATE FUNCTION sees_answer(answer shared_answers, viewer uuid) RETURNS boolean
+    LANGUAGE sql STABLE
+    AS $$
+    select answer.account = viewer or exists (
+        select from proposals
+        join threads on threads.id = answer.thread and threads.created_by is distinct from viewer
+        join members on members.team = threads.team and members.account = viewer and members.role in ('editor', 'admin')
+        where proposals.id = answer.proposal and (
+            viewer in (proposals.created_by, proposals.successor)
+            or exists (select from contributions where document = proposals.id and account = viewer)
+        )
+    )
+$$;
+
 CREATE FUNCTION sees_picture(team uuid, hash bytea, account uuid) RETURNS boolean
     LANGUAGE sql STABLE
     AS $$
@@ -1256,15 +1362,6 @@ CREATE VIEW active_connections AS
            FROM instance
           WHERE instance.mail_paused))));
 
-CREATE TABLE members (
-    team uuid NOT NULL,
-    account uuid NOT NULL,
-    role text NOT NULL,
-    joined_at timestamp with time zone NOT NULL,
-    by_rule boolean DEFAULT false NOT NULL,
-    CONSTRAINT members_role_check CHECK ((role = ANY (ARRAY['viewer'::text, 'commenter'::text, 'editor'::text, 'admin'::text])))
-);
-
 CREATE VIEW active_members AS
  SELECT members.team,
     members.account
@@ -1441,34 +1538,6 @@ CREATE VIEW eligible AS
      JOIN accounts ON ((accounts.id = members.account)))
   WHERE ((members.role <> 'viewer'::text) AND (accounts.suspended_at IS NULL));
 
-CREATE TABLE proposals (
-    id uuid NOT NULL,
-    design uuid NOT NULL,
-    number integer NOT NULL,
-    title text NOT NULL,
-    why text DEFAULT ''::text NOT NULL,
-    base integer NOT NULL,
-    state text DEFAULT 'draft'::text NOT NULL,
-    created_by uuid,
-    created_at timestamp with time zone NOT NULL,
-    held_by uuid,
-    held_at timestamp with time zone,
-    closed_by uuid,
-    closed_at timestamp with time zone,
-    close_reason text,
-    merged_version integer,
-    due date,
-    closed_as text,
-    nudged_at timestamp with time zone,
-    comment_time_told timestamp with time zone,
-    met boolean DEFAULT false NOT NULL,
-    pictures jsonb DEFAULT '{}'::jsonb NOT NULL,
-    successor uuid,
-    CONSTRAINT proposals_closed_as_check CHECK ((closed_as = ANY (ARRAY['rejected'::text, 'deferred'::text]))),
-    CONSTRAINT proposals_state_check CHECK ((state = ANY (ARRAY['draft'::text, 'in_review'::text, 'merged'::text, 'closed'::text]))),
-    CONSTRAINT proposals_title_check CHECK (((length(title) >= 1) AND (length(title) <= 200)))
-);
-
 CREATE TABLE reviews (
     id uuid NOT NULL,
     proposal uuid NOT NULL,
@@ -1486,6 +1555,7 @@ CREATE TABLE reviews (
     after_operator_reset boolean DEFAULT false NOT NULL,
     after_operator_link boolean DEFAULT false NOT NULL,
     via text DEFAULT current_via(),
+    point uuid,
     CONSTRAINT reviews_check CHECK (((carried_from IS NULL) OR ((verdict = 'approve'::text) AND (carried_from < revision)))),
     CONSTRAINT reviews_verdict_check CHECK ((verdict = ANY (ARRAY['approve'::text, 'request_changes'::text, 'comment'::text])))
 );
@@ -1501,6 +1571,10 @@ CREATE VIEW awaited AS
   WHERE ((NOT (EXISTS ( SELECT
            FROM declined
           WHERE ((declined.proposal = asked.proposal) AND (declined.account = asked.account))))) AND (NOT (EXISTS ( SELECT
+           FROM contributions
+          WHERE ((contributions.document = asked.proposal) AND (contributions.account = asked.account) AND (contributions.first_seq <= ( SELECT max(revisions.seq) AS max
+                   FROM revisions
+                  WHERE (revisions.proposal = asked.proposal))))))) AND (NOT (EXISTS ( SELECT
            FROM (reviews
              JOIN asked answering ON (((answering.proposal = reviews.proposal) AND (answering.account = reviews.account))))
           WHERE ((reviews.proposal = asked.proposal) AND (reviews.revision = ( SELECT max(revisions.number) AS max
@@ -1677,32 +1751,6 @@ CREATE TABLE documents (
     indexed bigint DEFAULT 0 NOT NULL,
     committer uuid,
     CONSTRAINT documents_state_check CHECK ((state = ANY (ARRAY['open'::text, 'held'::text, 'closed'::text])))
-);
-
-CREATE TABLE drafts (
-    id uuid NOT NULL,
-    proposal uuid NOT NULL,
-    account uuid NOT NULL,
-    kind text,
-    anchor_start bytea,
-    anchor_end bytea,
-    quote text DEFAULT ''::text NOT NULL,
-    quote_before text DEFAULT ''::text NOT NULL,
-    quote_after text DEFAULT ''::text NOT NULL,
-    revision integer,
-    body text,
-    created_at timestamp with time zone NOT NULL,
-    thread uuid,
-    edits jsonb,
-    edition integer DEFAULT 1 NOT NULL,
-    withdrawn boolean DEFAULT false NOT NULL,
-    outcome text,
-    surroundings jsonb,
-    CONSTRAINT drafts_body_check CHECK (((length(body) >= 1) AND (length(body) <= 20000))),
-    CONSTRAINT drafts_kind_check CHECK ((kind = ANY (ARRAY['blocking'::text, 'question'::text, 'suggestion'::text, 'nit'::text, 'praise'::text]))),
-    CONSTRAINT drafts_outcome_check CHECK ((outcome = ANY (ARRAY['done'::text, 'wont_do'::text, 'not_yet'::text]))),
-    CONSTRAINT drafts_place CHECK ((num_nonnulls(thread, kind) = 1)),
-    CONSTRAINT drafts_words CHECK ((num_nonnulls(body, edits) > 0))
 );
 
 CREATE TABLE earlier_wordings (
@@ -1918,6 +1966,7 @@ CREATE TABLE looks (
     asked_by uuid,
     asked_at timestamp with time zone NOT NULL,
     looked_at timestamp with time zone,
+    is_review boolean DEFAULT false NOT NULL,
     CONSTRAINT looks_check CHECK ((num_nonnulls(account, invitation) = 1))
 );
 
@@ -2169,7 +2218,7 @@ UNION ALL
     reviews.at
    FROM (reviews
      JOIN proposals ON ((proposals.id = reviews.proposal)))
-  WHERE ((reviews.summary <> ''::text) AND (reviews.carried_from IS NULL));
+  WHERE ((reviews.summary <> ''::text) AND (reviews.carried_from IS NULL) AND (reviews.point IS NULL));
 
 CREATE TABLE retired_numbers (
     team uuid NOT NULL,
@@ -2387,6 +2436,16 @@ CREATE TABLE suggestions (
     state text DEFAULT 'open'::text NOT NULL,
     edition integer DEFAULT 1 NOT NULL,
     CONSTRAINT suggestions_state_check CHECK ((state = ANY (ARRAY['open'::text, 'accepted'::text, 'rejected'::text, 'withdrawn'::text])))
+);
+
+CREATE TABLE summaries (
+    design uuid NOT NULL,
+    version integer NOT NULL,
+    words text NOT NULL,
+    account uuid,
+    via text DEFAULT current_via(),
+    at timestamp with time zone NOT NULL,
+    CONSTRAINT summaries_words_check CHECK (((length(words) >= 1) AND (length(words) <= 2000)))
 );
 
 CREATE VIEW team_bots AS
@@ -2807,6 +2866,9 @@ ALTER TABLE ONLY suggested_edits
 ALTER TABLE ONLY suggestions
     ADD CONSTRAINT suggestions_pkey PRIMARY KEY (thread);
 
+ALTER TABLE ONLY summaries
+    ADD CONSTRAINT summaries_pkey PRIMARY KEY (design, version);
+
 ALTER TABLE ONLY team_slugs
     ADD CONSTRAINT team_slugs_pkey PRIMARY KEY (slug);
 
@@ -3000,6 +3062,8 @@ CREATE INDEX returned_edits_account ON returned_edits USING btree (account);
 CREATE UNIQUE INDEX review_requests_key ON review_requests USING btree (proposal, account, "group", owner, ((components IS NULL))) NULLS NOT DISTINCT;
 
 CREATE INDEX reviews_account ON reviews USING btree (account);
+
+CREATE INDEX reviews_point ON reviews USING btree (point) WHERE (point IS NOT NULL);
 
 CREATE INDEX reviews_proposal ON reviews USING btree (proposal, at);
 
@@ -3226,6 +3290,8 @@ CREATE TRIGGER sessions_sample BEFORE INSERT ON sessions FOR EACH ROW WHEN ((sam
 CREATE TRIGGER suggested_edits_pictures AFTER INSERT OR UPDATE OF replacement ON suggested_edits FOR EACH ROW WHEN ((strpos(new.replacement, '/pictures/'::text) > 0)) EXECUTE FUNCTION pictures_written();
 
 CREATE TRIGGER suggestions_events AFTER INSERT ON suggestions FOR EACH ROW EXECUTE FUNCTION discussion_event();
+
+CREATE TRIGGER summaries_ranking AFTER INSERT ON summaries FOR EACH ROW EXECUTE FUNCTION queue_text();
 
 CREATE TRIGGER teams_archived AFTER UPDATE OF archived_at, deleted_at ON teams FOR EACH ROW EXECUTE FUNCTION readers_changed();
 
@@ -3614,6 +3680,9 @@ ALTER TABLE ONLY reviews
     ADD CONSTRAINT reviews_dismissed_by_fkey FOREIGN KEY (dismissed_by) REFERENCES accounts(id) ON DELETE SET NULL;
 
 ALTER TABLE ONLY reviews
+    ADD CONSTRAINT reviews_point_fkey FOREIGN KEY (point) REFERENCES threads(id) ON DELETE SET NULL;
+
+ALTER TABLE ONLY reviews
     ADD CONSTRAINT reviews_proposal_revision_fkey FOREIGN KEY (proposal, revision) REFERENCES revisions(proposal, number) ON DELETE CASCADE;
 
 ALTER TABLE ONLY revisions
@@ -3711,6 +3780,12 @@ ALTER TABLE ONLY suggested_edits
 
 ALTER TABLE ONLY suggestions
     ADD CONSTRAINT suggestions_thread_fkey FOREIGN KEY (thread) REFERENCES threads(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY summaries
+    ADD CONSTRAINT summaries_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE SET NULL;
+
+ALTER TABLE ONLY summaries
+    ADD CONSTRAINT summaries_design_version_fkey FOREIGN KEY (design, version) REFERENCES decisions(design, version) ON DELETE CASCADE;
 
 ALTER TABLE ONLY team_slugs
     ADD CONSTRAINT team_slugs_team_fkey FOREIGN KEY (team) REFERENCES teams(id) ON DELETE SET NULL;

@@ -283,20 +283,7 @@ async fn a_held_merged_closed_archived_or_deleted_text_accepts_no_edits(db: PgPo
         *editor = fixture.open_editor().await;
     };
 
-    service
-        .call(
-            &ada,
-            SendForReview {
-                proposal,
-                reviewers: vec![admin.account.into()],
-                due: None,
-                editorial: false,
-                note: String::new(),
-                sections: vec![],
-            },
-        )
-        .await
-        .unwrap();
+    service.call(&ada, SendForReview::new(proposal, vec![admin.account.into()])).await.unwrap();
     service.call(&ada, HoldProposal { proposal, held: true }).await.unwrap();
     refused(&mut editor, "held").await;
     service.call(&ada, HoldProposal { proposal, held: false }).await.unwrap();
@@ -309,7 +296,15 @@ async fn a_held_merged_closed_archived_or_deleted_text_accepts_no_edits(db: PgPo
     service
         .call(
             &admin,
-            SubmitReview { proposal, revision: 1, verdict: Verdict::Approve, summary: String::new(), sent: None, resolve_own: false },
+            SubmitReview {
+                proposal,
+                revision: 1,
+                verdict: Verdict::Approve,
+                summary: String::new(),
+                sent: None,
+                resolve_own: false,
+                as_point: false,
+            },
         )
         .await
         .unwrap();

@@ -16,6 +16,8 @@ import { Margin } from "./margin/margin.ts";
 import { FieldDrafts } from "./offline/field-drafts.ts";
 import { installFocusRecovery } from "./viewport/focus-recovery.ts";
 import { installPointerCapture } from "./page/pointer-capture.ts";
+import { recall, remember } from "./page/memory.ts";
+import { pasteList } from "./page/paste-list.ts";
 import { loadNow, whenLoaded } from "./net/chunks.ts";
 import { listen } from "./net/events.ts";
 import { holdRequestsDuringRenewal } from "./net/session-renewal.ts";
@@ -119,6 +121,10 @@ const quorum = {
   reveal,
   holdThroughRedraw,
   announceChange: (mark: Element): void => void loadNow(() => import("./reader/spoken-change.ts")).then((code) => code?.announceChange(mark)),
+  readOn: (change: number): void => void loadNow(() => import("./reader/unseen-changes.ts")).then((code) => code?.readOn(change)),
+  remember,
+  recall,
+  pasteList,
   openDialog,
   isSingleKey,
   isTyping,

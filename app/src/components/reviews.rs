@@ -5,5 +5,6 @@ pub mod pending_replies;
 pub mod review_actions;
 pub mod review_list;
 pub mod reviewer_list;
+pub mod summary_question;
 pub mod verdict_badge;
 pub mod watch_button;

@@ -2,10 +2,8 @@
 
 mod access;
 mod ask;
-mod contacts;
 mod guest_form;
 mod guests;
-mod invite;
 mod panel;
 mod people;
 
@@ -15,11 +13,10 @@ use leptos::prelude::*;
 use model::ids::ProposalId;
 
 pub use self::panel::SharePanel;
-use crate::components::{Call, Icon, LazyView};
+use crate::components::{Call, FIELD_HINT, Icon, LazyView};
 use crate::editor;
+use crate::pages::frame::Session;
 use crate::routes::proposal_parts;
-
-const FIELD_HINT: &str = "Name, group or e-mail address";
 
 /// What the popover tells its content.
 #[derive(Clone, Copy)]
@@ -37,8 +34,13 @@ struct ShareContext {
 
 /// The bar's button. Narrow windows have [`ShareItem`] instead.
 #[component]
-pub fn ShareButton() -> impl IntoView {
-    view! { <button type="button" class="button soft to-share" popovertarget="share" data-command="Share">"Share"</button> }
+pub fn ShareButton(team: String) -> impl IntoView {
+    let session = expect_context::<Session>();
+    let label = Suspend::new(async move {
+        let is_alone = session.me().await.is_ok_and(|me| me.teams.iter().any(|one| one.slug == team && one.is_alone));
+        if is_alone { "Invite a colleague" } else { "Share" }
+    });
+    view! { <button type="button" class="button soft to-share" popovertarget="share" data-command="Share"><Transition>{label}</Transition></button> }
 }
 
 /// The item in the bar's menu.

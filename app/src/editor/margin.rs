@@ -29,6 +29,9 @@ extern "C" {
     #[wasm_bindgen(js_namespace = ["window", "quorum", "margin"])]
     pub fn level();
 
+    #[wasm_bindgen(js_namespace = ["window", "quorum", "margin"], js_name = offerVerdict)]
+    pub fn offer_verdict();
+
     #[wasm_bindgen(js_namespace = ["window", "quorum", "margin"])]
     pub fn visit(thread: &str, why: Visit);
 }

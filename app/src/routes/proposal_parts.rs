@@ -14,7 +14,6 @@ use model::proposal::view::Reading;
 use crate::components::{Loaded, PassageCards, SharePanel};
 use crate::pages::library::design::{self, DraftDetails, PackedDesign};
 use crate::pages::writing::proposal::architecture::ArchitectureView;
-use crate::pages::writing::proposal::author_notice::AuthorNotice;
 use crate::pages::writing::proposal::bar::{ActionItems, ChangesSwitch, TextItems};
 use crate::pages::writing::proposal::close_dialog::CloseDialog;
 use crate::pages::writing::proposal::history::HistoryView;
@@ -79,11 +78,6 @@ pub fn dialogs() -> Loaded<AnyView> {
 }
 
 #[wasm_split(review, wasm_split_path = leptos::wasm_split, fallible)]
-pub fn author_notice() -> Loaded<AnyView> {
-    Ok(view! { <AuthorNotice/> }.into_any())
-}
-
-#[wasm_split(review, wasm_split_path = leptos::wasm_split, fallible)]
 pub fn recovery_panel() -> Loaded<AnyView> {
     Ok(view! { <RecoveryPanel/> }.into_any())
 }
@@ -105,8 +99,8 @@ pub fn accepted_data(team: String, number: i32) -> Loaded<DesignFuture> {
 }
 
 #[wasm_split(library, wasm_split_path = leptos::wasm_split, fallible)]
-pub fn draft_details(team: String, number: i32, open: RwSignal<bool>, changed: Callback<()>) -> Loaded<AnyView> {
-    Ok(view! { <DraftDetails team number open changed/> }.into_any())
+pub fn draft_details(team: String, number: i32, open: RwSignal<bool>, deleting: RwSignal<bool>, changed: Callback<()>) -> Loaded<AnyView> {
+    Ok(view! { <DraftDetails team number open deleting changed/> }.into_any())
 }
 
 /// In the accepted page's chunk, which has the same cards.

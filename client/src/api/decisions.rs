@@ -18,6 +18,8 @@ pub struct Standing {
     pub moved_to: Option<String>,
     pub archived: bool,
     pub decision: Option<FirstDecision>,
+    pub current_summary: Option<Summary>,
+    pub earlier_summary: Option<Summary>,
     pub refusal: Option<Refusal>,
     /// Oldest first.
     pub risks: Vec<Risk>,
@@ -31,6 +33,14 @@ pub struct FirstDecision {
     pub summary: String,
     pub approvers: Vec<String>,
     pub imported: bool,
+    pub at: String,
+}
+
+#[derive(Deserialize)]
+pub struct Summary {
+    pub words: String,
+    pub version: i32,
+    pub by: String,
     pub at: String,
 }
 
@@ -91,6 +101,7 @@ pub struct Merge {
     pub risks: Vec<Risk>,
     pub by: Person,
     pub at: String,
+    pub current_summary: Option<Summary>,
 }
 
 #[derive(Deserialize)]
@@ -115,6 +126,7 @@ pub struct RelatedDesign {
     state: String,
     closed_as: Option<String>,
     pub decision: String,
+    pub today: Option<String>,
 }
 
 impl RelatedDesign {

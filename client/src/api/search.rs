@@ -67,6 +67,7 @@ pub struct ListedDesign {
     closed: bool,
     pub hits: Vec<Hit>,
     pub decision: Option<String>,
+    pub today: Option<String>,
     /// The words of the search that it lacks.
     #[serde(default)]
     pub missing: Vec<String>,

@@ -5,7 +5,7 @@ use render::strip_mentions;
 
 use super::{day, paragraphs, person, review, said, words};
 use crate::api::answers::{ListedProposal, is_open};
-use crate::api::decisions::{Amendment, FirstDecision, FollowUp, Merge, OpenThread, Refusal, Retirement, Risk, Standing, Vote};
+use crate::api::decisions::{Amendment, FirstDecision, FollowUp, Merge, OpenThread, Refusal, Retirement, Risk, Standing, Summary, Vote};
 use crate::name::Part;
 use crate::overview::Overview;
 
@@ -51,7 +51,9 @@ pub fn overview(overview: &Overview, detail: Detail) -> String {
     });
     let parts = [
         Some(state(overview, detail)),
+        standing.current_summary.as_ref().map(|one| summarised("Current summary", one, detail)),
         decision.as_ref().map(|decision| first_decision(decision, detail)),
+        standing.earlier_summary.as_ref().filter(|one| one.version > 1).map(|one| summarised("Earlier summary", one, detail)),
         refusal.as_ref().map(|refusal| refused(refusal, detail)),
         detail.list("Risks", risks.iter().rev().filter(|one| one.retired.is_none()).map(|one| risk(one, detail))),
         detail.list("Retired risks", risks.iter().rev().filter(|one| is_full && one.retired.is_some()).map(|one| risk(one, detail))),
@@ -107,6 +109,10 @@ fn first_decision(FirstDecision { summary, approvers, imported, at }: &FirstDeci
     detail.said(&lead, summary)
 }
 
+fn summarised(label: &str, Summary { words, version, by, at }: &Summary, detail: Detail) -> String {
+    detail.said(&format!("{label}, as of version {version} on {}. {by} wrote it, and no approval covers it", day(at)), words)
+}
+
 fn refused(Refusal { closed_as, reason, by, imported, at, .. }: &Refusal, detail: Detail) -> String {
     let how = if *imported { format!("Imported as {closed_as}") } else { format!("{by} {closed_as} it") };
     detail.said(&format!("{how} on {}", day(at)), reason)
@@ -131,7 +137,10 @@ fn amendment(design: i32, Amendment { version, title, summary, by, at }: &Amendm
     detail.said(&format!("D-{design}@v{version} “{title}”, by {by} on {}", day(at)), summary)
 }
 
-pub fn merge(design: i32, Merge { version, title, proposal, summary, imported, votes, open_threads, risks, by, at }: &Merge) -> String {
+pub fn merge(
+    design: i32,
+    Merge { version, title, proposal, summary, imported, votes, open_threads, risks, by, at, current_summary }: &Merge,
+) -> String {
     let how = if imported.is_some() { "imported it".into() } else { format!("merged P-{proposal}") };
     let lead = format!("D-{design}@v{version} “{title}”: {} {how} on {}", person(by), day(at));
     let vote = |Vote { by, revision, verdict, summary }: &Vote| review(by, verdict, *revision, summary);
@@ -148,6 +157,7 @@ pub fn merge(design: i32, Merge { version, title, proposal, summary, imported, v
     let others = open_threads.iter().filter(|thread| risks.is_empty() || thread.fate.as_deref() != Some("risk"));
     let parts = [
         Some(said(&lead, summary.as_deref().unwrap_or_default())),
+        current_summary.as_ref().map(|one| summarised("Summary", one, Detail::Full)),
         Detail::Full.list("Reviews, oldest first", votes.iter().map(vote)),
         Detail::Full.list("Risks", risks.iter().map(|one| risk(one, Detail::Full))),
         Detail::Full.list("Threads that were open", others.map(open)),

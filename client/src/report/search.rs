@@ -25,15 +25,28 @@ fn design(design: &ListedDesign) -> String {
         .iter()
         .filter(|hit| hit.kind != "title")
         .map(|hit| format!("  > {}{}: {}", hit.kind, proposal_in(&hit.link), plain(&hit.snippet)));
-    [format!("- D-{number} “{title}” ({}){missing}", design.state())].into_iter().chain(decision).chain(hits).collect::<Vec<_>>().join("\n")
+    [format!("- D-{number} “{title}” ({}){missing}", design.state())]
+        .into_iter()
+        .chain(design.today.as_deref().and_then(today))
+        .chain(decision)
+        .chain(hits)
+        .collect::<Vec<_>>()
+        .join("\n")
 }
 
 pub fn related(designs: &[RelatedDesign]) -> String {
     let row = |design: &RelatedDesign| {
-        [format!("- D-{} “{}” ({})", design.number, design.title, design.state())].into_iter().chain(decided(&design.decision))
+        [format!("- D-{} “{}” ({})", design.number, design.title, design.state())]
+            .into_iter()
+            .chain(design.today.as_deref().and_then(today))
+            .chain(decided(&design.decision))
     };
     let rows: Vec<String> = designs.iter().flat_map(row).collect();
     if rows.is_empty() { "No decided design resembles it.".into() } else { rows.join("\n") }
+}
+
+fn today(words: &str) -> Option<String> {
+    decided(&format!("today: {words}"))
 }
 
 fn decided(decision: &str) -> Option<String> {

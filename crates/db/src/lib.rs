@@ -24,7 +24,9 @@ pub use library::{
 };
 pub use notifications::{events, home, inbox, mailing, outgoing_mail, quotes};
 pub use operating::{audit, backup, changes, check, connection, idempotency_keys, instance, jobs, restores, schema, security_events};
-pub use people::{access, accounts, erasure, groups, holdings, invitations, rules, samples, team_life, teams, time_zones, tokens};
+pub use people::{
+    access, accounts, directory, erasure, groups, holdings, invitations, rules, samples, team_life, teams, time_zones, tokens,
+};
 pub use review::{
     comment_times, decision_log, decisions, gates, next_steps, overrides, practices, reading_lists, request_notes, review_requests,
     reviews, revisions, shares, statuses, viewed,

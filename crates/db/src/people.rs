@@ -2,6 +2,7 @@
 
 pub mod access;
 pub mod accounts;
+pub mod directory;
 pub mod erasure;
 pub mod groups;
 pub mod holdings;

@@ -50,6 +50,8 @@ pub fn page(state: ProposalState, role: Role) -> ProposalPage {
         conflicts: 0,
         resolved_after: 0,
         next: None,
+        left_out: None,
+        moved_edits: None,
     }
 }
 

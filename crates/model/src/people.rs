@@ -4,6 +4,7 @@ pub mod account;
 pub mod erasure;
 pub mod group;
 pub mod hand_over;
+pub mod picker;
 pub mod role;
 pub mod rule;
 pub mod sample;

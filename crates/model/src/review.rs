@@ -138,6 +138,9 @@ pub struct Reviewer {
     /// The heading paths of the sections that they were asked to read. Empty for everything.
     #[serde(default)]
     pub sections: Vec<Vec<String>>,
+    /// Whether they have written in the newest revision, so that their approval cannot count.
+    #[serde(default)]
+    pub wrote: bool,
 }
 
 /// A person whose turn it is for something other than a review, such as an author who has to respond to one.
@@ -187,6 +190,9 @@ pub struct ReviewBoard {
     /// The next five working days in the team's time zone, as choices for a due date.
     #[serde(default)]
     pub next_days: Vec<Day>,
+    /// Who will be asked to review on joining the team.
+    #[serde(default)]
+    pub invited: Vec<crate::sharing::Invitee>,
 }
 
 /// A date in the team's time zone.

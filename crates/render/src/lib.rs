@@ -238,11 +238,19 @@ pub fn compare_comments(from: &str, to: &str, targets: &Targets) -> String {
 /// Renders the small diff of each commented passage, given its UTF-16 range in `old` and its range in `new`. Either may be empty.
 ///
 /// If there is one passage and it is all of `old`, then `old` counts as its quote: what surrounds it in `new` is not marked as inserted.
-#[expect(clippy::type_complexity, reason = "a pair of ranges is plainer than a name for it")]
-pub fn excerpts(old: &str, new: &str, ranges: &[((u32, u32), (u32, u32))], targets: &Targets) -> Vec<Excerpt> {
+pub fn excerpts(old: &str, new: &str, ranges: &[RangePair], targets: &Targets) -> Vec<Excerpt> {
+    excerpts_among(old, new, ranges, ranges, targets)
+}
+
+/// A passage's UTF-16 ranges in an old and a new text.
+pub type RangePair = ((u32, u32), (u32, u32));
+
+/// Like [`excerpts`], where more `points` than those of `ranges` have passages of their own.
+pub fn excerpts_among(old: &str, new: &str, ranges: &[RangePair], points: &[RangePair], targets: &Targets) -> Vec<Excerpt> {
     let (before, after) = (utf16::Utf16Offsets::new(old), utf16::Utf16Offsets::new(new));
-    let passages: Vec<Hunk> = ranges.iter().map(|&(old, new)| Hunk { old: before.byte_range(old), new: after.byte_range(new) }).collect();
-    compare::excerpt::of(old, new, &passages, targets)
+    let [passages, points]: [Vec<Hunk>; 2] = [ranges, points]
+        .map(|all| all.iter().map(|&(old, new)| Hunk { old: before.byte_range(old), new: after.byte_range(new) }).collect());
+    compare::excerpt::of(old, new, &passages, &points, targets)
 }
 
 /// A replacement: deletes `delete` UTF-16 units at `at` and inserts `insert` there. Positions refer to the text before any edit.

@@ -128,19 +128,7 @@ impl World {
 
     /// Sends the proposal to Bo for review, as Ada.
     pub async fn send(&self, proposal: ProposalId) -> Result<i32> {
-        self.service
-            .call(
-                &self.ada,
-                SendForReview {
-                    proposal,
-                    reviewers: vec![self.bo.account.into()],
-                    due: None,
-                    editorial: false,
-                    note: String::new(),
-                    sections: vec![],
-                },
-            )
-            .await
+        self.service.call(&self.ada, SendForReview::new(proposal, vec![self.bo.account.into()])).await
     }
 
     /// Replaces the live text.
@@ -155,7 +143,12 @@ impl World {
     }
 
     pub async fn review(&self, who: &Caller, proposal: ProposalId, revision: i32, verdict: Verdict) -> Result<ReviewId> {
-        self.service.call(who, SubmitReview { proposal, revision, verdict, summary: String::new(), sent: None, resolve_own: false }).await
+        self.service
+            .call(
+                who,
+                SubmitReview { proposal, revision, verdict, summary: String::new(), sent: None, resolve_own: false, as_point: false },
+            )
+            .await
     }
 
     /// Starts a thread on `quote`, as if it were selected in the Read view.

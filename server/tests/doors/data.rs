@@ -36,9 +36,9 @@ pub async fn create_data(server: &Server, team: TeamId, ada: &Person) -> (Propos
     let ledger = import(server, &author, LEDGER).await;
     let send_and_review = async |proposal, verdict, summary: &str| {
         let (reviewers, note) = (vec![bo.account.into()], "Mind the kestrels.".into());
-        let sending = SendForReview { proposal, reviewers, due: None, editorial: false, note, sections: vec![] };
+        let sending = SendForReview { proposal, reviewers, due: None, editorial: false, note, sections: vec![], answers: None };
         let revision = service.call(&author, sending).await.expect("a revision");
-        let review = SubmitReview { proposal, revision, verdict, summary: summary.into(), sent: None, resolve_own: false };
+        let review = SubmitReview { proposal, revision, verdict, summary: summary.into(), sent: None, resolve_own: false, as_point: false };
         service.call(&reviewer, review).await.expect("a review")
     };
     let review = send_and_review(ledger, Verdict::Comment, "About kestrels.").await;

@@ -18,7 +18,7 @@ mod preferences;
 async fn send(fixture: &Fixture, title: &str, note: &str, reviewers: Vec<Party>, due: Option<time::Date>) -> ProposalId {
     let import = DesignImport { title: title.into(), markdown: "Every payment is written twice.\n".into(), restricted: false };
     let proposal = fixture.service.import_design(&fixture.ada, SLUG, import).await.unwrap().proposal;
-    let send = SendForReview { proposal, reviewers, due, editorial: false, note: note.into(), sections: vec![] };
+    let send = SendForReview { proposal, reviewers, due, editorial: false, note: note.into(), sections: vec![], answers: None };
     fixture.service.call(&fixture.ada, send).await.unwrap();
     proposal
 }

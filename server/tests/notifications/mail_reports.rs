@@ -22,20 +22,7 @@ async fn ask_for_review(office: &Office, reviewer: &Person) -> ProposalId {
     let (service, ada) = (&office.server.service, office.ada.caller());
     let import = DesignImport { title: "Ledger".into(), markdown: "# Ledger\n".into(), restricted: false };
     let proposal = service.import_design(&ada, "payments", import).await.unwrap().proposal;
-    service
-        .call(
-            &ada,
-            SendForReview {
-                proposal,
-                reviewers: vec![reviewer.account.into()],
-                due: None,
-                editorial: false,
-                note: String::new(),
-                sections: vec![],
-            },
-        )
-        .await
-        .unwrap();
+    service.call(&ada, SendForReview::new(proposal, vec![reviewer.account.into()])).await.unwrap();
     proposal
 }
 

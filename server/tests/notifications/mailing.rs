@@ -45,14 +45,7 @@ impl Fixture {
     /// Requests a review from these people, as Ada.
     async fn send(&self, reviewers: &[&Person]) {
         let reviewers = reviewers.iter().map(|person| person.account.into()).collect::<Vec<Party>>();
-        self.server
-            .service
-            .call(
-                &self.ada.caller(),
-                SendForReview { proposal: self.proposal, reviewers, due: None, editorial: false, note: String::new(), sections: vec![] },
-            )
-            .await
-            .unwrap();
+        self.server.service.call(&self.ada.caller(), SendForReview::new(self.proposal, reviewers)).await.unwrap();
     }
 
     /// Starts a thread or saves it as a draft.
@@ -134,7 +127,15 @@ async fn a_pending_reviewer_is_reminded_before_and_after_the_due_date(db: PgPool
         service
             .call(
                 &fixture.ada.caller(),
-                SendForReview { proposal: fixture.proposal, reviewers, due, editorial: false, note: String::new(), sections: vec![] },
+                SendForReview {
+                    proposal: fixture.proposal,
+                    reviewers,
+                    due,
+                    editorial: false,
+                    note: String::new(),
+                    sections: vec![],
+                    answers: None,
+                },
             )
             .await
     };
@@ -183,6 +184,7 @@ async fn a_review_and_its_draft_comments_are_one_email(db: PgPool) {
                 summary: String::new(),
                 sent: None,
                 resolve_own: false,
+                as_point: false,
             },
         )
         .await
@@ -207,6 +209,7 @@ async fn entries_handled_before_an_email_is_sent_are_left_out(db: PgPool) {
                 summary: String::new(),
                 sent: None,
                 resolve_own: false,
+                as_point: false,
             },
         )
         .await

@@ -45,7 +45,7 @@ impl Scene {
     /// Sends a revision to Bo and Cy.
     async fn ask(&self, note: &str) {
         let (proposal, reviewers) = (self.proposal, vec![self.bo.account.into(), self.cy.account.into()]);
-        let send = SendForReview { proposal, reviewers, due: None, editorial: false, note: note.into(), sections: vec![] };
+        let send = SendForReview { proposal, reviewers, due: None, editorial: false, note: note.into(), sections: vec![], answers: None };
         self.service.call(&self.ada, send).await.unwrap();
     }
 
@@ -59,7 +59,15 @@ impl Scene {
     }
 
     async fn judge(&self, who: &Caller, revision: i32, verdict: Verdict, summary: &str) -> ReviewId {
-        let review = SubmitReview { proposal: self.proposal, revision, verdict, summary: summary.into(), sent: None, resolve_own: false };
+        let review = SubmitReview {
+            proposal: self.proposal,
+            revision,
+            verdict,
+            summary: summary.into(),
+            sent: None,
+            resolve_own: false,
+            as_point: false,
+        };
         self.service.call(who, review).await.unwrap()
     }
 

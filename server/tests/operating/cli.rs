@@ -229,24 +229,19 @@ async fn server_with_accepted_design(db: &PgPool) -> (crate::common::Server, cra
     let (author, service) = (ada.caller(), &server.service);
     let import = DesignImport { title: "Ledger".into(), markdown: "# Ledger\n".into(), restricted: false };
     let proposal = service.import_design(&author, "payments", import).await.expect("a design").proposal;
-    service
-        .call(
-            &author,
-            SendForReview {
-                proposal,
-                reviewers: vec![bo.account.into()],
-                due: None,
-                editorial: false,
-                note: String::new(),
-                sections: vec![],
-            },
-        )
-        .await
-        .expect("revision 1");
+    service.call(&author, SendForReview::new(proposal, vec![bo.account.into()])).await.expect("revision 1");
     service
         .call(
             &bo.caller(),
-            SubmitReview { proposal, revision: 1, verdict: Verdict::Approve, summary: String::new(), sent: None, resolve_own: false },
+            SubmitReview {
+                proposal,
+                revision: 1,
+                verdict: Verdict::Approve,
+                summary: String::new(),
+                sent: None,
+                resolve_own: false,
+                as_point: false,
+            },
         )
         .await
         .expect("an approval");

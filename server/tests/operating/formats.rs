@@ -32,6 +32,13 @@ const ADD_KINDS: &str = r#"
     insert into answers (proposal, question, choice, reason, evidence, at)
     select id, '1f', 'not_met', 'Not yet.', '', now() from proposals"#;
 
+/// Each proposal's opener gets an unsent reply to each thread, which is a Done from the first format that had those.
+const ADD_DRAFTS: &str = "
+    insert into drafts (id, proposal, account, thread, body, created_at)
+    select gen_random_uuid(), proposals.id, proposals.created_by, threads.id, 'Only mine.', now()
+    from threads join proposals on proposals.id = threads.proposal and proposals.state = 'in_review';
+    do $$ begin update drafts set outcome = 'done'; exception when undefined_column then null; end $$";
+
 /// What the release stored, and every later one must serve.
 #[derive(Deserialize)]
 struct Facts {
@@ -97,7 +104,8 @@ async fn load(beside: &PgPool, format: i64, folder: &Path) -> (String, Facts) {
     let url = empty_database(beside).await;
     // psql does not know the options that sqlx adds to a URL.
     let plain_url = url.split('?').next().expect("a URL");
-    let psql = ["-qX1", "-v", "ON_ERROR_STOP=1", "-d", plain_url, "-f", "dump.sql", "-c", MAKE_SESSIONS_RECENT, "-c", ADD_KINDS];
+    let psql =
+        ["-qX1", "-v", "ON_ERROR_STOP=1", "-d", plain_url, "-f", "dump.sql", "-c", MAKE_SESSIONS_RECENT, "-c", ADD_KINDS, "-c", ADD_DRAFTS];
     succeed(Command::new("psql").current_dir(folder).args(psql)).await;
     (url, facts)
 }
@@ -130,6 +138,14 @@ async fn assert_serves(url: &str, facts: &Facts) {
         succeed(&mut quorum(url, &["audit", "verify", "--team", &head.team, "--head", &head.hash])).await;
     }
     server.child.kill().await.expect("it ends");
+}
+
+async fn assert_shares_and_summarises_nothing(url: &str) {
+    let db = PgPool::connect(url).await.expect("a connection");
+    let counts = "select (select count(*) from drafts), (select count(*) from drafts where is_shared), (select count(*) from summaries)";
+    let (drafts, shared, summaries): (i64, i64, i64) = sqlx::query_as(counts).fetch_one(&db).await.expect("counts");
+    db.close().await;
+    assert_eq!((drafts > 0, shared, summaries), (true, 0, 0));
 }
 
 async fn list_titles(url: &str) -> Vec<String> {
@@ -260,6 +276,7 @@ async fn every_kept_database_opens_whole(db: PgPool) {
         let titles = list_titles(&url).await;
         assert_serves(&url, &facts).await;
         assert_eq!(list_titles(&url).await, titles);
+        assert_shares_and_summarises_nothing(&url).await;
     }
 }
 

@@ -61,21 +61,7 @@ impl Review {
 
     /// Makes the live text the next revision.
     pub async fn send(&self) {
-        self.server
-            .service
-            .call(
-                &self.ada.caller(),
-                SendForReview {
-                    proposal: self.proposal,
-                    reviewers: Vec::new(),
-                    due: None,
-                    editorial: false,
-                    note: String::new(),
-                    sections: vec![],
-                },
-            )
-            .await
-            .unwrap();
+        self.server.service.call(&self.ada.caller(), SendForReview::new(self.proposal, Vec::new())).await.unwrap();
     }
 
     pub async fn shares(&self) -> Shares {

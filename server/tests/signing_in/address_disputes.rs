@@ -44,20 +44,7 @@ async fn ask_for_review(company: &Company, reviewer: &Me) -> ProposalId {
     let (service, olive) = (&company.server.service, company.olive.caller());
     let import = DesignImport { title: "Ledger".into(), markdown: "# Ledger\n".into(), restricted: false };
     let proposal = service.import_design(&olive, "payments", import).await.unwrap().proposal;
-    service
-        .call(
-            &olive,
-            SendForReview {
-                proposal,
-                reviewers: vec![reviewer.account.into()],
-                due: None,
-                editorial: false,
-                note: String::new(),
-                sections: vec![],
-            },
-        )
-        .await
-        .unwrap();
+    service.call(&olive, SendForReview::new(proposal, vec![reviewer.account.into()])).await.unwrap();
     proposal
 }
 
@@ -105,7 +92,15 @@ async fn the_same_person_gets_the_account_in_place_of_the_old_subject_and_later_
         service
             .call(
                 &Caller { account: ada.account, ..olive.clone() },
-                SubmitReview { proposal, revision: 1, verdict: Verdict::Approve, summary: String::new(), sent: None, resolve_own: false },
+                SubmitReview {
+                    proposal,
+                    revision: 1,
+                    verdict: Verdict::Approve,
+                    summary: String::new(),
+                    sent: None,
+                    resolve_own: false,
+                    as_point: false,
+                },
             )
             .await
             .unwrap();

@@ -47,14 +47,7 @@ async fn a_draft_token_proposes_and_comments_but_never_approves(db: PgPool) {
     let token: String = ada.rpc("tokens/create", &[("team", "payments"), ("name", "agent"), ("scope", "draft")]).await.json();
     let import = DesignImport { title: String::new(), markdown: "# Ledger\n".into(), restricted: false };
     let proposal = server.service.import_design(&bo.caller(), "payments", import).await.unwrap().proposal;
-    server
-        .service
-        .call(
-            &bo.caller(),
-            SendForReview { proposal, reviewers: Vec::new(), due: None, editorial: false, note: String::new(), sections: vec![] },
-        )
-        .await
-        .unwrap();
+    server.service.call(&bo.caller(), SendForReview::new(proposal, Vec::new())).await.unwrap();
 
     post(&server, &token, "/teams/payments/designs", json!({ "markdown": "# Cache\n" })).await.assert_ok();
     let reviews = format!("/proposals/{proposal}/reviews");

@@ -48,17 +48,19 @@ async fn votes_after_an_operators_link_are_marked_until_the_person_resets_by_mai
     let approved_gate = async || {
         let import = DesignImport { title: String::new(), markdown: "# Ledger\n".into(), restricted: false };
         let proposal = service.import_design(&ada.caller(), "payments", import).await.unwrap().proposal;
-        service
-            .call(
-                &ada.caller(),
-                SendForReview { proposal, reviewers: Vec::new(), due: None, editorial: false, note: String::new(), sections: vec![] },
-            )
-            .await
-            .unwrap();
+        service.call(&ada.caller(), SendForReview::new(proposal, Vec::new())).await.unwrap();
         service
             .call(
                 &bo.caller(),
-                SubmitReview { proposal, revision: 1, verdict: Verdict::Approve, summary: String::new(), sent: None, resolve_own: false },
+                SubmitReview {
+                    proposal,
+                    revision: 1,
+                    verdict: Verdict::Approve,
+                    summary: String::new(),
+                    sent: None,
+                    resolve_own: false,
+                    as_point: false,
+                },
             )
             .await
             .unwrap();

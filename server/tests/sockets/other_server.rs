@@ -90,20 +90,7 @@ async fn holding_releasing_or_deleting_on_another_server_applies_to_open_sockets
     let other = start_second_server(&fixture).await.service;
     let (ada, admin) = (fixture.ada.caller(), fixture.admin.caller());
     let mut editor = fixture.open_editor().await;
-    other
-        .call(
-            &ada,
-            SendForReview {
-                proposal: fixture.proposal,
-                reviewers: vec![admin.account.into()],
-                due: None,
-                editorial: false,
-                note: String::new(),
-                sections: vec![],
-            },
-        )
-        .await
-        .unwrap();
+    other.call(&ada, SendForReview::new(fixture.proposal, vec![admin.account.into()])).await.unwrap();
     other.call(&ada, HoldProposal { proposal: fixture.proposal, held: true }).await.unwrap();
     editor.insert(0, "mine ").await;
     promptly(editor.until(|editor| editor.refused == ["held"])).await;

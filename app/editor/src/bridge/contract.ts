@@ -106,8 +106,6 @@ export interface ReadThread {
   to: number;
   /** Comparison only: the passage in the old text. */
   old?: [number, number] | null;
-  /** Comparison only: whether the rail lists it, so that its change is seen on its card. */
-  listed?: boolean;
   kind: string;
   resolved: boolean;
 }
@@ -159,10 +157,10 @@ export type PageEvent =
   | { type: "compose"; suggest: boolean }
   /** The passage of the open form has moved to this many px from the top of the mounted element. */
   | { type: "draft-moved"; top: number }
-  /** Comparison only, after `setThreads`: each N of `#change-N` whose block touches no listed thread's passage. */
-  | { type: "changes"; uncovered: number[] }
-  /** Comparison only: each N that has not been on the screen, ascending, with the heading of its section. */
-  | { type: "unseen"; changes: [number, string][] }
+  /** Comparison only: each `#change-N`, as `TextChange` in `crates/model/src/review/outline/unseen.rs`. */
+  | { type: "changes"; changes: { number: number; heading: string; key: string; blocks: Record<"old" | "new", [number, number][]> }[] }
+  /** Comparison only: the keys of all changes that have been on the screen whole. */
+  | { type: "seen"; keys: string[] }
   /** Reader only: the server has edited the live text for the user. */
   | { type: "edited" }
   /** Editor only: the offset in the shared text that is being read. */
@@ -223,6 +221,8 @@ export interface MarginHandle {
   arrange(): void;
   /** Scrolls a list so that the open card is level with its passage. */
   level(): void;
+  /** Shows the verdict's form at the end of the list, with its button away from the last one that was pressed. */
+  offerVerdict(): void;
   /** Scrolls the text to a thread's passage. */
   visit(thread: string, why: Visit): void;
 }

@@ -14,6 +14,7 @@ const SPOKEN = { done: "Done: ", skipped: "Skipped: ", current: "", open: "" };
 
 export class GuideCard {
   readonly element = createEl("section", "guide");
+  readonly #intro = createEl("p", "guide-intro", "In this sample you reviewed Mira’s design, and she has answered.");
   readonly #list = createEl("ol", "plain");
   readonly #fold = iconButton("chevron-down", "All steps");
   readonly #small = matchMedia(SMALL);
@@ -28,7 +29,7 @@ export class GuideCard {
     const [header, close] = [createEl("header"), iconButton("x", "Close the guide")];
     header.append(createEl("h2", "", "Your first review"), createEl("span", "muted", "About 3 minutes"), this.#fold, close);
     setAttrs(this.element, { "aria-label": "Your first review" });
-    this.element.append(header, this.#list);
+    this.element.append(header, this.#intro, this.#list);
     close.addEventListener("click", () => events.close());
     this.#fold.addEventListener("click", () => {
       this.#chosen = this.element.hasAttribute("data-folded");
@@ -49,6 +50,7 @@ export class GuideCard {
     const place = `${isAway} ${steps.findIndex(({ state }) => state === "current")}`;
     if (place !== this.#place) this.#chosen = null;
     [this.#place, this.#isAway] = [place, isAway];
+    this.#intro.hidden = steps[0]?.state !== "current";
     for (const [index, step] of steps.entries()) {
       const row = this.#list.children[index] ?? this.#list.appendChild(createEl("li"));
       if (this.#drawn[index] !== JSON.stringify(step)) this.#draw(row, step, index + 1);
@@ -65,7 +67,7 @@ export class GuideCard {
     this.#fold.setAttribute("aria-expanded", String(isOpen));
   }
 
-  #draw(row: Element, { state, title, count, hint, link, otherLink, shortcut, href }: Step, number: number): void {
+  #draw(row: Element, { state, title, hint, link, otherLink, shortcut, href }: Step, number: number): void {
     const mark = createEl("span", "guide-mark");
     mark.setAttribute("aria-hidden", "true");
     mark.append(state === "done" ? createIcon("check") : state === "skipped" ? "–" : String(number));
@@ -80,7 +82,7 @@ export class GuideCard {
     if (link) advice.append(" ", createLink(link.label, link.href));
     if (otherLink) advice.append(", or ", createLink(otherLink.label, otherLink.href), ".");
     if (shortcut) advice.append(" ", createShortcut(shortcut.label, shortcut.presses));
-    row.append(createEl("span", "guide-count", count), advice);
+    row.append(advice);
   }
 }
 

@@ -8,8 +8,6 @@ export interface Step {
   title: string;
   /** "skipped" if the step can no longer be taken. The first that is still "open" becomes "current". */
   state: "done" | "skipped" | "current" | "open";
-  /** Such as "1 of 3". */
-  count?: string;
   hint: string;
   /** Follows the hint, if the step is taken on another page. */
   link?: { label: string; href: string };
@@ -33,8 +31,7 @@ export function listSteps(visit: Visit, review: Review, memory: Memory): Step[] 
       name: "check",
       title: "Check your three answered points",
       state: stateOf(review.points > 0 && review.checked === review.points, isOver || review.points === 0),
-      count: `${review.checked} of ${review.points}`,
-      ...(detour ?? switchBack ?? advisePoints(review)),
+      ...(detour ?? switchBack ?? advisePoints()),
     },
     {
       name: "approve",
@@ -84,16 +81,16 @@ function adviseSwitch({ name }: Visit, { verdict, author }: Review): Advice {
   return { hint: `${first} ${firstName(name)} at the top to switch back.` };
 }
 
-function advisePoints({ author }: Review): Advice {
+function advisePoints(): Advice {
   const shortcut = { label: "Show them", presses: ".to-threads[aria-expanded=false]" };
-  return { hint: `${author} has answered them. If you agree, choose Satisfied.`, shortcut };
+  return { hint: "If you agree with an answer, choose Satisfied.", shortcut };
 }
 
 function adviseVerdict({ verdict, isDisputed, author }: Review): Advice {
   if (verdict === "request_changes")
     return { hint: `Continue as ${author} to answer. Or click your review at the top, and approve after all.` };
-  if (isDisputed) return { hint: `Choose Finish review at the top. Approve anyway, or request changes and continue as ${author}.` };
-  return { hint: "Choose Finish review at the top, then Approve." };
+  if (isDisputed) return { hint: `Finish your review. Approve anyway, or request changes and continue as ${author}.` };
+  return { hint: "Look at any change that is left. The list then ends with Approve." };
 }
 
 function adviseMerge({ isReady, next }: Review): Advice {

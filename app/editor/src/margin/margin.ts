@@ -4,6 +4,7 @@ import { keepsPassage } from "../threads/composer.ts";
 import { revealCard, topOf } from "../viewport/cards.ts";
 import { isOnScreen } from "../viewport/screen.ts";
 import { cardOf, placeCards, placePins, threadOf } from "./place.ts";
+import { showVerdict } from "./verdict.ts";
 import { mayVisit, showPassage } from "./visit.ts";
 
 /** A change in the size of these moves a card. */
@@ -30,6 +31,8 @@ export class Margin implements MarginHandle {
   /** What the next frame has to do besides placing. */
   #due: { level?: boolean; visit?: () => void } = {};
   #frame = 0;
+  /** Where the rail's last pressed button was. */
+  #pressed: DOMRect | undefined;
 
   constructor() {
     const served = document.querySelector(`${CARD}[data-active=true]`);
@@ -103,6 +106,10 @@ export class Margin implements MarginHandle {
     this.arrange();
   }
 
+  offerVerdict(): void {
+    requestAnimationFrame(() => showVerdict(this.#pressed));
+  }
+
   visit(thread: string, why: Visit): void {
     const mounted = this.#text;
     mounted?.call(() => {
@@ -167,6 +174,7 @@ export class Margin implements MarginHandle {
 
   readonly #onUse = ({ type, target }: Event): void => {
     if (!(target instanceof Element && target.closest("#threads, .pins"))) return;
+    if (type === "click") this.#pressed = target.closest("button")?.getBoundingClientRect();
     // A frame sooner than the change of size is reported.
     this.arrange();
     // Only a tab stop shows a choice of the user. The target of a link gets the focus by itself.

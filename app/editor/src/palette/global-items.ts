@@ -43,7 +43,9 @@ export function newDesignItems(teams: readonly Team[], several: boolean): Palett
 export function globalActions(showShortcuts: () => void): PaletteItem[] {
   const action = (label: string, icon: string, keywords: string, run: () => void, keys?: string): PaletteItem => ({ id: `do ${label}`, group: "Actions", label, icon, keywords, run, ...(keys ? { keys } : {}) });
   const signOutButton = document.querySelector<HTMLButtonElement>(".navigation .self form button");
+  const newTeam = document.querySelector(".navigation .new-team")?.getAttribute("href");
   return [
+    ...(newTeam ? [action("New team", "plus", "create add", () => navigate(newTeam))] : []),
     action("Keyboard shortcuts", "circle-help", "help keys", showShortcuts, SHORTCUTS.list.keys[0]),
     action("Dark theme", "moon", "theme mode night", () => chooseTheme("dark", 2)),
     action("Light theme", "sun", "theme mode day", () => chooseTheme("light", 1)),

@@ -8,7 +8,6 @@ import { takePosition } from "../viewport/return.ts";
 import { offerCommands } from "../shortcuts/text-commands.ts";
 import { markBrokenLinks } from "./broken-links.ts";
 import { BlockCursor } from "./block-cursor.ts";
-import { findChanges, uncovered, type Change } from "./changes.ts";
 import { copyLists } from "./copy-lists.ts";
 import { offerDrawingComments } from "./drawing-comments.ts";
 import { enhance } from "./enhance.ts";
@@ -39,7 +38,6 @@ export function openReader(root: HTMLElement, options: ReaderOptions, emit: Emit
 
 class Reader implements ReaderHandle {
   readonly #root: HTMLElement;
-  readonly #compared: boolean;
   readonly #emit: Emit;
   readonly #marks: ThreadHighlights;
   readonly #place: PlaceKeeper;
@@ -49,18 +47,14 @@ class Reader implements ReaderHandle {
   readonly #found: ReturnType<typeof revealSearchHits>;
   readonly #cleanups: (() => void)[];
   #threads: ReadThread[] = [];
-  #changes: Change[] | null = null;
   /** Whether nodes were replaced since the passages were located. */
   #redrawn = false;
-  /** Whether the page has yet to hear which changes the latest threads leave uncovered. */
-  #owesChanges = false;
   #frame = 0;
   #scrollTimer: ReturnType<typeof setTimeout> | undefined;
   #lastTops = "";
 
   constructor(root: HTMLElement, compared: boolean, emit: Emit) {
     this.#root = root;
-    this.#compared = compared;
     this.#emit = emit;
     const source = new TextSource(root, compared);
     this.#marks = new ThreadHighlights(root, source, emit);
@@ -87,7 +81,7 @@ class Reader implements ReaderHandle {
       showDesignCards(),
       this.#found.stop,
       trackHeadings(root, emit),
-      trackUnseenChanges(root, emit),
+      ...(compared ? [trackUnseenChanges(root, emit)] : []),
       followOutline(),
       trackHover(root, this.#marks, emit),
       offerCommands({ compose: (suggest) => this.#selection.compose(suggest, selectedRange() ?? this.#cursor.range), step: this.#step, origin: readerOrigin(root) }),
@@ -107,7 +101,6 @@ class Reader implements ReaderHandle {
     this.#threads = JSON.parse(json) as ReadThread[];
     this.#marks.set(this.#threads, this.#redrawn);
     this.#place.onThreads();
-    this.#owesChanges = this.#compared;
     this.#scheduleLayout();
   }
 
@@ -189,9 +182,7 @@ class Reader implements ReaderHandle {
       this.#linked.refresh();
       this.#found.refresh();
     }
-    const listed = this.#threads.filter(({ listed }) => listed);
-    if (this.#owesChanges) this.#emit({ type: "changes", uncovered: uncovered((this.#changes ??= findChanges(this.#root)), listed) });
-    this.#redrawn = this.#owesChanges = false;
+    this.#redrawn = false;
     this.#selection.onLayout();
     const tops = this.#marks.tops();
     const json = JSON.stringify(tops);

@@ -22,10 +22,10 @@ export function readingBand(): Band {
   return { top, bottom: sheetTop() ?? guideTop(0) };
 }
 
-/** Returns the top of the sample's guide if it reaches as far left as `x`, or else the window's bottom. */
+/** Returns the top of the sample's guide if it stands at the bottom and reaches as far left as `x`, or else the window's bottom. */
 export function guideTop(x: number): number {
   const box = document.querySelector(".guide")?.getBoundingClientRect();
-  return box?.height && box.left <= x ? box.top : innerHeight;
+  return box?.height && box.left <= x && innerHeight - box.bottom < box.top ? box.top : innerHeight;
 }
 
 /** Returns the top of the rail if it is shown as a bottom sheet. */

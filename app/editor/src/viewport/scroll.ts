@@ -26,6 +26,13 @@ export function revealNearest(element: Element, margin = 0): void {
   scrollBy({ top: overhang(element.getBoundingClientRect(), readingBand(), margin), behavior: "instant" });
 }
 
+/** Shows as much of a stretch of the page as fits, from its top and with a line above that. */
+export function revealSpan({ top, bottom }: Band): void {
+  const [band, line] = [readingBand(), 32];
+  releaseHold();
+  scrollBy({ top: Math.min(top - line - band.top, Math.max(0, bottom + line - band.bottom)), behavior: "instant" });
+}
+
 /** Scrolls the lists and panels around an element no further than the element needs. */
 export function revealInList(element: Element, margin = 0): void {
   for (let list = element.parentElement; list && list !== document.body; list = list.parentElement) {

@@ -16,7 +16,7 @@ const LONG_DIFF_CHANGES: u32 = 200;
 pub fn DiffView(comparison: Comparison, view: DiffMode) -> impl IntoView {
     let changes: Vec<u32> = (1..=comparison.places).collect();
     view! {
-        <div class="diff-head"><ChangeNavigation changes only_others=false/></div>
+        <div class="diff-head"><ChangeNavigation changes only_keys=false/></div>
         <DiffBody comparison view body=NodeRef::new()/>
     }
     .into_any()
@@ -50,9 +50,9 @@ pub fn ChangeNavigation(
     /// The numbers of the changes to go through.
     #[prop(into)]
     changes: Signal<Vec<u32>>,
-    /// Whether the changes at the user's points are left out.
+    /// Whether a list counts the changes, so that no buttons are needed.
     #[prop(into)]
-    only_others: Signal<bool>,
+    only_keys: Signal<bool>,
     /// Set to the number of a change to go there.
     #[prop(optional)]
     wanted: RwSignal<Option<u32>>,
@@ -70,6 +70,7 @@ pub fn ChangeNavigation(
         wanted.set(None);
         if let Some(index) = changes.with_untracked(|changes| changes.iter().position(|one| *one == change)) {
             go_to(index + 1);
+            crate::editor::read_on(change);
         }
     });
     let next = move || go_to(at.get_untracked() + 1);
@@ -80,19 +81,15 @@ pub fn ChangeNavigation(
         _ => {}
     });
     on_cleanup(move || listener.remove());
-    let label = move || {
-        let other = if only_others.get() { "other " } else { "" };
-        match (at.get(), count.get()) {
-            (0, 1) => format!("1 {other}change"),
-            (0, count) => format!("{count} {other}changes"),
-            (at, count) => format!("{at} of {count}"),
-        }
+    let label = move || match (at.get(), count.get()) {
+        (0, 1) => "1 change".to_owned(),
+        (0, count) => format!("{count} changes"),
+        (at, count) => format!("{at} of {count}"),
     };
     view! {
-        <Show when=move || count.get() != 0>
+        <Show when=move || count.get() != 0 && !only_keys.get()>
             <div class="diff-steps" role="group" aria-label="Changes">
                 <span role="status">{label}</span>
-                <span class="muted">{move || only_others.get().then_some("outside your points")}</span>
                 <button type="button" class="button quiet compact" disabled=move || at.get() < 2 aria-keyshortcuts="p" on:click=move |_| previous()>
                     "Previous" <kbd aria-hidden="true">"P"</kbd>
                 </button>

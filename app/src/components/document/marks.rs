@@ -23,7 +23,6 @@ struct ThreadMark<'a> {
     end: &'a str,
     kind: &'static str,
     resolved: bool,
-    listed: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
     suggestion: Option<MarkSuggestion<'a>>,
 }
@@ -61,7 +60,7 @@ fn plain_mark<'a>(id: ThreadId, anchor: &'a Anchor, kind: &'static str) -> Threa
         Anchor::At { from, to, start, end, .. } => (*from, *to, start.as_str(), end.as_str()),
         Anchor::Whole | Anchor::Detached => (0, 0, "", ""),
     };
-    ThreadMark { id, from, to, old: None, start, end, kind, resolved: false, listed: false, suggestion: None }
+    ThreadMark { id, from, to, old: None, start, end, kind, resolved: false, suggestion: None }
 }
 
 fn to_mark<'a>(thread: &'a Thread, place: Option<&'a ThreadPlace>) -> Option<ThreadMark<'a>> {
@@ -88,12 +87,12 @@ fn to_failed_mark(failed: &Outgoing, shown: ThreadedText, texts: ShownTexts) -> 
         place => ("", "", matches!(place, ThreadTarget::Frozen { .. }).then_some(on.range)),
     };
     let ((from, to), id, kind) = (old.map_or(on.range, |(from, _)| (from, from)), failed.thread(), kind.as_str());
-    on.fits(texts).then_some(ThreadMark { id, from, to, old, start, end, kind, resolved: false, listed: false, suggestion: None })
+    on.fits(texts).then_some(ThreadMark { id, from, to, old, start, end, kind, resolved: false, suggestion: None })
 }
 
 /// Returns the marks for a text as JSON. An effect that calls this runs again when they change.
 pub fn marks_json(margin: &MarginState, shown: ThreadedText, texts: ShownTexts) -> String {
-    let (places, filter, round) = (margin.places.read(), margin.filter.get(), margin.round.get());
+    let (places, round) = (margin.places.read(), margin.round.get());
     let (is_live, places) = (shown.to == ComparisonSide::Live, if places.0 == Some(shown) { places.1.as_slice() } else { &[] });
     // The cards go with the last conflict, and do not announce that their marks have gone too.
     let conflicts = if margin.conflicts.get() == 0 || !is_live { Vec::new() } else { margin.conflict_marks.get() };
@@ -104,9 +103,7 @@ pub fn marks_json(margin: &MarginState, shown: ThreadedText, texts: ShownTexts) 
             let place = find_place(places, thread.id);
             // Until its place arrives, a thread's offsets fit only the live text.
             let Some(mark) = to_mark(thread, place).filter(|_| is_live || place.is_some()) else { continue };
-            let (resolved, listed) =
-                (thread.point_state(round) == PointState::Settled, shown.from.is_some() && filter.matches(thread, round));
-            marks.push(ThreadMark { resolved, listed, ..mark });
+            marks.push(ThreadMark { resolved: thread.point_state(round) == PointState::Settled, ..mark });
         }
         let unknown = failed.iter().filter(|one| threads.iter().all(|thread| thread.id != one.thread()));
         marks.extend(unknown.filter_map(|one| to_failed_mark(one, shown, texts)));

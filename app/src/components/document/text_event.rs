@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use model::ids::ThreadId;
+use model::outline::unseen::TextChange;
 use model::save_state::{RejectionReason, SaveState, SaveStatus};
 use model::selection::{RawSelection, ShownTexts};
 use serde::Deserialize;
@@ -48,10 +49,10 @@ pub enum TextEvent {
     Heading { anchor: String },
     /// Editor only: the offset being read.
     Scrolled { offset: u32 },
-    /// Comparison only: the numbers of the changes that no listed thread is about.
-    Changes { uncovered: Vec<u32> },
-    /// Comparison only: the numbers of the changes that have not been on the screen, each with its section's heading.
-    Unseen { changes: Vec<(u32, String)> },
+    /// Comparison only: its changes, in order.
+    Changes { changes: Vec<TextChange> },
+    /// Comparison only: the keys of changes that have now been on the screen whole.
+    Seen { keys: Vec<String> },
 }
 
 impl TextEvent {
@@ -65,7 +66,6 @@ impl TextEvent {
             Self::Paused {} => margin.paused.notify(),
             Self::Heading { anchor } => margin.reading_at.set(ReadingAt::Heading(anchor)),
             Self::Scrolled { offset } => margin.reading_at.set(ReadingAt::Offset(offset)),
-            Self::Changes { uncovered } => margin.changes.uncovered.set(uncovered),
             other => return Some(other),
         }
         None

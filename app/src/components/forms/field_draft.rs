@@ -40,7 +40,7 @@ impl FieldDraft {
         self.set(String::new());
     }
 
-    fn set(self, text: String) {
+    pub fn set(self, text: String) {
         self.field.with_value(|field| editor::keep_field(field, &text));
         self.text.set(text);
     }

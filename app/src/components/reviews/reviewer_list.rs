@@ -51,6 +51,7 @@ fn reviewer_status(reviewer: &Reviewer, newest: i32) -> AnyView {
         Reviewer { verdict: Some((verdict, revision)), .. } => {
             view! { <VerdictBadge verdict/> {(revision != newest).then(|| format!(" on revision {revision}"))} }.into_any()
         }
+        Reviewer { wrote: true, .. } => "An author now".into_any(),
         Reviewer { awaited: true, since: Some(at), .. } => view! { "Asked " <Timestamp at/> }.into_any(),
         Reviewer { awaited: true, .. } => "Waiting".into_any(),
         Reviewer { asked: true, .. } => "Excused".into_any(),

@@ -1,154 +1,66 @@
-//! The field that asks a member or a group to take a look, or invites somebody to.
+//! Asks members and groups to take a look, and invites others to.
 
 use api::readers::AddReader;
-use api::sharing::{AskToLook, InviteToLook};
-use leptos::ev::SubmitEvent;
+use api::sharing::AskToLook;
 use leptos::prelude::*;
-use model::role::Role;
-use model::sharing::Contacts;
+use model::error::AppError;
+use model::picker::Addressee;
 
-use super::contacts::{Completion, ContactList};
-use super::invite::{Invited, OutsiderNote};
+use super::ShareContext;
 use super::panel::Panel;
-use super::{FIELD_HINT, ShareContext};
-use crate::components::{Call, CallError, focus_first};
-
-/// What the form can do, and which of the two it did last.
-#[derive(Clone, Copy)]
-struct Requests {
-    ask: Call<AskToLook>,
-    invite: Call<InviteToLook>,
-    /// `None` once the user has typed again.
-    last: RwSignal<Option<Request>>,
-}
-
-#[derive(Clone, Copy, PartialEq)]
-enum Request {
-    Ask,
-    Invite,
-}
+use crate::backend;
+use crate::components::{CallError, ChosenRows, Picker, PickerField};
 
 #[component]
-pub(super) fn AskForm(panel: Panel) -> impl IntoView {
-    let ShareContext { team, number, proposal, typed, is_open, .. } = panel.ctx;
-    let requests = Requests { ask: Call::new(), invite: Call::new(), last: RwSignal::new(None) };
-    let (completion, is_admin, role) = (Completion::new(panel.ctx), panel.is_admin(), RwSignal::new(Role::Commenter));
-    panel.refetch_after(move || requests.ask.version().get() + requests.invite.version().get());
-    // An invitation's link is shown only once, so it outlasts a stray click beside Share.
-    Effect::watch(
-        move || is_open.get(),
-        move |_, _, _| requests.last.update(|last| *last = last.filter(|last| *last == Request::Invite)),
-        false,
-    );
-    let outsider = Memo::new(move |_| completion.contacts.with(|contacts| contacts.outsider.clone()));
-    let invites = Memo::new(move |_| is_admin.get() && outsider.with(Option::is_some));
-    let sent = move |request| {
-        requests.last.set(Some(request));
-        typed.set(String::new());
-        focus_first("#share .share-field input");
+pub(super) fn AskForm(panel: Panel, picker: Picker) -> impl IntoView {
+    let (ShareContext { team, number, proposal, is_open, .. }, is_archived) = (panel.ctx, panel.part(|data| data.archived));
+    let ask = Action::new(move |(): &()| {
+        let (team, chosen, is_archived, known) =
+            (team.get_value(), picker.chosen.get_untracked(), is_archived.get_untracked(), picker.links.read_untracked().len());
+        async move {
+            let mut said = Vec::new();
+            for choice in chosen.iter().filter(|choice| is_archived || choice.party().is_some()) {
+                let (team, who) = (team.clone(), choice.address.clone());
+                // Nobody is asked about an archived design, but members can still be let in.
+                if is_archived {
+                    backend::call(AddReader { team, number, who }).await?;
+                } else {
+                    said.push(backend::call(AskToLook { team, number, proposal, who }).await?);
+                }
+                picker.remove(choice);
+            }
+            picker.ask_outsiders(proposal).await?;
+            let is_mailed = picker.links.try_with_untracked(|all| all[known..].iter().map(|one| one.link.mailed).min()).flatten();
+            said.extend(
+                is_mailed
+                    .map(|is_mailed| if is_mailed { "Invited by e-mail." } else { "Copy each new link below, and pass it on." }.to_owned()),
+            );
+            Ok::<_, AppError>(said.join(" "))
+        }
+    });
+    panel.refetch_after(move || ask.version().get());
+    Effect::watch(move || (is_open.get(), picker.has_words()), move |_, _, _| ask.clear(), false);
+    let label = move || match picker.chosen.read().iter().any(|choice| choice.who == Addressee::New) {
+        _ if is_archived.get() => "Add",
+        true => "Invite and ask",
+        false => "Ask",
     };
-    let (is_archived, add) = (panel.part(|data| data.archived), Call::<AddReader>::new());
-    panel.refetch_after(move || add.version().get());
-    let choose = Callback::new(move |who: String| {
-        // Nobody is asked about an archived design, but people can still be let in.
-        if is_archived.get_untracked() {
-            add.send(&AddReader { team: team.get_value(), number, who });
-            typed.set(String::new());
-        // A second call would be dropped, so its words stay in the field.
-        } else if !requests.ask.pending().get_untracked() {
-            requests.ask.send(&AskToLook { team: team.get_value(), number, proposal, who });
-            sent(Request::Ask);
-        }
-    });
-    let submit = when_current(completion, typed, move |was_seen| {
-        let Contacts { found, is_exact, .. } = completion.contacts.get_untracked();
-        // Asking can let somebody into a restricted design, so a part of a name counts only if its match was shown.
-        if let Some(contact) = found.get(completion.active.get_untracked()).filter(|_| was_seen || is_exact) {
-            choose.run(contact.address.clone());
-        } else if let Some(email) = outsider.get_untracked().filter(|_| was_seen && invites.get_untracked()) {
-            requests.invite.send(&InviteToLook { team: team.get_value(), number, proposal, email, role: role.get_untracked() });
-            sent(Request::Invite);
-        }
-    });
+    let press = move |_| {
+        ask.dispatch(());
+        picker.focus();
+    };
     view! {
-        <form class="share-field" on:submit=submit>
-            <ContactField completion typed last=requests.last/>
-            <button class="button">{move || if invites.get() { "Invite" } else if is_archived.get() { "Add" } else { "Ask" }}</button>
-            <ContactList panel completion choose/>
-        </form>
+        <div class="share-field picker">
+            <PickerField picker/>
+            <ChosenRows picker/>
+            <Show when=move || !picker.chosen.read().is_empty()>
+                <button type="button" class="button primary" disabled=move || picker.has_words() || ask.pending().get() on:click=press>{label}</button>
+            </Show>
+        </div>
         <div class="share-note" role="status">
-            {move || outsider.with(Option::is_some).then(|| view! { <OutsiderNote panel role/> })}
-            {move || completion.found_nothing().then(|| view! { <p>"Nobody else in this team has that name or address."</p> })}
-            {move || completion.error().map(|error| view! { <p>{error.to_string()}</p> })}
-            {move || outcome(requests)}
-            <CallError of=add.value()/>
+            {move || ask.value().get().and_then(Result::ok).map(|said| view! { <p>{said}</p> })}
+            <CallError of=ask.value()/>
         </div>
     }
     .into_any()
-}
-
-/// Returns a form's handler, which waits for the contacts if Enter came before them. `act` learns whether the user could see them.
-fn when_current(completion: Completion, typed: RwSignal<String>, act: impl Fn(bool) + Copy + 'static) -> impl Fn(SubmitEvent) + 'static {
-    let entered = StoredValue::new(None::<String>);
-    let resume = move |&is_current: &bool, _: Option<&bool>, _: Option<()>| {
-        if is_current && entered.try_update_value(Option::take).flatten() == Some(typed.get_untracked()) {
-            act(false);
-        }
-    };
-    Effect::watch(move || completion.is_current(), resume, false);
-    move |event| {
-        event.prevent_default();
-        if untrack(|| completion.is_current()) {
-            act(true);
-        } else {
-            entered.set_value(Some(typed.get_untracked()));
-        }
-    }
-}
-
-#[component]
-fn ContactField(completion: Completion, typed: RwSignal<String>, last: RwSignal<Option<Request>>) -> impl IntoView {
-    let on_input = move |event| {
-        typed.set(event_target_value(&event));
-        last.set(None);
-    };
-    let is_listing = move || completion.count() > 0;
-    view! {
-        <input
-            class="input"
-            role="combobox"
-            autofocus
-            autocomplete="off"
-            autocapitalize="none"
-            spellcheck="false"
-            placeholder=FIELD_HINT
-            aria-label=FIELD_HINT
-            aria-autocomplete="list"
-            aria-controls="share-contacts"
-            aria-expanded=move || is_listing().to_string()
-            aria-activedescendant=move || is_listing().then(|| format!("share-contact-{}", completion.active.get()))
-            prop:value=typed
-            on:input=on_input
-            on:keydown=move |event| completion.on_key(&event)
-        />
-    }
-    .into_any()
-}
-
-/// Says what came of the last request.
-fn outcome(Requests { ask, invite, last }: Requests) -> Option<AnyView> {
-    Some(match last.get().filter(|_| !ask.pending().get() && !invite.pending().get())? {
-        Request::Ask => {
-            let sentence = ask.value().get().and_then(Result::ok).map(|sentence| view! { <p>{sentence}</p> });
-            view! { {sentence} <CallError of=ask.value()/> }.into_any()
-        }
-        Request::Invite => {
-            let on_done = Callback::new(move |()| {
-                last.set(None);
-                focus_first("#share .share-field input");
-            });
-            let invited = invite.value().get().and_then(Result::ok).map(|link| view! { <Invited link on_done/> });
-            view! { {invited} <CallError of=invite.value()/> }.into_any()
-        }
-    })
 }

@@ -11,7 +11,7 @@ use super::ask::AskForm;
 use super::guests::GuestPart;
 use super::people::PeopleList;
 use crate::backend;
-use crate::components::{CopyButton, ErrorView, Refetchable, Skeleton};
+use crate::components::{CopyButton, ErrorView, Picker, Refetchable, Skeleton};
 use crate::live::on_hint;
 
 /// What the parts of the content share.
@@ -77,16 +77,21 @@ fn LoadedPanel(panel: Panel) -> impl IntoView {
         Visibility::Restricted if data.archived => data.role.may(Permission::Write),
         _ => data.role.may(Permission::Discuss) && !data.archived,
     });
+    let picker = Picker::new("share-people", panel.ctx.team, Some(panel.ctx.number), None, panel.ctx.typed);
+    let has_new_links = RwSignal::new(false);
+    Effect::watch(move || picker.links.track(), move |(), _, _| has_new_links.set(true), false);
+    Effect::watch(move || panel.ctx.is_open.track(), move |(), _, _| has_new_links.set(false), false);
     let path = panel.part(|data| data.link.clone());
     let link = Signal::derive(move || format!("{}{}", window().location().origin().unwrap_or_default(), path.get()));
     view! {
         <div class="share-people">
-            <Show when=move || may_ask.get()><AskForm panel/></Show>
-            <PeopleList panel/>
+            <Show when=move || may_ask.get()><AskForm panel picker/></Show>
+            <PeopleList panel picker/>
         </div>
         <GuestPart panel/>
         <AccessPart panel/>
-        <div class="share-link">
+        // The design's own link would not let an invited person in.
+        <div class="share-link" hidden=move || has_new_links.get()>
             <span class="cut muted" title=link>{link}</span>
             <CopyButton text=link label="Copy link"/>
         </div>

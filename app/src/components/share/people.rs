@@ -1,41 +1,59 @@
-//! The list of those who take part.
+//! The list of those who take part. Admins change their roles here.
 
 use api::readers::RemoveReader;
 use api::sharing::RemoveInvitee;
+use api::teams::ChangeRole;
 use leptos::prelude::*;
 use model::account::Person;
+use model::ids::AccountId;
+use model::role::Role;
 use model::sharing::{Invitee, Participant};
 
 use super::panel::Panel;
-use crate::components::{Avatar, Call, CallError, Icon, focus_first};
+use crate::components::{Call, CallError, InvitationControls, Picker, focus_first, person_row, remove_button, saved_role};
+
+const LIST: &str = "#share .participants";
 
 #[component]
-pub(super) fn PeopleList(panel: Panel) -> impl IntoView {
+pub(super) fn PeopleList(panel: Panel, picker: Picker) -> impl IntoView {
     let (remove, uninvite) = (Call::<RemoveReader>::new(), Call::<RemoveInvitee>::new());
     panel.refetch_after(move || remove.version().get() + uninvite.version().get());
     let (people, invited) = (panel.part(|data| data.people.clone()), panel.part(|data| data.invited.clone()));
-    let (me, is_editor, is_restricted) = (panel.part(|data| data.me.id), panel.is_editor(), panel.is_restricted());
-    let (team, number) = (panel.ctx.team, panel.ctx.number);
-    let participant = move |Participant { person, involvement, reader }| {
+    let (me, is_editor, is_admin) = (panel.part(|data| data.me.id), panel.is_editor(), panel.is_admin());
+    let (team, number, team_name) = (panel.ctx.team, panel.ctx.number, panel.part(|data| data.team.clone()));
+    let participant = move |Participant { person, involvement, reader, role }| {
         let is_me = person.id == me.get();
         let label = if is_me { format!("You, {}", involvement.label().to_lowercase()) } else { involvement.label().to_owned() };
-        let reader = reader.filter(|_| is_editor.get() && !is_me);
-        row(
-            person,
-            label,
-            reader.map(|reader| Callback::new(move |()| remove.send(&RemoveReader { team: team.get_value(), number, reader }))),
-        )
+        let role =
+            person.id.zip(role).filter(|_| is_admin.get() && !is_me).map(|(account, role)| member_role(team, account, &person.name, role));
+        let remove = reader.filter(|_| is_editor.get() && !is_me).map(|reader| {
+            let send = move |()| {
+                remove.send(&RemoveReader { team: team.get_value(), number, reader });
+                focus_first(LIST);
+            };
+            remove_button(&person.name, Callback::new(send))
+        });
+        person_row(person, label, (role, remove).into_any())
     };
-    let invitation_row = move |Invitee { invitation, email }| {
-        let person = Person { id: None, name: email.unwrap_or_else(|| "Somebody new".into()), via: None };
-        let remove = Callback::new(move |()| uninvite.send(&RemoveInvitee { team: team.get_value(), number, invitation }));
-        row(person, "Invited to the team".into(), (is_editor.get() && is_restricted.get()).then_some(remove))
+    let invitation_row = move |Invitee { invitation, email, role }| {
+        let name = email.unwrap_or_else(|| "Somebody new".into());
+        let send = move |()| {
+            uninvite.send(&RemoveInvitee { team: team.get_value(), number, invitation });
+            focus_first(LIST);
+        };
+        let controls = is_admin.get().then(|| view! { <InvitationControls picker invitation name=name.clone() role/> });
+        let remove = is_editor.get().then(|| remove_button(&name, Callback::new(send)));
+        person_row(Person { id: None, name, via: None }, "Invited".into(), (controls, remove).into_any())
     };
+    // Without the role, so that a row keeps the focus when its role is changed.
+    let key = move |one: &Participant| format!("{:?}", (&one.person, one.involvement, one.reader, is_editor.get(), is_admin.get()));
+    let has_roles = move || is_admin.get() && people.read().len() + invited.read().len() > 1;
     view! {
+        {move || has_roles().then(|| view! { <p class="share-roles">"Roles apply to all of " {team_name}</p> })}
         // It can scroll, so the keyboard must reach it.
         <ul class="plain participants" aria-label="People who take part" tabindex="0">
-            {move || people.get().into_iter().map(participant).collect_view()}
-            {move || invited.get().into_iter().map(invitation_row).collect_view()}
+            <For each=move || people.get() key=key children=participant/>
+            <For each=move || invited.get() key=|one| one.invitation.to_string() children=invitation_row/>
         </ul>
         <CallError of=remove.value()/>
         <CallError of=uninvite.value()/>
@@ -43,23 +61,6 @@ pub(super) fn PeopleList(panel: Panel) -> impl IntoView {
     .into_any()
 }
 
-fn row(person: Person, label: String, remove: Option<Callback<()>>) -> AnyView {
-    let button = remove.map(|remove| {
-        let on_click = move |_| {
-            remove.run(());
-            focus_first("#share .participants");
-        };
-        view! { <button type="button" class="button quiet compact" aria-label=format!("Remove {}", person.name) on:click=on_click><Icon name="x"/></button> }
-    });
-    let (name, title) = (person.name.clone(), person.name.clone());
-    view! { <li>{face(person)} <span class="cut" title=title>{name}</span> <span class="muted">{label}</span> {button}</li> }.into_any()
-}
-
-/// Renders a person's avatar, or an icon for a group or for somebody without an account.
-pub(super) fn face(person: Person) -> AnyView {
-    if person.id.is_some() {
-        return view! { <Avatar person size="small"/> }.into_any();
-    }
-    let icon = if person.name.starts_with('@') { "users" } else { "mail" };
-    view! { <span class="avatar small former"><Icon name=icon/></span> }.into_any()
+fn member_role(team: StoredValue<String>, account: AccountId, name: &str, first: Role) -> AnyView {
+    saved_role(name, first, move |role| ChangeRole { team: team.get_value(), account, role })
 }

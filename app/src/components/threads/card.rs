@@ -25,6 +25,7 @@ use self::comment::CommentView;
 pub use self::kind::{kind_choice, kind_name};
 use self::line::PointLine;
 pub use self::line::{KindTag, first_words, plain_words};
+use self::passage::ChangesAround;
 use self::state::Card;
 pub use self::state::{CardSource, CardState};
 use self::suggestion::SuggestionView;
@@ -73,6 +74,7 @@ pub fn ThreadCard(card: Card) -> impl IntoView {
                     <CommentView comment thread/>
                 </For>
             </ol>
+            <ChangesAround/>
             {move || card.read().status.clone().map(|(class, text)| view! { <p class=class>{text}</p> })}
             {move || thread.with(is_agreed_but_blocking).then(|| view! { <p class="thread-status">"Settled, but still blocking until it is resolved"</p> })}
             <Show when=move || card.read().failed_acts != 0><FailedActs thread=id/></Show>

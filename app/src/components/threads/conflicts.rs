@@ -116,7 +116,15 @@ fn ConflictActions(conflict: Memo<Conflict>, conflicts: Refetchable<Vec<Conflict
         let Conflict { id, mine, .. } = conflict.get_untracked();
         resolve.send(&ResolveConflict { proposal: margin.proposal, conflict: id, resolution, mine });
     };
-    let start_writing = move |_| {
+    let take_theirs = move |event| {
+        if margin.user.agrees_to_write(&event) {
+            send(Resolution::Theirs);
+        }
+    };
+    let start_writing = move |event| {
+        if !margin.user.agrees_to_write(&event) {
+            return;
+        }
         let Conflict { mine, theirs, .. } = conflict.get_untracked();
         draft.set(Some(without_blank_edges(&mine.filter(|mine| !mine.trim().is_empty()).unwrap_or(theirs)).to_owned()));
     };
@@ -130,7 +138,7 @@ fn ConflictActions(conflict: Memo<Conflict>, conflicts: Refetchable<Vec<Conflict
                 <button type="button" class="button compact" disabled=move || resolve.pending().get() on:click=move |_| send(Resolution::Mine)>
                     "Keep mine"
                 </button>
-                <button type="button" class="button compact" disabled=cannot_edit on:click=move |_| send(Resolution::Theirs)>"Take theirs"</button>
+                <button type="button" class="button compact" disabled=cannot_edit on:click=take_theirs>"Take theirs"</button>
                 {is_text.then(|| view! { <button type="button" class="button compact" disabled=cannot_edit on:click=start_writing>"Write it anew"</button> })}
             </div>
         }

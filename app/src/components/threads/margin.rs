@@ -5,6 +5,7 @@ mod announcer;
 mod batches;
 mod bridge;
 mod cards;
+mod change_rows;
 mod composer;
 mod deep_links;
 mod footer;
@@ -26,6 +27,7 @@ use model::rail::Group;
 use self::accept_all::AcceptAll;
 use self::announcer::CommentAnnouncer;
 use self::cards::ThreadCards;
+use self::change_rows::{ChangeRows, use_change_rows};
 use self::composer::Composer;
 use self::footer::RailFooter;
 use self::head::RailHead;
@@ -45,6 +47,9 @@ pub fn ThreadRail(
     /// The cards of the passages that have a history.
     #[prop(into)]
     histories: ViewFnOnce,
+    /// Ends the list.
+    #[prop(into)]
+    verdict: ViewFnOnce,
     /// Shown above the threads.
     children: Children,
 ) -> impl IntoView {
@@ -56,6 +61,7 @@ pub fn ThreadRail(
     places::track_places();
     open_form::track_writing();
     bridge::report_state();
+    let rows = use_change_rows();
     // On a phone the sheet shows one card, until it is pulled up.
     let is_single =
         move || !margin.shape.sheet_expanded.get() && (margin.active.get().is_some() || margin.composer.draft.with(Option::is_some));
@@ -76,10 +82,11 @@ pub fn ThreadRail(
                 }
             }
         >
-            <RailHead/>
+            <RailHead rows/>
             <div class="rail-body">
                 {children()}
                 <AcceptAll/>
+                <ThreadCards group=Group::Summary/>
                 <ThreadGroup name="Detached" group=Group::Detached/>
                 <ThreadGroup name="On the whole text" group=Group::Whole/>
                 <div class="margin-cards">
@@ -89,6 +96,8 @@ pub fn ThreadRail(
                     <ThreadCards group=Group::Passage/>
                     {histories.run()}
                 </div>
+                <ChangeRows rows/>
+                {verdict.run()}
                 <EmptyRail/>
             </div>
             <RailFooter>{foot.run()}</RailFooter>
@@ -118,7 +127,7 @@ fn EmptyRail() -> impl IntoView {
     let margin = expect_context::<MarginState>();
     let is_empty = move || margin.threads.with(Vec::is_empty) && margin.composer.draft.with(Option::is_none) && margin.conflicts.get() == 0;
     view! {
-        <Show when=move || is_empty() && margin.outbox.with(Vec::is_empty) && margin.user.may_discuss.get()>
+        <Show when=move || is_empty() && !margin.is_checking() && margin.outbox.with(Vec::is_empty) && margin.user.may_discuss.get()>
             <p class="margin-empty muted">"Select a passage to comment on it."</p>
         </Show>
     }

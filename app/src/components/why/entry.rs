@@ -31,6 +31,7 @@ pub(super) fn entry_view(entry: HistoryEntry, team: &str, number: i32) -> AnyVie
         (Some(version), _) => links::decision(team, number, version),
         (None, _) => links::proposal(team, number, proposal, ""),
     };
+    let at = thread.as_ref().and_then(|thread| thread.settled).unwrap_or(at);
     let via = via_token(by.via.filter(|_| is_question));
     let body = match thread {
         Some(thread) => thread_view(thread, is_question, is_outdated),

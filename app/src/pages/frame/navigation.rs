@@ -55,7 +55,7 @@ pub fn Navigation(me: Me) -> impl IntoView {
                 {(waiting > 0).then(|| view! { <TurnBadge waiting/> })}
             </NavLink>
             <div class="teams">
-                {link_group("places", "Teams", own.into_iter().map(team_link).collect())}
+                {link_group("places", "Teams", own.into_iter().map(team_link).chain(operator.then(new_team_link)).collect())}
                 {link_group("places", "Open teams", open.into_iter().map(team_link).collect())}
                 {link_group("recent", "Recent", recent.into_iter().map(recent_link).collect())}
                 {link_group("places", "Archived teams", archived.into_iter().map(team_link).collect())}
@@ -141,6 +141,10 @@ fn link_group(class: &'static str, name: &'static str, links: Vec<AnyView>) -> A
 
 fn team_link(Membership { slug, name, .. }: Membership) -> AnyView {
     view! { <NavLink href=format!("/teams/{slug}") icon="layers">{name}</NavLink> }.into_any()
+}
+
+fn new_team_link() -> AnyView {
+    view! { <a class="place new-team" href="/operator/teams?dialog=team"><Icon name="plus"/>"New team"</a> }.into_any()
 }
 
 fn recent_link(RecentDesign { title, link }: RecentDesign) -> AnyView {

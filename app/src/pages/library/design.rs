@@ -123,7 +123,7 @@ fn DesignContent(first: DesignData, changed: Callback<()>) -> impl IntoView {
     let requests = design.asking.iter().map(|asker| readers::request(&team, number, asker.clone(), changed)).collect_view();
     let is_untouched = standing.imported.as_ref().is_some_and(|facts| facts.is_untouched);
     let versions = version_menu(&team, number, &standing);
-    let decision = view! { <DecisionCard team=team.clone() number standing moved=design.life.moved_from.is_some()/> }.into_any();
+    let decision = view! { <DecisionCard team=team.clone() number standing changed moved=design.life.moved_from.is_some()/> }.into_any();
     let source = open.first().or(proposals.items.first()).map(|proposal| (proposal.id, ComparisonSide::Version(design.version)));
     let text = view! { <DesignText text source margin reading/> }.into_any();
     let dependents = Dependents::of(&team, &design, &backlinks);

@@ -16,7 +16,9 @@ use model::team::{Invitation, Member, Team};
 use super::member::{MemberList, member_row};
 use super::{invitations, invite, leavers};
 use crate::backend;
-use crate::components::{Call, CallError, LiveList, Prompt, Refetchable, SettingGroup, ShowMore, loaded_section, poll_while_queued};
+use crate::components::{
+    Call, CallError, LiveList, Picker, Prompt, Refetchable, SettingGroup, ShowMore, loaded_section, poll_while_queued,
+};
 
 /// The user, the first members, the people who have left without a successor, and the open invitations.
 pub type Members = (Me, Page<Member>, Vec<Person>, Vec<Invitation>);
@@ -53,15 +55,16 @@ fn render(team: &Team, data: Refetchable<Members>, prompt: Prompt, on_own_role: 
     let on_other_role = Callback::new(move |()| data.refetch());
     let list = MemberList { team: team.slug.clone(), is_admin, is_open: team.open, me, prompt, to_rules, on_own_role, on_other_role };
     let about = if team.open { "This team is open: everyone who can sign in can also read it." } else { "" };
-    let action = is_admin.then(|| invite::button(team.slug.clone(), prompt));
+    let picker = Picker::new("invite-people", slug, None, None, RwSignal::default());
     // Holds the error of a role that was saved without scripts.
     let change_role = Call::<ChangeRole>::new();
     let key = |member: &Member| (member.account, member.name.clone(), member.role.as_str(), member.suspended, discriminant(&member.source));
     let (leaver_team, open_invitations) = (team.slug.clone(), Memo::new(move |_| data.with(|(.., invitations)| invitations.clone())));
     view! {
         {move || leavers::without_successor(&leaver_team, data.with(|(_, _, leavers, _)| leavers.clone()), prompt)}
-        {invitations::group(team.slug.clone(), open_invitations, prompt)}
-        <SettingGroup id="members" title="Members" about action>
+        {is_admin.then(|| invite::group(picker, on_other_role))}
+        {invitations::group(slug, open_invitations, picker, prompt)}
+        <SettingGroup id="members" title="Members" about>
             <CallError of=change_role.value()/>
             <CallError of=to_rules.value()/>
             <ul class="plain people"><For each=move || rows.get() key children=move |member| member_row(member, &list)/></ul>

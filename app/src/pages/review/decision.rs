@@ -69,6 +69,7 @@ fn DecisionRecord(team: String, decision: decision::Decision) -> impl IntoView {
             {decision.summary.clone().map(|summary| view! { <p class="decision-summary">{spell_out(&summary)}</p> })}
             <dl class="facts">{merge_facts(&team, &decision)} {current_status(&team, &decision)}</dl>
             {(!decision.why.is_empty()).then(|| view! { <section aria-label="Why"><h2>"Why"</h2><p class="why">{decision.why}</p></section> })}
+            {decision.current_summary.map(current_summary)}
         </header>
         {review}
         {decision.shares.map(|shares| view! { <GuestList links=shares.links/> })}
@@ -80,6 +81,18 @@ fn DecisionRecord(team: String, decision: decision::Decision) -> impl IntoView {
         {decision.architecture.map(|html| view! { <ArchitectureChanges html/> })}
         {decision.changes.map(|html| view! { <TextChanges html/> })}
         <DecisionText html=decision.text.html/>
+    }
+    .into_any()
+}
+
+fn current_summary(summary: decision::Summary) -> AnyView {
+    let (words, credit, at) = (spell_out(&summary.words), summary.credit(), summary.at);
+    view! {
+        <section aria-label="What holds after this amendment">
+            <h2>"What holds after this amendment"</h2>
+            <p class="why">{words}</p>
+            <p class="small muted">{credit} ", " <Timestamp record=true at/> ". No approval covers these words."</p>
+        </section>
     }
     .into_any()
 }

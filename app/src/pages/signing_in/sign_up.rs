@@ -63,7 +63,8 @@ fn invitation_message(preview: &InvitationPreview) -> String {
 #[component]
 fn JoinTeam(invitation: String, preview: InvitationPreview, me: Me) -> impl IntoView {
     let action = Call::<AcceptInvitation>::new();
-    on_success(action.value().into(), |team| hard_navigate(&format!("/teams/{team}")));
+    let design = preview.design.clone();
+    on_success(action.value().into(), move |team| hard_navigate(&design.clone().unwrap_or_else(|| format!("/teams/{team}"))));
     let problem = field_errors(move || action.value().get(), &[]);
     view! {
         <AuthLayout title=format!("Join {}", preview.team)>
@@ -83,8 +84,8 @@ fn NewAccount(invitation: String, preview: InvitationPreview, options: SignInOpt
     let next = format!("/invitations/{invitation}");
     let sign_in = format!("/sign-in?next={next}");
     let (title, invited) = (format!("Join {}", preview.team), invitation_message(&preview));
-    let email = preview.email.unwrap_or_default();
-    let form = options.passwords.then(|| view! { <AccountForm invitation email/> }.into_any());
+    let (email, first_page) = (preview.email.unwrap_or_default(), preview.design.unwrap_or_else(|| "/".into()));
+    let form = options.passwords.then(|| view! { <AccountForm invitation email first_page/> }.into_any());
     let providers = options.providers;
     view! {
         <AuthLayout title>
@@ -96,9 +97,9 @@ fn NewAccount(invitation: String, preview: InvitationPreview, options: SignInOpt
 }
 
 #[component]
-fn AccountForm(invitation: String, email: String) -> impl IntoView {
+fn AccountForm(invitation: String, email: String, first_page: String) -> impl IntoView {
     let action = Call::<SignUpAction>::new();
-    on_success(action.value().into(), |()| hard_navigate("/"));
+    on_success(action.value().into(), move |()| hard_navigate(&first_page));
     let problem = field_errors(move || action.value().get(), &["name", "email", "password", "code"]);
     let about_code = problem("code");
     // The server asks for a code in the form of an error, but nothing is wrong yet.

@@ -2,7 +2,7 @@
 
 mod address;
 pub(crate) mod architecture;
-pub(crate) mod author_notice;
+mod author_notice;
 pub(crate) mod bar;
 mod board;
 mod checks;
@@ -19,6 +19,7 @@ mod initial_comparison;
 pub(crate) mod initial_data;
 mod meeting;
 pub(crate) mod merge_dialog;
+mod moved_edits;
 mod notices;
 mod options;
 pub(crate) mod part;
@@ -29,11 +30,12 @@ mod reading;
 pub(crate) mod recovery;
 mod refresh;
 mod request_note;
-mod reviewer_picker;
+mod reviewers;
 pub(crate) mod route;
 pub(crate) mod send_dialog;
 pub(crate) mod side;
 mod unsaved;
+mod unsent_answers;
 mod upstream_changes;
 pub mod view;
 mod write;
@@ -49,7 +51,7 @@ use self::data::ProposalData;
 use self::details::DesignDetails;
 use self::dialogs::Dialogs;
 use self::notices::Notices;
-use self::options::editor_options;
+use self::options::copy_options;
 use self::part::{LazyPart, Part};
 use self::view::view_chunks;
 use self::write::WriteView;
@@ -65,6 +67,7 @@ fn ProposalContent(first: ProposalData, routing: Routing) -> impl IntoView {
     provide_context(dialogs);
     dialogs.open_wanted(ctx.margin.proposal);
     ctx.refetch_on_hints();
+    author_notice::remember_choice(&ctx);
     let restricted = Memo::new(move |_| ctx.page.with(|page| page.restricted));
     // Changes only with the kind of view, so that one rendered text stays until the next has loaded.
     let kind = Memo::new(move |_| std::mem::discriminant(&ctx.view.get()));
@@ -72,7 +75,7 @@ fn ProposalContent(first: ProposalData, routing: Routing) -> impl IntoView {
     Effect::new(move || {
         kind.with(|_| ());
         if restricted.get() || ctx.view.get_untracked() != PageView::Edit {
-            editor::see(&untrack(|| editor_options(&ctx)));
+            editor::see(&untrack(|| copy_options(&ctx)));
         }
     });
     let body = move || match kind.with(|_| ctx.view.get_untracked()) {

@@ -49,7 +49,16 @@ operations! {
 
     /// Saves a draft reply that answers a point or reopens it, in place of the caller's earlier one. "Won't do" needs a body.
     /// Role: editor, or for "not yet" the commenter who started the thread. Conflicts: as for [`DraftReply`], and `resolved`, `undecided`.
-    AnswerPoint { #[serde(default)] id: Option<CommentId>, thread: ThreadId, outcome: Outcome, body: String } -> CommentId,
+    AnswerPoint {
+        #[serde(default)]
+        id: Option<CommentId>,
+        thread: ThreadId,
+        outcome: Outcome,
+        body: String,
+        /// Whether the other authors see an author's Done or Won't do, and can send it.
+        #[serde(default)]
+        shared: bool,
+    } -> CommentId,
         rpc: "/rpc/threads/answer_point", continue_as: true, limit: LongForm;
 
     /// Posts what a meeting concluded about a point: agreed, parked, a risk, which needs a body, or a follow-up, which needs a body, a

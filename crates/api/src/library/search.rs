@@ -71,6 +71,8 @@ pub struct RelatedItem {
     closed_as: Option<&'static str>,
     /// Its founding decision, or why it was rejected or deferred. Where none was written, the start of its text.
     decision: String,
+    /// If it was amended: its current summary, or else what its newest amendment changed. No approval covers these words.
+    today: Option<String>,
     /// When it was decided.
     #[serde(with = "time::serde::rfc3339")]
     decided: OffsetDateTime,
@@ -81,7 +83,7 @@ pub struct RelatedItem {
 }
 
 impl From<EarlierDecision> for RelatedItem {
-    fn from(EarlierDecision { number, title, state, closed_as, decision, at, link, score, .. }: EarlierDecision) -> Self {
-        Self { number, title, state: state.as_str(), closed_as: closed_as.map(ClosedAs::as_str), decision, decided: at, link, score }
+    fn from(EarlierDecision { number, title, state, closed_as, decision, today, at, link, score, .. }: EarlierDecision) -> Self {
+        Self { number, title, state: state.as_str(), closed_as: closed_as.map(ClosedAs::as_str), decision, today, decided: at, link, score }
     }
 }

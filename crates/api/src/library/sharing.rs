@@ -1,6 +1,7 @@
 //! Share: who takes part in a design, and asking somebody to take a look. `proposal` is a proposal's number, or `None` for the design.
 
 use model::ids::{InvitationId, ProposalId};
+use model::picker::FoundPeople;
 use model::role::Role;
 use model::sharing::{Contacts, Sharing};
 use model::team::NewLink;
@@ -40,6 +41,26 @@ operations! {
     /// invitation already. Role: admin. Conflicts: `too-many-invitations`.
     InviteToLook { team: String, number: i32, #[serde(default)] proposal: Option<i32>, email: String, role: Role } -> Option<NewLink>,
         rpc: "/rpc/sharing/invite", continue_as: true;
+
+    /// Asks somebody with an open invitation to take a look or to `review`, once they have joined. Role: commenter, or editor for a review
+    /// or a restricted design.
+    AskInvited { team: String, number: i32, #[serde(default)] proposal: Option<i32>, email: String, #[serde(default)] review: bool } -> (),
+        rpc: "/rpc/sharing/ask_invited", continue_as: true;
+
+    /// Says whom the words in a field for people name. Role: admin without a design, editor for a review, and otherwise commenter.
+    FindPeople {
+        team: String,
+        /// The design that they are asked about. Without one, they are only invited.
+        #[serde(default)]
+        number: Option<i32>,
+        /// The number of the proposal that they are to review.
+        #[serde(default)]
+        review: Option<i32>,
+        typed: String,
+        /// Whether the last entry is complete, as after Enter or a paste.
+        #[serde(default)]
+        is_finished: bool,
+    } -> FoundPeople, rpc: "/rpc/sharing/people", continue_as: true, limit: LongForm;
 
     /// Takes an invited person off a design. Their invitation to the team stays. Role: editor.
     RemoveInvitee { team: String, number: i32, invitation: InvitationId } -> (), rpc: "/rpc/sharing/remove_invitee", continue_as: true;

@@ -12,4 +12,7 @@ operations! {
     /// Gives an open invitation seven more days and a new link in place of the one that was shown, and e-mails it again. The caller becomes
     /// its inviter. Role: admin.
     ResendInvitation { team: String, invitation: InvitationId } -> NewLink, rpc: "/rpc/teams/resend_invitation";
+
+    /// Changes the role that an open invitation gives. Role: admin.
+    ChangeInvitedRole { team: String, invitation: InvitationId, role: Role } -> (), rpc: "/rpc/teams/change_invited_role";
 }

@@ -62,6 +62,10 @@ operations! {
         /// Follow-ups and parked points stay open, and stop blocking.
         #[serde(default)]
         resolve_own: bool,
+        /// Whether the summary of a request for changes also becomes a point, and a later summary a reply to that point.
+        #[serde(default)]
+        #[schema(ignore)]
+        as_point: bool,
     } -> ReviewId, rpc: "/rpc/reviews/submit", continue_as: true, limit: LongForm, rest: {
         route: Post("/proposals/{id}/reviews"), id: "submit_review", tag: "reviews",
         summary: "Publish a review of a revision.",

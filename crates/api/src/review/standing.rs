@@ -59,4 +59,8 @@ operations! {
         summary: "Record that a risk no longer applies. This cannot be undone.",
         conflicts: Some("`retired`: somebody has retired it already; `archived`"),
     };
+
+    /// Says what holds after the newest amendment, whose merge did not say. Role: editor. Conflicts: `base-moved`, `summarised`.
+    UpdateSummary { team: String, number: i32, version: i32, words: String } -> (), rpc: "/rpc/designs/update_summary", continue_as: true,
+        limit: LongForm;
 }

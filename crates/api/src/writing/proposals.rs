@@ -2,11 +2,11 @@
 
 use model::decision::{MergeChoices, ThreadOutcome};
 use model::diff::{Comparison, DiffMode};
-use model::ids::ProposalId;
+use model::ids::{CommentId, ProposalId, RiskId};
 use model::outline::OutlineEntry;
 use model::proposal::refresh::Refreshed;
 use model::proposal::{ClosedAs, MergeResult, ProposalPage, RenderedText};
-use model::request::{Candidate, Party, ReadingList};
+use model::request::{Candidate, Party, ReadingList, SendAdvice};
 use model::revision::ComparisonSide;
 use time::Date;
 
@@ -49,6 +49,12 @@ operations! {
     /// Lists the anchors of the live text's sections that still have a template's text, example or prompt.
     ListLeftovers { proposal: ProposalId } -> Vec<String>, rpc: "/rpc/proposals/leftovers", continue_as: true;
 
+    /// Removes the template's empty sections and untouched examples from the live text. Role: editor. Conflicts: `held`, `text-conflict`.
+    RemoveLeftovers { proposal: ProposalId } -> (), rpc: "/rpc/proposals/remove_leftovers", continue_as: true;
+
+    /// Returns what the sender of the live text should know first. Role: editor.
+    GetSendAdvice { proposal: ProposalId } -> SendAdvice, rpc: "/rpc/proposals/send_advice", continue_as: true;
+
     /// Returns the UTF-16 offset in the text `to` that corresponds to one in `from`.
     CarryOffset { proposal: ProposalId, from: ComparisonSide, to: ComparisonSide, offset: u32 } -> u32,
         rpc: "/rpc/proposals/carry", continue_as: true;
@@ -88,6 +94,9 @@ operations! {
         /// Reviewers who are not listed keep their sections.
         #[serde(default)]
         sections: Vec<ReadingList>,
+        /// The shared answers that the page has listed. With this field, all shared answers are published. Conflicts: `answers-changed`.
+        #[serde(default)]
+        answers: Option<Vec<CommentId>>,
     } -> i32, rpc: "/rpc/proposals/send", continue_as: true, limit: LongForm;
 
     /// Asks more people to review the newest revision, without sending the live text. Role: editor. Conflicts: `not-in-review`.
@@ -121,7 +130,7 @@ operations! {
         proposal: ProposalId,
         /// Starts at 1.
         revision: i32,
-        /// What was decided and why, as plain text of at most 2,000 characters. The accepted design leads with it.
+        /// What was decided and why, as plain text of at most 2,000 characters. For an amendment, what changed and why.
         #[serde(default)]
         summary: String,
         /// What becomes of open threads. Others stay open, as risks. A resolved thread counts too if
@@ -132,6 +141,21 @@ operations! {
         /// Up to 50 more risks, which no thread raised, each as plain text of at most 500 characters.
         #[serde(default)]
         risks: Vec<String>,
+        /// For an amendment: the design's newest summary still holds.
+        #[serde(default)]
+        still_holds: bool,
+        /// For an amendment: what holds now, as plain text of at most 2,000 characters. Without this or `still_holds`, the design leads
+        /// with the amendment's `summary`.
+        #[serde(default)]
+        current_summary: String,
+        /// The ids of earlier risks that this amendment ends. Its `summary` is the reason.
+        #[serde(default)]
+        #[schema(value_type = Vec<Uuid>)]
+        retire: Vec<RiskId>,
+        /// As for [`SendForReview`].
+        #[serde(default)]
+        #[schema(ignore, value_type = Option<Vec<Uuid>>)]
+        answers: Option<Vec<CommentId>>,
     } -> MergeResult, rpc: "/rpc/proposals/merge", continue_as: true, rest: {
         route: Post("/proposals/{id}/merge"), id: "merge", tag: "proposals",
         summary: "Merge a revision. A 409 response says what blocks the merge.",
@@ -151,6 +175,12 @@ operations! {
         outcomes: Vec<ThreadOutcome>,
         #[serde(default)]
         risks: Vec<String>,
+        #[serde(default)]
+        current_summary: String,
+        #[serde(default)]
+        retire: Vec<RiskId>,
+        #[serde(default)]
+        answers: Option<Vec<CommentId>>,
     } -> MergeResult, rpc: "/rpc/proposals/merge_without_rest", continue_as: true;
 
     /// Restores the live text to a revision, as an ordinary edit that can be undone. Role: editor. Conflicts: `held`, `read-only`.
@@ -242,17 +272,33 @@ operations! {
     };
 }
 
+impl SendForReview {
+    /// A request without a date, a note or sections.
+    pub fn new(proposal: ProposalId, reviewers: Vec<Party>) -> Self {
+        Self { proposal, reviewers, due: None, editorial: false, note: String::new(), sections: Vec::new(), answers: None }
+    }
+}
+
 impl MergeProposal {
     /// A merge without a summary, which keeps the open points as risks.
     pub fn new(proposal: ProposalId, revision: i32) -> Self {
-        Self { proposal, revision, summary: String::new(), outcomes: Vec::new(), risks: Vec::new() }
+        MergeRevisionOnly::new(proposal, revision).into()
     }
 }
 
 impl MergeRevisionOnly {
     /// Like [`MergeProposal::new`].
     pub fn new(proposal: ProposalId, revision: i32) -> Self {
-        Self { proposal, revision, summary: String::new(), outcomes: Vec::new(), risks: Vec::new() }
+        let (summary, outcomes, risks, current_summary, retire, answers) = Default::default();
+        Self { proposal, revision, summary, outcomes, risks, current_summary, retire, answers }
+    }
+}
+
+impl From<MergeRevisionOnly> for MergeProposal {
+    fn from(
+        MergeRevisionOnly { proposal, revision, summary, outcomes, risks, current_summary, retire, answers }: MergeRevisionOnly,
+    ) -> Self {
+        Self { proposal, revision, summary, outcomes, risks, still_holds: false, current_summary, retire, answers }
     }
 }
 

@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 
 use model::account::Person;
-use model::decision::{OpenRisk, Retirement, Risk, Vote};
+use model::decision::{OpenRisk, Retirement, Risk, Summary, Vote};
 use model::file_path;
 use model::origin::Origin;
 use time::OffsetDateTime;
@@ -18,6 +18,8 @@ pub struct Record<'a> {
     /// The path of the design's file.
     pub path: &'a str,
     pub summary: &'a str,
+    /// What was said to hold after this amendment.
+    pub current_summary: Option<&'a Summary>,
     pub authors: &'a [Person],
     pub votes: &'a [Vote],
     pub risks: &'a [Risk],
@@ -42,8 +44,9 @@ pub fn decision_path(number: i32, version: i32) -> String {
 }
 
 pub fn decision(record: &Record<'_>) -> String {
-    let Record { number, version, title, path, summary, authors, votes, risks, open, by, at, content_hash, pictures_hash, imported } =
-        record;
+    let Record {
+        number, version, title, path, summary, authors, votes, risks, open, by, at, content_hash, pictures_hash, imported, ..
+    } = record;
     let mut out = format!("{MARK}\n# Decision: {}\n\n", escape(title));
     if !summary.is_empty() {
         let _ = write!(out, "{}\n\n", escape(summary));
@@ -60,6 +63,10 @@ pub fn decision(record: &Record<'_>) -> String {
     ];
     for (term, value) in facts.into_iter().filter(|(_, value)| !value.is_empty()) {
         let _ = writeln!(out, "- {term}: {}", escape(&value));
+    }
+    if let Some(current) = record.current_summary {
+        let credit = escape(&format!("{} on {}. No approval covers these words.", current.credit(), current.at.date()));
+        let _ = write!(out, "\n## What holds after this amendment\n\n{}\n\n{credit}\n", escape(&current.words));
     }
     out.push_str(if risks.is_empty() { "" } else { "\n## Risks\n\n" });
     for Risk { words, retired, .. } in *risks {

@@ -1,4 +1,4 @@
-//! Draft comments, replies and suggestions that wait for their author's review. Every query that reads or changes them filters by author.
+//! Draft comments, replies and suggestions that wait for their author's review. Outside `shared`, every query filters by author.
 
 use model::anchor::{AnchorRange, Passage, Surroundings};
 use model::ids::{AccountId, CommentId, ProposalId, ThreadId};
@@ -13,9 +13,11 @@ use crate::{Writer, comments, suggestions, threads};
 
 mod publish;
 mod replies;
+mod shared;
 
 pub use publish::{PublishedDraft, Selection, publish};
 pub use replies::{count_answers, delete_answer, has_reply, insert_reply};
+pub use shared::{list_shared, list_sharers, list_viewers, share};
 
 /// Inserts a draft comment that starts a thread.
 pub async fn insert(db: &mut Writer, new: threads::NewThreadRow<'_>, body: &str) -> sqlx::Result<()> {

@@ -8,6 +8,7 @@ use time::OffsetDateTime;
 use uuid::Uuid;
 
 use crate::Writer;
+use crate::access::parse_role;
 
 /// What somebody is asked to look at.
 #[derive(Clone, Copy)]
@@ -43,20 +44,38 @@ pub struct NewLook {
     pub at: OffsetDateTime,
 }
 
-/// Stores a request of a member or else of an invited person, in place of an earlier one.
-pub async fn upsert(db: &mut Writer, look: NewLook, account: Option<AccountId>, invitation: Option<InvitationId>) -> sqlx::Result<()> {
+/// Stores a request of a member, in place of an earlier one.
+pub async fn upsert(db: &mut Writer, look: NewLook, account: AccountId) -> sqlx::Result<()> {
     let query = sqlx::query!(
         "
-        insert into looks (id, team, proposal, account, invitation, asked_by, asked_at) values ($1, $2, $3, $4, $5, $6, $7)
-        on conflict (proposal, account, invitation) do update set asked_by = $6, asked_at = $7, looked_at = null
+        insert into looks (id, team, proposal, account, asked_by, asked_at) values ($1, $2, $3, $4, $5, $6)
+        on conflict (proposal, account, invitation) do update set asked_by = $5, asked_at = $6, looked_at = null
         ",
         fresh_id(),
         look.team.0,
         look.proposal.0,
-        account.map(|account| account.0),
-        invitation.map(|invitation| invitation.0),
+        account.0,
         look.by.0,
         look.at,
+    );
+    query.execute(&mut **db).await.map(drop)
+}
+
+/// Stores a request of an invited person. The inviter stays its asker, because the inviter's link lets them into a restricted design.
+pub async fn upsert_invited(db: &mut Writer, look: NewLook, invitation: InvitationId, is_review: bool) -> sqlx::Result<()> {
+    let query = sqlx::query!(
+        "
+        insert into looks (id, team, proposal, invitation, asked_by, asked_at, is_review) values ($1, $2, $3, $4, $5, $6, $7)
+        on conflict (proposal, account, invitation) do update set asked_at = $6, is_review = looks.is_review or $7,
+            asked_by = coalesce((select invited_by from invitations where id = $4 and invited_by = looks.asked_by), $5)
+        ",
+        fresh_id(),
+        look.team.0,
+        look.proposal.0,
+        invitation.0,
+        look.by.0,
+        look.at,
+        is_review,
     );
     query.execute(&mut **db).await.map(drop)
 }
@@ -102,20 +121,35 @@ pub async fn mark_looked(db: &mut Writer, proposal: ProposalId, account: Account
     query.execute(&mut **db).await.map(drop)
 }
 
-/// Lists the invited people who are asked to look at a design, while their invitations last.
-pub async fn list_invitees(db: impl PgExecutor<'_>, design: DesignId, now: OffsetDateTime) -> sqlx::Result<Vec<Invitee>> {
+/// Lists the invited people who are asked about a design, or only those who are to `review` a proposal, while their invitations last.
+/// An address is given only if `viewer` is an admin or has typed it.
+pub async fn list_invitees(
+    db: impl PgExecutor<'_>,
+    design: DesignId,
+    review: Option<ProposalId>,
+    viewer: AccountId,
+    now: OffsetDateTime,
+) -> sqlx::Result<Vec<Invitee>> {
     let query = sqlx::query!(
         "
-        select id, email
-        from invitations
-        where id in (select invitation from looks join proposals on proposals.id = looks.proposal where design = $1)
-            and used_at is null and revoked_at is null and expires_at > $2
-        order by created_at, id
+        select invitations.id, invitations.role, case
+            when bool_or(asked_by = $3) or exists (select from members where team = invitations.team and account = $3 and role = 'admin')
+            then email
+        end as email
+        from proposals
+        join looks on looks.proposal = proposals.id
+        join invitations on invitations.id = looks.invitation and used_at is null and revoked_at is null and expires_at > $4
+        where design = $1 and ($2::uuid is null or proposals.id = $2 and is_review and invitations.role <> 'viewer')
+        group by invitations.id
+        order by invitations.created_at, invitations.id
         ",
         design.0,
+        review.map(|proposal| proposal.0),
+        viewer.0,
         now,
     );
-    Ok(query.fetch_all(db).await?.into_iter().map(|row| Invitee { invitation: InvitationId(row.id), email: row.email }).collect())
+    let rows = query.fetch_all(db).await?.into_iter();
+    rows.map(|row| Ok(Invitee { invitation: InvitationId(row.id), email: row.email, role: Some(parse_role(&row.role)?) })).collect()
 }
 
 /// Takes one invited person off a design, or all of them.
@@ -139,6 +173,8 @@ pub struct WaitingLook {
     pub name: String,
     pub asked_by: Uuid,
     pub restricted: bool,
+    /// Whether a review was asked for, and the proposal is still in review.
+    pub is_review: bool,
     /// Whether the asker can still add readers, and either made the link that was used or named the member's confirmed address.
     pub may_enter: bool,
 }
@@ -155,6 +191,7 @@ pub async fn take_waiting(db: &mut Writer, team: TeamId, account: AccountId, now
             and revoked_at is null and expires_at > $3 and (used_by = $2 or used_at is null and is_addressed_to(invitations, accounts))
         returning designs.id as "design!", designs.number as "design_number!", proposals.number as "number!", teams.slug as "slug!",
             accounts.name as "name!", asked_by as "asked_by!", designs.restricted as "restricted!",
+            is_review and proposals.state = 'in_review' as "is_review!",
             (
                 (used_by = $2 and invited_by = asked_by or lower(invitations.email) = lower(accounts.email) and email_confirmed_at is not null)
                 and is_reader(designs.id, asked_by)

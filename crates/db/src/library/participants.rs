@@ -17,6 +17,7 @@ pub async fn list(db: impl PgExecutor<'_>, design: DesignId) -> sqlx::Result<Vec
         person: person(Some(row.id), Some(row.name)),
         involvement: row.ways.0.into_iter().min().unwrap_or(Involvement::Reader),
         reader: row.reader.map(ReaderId),
+        role: row.role.parse().ok(),
     });
     Ok(participants.collect())
 }

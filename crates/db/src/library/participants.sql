@@ -20,11 +20,12 @@ with own as (
     union select author, 'commented' from threads join comments on comments.thread = threads.id where threads.design = $1
     union select account, 'reader' from readers where design = $1
 )
-select accounts.id as "id!", accounts.name as "name!", readers.id as "reader?", jsonb_agg(way) as "ways!: Json<Vec<Involvement>>"
+select accounts.id as "id!", accounts.name as "name!", readers.id as "reader?", members.role as "role!",
+    jsonb_agg(way) as "ways!: Json<Vec<Involvement>>"
 from ways
 join accounts on accounts.id = ways.account and accounts.suspended_at is null
 join designs on designs.id = $1 and readable(designs, accounts.id)
 join members on members.team = designs.team and members.account = accounts.id
 left join readers on readers.design = $1 and readers.account = accounts.id
-group by accounts.id, readers.id
+group by accounts.id, readers.id, members.role
 order by lower(accounts.name), accounts.id

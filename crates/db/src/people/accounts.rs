@@ -198,7 +198,8 @@ pub async fn list_memberships(db: impl PgExecutor<'_>, account: AccountId) -> sq
     let rows = sqlx::query!(
         r#"
         select teams.id, teams.slug, teams.name, teams.device_copies, teams.prefix, roles.role as "role!", roles.is_member as "is_member!",
-            team_state(teams) as "state!", array(select slug from team_slugs where team = teams.id and slug <> teams.slug) as "former_slugs!"
+            team_state(teams) as "state!", array(select slug from team_slugs where team = teams.id and slug <> teams.slug) as "former_slugs!",
+            not teams.open and not exists (select from members where team = teams.id and account <> $1) as "is_alone!"
         from roles
         join teams on teams.id = roles.team
         where roles.account = $1
@@ -220,6 +221,7 @@ pub async fn list_memberships(db: impl PgExecutor<'_>, account: AccountId) -> sq
                 prefix: row.prefix,
                 state: parse_enum(&row.state)?,
                 former_slugs: row.former_slugs,
+                is_alone: row.is_alone,
             })
         })
         .collect()

@@ -60,7 +60,15 @@ pub async fn insert(db: &mut Writer, invitation: NewInvitation<'_>) -> sqlx::Res
 pub async fn find_by_token(db: impl PgExecutor<'_>, token_hash: &[u8], now: OffsetDateTime) -> sqlx::Result<Option<InvitationPreview>> {
     let row = sqlx::query!(
         r#"
-        select teams.name as team, invitations.role, accounts.name as by, invitations.email
+        select teams.name as team, invitations.role, accounts.name as by, invitations.email, (
+            select concat('/teams/', teams.slug, '/designs/', designs.number, '/proposals/' || nullif(proposals.number, 1))
+            from looks
+            join proposals on proposals.id = looks.proposal
+            join designs on designs.id = proposals.design and (not designs.restricted or looks.asked_by = invitations.invited_by)
+            where looks.invitation = invitations.id
+            order by looks.is_review desc, looks.asked_at desc
+            limit 1
+        ) as design
         from invitations
         join teams on teams.id = invitations.team
         join accounts on accounts.id = invitations.invited_by
@@ -72,7 +80,8 @@ pub async fn find_by_token(db: impl PgExecutor<'_>, token_hash: &[u8], now: Offs
     )
     .fetch_optional(db)
     .await?;
-    row.map(|row| Ok(InvitationPreview { team: row.team, role: parse_role(&row.role)?, by: row.by, email: row.email })).transpose()
+    row.map(|row| Ok(InvitationPreview { team: row.team, role: parse_role(&row.role)?, by: row.by, email: row.email, design: row.design }))
+        .transpose()
 }
 
 /// Marks a link as used and returns its team, role and inviter. It is one statement, so only one of two concurrent uses succeeds.
@@ -119,6 +128,29 @@ pub async fn list_by_team(db: impl PgExecutor<'_>, team: TeamId, now: OffsetDate
             Ok(Invitation { id: InvitationId(row.id), email: row.email, role, by: row.by, expires: row.expires_at, mail: None })
         })
         .collect()
+}
+
+/// Returns `None` if the team has no such valid invitation.
+pub async fn update_role(
+    db: &mut Writer,
+    team: TeamId,
+    id: InvitationId,
+    role: Role,
+    now: OffsetDateTime,
+) -> sqlx::Result<Option<RenewedInvitation>> {
+    let query = sqlx::query_as!(
+        RenewedInvitation,
+        "
+        update invitations set role = $3
+        where team = $1 and id = $2 and used_at is null and revoked_at is null and expires_at > $4
+        returning role, email
+        ",
+        team.0,
+        id.0,
+        role.as_str(),
+        now,
+    );
+    query.fetch_optional(&mut **db).await
 }
 
 /// Returns the team of a link, whether or not it is valid.

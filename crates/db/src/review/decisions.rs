@@ -21,6 +21,7 @@ mod gate;
 mod leading;
 mod resolved_threads;
 mod retired_risks;
+mod summaries;
 
 pub use exchanges::{OutcomeRow, list_conclusions, list_exchanges, list_outcomes};
 pub use follow_ups::{
@@ -29,6 +30,7 @@ pub use follow_ups::{
 pub use leading::{DecisionBrief, filter_resolved, find_refusal, find_state_reason, list_briefs, list_people};
 pub use resolved_threads::save_resolved_threads;
 pub use retired_risks::{list_retirements, retire_risk};
+pub use summaries::{insert_summary, list_summaries};
 
 pub struct NewVersion<'a> {
     pub design: DesignId,

@@ -57,6 +57,8 @@ pub async fn load(db: impl PgExecutor<'_>, proposals: &[ProposalId], viewer: Acc
             more_awaited: usize::try_from(row.awaited_count).unwrap_or_default().saturating_sub(awaited.len()),
             awaited,
             awaited_for: row.awaited_for,
+            invited: usize::try_from(row.invited).unwrap_or_default(),
+            has_shared_answers: row.sees_answers,
             is_overdue: row.is_overdue && row.awaited_count > 0,
         };
         StepRow { proposal: ProposalId(row.id), facts, edit_stamp: row.edit_stamp }

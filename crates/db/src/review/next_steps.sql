@@ -8,6 +8,12 @@ select proposals.id as "id!", coalesce(newest.number, 0) as "revision!", conflic
     end as "edit_stamp?",
     coalesce(viewer.role in ('editor', 'admin'), false) as "may_edit!",
     coalesce(viewer.role <> 'viewer' and drafts.count > 0, false) as "has_drafts!", drafts.answers > 0 as "has_answers!",
+    exists (select from shared_answers where proposal = proposals.id and sees_answer(shared_answers, $2)) as "sees_answers!",
+    (
+        select count(*) from looks
+        join invitations on invitations.id = looks.invitation and invitations.role <> 'viewer'
+        where looks.proposal = proposals.id and is_review and used_at is null and revoked_at is null and expires_at > $3
+    ) as "invited!",
     (
         select jsonb_agg(
             jsonb_build_object('id', accounts.id, 'name', accounts.name)

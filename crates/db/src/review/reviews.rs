@@ -15,6 +15,10 @@ use crate::Writer;
 use crate::batch::{column, group};
 use crate::decode::{parse_enum, person};
 
+mod points;
+
+pub use points::{list_open_points, list_parts, list_rechecked, update_point};
+
 pub struct NewReview<'a> {
     pub id: ReviewId,
     pub proposal: ProposalId,

@@ -46,6 +46,34 @@ pub async fn list_responsible(db: impl PgExecutor<'_>, proposal: ProposalId, seq
     Ok(query.fetch_all(db).await?.into_iter().map(AccountId).collect())
 }
 
+/// Lists who has changed the text or a picture since a revision, the first writer first. Where the log has been compacted since, everybody
+/// from those writing sessions counts, because a missing author could approve their own words.
+pub async fn list_since(db: impl PgExecutor<'_>, proposal: ProposalId, revision: i32) -> sqlx::Result<Vec<AccountId>> {
+    let query = sqlx::query_scalar!(
+        r#"
+        select accounts.id as "id!"
+        from revisions as sent
+        cross join lateral (
+            select account, at from updates where document = $1 and seq > sent.seq
+            union all
+            select account, first_at from contributions where document = $1 and first_seq > sent.seq
+            union all
+            select account, at from history where proposal = $1 and verb = 'picture' and at > sent.created_at
+            union all
+            select unnest(authors), ended_at from checkpoints
+            where document = $1 and seq > sent.seq and not exists (select from updates where document = $1 and seq = sent.seq + 1)
+        ) as edits
+        join accounts on accounts.id = edits.account
+        where sent.proposal = $1 and sent.number = $2
+        group by accounts.id
+        order by min(edits.at), accounts.id
+        "#,
+        proposal.0,
+        revision,
+    );
+    Ok(query.fetch_all(db).await?.into_iter().map(AccountId).collect())
+}
+
 /// Makes these distinct accounts authors from the document's head on, for a change that is not in its log.
 pub async fn insert(db: &mut Writer, document: ProposalId, authors: &[AccountId], at: OffsetDateTime) -> sqlx::Result<()> {
     let (accounts, clients): (Vec<_>, Vec<_>) = authors.iter().map(|author| (author.0, deletion_client(*author).cast_signed())).unzip();

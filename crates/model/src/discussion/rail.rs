@@ -5,11 +5,13 @@ mod filter;
 pub use filter::ThreadFilter;
 
 use crate::ids::ThreadId;
-use crate::thread::{Anchor, PointState, Round, Thread, ThreadPlace};
+use crate::thread::{Anchor, PointState, ReviewPart, Round, Thread, ThreadPlace};
 
 /// In the rail's order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Group {
+    /// The summaries of requests for changes.
+    Summary,
     Detached,
     Whole,
     Passage,
@@ -39,6 +41,7 @@ pub fn list(threads: &[Thread], places: &[ThreadPlace], filter: ThreadFilter, ro
 pub fn locate(thread: &Thread, places: &[ThreadPlace]) -> (Group, u32) {
     match (find_place(places, thread.id).map(|place| place.new), &thread.anchor) {
         (Some(Some((from, _))), _) | (None, &Anchor::At { from, .. }) => (Group::Passage, from),
+        (None, Anchor::Whole) if thread.in_review == Some(ReviewPart::Summary) => (Group::Summary, 0),
         (None, Anchor::Whole) => (Group::Whole, 0),
         (Some(None), _) | (None, Anchor::Detached) => (Group::Detached, 0),
     }
@@ -48,11 +51,11 @@ pub fn find_place(places: &[ThreadPlace], thread: ThreadId) -> Option<&ThreadPla
     places.binary_search_by_key(&thread, |place| place.thread).ok().map(|at| &places[at])
 }
 
-/// Returns "3 to check" or "4 to answer", or else "2 settled".
-pub fn describe_due(listed: &[ListedThread]) -> String {
+/// Returns "3 to check" or "4 to answer", or else "2 settled". Unseen changes are to be checked too.
+pub fn describe_due(listed: &[ListedThread], unseen: usize) -> String {
     let count = |state| listed.iter().filter(|one| one.state == state).count();
     let agreed = listed.iter().filter(|one| one.state == PointState::ToAnswer && one.is_agreed).count();
-    match (count(PointState::ToAnswer) - agreed, count(PointState::ToCheck)) {
+    match (count(PointState::ToAnswer) - agreed, count(PointState::ToCheck) + unseen) {
         (0, 0) if agreed > 0 => format!("{agreed} settled"),
         (0, 0) => String::new(),
         (answers, 0) => format!("{answers} to answer"),
@@ -73,7 +76,7 @@ mod tests {
     fn an_agreed_point_needs_no_answer_and_a_resolved_one_nothing() {
         let (open, agreed, settled) =
             (point(PointState::ToAnswer, false), point(PointState::ToAnswer, true), point(PointState::Settled, false));
-        assert_eq!([describe_due(&[open, agreed]), describe_due(&[agreed, settled])], ["1 to answer", "1 settled"]);
+        assert_eq!([describe_due(&[open, agreed], 0), describe_due(&[agreed, settled], 0)], ["1 to answer", "1 settled"]);
         let heading = |listed: &[ListedThread]| ThreadFilter::Yours.heading(listed, false);
         assert_eq!([heading(&[open, settled]), heading(&[settled])], ["2 points for you", "No points left for you"]);
     }

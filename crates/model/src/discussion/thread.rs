@@ -7,7 +7,7 @@ mod turn;
 mod wire;
 
 pub use drafts::describe_drafts;
-pub use place::{PointDiff, ThreadPlace, points_to_compare, text_to_compare};
+pub use place::{Blocks, OtherChanges, PointDiff, ThreadPlace, points_to_compare, text_to_compare};
 pub use point::{Outcome, PointState, Round};
 use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
@@ -141,13 +141,27 @@ pub struct Thread {
     pub suggestion: Option<Suggestion>,
     /// Oldest first. Empty only for a suggestion without comments.
     pub comments: Vec<Comment>,
+    /// Set if its starter has finished a review since.
+    #[serde(default)]
+    pub in_review: Option<ReviewPart>,
+}
+
+/// What a thread is to a finished review.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum ReviewPart {
+    /// The summary of a request for changes.
+    Summary,
+    Comment,
 }
 
 impl Thread {
     /// Compares all but the anchors, whose offsets change whenever somebody types above the passage.
     pub fn reads_like(&self, other: &Self) -> bool {
-        let Self { id, draft, kind, anchor: _, quote, revision, resolved, answered, assignee, due, yours, suggestion, comments } = self;
-        (*id, *draft, *kind, *revision, *yours) == (other.id, other.draft, other.kind, other.revision, other.yours)
+        let Self { id, draft, kind, anchor: _, quote, revision, resolved, answered, assignee, due, yours, suggestion, comments, in_review } =
+            self;
+        (*id, *draft, *kind, *revision, *yours, *in_review)
+            == (other.id, other.draft, other.kind, other.revision, other.yours, other.in_review)
             && (resolved, answered, assignee, due) == (&other.resolved, &other.answered, &other.assignee, &other.due)
             && (quote, suggestion, comments) == (&other.quote, &other.suggestion, &other.comments)
     }
@@ -191,10 +205,13 @@ pub struct Resolution {
 /// A comment in a thread.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(from = "wire::WireComment", into = "wire::WireComment")]
+#[expect(clippy::struct_excessive_bools, reason = "the flags are independent of each other")]
 pub struct Comment {
     pub id: CommentId,
-    /// Whether it is a draft in the caller's review, which no one else sees yet.
+    /// Whether it is not sent yet. Only its writer sees it, unless it is shared.
     pub draft: bool,
+    /// Whether it is an author's unsent answer, which the other authors see and can send.
+    pub is_shared: bool,
     pub by: Person,
     /// Rendered and sanitised.
     pub html: String,
@@ -270,6 +287,7 @@ mod tests {
     fn thread(number: u128, anchor: Anchor) -> Thread {
         let id = ThreadId(uuid::Uuid::from_u128(number));
         Thread {
+            in_review: None,
             id,
             draft: false,
             kind: Kind::Nit,

@@ -126,6 +126,9 @@ pub struct EntryThread {
     pub change: Option<String>,
     /// Oldest first.
     pub comments: Vec<Comment>,
+    /// When a settled point was resolved.
+    #[serde(default, with = "time::serde::rfc3339::option")]
+    pub settled: Option<OffsetDateTime>,
 }
 
 /// Some words of a change, as plain text.

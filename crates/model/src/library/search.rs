@@ -107,6 +107,9 @@ pub struct SearchResult {
     pub at: OffsetDateTime,
     /// Higher is better. Comparable only within one search.
     pub score: f64,
+    /// The words that the design leads with, if it was amended.
+    #[serde(default)]
+    pub today: Option<String>,
 }
 
 /// What a comment's row has that a design's row lacks.
@@ -139,4 +142,7 @@ pub struct EarlierDecision {
     pub link: String,
     /// How alike the two texts are, from 0 to 1.
     pub score: f64,
+    /// The words that the design leads with, if it was amended.
+    #[serde(default)]
+    pub today: Option<String>,
 }

@@ -47,14 +47,20 @@ pub struct Participant {
     pub involvement: Involvement,
     /// Their own place among the readers of a restricted design.
     pub reader: Option<ReaderId>,
+    /// In the team.
+    #[serde(default)]
+    pub role: Option<Role>,
 }
 
 /// Somebody who is asked to take a look once they have joined the team.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Invitee {
     pub invitation: InvitationId,
-    /// Only admins are told.
+    /// Only admins and whoever asked are told.
     pub email: Option<String>,
+    /// In the team.
+    #[serde(default)]
+    pub role: Option<Role>,
 }
 
 /// Who can see a design.

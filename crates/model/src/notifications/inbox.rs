@@ -294,6 +294,9 @@ pub struct InboxDetail {
     /// Set in the entry that tells an author of a decision.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub decided: Option<Decided>,
+    /// Whether a request for access stands for an invitation that could not let its person in.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub joined: bool,
 }
 
 /// A row in an inbox list.

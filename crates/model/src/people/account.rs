@@ -104,6 +104,9 @@ pub struct Membership {
     /// Its earlier names in URLs, which lead to it.
     #[serde(default)]
     pub former_slugs: Vec<String>,
+    /// Whether the user is the team's only member, and nobody else can read it.
+    #[serde(default)]
+    pub is_alone: bool,
 }
 
 /// A browser in which the user is signed in.
@@ -134,4 +137,7 @@ pub struct InvitationPreview {
     pub by: String,
     /// The invited e-mail address, used to prefill the form.
     pub email: Option<String>,
+    /// The path of what the invited person is asked to read.
+    #[serde(default)]
+    pub design: Option<String>,
 }

@@ -7,7 +7,7 @@ mod standing;
 pub use leading::{Acceptance, AcceptedRisk, FollowUp, LeadingDecision, Refusal};
 pub use outcome::{Fate, MAX_ADDED_RISKS, MAX_SUMMARY, MAX_WORDS, MergeChoices, OpenPoint, ThreadOutcome};
 use serde::{Deserialize, Serialize};
-pub use standing::{Amendment, FirstDecision, Retirement, Risk, Standing};
+pub use standing::{Amendment, FirstDecision, Lead, Retirement, Risk, Standing, Summary};
 use time::OffsetDateTime;
 
 use super::gate::Gate;
@@ -49,6 +49,9 @@ pub struct Decision {
     /// What was decided and why, if the merge said so.
     #[serde(default)]
     pub summary: Option<String>,
+    /// What was said to hold after this amendment.
+    #[serde(default)]
+    pub current_summary: Option<Summary>,
     /// The number of the merged proposal.
     pub proposal: i32,
     /// The number of the merged revision.

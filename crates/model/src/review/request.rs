@@ -58,6 +58,19 @@ pub struct Candidate {
     pub wrote: bool,
 }
 
+/// What the sender of a live text should know first.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct SendAdvice {
+    /// Who would be asked as an owner.
+    pub owners: Vec<Person>,
+    /// Who has written in the text, so that their approval would not count.
+    pub authors: Vec<Person>,
+    /// The possible reviewers whose settled blocking point lies on changed words, each with the start of that point.
+    pub objectors: Vec<(Person, String)>,
+    /// The headings of the template's sections that are still empty, or still have its example.
+    pub unused: Vec<String>,
+}
+
 /// One reason why a person is asked to review.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ReviewRequest {

@@ -225,6 +225,12 @@ pub struct ProposalPage {
     /// `None` once it is merged, closed or archived.
     #[serde(default)]
     pub next: Option<NextStep>,
+    /// Set in a draft that began with edits of the caller's which a merge left out.
+    #[serde(default)]
+    pub left_out: Option<LeftOut>,
+    /// The number of the open proposal to which this one's merge moved the caller's edits, and the UTF-16 offset of their end there.
+    #[serde(default)]
+    pub moved_edits: Option<(i32, u32)>,
 }
 
 impl ProposalPage {
@@ -295,6 +301,14 @@ impl RenderedText {
     pub fn reading_minutes(&self) -> u32 {
         crate::outline::reading_minutes(self.words)
     }
+}
+
+/// A merge that left later edits out.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct LeftOut {
+    pub by: Person,
+    pub revision: i32,
+    pub version: i32,
 }
 
 /// The result of a merge.

@@ -1,15 +1,20 @@
 //! The small diff of one commented passage: the blocks that it touches ([`units`]), word by word ([`pieces`]), shortened ([`cut`]) and
 //! written as inline HTML ([`html`]).
 
+use model::thread::Blocks;
+
+use self::nearby::FreeChanges;
 use self::pairs::Pairs;
 use self::pieces::{Compared, Content, Piece, Role};
 use self::units::{Selection, Units};
 use crate::diff::{Hunk, trimmed};
 use crate::targets::Targets;
 use crate::tree;
+use crate::utf16::Utf16Offsets;
 
 mod cut;
 mod html;
+mod nearby;
 mod pairs;
 mod pieces;
 mod units;
@@ -21,26 +26,39 @@ pub struct Excerpt {
     pub html: String,
     /// Whether the blocks that the passage touches differ, have moved or have a new neighbour.
     pub changed: bool,
+    /// The heading above the passage.
+    pub section: String,
+    /// The section's nearest changed blocks that are no point's passage, each written like `html`.
+    pub nearby: Vec<String>,
+    /// The blocks whose changes `html` shows whole.
+    pub shown: Blocks,
+    /// The same for `nearby`.
+    pub shown_nearby: Blocks,
 }
 
-/// Returns an excerpt for each pair of byte ranges.
-pub fn of(old: &str, new: &str, passages: &[Hunk], targets: &Targets) -> Vec<Excerpt> {
+/// Returns an excerpt for each pair of byte ranges. `points` are the passages of all points, which `nearby` leaves out.
+pub fn of(old: &str, new: &str, passages: &[Hunk], points: &[Hunk], targets: &Targets) -> Vec<Excerpt> {
     match passages {
         [] => Vec::new(),
         [passage] if passage.old == (0..old.len()) && !new[passage.new.clone()].trim().is_empty() => {
             // A quote may be half a table row or half an emphasis, so it is parsed in the place of what it became.
             let (quote, place) = (old.trim(), trimmed(new, &passage.new));
             let restored = [&new[..place.start], quote, &new[place.end..]].concat();
-            compare(&restored, new, &[Hunk { old: place.start..place.start + quote.len(), new: place }], targets)
+            compare(&restored, new, &[Hunk { old: place.start..place.start + quote.len(), new: place }], &[], targets)
         }
-        _ => compare(old, new, passages, targets),
+        _ => compare(old, new, passages, points, targets),
     }
 }
 
-fn compare(old: &str, new: &str, passages: &[Hunk], targets: &Targets) -> Vec<Excerpt> {
+fn compare(old: &str, new: &str, passages: &[Hunk], points: &[Hunk], targets: &Targets) -> Vec<Excerpt> {
     let (before, after) = (tree::build_with_links(old, targets).blocks, tree::build_with_links(new, targets).blocks);
     let pairs = Pairs::new(&before, &after);
     let (before, after) = (Units::new(old, &before), Units::new(new, &after));
+    let (free, offsets) = (FreeChanges::new(&before, &after, &pairs, points), [old, new].map(Utf16Offsets::new));
+    let to_blocks = |lines: Vec<&Hunk>| Blocks {
+        old: lines.iter().map(|one| (offsets[0].at(one.old.start), offsets[0].at(one.old.end))).collect(),
+        new: lines.iter().map(|one| (offsets[1].at(one.new.start), offsets[1].at(one.new.end))).collect(),
+    };
     let mut passages = passages.to_vec();
     let mut selections: Vec<(Selection, usize)> =
         passages.iter_mut().map(|passage| Selection::new(&before, &after, &pairs, passage)).zip(0..).collect();
@@ -58,12 +76,25 @@ fn compare(old: &str, new: &str, passages: &[Hunk], targets: &Targets) -> Vec<Ex
         let is_same = !compared.is_changed() && note.is_none();
         // A point is often answered by a new paragraph beside its own.
         let extra = if is_same { after.extra_around(&selection.new, &pairs) } else { Default::default() };
+        let lines = Hunk { old: before.lines(&old_blocks), new: after.lines(&[&extra[0][..], &new_blocks, &extra[1]].concat()) };
         let [above, below] = extra.map(|blocks| (!blocks.is_empty()).then(|| Compared::new(&[], &blocks)));
         for &(_, index) in group {
-            let (pieces, start) = between(above.as_ref(), compared.pieces(&passages[index]), below.as_ref());
-            let mut pieces = cut::shorten(&pieces, start, selection.is_cut);
+            let (all, start) = between(above.as_ref(), compared.pieces(&passages[index]), below.as_ref());
+            let mut pieces = cut::shorten(&all, start, selection.is_cut);
+            let is_whole = cut::is_whole(&all, &pieces);
             pieces.extend(note.map(|note| (Role::Note, Content::Text(note))));
-            excerpts[index] = Excerpt { html: html::write(&pieces), changed: !is_same || above.is_some() || below.is_some() };
+            let at = passages[index].new.start;
+            let (heading, section) = after.section_at(at);
+            let nearby: Vec<_> = free.near(at, &section, &lines).collect();
+            let changed = !is_same || above.is_some() || below.is_some();
+            excerpts[index] = Excerpt {
+                html: html::write(&pieces),
+                changed,
+                section: heading.to_owned(),
+                nearby: nearby.iter().map(|(html, _)| html.clone()).collect(),
+                shown: to_blocks(Vec::from_iter((changed && is_whole).then_some(&lines))),
+                shown_nearby: to_blocks(nearby.iter().filter_map(|(_, lines)| lines.as_ref()).collect()),
+            };
         }
     }
     excerpts

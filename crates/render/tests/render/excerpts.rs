@@ -13,13 +13,13 @@ fn excerpt(old: &str, new: &str, passage: &str) -> Excerpt {
 
 #[track_caller]
 fn assert_changed(old: &str, new: &str, passage: &str, html: &str) {
-    assert_eq!(excerpt(old, new, passage), Excerpt { html: html.into(), changed: true });
+    assert_eq!(words(excerpt(old, new, passage)), (html.into(), true));
 }
 
 #[test]
 fn an_unchanged_passage_is_marked_whatever_changed_in_other_blocks() {
     let found = excerpt("# A\n\n- It waits *60 s* at most.\n- Old.", "# B\n\n- It waits *60 s* at most.\n- New.", "waits *60 s*");
-    assert_eq!(found, Excerpt { html: "It <mark>waits <em>60 s</em></mark> at most.".into(), changed: false });
+    assert_eq!(words(found), ("It <mark>waits <em>60 s</em></mark> at most.".into(), false));
 }
 
 #[test]
@@ -52,7 +52,7 @@ fn a_moved_sentence_is_inserted_in_its_new_paragraph_as_on_the_page() {
     let (first, second, moved) = ("Keys are kept for a whole day.", "The ledger books each payment once.", "A sweeper voids them.");
     let (old, new) = (format!("{first} {moved}\n\n## Next\n\n{second}"), format!("{first}\n\n## Next\n\n{second} {moved}"));
     let html = format!("{second}<ins> {moved}</ins><span class=\"diff-note\">Moved here</span>");
-    assert_eq!(followed(&old, &new, moved), Excerpt { html, changed: true });
+    assert_eq!(words(followed(&old, &new, moved)), (html, true));
     let page = render::compare(&old, &new, model::diff::DiffMode::Rendered).html;
     assert!(page.split_once("<ins").unwrap().1.contains(moved), "{page:?}");
 }
@@ -64,7 +64,7 @@ fn a_moved_paragraph_item_or_row_says_so_and_the_others_do_not() {
         let text = |order: [usize; 4]| head.to_owned() + &order.map(|at| format!("{before}{}{after}", names[at])).concat();
         let (old, new) = (text([0, 1, 2, 3]), text([1, 2, 3, 0]));
         let html = "<mark>Alpha</mark> goes first<span class=\"diff-note\">Moved here</span>".into();
-        assert_eq!(followed(&old, &new, "Alpha"), Excerpt { html, changed: true }, "{new}");
+        assert_eq!(words(followed(&old, &new, "Alpha")), (html, true), "{new}");
         assert!(!followed(&old, &new, "Delta").changed, "{new}");
     }
 }
@@ -148,7 +148,7 @@ proptest! {
     ) {
         let excerpts = render::excerpts(&old, &new, &ranges, &Targets::default());
         prop_assert_eq!(excerpts.len(), ranges.len());
-        for Excerpt { html, changed } in excerpts {
+        for Excerpt { html, changed, .. } in excerpts {
             html::check_safe(&html)?;
             prop_assert!(["<h", "<p", "<div", "<t", "<img", " id=\"", " data-s", " data-b"].iter().all(|part| !html.contains(part)), "{}", html);
             prop_assert!(changed || !(html.contains("<del") || html.contains("<ins")), "{}", html);
@@ -159,4 +159,8 @@ proptest! {
     fn nothing_changed_in_an_unchanged_text(text in text(), range in (0..200_u32, 0..300_u32)) {
         prop_assert!(!render::excerpts(&text, &text, &[(range, range)], &Targets::default())[0].changed);
     }
+}
+
+fn words(Excerpt { html, changed, .. }: Excerpt) -> (String, bool) {
+    (html, changed)
 }

@@ -51,13 +51,7 @@ pub async fn create(db: &PgPool, service: &Service) -> (Caller, ProposalId) {
     for revision in 0..REVISIONS {
         let edit = ServerEdit { account: Some(author.account), cause: None, change: TextChange::Text(text(revision)) };
         service.rooms().edit(proposal, edit).await.expect("an edit");
-        service
-            .call(
-                &author,
-                SendForReview { proposal, reviewers: Vec::new(), due: None, editorial: false, note: String::new(), sections: vec![] },
-            )
-            .await
-            .expect("a revision");
+        service.call(&author, SendForReview::new(proposal, Vec::new())).await.expect("a revision");
     }
     insert_reviews_and_threads(db, proposal, &reviewers).await;
     (author, proposal)

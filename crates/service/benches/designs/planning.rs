@@ -45,7 +45,7 @@ async fn review_a_design(service: &Service, caller: &Caller) {
     }
     let import = DesignImport { title: "Ledger".into(), markdown: b"# Ledger\n\nIt is written twice.\n".into(), restricted: false };
     let proposal = service.import_design(caller, SLUG, import).await.expect("a design").proposal;
-    let send = SendForReview { proposal, reviewers: vec![], due: None, editorial: false, note: String::new(), sections: vec![] };
+    let send = SendForReview::new(proposal, vec![]);
     service.call(caller, send).await.expect("a revision");
     service.call(caller, ReadProposal { proposal, side: Live }).await.expect("a text");
     service.call(caller, GetOutline { proposal, from: None, to: Live }).await.expect("an outline");

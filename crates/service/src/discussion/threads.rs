@@ -36,6 +36,7 @@ pub(crate) mod repeats;
 pub(crate) mod replies;
 pub(crate) mod resolve;
 pub(crate) mod start;
+pub(crate) mod summaries;
 mod why;
 mod withdraw;
 

@@ -34,12 +34,26 @@ pub fn parse(list: &str) -> Result<Vec<String>> {
     Ok(emails)
 }
 
+/// Splits a list of names and addresses. Each entry keeps the separator after it, and `Lovelace, Ada <ada@example.org>` is one entry.
+pub fn entries(list: &str) -> Vec<String> {
+    let (parts, mut entries, mut surname) = (split(list), Vec::new(), "");
+    for (index, part) in parts.iter().enumerate() {
+        // Several words are more likely a colleague's full name, which must not vanish.
+        if is_surname(part, parts.get(index + 1).copied()) && !part.trim().contains(' ') {
+            surname = part;
+        } else {
+            entries.push(format!("{}{part}", std::mem::take(&mut surname)));
+        }
+    }
+    entries
+}
+
 fn not_an_address(entry: &str) -> Error {
     let entry: String = entry.chars().filter(|letter| !letter.is_control()).take(100).collect();
     Error::invalid("emails", format!("“{entry}” is not an e-mail address. Fix or remove it. Nobody was invited yet."))
 }
 
-fn is_separator(letter: char) -> bool {
+pub fn is_separator(letter: char) -> bool {
     matches!(letter, ',' | ';' | '，' | '；' | '\n' | '\r')
 }
 

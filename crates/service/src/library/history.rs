@@ -37,7 +37,9 @@ fn entry(design_path: &str, row: HistoryRow) -> HistoryEntry {
     let event = Event::from_row(&row.verb, &row.detail);
     let tab = |tab: &str| row.proposal.map(|number| format!("{design_path}/proposals/{number}/{tab}"));
     let link = match event {
-        Event::Merged { version, .. } | Event::RiskRetired { version, .. } => Some(format!("{design_path}/decisions/{version}")),
+        Event::Merged { version, .. } | Event::RiskRetired { version, .. } | Event::Summarised { version, .. } => {
+            Some(format!("{design_path}/decisions/{version}"))
+        }
         _ => tab("read"),
     };
     // A command has no account.

@@ -6,7 +6,7 @@ use model::account::{Caller, Person};
 use model::design::Reader;
 use model::ids::ProposalId;
 use model::role::Permission;
-use model::sharing::{Contact, Contacts, Invitee, Involvement, Participant, Sharing, Visibility};
+use model::sharing::{Contact, Contacts, Involvement, Participant, Sharing, Visibility};
 use render::search::fold::fold;
 
 use crate::input::identifiers;
@@ -35,7 +35,6 @@ impl Handle<GetSharing> for Service {
         people.sort_by_key(|one| (one.person.id != Some(caller.account), one.involvement));
         let others: Vec<Participant> = readers.into_iter().flatten().filter_map(|reader| as_unlisted(reader, &people)).collect();
         people.extend(others);
-        let hide_address = |one: Invitee| Invitee { email: one.email.filter(|_| grant.role.may(Permission::Administer)), ..one };
         let with_guests = audience.merged.filter(|_| proposal.is_none()).unwrap_or(subject.proposal);
         let below = if subject.is_main { String::new() } else { format!("/proposals/{}", subject.number) };
         Ok(Sharing {
@@ -43,7 +42,7 @@ impl Handle<GetSharing> for Service {
             me: Person { id: Some(caller.account), name: caller.name.clone(), via: None },
             team: audience.team,
             people,
-            invited: db::looks::list_invitees(&self.db, design, self.clock.now()).await?.into_iter().map(hide_address).collect(),
+            invited: db::looks::list_invitees(&self.db, design, None, caller.account, self.clock.now()).await?,
             visibility,
             members: u32::try_from(audience.members).unwrap_or(u32::MAX),
             admins: audience.admins.join(" or "),
@@ -89,7 +88,12 @@ impl Handle<FindContacts> for Service {
 /// Returns a reader who is none of these people: a group, or somebody who is suspended.
 fn as_unlisted(Reader { id, name }: Reader, people: &[Participant]) -> Option<Participant> {
     let is_unlisted = people.iter().all(|one| one.reader != Some(id));
-    is_unlisted.then_some(Participant { person: Person { id: None, name, via: None }, involvement: Involvement::Reader, reader: Some(id) })
+    is_unlisted.then_some(Participant {
+        person: Person { id: None, name, via: None },
+        involvement: Involvement::Reader,
+        reader: Some(id),
+        role: None,
+    })
 }
 
 /// Returns the address in `Sam Okafor <sam@example.com>`, as mail programs copy it, and any other text as it is.

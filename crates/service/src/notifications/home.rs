@@ -89,6 +89,7 @@ impl Service {
         let describe = |row: db::home::ProposalRow| {
             let team = teams.iter().find(|team| team.team.0 == row.team)?;
             let Progress { status, facts } = progress.remove(&ProposalId(row.id))?;
+            let facts = facts.map(|facts| facts.seen_by(caller));
             let turn = row.turn.and_then(|id| entries.remove(&id));
             Some(Listed { row, status, next: facts.as_ref().map(StepFacts::next_step), facts, team, now }.describe(turn))
         };

@@ -78,6 +78,7 @@ actions! {
         AddressDisputed "address_disputed" "Someone else came with this address",
         DisputeDismissed "dispute_dismissed" "Dispute about the address dismissed",
         Invited "invited" "Invitation created",
+        InvitationChanged "invitation_changed" "Invitation’s role changed",
         InvitationResent "invitation_resent" "Invitation sent again",
         EventsExported "events_exported" "Security events exported",
         AccessAsked "access_asked" "Asked for access to a restricted design",

@@ -25,7 +25,8 @@ use crate::{Error, Handle, Result, Service};
 mod leading;
 pub(super) mod risks;
 mod standing;
-pub(super) mod words;
+pub(super) mod summary;
+pub(crate) mod words;
 
 const PAGE_SIZE: i64 = 50;
 
@@ -75,6 +76,7 @@ impl Handle<GetDecision> for Service {
             title: row.title,
             why: row.why,
             summary: row.summary,
+            current_summary: self.find_summary(design, version).await?,
             proposal: row.proposal,
             revision: row.revision,
             content_hash: data_encoding::HEXLOWER.encode(&row.content_hash),

@@ -11,21 +11,26 @@ use db::decisions::NewVersion;
 use db::inbox::DoneFilter;
 use db::revisions::RevisionRow;
 use model::account::Caller;
-use model::decision::MAX_SUMMARY;
+use model::decision::{MAX_SUMMARY, MAX_WORDS, Risk};
+use model::ids::{ProposalId, RiskId};
 use model::inbox::{Decided, InboxDetail, WatchEvent};
 use model::input::text_fields;
 use model::proposal::MergeResult;
 use model::role::Permission;
+use model::sentence::truncate_quote;
 use rooms::lineage;
 
 use self::conclusions::Conclusions;
+use super::decisions::risks::retire;
+use super::decisions::summary::confirm_or_rewrite;
 use super::gate_input::GateInput;
 use crate::blocking::run_cpu;
 use crate::change::Change;
+use crate::discussion::threads::publish::publish_shared;
 use crate::jobs::Job;
 use crate::library::designs::title;
 use crate::library::history::Event;
-use crate::{Handle, Result, Service};
+use crate::{Error, Handle, Result, Service};
 
 mod choices;
 mod conclusions;
@@ -46,16 +51,16 @@ struct PreparedMerge {
 
 #[async_trait]
 impl Handle<MergeProposal> for Service {
-    async fn handle(
-        &self,
-        caller: &Caller,
-        MergeProposal { proposal, revision, summary, outcomes: given, risks }: MergeProposal,
-    ) -> Result<MergeResult> {
+    async fn handle(&self, caller: &Caller, request: MergeProposal) -> Result<MergeResult> {
+        let MergeProposal { proposal, revision, summary, outcomes: given, risks, still_holds, current_summary, retire: ended, answers } =
+            request;
         let grant = self.authorize_proposal(caller, proposal, Permission::Write).await?;
         let summary = text_fields::limited("summary", &summary, MAX_SUMMARY)?;
         let added = outcomes::added_risks(&risks)?;
+        let ended = self.find_ended_risks(proposal, &ended, summary).await?;
         let (mut change, context) = self.change_proposal_state(grant, proposal).await?;
         let (newest, gate_input, document) = judge::require_mergeable(&mut change.tx, &context, revision, change.at).await?;
+        publish_shared(&mut change, &context, answers.as_deref().filter(|_| caller.token.is_none())).await?;
         let merge = PreparedMerge { version: context.version + 1, context, newest, gate_input };
         let state = store_version(&mut change, &merge).await?;
         let conclusions = Conclusions::load(&mut *change.tx, proposal).await?;
@@ -65,10 +70,32 @@ impl Handle<MergeProposal> for Service {
         let decided = outcomes::decide(&mut change, &merge.context, &open, (&conclusions, &agreed), &given).await?;
         record::decision(&mut change, &merge, summary, &open, &[decided.clone(), added].concat()).await?;
         finish(&mut change, &merge).await?;
+        confirm_or_rewrite(&mut change, (merge.context.design, merge.version), still_holds, &current_summary).await?;
+        for risk in &ended {
+            retire(&mut change, merge.context.design, risk, &truncate_quote(summary, MAX_WORDS - 1)).await?;
+        }
         title::follow_amendment(&mut change, &merge.context, &merge.newest.text).await?;
         outcomes::apply(&mut change, &merge.context, &decided).await?;
         change.commit().await?;
         Ok(MergeResult { version: merge.version, rest: None })
+    }
+}
+
+impl Service {
+    /// A decision never changes, so its risks can be read before the lock.
+    async fn find_ended_risks(&self, proposal: ProposalId, ids: &[RiskId], reason: &str) -> Result<Vec<Risk>> {
+        if ids.is_empty() {
+            return Ok(Vec::new());
+        }
+        if reason.is_empty() {
+            return Err(Error::invalid("summary", "Say what changed. That is the reason for retiring the risks."));
+        }
+        let mut risks = self.list_risks(self.proposal_context(proposal).await?.design, None).await?;
+        risks.retain(|risk| ids.contains(&risk.id));
+        if ids.iter().any(|id| risks.iter().all(|risk| risk.id != *id)) {
+            return Err(Error::invalid("retire", "One of these is no risk of this design."));
+        }
+        Ok(risks)
     }
 }
 

@@ -18,6 +18,7 @@ use sqlx::{PgConnection, PgExecutor};
 use crate::access::Grant;
 use crate::discussion::threads::publish::publish_drafts;
 use crate::discussion::threads::resolve::resolve_own_points;
+use crate::discussion::threads::summaries::post_summary;
 use crate::{Error, Handle, Result, Service};
 
 mod after_restore;
@@ -43,6 +44,8 @@ struct NewVerdict<'a> {
     carried_from: Option<i32>,
     /// Whether an approval also resolves the reviewer's open points.
     resolve_own: bool,
+    /// The summary as a comment, if it is to be posted as one too.
+    comment: Option<String>,
 }
 
 #[async_trait]
@@ -56,21 +59,23 @@ impl Handle<GetGate> for Service {
 #[async_trait]
 impl Handle<SubmitReview> for Service {
     async fn handle(&self, caller: &Caller, review: SubmitReview) -> Result<ReviewId> {
-        let SubmitReview { proposal, revision, verdict, summary, sent, resolve_own } = review;
+        let SubmitReview { proposal, revision, verdict, summary, sent, resolve_own, as_point } = review;
         if let Some(sent) = sent {
             self.require_same_revision(caller, proposal, revision, sent).await?;
         }
         let permission = if verdict == Verdict::Comment { Permission::Discuss } else { Permission::Judge };
         let grant = self.authorize_proposal(caller, proposal, permission).await?;
         let summary = markdown_fields::optional("summary", &summary)?;
-        self.publish_review(caller, grant, proposal, NewVerdict { revision, verdict, summary, carried_from: None, resolve_own }).await
+        let comment = if as_point && !summary.is_empty() { Some(self.prepare_comment(grant.team, summary).await?) } else { None };
+        self.publish_review(caller, grant, proposal, NewVerdict { revision, verdict, summary, carried_from: None, resolve_own, comment })
+            .await
     }
 }
 
 impl Service {
     /// Publishes a verdict together with the caller's drafts.
     async fn publish_review(&self, caller: &Caller, grant: Grant, proposal: ProposalId, new: NewVerdict<'_>) -> Result<ReviewId> {
-        let NewVerdict { revision, verdict, summary, carried_from, resolve_own } = new;
+        let NewVerdict { revision, verdict, summary, carried_from, resolve_own, comment } = new;
         let (mut change, context) = self.change_proposal(grant, proposal).await?;
         let newest = require_reviewable(&mut change.tx, caller, &context, revision).await?;
         if verdict == Verdict::Approve
@@ -89,12 +94,15 @@ impl Service {
             // The admin who overrode earlier objections has not seen this one.
             db::overrides::delete(&mut change.tx, proposal, RequirementName::NoChangesRequested).await?;
         }
-        if resolve_own && verdict == Verdict::Approve {
-            resolve_own_points(&mut change, proposal).await?;
+        if verdict == Verdict::Approve {
+            resolve_own_points(&mut change, proposal, resolve_own).await?;
         }
         let authors = other_authors(&mut change.tx, &context, newest.seq, by).await?;
         let unread = db::inbox::fold_feedback(&mut change.tx, proposal, by, &authors, at).await?;
         let drafts = publish_drafts(&mut change, caller, &context, &authors).await?;
+        if let Some(body) = comment {
+            post_summary(&mut change, &context, (id, revision, verdict), &body).await?;
+        }
         let mentions =
             DoneFilter { account: Some(by), reason: Some(InboxReason::Mentioned), proposal: Some(proposal), ..DoneFilter::default() };
         change.clear_notifications(mentions).await?;

@@ -26,6 +26,7 @@ use crate::library::history::Event;
 use crate::writing::pictures;
 use crate::{Error, Handle, Result, Service};
 
+mod advice;
 mod architecture;
 mod due;
 mod mentions;
@@ -52,7 +53,7 @@ struct RevisionDraft {
 #[async_trait]
 impl Handle<SendForReview> for Service {
     async fn handle(&self, caller: &Caller, request: SendForReview) -> Result<i32> {
-        let SendForReview { proposal, reviewers, due, editorial, note, sections } = request;
+        let SendForReview { proposal, reviewers, due, editorial, note, sections, answers } = request;
         let grant = self.authorize_author(caller, proposal, Scope::Agent).await?;
         let reviewers = self.validate_reviewers(grant.team, proposal, reviewers).await?;
         let note = markdown_fields::optional("note", &note)?;
@@ -82,7 +83,11 @@ impl Handle<SendForReview> for Service {
                 change.tell_owner(&context, WatchEvent::Sent).await?;
             }
             // A token leaves the drafts alone, because its owner may still be writing them.
-            let answered = if caller.token.is_none() { publish_answers(&mut change, &context, &detail).await? } else { Vec::new() };
+            let answered = if caller.token.is_none() {
+                publish_answers(&mut change, &context, &detail, answers.as_deref()).await?
+            } else {
+                Vec::new()
+            };
             wishes::save(&mut change, (proposal, number), note, &sections, answered).await?;
             change.commit().await?;
             if self.backdating.is_none() {

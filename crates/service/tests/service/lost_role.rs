@@ -92,9 +92,7 @@ refused! { &[Loss::Demoted, Loss::Removed], |scene|
     delete_design: DeleteDesign { team: SLUG.into(), number: 1, title: "Ledger".into() };
     create_proposal: CreateProposal { team: SLUG.into(), number: 1, title: "Shards".into(), why: String::new() }, after scene.merged();
 
-    send_for_review: SendForReview {
-        proposal: scene.proposal, reviewers: vec![scene.world.cy.account.into()], due: None, editorial: false, note: String::new(), sections: vec![]
-    };
+    send_for_review: SendForReview::new(scene.proposal, vec![scene.world.cy.account.into()]);
     add_reviewers: AddReviewers { proposal: scene.proposal, reviewers: vec![scene.world.cy.account.into()] };
     hold_proposal: HoldProposal { proposal: scene.proposal, held: true };
     rename_proposal: api::proposals::RenameProposal { proposal: scene.proposal, title: "Books".into() };
@@ -117,8 +115,7 @@ refused! { &[Loss::Demoted, Loss::Removed], |scene|
     suggest_unsent: SuggestUnsent { proposal: scene.proposal, changes: scene.unsent().await };
 
     submit_review: SubmitReview {
-        proposal: scene.proposal, revision: 1, verdict: Verdict::Approve, summary: String::new(), sent: None, resolve_own: false
-    };
+        proposal: scene.proposal, revision: 1, verdict: Verdict::Approve, summary: String::new(), sent: None, resolve_own: false, as_point: false };
     carry_approval: CarryApproval { proposal: scene.proposal, revision: 2 }, after scene.reworded();
     decline_review: DeclineReview { proposal: scene.proposal, reason: "On leave.".into(), instead: None };
     nudge: Nudge { proposal: scene.proposal };
@@ -144,7 +141,7 @@ refused! { &[Loss::Demoted, Loss::Removed], |scene|
     ask_about_passage: api::debates::AskAboutPassage { team: SLUG.into(), number: 1, version: 1, from: 2, to: 8, body: "Why?".into() },
         after scene.merged();
     draft_reply: DraftReply { id: None, thread: scene.id("threads").await, body: "Yes.".into() }, after scene.own_thread();
-    answer_point: AnswerPoint { id: None, thread: scene.id("threads").await, outcome: Outcome::Done, body: String::new() }, after scene.own_thread();
+    answer_point: AnswerPoint { id: None, thread: scene.id("threads").await, outcome: Outcome::Done, body: String::new(), shared: false }, after scene.own_thread();
     conclude_point: ConcludePoint { thread: scene.id("threads").await, outcome: Outcome::Parked, body: String::new(), to: None, due: None },
         after scene.own_thread();
     edit_comment: EditComment { comment: scene.id("comments").await, body: "How?".into() }, after scene.own_thread();
@@ -210,6 +207,10 @@ refused! { &[Loss::Demoted, Loss::Removed], |scene|
     restrict_to_participants: RestrictToParticipants { team: SLUG.into(), number: 1 };
     ask_to_look: AskToLook { team: SLUG.into(), number: 1, proposal: None, who: "cy@example.org".into() };
     invite_to_look: InviteToLook { team: SLUG.into(), number: 1, proposal: None, email: "sam@example.com".into(), role: Role::Viewer };
+    ask_invited: api::sharing::AskInvited { team: SLUG.into(), number: 1, proposal: None, email: "sam@example.com".into(), review: true },
+        after scene.as_admin(Invite { team: SLUG.into(), email: Some("sam@example.com".into()), role: Role::Editor });
+    change_invited_role: api::invitations::ChangeInvitedRole { team: SLUG.into(), invitation: scene.id("invitations").await, role: Role::Admin },
+        after scene.invitation();
     remove_invitee: RemoveInvitee { team: SLUG.into(), number: 1, invitation: scene.id("invitations").await }, after scene.invitation();
     create_share: CreateShare { share: scene.share() }, after scene.guests_allowed();
     revoke_share: RevokeShare { share: scene.id("shares").await }, after scene.shared();

@@ -8,5 +8,6 @@ mod hand_over;
 mod identifiers;
 mod passwords;
 mod pasted_addresses;
+mod picker;
 mod team_life;
 mod time_zones;

@@ -1,5 +1,6 @@
 //! Revisions, reviews and the decision.
 
+mod co_authors;
 mod code_host_addresses;
 mod comment_time;
 mod decision_log;
@@ -15,4 +16,5 @@ mod practices;
 mod requests;
 mod reviews;
 mod revisions;
+mod send_advice;
 mod standing;

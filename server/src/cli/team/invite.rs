@@ -48,7 +48,7 @@ pub async fn run(settings: &DatabaseConfig, arguments: InviteArgs) -> Result<(),
     printed
 }
 
-fn report(Invited { email, link, skipped }: Invited) -> Result<(), CliError> {
+fn report(Invited { email, link, skipped, .. }: Invited) -> Result<(), CliError> {
     let Some(new) = link else {
         warn(&skipped.unwrap_or_default());
         return Ok(());

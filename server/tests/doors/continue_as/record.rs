@@ -26,10 +26,18 @@ async fn a_played_review_counts_and_names_its_player_until_they_are_erased(db: P
     nora.rpc("teams/policy", &policy).await.assert_ok();
     nora.rpc("sample/continue_as", &[("account", &jonas.to_string())]).await.assert_ok();
     let (reviewers, note) = (vec![jonas.into()], String::new());
-    let send = SendForReview { proposal, reviewers, due: None, editorial: false, note, sections: Vec::new() };
+    let send = SendForReview { proposal, reviewers, due: None, editorial: false, note, sections: Vec::new(), answers: None };
     let revision = post_as(&nora.browser, nora.account, &send).await.json();
     scene.comment_as(jonas).await;
-    let review = SubmitReview { proposal, revision, verdict: Verdict::Approve, summary: String::new(), sent: None, resolve_own: true };
+    let review = SubmitReview {
+        proposal,
+        revision,
+        verdict: Verdict::Approve,
+        summary: String::new(),
+        sent: None,
+        resolve_own: true,
+        as_point: false,
+    };
     post_as(&nora.browser, jonas, &review).await.assert_ok();
     post_as(&nora.browser, jonas, &MergeProposal::new(proposal, revision)).await.assert_ok();
 

@@ -98,6 +98,9 @@ fn members() -> Vec<Row> {
             form(&[("team", &ids.slug), ("emails", "no address"), ("role", "admin")])
         }),
         function("teams/resend_invitation", Administer, "missing", |ids| form(&[("team", &ids.slug), ("invitation", &ids.unknown)])),
+        function("teams/change_invited_role", Administer, "missing", |ids| {
+            form(&[("team", &ids.slug), ("invitation", &ids.unknown), ("role", "viewer")])
+        }),
         function("teams/revoke_invitation", Administer, "missing", |ids| form(&[("team", &ids.slug), ("invitation", &ids.unknown)])),
         function("teams/change_role", Administer, "done", |ids| form(&[("team", &ids.slug), ("account", &ids.viewer), ("role", "viewer")])),
         function("teams/remove_member", Administer, "done", |ids| form(&[("team", &ids.slug), ("account", &ids.leaver)])),

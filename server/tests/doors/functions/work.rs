@@ -69,6 +69,9 @@ fn designs_read() -> Vec<Row> {
         function("designs/retire_risk", Write, "invalid reason", |ids| {
             form(&[("team", &ids.slug), ("number", "2"), ("risk", &ids.unknown), ("reason", "")])
         }),
+        function("designs/update_summary", Write, "invalid words", |ids| {
+            form(&[("team", &ids.slug), ("number", "2"), ("version", "2"), ("words", "")])
+        }),
         function("designs/leading_decision", Read, "shows Kestrels may forget.", cache),
         function("designs/decision", Read, "shows It forgets.", |ids| form(&[("team", &ids.slug), ("number", "2"), ("version", "1")])),
         function("maps/get", Read, "done", |ids| form(&[("team", &ids.slug), ("component", "")])),
@@ -112,6 +115,8 @@ fn proposals_read() -> Vec<Row> {
         }),
         function("proposals/outline", Read, "shows Kestrel ledger", |ids| form(&[("proposal", &ids.proposal), ("to", "live")])),
         function("proposals/leftovers", Read, "done", |ids| form(&[("proposal", &ids.proposal)])),
+        function("proposals/remove_leftovers", Write, "done", |ids| form(&[("proposal", &ids.proposal)])),
+        function("proposals/send_advice", Write, "shows ada", |ids| form(&[("proposal", &ids.proposal)])),
         function("proposals/carry", Read, "done", |ids| {
             form(&[("proposal", &ids.proposal), ("from", "accepted"), ("to", "live"), ("offset", "0")])
         }),

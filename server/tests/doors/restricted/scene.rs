@@ -27,24 +27,19 @@ pub async fn add_neighbours(fixture: &Fixture) {
     let (service, ada, reviewer) = (&fixture.server.service, fixture.ada.caller(), fixture.person(Actor::Commenter));
     for text in [SHOP, "# Old cache\n\nIt remembers.\n"] {
         let proposal = import(&fixture.server, &ada, text).await;
-        service
-            .call(
-                &ada,
-                SendForReview {
-                    proposal,
-                    reviewers: vec![reviewer.account.into()],
-                    due: None,
-                    editorial: false,
-                    note: String::new(),
-                    sections: vec![],
-                },
-            )
-            .await
-            .expect("revision 1");
+        service.call(&ada, SendForReview::new(proposal, vec![reviewer.account.into()])).await.expect("revision 1");
         service
             .call(
                 &reviewer.caller(),
-                SubmitReview { proposal, revision: 1, verdict: Verdict::Approve, summary: String::new(), sent: None, resolve_own: false },
+                SubmitReview {
+                    proposal,
+                    revision: 1,
+                    verdict: Verdict::Approve,
+                    summary: String::new(),
+                    sent: None,
+                    resolve_own: false,
+                    as_point: false,
+                },
             )
             .await
             .expect("an approval");
@@ -55,13 +50,7 @@ pub async fn add_neighbours(fixture: &Fixture) {
     service.call(&ada, step).await.expect("a successor");
     service.call(&ada, SetLabels { team: SLUG.into(), number: 1, labels: vec!["kestrels".into()] }).await.expect("a label");
     let reviewers: Vec<_> = [Actor::Commenter, READER, Actor::Admin].map(|who| fixture.person(who).account.into()).into();
-    service
-        .call(
-            &ada,
-            SendForReview { proposal: fixture.proposal, reviewers, due: None, editorial: false, note: String::new(), sections: vec![] },
-        )
-        .await
-        .expect("more reviewers");
+    service.call(&ada, SendForReview::new(fixture.proposal, reviewers)).await.expect("more reviewers");
     fixture.open_team().await;
 }
 

@@ -70,8 +70,7 @@ async fn a_bot_gets_nothing_of_another_team_and_only_the_number_of_a_restricted_
     let (import, reviewers) =
         (DesignImport { title: "Foreign".into(), markdown: "Text.\n".into(), restricted: false }, vec![fixture.bo.account.into()]);
     let proposal = fixture.service.import_design(&fixture.eve, "elsewhere", import).await.unwrap().proposal;
-    let foreign =
-        SendForReview { proposal, reviewers: reviewers.clone(), due: None, editorial: false, note: String::new(), sections: vec![] };
+    let foreign = SendForReview::new(proposal, reviewers.clone());
     fixture.service.call(&fixture.eve, foreign).await.unwrap();
 
     // Both are restricted after the first attempt has failed, and Bo reads only the first.

@@ -44,7 +44,7 @@ async fn two_rounds_are_one_thread_that_quotes_what_people_wrote(db: PgPool) {
 
     scene.write(ada, scene.proposal, &format!("{TEXT}\nA timeout is looked up.\n")).await;
     for (thread, outcome, body) in [(twice, Outcome::Done, "We look it up first."), (table, Outcome::WontDo, "They expire in May.")] {
-        scene.service.call(ada, AnswerPoint { id: None, thread, outcome, body: body.into() }).await.unwrap();
+        scene.service.call(ada, AnswerPoint { id: None, thread, outcome, body: body.into(), shared: false }).await.unwrap();
     }
     scene.ask("Timeouts are handled now.").await;
     scene.service.call(ada, RenameDesign { team: SLUG.into(), number: 1, title: "The ledger".into() }).await.unwrap();

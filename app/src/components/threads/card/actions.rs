@@ -26,7 +26,8 @@ pub(super) fn CardActions(thread: Memo<Thread>, state: Memo<PointState>, is_acti
     let may_answer =
         move || thread.with(|thread| thread.suggestion.is_none()) && margin.user.is_editor.get() && margin.round.get().sent.is_some();
     let is_written_in = move || margin.writing_in.get() == Some(thread.with_untracked(|thread| thread.id));
-    let is_answering = Memo::new(move |before| state.get() == PointState::ToAnswer || (before == Some(&true) && is_written_in()));
+    let is_answering =
+        Memo::new(move |before| thread.with(|thread| takes_answer(thread, state.get())) || (before == Some(&true) && is_written_in()));
     view! {
         <Show when=move || was_active.get() && is_answering.get() && may_answer()><AnswerForm thread/></Show>
         <Show when=move || state.get() == PointState::ToCheck><CheckButtons thread is_active/></Show>
@@ -35,9 +36,15 @@ pub(super) fn CardActions(thread: Memo<Thread>, state: Memo<PointState>, is_acti
     .into_any()
 }
 
+/// An author can add their own answer to one that another author has not sent yet.
+pub(super) fn takes_answer(thread: &Thread, state: PointState) -> bool {
+    state == PointState::ToAnswer || (thread.yours && thread.drafted_answer().is_some_and(|answer| !answer.mine))
+}
+
 /// Goes to the next point that waits for the user, after the last to the first. Without one, a reviewer goes on to the other changes.
 pub(super) fn advance(margin: &MarginState, from: ThreadId) {
     let listed = margin.listed.get_untracked();
+    margin.tick_card(from);
     margin.dealt_with.update_value(|dealt_with| dealt_with.push(from));
     let (before, after) = listed.split_at(listed.iter().position(|one| one.id == from).map_or(0, |at| at + 1));
     let skipped = before.iter().filter(|one| !margin.dealt_with.with_value(|dealt_with| dealt_with.contains(&one.id)));
@@ -47,7 +54,7 @@ pub(super) fn advance(margin: &MarginState, from: ThreadId) {
     } else {
         margin.active.set(None);
         editor::focus_in_place("threads");
-        if untrack(|| margin.user.is_reviewer.get() && margin.reads_only_others()) {
+        if untrack(|| margin.is_checking()) {
             margin.show_unseen_change();
         }
     }

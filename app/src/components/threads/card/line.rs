@@ -43,7 +43,10 @@ pub(super) fn PointLine(thread: Memo<Thread>, state: Memo<PointState>) -> impl I
     let id = thread.with_untracked(|thread| thread.id);
     let outcome = move || {
         thread.with(|thread| match (state.get(), thread.suggestion.as_ref().map(|suggestion| suggestion.state)) {
-            (PointState::Drafted(outcome), _) => format!("{} · not sent", outcome.label()),
+            (PointState::Drafted(outcome), _) => {
+                let other = thread.drafted_answer().filter(|answer| !answer.mine).map(|answer| format!("{} · ", answer.by.name));
+                format!("{}{} · not sent", other.unwrap_or_default(), outcome.label())
+            }
             (_, Some(SuggestionState::Accepted)) => "Accepted".into(),
             (_, Some(SuggestionState::Rejected)) => "Rejected".into(),
             (_, Some(SuggestionState::Withdrawn)) => "Withdrawn".into(),

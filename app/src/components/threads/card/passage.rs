@@ -2,10 +2,14 @@
 
 use leptos::prelude::*;
 use model::invisible::spell_out;
-use model::thread::Thread;
+use model::outline::unseen::section_name;
+use model::thread::{OtherChanges, Thread, text_to_compare};
 
 use super::state::{Card, Passage};
 use crate::components::threads::margin::MarginState;
+
+/// Where a linked section comes to stand, in px from the window's top.
+const SECTION_TOP: i32 = 96;
 
 #[component]
 pub(super) fn ThreadPassage(thread: Memo<Thread>) -> impl IntoView {
@@ -42,5 +46,38 @@ fn ThreadQuote(thread: Memo<Thread>) -> impl IntoView {
                 {note.map(|note| view! { <p class="thread-note">{note}{revision.map(|number| format!(" revision {number}"))}</p> })}
             }
         })
+    }
+}
+
+/// What changed apart from the passage, because a point is often answered elsewhere.
+#[component]
+pub(super) fn ChangesAround() -> impl IntoView {
+    let (margin, card) = (expect_context::<MarginState>(), expect_context::<Card>());
+    let others = Memo::new(move |_| card.read().others.clone());
+    let link = move |(nth, (heading, from)): (usize, (String, u32))| {
+        let show = move |_| {
+            margin.position.show(
+                text_to_compare(margin.shown.get_untracked().to, margin.newest_revision.get_untracked()),
+                from,
+                SECTION_TOP,
+            );
+        };
+        match nth {
+            OtherChanges::MAX_SECTIONS => " and more".into_any(),
+            _ => view! { {if nth == 0 { ": " } else { ", " }} <button type="button" on:click=show>{section_name(&heading)}</button> }
+                .into_any(),
+        }
+    };
+    move || match others.get() {
+        OtherChanges::Nearby(heading, blocks) => {
+            let blocks = blocks.into_iter().map(|html| view! { <p inner_html=html></p> }).collect_view();
+            view! { <div class="excerpt nearby-changes"><strong>{format!("Changed in {}", section_name(&heading))}</strong> {blocks}</div> }
+                .into_any()
+        }
+        OtherChanges::Elsewhere(sections) => {
+            view! { <p class="changed-elsewhere">"Changed elsewhere" {sections.into_iter().enumerate().map(link).collect_view()}</p> }
+                .into_any()
+        }
+        OtherChanges::Unsaid | OtherChanges::Nothing => ().into_any(),
     }
 }

@@ -8,7 +8,7 @@ use model::outgoing::Outgoing;
 use model::rail::{ThreadFilter, find_place};
 use model::revision::ComparisonSide;
 use model::sentence::say_stored_date;
-use model::thread::{Anchor, PointState, Round, Thread};
+use model::thread::{Anchor, OtherChanges, Outcome, PointState, Round, Thread};
 
 use crate::components::threads::margin::MarginState;
 
@@ -20,6 +20,7 @@ pub struct CardState {
     pub passage: Passage,
     /// What became of the passage, as HTML.
     pub diff: Option<String>,
+    pub others: OtherChanges,
     /// A class and a sentence.
     pub status: Option<(&'static str, String)>,
     pub user: CardUser,
@@ -41,9 +42,11 @@ pub struct Passage {
 }
 
 #[derive(Clone, Copy, PartialEq)]
+#[expect(clippy::struct_excessive_bools, reason = "the flags are independent of each other")]
 pub struct CardUser {
     pub may_discuss: bool,
     pub may_write: bool,
+    pub must_choose: bool,
     pub is_reviewer: bool,
 }
 
@@ -72,6 +75,7 @@ impl<'a> CardSource<'a> {
             user: CardUser {
                 may_discuss: margin.user.may_discuss.get(),
                 may_write: margin.user.may_write.get(),
+                must_choose: margin.user.must_choose.get(),
                 is_reviewer: margin.user.is_reviewer.get(),
             },
             round: margin.round.get(),
@@ -95,7 +99,15 @@ impl<'a> CardSource<'a> {
             point,
             passage: self.passage_of(thread),
             diff: diff.filter(|diff| diff.changed && point != PointState::Settled).map(|diff| diff.html.clone()),
-            status: self.status_of(thread, point, point == PointState::ToCheck && diff.is_some_and(|diff| !diff.changed)),
+            status: self.status_of(
+                thread,
+                point,
+                point == PointState::ToCheck && diff.is_some_and(|diff| diff.others == OtherChanges::Nothing),
+            ),
+            others: diff
+                .filter(|_| matches!(point, PointState::ToCheck | PointState::Drafted(Outcome::Done | Outcome::NotYet)))
+                .map(|diff| diff.others.clone())
+                .unwrap_or_default(),
             user: self.user,
             failed_acts: acts.clone().filter(|act| act.failure.is_some()).count(),
             is_active,
@@ -122,7 +134,7 @@ impl<'a> CardSource<'a> {
         Passage { has_place: range.is_some(), is_lost, can_move: is_lost && self.has_selection, note }
     }
 
-    /// Says who resolved a thread or has to answer. Whoever checks a point is told if it has no answer, and if its passage is the same.
+    /// Says who resolved a thread or has to answer. Whoever checks a point is told if it has no answer, and if the whole text is the same.
     fn status_of(&self, thread: &Thread, point: PointState, is_unchanged: bool) -> Option<(&'static str, String)> {
         Some(match thread {
             Thread { resolved: Some(resolved), .. } if is_unchanged => {

@@ -71,7 +71,7 @@ fn SuggestionActions(thread: Memo<Thread>, suggestion: Memo<Option<Suggestion>>,
             }
         });
     }
-    let (id, key) = (move || thread_id.to_string(), key_if_active("e"));
+    let id = move || thread_id.to_string();
     let is = move |part: fn(&Suggestion) -> bool| suggestion.with(|suggestion| suggestion.as_ref().is_some_and(part));
     let open = move || is(|suggestion| suggestion.state == SuggestionState::Open);
     let mine = move || is(|suggestion| suggestion.mine);
@@ -79,7 +79,7 @@ fn SuggestionActions(thread: Memo<Thread>, suggestion: Memo<Option<Suggestion>>,
     let busy = move || accept.pending().get() || reject.pending().get() || keep.pending().get();
     // A draft suggestion is published or discarded like any other draft.
     let is_published = move || thread.with(|thread| !thread.draft);
-    let unanswered = move || thread.with(|thread| thread.comments.is_empty());
+    let is_fresh = move || thread.with(|thread| thread.comments.is_empty() && thread.in_review.is_none());
     view! {
         <Show when=move || open() && is_published() && (card.read().user.may_write || mine())>
             <div class="line suggestion-buttons">
@@ -87,7 +87,7 @@ fn SuggestionActions(thread: Memo<Thread>, suggestion: Memo<Option<Suggestion>>,
                     <CallForm to=accept>
                         <input type="hidden" name="thread" value=id/>
                         <input type="hidden" name="edition" value=edition/>
-                        <button class="button soft compact" data-key=key disabled=move || busy() || !fits.get()>"Accept"</button>
+                        <AcceptButton disabled=Signal::derive(move || busy() || !fits.get())/>
                     </CallForm>
                 </Show>
                 <CallForm to=reject>
@@ -95,7 +95,7 @@ fn SuggestionActions(thread: Memo<Thread>, suggestion: Memo<Option<Suggestion>>,
                     <input type="hidden" name="edition" value=edition/>
                     <button class="button compact" disabled=busy>{move || if mine() { "Withdraw" } else { "Reject" }}</button>
                 </CallForm>
-                <Show when=move || mine() && unanswered() && card.read().user.is_reviewer>
+                <Show when=move || mine() && is_fresh() && card.read().user.is_reviewer>
                     <CallForm to=keep>
                         <input type="hidden" name="thread" value=id/>
                         <button class="button compact" title="Only you see it until you finish your review" disabled=busy>
@@ -110,4 +110,13 @@ fn SuggestionActions(thread: Memo<Thread>, suggestion: Memo<Option<Suggestion>>,
         <CallError of=keep.value()/>
     }
     .into_any()
+}
+
+/// Without scripts nobody could be asked to become an author, so the button then submits only for an author.
+#[component]
+fn AcceptButton(disabled: Signal<bool>) -> impl IntoView {
+    let (user, card) = (expect_context::<MarginState>().user, expect_context::<Card>());
+    let (kind, ask) =
+        (move || if card.read().user.must_choose { "button" } else { "submit" }, move |event| _ = user.agrees_to_write(&event));
+    view! { <button type=kind class="button soft compact" data-key=key_if_active("e") disabled=disabled on:click=ask>"Accept"</button> }
 }

@@ -6,7 +6,7 @@ use leptos::prelude::*;
 use model::outgoing::Act;
 use model::thread::{PointState, Thread};
 
-use super::actions::key_if_active;
+use super::actions::{key_if_active, takes_answer};
 use super::assign::AssignForm;
 use super::kind::KindPicker;
 use super::reply::{ReplyBox, draft_key};
@@ -23,7 +23,7 @@ pub(super) fn CardTools(thread: Memo<Thread>, state: Memo<PointState>, is_active
     on_stored_draft(draft_key(thread), Box::new(move |_| _ = has_reply.try_set(true)));
     let has_buttons = Memo::new(move |_| match state.get() {
         PointState::ToCheck => true,
-        PointState::ToAnswer => margin.user.is_editor.get() && margin.round.get().sent.is_some(),
+        state if thread.with(|thread| takes_answer(thread, state)) => margin.user.is_editor.get() && margin.round.get().sent.is_some(),
         _ => false,
     });
     let is_folded = Memo::new(move |_| has_buttons.get() && !thread.with(|thread| is_discussed(thread, state.get())));
@@ -78,9 +78,12 @@ fn ResolveButton(thread: Memo<Thread>, has_buttons: Memo<bool>) -> impl IntoView
             margin.post(Act::Resolve { thread: id, resolved: !untrack(resolved) }, String::new(), toasts);
         }
     };
-    // Not on the user's own draft answer, which `e` has just made.
+    // Not on an unsent answer, which `e` may just have made.
     let key = key_if_active("e");
-    let key = move || key.get().filter(|_| !resolved() && !has_buttons.get() && !thread.with(Thread::has_drafts));
+    let key = move || {
+        key.get()
+            .filter(|_| !resolved() && !has_buttons.get() && thread.with(|thread| thread.comments.iter().all(|comment| !comment.draft)))
+    };
     view! {
         <CallForm to=resolve>
             <input type="hidden" name="thread" value=id.to_string()/>

@@ -37,7 +37,14 @@ fn AcceptAllForm(count: Memo<usize>) -> impl IntoView {
     view! {
         <CallForm to=accept class="accept-all">
             <input type="hidden" name="proposal" value=margin.proposal.to_string()/>
-            <button class="button quiet compact" disabled=move || accept.pending().get()>"Accept all " {count} " suggestions"</button>
+            <button
+                type=move || if margin.user.must_choose.get() { "button" } else { "submit" }
+                class="button quiet compact"
+                disabled=move || accept.pending().get()
+                on:click=move |event| _ = margin.user.agrees_to_write(&event)
+            >
+                "Accept all " {count} " suggestions"
+            </button>
         </CallForm>
         <CallError of=accept.value()/>
     }

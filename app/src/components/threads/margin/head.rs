@@ -4,17 +4,27 @@ use leptos::prelude::*;
 use model::rail::{ListedThread, ThreadFilter, describe_due};
 use model::thread::{Outcome, PointState};
 
+use super::change_rows::ChangeRow;
 use super::state::MarginState;
 use crate::components::Icon;
 
 #[component]
-pub(super) fn RailHead() -> impl IntoView {
+pub(super) fn RailHead(rows: Memo<Vec<ChangeRow>>) -> impl IntoView {
     let margin = expect_context::<MarginState>();
     let layout = move |name: &'static str, as_list: bool| {
         let choose = move |_| margin.shape.as_list.set(as_list);
         view! { <button type="button" aria-pressed=move || (margin.shape.as_list.get() == as_list).to_string() on:click=choose>{name}</button> }
     };
-    let has_comments = move || margin.threads.with(|all| !all.is_empty());
+    let has_comments = move || margin.threads.with(|all| !all.is_empty()) || margin.shape.as_list.get();
+    let due = Memo::new(move |_| {
+        if margin.is_all_checked() {
+            "All checked".to_owned()
+        } else {
+            describe_due(&margin.listed.read(), rows.read().iter().map(|row| row.unseen.len()).sum())
+        }
+    });
+    // The user's own list has one counter, which is its heading.
+    let counter = Memo::new(move |_| Some(due.get()).filter(|due| !due.is_empty() && margin.filter.get() == ThreadFilter::Yours));
     view! {
         <div class="rail-head">
             <button
@@ -24,8 +34,8 @@ pub(super) fn RailHead() -> impl IntoView {
                 aria-expanded=move || margin.shape.sheet_expanded.get().to_string()
                 on:click=move |_| margin.shape.sheet_expanded.update(|expanded| *expanded = !*expanded)
             ></button>
-            <Show when=has_comments><FilterMenu/></Show>
-            <span class="rail-due muted small" aria-live="polite">{move || margin.listed.with(|listed| describe_due(listed))}</span>
+            <Show when=has_comments><FilterMenu counter/></Show>
+            <span class="rail-due muted small" aria-live="polite"><span class:aside=move || counter.read().is_some()>{due}</span></span>
             <Stepper/>
             <Show when=move || margin.user.may_discuss.get()>
                 <button
@@ -44,16 +54,18 @@ pub(super) fn RailHead() -> impl IntoView {
             <button type="button" class="button quiet square compact drawer-only" aria-label="Close" on:click=move |_| margin.close_drawer()>
                 <Icon name="x"/>
             </button>
-            <Show when=move || margin.filter.get() == ThreadFilter::Yours && !margin.is_beside()><Progress/></Show>
+            <Show when=move || margin.filter.get() == ThreadFilter::Yours && !margin.is_beside()><Progress rows/></Show>
         </div>
     }
     .into_any()
 }
 
 #[component]
-fn FilterMenu() -> impl IntoView {
+fn FilterMenu(counter: Memo<Option<String>>) -> impl IntoView {
     let margin = expect_context::<MarginState>();
-    let heading = move || margin.listed.with(|listed| margin.filter.get().heading(listed, margin.user.is_reviewer.get()));
+    let heading = move || {
+        counter.get().unwrap_or_else(|| margin.listed.with(|listed| margin.filter.get().heading(listed, margin.user.is_reviewer.get())))
+    };
     let choice = move |(filter, name): (ThreadFilter, &'static str)| {
         let count = move || margin.threads.with(|all| all.iter().filter(|thread| filter.matches(thread, margin.round.get())).count());
         view! {
@@ -89,9 +101,9 @@ fn Stepper() -> impl IntoView {
     .into_any()
 }
 
-/// A stripe for each point. The cards say the same in words.
+/// A stripe for each point and each row of changes. The cards say the same in words.
 #[component]
-fn Progress() -> impl IntoView {
+fn Progress(rows: Memo<Vec<ChangeRow>>) -> impl IntoView {
     let margin = expect_context::<MarginState>();
     let stripe = move |one: &ListedThread| {
         let class = match one.state {
@@ -102,6 +114,7 @@ fn Progress() -> impl IntoView {
         };
         view! { <span class=class></span> }
     };
-    view! { <div class="progress" aria-hidden="true">{move || margin.listed.with(|listed| listed.iter().map(stripe).collect_view())}</div> }
+    let changes = move || rows.read().iter().map(|row| view! { <span class:done=row.unseen.is_empty()></span> }).collect_view();
+    view! { <div class="progress" aria-hidden="true">{move || margin.listed.with(|listed| listed.iter().map(stripe).collect_view())} {changes}</div> }
         .into_any()
 }

@@ -1,5 +1,6 @@
 //! The state that the rail shares with the text next to it.
 
+use leptos::ev::MouseEvent;
 use leptos::prelude::*;
 use model::ids::{ProposalId, ThreadId};
 use model::outgoing::Outgoing;
@@ -7,6 +8,8 @@ use model::rail::{Group, ListedThread, ThreadFilter, list, locate};
 use model::revision::ComparisonSide;
 use model::selection::{Selection, ShownTexts};
 use model::thread::{Anchor, Kind, PointDiff, Round, Thread, ThreadPlace};
+use send_wrapper::SendWrapper;
+use web_sys::HtmlElement;
 
 use super::replacement::Replacement;
 use super::shape::RailShape;
@@ -57,10 +60,26 @@ pub struct Permissions {
     pub may_discuss: Signal<bool>,
     pub is_editor: Signal<bool>,
     pub is_admin: Signal<bool>,
-    /// Whether the user may edit the text now and, if they are a reviewer, has accepted becoming an author.
+    /// Whether the user may edit the text now.
     pub may_write: Signal<bool>,
+    /// Whether an edit would make the user an author, and they have not agreed to that.
+    pub must_choose: Signal<bool>,
+    /// The button whose click waits for that choice.
+    pub held_button: RwSignal<Option<SendWrapper<HtmlElement>>>,
     /// Whether the proposal is in review and the user is no author, so that their comments wait for their review.
     pub is_reviewer: Signal<bool>,
+}
+
+impl Permissions {
+    /// Returns whether a click may edit the text. If not, the user is asked, and the click is repeated once they agree.
+    pub fn agrees_to_write(&self, event: &MouseEvent) -> bool {
+        let must_choose = self.must_choose.get_untracked();
+        if must_choose {
+            event.prevent_default();
+            self.held_button.set(Some(SendWrapper::new(event_target(event))));
+        }
+        !must_choose
+    }
 }
 
 /// The form for a new thread.

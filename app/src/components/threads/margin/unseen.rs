@@ -1,58 +1,122 @@
-//! The changes that the user has to read in the text, and those of them that have not been on the screen.
+//! The changes that a reviewer has to read, and which of them have been on the screen, in the text or in a card.
 
 use leptos::prelude::*;
+use model::ids::ThreadId;
+use model::outline::unseen::TextChange;
 use model::rail::ThreadFilter;
+use model::revision::ComparisonSide;
+use model::thread::{Blocks, PointState};
 
 use super::state::{MarginState, ThreadedText};
+use crate::editor;
 
-/// A change's number, and the heading of its section.
-pub type NamedChange = (u32, String);
+/// Stands before the key of a change that was read in a card, and so needs no row.
+const IN_CARD: char = '#';
 
 /// The changes of the comparison on the screen.
 #[derive(Clone, Copy, Default)]
 pub struct Changes {
     pub count: RwSignal<u32>,
-    /// The numbers of those that no listed thread is about.
-    pub uncovered: RwSignal<Vec<u32>>,
-    /// Those of the latest comparison that have not been on the screen.
-    unseen: RwSignal<Option<(ThreadedText, Vec<NamedChange>)>>,
+    /// Those of the latest comparison.
+    all: RwSignal<Option<(ThreadedText, Vec<TextChange>)>>,
+    /// The keys of those that have been seen. The browser remembers them until the user has reviewed another revision.
+    ticks: RwSignal<Vec<String>>,
+    /// What the cards showed that the user has dealt with.
+    read: StoredValue<Blocks>,
     /// The change that the text should scroll to.
     pub(super) wanted: RwSignal<Option<u32>>,
 }
 
 impl MarginState {
-    /// Returns whether the user goes through their points, whose cards show the changes there.
-    pub fn reads_only_others(&self) -> bool {
-        self.filter.get() == ThreadFilter::Yours && !self.is_beside()
+    /// Returns whether a reviewer goes through their list of points.
+    pub fn is_checking(&self) -> bool {
+        self.user.is_reviewer.get() && self.filter.get() == ThreadFilter::Yours && !self.is_beside()
     }
 
-    /// Takes the reader's report. What was seen stays seen when the same comparison comes back, as after the changes switch.
-    pub fn report_unseen(&self, text: ThreadedText, mut changes: Vec<NamedChange>) {
-        self.changes.unseen.update(|unseen| {
-            if let Some((_, before)) = unseen.as_ref().filter(|(of, _)| *of == text) {
-                changes.retain(|(number, _)| before.binary_search_by_key(number, |(number, _)| *number).is_ok());
-            }
-            *unseen = Some((text, changes));
+    /// Returns whether the changes of the comparison on the screen are known.
+    pub fn knows_changes(&self) -> bool {
+        self.changes.all.read().as_ref().is_some_and(|(of, _)| *of == self.shown.get())
+    }
+
+    pub fn is_all_checked(&self) -> bool {
+        let is_known = self.knows_changes() || (self.shown.get().from.is_none() && !self.listed.read().is_empty());
+        is_known && self.is_checking() && self.listed.read().iter().all(|one| !one.state.is_pending()) && self.unseen_changes().is_empty()
+    }
+
+    pub fn report_changes(&self, text: ThreadedText, changes: Vec<TextChange>) {
+        self.changes.read.set_value(Blocks::default());
+        self.changes.ticks.set(editor::recall(&self.ticks_key(text)).split_whitespace().map(str::to_owned).collect());
+        self.changes.all.set(Some((text, changes)));
+    }
+
+    pub fn tick(&self, mut keys: Vec<String>) {
+        keys.retain(|key| !self.changes.ticks.read_untracked().contains(key));
+        if !keys.is_empty() && self.user.is_reviewer.get_untracked() {
+            self.changes.ticks.update(|ticks| ticks.extend(keys));
+            editor::remember(&self.ticks_key(self.shown.get_untracked()), &self.changes.ticks.read_untracked().join(" "));
+        }
+    }
+
+    /// Ticks the changes that a card has shown whole, alone or with earlier cards.
+    pub fn tick_card(&self, thread: ThreadId) {
+        untrack(|| {
+            let read = self.blocks_in_cards(&|other| other == thread);
+            self.tick(
+                self.shown_changes().iter().filter(|one| read.covers(&one.blocks)).map(|one| format!("{IN_CARD}{}", one.key)).collect(),
+            );
+            self.changes.read.set_value(read);
         });
     }
 
-    /// Returns those of the comparison on the screen, in order.
-    pub fn unseen_changes(&self) -> Vec<NamedChange> {
-        let is_due =
-            |(number, _): &&NamedChange| !self.reads_only_others() || self.changes.uncovered.with(|all| all.binary_search(number).is_ok());
-        self.changes.unseen.with(|unseen| {
-            let shown = unseen.iter().filter(|(of, _)| *of == self.shown.get());
-            shown.flat_map(|(_, changes)| changes).filter(is_due).cloned().collect()
+    /// Returns the changes that no card shows, in order, each with whether it has been seen.
+    pub(super) fn changes_to_read(&self) -> Vec<(TextChange, bool)> {
+        let (is_checking, listed, ticks) = (self.is_checking(), self.listed.get(), self.changes.ticks.get());
+        let in_cards =
+            self.blocks_in_cards(&|thread| is_checking && listed.iter().any(|one| one.id == thread && one.state == PointState::ToCheck));
+        let rest = self
+            .shown_changes()
+            .into_iter()
+            .filter(|one| !in_cards.covers(&one.blocks) && !ticks.contains(&format!("{IN_CARD}{}", one.key)));
+        rest.map(|one| {
+            let is_seen = ticks.contains(&one.key);
+            (one, is_seen)
         })
+        .collect()
     }
 
-    /// Goes to the first of them, and returns whether there was one.
-    pub fn show_unseen_change(&self) -> bool {
-        let Some((first, _)) = untrack(|| self.unseen_changes()).into_iter().next() else { return false };
+    /// Returns the number and the heading of each.
+    pub fn unseen_changes(&self) -> Vec<(u32, String)> {
+        self.changes_to_read().into_iter().filter(|(_, is_seen)| !is_seen).map(|(one, _)| (one.number, one.heading)).collect()
+    }
+
+    pub fn show_unseen_change(&self) {
+        if let Some((first, _)) = untrack(|| self.unseen_changes()).first() {
+            self.show_change(*first);
+        }
+    }
+
+    pub(super) fn show_change(&self, number: u32) {
         self.active.set(None);
-        self.changes.wanted.set(Some(first));
-        // Not left to the reader's report, so that a quick second key press goes on.
-        self.changes.unseen.update(|unseen| unseen.iter_mut().for_each(|(_, changes)| changes.retain(|(number, _)| *number != first)));
-        true
+        self.changes.wanted.set(Some(number));
+    }
+
+    fn shown_changes(&self) -> Vec<TextChange> {
+        self.changes.all.get().filter(|(of, _)| *of == self.shown.get()).map(|(_, changes)| changes).unwrap_or_default()
+    }
+
+    /// A card counts only if it compares the same two texts as the page.
+    fn blocks_in_cards(&self, counts: &dyn Fn(ThreadId) -> bool) -> Blocks {
+        let (mut all, ThreadedText { from, to }) = (self.changes.read.get_value(), self.shown.get());
+        let is_newest = model::thread::text_to_compare(to, self.newest_revision.get()) == to;
+        for (revision, blocks) in self.diffs.read().iter().filter(|diff| counts(diff.thread)).filter_map(|diff| diff.shown.as_ref()) {
+            if is_newest && from == Some(ComparisonSide::Revision(*revision)) {
+                all.add(blocks);
+            }
+        }
+        all
+    }
+
+    fn ticks_key(&self, text: ThreadedText) -> String {
+        format!("seen {} {} {}", self.round.get_untracked().me, self.proposal, text.from.unwrap_or(text.to))
     }
 }

@@ -21,7 +21,7 @@ pub(super) async fn send(outgoing: Outgoing, proposal: ProposalId) -> Result<()>
         }
         Act::Reply { thread, draft: false } => _ = backend::call(Reply { id, thread, body }).await?,
         Act::Reply { thread, draft: true } => _ = backend::call(DraftReply { id, thread, body }).await?,
-        Act::Answer { thread, outcome } => _ = backend::call(AnswerPoint { id, thread, outcome, body }).await?,
+        Act::Answer { thread, outcome } => _ = backend::call(AnswerPoint { id, thread, outcome, body, shared: true }).await?,
         Act::Resolve { thread, resolved } => return backend::call(ResolveThread { thread, resolved }).await,
     }
     if let Some(edit) = edit { backend::call(edit).await } else { Ok(()) }

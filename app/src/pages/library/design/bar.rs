@@ -52,7 +52,7 @@ pub(super) fn DesignBar(
             </div>
             {versions}
             <div class="bar-state">{open_changes(&team, number, &open)}</div>
-            <ShareButton/>
+            <ShareButton team=team.clone()/>
             <DesignActions team design dependents proposing renaming changed/>
         </header>
         {share}

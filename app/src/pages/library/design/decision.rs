@@ -1,11 +1,13 @@
-//! The card that a design leads with: its first decision, the risks and follow-ups of every merge, and the amendments.
+//! The card that a design leads with: what holds today, the risks and follow-ups of every merge, and the amendments.
 
 mod follow_ups;
 mod retire_dialog;
 mod risks;
+mod summary;
 
 use leptos::prelude::*;
-use model::decision::{Amendment, FirstDecision, Refusal, Standing};
+use model::account::Person;
+use model::decision::{Amendment, FirstDecision, Lead, Refusal, Standing};
 use model::ids::ThreadId;
 use model::invisible::spell_out;
 use model::origin::ImportFacts;
@@ -15,6 +17,7 @@ use model::sentence::list_names;
 use self::follow_ups::follow_up_list;
 use self::retire_dialog::RetireDialog;
 use self::risks::{Risks, risk_list};
+use self::summary::{SummaryDialog, current_summary, newest_amendment};
 use crate::components::{Icon, Timestamp};
 use crate::pages::links;
 
@@ -30,9 +33,23 @@ pub(super) fn DecisionCard(
     standing: Standing,
     /// Whether the design came from another team.
     moved: bool,
+    /// Called when the summary was updated.
+    changed: Callback<()>,
 ) -> impl IntoView {
-    let Standing { first, refusal, imported, risks, follow_ups, amendments, can_tick, can_retire } = standing;
-    let Some(first) = first else { return refusal.map(|refusal| card(refusal_view(refusal, imported))).into_any() };
+    let (record, mut summary_dialog) = (|version| links::decision(&team, number, version), None);
+    let lead = match standing.lead() {
+        None => return standing.refusal.map(|refusal| card(refusal_view(refusal, standing.imported))).into_any(),
+        Some(Lead::First(first)) => first_view(record(1), first.clone(), standing.imported.clone(), moved),
+        Some(Lead::Summary(summary)) => current_summary(record(summary.version), summary),
+        Some(Lead::Amendment(newest)) => {
+            let (updating, version, earlier) =
+                (standing.can_retire.then(RwSignal::default), newest.version, standing.summary.clone().map(|one| one.words));
+            summary_dialog = updating.map(|open| view! { <SummaryDialog open team=team.clone() number version earlier changed/> });
+            newest_amendment(record(version), newest, standing.summary.clone(), updating)
+        }
+    };
+    let amendments = (!standing.amendments.is_empty()).then(|| amendment_list(&team, number, &standing));
+    let Standing { risks, follow_ups, can_tick, can_retire, .. } = standing;
     let (has_risks, has_follow_ups) = (!risks.is_empty(), !follow_ups.is_empty());
     let risks = Risks::new(&team, number, risks, can_retire);
     let lists = (has_risks || has_follow_ups).then(|| {
@@ -40,11 +57,9 @@ pub(super) fn DecisionCard(
             (has_risks.then(|| risk_list(risks)), has_follow_ups.then(|| follow_up_list(&team, number, follow_ups, can_tick)));
         view! { <div class="decision-lists">{risks} {follow_ups}</div> }
     });
-    let amendments = (!amendments.is_empty()).then(|| amendment_list(&team, number, amendments));
-    let first = first_view(links::decision(&team, number, 1), first, imported, moved);
     let dialog = (has_risks && can_retire).then(|| view! { <RetireDialog risks/> });
-    let card = card(view! { {first} {lists} {amendments} }.into_any());
-    view! { {card} {dialog} }.into_any()
+    let card = card(view! { {lead} {lists} {amendments} }.into_any());
+    view! { {card} {dialog} {summary_dialog} }.into_any()
 }
 
 fn card(content: AnyView) -> AnyView {
@@ -64,14 +79,18 @@ fn first_view(record: String, first: FirstDecision, facts: Option<ImportFacts>, 
         }
         None => (view! { <strong>"Decided " <Timestamp at/></strong> }.into_any(), summary),
     };
+    lead_view(heading, &approvers, record, &summary)
+}
+
+fn lead_view(heading: AnyView, approvers: &[Person], record: String, words: &str) -> AnyView {
     view! {
         <header>
             <span class="decision-mark accepted"><Icon name="circle-check"/></span>
             {heading}
-            {(!approvers.is_empty()).then(|| view! { <span class="muted">{format!("Approved by {}", list_names(&approvers))}</span> })}
+            {(!approvers.is_empty()).then(|| view! { <span class="muted">{format!("Approved by {}", list_names(approvers))}</span> })}
             <a href=record>"Full record"</a>
         </header>
-        {summary_view(&summary)}
+        {summary_view(words)}
     }
     .into_any()
 }
@@ -104,25 +123,34 @@ fn summary_view(summary: &str) -> AnyView {
     (!summary.is_empty()).then(|| view! { <p class="decision-summary">{spell_out(summary)}</p> }).into_any()
 }
 
-fn amendment_list(team: &str, number: i32, amendments: Vec<Amendment>) -> AnyView {
+fn amendment_list(team: &str, number: i32, standing: &Standing) -> AnyView {
+    let (amendments, leads) = (standing.amendments.clone(), matches!(standing.lead(), Some(Lead::Amendment(_))));
     let (unfolded, folded) = (RwSignal::new(false), amendments.len().saturating_sub(MAX_UNFOLDED));
     let item = |(nth, Amendment { version, title, summary, by, at, .. }): (usize, Amendment)| {
-        let is_old = nth >= MAX_UNFOLDED;
+        let (is_old, has_words) = (nth >= MAX_UNFOLDED, !summary.is_empty() && (nth > 0 || !leads));
         view! {
             <li hidden=move || is_old && !unfolded.get()>
                 <span class="muted"><Timestamp at/></span>
                 <div>
                     <a href=links::decision(team, number, version)>{spell_out(&title)}</a>
                     <span class="muted">{format!(" · {}", by.name)}</span>
-                    {(!summary.is_empty()).then(|| view! { <p>{spell_out(&summary)}</p> })}
+                    {has_words.then(|| view! { <p>{spell_out(&summary)}</p> })}
                 </div>
             </li>
         }
         .into_any()
     };
     let items: Vec<AnyView> = amendments.into_iter().enumerate().map(item).collect();
+    let first = standing.first.as_ref().map(|&FirstDecision { at, imported, .. }| {
+        let when = if imported {
+            standing.imported.as_ref().and_then(ImportFacts::short_date).into_any()
+        } else {
+            view! { <Timestamp at/> }.into_any()
+        };
+        view! { <li><span class="muted">{when}</span> <div><a href=links::decision(team, number, 1)>"First decision"</a></div></li> }
+    });
     let heading = heading("Amendments", "earlier", Signal::stored(folded), unfolded);
-    view! { <div class="decision-amendments">{heading}<ul class="plain" aria-label="Amendments">{items}</ul></div> }.into_any()
+    view! { <div class="decision-amendments">{heading}<ul class="plain" aria-label="Amendments">{items} {first}</ul></div> }.into_any()
 }
 
 /// A list's heading, with a button such as "1 retired" if some of its items are folded away.

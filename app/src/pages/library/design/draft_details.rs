@@ -57,9 +57,9 @@ async fn load(team: String, number: i32, is_open: bool) -> Result<Option<Facts>>
 }
 
 #[component]
-pub fn DraftDetails(team: String, number: i32, open: RwSignal<bool>, changed: Callback<()>) -> impl IntoView {
+pub fn DraftDetails(team: String, number: i32, open: RwSignal<bool>, deleting: RwSignal<bool>, changed: Callback<()>) -> impl IntoView {
     let team = StoredValue::new(team);
-    let facts = Refetchable::new(None, move || load(team.get_value(), number, open.get_untracked()));
+    let facts = Refetchable::new(None, move || load(team.get_value(), number, open.get_untracked() || deleting.get_untracked()));
     Effect::new(move |was_open: Option<bool>| {
         let is_open = open.get();
         if is_open || was_open.is_none() {
@@ -73,7 +73,7 @@ pub fn DraftDetails(team: String, number: i32, open: RwSignal<bool>, changed: Ca
         is_open
     });
     on_hint(move |hint| {
-        if matches!(hint, PageHint::Inbox | PageHint::All) && !open.get_untracked() {
+        if matches!(hint, PageHint::Inbox | PageHint::All) && !open.get_untracked() && !deleting.get_untracked() {
             facts.refetch();
         }
     });
@@ -81,7 +81,8 @@ pub fn DraftDetails(team: String, number: i32, open: RwSignal<bool>, changed: Ca
         facts.refetch();
         changed.run(());
     });
-    let dialogs = [false; 3].map(RwSignal::new);
+    let dialogs = [RwSignal::default(), RwSignal::default(), deleting];
+    facts.refetch_when(deleting);
     let around = move || facts.get().map(|facts| notices_and_dialogs(team.get_value(), facts, dialogs, changed));
     let content = move || match facts.get() {
         Some(Facts { design, more: Some(more) }) => sections(team.get_value(), design, more, dialogs, changed),
@@ -104,8 +105,10 @@ fn notices_and_dialogs(
     let notes = notes(&team, &DesignPage { archived: false, ..design.clone() }, &[]);
     let state = (!choices.is_empty()).then(|| view! { <StateDialog open=changing_state team=team.clone() number choices changed/> });
     let correct = may_correct(&design).then(|| view! { <CorrectDialog open=correcting team=team.clone() number/> });
-    let dependents = more.map(|more| Dependents::of(&team, &design, &more.backlinks)).unwrap_or_default();
-    let delete = may_delete(&design).then(|| view! { <DeleteDialog open=deleting team number title=design.title dependents/> });
+    let dependents = more.map(|more| Dependents::of(&team, &design, &more.backlinks));
+    let delete = dependents
+        .filter(|_| may_delete(&design))
+        .map(|dependents| view! { <DeleteDialog open=deleting team number title=design.title dependents/> });
     view! { {requests} {notes} {state} {correct} {delete} }.into_any()
 }
 
@@ -115,7 +118,7 @@ fn sections(team: String, design: DesignPage, more: MoreFacts, dialogs: [RwSigna
     let watch = design.proposals.first().filter(|first| first.state.is_open()).map(|first| first.id);
     let (origin, pull_requests) = (design.origin.as_ref().map(origin_facts), pull_request_list(&design.pull_requests));
     let actions = actions(team.clone(), &design, dialogs, changed);
-    let decision = view! { <DecisionCard team=team.clone() number standing moved=false/> }.into_any();
+    let decision = view! { <DecisionCard team=team.clone() number standing changed moved=false/> }.into_any();
     view! {
         {decision}
         <section class="facts-list" aria-label="This design">

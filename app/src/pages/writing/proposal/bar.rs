@@ -46,7 +46,7 @@ pub(super) fn ReviewBar() -> impl IntoView {
             <div class="audience"></div>
             <ModeSegments/>
             <Show when=move || matches!(ctx.view.get(), PageView::Edit | PageView::Read(_))><ThreadsButton/></Show>
-            <ShareButton/>
+            <ShareButton team=ctx.team.get_value()/>
             <MainButton/>
             <Menu id="proposal-menu" label><LazyPart part=Part::ActionItems/></Menu>
         </header>

@@ -65,7 +65,7 @@ fn LoadedChecks() -> impl IntoView {
         <Show when=move || state.get().is_open()><MergeRequirements changed/></Show>
         <div class="reviewer-part">
             {move || view! { <ReviewerList reviewers=reviewers.get() me newest=newest.get() actions=excusing due=due.get()/> }}
-            <Show when=move || ctx.margin.user.is_editor.get() && state.get() == ProposalState::InReview><AddReviewersForm proposal changed/></Show>
+            <Show when=move || state.get() == ProposalState::InReview><AddReviewersForm/></Show>
         </div>
         {move || view! { <PendingReplies owed=pending_turns.get()/> }}
         <Show when=move || state.get().is_open() && practices.with(Option::is_some)><PracticeChecklist summary=practices changed/></Show>

@@ -3,17 +3,17 @@
 use api::proposals::{CompareSides, GetProposal, ReadProposal};
 use leptos::html::Div;
 use leptos::prelude::*;
-use model::account::{Me, Membership, Person};
+use model::account::{Me, Membership};
 use model::diff::{Comparison, DiffMode};
 use model::error::Result;
 use model::ids::AccountId;
 use model::next_step::MainAction;
-use model::proposal::landing::{Visit, has_points_in_hand, landing, round};
-use model::proposal::mode::{EditorMode, can_edit_text};
+use model::proposal::landing::{Visit, has_points_in_hand, is_later_round, landing, round};
+use model::proposal::mode::{EditorMode, would_become_author};
 use model::proposal::view::{PageView, Reading};
 use model::proposal::{ProposalPage, ProposalState, RenderedText};
 use model::rail::ThreadFilter;
-use model::review::Verdict;
+use model::review::Review;
 use model::revision::ComparisonSide;
 use model::role::Permission;
 use model::save_state::SaveState;
@@ -24,7 +24,7 @@ use super::data::ProposalData;
 use super::initial_data::InitialData;
 use super::view::{suggesting_from_query, view_from_url};
 use crate::backend;
-use crate::components::{MarginState, Permissions, Refetchable, ThreadedText, Toasts, use_hydrated};
+use crate::components::{FieldDraft, MarginState, Permissions, Refetchable, ThreadedText, use_hydrated};
 use crate::live::{PageHint, on_hint};
 use crate::pages::links;
 
@@ -40,8 +40,10 @@ pub(super) struct ProposalPageContext {
     pub routing: Routing,
     /// Whether the lazy parts may be rendered.
     pub has_parts: Memo<bool>,
-    /// What the reviewers said of the newest revision as a whole, as HTML, for its authors.
-    pub summaries: RwSignal<Vec<(Person, Verdict, String)>>,
+    /// What the reviewers said of the newest revision as a whole, for its authors.
+    pub summaries: RwSignal<Vec<Review>>,
+    /// The summary of the user's own review, which both of its forms show.
+    pub own_summary: FieldDraft,
     /// The number of rows in "Decided before".
     pub decided_before: RwSignal<usize>,
     pub margin: MarginState,
@@ -54,8 +56,8 @@ pub(super) struct ProposalPageContext {
     pub presence: NodeRef<Div>,
     /// Whether the editor shows plain Markdown.
     pub shows_source: RwSignal<bool>,
-    /// Whether the user has accepted that writing makes them an author.
-    pub accepted_authorship: RwSignal<bool>,
+    /// What somebody who is no author yet has chosen in this browser.
+    pub choice: RwSignal<Option<EditorMode>>,
     /// Whether the user chose suggesting over writing, or `None` if they have not chosen.
     pub suggesting: Memo<Option<bool>>,
     /// Whether reviews or the gate changed since the page was loaded. Set again on every change.
@@ -76,7 +78,7 @@ impl ProposalPageContext {
         let page = Refetchable::new(page, move || backend::call(GetProposal { team: slug.clone(), design, number }));
         let threads_stale = RwSignal::new(false);
         let place = routing.own_place();
-        let (agreed, address) = (RwSignal::new(false), use_address(place));
+        let (choice, address) = (RwSignal::new(None), use_address(place));
         // The page is not tracked, so that a new revision does not replace the one being reviewed.
         let named = Memo::new(move |_| address.with(|(state, query)| page.with_untracked(|page| view_from_url(state, query, page))));
         let land = move || page.with_untracked(|page| landing(page, account));
@@ -94,14 +96,15 @@ impl ProposalPageContext {
             routing,
             has_parts: Memo::new(move |_| is_preloaded || hydrated.get()),
             summaries: RwSignal::default(),
+            own_summary: FieldDraft::new(page.with_untracked(|page| format!("review {}", page.id)), String::new()),
             decided_before: RwSignal::new(0),
-            margin: new_margin(page, Refetchable::shared(threads, threads_stale), account, agreed),
+            margin: new_margin(page, Refetchable::shared(threads, threads_stale), account, choice),
             view,
             on_screen: RwSignal::new(view.get_untracked().reading().filter(|_| initial.has_text)),
             save_state: RwSignal::new(None),
             presence: NodeRef::new(),
             shows_source: RwSignal::new(false),
-            accepted_authorship: agreed,
+            choice,
             suggesting,
             reviews_stale: RwSignal::new(false),
             threads_stale,
@@ -126,7 +129,7 @@ impl ProposalPageContext {
 
     /// Sets the rail to what the user has come for. If the user `is_asking` for that just now, the text goes to the first point.
     pub fn arrange_rail(&self, is_asking: bool) {
-        if self.with_visit(has_points_in_hand) {
+        if self.with_visit(has_points_in_hand) || self.is_later_round() {
             self.margin.list_points(is_asking);
         } else if !self.page.with(|page| page.state.is_open()) {
             // A finished proposal is a record, so resolved threads matter as much as open threads.
@@ -148,7 +151,9 @@ impl ProposalPageContext {
 
     /// Returns the current user's mode.
     pub fn editor_mode(&self) -> EditorMode {
-        self.page.with(|page| EditorMode::resolve(page, self.suggesting.get(), self.accepted_authorship.get()))
+        let must_choose = self.margin.user.must_choose.get();
+        let suggests = self.suggesting.get().or((must_choose && self.choice.get() == Some(EditorMode::Suggesting)).then_some(true));
+        self.page.with(|page| EditorMode::resolve(page, suggests, must_choose))
     }
 
     pub fn with_visit<T>(&self, part: impl FnOnce(Visit<'_>) -> T) -> T {
@@ -160,22 +165,22 @@ impl ProposalPageContext {
         self.team.with_value(|slug| self.me.with_value(|me| me.teams.iter().find(|team| team.slug == *slug).cloned()))
     }
 
-    /// Handles an edit or an accepted suggestion. The first time, it tells the user that they are now an author.
-    pub fn on_edit(&self, toasts: Option<Toasts>) {
-        if self.page.with_untracked(|page| page.wrote) {
-            return;
+    /// The first edit or accepted suggestion makes the user an author.
+    pub fn on_edit(&self) {
+        if !self.page.with_untracked(|page| page.wrote) {
+            self.refresh();
+            self.margin.threads.refetch();
         }
-        // The user who created the proposal already knows.
-        if let Some(toasts) = toasts.filter(|_| !untrack(|| self.is_author())) {
-            toasts.show("You are now an author of this text, so your approval will not count.");
-        }
-        self.page.refetch();
+    }
+
+    pub fn is_later_round(&self) -> bool {
+        self.page.with(|page| is_later_round(page, self.account()))
     }
 
     /// Refetches whatever hints report as changed. Browser only.
     pub fn refetch_on_hints(&self) {
-        let (ctx, toasts) = (*self, use_context::<Toasts>());
-        Effect::watch(move || ctx.margin.suggestion_accepted.track(), move |(), _, _| ctx.on_edit(toasts), false);
+        let ctx = *self;
+        Effect::watch(move || ctx.margin.suggestion_accepted.track(), move |(), _, _| ctx.on_edit(), false);
         // Typing sends no hint, and the first edit after a revision changes what there is to send.
         let on_pause = move || {
             if ctx.page.with_untracked(|page| page.state == ProposalState::InReview && !page.edited) {
@@ -253,13 +258,22 @@ impl ProposalPageContext {
     }
 }
 
-fn new_margin(page: Refetchable<ProposalPage>, threads: Refetchable<Vec<Thread>>, me: AccountId, agreed: RwSignal<bool>) -> MarginState {
+fn new_margin(
+    page: Refetchable<ProposalPage>,
+    threads: Refetchable<Vec<Thread>>,
+    me: AccountId,
+    choice: RwSignal<Option<EditorMode>>,
+) -> MarginState {
     let flag = move |test: Box<dyn Fn(&ProposalPage) -> bool + Send + Sync>| Memo::new(move |_| page.with(&test)).into();
     let permissions = Permissions {
         may_discuss: flag(Box::new(|page| page.may(Permission::Discuss))),
         is_editor: flag(Box::new(|page| page.may(Permission::Write))),
         is_admin: flag(Box::new(|page| page.may(Permission::Administer))),
-        may_write: flag(Box::new(move |page| can_edit_text(page, agreed.get()))),
+        may_write: flag(Box::new(ProposalPage::can_write)),
+        must_choose: flag(Box::new(move |page| {
+            page.can_write() && would_become_author(page, me) && choice.get() != Some(EditorMode::Writing)
+        })),
+        held_button: RwSignal::default(),
         is_reviewer: flag(Box::new(move |page| page.state == ProposalState::InReview && !page.is_author(me))),
     };
     let round = Memo::new(move |_| page.with(|page| round(page, me)));

@@ -77,15 +77,15 @@ pub(super) fn DecidedBefore() -> impl IntoView {
 
 /// Leaves out the score, which changes with every word typed.
 fn row_key(design: &EarlierDecision) -> String {
-    [design.link.as_str(), &design.title, &design.decision, design.state.as_str()].join("\n")
+    [design.link.as_str(), &design.title, design.today.as_ref().unwrap_or(&design.decision), design.state.as_str()].join("\n")
 }
 
-fn row(EarlierDecision { number, title, state, closed_as, decision, at, is_undated, link, .. }: EarlierDecision) -> AnyView {
+fn row(EarlierDecision { number, title, state, closed_as, decision, today, at, is_undated, link, .. }: EarlierDecision) -> AnyView {
     let badge = match closed_as {
         Some(closed_as) => view! { <Badge dotted=true text=closed_as.label()/> }.into_any(),
         None => view! { <DesignBadge state/> }.into_any(),
     };
-    let (title, decision) = (spell_out(&title), spell_out(&decision));
+    let (title, decision) = (spell_out(&title), spell_out(&today.unwrap_or(decision)));
     let tooltip = format!("D-{number} {title}\n{decision}");
     view! {
         <li>

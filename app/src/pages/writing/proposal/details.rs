@@ -12,6 +12,7 @@ use crate::routes::proposal_parts;
 #[component]
 pub(super) fn DesignDetails() -> impl IntoView {
     let (ctx, open, hydrated) = (expect_context::<ProposalPageContext>(), expect_context::<Dialogs>().details, use_hydrated());
+    let deleting = expect_context::<Dialogs>().deleting;
     let query = use_location().query;
     // Read at once too, because naming the view drops it from the address.
     let is_asked_for = move || query.with(|query| query.get_str("details").is_some());
@@ -23,10 +24,11 @@ pub(super) fn DesignDetails() -> impl IntoView {
     });
     // The details also hold the notices of a successor and of requests for access.
     let has_notices = move || ctx.page.with(|page| page.retired.is_some() || page.restricted);
-    let is_needed =
-        Memo::new(move |before| hydrated.get() && ctx.is_design.get() && (before == Some(&true) || open.get() || has_notices()));
+    let is_needed = Memo::new(move |before| {
+        hydrated.get() && ctx.is_design.get() && (before == Some(&true) || open.get() || deleting.get() || has_notices())
+    });
     let (number, changed) = (ctx.page.with_untracked(|page| page.design_number), Callback::new(move |()| ctx.refresh()));
-    let details = move || proposal_parts::draft_details(ctx.team.get_value(), number, open, changed);
+    let details = move || proposal_parts::draft_details(ctx.team.get_value(), number, open, deleting, changed);
     let pull_requests = Memo::new(move |_| ctx.page.with(|page| page.pull_requests.clone()));
     let code = move || pull_request_line(&pull_requests.get());
     view! { <div class="draft-details">{code} <Show when=move || is_needed.get()><LazyView view=details/></Show></div> }.into_any()

@@ -13,6 +13,9 @@ pub(super) struct Dialogs {
     pub sending: RwSignal<bool>,
     pub merging: RwSignal<bool>,
     pub closing: RwSignal<bool>,
+    pub deleting: RwSignal<bool>,
+    /// Whether the verdict's popover is open.
+    pub is_judging: RwSignal<bool>,
     /// The panel with the details of a design that is not merged yet.
     pub details: RwSignal<bool>,
     /// The field that stands in for the bar's title.
@@ -33,6 +36,8 @@ impl Dialogs {
             sending: RwSignal::new(false),
             merging: RwSignal::new(false),
             closing: RwSignal::new(false),
+            deleting: RwSignal::new(false),
+            is_judging: RwSignal::new(false),
             details: RwSignal::new(false),
             renaming: RwSignal::new(false),
             finishing: RwSignal::new(false),

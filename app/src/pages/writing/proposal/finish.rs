@@ -3,6 +3,7 @@
 mod carry_approval;
 mod decline;
 mod form;
+mod in_list;
 mod unseen;
 mod unsent;
 mod warnings;
@@ -17,6 +18,7 @@ use model::proposal::view::Reading;
 use self::carry_approval::CarryApprovalForm;
 use self::decline::DeclineForm;
 use self::form::ReviewForm;
+pub(super) use self::in_list::ListVerdict;
 use self::unseen::UnseenChanges;
 pub(super) use self::unsent::UnsentReview;
 use self::warnings::{UnviewedSections, VerdictWarnings};
@@ -50,7 +52,7 @@ pub(super) fn Finish(outline: Refetchable<Vec<OutlineEntry>>) -> impl IntoView {
 
 #[component]
 fn FinishPopover(revision: i32, sent: Option<i64>, outline: Refetchable<Vec<OutlineEntry>>) -> impl IntoView {
-    let (ctx, finishing) = (expect_context::<ProposalPageContext>(), expect_context::<Dialogs>().finishing);
+    let (ctx, Dialogs { finishing, is_judging, .. }) = (expect_context::<ProposalPageContext>(), expect_context());
     let (board, element) = (use_board(), NodeRef::<Section>::new());
     let is_shown = Memo::new(move |_| ctx.on_screen.get().and_then(Reading::revision) == Some(revision));
     // Both fail harmlessly if the popover is in that state already.
@@ -64,7 +66,8 @@ fn FinishPopover(revision: i32, sent: Option<i64>, outline: Refetchable<Vec<Outl
         }
     });
     let on_toggle = move |_| {
-        if element.get_untracked().is_some_and(|element| element.matches(":popover-open") == Ok(true)) {
+        is_judging.set(element.get_untracked().is_some_and(|element| element.matches(":popover-open") == Ok(true)));
+        if is_judging.get_untracked() {
             focus_first("#judgement input[type=radio]");
         }
     };

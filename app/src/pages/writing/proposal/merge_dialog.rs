@@ -26,9 +26,11 @@ use self::sorting::Sorting;
 use self::text_changed::{TextChangedOptions, WITHOUT_LATER_CHANGES};
 use super::context::ProposalPageContext;
 use super::dialogs::Dialogs;
+use super::unsent_answers::{UnsentAnswers, listed_answers};
 use crate::backend;
 use crate::components::{
-    Call, CallError, Dialog, FailedActsWarning, FieldDraft, GatePanel, Skeleton, SubmitButton, Toasts, reveal_first, submit_on_enter,
+    Call, CallError, Dialog, FailedActsWarning, FieldDraft, GatePanel, Skeleton, SubmitButton, SummaryAnswer, SummaryQuestion, Toasts,
+    reveal_first, submit_on_enter,
 };
 use crate::pages::links;
 use crate::routes::proposal_parts;
@@ -37,6 +39,7 @@ use crate::routes::proposal_parts;
 #[derive(Clone, Copy)]
 struct MergeForm {
     summary: FieldDraft,
+    today: SummaryAnswer,
     sorting: Sorting,
     merge: Call<MergeProposal>,
     /// It lives here because `TextChangedOptions` unmounts when the text is reverted, before this merge completes.
@@ -49,11 +52,16 @@ impl MergeForm {
         let why =
             ctx.page.with_untracked(|page| if page.is_design() || !suits_summary(&page.why) { String::new() } else { page.why.clone() });
         let summary = FieldDraft::new(format!("merge {}", ctx.margin.proposal), why);
-        let form = Self { summary, sorting, merge: Call::new(), apart: Call::new() };
-        let (ctx, on_merged) = (*ctx, open_design(summary));
+        let earlier = Signal::derive(move || sorting.offered.with(|offered| offered.as_ref()?.summary.clone()));
+        let today = SummaryAnswer::new(&ctx.margin.proposal.to_string(), earlier);
+        let form = Self { summary, today, sorting, merge: Call::new(), apart: Call::new() };
+        let (ctx, on_merged) = (*ctx, open_design(&form));
         Effect::new(move |_| match form.merge.value().get() {
             Some(Ok(merged)) => on_merged.run(merged),
-            Some(Err(AppError::Conflict { .. })) => ctx.refresh(),
+            Some(Err(AppError::Conflict { .. })) => {
+                ctx.refresh();
+                ctx.margin.threads.refetch();
+            }
             _ => {}
         });
         Effect::new(move |_| {
@@ -65,23 +73,26 @@ impl MergeForm {
     }
 
     /// Merges, or focuses what is missing. The browser has already done so for empty fields.
-    fn submit(self, ctx: &ProposalPageContext, event: &SubmitEvent, is_blocked: bool) {
+    fn submit(&self, ctx: &ProposalPageContext, event: &SubmitEvent, is_blocked: bool) {
         event.prevent_default();
         let (proposal, revision) = (ctx.margin.proposal, ctx.newest_revision());
         let (summary, risks) = (self.summary.text.get(), self.sorting.added_risks());
         if summary.trim().is_empty() {
             return reveal_first(".merge-form textarea".into());
         }
+        let Some(current_summary) = self.today.require() else { return };
         let Some(outcomes) = self.sorting.outcomes() else {
             self.sorting.was_refused.set(self.sorting.offered.with(Option::is_some));
             return reveal_first(".merge-points .unsorted .segments > button".into());
         };
+        let (retire, answers) = (self.sorting.retired.get(), Some(listed_answers(&ctx.margin)));
+        let request = MergeRevisionOnly { proposal, revision, summary, outcomes, risks, current_summary, retire, answers };
         if event.submitter().and_then(|button| button.get_attribute("name")).is_some_and(|name| name == WITHOUT_LATER_CHANGES) {
-            self.apart.send(&MergeRevisionOnly { proposal, revision, summary, outcomes, risks });
+            self.apart.send(&request);
         } else if is_blocked {
             reveal_first(".merge-form .gate[data-met=false]".into());
         } else {
-            self.merge.send(&MergeProposal { proposal, revision, summary, outcomes, risks });
+            self.merge.send(&request.into());
         }
     }
 }
@@ -104,7 +115,7 @@ pub(crate) fn MergeDialog() -> impl IntoView {
     // A failed fetch keeps the rows, and what was typed in them.
     let loaded =
         Memo::new(move |before: Option<&Option<_>>| choices.value().get().and_then(Result::ok).or_else(|| before.cloned().flatten()));
-    let form = MergeForm::new(&ctx, Sorting::new(loaded));
+    let form = MergeForm::new(&ctx, Sorting::new(ctx.margin.proposal, loaded));
     let gate = Memo::new(move |_| board.value().get().and_then(Result::ok).map(|board| board.gate));
     let blocked = Signal::derive(move || loaded.with(Option::is_none) || !gate.with(|gate| gate.as_ref().is_some_and(Gate::is_met)));
     let text_changed = move || {
@@ -120,7 +131,9 @@ pub(crate) fn MergeDialog() -> impl IntoView {
                 {move || gate.get().filter(needs_attention).map(|gate| view! { <GatePanel gate/> })}
                 <SummaryField summary=form.summary is_first/>
                 <Show when=move || choices.value().with(Option::is_none)><Skeleton/></Show>
+                <Show when=move || !is_first.get() && loaded.with(Option::is_some)><SummaryQuestion answer=form.today/></Show>
                 <MergePoints sorting=form.sorting/>
+                <UnsentAnswers with_private=false/>
                 <FailedActsWarning/>
                 <CallError of=board.value()/>
                 <CallError of=choices.value()/>
@@ -181,7 +194,7 @@ fn who_answered(board: &ReviewBoard) -> String {
 }
 
 /// Returns the callback that opens the design after a merge.
-fn open_design(summary: FieldDraft) -> Callback<MergeResult> {
+fn open_design(&MergeForm { summary, today, sorting, .. }: &MergeForm) -> Callback<MergeResult> {
     let (ctx, open, toasts) = (expect_context::<ProposalPageContext>(), expect_context::<Dialogs>().merging, expect_context::<Toasts>());
     let navigate = use_navigate();
     Effect::new(move || {
@@ -192,6 +205,8 @@ fn open_design(summary: FieldDraft) -> Callback<MergeResult> {
     });
     Callback::new(move |MergeResult { rest, .. }| {
         summary.discard();
+        today.discard();
+        sorting.discard();
         open.set(false);
         ctx.refresh();
         if rest.is_some() {

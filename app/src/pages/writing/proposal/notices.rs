@@ -7,6 +7,7 @@ use model::proposal::{ClosedAs, ProposalPage, ProposalState};
 
 use super::conflict_notice::ConflictNotice;
 use super::context::ProposalPageContext;
+use super::moved_edits::MovedEdits;
 use crate::components::{Notice, Tone};
 use crate::pages::links;
 
@@ -15,11 +16,12 @@ const ARCHIVED: &str = "The design is archived and read-only.";
 #[component]
 pub(super) fn Notices() -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
-    let why = Memo::new(move |_| ctx.page.with(|page| spell_out(&page.why)));
+    let why = Memo::new(move |_| ctx.page.with(|page| if page.left_out.is_some() { String::new() } else { spell_out(&page.why) }));
     view! {
         <div class="notices">
             <NewerRevisionNotice/>
             <StateNotices/>
+            <MovedEdits/>
             <Show when=move || ctx.margin.conflicts.get() != 0><ConflictNotice/></Show>
             <Show when=move || !why.with(String::is_empty)>
                 <section class="request-note" aria-label="Why"><div><p class="small"><strong>"Why"</strong></p><p class="why">{why}</p></div></section>

@@ -1,6 +1,7 @@
 //! The options for the editor, also used to store an offline copy when the editor is not open.
 
 use leptos::prelude::*;
+use model::proposal::mode::EditorMode;
 use serde::Serialize;
 
 use super::context::ProposalPageContext;
@@ -27,11 +28,20 @@ struct OfflineCopyLabel {
 
 /// Returns the options as JSON.
 pub(super) fn editor_options(ctx: &ProposalPageContext) -> String {
+    to_json(ctx, ctx.editor_mode())
+}
+
+/// Nobody becomes an author unasked, so somebody who has not chosen suggests while offline.
+pub(super) fn copy_options(ctx: &ProposalPageContext) -> String {
+    to_json(ctx, if ctx.margin.user.must_choose.get() { EditorMode::Suggesting } else { ctx.editor_mode() })
+}
+
+fn to_json(ctx: &ProposalPageContext, mode: EditorMode) -> String {
     let options = ctx.me.with_value(|me| EditorOptions {
         proposal: ctx.margin.proposal.to_string(),
         account: me.account.to_string(),
         name: me.name.clone(),
-        mode: ctx.editor_mode().as_str(),
+        mode: mode.as_str(),
         copy: offline_copy_label(ctx),
     });
     serde_json::to_string(&options).unwrap_or_default()

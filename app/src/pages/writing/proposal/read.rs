@@ -53,7 +53,6 @@ fn TextFrame(reading: Reading, changes: u32, is_commentable: bool, children: Chi
         ctx.forget_initial();
         ctx.on_screen.set(Some(reading));
         ctx.margin.changes.count.set(changes);
-        ctx.margin.changes.uncovered.set(Vec::new());
     });
     let note = match reading.to {
         _ if is_commentable => None,
@@ -103,10 +102,10 @@ fn ComparedText(comparison: Comparison, reading: Reading) -> impl IntoView {
     let within = ShownTexts { seq: comparison.seq, old: comparison.old };
     Effect::new(move |_| {
         let Some(body) = body.get() else { return };
-        let handle_event = move |event: TextEvent| {
-            if let Some(TextEvent::Unseen { changes }) = event.apply_to_margin(&margin, within) {
-                margin.report_unseen(ThreadedText { from, to }, changes);
-            }
+        let handle_event = move |event: TextEvent| match event.apply_to_margin(&margin, within) {
+            Some(TextEvent::Changes { changes }) => margin.report_changes(ThreadedText { from, to }, changes),
+            Some(TextEvent::Seen { keys }) => margin.tick(keys),
+            _ => {}
         };
         // Waits until the text is in the page.
         request_animation_frame(move || {

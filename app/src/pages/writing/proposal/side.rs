@@ -10,6 +10,7 @@ use model::review::ReviewBoard;
 
 pub(super) use self::outline::use_asked;
 use self::outline::{SideOutline, use_outline};
+use super::author_notice::AuthorDialog;
 use super::board::{initial_surroundings, new_board, use_board};
 use super::checks::Checks;
 use super::context::ProposalPageContext;
@@ -43,12 +44,13 @@ pub(crate) fn Side() -> impl IntoView {
     view! {
         <Finish outline/>
         <Checks/>
+        <AuthorDialog/>
         <FailedActsNotice text_url=Signal::derive(move || ctx.url(""))/>
         // In a narrow window the same element is a drawer.
         <aside class="side" id="outline" popover="auto" aria-label="Outline and status" node_ref=element>
             <button type="button" class="button quiet phone-only" popovertarget="navigation"><Icon name="panel-left"/>"Menu"</button>
             <SideOutline outline close/>
-            <Show when=move || ctx.newest_revision() != 0><ThingsLeft/></Show>
+            <Show when=move || ctx.newest_revision() != 0 && !ctx.margin.user.is_reviewer.get()><ThingsLeft/></Show>
             <Meeting/>
         </aside>
         <div class="page-notes">

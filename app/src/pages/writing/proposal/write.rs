@@ -4,25 +4,24 @@ use leptos::html::Div;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use model::proposal::ProposalPage;
-use model::proposal::mode::{EditorMode, would_lose_approval};
+use model::proposal::mode::EditorMode;
 use model::revision::ComparisonSide;
 use model::save_state::{SaveState, SaveStatus};
 use model::selection::ShownTexts;
 
+use super::author_notice::AuthorNotice;
 use super::context::ProposalPageContext;
 use super::options::editor_options;
 use super::unsaved::UnsavedChanges;
-use crate::components::{LazyView, MountPoint, TextEvent, ThreadedText, Toasts};
+use crate::components::{MountPoint, TextEvent, ThreadedText};
 use crate::editor;
-use crate::routes::proposal_parts;
 
 #[component]
 pub(super) fn WriteView() -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
     let (mount_point, container) = (MountPoint::beside(&ctx.margin, ThreadedText::LIVE), NodeRef::<Div>::new());
     let mode = Memo::new(move |_| ctx.editor_mode());
-    let warned =
-        Memo::new(move |_| mode.get() == EditorMode::Reading && ctx.page.with(|page| page.can_write() && would_lose_approval(page)));
+    let warned = Memo::new(move |_| mode.get() == EditorMode::Reading && ctx.margin.user.must_choose.get());
     let remount = Trigger::new();
     let opening = untrack(|| editor_options(&ctx));
     Effect::new(move |_| {
@@ -38,14 +37,24 @@ pub(super) fn WriteView() -> impl IntoView {
         }
     });
     Effect::new(move |_| mount_point.with_mounted(|editor| editor.set_mode(mode.get().as_str())));
+    Effect::watch(
+        move || warned.get(),
+        move |warned, _, _| {
+            mount_point.with_mounted(|editor| {
+                if !warned {
+                    editor.focus();
+                }
+            });
+        },
+        false,
+    );
     Effect::new(move |_| mount_point.with_mounted(|editor| editor.set_source(ctx.shows_source.get())));
     Effect::new(move || {
         ctx.margin.changes.count.set(0);
-        ctx.margin.changes.uncovered.set(Vec::new());
         spawn_local(ctx.margin.position.carry_to(ComparisonSide::Live));
     });
     view! {
-        <Show when=move || warned.get()><LazyView view=proposal_parts::author_notice/></Show>
+        <Show when=move || warned.get()><AuthorNotice/></Show>
         <UnsavedChanges mount_point remount/>
         <NoOfflineCopyNotice/>
         <article
@@ -84,14 +93,13 @@ fn NoOfflineCopyNotice() -> impl IntoView {
 /// Returns the handler that passes the editor's events to the margin and the status line.
 fn editor_event_handler() -> impl Fn(TextEvent) + 'static {
     let ctx = expect_context::<ProposalPageContext>();
-    let toasts = use_context::<Toasts>();
     move |event| {
         let Some(event) = event.apply_to_margin(&ctx.margin, ShownTexts::default()) else { return };
         if let Some(saving) = event.save_state() {
             ctx.save_state.set(Some(saving));
         }
         if let TextEvent::FirstEdit {} = event {
-            ctx.on_edit(toasts);
+            ctx.on_edit();
         }
     }
 }

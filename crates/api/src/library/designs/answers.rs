@@ -42,8 +42,12 @@ impl From<DesignListing> for DesignList {
         match listing {
             DesignListing::Listed(Page { items, next }) => Self { items: all(items), next, total: None, corrections: None },
             DesignListing::Ranked(SearchResults { items, total, corrections, next, .. }) => {
-                let item =
-                    |SearchResult { design, decision, missing, .. }| DesignItem { decision, missing: Some(missing), ..design.into() };
+                let item = |SearchResult { design, decision, today, missing, .. }| DesignItem {
+                    decision,
+                    today,
+                    missing: Some(missing),
+                    ..design.into()
+                };
                 let correction = |Correction { typed, used }| CorrectedWord { typed, used };
                 let corrections = Some(corrections.into_iter().map(correction).collect());
                 Self { items: items.into_iter().map(item).collect(), next, total: Some(total), corrections }
@@ -78,6 +82,7 @@ impl From<DesignSummary> for DesignItem {
             hits: summary.hits.into_iter().map(DesignHit::from).collect(),
             imported: summary.imported.map(Into::into),
             decision: None,
+            today: None,
             missing: None,
         }
     }
@@ -117,6 +122,9 @@ pub struct DesignItem {
     /// With `query`: its founding decision, or why it was rejected or deferred, if somebody wrote that.
     #[serde(skip_serializing_if = "Option::is_none")]
     decision: Option<String>,
+    /// With `query`, if it was amended: its current summary, or else what its newest amendment changed. No approval covers these words.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    today: Option<String>,
     /// With `query`: the words that it lacks.
     #[serde(skip_serializing_if = "Option::is_none")]
     missing: Option<Vec<String>>,

@@ -12,7 +12,7 @@ use super::imported::ImportedDesign;
 use crate::pull_requests::PullRequestItem;
 use crate::rest::{PersonRef, ToSchema, all, enums};
 use crate::reviews::answers::GateState;
-use crate::standing::answers::RiskItem;
+use crate::standing::answers::{RiskItem, SummaryItem};
 use crate::teams::answers::{MergeRules, OwnerItem};
 use crate::texts::InvisibleCharacters;
 
@@ -151,11 +151,14 @@ pub struct DecisionRecord {
     by: PersonRef,
     #[serde(with = "time::serde::rfc3339")]
     at: OffsetDateTime,
+    /// What somebody said holds after this amendment.
+    current_summary: Option<SummaryItem>,
 }
 
 impl From<Decision> for DecisionRecord {
     fn from(decision: Decision) -> Self {
         let (pictures, pictures_hash) = (decision.pictures.clone(), decision.pictures_hash.clone());
+        let current_summary = decision.current_summary.clone().map(Into::into);
         let accepted_risks = all(decision.accepted_risks.clone());
         let imported = decision.imported.as_ref().map(model::origin::Origin::place);
         let Decision { version, title, summary, proposal, revision, content_hash, authors, votes, gate, risks, outcomes, by, at, .. } =
@@ -185,6 +188,7 @@ impl From<Decision> for DecisionRecord {
             gate: gate.into(),
             open_threads,
             risks: accepted_risks,
+            current_summary,
             by: by.into(),
             at,
         }

@@ -1,6 +1,6 @@
 //! The body of the REST answer. Clients rely on it, so fields may only be added.
 
-use model::decision::{Amendment, FirstDecision, Refusal, Retirement, Risk, Standing};
+use model::decision::{Amendment, FirstDecision, Lead, Refusal, Retirement, Risk, Standing, Summary};
 use serde::Serialize;
 use time::OffsetDateTime;
 use uuid::Uuid;
@@ -24,6 +24,10 @@ pub struct DesignStanding {
     archived: bool,
     /// The merge that accepted it. Null while nothing is accepted.
     decision: Option<FirstDecisionItem>,
+    /// What somebody said holds after the newest amendment. Null without amendments, or if nobody has said: then read the newest amendment.
+    current_summary: Option<SummaryItem>,
+    /// The newest summary, if the design was amended after it. `still_holds` at a merge confirms these words.
+    earlier_summary: Option<SummaryItem>,
     /// Set while nothing is accepted or open, and a proposal was rejected or deferred.
     refusal: Option<RefusalItem>,
     /// Those of every merge, retired ones too. Oldest first.
@@ -36,6 +40,11 @@ pub struct DesignStanding {
 
 impl From<StandingAndState> for DesignStanding {
     fn from(StandingAndState { standing, title, state, state_reason, lifecycle, archived }: StandingAndState) -> Self {
+        let (current_summary, earlier_summary) = match standing.lead() {
+            Some(Lead::Summary(summary)) => (Some(summary.clone().into()), None),
+            Some(Lead::Amendment(_)) => (None, standing.summary.clone().map(Into::into)),
+            Some(Lead::First(_)) | None => (None, None),
+        };
         let Standing { first, refusal, risks, follow_ups, amendments, .. } = standing;
         Self {
             title,
@@ -45,6 +54,8 @@ impl From<StandingAndState> for DesignStanding {
             moved_to: lifecycle.moved_to.as_ref().map(ToString::to_string),
             archived,
             decision: first.map(Into::into),
+            current_summary,
+            earlier_summary,
             refusal: refusal.map(Into::into),
             risks: all(risks),
             follow_ups: all(follow_ups),
@@ -141,7 +152,27 @@ pub struct AmendmentItem {
 }
 
 impl From<Amendment> for AmendmentItem {
-    fn from(Amendment { version, proposal, title, summary, by, at }: Amendment) -> Self {
+    fn from(Amendment { version, proposal, title, summary, by, at, .. }: Amendment) -> Self {
         Self { version, proposal, title, summary, by: by.name, at }
+    }
+}
+
+/// One person's words for the whole decision. No approval covers them.
+#[derive(Serialize, ToSchema)]
+pub struct SummaryItem {
+    words: String,
+    /// The version that the words describe.
+    version: i32,
+    /// The name of the person who wrote the words.
+    by: String,
+    /// The name of the person who said that earlier words still hold. Null if the words are new.
+    confirmed_by: Option<String>,
+    #[serde(with = "time::serde::rfc3339")]
+    at: OffsetDateTime,
+}
+
+impl From<Summary> for SummaryItem {
+    fn from(Summary { version, words, by, confirmed_by, at }: Summary) -> Self {
+        Self { words, version, by: by.signature(), confirmed_by: confirmed_by.map(|person| person.signature()), at }
     }
 }

@@ -24,6 +24,8 @@ pub struct PublishedDraft {
 pub enum Selection {
     All,
     Replies,
+    /// The shared answers, which somebody else may be sending.
+    Shared,
     One(ThreadId),
 }
 
@@ -40,7 +42,7 @@ pub async fn publish(
         r#"
         with kept as (
             delete from drafts
-            where proposal = $1 and account = $2 and ($4::uuid is null or id = $4) and (not $5 or thread is not null)
+            where proposal = $1 and account = $2 and ($4::uuid is null or id = $4) and (not $5 or thread is not null) and (not $6 or is_shared)
             returning *
         ), published as (
             select * from kept where not withdrawn
@@ -56,8 +58,13 @@ pub async fn publish(
             join designs on designs.id = proposals.design
             where published.thread is null
         ), said as (
-            insert into comments (id, thread, author, body, outcome, created_at)
-            select id, coalesce(thread, id), $2, body, outcome, $3 from published where body is not null
+            insert into comments (id, thread, author, body, outcome, created_at, via)
+            select id, coalesce(thread, id), $2, body, outcome, $3, case when not $6 then current_via() else (
+                -- only the sample's loader can have written as one of its people
+                select accounts.name from samples join accounts on accounts.id = samples.loader where samples.team = sample_team_of($2)
+            ) end
+            from published
+            where body is not null
         )
         select coalesce(thread, id) as "thread!", kind as "kind?", outcome as "outcome?", edition as "edition!", edits as "edits?: Json<Vec<EditRow>>"
         from published
@@ -68,6 +75,7 @@ pub async fn publish(
         at,
         only,
         selection == Selection::Replies,
+        selection == Selection::Shared,
     )
     .fetch_all(&mut **db)
     .await?;

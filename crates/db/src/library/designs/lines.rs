@@ -48,11 +48,12 @@ pub struct LineProposal {
 pub struct DesignLine {
     pub design: Uuid,
     pub restricted: bool,
-    /// The start of its first decision or, while nothing is accepted or open, of why it was closed. Markdown.
+    /// The start of its leading words or, while nothing is accepted or open, of why it was closed. Markdown.
     pub decision: Option<String>,
+    /// Set if those words are an amendment's own.
+    pub amended_on: Option<Date>,
     /// Plain text.
     pub first_sentence: Option<String>,
-    pub amendments: i64,
     /// Both are set if the viewer can read the design that supersedes it.
     pub successor: Option<i32>,
     pub successor_title: Option<String>,
@@ -67,13 +68,13 @@ pub async fn load_lines(db: impl PgExecutor<'_>, designs: &[Uuid], viewer: Accou
     sqlx::query_as!(
         DesignLine,
         r#"
-        select designs.id as "design!", designs.restricted as "restricted!", left(coalesce(decided.words, closed.reason), 1000) as "decision?",
+        select designs.id as "design!", designs.restricted as "restricted!", left(coalesce(today.words, decided.words, closed.reason), 1000) as "decision?", today.amended_on as "amended_on?",
             (select first_sentence from search_texts where design = designs.id) as "first_sentence?",
-            (select count(*) from decisions where design = designs.id and version > 1 and imported is null) as "amendments!",
             successors.number as "successor?", successors.title as "successor_title?",
             coalesce(open.proposals, '[]') as "proposals!: Json<Vec<LineProposal>>", open.due as "due?"
         from designs
         left join designs as successors on successors.id = designs.successor and readable(successors, $2)
+        left join lateral leading_words(designs) as today on true
         cross join lateral (
             select jsonb_agg(jsonb_build_object('id', id, 'number', number, 'state', state) order by number desc) as proposals,
                 (array_agg(due order by number desc))[1] as due

@@ -6,7 +6,7 @@ use model::ids::{TeamId, ThreadId};
 use model::proposal::ClosedAs;
 use sqlx::PgExecutor;
 use sqlx::types::Json;
-use time::OffsetDateTime;
+use time::{Date, OffsetDateTime};
 use uuid::Uuid;
 
 use super::IndexedText;
@@ -88,6 +88,10 @@ pub struct DecisionLine {
     pub decided: Option<OffsetDateTime>,
     /// The decision as Markdown, if somebody wrote one.
     pub words: Option<String>,
+    /// The words that it leads with since its newest amendment.
+    pub today: Option<String>,
+    /// Set if those words are the amendment's own.
+    pub amended_on: Option<Date>,
     pub opening: String,
     /// The date that its imported file gave; see [`model::origin::Origin::date`].
     pub dated: Option<String>,
@@ -101,8 +105,10 @@ pub async fn list_decision_lines(db: impl PgExecutor<'_>, team: TeamId, numbers:
         select designs.id, designs.number, designs.title, designs.state, decided.closed_as as "closed_as?", decided.at as "at?",
             decided.words as "words?", (select opening from search_texts where design = designs.id) as "opening?",
             (select origin ->> 'date' from sources where design = designs.id) as "dated?",
-            (designs.dated_at is null and decided.at <= designs.imported_at) is true as "is_undated!"
+            (designs.dated_at is null and decided.at <= designs.imported_at) is true as "is_undated!",
+            today.words as "today?", today.amended_on as "amended_on?"
         from designs
+        left join lateral leading_words(designs) as today on true
         left join lateral (
             select closed_as, at, nullif(coalesce(summary, why), '') as words
             from written_decisions
@@ -128,6 +134,8 @@ pub async fn list_decision_lines(db: impl PgExecutor<'_>, team: TeamId, numbers:
             closed_as: row.closed_as.as_deref().map(parse_enum).transpose()?,
             decided: row.at,
             words: row.words,
+            today: row.today,
+            amended_on: row.amended_on,
             opening: row.opening.unwrap_or_default(),
             dated: row.dated,
             is_undated: row.is_undated,

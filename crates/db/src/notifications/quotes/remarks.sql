@@ -3,7 +3,7 @@ with entries as (
     from unnest($1::uuid[], $2::timestamptz[]) as untold (id, since)
     join inbox on inbox.id = untold.id
 ), own_threads as (
-    select id, kind, quote, created_by, created_at, via,
+    select id, kind, quote, created_by, created_at, via, exists (select from reviews where point = threads.id) as is_summary,
         created_by = any($3::uuid[]) and kind <> 'praise' and resolved_at is null and answered_at is null and due is null as is_point
     from threads
     where design = (select design from proposals where id = (select proposal from entries limit 1))
@@ -21,12 +21,14 @@ cross join lateral (
         -- a point is its last "Not yet", or else its first words
         row_number() over (order by case when outcome = 'not_yet' and author = threads.created_by then at end desc nulls last, at, id) as rank
     from (
-        select id, author, via, outcome, body, created_at as at from comments where thread = threads.id
+        select id, author, via, outcome, body, created_at as at from comments
+        -- a review's summary is quoted with its verdict
+        where thread = threads.id and not exists (select from reviews where point = threads.id and reviews.id = comments.id)
         union all
         select thread, threads.created_by, threads.via, null, '', threads.created_at from suggestions where thread = threads.id and state = 'open'
     ) as everything
 ) as said
-cross join lateral (select (threads.is_point and said.rank = 1) is true as is_it) as point
+cross join lateral (select (threads.is_point and said.rank = 1 and (not threads.is_summary or said.outcome = 'not_yet')) is true as is_it) as point
 left join accounts on accounts.id = said.author
 where point.is_it or exists (
     select from entries
@@ -34,7 +36,7 @@ where point.is_it or exists (
         entries.thread = threads.id or entries.reason = 'watched' or said.author = any($3)
         -- comments that were posted together have one entry
         or entries.reason = 'reply' and entries.detail ?| array['comments', 'suggested'] and said.author = entries.actor and said.at = entries.at
-        or entries.detail ? 'answers' and said.author = entries.actor and (
+        or entries.detail ? 'answers' and (said.author = entries.actor or said.outcome in ('done', 'wont_do')) and (
             threads.created_by = entries.account or exists (select from comments where thread = threads.id and author = entries.account)
         )
     )

@@ -21,6 +21,8 @@ with mention as (
     update threads set via = 'a token' where created_by = $1 and via is not null
 ), reviewed as (
     update reviews set via = 'a token' where account = $1 and via is not null
+), summaries as (
+    update summaries set via = 'a token' where account = $1 and via is not null
 ), told as (
     update events set via = 'a token' where actor = $1 and via is not null
 )

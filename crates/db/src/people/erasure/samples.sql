@@ -14,6 +14,8 @@ with loaded as (
     update threads set via = 'former member' where created_by in (select account from played) and via is not null
 ), reviewed as (
     update reviews set via = 'former member' where account in (select account from played) and via is not null
+), summaries as (
+    update summaries set via = 'former member' where account in (select account from played) and via is not null
 ), told as (
     update events set via = 'former member' where actor in (select account from played) and via is not null
 ), decided as (

@@ -51,6 +51,8 @@ with recursive ours (id, moved_to) as (
     union all
     select design, reason from retired_risks
     union all
+    select design, words from summaries
+    union all
     select design, regexp_replace(outcome ->> 'words', plain, '', 'gi') from decisions, jsonb_array_elements(outcomes) as outcome, mention
     union all
     select design, concat_ws(E'\t', detail ->> 'reason', detail ->> 'title', detail ->> 'from', detail ->> 'to', detail ->> 'changes') from history

@@ -72,6 +72,8 @@ pub struct ListedDecision {
     pub successor: Option<(i32, String)>,
     /// The start of its summary or reason, as Markdown.
     pub summary: String,
+    /// Whether it is a first decision whose words no longer lead.
+    pub is_replaced: bool,
     /// Who opened the proposal.
     pub by: Person,
     /// Set for the proposal that came with an archive.
@@ -95,8 +97,8 @@ pub async fn load_rows(db: impl PgExecutor<'_>, viewer: AccountId, proposals: &[
             case when coalesce(log.version > 1, proposals.base > 0) then proposals.title else designs.title end as "title!",
             log.version as "version?", log.outcome as "outcome!", log.at as "at!", log.is_imported as "is_imported!",
             left(coalesce(log.summary, log.why, ''), 4000) as "summary!",
-            successors.number as "successor?", successors.title as "successor_title?",
-            accounts.id as "by?", accounts.name as "by_name?",
+            (log.version = 1 and (select words from leading_words(designs)) <> coalesce(log.summary, log.why)) is true as "is_replaced!",
+            successors.number as "successor?", successors.title as "successor_title?", accounts.id as "by?", accounts.name as "by_name?",
             case when proposals.number = 1 then import_facts(designs) end as "facts: Json<ImportFacts>",
             coalesce(decisions.risks, '[]') as "open!: Json<Vec<OpenRisk>>",
             coalesce(decisions.outcomes, '[]') as "outcomes!: Json<Vec<ThreadOutcome>>",
@@ -134,6 +136,7 @@ pub async fn load_rows(db: impl PgExecutor<'_>, viewer: AccountId, proposals: &[
             state: parse_enum(&row.state)?,
             successor: row.successor.zip(row.successor_title),
             summary: row.summary,
+            is_replaced: row.is_replaced,
             by: person(row.by, row.by_name),
             facts: row.facts.map(|Json(facts)| facts),
             is_imported: row.is_imported,

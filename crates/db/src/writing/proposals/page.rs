@@ -55,6 +55,8 @@ pub async fn find_page(db: impl PgExecutor<'_>, proposal: ProposalId, viewer: Ac
             conflicts: u32::try_from(row.conflicts).unwrap_or(u32::MAX),
             resolved_after: row.resolved_after,
             next: None,
+            left_out: None,
+            moved_edits: None,
         })
     })
     .transpose()

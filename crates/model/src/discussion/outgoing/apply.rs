@@ -26,7 +26,7 @@ impl Outgoing {
                 thread.comments.insert(index, self.comment(me, at, *draft));
             }
             (Act::Answer { .. }, Some(thread)) => {
-                thread.comments.retain(|comment| !comment.draft || comment.outcome.is_none());
+                thread.comments.retain(|comment| !comment.draft || !comment.mine || comment.outcome.is_none());
                 thread.comments.push(self.comment(me, at, true));
             }
             (Act::Resolve { resolved: true, .. }, Some(thread)) => {
@@ -41,7 +41,7 @@ impl Outgoing {
     fn comment(&self, by: Person, at: OffsetDateTime, draft: bool) -> Comment {
         let (id, body, outcome) = (CommentId(self.id), self.body.trim().to_owned(), self.act.outcome());
         let (html, reactions) = (plain_html(&body), Vec::new());
-        Comment { id, draft, by, html, body, at, edited: None, mine: true, outcome, reactions, is_provisional: true }
+        Comment { id, draft, is_shared: false, by, html, body, at, edited: None, mine: true, outcome, reactions, is_provisional: true }
     }
 
     fn new_thread(&self, on: Option<&Selection>, kind: Kind, first: Comment) -> Thread {
@@ -59,6 +59,7 @@ impl Outgoing {
             yours: false,
             suggestion: None,
             comments: vec![first],
+            in_review: None,
         }
     }
 }

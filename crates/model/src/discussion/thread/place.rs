@@ -38,6 +38,52 @@ pub struct PointDiff {
     /// Sanitised, with `<del>`, `<ins>` and the passage in `<mark>`.
     pub html: String,
     pub changed: bool,
+    #[serde(default)]
+    pub others: OtherChanges,
+    /// The revision that the shown text is compared with, and the blocks whose changes the card shows whole.
+    #[serde(default)]
+    pub shown: Option<(i32, Blocks)>,
+}
+
+/// What changed apart from a point's passage.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum OtherChanges {
+    #[default]
+    Unsaid,
+    /// The heading of the passage's section, and its nearest changed blocks as sanitised HTML.
+    Nearby(String, Vec<String>),
+    /// The heading and the UTF-16 offset of each changed section, if the card has no change to show.
+    Elsewhere(Vec<(String, u32)>),
+    /// The whole text and its pictures are unchanged.
+    Nothing,
+}
+
+impl OtherChanges {
+    /// The sections that a card names. One more is sent, to show that the list goes on.
+    pub const MAX_SECTIONS: usize = 5;
+}
+
+/// Some blocks of the two texts of a comparison, as UTF-16 ranges.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Blocks {
+    pub old: Vec<(u32, u32)>,
+    pub new: Vec<(u32, u32)>,
+}
+
+impl Blocks {
+    pub fn add(&mut self, other: &Self) {
+        self.old.extend(&other.old);
+        self.new.extend(&other.new);
+    }
+
+    /// Returns whether `other` has blocks, and all of them lie in these.
+    pub fn covers(&self, other: &Self) -> bool {
+        let within = |own: &[(u32, u32)], others: &[(u32, u32)]| {
+            others.iter().all(|other| own.iter().any(|own| own.0 <= other.0 && other.1 <= own.1))
+        };
+        *other != Self::default() && within(&self.old, &other.old) && within(&self.new, &other.new)
+    }
 }
 
 /// Returns the points whose cards show a [`PointDiff`]. A suggestion's card shows its change already.

@@ -91,7 +91,7 @@ pub enum PointState {
     ToAnswer,
     /// They started it, and since then it was answered, resolved by someone else, or followed by a new revision.
     ToCheck,
-    /// Their answer is a draft.
+    /// Their answer, or another author's, is not sent yet.
     Drafted(Outcome),
     /// It is someone else's turn.
     Waiting,
@@ -111,9 +111,13 @@ impl Thread {
         self.kind.is_point()
     }
 
-    /// Returns the outcome of the caller's draft answer.
+    /// Returns the caller's unsent answer, or else the newest that another author shares.
+    pub fn drafted_answer(&self) -> Option<&Comment> {
+        self.comments.iter().filter(|comment| comment.draft && comment.outcome.is_some()).max_by_key(|comment| comment.mine)
+    }
+
     pub fn drafted_outcome(&self) -> Option<Outcome> {
-        self.comments.iter().rev().filter(|comment| comment.draft).find_map(|comment| comment.outcome)
+        self.drafted_answer()?.outcome
     }
 
     /// Returns the comment with a meeting's outcome, unless the point has been answered or checked since.

@@ -8,9 +8,12 @@ use crate::account::Person;
 use crate::ids::CommentId;
 
 #[derive(Serialize, Deserialize)]
+#[expect(clippy::struct_excessive_bools, reason = "the flags are independent of each other")]
 pub(super) struct WireComment {
     id: CommentId,
     draft: bool,
+    #[serde(default)]
+    is_shared: bool,
     by: Person,
     html: String,
     body: String,
@@ -27,16 +30,16 @@ pub(super) struct WireComment {
 }
 
 impl From<Comment> for WireComment {
-    fn from(Comment { id, draft, by, html, body, at, edited, mine, outcome, reactions, .. }: Comment) -> Self {
+    fn from(Comment { id, draft, is_shared, by, html, body, at, edited, mine, outcome, reactions, .. }: Comment) -> Self {
         let is_risk = outcome == Some(Outcome::Risk);
         let outcome = if is_risk { Some(Outcome::Parked) } else { outcome };
-        Self { id, draft, by, html, body, at, edited, mine, outcome, is_risk, reactions }
+        Self { id, draft, is_shared, by, html, body, at, edited, mine, outcome, is_risk, reactions }
     }
 }
 
 impl From<WireComment> for Comment {
-    fn from(WireComment { id, draft, by, html, body, at, edited, mine, outcome, is_risk, reactions }: WireComment) -> Self {
+    fn from(WireComment { id, draft, is_shared, by, html, body, at, edited, mine, outcome, is_risk, reactions }: WireComment) -> Self {
         let outcome = if is_risk { Some(Outcome::Risk) } else { outcome };
-        Self { id, draft, by, html, body, at, edited, mine, outcome, reactions, is_provisional: false }
+        Self { id, draft, is_shared, by, html, body, at, edited, mine, outcome, reactions, is_provisional: false }
     }
 }

@@ -44,6 +44,7 @@ impl InboxDetail {
             }
             (InboxReason::ReaderJoined, _) if self.handed.is_some() => "became a reader of this restricted design as a successor".into(),
             (InboxReason::ReaderJoined, _) => "added themselves as a reader of this restricted design".into(),
+            (InboxReason::AccessAsked, _) if self.joined => "joined by another link, so you still have to let them in".into(),
             (InboxReason::AccessAsked, _) => "asked for access to this restricted design".into(),
             (InboxReason::AccessGiven, _) => "gave you access to this restricted design".into(),
             (InboxReason::Verdict | InboxReason::GuestAnswered, verdict) => {

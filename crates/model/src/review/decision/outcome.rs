@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::Risk;
 use crate::account::Person;
 use crate::ids::{AccountId, ThreadId};
 use crate::thread::Kind;
@@ -66,6 +67,12 @@ pub struct MergeChoices {
     pub points: Vec<OpenPoint>,
     /// Who can take a follow-up, by name.
     pub people: Vec<Person>,
+    /// The design's newest summary, which an amendment confirms or rewrites.
+    #[serde(default)]
+    pub summary: Option<String>,
+    /// The risks of earlier merges that still stand.
+    #[serde(default)]
+    pub risks: Vec<Risk>,
 }
 
 /// A point that is open before the merge, or that a meeting concluded or an author declined.

@@ -24,15 +24,61 @@ pub struct Standing {
     pub follow_ups: Vec<FollowUp>,
     /// Newest first.
     pub amendments: Vec<Amendment>,
+    /// The newest words for the whole decision. `None` if nobody has written any.
+    #[serde(default)]
+    pub summary: Option<Summary>,
     /// Whether the caller may tick off follow-ups.
     pub can_tick: bool,
-    /// Whether the caller may retire risks.
+    /// Whether the caller may retire risks and update the summary.
     pub can_retire: bool,
 }
 
 impl Standing {
     pub fn is_decided(&self) -> bool {
         self.first.is_some() || self.refusal.is_some()
+    }
+
+    /// Returns `None` while nothing is accepted. `leading_words` in SQL is the same rule for lists and search.
+    pub fn lead(&self) -> Option<Lead<'_>> {
+        match (self.amendments.first(), &self.summary) {
+            (None, _) => self.first.as_ref().map(Lead::First),
+            (Some(newest), Some(summary)) if summary.version == newest.version => Some(Lead::Summary(summary)),
+            (Some(newest), _) => Some(Lead::Amendment(newest)),
+        }
+    }
+}
+
+/// What a reader of an accepted design sees first.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Lead<'a> {
+    First(&'a FirstDecision),
+    Summary(&'a Summary),
+    /// Nobody has said whether the summary still holds after this amendment.
+    Amendment(&'a Amendment),
+}
+
+/// What holds for a design as of one version, in one person's words. No approval covers those words.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Summary {
+    pub version: i32,
+    pub words: String,
+    /// Who wrote the words.
+    pub by: Person,
+    /// Who said that earlier words still hold. `None` if the words are new.
+    pub confirmed_by: Option<Person>,
+    #[serde(with = "time::serde::rfc3339")]
+    pub at: OffsetDateTime,
+}
+
+impl Summary {
+    /// Returns "Summary by Mira" or "Summary by Mira, confirmed by Noor".
+    pub fn credit(&self) -> String {
+        let other = self.confirmed_by.as_ref().filter(|other| **other != self.by);
+        format!(
+            "Summary by {}{}",
+            self.by.signature(),
+            other.map(|other| format!(", confirmed by {}", other.signature())).unwrap_or_default()
+        )
     }
 }
 
@@ -63,6 +109,16 @@ pub struct Amendment {
     pub by: Person,
     #[serde(with = "time::serde::rfc3339")]
     pub at: OffsetDateTime,
+    /// Whose approvals counted. Only the newest amendment has them.
+    #[serde(default)]
+    pub approvers: Vec<Person>,
+}
+
+impl Amendment {
+    /// Returns the summary or the reason, or else the title.
+    pub fn words(&self) -> &str {
+        if self.summary.is_empty() { &self.title } else { &self.summary }
+    }
 }
 
 /// Something in spite of which a text was accepted.
@@ -72,6 +128,9 @@ pub struct Risk {
     pub words: String,
     /// The name of the person who raised or added it. Empty if it moved here with the design.
     pub by: String,
+    /// The name of the person who merged. Empty if the risk moved here with the design.
+    #[serde(default)]
+    pub accepted_by: String,
     /// The version whose merge accepted it.
     pub version: i32,
     /// The number of that merge's proposal, whose page shows the thread.
@@ -81,6 +140,17 @@ pub struct Risk {
     #[serde(with = "time::serde::rfc3339")]
     pub at: OffsetDateTime,
     pub retired: Option<Retirement>,
+}
+
+impl Risk {
+    /// Returns "Raised by Fay, accepted by Mira".
+    pub fn credit(&self) -> String {
+        match (self.by.as_str(), self.accepted_by.as_str()) {
+            ("", _) => String::new(),
+            (by, accepter) if by == accepter => format!("Raised and accepted by {by}"),
+            (by, accepter) => format!("Raised by {by}, accepted by {accepter}"),
+        }
+    }
 }
 
 /// Who said that a risk no longer applies, when and why.

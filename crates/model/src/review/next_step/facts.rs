@@ -1,12 +1,13 @@
 //! What the next step depends on. Lists load it for many proposals at once, so it holds only a summary of the gate.
 
-use crate::account::Person;
+use crate::account::{Caller, Person};
 use crate::approval::SubmittedVerdict;
 use crate::gate::{Gate, RequirementName};
 use crate::ids::AccountId;
 
 /// An open proposal, as one person may know it.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[expect(clippy::struct_excessive_bools, reason = "the flags are independent of each other")]
 pub struct StepFacts {
     pub viewer: Viewer,
     /// The newest revision, or 0 for a draft.
@@ -31,6 +32,32 @@ pub struct StepFacts {
     pub awaited_for: Option<String>,
     /// Whether the due date has passed.
     pub is_overdue: bool,
+    /// How many invited people will be asked to review when they join.
+    pub invited: usize,
+    /// Whether the viewer sees unsent answers that the authors share.
+    pub has_shared_answers: bool,
+}
+
+impl StepFacts {
+    /// A token neither sees nor sends other authors' answers.
+    #[must_use]
+    pub fn seen_by(self, caller: &Caller) -> Self {
+        Self { has_shared_answers: self.has_shared_answers && caller.token.is_none(), ..self }
+    }
+
+    pub(super) fn has_answers(&self) -> bool {
+        self.viewer.has_answers || self.has_shared_answers
+    }
+
+    /// Stands for the invited reviewers, whose addresses only admins may know.
+    pub(super) fn invited_reviewers(&self) -> Option<Person> {
+        let name = match self.invited {
+            0 => return None,
+            1 => "an invited person".to_owned(),
+            count => format!("{count} invited people"),
+        };
+        Some(Person { id: None, name, via: None })
+    }
 }
 
 /// The person who is shown the step. Only they know of their drafts.

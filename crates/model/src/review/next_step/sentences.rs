@@ -26,7 +26,7 @@ impl StepFacts {
             Step::ResolveConflicts if self.conflicts == 1 => "resolve the conflict".into(),
             Step::ResolveConflicts => format!("resolve {} conflicts", self.conflicts),
             Step::Send if revision == 0 => "send it for review".into(),
-            Step::Send if is_yours && self.unanswered(me, None) > 0 && !self.viewer.has_answers => {
+            Step::Send if is_yours && self.unanswered(me, None) > 0 && !self.has_answers() => {
                 format!("{} and send revision {}", self.answering(turn, is_yours), revision + 1)
             }
             Step::Send => format!("send revision {}", revision + 1),

@@ -27,6 +27,8 @@ fn points(by: usize, count: usize) -> OpenPoints {
 /// Ada has sent revision 1 to nobody.
 fn sent() -> StepFacts {
     StepFacts {
+        invited: 0,
+        has_shared_answers: false,
         viewer: Viewer { account: person(ADA).id.unwrap(), may_edit: true, has_drafts: false, has_answers: false },
         revision: 1,
         authors: vec![person(ADA)],

@@ -110,7 +110,7 @@ impl StepFacts {
     fn reviewers(&self) -> Vec<Person> {
         let is_final = !self.is_edited && !self.is_outdated && self.conflicts == 0;
         let answered = self.objections().filter(|given| is_final && given.can_review && self.is_met(given));
-        self.awaited.iter().chain(answered.map(|given| &given.submitted.by)).cloned().collect()
+        self.awaited.iter().chain(answered.map(|given| &given.submitted.by)).cloned().chain(self.invited_reviewers()).collect()
     }
 
     fn is_blocked_by_a_turn(&self) -> bool {
@@ -121,11 +121,11 @@ impl StepFacts {
 
     /// Drafts reach nobody until they are sent, so sending them is the viewer's step unless a more pressing one sends them too.
     fn add_drafts(&self, turns: &mut Vec<Turn>) {
-        let Viewer { account, has_drafts, has_answers, .. } = self.viewer;
+        let Viewer { account, has_drafts, .. } = self.viewer;
         let is_author = self.authors.iter().any(|author| author.id == Some(account));
         let step = match turns.iter().find(|turn| turn.is_for(self.viewer)).map(|turn| turn.step) {
             Some(Step::ResolveConflicts | Step::Send | Step::Merge | Step::Review) => return,
-            _ if is_author && has_answers => Step::SendAnswers,
+            _ if is_author && self.has_answers() => Step::SendAnswers,
             _ if !is_author && has_drafts => Step::Review,
             _ => return,
         };

@@ -18,7 +18,9 @@ impl StepFacts {
         let requested = || self.judged_by(Verdict::RequestChanges).map(|who| format!("Changes requested by {who}"));
         let awaited = || {
             let due = due.map(|due| format!(", {}due {}", if due < today { "was " } else { "" }, say_day(due, today))).unwrap_or_default();
-            first_names(&self.awaited, self.more_awaited).map(|who| format!("Waiting for {who}{due}"))
+            let invited = self.invited_reviewers();
+            first_names(self.awaited.iter().filter(|one| !self.authors.contains(one)).chain(&invited), self.more_awaited)
+                .map(|who| format!("Waiting for {who}{due}"))
         };
         let (words, otherwise) = match status {
             Status::Draft => (None, "Not sent yet"),
@@ -65,7 +67,7 @@ fn first_names<'a>(people: impl IntoIterator<Item = &'a Person>, more: usize) ->
     let first = |person: &Person| person.name.split_whitespace().next().unwrap_or_default().to_owned();
     let name = |person: &&Person| {
         let is_shared = distinct.iter().any(|other| other != person && first(other) == first(person));
-        if is_shared { person.name.clone() } else { first(person) }
+        if is_shared || person.id.is_none() { person.name.clone() } else { first(person) }
     };
     let named: Vec<String> = distinct.iter().take(MAX_NAMED).map(name).collect();
     let others = distinct.len() - named.len() + more;

@@ -30,6 +30,14 @@ pub fn landing(page: &ProposalPage, me: AccountId) -> PageView {
     }
 }
 
+/// Returns whether the user is a reviewer who has reviewed an earlier revision, but not the newest.
+pub fn is_later_round(page: &ProposalPage, me: AccountId) -> bool {
+    page.state == ProposalState::InReview
+        && !page.is_author(me)
+        && page.last_reviewed.is_some()
+        && page.last_reviewed < page.newest_revision()
+}
+
 /// Returns whether the user has points to answer or to check, which the rail then lists.
 pub fn has_points_in_hand(visit: Visit<'_>) -> bool {
     let round = round(visit.page, visit.me);

@@ -23,12 +23,11 @@ impl EditorMode {
         }
     }
 
-    /// Returns the mode for a user who wants to suggest, wants to write, or has not chosen. Reviewers start by suggesting, and must accept
-    /// becoming an author before they can write.
-    pub fn resolve(page: &ProposalPage, wants_suggesting: Option<bool>, agreed: bool) -> Self {
-        if page.can_suggest() && (!page.can_write() || wants_suggesting.unwrap_or(would_lose_approval(page))) {
+    /// Returns the mode for a user who wants to suggest, wants to write, or has not said. Whoever `must_choose` cannot type until they do.
+    pub fn resolve(page: &ProposalPage, wants_suggesting: Option<bool>, must_choose: bool) -> Self {
+        if page.can_suggest() && (!page.can_write() || wants_suggesting == Some(true)) {
             Self::Suggesting
-        } else if can_edit_text(page, agreed) {
+        } else if page.can_write() && !must_choose {
             Self::Writing
         } else {
             Self::Reading
@@ -36,14 +35,9 @@ impl EditorMode {
     }
 }
 
-/// Returns whether editing or accepting a suggestion would stop the user's approval from counting.
-pub fn would_lose_approval(page: &ProposalPage) -> bool {
-    page.asked && !page.wrote
-}
-
-/// Returns whether the user may edit the text and, if they are a reviewer, has accepted becoming an author.
-pub fn can_edit_text(page: &ProposalPage, agreed: bool) -> bool {
-    page.can_write() && (agreed || !would_lose_approval(page))
+/// Returns whether an edit would make an author of somebody who has not opened the proposal, and so end their vote.
+pub fn would_become_author(page: &ProposalPage, me: AccountId) -> bool {
+    !page.wrote && page.by.id != Some(me)
 }
 
 /// Returns whether a click that writes into an architecture block is the user's own edit, and not a suggestion.
@@ -78,11 +72,10 @@ mod tests {
     }
 
     #[test]
-    fn a_reviewer_can_write_only_after_accepting_authorship() {
-        let reviewer = ProposalPage { asked: true, wrote: false, ..page(ProposalState::InReview, Role::Editor) };
-        assert_eq!(EditorMode::resolve(&reviewer, None, false), EditorMode::Suggesting);
-        assert_eq!(EditorMode::resolve(&reviewer, Some(false), false), EditorMode::Reading);
-        assert_eq!(EditorMode::resolve(&reviewer, Some(false), true), EditorMode::Writing);
-        assert!(!can_edit_text(&reviewer, false) && can_edit_text(&reviewer, true));
+    fn whoever_is_neither_opener_nor_author_cannot_type_before_choosing() {
+        let (page, other) = (ProposalPage { wrote: false, ..page(ProposalState::Draft, Role::Editor) }, AccountId(uuid::Uuid::max()));
+        assert!(would_become_author(&page, other) && !would_become_author(&ProposalPage { wrote: true, ..page.clone() }, other));
+        let modes = [None, Some(false), Some(true)].map(|wish| EditorMode::resolve(&page, wish, true));
+        assert_eq!(modes, [EditorMode::Reading, EditorMode::Reading, EditorMode::Suggesting]);
     }
 }

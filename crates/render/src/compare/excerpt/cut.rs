@@ -2,6 +2,7 @@
 
 use super::pieces::{Content, Piece, Role};
 use crate::compare::tokens::Key;
+use crate::tree::Inline;
 
 /// The characters of context on each side of the passage and of a change.
 const CONTEXT_CHARS: usize = 60;
@@ -39,6 +40,14 @@ pub fn shorten<'t>(pieces: &[Piece<'t>], start: usize, is_cut: (bool, bool)) -> 
     };
     let (first, last) = (edge(is_cut.0 || from > 0, kept.get(from)), edge(is_cut.1 || to < kept.len(), kept[..to].last()));
     first.into_iter().chain(kept[from..to].iter().copied()).chain(last).collect()
+}
+
+/// Returns whether the shortened pieces still show every change. A card names a picture, but does not show it.
+pub fn is_whole(all: &[Piece<'_>], kept: &[Piece<'_>]) -> bool {
+    let is_change =
+        |piece: &&Piece<'_>| matches!(piece, (Role::Deleted | Role::Inserted | Role::Restyled, Content::Token(_)) | (Role::Note, _));
+    let is_picture = |piece: &Piece<'_>| matches!(piece.1, Content::Token(token) if token.run.is_some_and(|run| matches!(run.content, Inline::Picture(_))));
+    all.iter().filter(is_change).count() == kept.iter().filter(is_change).count() && !all.iter().any(is_picture)
 }
 
 /// Appends pieces of one role, with an ellipsis for those between the first `head` and the last `tail` characters.

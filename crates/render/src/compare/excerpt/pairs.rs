@@ -4,6 +4,7 @@ use std::ops::Range;
 use std::slice::from_ref;
 
 use crate::compare::plan::{self, Change, Inside};
+use crate::diff::Hunk;
 use crate::tree::{Block, BlockKind};
 
 /// Some new blocks and where they come from, as byte ranges.
@@ -17,27 +18,37 @@ pub struct Pair {
 }
 
 /// In the order of the new text.
-pub struct Pairs(Vec<Pair>);
+pub struct Pairs {
+    all: Vec<Pair>,
+    /// The blocks that differ. A removed block stands at the end of the new block before it.
+    pub changed: Vec<Hunk>,
+}
 
 impl Pairs {
     pub fn new(old: &[Block<'_>], new: &[Block<'_>]) -> Self {
-        let mut pairs = Self(Vec::new());
+        let mut pairs = Self { all: Vec::new(), changed: Vec::new() };
         pairs.collect(&plan::changes(old, new), false);
-        pairs.0.sort_by_key(|pair| pair.new.start);
+        pairs.all.sort_by_key(|pair| pair.new.start);
         pairs
     }
 
     /// Returns the pair that holds an offset of the new text.
     pub fn at(&self, offset: usize) -> Option<&Pair> {
-        self.0[..self.0.partition_point(|pair| pair.new.start <= offset)].last().filter(|pair| offset < pair.new.end)
+        self.all[..self.all.partition_point(|pair| pair.new.start <= offset)].last().filter(|pair| offset < pair.new.end)
     }
 
     fn collect<'c>(&mut self, changes: impl IntoIterator<Item = &'c Change<'c>>, is_moved: bool) {
         let mut replaces = false;
         for change in changes {
             match change {
-                Change::Removed(_) | Change::MovedFrom(_) => {}
-                Change::Added(new) => self.0.push(Pair { old: None, new: new.span.clone(), is_moved: false, is_extra: !replaces }),
+                Change::Removed(old) | Change::MovedFrom(old) => {
+                    let at = self.all.last().map_or(0, |pair| pair.new.end);
+                    self.changed.extend(matches!(change, Change::Removed(_)).then(|| Hunk { old: old.span.clone(), new: at..at }));
+                }
+                Change::Added(new) => {
+                    self.all.push(Pair { old: None, new: new.span.clone(), is_moved: false, is_extra: !replaces });
+                    self.changed.push(Hunk { old: 0..0, new: new.span.clone() });
+                }
                 Change::Same(old, new) => self.link(from_ref(*old), from_ref(*new), is_moved),
                 Change::MovedTo(inner) => self.collect(from_ref(&**inner), true),
                 Change::Edited { old, new, inside } => match inside {
@@ -46,7 +57,10 @@ impl Pairs {
                     }
                     Inside::Grid(grid) => self.collect(grid.changes(), is_moved),
                     Inside::Cells if old[0].kind == new[0].kind => self.collect(&plan::changes(&old[0].blocks, &new[0].blocks), is_moved),
-                    _ => self.link(old, new, is_moved),
+                    _ => {
+                        self.link(old, new, is_moved);
+                        self.changed.extend(span(old).zip(span(new)).map(|(old, new)| Hunk { old, new }));
+                    }
                 },
             }
             replaces = matches!(change, Change::Removed(_)) || (replaces && matches!(change, Change::Added(_) | Change::MovedFrom(_)));
@@ -54,7 +68,10 @@ impl Pairs {
     }
 
     fn link(&mut self, old: &[Block<'_>], new: &[Block<'_>], is_moved: bool) {
-        let span = |blocks: &[Block<'_>]| Some(blocks.first()?.span.start..blocks.last()?.span.end);
-        self.0.extend(span(new).map(|new| Pair { old: span(old), new, is_moved, is_extra: false }));
+        self.all.extend(span(new).map(|new| Pair { old: span(old), new, is_moved, is_extra: false }));
     }
+}
+
+fn span(blocks: &[Block<'_>]) -> Option<Range<usize>> {
+    Some(blocks.first()?.span.start..blocks.last()?.span.end)
 }

@@ -11,7 +11,7 @@ use crate::tree::{Block, BlockAnchor, BlockKind, Marks};
 use crate::unseen::ONLY_IN_SOURCE;
 
 /// Of a passage over more blocks only this many are compared, which is more than an excerpt has room for.
-const MAX_UNITS: usize = 24;
+pub const MAX_UNITS: usize = 24;
 /// How many new blocks are shown on each side of an unchanged passage.
 const MAX_EXTRA: usize = 3;
 /// A shorter neighbour is too often made of the missing words by chance.
@@ -60,8 +60,23 @@ impl<'t> Units<'t> {
         Some(Block { kind: BlockKind::Unseen(ONLY_IN_SOURCE), anchor: BlockAnchor::None, span, blocks: Vec::new(), runs })
     }
 
+    /// Returns the heading and the bytes of the section at an offset.
+    pub fn section_at(&self, offset: usize) -> (&'t str, Range<usize>) {
+        let (above, below) = self.all.split_at(self.all.partition_point(|(block, _)| block.span.start <= offset));
+        let heading = |(block, _): &(&'t Block<'t>, _)| Some((block.section()?.name.as_str(), block.span.start));
+        let (name, start) = above.iter().rev().find_map(heading).unwrap_or_default();
+        (name, start..below.iter().find_map(heading).map_or(self.text.len(), |(_, end)| end))
+    }
+
+    /// Returns the whole lines of some blocks with the blank lines after them, which a list item's range includes.
+    pub fn lines(&self, blocks: &[&Block<'_>]) -> Range<usize> {
+        let Some((first, last)) = blocks.first().zip(blocks.last()) else { return 0..0 };
+        let end = trimmed(self.text, &last.span).end;
+        self.text[..first.span.start].rfind('\n').map_or(0, |at| at + 1)..self.text.len() - self.text[end..].trim_start().len()
+    }
+
     /// Returns the units that a range overlaps. An empty range touches a unit only from inside.
-    fn touched(&self, range: &Range<usize>) -> Range<usize> {
+    pub fn touched(&self, range: &Range<usize>) -> Range<usize> {
         let start = self.all.partition_point(|(block, _)| trimmed(self.text, &block.span).end <= range.start);
         start..self.all.partition_point(|(block, _)| block.span.start < range.end).max(start)
     }

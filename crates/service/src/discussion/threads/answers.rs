@@ -5,24 +5,25 @@ use api::threads::{AnswerPoint, PostReply};
 use async_trait::async_trait;
 use db::comments::NewComment;
 use model::account::Caller;
-use model::ids::CommentId;
+use model::ids::{CommentId, ThreadId};
 use model::role::Permission;
 use model::thread::Outcome;
 use platform::clock::fresh_id;
 
 use super::assign::require_unresolved;
 use super::chosen_ids::repeated_reply;
-use super::drafts::add_draft;
+use super::drafts::{add_draft, tell_viewers};
 use super::repeats::{Repeats, find_same_reply};
 use super::replies::{apply_reply, check_comment_limit, notify_of_reply};
 use super::resolve::require_decided;
 use crate::people::account_limits::Cost;
+use crate::review::reviews::authors;
 use crate::writing::state::require_open;
 use crate::{Error, Handle, Result, Service};
 
 #[async_trait]
 impl Handle<AnswerPoint> for Service {
-    async fn handle(&self, caller: &Caller, AnswerPoint { id, thread, outcome, body }: AnswerPoint) -> Result<CommentId> {
+    async fn handle(&self, caller: &Caller, AnswerPoint { id, thread, outcome, body, shared }: AnswerPoint) -> Result<CommentId> {
         let permission = if outcome == Outcome::NotYet { Permission::Judge } else { Permission::Write };
         let (grant, _) = self.authorize_thread(caller, thread, permission).await?;
         if outcome.is_from_meeting() {
@@ -47,6 +48,14 @@ impl Handle<AnswerPoint> for Service {
         let id = id.unwrap_or_else(|| CommentId(fresh_id()));
         let new = NewComment { id, thread, by: caller.account, body, at: change.at };
         db::drafts::insert_reply(&mut change.tx, context.proposal, new, Some(outcome)).await?;
+        if shared
+            && outcome != Outcome::NotYet
+            && caller.token.is_none()
+            && authors(&mut *change.tx, &context, i64::MAX).await?.contains(&caller.account)
+        {
+            db::drafts::share(&mut change.tx, id).await?;
+            tell_viewers(&mut change, context.proposal, ThreadId(id.0)).await?;
+        }
         change.commit().await?;
         Ok(id)
     }

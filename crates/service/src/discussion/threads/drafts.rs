@@ -1,6 +1,6 @@
 //! Draft comments and replies, which are published with their author's review or one at a time before it.
 //!
-//! Drafts are invisible to everyone else: only their author's pages get a hint, and the design is not marked as changed.
+//! Only the pages of those who see a draft get a hint, and the design is not marked as changed.
 
 use api::threads::{DiscardDraft, DraftReply, PublishDraft};
 use async_trait::async_trait;
@@ -55,6 +55,7 @@ impl Handle<DiscardDraft> for Service {
     async fn handle(&self, caller: &Caller, DiscardDraft { thread: draft }: DiscardDraft) -> Result<()> {
         let (grant, proposal) = self.authorize_draft(caller, draft).await?.ok_or_else(no_draft)?;
         let mut change = self.change_team(grant, TeamLock::Shared).await?;
+        tell_viewers(&mut change, proposal, draft).await?;
         let withdrawn = db::drafts::withdraw(&mut change.tx, draft, caller.account).await?;
         if !withdrawn && !db::drafts::delete(&mut change.tx, draft, caller.account).await? {
             return Err(no_draft());
@@ -109,5 +110,13 @@ pub(crate) async fn add_draft(change: &mut Change, proposal: ProposalId) -> Resu
         return Err(Error::conflict("too-many-drafts", "You have reached the limit of 100 unsent comments. Send them first."));
     }
     change.broadcast_only(Hint::Drafts { account, id: proposal });
+    Ok(())
+}
+
+/// Refreshes the pages of the authors who see a draft as a shared answer.
+pub(super) async fn tell_viewers(change: &mut Change, proposal: ProposalId, draft: ThreadId) -> Result<()> {
+    for account in db::drafts::list_viewers(&mut *change.tx, draft).await? {
+        change.broadcast(Hint::Drafts { account, id: proposal });
+    }
     Ok(())
 }

@@ -11,6 +11,7 @@ use model::role::Permission;
 use model::thread::CommentVersion;
 use render::Targets;
 
+use super::drafts::tell_viewers;
 use super::mentions::notify_edit_mentions;
 use crate::blocking::run_cpu;
 use crate::library::references::references_in;
@@ -24,12 +25,13 @@ const MAX_VERSIONS: i64 = 100;
 impl Handle<EditComment> for Service {
     async fn handle(&self, caller: &Caller, EditComment { comment, body }: EditComment) -> Result<()> {
         let (draft, outcome) = (ThreadId(comment.0), db::comments::find_outcome(&self.db, comment).await?);
-        if let Some((grant, _)) = self.authorize_draft(caller, draft).await? {
+        if let Some((grant, proposal)) = self.authorize_draft(caller, draft).await? {
             self.charge(caller, Cost::Comment)?;
             let body = self.prepare_answer(grant.team, outcome, &body).await?;
             let mut change = self.change_team(grant, TeamLock::Shared).await?;
             // A draft that was published just now is a comment by now.
             if db::drafts::update_body(&mut change.tx, draft, caller.account, &stored_body(outcome, &body)).await? {
+                tell_viewers(&mut change, proposal, draft).await?;
                 return change.commit().await;
             }
         }

@@ -10,7 +10,7 @@ use db::context::ProposalContext;
 use db::threads::ThreadRow;
 use model::account::Caller;
 use model::anchor::{IndexedText, Placement};
-use model::ids::{ProposalId, ThreadId};
+use model::ids::{CommentId, ProposalId, ThreadId};
 use model::role::Permission;
 use model::suggestion::{Suggestion, SuggestionState};
 use model::thread::{Anchor, Comment, Resolution, Thread, sort_threads};
@@ -47,6 +47,10 @@ impl Service {
         let anchors = self.anchors(proposal, &located).await?;
         let ids: Vec<ThreadId> = located.rows.iter().map(|row| row.id).collect();
         let mut comments = db::comments::list_by_threads(&self.db, &ids).await?;
+        let shared = if caller.token.is_none() { db::drafts::list_shared(&self.db, proposal, caller.account).await? } else { Vec::new() };
+        let shared_ids: Vec<CommentId> = shared.iter().map(|answer| answer.id).collect();
+        draft_comments.splice(..0, shared.into_iter().filter(|answer| answer.by.id != Some(caller.account)));
+        let parts = db::reviews::list_parts(&self.db, proposal).await?;
         draft_comments.retain(|draft| comments.iter().all(|comment| comment.id != draft.id));
         comments.extend(draft_comments);
         let reactions_by_comment = self.load_reactions(&ids, caller.account).await?;
@@ -56,11 +60,14 @@ impl Service {
         let (length, viewer) = (comments.iter().map(|comment| comment.body.len()).sum(), caller.account);
         run_cpu(length, move || {
             let mut comments = by_thread(comments, reactions_by_comment, viewer, &targets);
+            for comment in comments.values_mut().flatten() {
+                comment.is_shared = comment.draft && shared_ids.contains(&comment.id);
+            }
             let threads = located.rows.iter().cloned().zip(anchors);
             let thread = |(row, anchor): (ThreadRow, Anchor)| {
                 let (suggestion, yours) =
                     (suggestions.remove(&row.id), !row.draft && row.turn_state().whose_turn(&authors).contains(&viewer));
-                thread(row, anchor, suggestion, yours, &mut comments)
+                Thread { in_review: parts.get(&row.id).copied(), ..thread(row, anchor, suggestion, yours, &mut comments) }
             };
             (sort_threads(threads.map(thread).collect()), Some(located))
         })
@@ -212,5 +219,6 @@ fn thread(
         yours,
         suggestion,
         comments: comments.remove(&row.id).unwrap_or_default(),
+        in_review: None,
     }
 }

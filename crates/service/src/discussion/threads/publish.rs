@@ -1,13 +1,13 @@
 //! Publishes drafts: all with a review, the replies with a revision, or one on its own.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use bus::Hint;
 use db::context::ProposalContext;
 use db::drafts::{PublishedDraft, Selection};
 use db::inbox::{DoneFilter, FeedbackCounts};
 use model::account::Caller;
-use model::ids::{AccountId, ThreadId};
+use model::ids::{AccountId, CommentId, ThreadId};
 use model::inbox::{InboxDetail, InboxReason};
 use model::thread::Outcome;
 
@@ -15,8 +15,8 @@ use super::mentions::notify_new_mentions;
 use super::replies::{PostedReply, apply_reply, notify_of_reply};
 use super::resolve::end_blocking_override;
 use super::start::check_thread_limit;
-use crate::Result;
 use crate::change::Change;
+use crate::{Error, Result};
 
 /// Publishes the caller's drafts with their verdict, of which `authors` are notified anyway, and counts them. A token's verdict leaves
 /// the drafts alone, because its owner may still be writing them.
@@ -34,34 +34,69 @@ pub(crate) async fn publish_drafts(
     Ok(FeedbackCounts { comments: published.len() - suggestions, suggestions })
 }
 
-/// Publishes the caller's draft replies with the `request` for a review, and returns whom it notified.
+/// Publishes the authors' shared answers under their writers' names, if the caller's page has `listed` them.
+pub(crate) async fn publish_shared(
+    change: &mut Change,
+    context: &ProposalContext,
+    listed: Option<&[CommentId]>,
+) -> Result<Vec<PostedReply>> {
+    let (sender, mut replies) = (change.by.account, Vec::new());
+    let Some(listed) = listed else { return Ok(replies) };
+    let seen = db::drafts::list_shared(&mut *change.tx, context.proposal, sender).await?;
+    if let Some(new) = seen.iter().find(|answer| answer.by.id != Some(sender) && !listed.contains(&answer.id)) {
+        return Err(Error::conflict(
+            "answers-changed",
+            format!("{} has just answered a point. Read the answers, then try again.", new.by.name),
+        ));
+    }
+    for writer in db::drafts::list_sharers(&mut *change.tx, context.proposal).await? {
+        change.by.account = writer;
+        let posted = post(change, context, Selection::Shared).await;
+        change.by.account = sender;
+        replies.extend(posted?.1);
+    }
+    Ok(replies)
+}
+
+/// Publishes the shared answers and the caller's draft replies with the `request` for a review, and returns whom it notified.
 ///
 /// Each person gets one entry for all of them. For those who are awaited, that is the request itself.
-pub(crate) async fn publish_answers(change: &mut Change, context: &ProposalContext, request: &InboxDetail) -> Result<Vec<AccountId>> {
-    let proposal = context.proposal;
-    let (_, replies) = post(change, context, Selection::Replies).await?;
-    let mut counts: BTreeMap<AccountId, usize> = BTreeMap::new();
+pub(crate) async fn publish_answers(
+    change: &mut Change,
+    context: &ProposalContext,
+    request: &InboxDetail,
+    listed: Option<&[CommentId]>,
+) -> Result<Vec<AccountId>> {
+    let (proposal, sender) = (context.proposal, change.by.account);
+    let mut replies = publish_shared(change, context, listed).await?;
+    replies.extend(post(change, context, Selection::Replies).await?.1);
+    let mut own_points: BTreeMap<AccountId, BTreeSet<ThreadId>> = BTreeMap::new();
     for PostedReply { thread, concerned, .. } in &replies {
         let earlier = DoneFilter { reason: Some(InboxReason::Reply), thread: Some(thread.id), ..DoneFilter::default() };
         change.clear_notifications(earlier).await?;
-        for account in concerned {
-            *counts.entry(*account).or_default() += usize::from(thread.by.id == Some(*account));
+        for &account in concerned.iter().filter(|account| **account != sender) {
+            let is_starter = thread.by.id == Some(account);
+            if is_starter || replies.iter().all(|reply| reply.by != account) {
+                own_points.entry(account).or_default().extend(is_starter.then_some(thread.id));
+            }
         }
     }
     let awaited = db::review_requests::list_awaited(&mut *change.tx, proposal).await?;
-    for (&account, &count) in &counts {
+    for (&account, points) in &own_points {
         let (reason, detail) = if awaited.contains(&account) {
             (InboxReason::ReviewRequested, request.clone())
         } else {
             (InboxReason::Reply, InboxDetail::default())
         };
-        let detail = InboxDetail { answers: Some(count), ..detail };
+        let detail = InboxDetail { answers: Some(points.len()), ..detail };
         change.notify(&[account], change.notification(proposal, reason, &detail)).await?;
     }
-    let mut notified: Vec<AccountId> = counts.into_keys().collect();
-    for PostedReply { thread, .. } in &replies {
-        let mentioned = notify_new_mentions(change, proposal, thread.id, &notified).await?;
-        notified.extend(mentioned);
+    let mut notified: Vec<AccountId> = own_points.into_keys().collect();
+    for PostedReply { thread, by, .. } in &replies {
+        change.by.account = *by;
+        let mentioned = notify_new_mentions(change, proposal, thread.id, &notified).await;
+        change.by.account = sender;
+        notified.extend(mentioned?);
     }
     Ok(notified)
 }

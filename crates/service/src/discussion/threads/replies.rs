@@ -94,7 +94,8 @@ pub(crate) async fn check_comment_limit(db: impl PgExecutor<'_>, thread: ThreadI
 }
 
 /// What the caller has just posted in one thread.
-pub(super) struct PostedReply {
+pub(crate) struct PostedReply {
+    pub by: AccountId,
     /// As it was before.
     pub thread: ThreadRow,
     pub outcome: Option<Outcome>,
@@ -120,7 +121,7 @@ pub(super) async fn apply_reply(
     concerned.dedup();
     end_turn(change, thread).await?;
     mail_to_guest(change, thread).await?;
-    Ok(PostedReply { thread: row, outcome, concerned })
+    Ok(PostedReply { by: change.by.account, thread: row, outcome, concerned })
 }
 
 /// Passes the turn in a point of a review, and returns whom to notify.
@@ -180,7 +181,7 @@ async fn mail_to_guest(change: &mut Change, thread: ThreadId) -> Result<()> {
 
 /// Notifies the people that a reply mentions, then the others whom it concerns, apart from `except`.
 pub(super) async fn notify_of_reply(change: &mut Change, proposal: ProposalId, reply: PostedReply, except: &[AccountId]) -> Result<()> {
-    let PostedReply { thread, outcome, mut concerned } = reply;
+    let PostedReply { thread, outcome, mut concerned, .. } = reply;
     let mentioned = notify_new_mentions(change, proposal, thread.id, except).await?;
     concerned.retain(|account| !except.contains(account) && !mentioned.contains(account));
     let answer = outcome.filter(|outcome| !outcome.is_from_meeting());

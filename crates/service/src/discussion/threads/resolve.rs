@@ -78,11 +78,14 @@ impl Handle<ResolveThread> for Service {
     }
 }
 
-/// Resolves the caller's open points with their approval. Call it before their drafts are published, which stay open.
+/// Resolves `all` of the caller's open points with their approval, or only their summaries.
+/// Call it before their drafts are published, which stay open.
 ///
 /// Risks, follow-ups and parked points stay open too, for the merge to sort. They stop blocking it.
-pub(crate) async fn resolve_own_points(change: &mut Change, proposal: ProposalId) -> Result<()> {
-    for (thread, is_left_for_decision) in db::threads::list_own_points(&mut *change.tx, proposal, change.by.account).await? {
+pub(crate) async fn resolve_own_points(change: &mut Change, proposal: ProposalId, all: bool) -> Result<()> {
+    let summaries = db::reviews::list_open_points(&mut *change.tx, proposal, change.by.account).await?;
+    let points = db::threads::list_own_points(&mut *change.tx, proposal, change.by.account).await?;
+    for (thread, is_left_for_decision) in points.into_iter().filter(|(thread, _)| all || summaries.contains(thread)) {
         let row = db::threads::find(&mut *change.tx, thread).await?.ok_or_else(|| Error::not_found("thread"))?;
         if !is_left_for_decision {
             resolve(change, &row).await?;

@@ -2,13 +2,16 @@
 
 use api::why::{ExplainPassages, GetPassageHistory, ListPassageMarks};
 use async_trait::async_trait;
-use model::account::Caller;
+use model::account::{Caller, Person};
+use model::ids::{ProposalId, ThreadId};
 use model::revision::ComparisonSide;
 use model::role::Permission;
+use model::thread::Kind;
 use model::why::{EntryKind, ExplainedText, PassageHistory, PassageMark};
 
 use self::explanation::Subject;
 use crate::people::account_limits::Cost;
+use crate::review::decisions::words::FirstWords;
 use crate::{Error, Handle, Result, Service};
 
 mod events;
@@ -74,6 +77,18 @@ impl Handle<ExplainPassages> for Service {
 }
 
 impl Service {
+    /// Returns who made a settled blocking point on words that the live text changes, with the start of each point.
+    pub(crate) async fn find_objections(&self, caller: &Caller, proposal: ProposalId) -> Result<Vec<(Person, String)>> {
+        let subject = self.authorize_subject(caller, ExplainedText::Proposed { proposal, side: ComparisonSide::Live }).await?;
+        let Some(explanation) = self.explain(&subject, None, None).await? else { return Ok(Vec::new()) };
+        let changed = explanation.passages.iter().filter(|passage| passage.is_changed).flat_map(|passage| &passage.events);
+        let settled = changed.map(|index| &explanation.events[*index]).filter(|event| event.entry.kind == EntryKind::Settled);
+        let ids: Vec<ThreadId> = settled.filter_map(|event| Some(event.entry.thread.as_ref()?.id)).collect();
+        let words = FirstWords::load(&self.db, &ids, self.clock.now()).await?;
+        let rows = db::threads::list_by_ids(&self.db, &ids).await?.into_iter();
+        Ok(rows.filter(|row| row.kind == Kind::Blocking).map(|row| (row.by, words.beginning(row.id))).collect())
+    }
+
     async fn authorize_subject(&self, caller: &Caller, text: ExplainedText) -> Result<Subject> {
         let subject = match text {
             ExplainedText::Accepted { team, number, version } => {

@@ -68,7 +68,9 @@ impl Service {
             let mut decision = db::decisions::find(&self.db, design, version).await?.ok_or_else(|| Error::not_found("version"))?;
             self.anonymise_deleted(&mut decision).await?;
             let risks = self.list_risks(design, Some(version)).await?;
+            let current_summary = self.find_summary(design, version).await?;
             let text = export::decision(&Record {
+                current_summary: current_summary.as_ref(),
                 number: row.number,
                 version,
                 title: &decision.title,

@@ -177,14 +177,17 @@ fn carried_words(arrival: &Arrival, standing: &Standing) -> String {
     format!("{}\n{}\n{}\n{}", arrival.title, arrival.file.text, summarise(standing), risks.join("\n"))
 }
 
-/// Returns the first decision and then the amendments, because the new design has only one decision.
-/// The newest amendment holds today, so the first decision gives up half of the room and the oldest amendments go first.
-fn summarise(Standing { first, amendments, .. }: &Standing) -> String {
-    let founding = first.as_ref().map_or("", |first| first.summary.trim());
-    let reserved = founding.chars().count().min(MAX_SUMMARY / 2);
+/// Returns the amendments since the newest summary, newest first, and then that summary, because the new design has only one decision.
+/// The newest amendment holds today, so the summary gives up half of the room and the oldest amendments go first.
+fn summarise(Standing { first, summary, amendments, .. }: &Standing) -> String {
+    let (version, words) = summary.as_ref().map_or((1, first.as_ref().map_or("", |first| &first.summary)), |one| (one.version, &one.words));
+    let amendments: Vec<_> = amendments.iter().filter(|one| one.version > version).collect();
+    let earlier =
+        &if amendments.is_empty() || words.is_empty() { words.trim().to_owned() } else { format!("Earlier summary: {}", words.trim()) };
+    let reserved = earlier.chars().count().min(MAX_SUMMARY / 2);
     let (mut lines, mut room) = (Vec::new(), MAX_SUMMARY - reserved);
     for one in amendments {
-        let words = if one.summary.is_empty() { &one.title } else { &one.summary };
+        let words = one.words();
         let line = format!("Amended on {}: {words}", say_date(one.at.date()));
         let line = if lines.is_empty() { shorten(&line, room - 1) } else { line };
         // The line break counts too.
@@ -192,8 +195,7 @@ fn summarise(Standing { first, amendments, .. }: &Standing) -> String {
         room = left;
         lines.push(line);
     }
-    lines.push(shorten(founding, reserved + room));
-    lines.reverse();
+    lines.push(shorten(earlier, reserved + room));
     lines.join("\n").trim().to_owned()
 }
 

@@ -5,7 +5,7 @@ use async_trait::async_trait;
 use db::checkpoints::{Checkpoint, CheckpointReason};
 use db::conflicts::ConflictRow;
 use model::account::Caller;
-use model::ids::{DesignId, ProposalId};
+use model::ids::{AccountId, DesignId, ProposalId};
 use model::inbox::MentionContext;
 use model::input::text_fields;
 use model::picture::PictureMap;
@@ -79,10 +79,21 @@ impl Service {
 
     /// Does the same, and leaves the change open for what must be stored together with the proposal.
     pub(crate) async fn begin_fork(&self, grant: Grant, design: DesignId, draft: ProposalDraft<'_>) -> Result<(Change, OpenedProposal)> {
+        self.begin_fork_for(grant, grant.account, design, draft).await
+    }
+
+    /// Does the same in the name of the `account` that wrote the changes.
+    pub(crate) async fn begin_fork_for(
+        &self,
+        grant: Grant,
+        account: AccountId,
+        design: DesignId,
+        draft: ProposalDraft<'_>,
+    ) -> Result<(Change, OpenedProposal)> {
         // Under the design's lock, a merge is either forked from or arrives later by its job.
         let (mut change, current) = self.change_design(grant, design).await?;
         require_not_over(current.state)?;
-        let (id, title, account, base, at) = (ProposalId(fresh_id()), draft.title, grant.account, current.version, change.at);
+        let (id, title, base, at) = (ProposalId(fresh_id()), draft.title, current.version, change.at);
         let state = db::versions::find_state(&mut *change.tx, design, base).await?.ok_or_else(not_accepted_yet)?;
         let initial_edit = match draft.changes {
             Some(changes) => match apply_changes(&state, base, changes, self.rooms.limits().text_bytes).await? {

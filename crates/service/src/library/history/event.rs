@@ -77,6 +77,10 @@ pub enum Event {
         version: i32,
         reason: String,
     },
+    Summarised {
+        version: i32,
+        words: String,
+    },
     /// Quorum applied a newly accepted version to an open proposal.
     Arrived {
         version: i32,
@@ -208,10 +212,9 @@ impl Event {
             Self::Merged { revision, version: 1 } => format!("merged revision {revision}{of}"),
             Self::Merged { revision, version } => format!("merged revision {revision}{of} as amendment v{version}"),
             Self::RiskRetired { reason, .. } => format!("retired a risk: {reason}"),
+            Self::Summarised { version, words } => format!("said what holds after amendment v{version}: {words}"),
             Self::Arrived { version } => format!("brought amendment v{version} into {it}"),
-            Self::ConflictResolved { version, resolution } => {
-                format!("resolved a conflict{of} with amendment v{version} by {}", describe_resolution(resolution))
-            }
+            Self::ConflictResolved { version, resolution } => describe_conflict(&of, *version, resolution),
             Self::StateChanged { state, successor, reason } => {
                 let successor = successor.map(|number| format!(" by D-{number}")).unwrap_or_default();
                 let colon = if reason.is_empty() { "" } else { ": " };
@@ -256,6 +259,7 @@ impl Event {
             Self::Overrode { .. }
                 | Self::OverrideRemoved { .. }
                 | Self::RiskRetired { .. }
+                | Self::Summarised { .. }
                 | Self::ImportUndone
                 | Self::AuthorsNamed { .. }
                 | Self::PolicySet { .. }
@@ -336,4 +340,8 @@ impl From<&ProposalContext> for Subject {
     fn from(context: &ProposalContext) -> Self {
         Self { design: context.design, proposal: Some(context.proposal) }
     }
+}
+
+fn describe_conflict(of: &str, version: i32, resolution: &str) -> String {
+    format!("resolved a conflict{of} with amendment v{version} by {}", describe_resolution(resolution))
 }

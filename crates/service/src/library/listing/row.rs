@@ -15,6 +15,7 @@ use model::status::Status;
 use time::OffsetDateTime;
 
 use crate::notifications::links::proposal_address;
+use crate::review::decisions::words::leading_line;
 
 /// More than the widest row shows.
 const MAX_LINE_CHARS: usize = 200;
@@ -45,12 +46,12 @@ impl RowWriter<'_> {
         let words = superseded
             .map(|(number, title)| format!("Superseded by {}, {title}", self.name(number)))
             .or_else(waiting)
-            .or_else(|| line.decision.as_deref().map(render::strip_markup))
+            .or_else(|| line.decision.as_deref().map(|words| leading_line(words, line.amended_on)))
             .or_else(|| line.first_sentence.clone());
         let row = self.plain(&design, line, design.changed);
         let note = match design.state {
             DesignState::Proposed => None,
-            _ => open_proposals(&row.link, line, statuses).or_else(|| amended(line.amendments).filter(|_| superseded.is_none())),
+            _ => open_proposals(&row.link, line, statuses),
         };
         ListedRow {
             line: Words::Plain(truncate_quote(&words.unwrap_or_default(), MAX_LINE_CHARS)),
@@ -140,13 +141,4 @@ fn open_proposals(design: &str, line: &DesignLine, statuses: &HashMap<ProposalId
         }
     }
     Some(RowNote::Link(parts.join(", "), address))
-}
-
-fn amended(count: i64) -> Option<RowNote> {
-    Some(RowNote::Plain(match count {
-        0 => return None,
-        1 => "Amended once.".to_owned(),
-        2 => "Amended twice.".to_owned(),
-        _ => format!("Amended {count} times."),
-    }))
 }

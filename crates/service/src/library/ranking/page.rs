@@ -113,8 +113,8 @@ impl Service {
         // A design that was asked for by name lacks no word, and opens at its top.
         for (_, reading) in readings.iter_mut().filter(|(key, _)| ranking.named.contains(key)) {
             reading.found.words = u32::MAX;
-            if let Subject::Design { passage, .. } = &mut reading.subject {
-                *passage = None;
+            if let Subject::Design { passage, accepted, .. } = &mut reading.subject {
+                (*passage, *accepted) = (None, None);
             }
         }
         let mut lines = HashMap::new();

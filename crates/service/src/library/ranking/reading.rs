@@ -49,11 +49,21 @@ pub(super) struct Reading {
 }
 
 pub(super) enum Subject {
-    Design { title: Marked, passage: Option<Passage>, is_amended: bool },
-    Remark { remark: IndexedRemark, body: Marked, quote: Marked },
+    /// `accepted` is the best passage of the accepted text alone.
+    Design {
+        title: Marked,
+        passage: Option<Passage>,
+        accepted: Option<Box<Passage>>,
+    },
+    Remark {
+        remark: IndexedRemark,
+        body: Marked,
+        quote: Marked,
+    },
 }
 
 /// The line of a design that has most of the query.
+#[derive(Clone)]
 pub(super) struct Passage {
     pub place: TextPlace,
     pub kind: LineKind,
@@ -107,7 +117,7 @@ impl Service {
 
 fn read_design(marker: &mut Marker<'_>, design: &IndexedDesign, weights: &[f64]) -> Reading {
     let title = marker.mark_title(&design.title);
-    let (mut found, mut best, mut passage) = (title.found, 0.0, None);
+    let (mut found, mut best, mut passage, mut accepted) = (title.found, 0.0, None, None);
     for text in design.texts.iter() {
         let (mut heading, mut lines) = (None::<Marked>, read_lines(&text.lines).peekable());
         while let Some((kind, line)) = lines.next() {
@@ -127,9 +137,11 @@ fn read_design(marker: &mut Marker<'_>, design: &IndexedDesign, weights: &[f64])
                 heading = (!is_title).then(|| marker.mark(line));
             }
         }
+        if matches!(text.place, TextPlace::Accepted) {
+            accepted = passage.clone().map(Box::new);
+        }
     }
-    let is_amended = design.texts.iter().any(|text| matches!(text.place, TextPlace::Decision(2..)));
-    Reading { found, subject: Subject::Design { title, passage, is_amended } }
+    Reading { found, subject: Subject::Design { title, passage, accepted } }
 }
 
 /// A heading with all the words is the section that was sought. Else a sentence tells most, and a link's address is not seen at all.

@@ -15,7 +15,7 @@ use super::catch_up::Budget;
 use super::entry::{Counter, TITLE_WEIGHT, vector_weight};
 use super::matches::MAX_POSTINGS;
 use super::query::is_number;
-use super::row::{decided_at, decision_words, design_address};
+use super::row::{decided_at, decision_words, design_address, words_of_today};
 use super::score::{float, rarity};
 use super::shelf::Shelf;
 use super::{english, tokens};
@@ -68,6 +68,7 @@ impl Handle<ListRelatedDesigns> for Service {
                 title: line.title.clone(),
                 state: line.state,
                 closed_as: line.closed_as,
+                today: words_of_today(line),
                 decision: decision_words(line).unwrap_or_else(|| line.opening.clone()),
                 link: design_address(&readable.slug, number),
                 score,

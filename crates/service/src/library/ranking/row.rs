@@ -16,6 +16,7 @@ use super::marks::{Found, Marked, Marker};
 use super::query::Query;
 use super::reading::{Passage, Reading, Subject};
 use crate::notifications::links::proposal_address;
+use crate::review::decisions::words::leading_line;
 
 /// Enough words to tell a passage from others that have the same found words.
 const NEAR_WORDS: usize = 12;
@@ -42,12 +43,15 @@ impl RowWriter<'_> {
             title_html: String::new(),
             detail_html: String::new(),
             decision: decision_words(line),
+            today: words_of_today(line),
             missing: self.missing(reading.found),
             score,
         };
         match &reading.subject {
-            Subject::Design { title, passage, is_amended } => {
-                self.describe_design(&mut row, title, passage.as_ref(), &line.opening, *is_amended);
+            Subject::Design { title, passage, accepted } => {
+                self.describe_design(&mut row, title, passage.as_ref(), &line.opening);
+                let current = passage.as_ref().filter(|passage| !matches!(passage.place, TextPlace::Decision(_))).or(accepted.as_deref());
+                self.show_what_holds(&mut row, title, current, line.amended_on.is_none());
             }
             Subject::Remark { remark, body, quote } => {
                 let hit = self.remark_hit(&row.link, remark, body);
@@ -61,8 +65,7 @@ impl RowWriter<'_> {
     }
 
     /// Shows the decision or an imported design's first sentence, unless the passage has far more of the words and so explains the result.
-    /// An amendment may have outdated the first decision, so then today's words come first.
-    fn describe_design(&self, row: &mut SearchResult, title: &Marked, passage: Option<&Passage>, opening: &str, is_amended: bool) {
+    fn describe_design(&self, row: &mut SearchResult, title: &Marked, passage: Option<&Passage>, opening: &str) {
         let mut marker = Marker::new(self.query);
         let decision = row.decision.as_deref().map(|words| marker.mark(words));
         let gain = |line: &Marked| title.found.and(line.found).weight(self.weights) - title.found.weight(self.weights);
@@ -72,12 +75,7 @@ impl RowWriter<'_> {
         let summary = summary.filter(|summary| decision.is_none() && 2.0 * gain(summary) >= by_passage);
         row.title_html = title.to_html();
         row.detail_html = match (&decision, passage, summary) {
-            (_, Some(passage), _) if is_amended && by_passage > 0.0 && matches!(passage.place, TextPlace::Accepted) => {
-                self.passage_html(&mut marker, passage)
-            }
-            (Some(decision), ..) if 2.0 * by_decision >= by_passage => {
-                format!("{}{}", if is_amended { "Amended since: " } else { "" }, decision.excerpt(self.weights).to_html())
-            }
+            (Some(decision), ..) if 2.0 * by_decision >= by_passage => decision.excerpt(self.weights).to_html(),
             (.., Some(summary)) => summary.excerpt(self.weights).to_html(),
             (_, Some(passage), _) if by_passage > 0.0 || passage.kind == LineKind::Prose => self.passage_html(&mut marker, passage),
             _ => marker.mark(opening).excerpt(self.weights).to_html(),
@@ -93,6 +91,23 @@ impl RowWriter<'_> {
         }
     }
 
+    /// An amended design is found by its old decisions too, but shows only its leading words or a passage, and opens there.
+    fn show_what_holds(&self, row: &mut SearchResult, title: &Marked, passage: Option<&Passage>, has_summary: bool) {
+        let mut marker = Marker::new(self.query);
+        let Some(today) = row.today.as_deref().map(|words| marker.mark(words)) else { return };
+        let gain = |line: &Marked| title.found.and(line.found).weight(self.weights) - title.found.weight(self.weights);
+        // An amendment's own words say only what changed, so an equally good sentence of the accepted text says more.
+        let says_more = |passage: &&Passage| match (passage.place, passage.kind) {
+            (TextPlace::Accepted, LineKind::Prose) if !has_summary => gain(&passage.line) >= gain(&today),
+            _ => gain(&passage.line) > 2.0 * gain(&today),
+        };
+        let design = design_address(&row.team, row.design.number);
+        (row.detail_html, row.link) = match passage.filter(says_more) {
+            Some(passage) => (self.passage_html(&mut marker, passage), self.passage_hit(&design, passage).link),
+            None => (today.excerpt(self.weights).to_html(), design),
+        };
+    }
+
     fn passage_html(&self, marker: &mut Marker<'_>, passage: &Passage) -> String {
         let (heading, line) = if let Some(next) = &passage.next {
             (Some(passage.line.to_html()), marker.mark(next))
@@ -101,7 +116,6 @@ impl RowWriter<'_> {
             (heading.map(|heading| marker.mark(&heading).to_html()), passage.line.clone())
         };
         let label = match passage.place {
-            TextPlace::Decision(2..) => Some("Amendment".to_owned()),
             // Its words are not what the design's status stands for.
             TextPlace::Proposal(2..) => Some("In a proposal".to_owned()),
             TextPlace::ClosedProposal(2..) => Some("In a closed proposal".to_owned()),
@@ -165,6 +179,10 @@ pub(super) fn design_address(team: &str, number: i32) -> String {
 
 pub(super) fn decision_words(line: &DecisionLine) -> Option<String> {
     line.words.as_deref().map(|words| truncate_quote(&render::strip_markup(words), 2 * MAX_LINE_CHARS))
+}
+
+pub(super) fn words_of_today(line: &DecisionLine) -> Option<String> {
+    line.today.as_deref().map(|words| truncate_quote(&leading_line(words, line.amended_on), 2 * MAX_LINE_CHARS))
 }
 
 /// An imported design was decided when its file says, not when it was imported.

@@ -9,6 +9,7 @@ use db::looks::{NewLook, Subject, WaitingLook};
 use model::account::Caller;
 use model::ids::{AccountId, DesignId, ProposalId, TeamId};
 use model::inbox::{InboxDetail, InboxReason, MentionContext};
+use model::proposal::FIRST_PROPOSAL;
 use model::role::Permission;
 use model::sentence::list_names;
 use time::Duration;
@@ -76,18 +77,44 @@ impl Handle<RemoveInvitee> for Service {
     }
 }
 
-/// Asks a new member to look at what they were invited for.
+/// Asks a new member for the looks and reviews that waited for them.
 pub(crate) async fn welcome<By>(change: &mut Change<By>, team: TeamId, account: AccountId) -> Result<()> {
     for waiting in db::looks::take_waiting(&mut change.tx, team, account, change.at).await? {
         let design = DesignId(waiting.design);
-        if waiting.restricted && !let_in(change, team, account, &waiting).await? {
-            continue;
+        let Some(subject) = db::looks::find_subject(&mut *change.tx, design, Some(waiting.number)).await? else { continue };
+        let (proposal, by, at) = (ProposalId(subject.proposal), AccountId(waiting.asked_by), change.at);
+        let (look, can_read) = (NewLook { team, proposal, by, at }, !waiting.restricted || let_in(change, team, account, &waiting).await?);
+        let mut asked = Vec::new();
+        if waiting.is_review {
+            db::review_requests::insert_missing(&mut change.tx, proposal, &[account], by, at).await?;
+            // Joining holds the team's lock, so no review or merge runs beside this.
+            asked = db::inbox::sync_review_requests(&mut change.tx, proposal, None, at).await?;
+            change.broadcast(Hint::Proposal { team, id: proposal });
         }
-        if let Some(subject) = db::looks::find_subject(&mut *change.tx, design, Some(waiting.number)).await? {
-            let look = NewLook { team, proposal: ProposalId(subject.proposal), by: AccountId(waiting.asked_by), at: change.at };
+        if !can_read {
+            tell_asker(change, look, design, account).await?;
+        } else if !asked.contains(&account) {
             ask(change, look, subject, account).await?;
-            change.broadcast(Hint::Designs { team });
         }
+        change.broadcast(Hint::Designs { team });
+    }
+    Ok(())
+}
+
+/// Nothing proves that the newcomer is the person who was meant, so whoever asked decides, as about a request for access.
+async fn tell_asker<By>(
+    change: &mut Change<By>,
+    NewLook { team, by, at, .. }: NewLook,
+    design: DesignId,
+    newcomer: AccountId,
+) -> Result<()> {
+    let Some(proposal) = db::proposals::find_by_number(&mut *change.tx, design, FIRST_PROPOSAL).await? else { return Ok(()) };
+    if db::access_requests::list_deciders(&mut *change.tx, team, design).await?.contains(&by) {
+        db::access_requests::insert(&mut change.tx, team, design, newcomer, at).await?;
+        let detail = &InboxDetail { joined: true, within: Some(MentionContext::State), ..InboxDetail::default() };
+        change
+            .notify(&[by], Notification { reason: InboxReason::AccessAsked, team, proposal, thread: None, actor: newcomer, detail, at })
+            .await?;
     }
     Ok(())
 }
@@ -107,7 +134,7 @@ async fn let_in<By>(change: &mut Change<By>, team: TeamId, account: AccountId, w
 /// Returns false, and notifies nobody, if the proposal is on the member's Home already.
 async fn ask<By>(change: &mut Change<By>, look: NewLook, subject: Subject, account: AccountId) -> Result<bool> {
     let NewLook { team, proposal, by: actor, at } = look;
-    db::looks::upsert(&mut change.tx, look, Some(account), None).await?;
+    db::looks::upsert(&mut change.tx, look, account).await?;
     if db::looks::is_on_home(&mut *change.tx, proposal, account, at - PAUSE).await? {
         return Ok(false);
     }

@@ -20,7 +20,7 @@ pub(super) const NUDGE_PAUSE: Duration = Duration::DAY;
 
 /// Returns the most pressing turn of somebody other than the viewer.
 pub(super) fn turn_to_nudge(facts: &StepFacts) -> Option<Turn> {
-    let is_for_others = |turn: &Turn| turn.people.iter().any(|person| person.id != Some(facts.viewer.account));
+    let is_for_others = |turn: &Turn| turn.people.iter().any(|person| person.id.is_some_and(|id| id != facts.viewer.account));
     facts.turns().into_iter().find(|turn| turn.step != Step::MergeLater && is_for_others(turn))
 }
 

@@ -119,12 +119,19 @@ impl DesignReplay<'_> {
                 past.handle(by, Reply { id: None, thread: self.thread(point)?, body: body.into() }).await?;
             }
             Act::Answer(point, body) => {
-                past.handle(by, AnswerPoint { id: None, thread: self.thread(point)?, outcome: Outcome::Done, body: body.into() }).await?;
+                past.handle(
+                    by,
+                    AnswerPoint { id: None, thread: self.thread(point)?, outcome: Outcome::Done, body: body.into(), shared: false },
+                )
+                .await?;
             }
             Act::Resolve(point) => past.handle(by, ResolveThread { thread: self.thread(point)?, resolved: true }).await?,
             Act::Review(verdict, summary) => {
-                past.handle(by, SubmitReview { proposal, revision, verdict, summary: summary.into(), sent: None, resolve_own: false })
-                    .await?;
+                past.handle(
+                    by,
+                    SubmitReview { proposal, revision, verdict, summary: summary.into(), sent: None, resolve_own: false, as_point: false },
+                )
+                .await?;
             }
             Act::PrepareMerge(summary) => self.prepare_merge(past, summary).await?,
             Act::Merge(summary, kept) => {
@@ -147,7 +154,7 @@ impl DesignReplay<'_> {
 
     fn request(&self, to: &[Who]) -> SendForReview {
         let reviewers = to.iter().map(|who| self.cast.get(*who).account.into()).collect();
-        SendForReview { proposal: self.proposal, reviewers, due: None, editorial: false, note: String::new(), sections: Vec::new() }
+        SendForReview::new(self.proposal, reviewers)
     }
 
     /// Saves the summary as everybody's draft of the Merge dialog's field, because the visitor can merge as any of them.

@@ -74,10 +74,12 @@ fn write_row(decision: &ListedDecision, filter: &WordFilter, names_team: bool) -
         (true, _) => format!("Proposed for {prefix}-{design}"),
     };
     let from: Vec<String> = [Some(place), byline, names_team.then(|| decision.team.clone())].into_iter().flatten().collect();
+    let words = truncate_quote(&render::strip_markup(&decision.summary), MAX_SUMMARY_CHARS);
     let summary = match (&decision.successor, decided_before) {
         (Some((number, title)), _) if decision.version == Some(1) => format!("Superseded by {prefix}-{number}, {title}"),
         (_, Some(facts)) => facts.summary.clone(),
-        _ => truncate_quote(&render::strip_markup(&decision.summary), MAX_SUMMARY_CHARS),
+        _ if decision.is_replaced && !words.is_empty() => format!("Earlier summary: {words}"),
+        _ => words,
     };
     let risks = u32::try_from(accepted_risks(&decision.open, &decision.outcomes).len()).unwrap_or(u32::MAX);
     DecisionRow {
@@ -96,11 +98,11 @@ fn write_row(decision: &ListedDecision, filter: &WordFilter, names_team: bool) -
     }
 }
 
-/// A design's page leads with its first decision, so only a later one needs a page of its own.
-fn address(ListedDecision { slug, design, proposal, is_change, version, .. }: &ListedDecision) -> String {
+/// A design's page leads with its first decision until other words replace it.
+fn address(ListedDecision { slug, design, proposal, is_change, is_replaced, version, .. }: &ListedDecision) -> String {
     let design = format!("/teams/{slug}/designs/{design}");
     match version {
-        Some(version) if *is_change => format!("{design}/decisions/{version}"),
+        Some(version) if *is_change || *is_replaced => format!("{design}/decisions/{version}"),
         None if *is_change || *proposal > 1 => format!("{design}/proposals/{proposal}"),
         _ => design,
     }

@@ -12,6 +12,7 @@ use model::input::text_fields;
 use model::role::Permission;
 
 use super::words::FirstWords;
+use crate::change::Change;
 use crate::discussion::threads::resolve::resolve_retired_risk;
 use crate::library::history::Event;
 use crate::{Error, Handle, Result, Service};
@@ -24,15 +25,23 @@ impl Handle<RetireRisk> for Service {
         // A decision never changes, so it can be read before the lock.
         let risk = self.list_risks(design, None).await?.into_iter().find(|risk| risk.id == id).ok_or_else(|| Error::not_found("risk"))?;
         let (mut change, _) = self.change_design(grant, design).await?;
-        if !db::decisions::retire_risk(&mut change.tx, design, &risk, reason, change.by.account, change.at).await? {
+        if !retire(&mut change, design, &risk, reason).await? {
             return Err(Error::conflict("retired", "Somebody has already retired this risk."));
         }
-        if let Some(thread) = risk.thread {
-            resolve_retired_risk(&mut change, thread).await?;
-        }
-        change.record(design, &Event::RiskRetired { risk: id, version: risk.version, reason: reason.into() });
         change.commit().await
     }
+}
+
+/// Returns false if the risk was retired already.
+pub(crate) async fn retire(change: &mut Change, design: DesignId, risk: &Risk, reason: &str) -> Result<bool> {
+    if !db::decisions::retire_risk(&mut change.tx, design, risk, reason, change.by.account, change.at).await? {
+        return Ok(false);
+    }
+    if let Some(thread) = risk.thread {
+        resolve_retired_risk(change, thread).await?;
+    }
+    change.record(design, &Event::RiskRetired { risk: risk.id, version: risk.version, reason: reason.into() });
+    Ok(true)
 }
 
 impl Service {
@@ -75,17 +84,18 @@ impl Service {
 fn stored_risks(decision: &DecisionBrief) -> Vec<Risk> {
     let DecisionBrief { version, proposal, open, outcomes, erased_names, imported, merger, at, .. } = decision;
     let outcome = |id: ThreadId| outcomes.iter().find(|outcome| outcome.thread == id);
+    let added_by = if *imported { "" } else { merger.name.as_str() };
     let risk = |id: ThreadId, by: &str, has_thread: bool| Risk {
         id: RiskId(id.0),
         words: outcome(id).map(|outcome| mask(&outcome.words, "@", erased_names)).unwrap_or_default(),
         by: by.to_owned(),
+        accepted_by: added_by.to_owned(),
         version: *version,
         proposal: *proposal,
         thread: has_thread.then_some(id),
         at: *at,
         retired: None,
     };
-    let added_by = if *imported { "" } else { merger.name.as_str() };
     let describe =
         |(id, point): (ThreadId, Option<&OpenRisk>)| risk(id, point.map_or(added_by, |point| point.by.as_str()), point.is_some());
     accepted_risks(open, outcomes).into_iter().map(describe).collect()

@@ -47,6 +47,10 @@ impl Service {
             return Ok(Standing { refusal: db::decisions::find_refusal(&self.db, design).await?, imported, ..Standing::default() });
         };
         let approvers = self.load_approvers(first).await?;
+        let mut amendments: Vec<Amendment> = later.iter().rev().map(amendment).collect();
+        if let Some((newest, brief)) = amendments.first_mut().zip(later.last()) {
+            newest.approvers = self.load_approvers(brief).await?;
+        }
         let is_writable = db::designs::find(&self.db, design).await?.is_some_and(|design| !design.archived);
         Ok(Standing {
             first: Some(FirstDecision { summary: first.summary.clone(), approvers, imported: first.imported, at: first.at }),
@@ -54,7 +58,8 @@ impl Service {
             imported,
             risks: self.load_risks(design, &decisions).await?,
             follow_ups: self.load_follow_ups(design, None).await?,
-            amendments: later.iter().rev().map(amendment).collect(),
+            amendments,
+            summary: db::decisions::list_summaries(&self.db, design).await?.pop(),
             can_tick: is_writable && grant.role.may(Permission::Judge),
             can_retire: is_writable && grant.role.may(Permission::Write),
         })
@@ -85,5 +90,13 @@ impl Service {
 }
 
 fn amendment(DecisionBrief { version, proposal, title, summary, proposer, at, .. }: &DecisionBrief) -> Amendment {
-    Amendment { version: *version, proposal: *proposal, title: title.clone(), summary: summary.clone(), by: proposer.clone(), at: *at }
+    Amendment {
+        version: *version,
+        proposal: *proposal,
+        title: title.clone(),
+        summary: summary.clone(),
+        by: proposer.clone(),
+        at: *at,
+        approvers: Vec::new(),
+    }
 }

@@ -42,7 +42,10 @@ impl Handle<GetMergeChoices> for Service {
             point
         };
         let points = rows.into_iter().map(point).collect();
-        Ok(MergeChoices { points, people })
+        let design = self.proposal_context(proposal).await?.design;
+        let summary = db::decisions::list_summaries(&self.db, design).await?.pop().map(|summary| summary.words);
+        let risks = self.list_risks(design, None).await?.into_iter().filter(|risk| risk.retired.is_none()).collect();
+        Ok(MergeChoices { points, people, summary, risks })
     }
 }
 

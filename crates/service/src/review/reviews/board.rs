@@ -47,6 +47,7 @@ impl Handle<GetReviewBoard> for Service {
         let due = context.due.filter(|_| is_waiting).map(|due| Day::new(due, today));
         let standing_due = context.due.filter(|due| is_waiting || *due >= today).map(|due| Day::new(due, today));
         let is_author = authors(&self.db, &context, i64::MAX).await?.contains(&me);
+        let invited = db::looks::list_invitees(&self.db, context.design, Some(proposal), me, self.clock.now()).await?;
         let carriable = carriable_approval(&gate_input, caller);
         run_cpu(summaries.len(), move || {
             let gate = gate_input.gate();
@@ -65,6 +66,7 @@ impl Handle<GetReviewBoard> for Service {
                 returned,
                 request,
                 due,
+                invited,
                 standing_due,
                 next_days: Day::next_working_days(today),
             }
@@ -97,6 +99,7 @@ fn reviewers(
                 awaited,
                 since,
                 verdict,
+                wrote: gate_input.facts.is_author(person.id),
                 sections: lists.remove(&account).unwrap_or_default(),
             });
         }

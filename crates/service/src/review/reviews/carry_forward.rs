@@ -26,7 +26,7 @@ impl Handle<CarryApproval> for Service {
             caller,
             grant,
             proposal,
-            NewVerdict { revision, verdict: Verdict::Approve, summary: "", carried_from: Some(from), resolve_own: false },
+            NewVerdict { revision, verdict: Verdict::Approve, summary: "", carried_from: Some(from), resolve_own: false, comment: None },
         )
         .await
     }

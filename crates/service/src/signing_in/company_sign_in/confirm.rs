@@ -33,7 +33,7 @@ impl Service {
             has_account: account.is_some(),
             has_password: account.as_ref().is_some_and(|account| account.password_hash.is_some()),
             sends_mail: self.sends_mail(),
-            next: if account.is_some() { arrival.next.clone() } else { arrival.next_for_new_account() },
+            next: if account.is_some() { arrival.next.clone() } else { self.next_for_new_account(&arrival).await? },
             provider: arrival.provider_name,
         })
     }

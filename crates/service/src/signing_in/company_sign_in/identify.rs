@@ -37,14 +37,16 @@ impl Arrival {
     pub(super) fn invitation(&self) -> Option<&str> {
         self.next.strip_prefix("/invitations/")
     }
-
-    /// Returns where a new account goes, whose invitation is used up.
-    pub fn next_for_new_account(&self) -> String {
-        if self.invitation().is_some() { "/".into() } else { self.next.clone() }
-    }
 }
 
 impl Service {
+    /// Returns where a new account goes. Call it before the invitation is used up.
+    pub(super) async fn next_for_new_account(&self, arrival: &Arrival) -> Result<String> {
+        let Some(secret) = arrival.invitation() else { return Ok(arrival.next.clone()) };
+        let invitation = db::invitations::find_by_token(&self.db, &secrets::hash(secret), self.clock.now()).await?;
+        Ok(invitation.and_then(|invitation| invitation.design).unwrap_or_else(|| "/".into()))
+    }
+
     pub(super) async fn arrive(&self, provider: &Provider, arrival: Arrival, client: &ClientInfo) -> Result<Outcome> {
         let known = db::identities::find_account(&self.db, &arrival.identity).await?;
         let outcome = match known {
@@ -97,8 +99,9 @@ impl Service {
             _ => self.require_welcome(provider, arrival, email).await?,
         }
         if existing.is_none() && arrival.identity.is_verified {
+            let next = self.next_for_new_account(arrival).await?;
             let who = self.create_company_account(self.change_as(client).await?, arrival, false).await?;
-            return Ok(Outcome::SignedIn(who, arrival.next_for_new_account()));
+            return Ok(Outcome::SignedIn(who, next));
         }
         let secret = secrets::link();
         self.store_challenge(&identity_challenge(&secret), &Challenge::Identity { arrival: arrival.clone() }).await?;

@@ -67,7 +67,7 @@ impl Handle<SendToAddresses> for Service {
     async fn handle(&self, caller: &Caller, SendToAddresses { proposal, reviewers, due, editorial, note }: SendToAddresses) -> Result<i32> {
         let team = self.authorize_author(caller, proposal, Scope::Agent).await?.team;
         let reviewers = self.resolve_reviewers(team, "reviewers", &reviewers).await?;
-        self.handle(caller, SendForReview { proposal, reviewers, due, editorial, note, sections: Vec::new() }).await
+        self.handle(caller, SendForReview { proposal, reviewers, due, editorial, note, sections: Vec::new(), answers: None }).await
     }
 }
 

@@ -8,6 +8,7 @@ use async_trait::async_trait;
 use db::context::ProposalContext;
 use db::revisions::RevisionRow;
 use model::account::Caller;
+use model::anchor::utf16_len;
 use model::approval::{current_verdict_of, current_verdicts};
 use model::ids::ProposalId;
 use model::next_step::StepFacts;
@@ -43,11 +44,18 @@ impl Service {
             frame.pull_requests = db::pull_requests::list(&self.db, frame.design, Some(caller.account), MAX_PULL_REQUESTS).await?;
         }
         let revisions = db::proposals::list_revisions(&self.db, id, MAX_REVISIONS).await?;
-        let facts = db::next_steps::load(&self.db, &[id], caller.account, self.clock.now()).await?.pop().map(|row| row.facts);
+        let facts =
+            db::next_steps::load(&self.db, &[id], caller.account, self.clock.now()).await?.pop().map(|row| row.facts.seen_by(caller));
         let Some(newest) = db::revisions::find_latest(&self.db, id).await? else {
+            if frame.base > 0 && frame.wrote {
+                frame.left_out = db::proposals::find_left_out(&self.db, id).await?;
+            }
             return Ok(ProposalPage { next: facts.map(|facts| facts.next_step()), ..frame });
         };
         let context = db::context::find(&self.db, id).await?.ok_or_else(missing)?;
+        if frame.state == ProposalState::Merged && frame.wrote {
+            frame.moved_edits = self.find_moved_edits(caller, id, &newest.text).await?;
+        }
         let (verdicts, obstacle) = if frame.state == ProposalState::InReview {
             let input = gate_input_as_revised(&mut *self.db.acquire().await?, &context, &newest, self.clock.now()).await?;
             let obstacle = input.gate().obstacle();
@@ -80,6 +88,15 @@ impl Handle<DescribeProposal> for Service {
 }
 
 impl Service {
+    async fn find_moved_edits(&self, caller: &Caller, merged: ProposalId, text: &str) -> Result<Option<(i32, u32)>> {
+        let Some((rest, number)) = db::proposals::find_rest(&self.db, merged, caller.account).await? else { return Ok(None) };
+        let edited = db::checkpoints::find_text(&self.db, rest, 1).await?.unwrap_or_default();
+        let same = |(old, new): (char, char)| (old == new).then_some(old.len_utf8());
+        let start: usize = text.chars().zip(edited.chars()).map_while(same).sum();
+        let end: usize = text[start..].chars().rev().zip(edited[start..].chars().rev()).map_while(same).sum();
+        Ok(Some((number, utf16_len(&edited[..edited.len() - end]))))
+    }
+
     /// Returns whether the title or the live text differs from a revision. It asks the room only if the log has grown since.
     pub(crate) async fn is_edited(&self, context: &ProposalContext, revision: &RevisionRow) -> Result<bool> {
         Ok(self.read_edited(context, revision).await?.unwrap_or(true))

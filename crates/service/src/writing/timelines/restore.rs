@@ -5,12 +5,13 @@ use api::timelines::RestoreText;
 use async_trait::async_trait;
 use bus::Hint;
 use model::account::Caller;
-use model::ids::ProposalId;
+use model::ids::{AccountId, ProposalId};
 use model::revision::ComparisonSide;
 use model::role::Permission;
 use model::timeline::RestoreResult;
 use rooms::ServerEdit;
 
+use crate::access::Grant;
 use crate::library::history::{Event, RestorePoint, Subject};
 use crate::writing::pictures;
 use crate::writing::proposals::SideText;
@@ -34,19 +35,35 @@ impl Service {
     /// Replaces the live text with an earlier one, and its pictures with a revision's or a version's. Returns the text that was replaced, or `None` if the two are equal.
     pub(crate) async fn restore_side(&self, caller: &Caller, proposal: ProposalId, to: ComparisonSide) -> Result<Option<ComparisonSide>> {
         let grant = self.authorize_proposal(caller, proposal, Permission::Write).await?;
-        let team = grant.team;
-        let design = self.require_editable(proposal).await?.design;
-        let to = self.restore_point(proposal, to).await?;
-        let SideText { markdown: text, pictures: then, .. } = self.load_shown_side(proposal, to.side()).await?;
+        self.require_editable(proposal).await?;
+        let to = self.restore_point(proposal, to).await?.side();
+        self.restore_pictures(grant, proposal, to).await?;
+        self.restore_words(grant, proposal, to, Some(caller.account)).await
+    }
+
+    pub(crate) async fn restore_pictures(&self, grant: Grant, proposal: ProposalId, to: ComparisonSide) -> Result<()> {
+        let SideText { markdown: text, pictures: then, .. } = self.load_shown_side(proposal, to).await?;
         let now = pictures::shown_in(&text, &self.proposal_context(proposal).await?.pictures).await?;
         let added: Vec<String> = now.keys().filter(|key| !then.contains_key(*key)).cloned().collect();
-        self.change_pictures(grant, proposal, &pictures::changed(&now, &then), &added).await?;
+        self.change_pictures(grant, proposal, &pictures::changed(&now, &then), &added).await
+    }
+
+    /// Without a `writer` the edit is Quorum's own, which a hold does not stop and which makes nobody an author.
+    pub(crate) async fn restore_words(
+        &self,
+        grant: Grant,
+        proposal: ProposalId,
+        to: ComparisonSide,
+        writer: Option<AccountId>,
+    ) -> Result<Option<ComparisonSide>> {
+        let (team, design) = (grant.team, self.proposal_context(proposal).await?.design);
+        let (text, to) = (self.load_side(proposal, to).await?.markdown, self.restore_point(proposal, to).await?);
         if self.rooms.read(proposal).await?.text == text {
             return Ok(None);
         }
-        let (account, subject) = (Some(caller.account), Subject { design, proposal: Some(proposal) });
+        let (account, subject) = (Some(grant.account), Subject { design, proposal: Some(proposal) });
         let entry = Event::TextRestored { to, before: None }.entry(team, subject, account, self.clock.now());
-        let edit = ServerEdit { account, cause: None, change: rooms::TextChange::Restore(text.clone(), entry) };
+        let edit = ServerEdit { account: writer, cause: None, change: rooms::TextChange::Restore(text.clone(), entry) };
         let before = self.rooms.edit(proposal, edit).await? - 1;
         self.follow_heading(proposal, &text).await?;
         // Someone else may have restored the same text at the same moment.

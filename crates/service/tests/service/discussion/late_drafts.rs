@@ -73,7 +73,7 @@ async fn a_late_not_yet_is_only_said_and_discarding_the_rest_ends_the_turn(db: P
     world.service.call(&world.ada, ResolveThread { thread, resolved: true }).await.unwrap();
     let reply = world
         .service
-        .call(&world.bo, AnswerPoint { id: None, thread, outcome: Outcome::NotYet, body: "Still twice.".into() })
+        .call(&world.bo, AnswerPoint { id: None, thread, outcome: Outcome::NotYet, body: "Still twice.".into(), shared: false })
         .await
         .unwrap();
     let other = draft(&world, proposal, "One table").await;

@@ -14,7 +14,7 @@ use sqlx::PgPool;
 use testkit::world::{TEXT, World, conflict_code, invalid_field};
 
 async fn answer(world: &World, who: &Caller, thread: ThreadId, outcome: Outcome, body: &str) -> Result<CommentId> {
-    world.service.call(who, AnswerPoint { id: None, thread, outcome, body: body.into() }).await
+    world.service.call(who, AnswerPoint { id: None, thread, outcome, body: body.into(), shared: false }).await
 }
 
 async fn seen_by(world: &World, who: &Caller, proposal: ProposalId, thread: ThreadId) -> Thread {
@@ -23,7 +23,7 @@ async fn seen_by(world: &World, who: &Caller, proposal: ProposalId, thread: Thre
 
 /// Sends as Ada, and asks no one anew.
 async fn send(world: &World, proposal: ProposalId) -> i32 {
-    let request = SendForReview { proposal, reviewers: vec![], due: None, editorial: false, note: String::new(), sections: vec![] };
+    let request = SendForReview::new(proposal, vec![]);
     world.service.call(&world.ada, request).await.unwrap()
 }
 

@@ -88,31 +88,19 @@ async fn a_revision_requests_only_the_owners_of_changed_sections(db: PgPool) {
         .unwrap();
 
     world.write(&world.ada, proposal, &TEXT.replace("One table", "Two tables")).await;
-    world
-        .service
-        .call(&world.ada, SendForReview { proposal, reviewers: vec![], due: None, editorial: false, note: String::new(), sections: vec![] })
-        .await
-        .unwrap();
+    world.service.call(&world.ada, SendForReview::new(proposal, vec![])).await.unwrap();
     assert_eq!(world.reviewers(proposal).await, ["Di: In @security, which owns “Storage”, awaited"]);
     assert_eq!(world.your_turn(&world.di).await, ["Ada asked you to review revision 1"]);
     assert_eq!(world.your_turn(&world.cy).await, [] as [String; 0]);
 
     // No blank line, because it would change the previous section.
     world.write(&world.ada, proposal, &format!("{TEXT}## Rollout\n\nOn Friday.\n")).await;
-    world
-        .service
-        .call(&world.ada, SendForReview { proposal, reviewers: vec![], due: None, editorial: false, note: String::new(), sections: vec![] })
-        .await
-        .unwrap();
+    world.service.call(&world.ada, SendForReview::new(proposal, vec![])).await.unwrap();
     assert_eq!(world.reviewers(proposal).await, ["Cy: Owns “Rollout”, awaited"], "Storage is as it was accepted");
     assert_eq!(world.your_turn(&world.cy).await, ["Ada asked you to review revision 2"]);
 
     add_owner(&world, "Rollout", "bo@example.org").await;
-    world
-        .service
-        .call(&world.ada, SendForReview { proposal, reviewers: vec![], due: None, editorial: false, note: String::new(), sections: vec![] })
-        .await
-        .unwrap();
+    world.service.call(&world.ada, SendForReview::new(proposal, vec![])).await.unwrap();
     assert_eq!(
         world.your_turn(&world.bo).await,
         ["Ada asked you to review revision 2"],
@@ -127,14 +115,7 @@ async fn a_revision_requests_the_group_that_owns_a_changed_component(db: PgPool)
     let first = world.draft_proposal().await;
     let send = async |proposal, architecture: &str| {
         world.write(&world.ada, proposal, &format!("{TEXT}\n```architecture\n{architecture}\n```\n")).await;
-        world
-            .service
-            .call(
-                &world.ada,
-                SendForReview { proposal, reviewers: vec![], due: None, editorial: false, note: String::new(), sections: vec![] },
-            )
-            .await
-            .unwrap();
+        world.service.call(&world.ada, SendForReview::new(proposal, vec![])).await.unwrap();
         world.reviewers(proposal).await
     };
     let asked = ["Bo: In @payments, which owns the component “ledger”, awaited"];

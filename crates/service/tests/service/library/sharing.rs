@@ -211,6 +211,8 @@ async fn joins_and_finds_it(db: PgPool, meanwhile: Meanwhile) -> bool {
         _ => {}
     }
     service.call(&world.eve, AcceptInvitation { invitation: link }).await.unwrap();
+    let is_told = world.your_turn(&world.di).await == ["Eve joined by another link, so you still have to let them in"];
+    assert_eq!(is_told, matches!(meanwhile, Meanwhile::AnotherAdminTookTheLink));
     let is_on_home = world.your_turn(&world.eve).await == ["Di asked you to take a look"];
     assert_eq!(sharing(&world, &world.eve).await.is_ok(), is_on_home, "{meanwhile:?}");
     is_on_home

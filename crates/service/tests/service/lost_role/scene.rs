@@ -39,11 +39,7 @@ impl Scene {
         let world = World::new(db).await;
         let proposal = world.draft_proposal().await;
         let reviewers: Vec<Party> = vec![world.bo.account.into(), world.di.account.into()];
-        world
-            .service
-            .call(&world.ada, SendForReview { proposal, reviewers, due: None, editorial: false, note: String::new(), sections: vec![] })
-            .await
-            .unwrap();
+        world.service.call(&world.ada, SendForReview::new(proposal, reviewers)).await.unwrap();
         Self { world, proposal }
     }
 
@@ -96,6 +92,7 @@ impl Scene {
                     editorial: true,
                     note: String::new(),
                     sections: vec![],
+                    answers: None,
                 },
             )
             .await

@@ -55,7 +55,7 @@ async fn assert_status(world: &World, status: Status) {
 }
 
 fn send_to(proposal: ProposalId, reviewer: &Caller) -> SendForReview {
-    SendForReview { proposal, reviewers: vec![reviewer.account.into()], due: None, editorial: false, note: String::new(), sections: vec![] }
+    SendForReview::new(proposal, vec![reviewer.account.into()])
 }
 
 #[testkit::test]

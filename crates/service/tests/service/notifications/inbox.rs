@@ -39,11 +39,7 @@ async fn a_new_revision_requests_a_review_from_all_requested_and_current_reviewe
     world.review(&world.cy, proposal, 1, Verdict::RequestChanges).await.unwrap();
     assert_eq!(world.your_turn(&world.bo).await, [] as [String; 0]);
     world.write(&world.ada, proposal, "# Ledger\n\nNew.\n").await;
-    world
-        .service
-        .call(&world.ada, SendForReview { proposal, reviewers: vec![], due: None, editorial: false, note: String::new(), sections: vec![] })
-        .await
-        .unwrap();
+    world.service.call(&world.ada, SendForReview::new(proposal, vec![])).await.unwrap();
     for who in [&world.bo, &world.cy] {
         assert_eq!(world.your_turn(who).await, ["Ada asked you to review revision 2"]);
     }

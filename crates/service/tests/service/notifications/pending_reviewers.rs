@@ -41,21 +41,7 @@ async fn approval(world: &World, proposal: ProposalId) -> (String, String) {
 async fn sent_to_group(world: &World) -> (ProposalId, model::ids::GroupId) {
     let security = world.create_group("security", &["bo@example.org", "cy@example.org"]).await;
     let proposal = world.draft_proposal().await;
-    world
-        .service
-        .call(
-            &world.ada,
-            SendForReview {
-                proposal,
-                reviewers: vec![Party::Group(security)],
-                due: None,
-                editorial: false,
-                note: String::new(),
-                sections: vec![],
-            },
-        )
-        .await
-        .unwrap();
+    world.service.call(&world.ada, SendForReview::new(proposal, vec![Party::Group(security)])).await.unwrap();
     (proposal, security)
 }
 
@@ -134,11 +120,7 @@ async fn an_archived_request_returns_only_with_the_next_revision(db: PgPool) {
     world.service.run_due_jobs().await.unwrap();
     assert_eq!(world.your_turn(&world.bo).await, [""; 0]);
     world.write(&world.ada, proposal, "# Ledger\n\nNew.\n").await;
-    world
-        .service
-        .call(&world.ada, SendForReview { proposal, reviewers: vec![], due: None, editorial: false, note: String::new(), sections: vec![] })
-        .await
-        .unwrap();
+    world.service.call(&world.ada, SendForReview::new(proposal, vec![])).await.unwrap();
     assert_eq!(pending_reviewers(&world, proposal).await, ["Bo", "Cy", "Di"]);
 }
 

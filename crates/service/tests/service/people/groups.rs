@@ -93,21 +93,7 @@ async fn any_member_can_review_for_a_requested_group(db: PgPool) {
     let world = World::new(db).await;
     let security = world.create_group("security", &["ada@example.org", "bo@example.org", "cy@example.org", "di@example.org"]).await;
     let proposal = world.draft_proposal().await;
-    world
-        .service
-        .call(
-            &world.ada,
-            SendForReview {
-                proposal,
-                reviewers: vec![Party::Group(security), world.di.account.into()],
-                due: None,
-                editorial: false,
-                note: String::new(),
-                sections: vec![],
-            },
-        )
-        .await
-        .unwrap();
+    world.service.call(&world.ada, SendForReview::new(proposal, vec![Party::Group(security), world.di.account.into()])).await.unwrap();
     for who in [&world.bo, &world.cy, &world.di] {
         assert_eq!(world.your_turn(who).await, REVIEW_REQUESTED);
     }
@@ -130,21 +116,7 @@ async fn a_group_is_pending_again_when_its_reviewer_leaves(db: PgPool) {
     let world = World::new(db).await;
     let security = world.create_group("security", &["bo@example.org", "cy@example.org", "di@example.org"]).await;
     let proposal = world.draft_proposal().await;
-    world
-        .service
-        .call(
-            &world.ada,
-            SendForReview {
-                proposal,
-                reviewers: vec![Party::Group(security)],
-                due: None,
-                editorial: false,
-                note: String::new(),
-                sections: vec![],
-            },
-        )
-        .await
-        .unwrap();
+    world.service.call(&world.ada, SendForReview::new(proposal, vec![Party::Group(security)])).await.unwrap();
     world.review(&world.bo, proposal, 1, Verdict::Approve).await.unwrap();
     assert_eq!(world.your_turn(&world.cy).await, NOTHING);
     world.service.call(&world.di, RemoveGroupMember { team: SLUG.into(), group: security, account: world.bo.account }).await.unwrap();
@@ -170,47 +142,14 @@ async fn a_group_is_a_review_candidate_and_is_requested_again_with_each_revision
     assert_eq!((found[0].name.as_str(), found[0].about.as_str()), ("@security", "Bo and Cy"));
     for wrong in [empty, GroupId(world.team.0)] {
         assert_eq!(
-            invalid_field(
-                world
-                    .service
-                    .call(
-                        &world.ada,
-                        SendForReview {
-                            proposal,
-                            reviewers: vec![Party::Group(wrong)],
-                            due: None,
-                            editorial: false,
-                            note: String::new(),
-                            sections: vec![]
-                        }
-                    )
-                    .await
-            ),
+            invalid_field(world.service.call(&world.ada, SendForReview::new(proposal, vec![Party::Group(wrong)])).await),
             "reviewers"
         );
     }
-    world
-        .service
-        .call(
-            &world.ada,
-            SendForReview {
-                proposal,
-                reviewers: vec![Party::Group(security)],
-                due: None,
-                editorial: false,
-                note: String::new(),
-                sections: vec![],
-            },
-        )
-        .await
-        .unwrap();
+    world.service.call(&world.ada, SendForReview::new(proposal, vec![Party::Group(security)])).await.unwrap();
     world.review(&world.cy, proposal, 1, Verdict::Approve).await.unwrap();
     world.write(&world.ada, proposal, "# Ledger\n\nNew.\n").await;
-    world
-        .service
-        .call(&world.ada, SendForReview { proposal, reviewers: vec![], due: None, editorial: false, note: String::new(), sections: vec![] })
-        .await
-        .unwrap();
+    world.service.call(&world.ada, SendForReview::new(proposal, vec![])).await.unwrap();
     for who in [&world.bo, &world.cy] {
         assert_eq!(world.your_turn(who).await, ["Ada asked you to review revision 2"]);
     }

@@ -63,7 +63,7 @@ async fn a_team_with_an_unknown_zone_works_in_utc_and_can_choose_another(db: PgP
     world.service.clean_up().await;
     assert_eq!(zone_of(&world, SLUG).await, "Mars/Olympus");
     let (proposal, reviewers, due) = (world.draft_proposal().await, vec![world.bo.account.into()], Some(date!(2027 - 01 - 04)));
-    let request = SendForReview { proposal, reviewers, due, editorial: false, note: String::new(), sections: vec![] };
+    let request = SendForReview { proposal, reviewers, due, editorial: false, note: String::new(), sections: vec![], answers: None };
     world.service.call(&world.ada, request).await.unwrap();
     assert_eq!(world.turn_rows(&world.bo).await.len(), 1);
     assert!(!world.unmet_requirements(proposal).await.is_empty());
@@ -94,7 +94,7 @@ async fn reminders_come_in_the_teams_morning_also_after_it_changes_its_zone(db: 
     let world = World::new(db).await.at(datetime!(2027-01-05 03:00 UTC));
     set_zone(&world, "America/Los_Angeles").await.unwrap();
     let (proposal, reviewers, due) = (world.draft_proposal().await, vec![world.bo.account.into()], Some(date!(2027 - 01 - 04)));
-    let request = SendForReview { proposal, reviewers, due, editorial: false, note: String::new(), sections: vec![] };
+    let request = SendForReview { proposal, reviewers, due, editorial: false, note: String::new(), sections: vec![], answers: None };
     world.service.call(&world.ada, request).await.unwrap();
     assert_eq!(reminder(&world).await, datetime!(2027-01-05 08:00 -8));
     set_zone(&world, "Europe/Berlin").await.unwrap();

@@ -1,5 +1,7 @@
 //! The next step: somebody always has one, every surface names the same, and taking the named steps leads to the merge.
 
+use std::sync::Mutex;
+
 use api::designs::CreateProposal;
 use api::home::GetHome;
 use api::proposals::{GetProposal, MergeProposal, RenameProposal};
@@ -15,6 +17,7 @@ use testkit::world::{SLUG, TEXT, World};
 
 mod acts;
 mod agreement;
+mod together;
 mod walk;
 
 /// Ada's P-2, a change to an accepted design.
@@ -22,6 +25,8 @@ struct Scene {
     world: World,
     design: i32,
     proposal: ProposalId,
+    /// The secret of Eve's invitation, while she is asked to review and has not joined.
+    invitation: Mutex<Option<String>>,
 }
 
 impl Scene {
@@ -29,7 +34,7 @@ impl Scene {
         let (design, first) = world.create_design().await;
         accept(&world, first).await;
         let proposal = propose(&world, &world.ada, design, &TEXT.replace("twice", "once")).await;
-        Self { world, design, proposal }
+        Self { world, design, proposal, invitation: Mutex::default() }
     }
 
     /// Has Di's change to the accepted text merged, and brought into the proposal.

@@ -14,7 +14,7 @@ use testkit::world::{SLUG, TEXT, World, conflict_code, invalid_field};
 use time::macros::date;
 
 fn request(proposal: ProposalId, reviewers: Vec<Party>) -> SendForReview {
-    SendForReview { proposal, reviewers, due: None, editorial: false, note: String::new(), sections: vec![] }
+    SendForReview::new(proposal, reviewers)
 }
 
 async fn board(world: &World, who: &Caller, proposal: ProposalId) -> ReviewBoard {

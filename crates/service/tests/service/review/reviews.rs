@@ -76,13 +76,7 @@ async fn the_last_reviewed_revision_is_the_last_with_a_submitted_review(db: PgPo
 async fn two_concurrent_sends_create_one_revision(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
-    let (one, other) = tokio::join!(
-        world.send(proposal),
-        world.service.call(
-            &world.cy,
-            SendForReview { proposal, reviewers: vec![], due: None, editorial: false, note: String::new(), sections: vec![] }
-        )
-    );
+    let (one, other) = tokio::join!(world.send(proposal), world.service.call(&world.cy, SendForReview::new(proposal, vec![])));
     assert_eq!((one, other), (Ok(1), Ok(1)));
 }
 
@@ -99,20 +93,8 @@ async fn only_people_who_can_review_can_be_requested(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
     for unable in [&world.vi, &world.eve] {
-        let asked = world
-            .service
-            .call(
-                &world.ada,
-                SendForReview {
-                    proposal,
-                    reviewers: vec![world.bo.account.into(), unable.account.into()],
-                    due: None,
-                    editorial: false,
-                    note: String::new(),
-                    sections: vec![],
-                },
-            )
-            .await;
+        let asked =
+            world.service.call(&world.ada, SendForReview::new(proposal, vec![world.bo.account.into(), unable.account.into()])).await;
         assert_eq!(invalid_field(asked), "reviewers");
     }
     let page = world.service.call(&world.ada, GetProposal { team: SLUG.into(), design: 1, number: 1 }).await.unwrap();
@@ -148,7 +130,10 @@ async fn only_its_reviewer_can_carry_an_approval_over_an_editorial_revision(db: 
         world.write(&world.ada, proposal, &TEXT.replace("holds", to)).await;
         world
             .service
-            .call(&world.ada, SendForReview { proposal, reviewers: vec![], due: None, editorial, note: String::new(), sections: vec![] })
+            .call(
+                &world.ada,
+                SendForReview { proposal, reviewers: vec![], due: None, editorial, note: String::new(), sections: vec![], answers: None },
+            )
             .await
             .unwrap()
     };
@@ -218,7 +203,15 @@ async fn a_summary_is_rendered_safely(db: PgPool) {
         .service
         .call(
             &world.bo,
-            SubmitReview { proposal, revision: 1, verdict: Verdict::Comment, summary: summary.into(), sent: None, resolve_own: false },
+            SubmitReview {
+                proposal,
+                revision: 1,
+                verdict: Verdict::Comment,
+                summary: summary.into(),
+                sent: None,
+                resolve_own: false,
+                as_point: false,
+            },
         )
         .await
         .unwrap();
@@ -237,7 +230,15 @@ async fn a_summary_over_the_limit_or_with_a_nul_is_refused(db: PgPool) {
             .service
             .call(
                 &world.bo,
-                SubmitReview { proposal, revision: 1, verdict: Verdict::Comment, summary: summary.clone(), sent: None, resolve_own: false },
+                SubmitReview {
+                    proposal,
+                    revision: 1,
+                    verdict: Verdict::Comment,
+                    summary: summary.clone(),
+                    sent: None,
+                    resolve_own: false,
+                    as_point: false,
+                },
             )
             .await;
         assert_eq!(invalid_field(answer), "summary");
@@ -350,19 +351,7 @@ async fn every_use_case_checks_the_role(db: PgPool) {
         assert_eq!(status(service.call(who, GetGate { proposal }).await.map(drop)), read, "gate for {name}");
         assert_eq!(status(service.call(who, DismissReview { review, reason: "Why not.".into() }).await), dismiss, "dismiss by {name}");
         assert_eq!(status(world.review(who, proposal, 1, Verdict::Comment).await.map(drop)), submit, "submit by {name}");
-        assert_eq!(
-            status(
-                service
-                    .call(
-                        who,
-                        SendForReview { proposal, reviewers: vec![], due: None, editorial: false, note: String::new(), sections: vec![] }
-                    )
-                    .await
-                    .map(drop)
-            ),
-            send,
-            "send by {name}"
-        );
+        assert_eq!(status(service.call(who, SendForReview::new(proposal, vec![])).await.map(drop)), send, "send by {name}");
     }
 }
 

@@ -18,6 +18,8 @@ use model::thread::{Comment, Kind, Outcome};
 use sqlx::PgPool;
 use testkit::world::{SLUG, TEXT, World, conflict_code, invalid_field};
 
+mod summaries;
+
 async fn standing(world: &World, who: &Caller) -> Standing {
     world.service.call(who, GetStanding { team: SLUG.into(), number: 1 }).await.unwrap()
 }
@@ -32,12 +34,16 @@ fn retire(risk: RiskId, reason: &str) -> RetireRisk {
 
 /// Di proposes and Ada merges.
 async fn amend(world: &World, title: &str, summary: &str, risks: &[&str]) {
+    world.service.call(&world.ada, merge(approved_change(world, title).await, summary, risks)).await.unwrap();
+}
+
+async fn approved_change(world: &World, title: &str) -> ProposalId {
     let change = CreateProposal { team: SLUG.into(), number: 1, title: title.into(), why: "It was asked for.".into() };
     let (proposal, _) = world.service.call(&world.di, change).await.unwrap();
     world.write(&world.ada, proposal, &format!("{TEXT}\n{title}\n")).await;
     world.send(proposal).await.unwrap();
     world.review(&world.bo, proposal, 1, Verdict::Approve).await.unwrap();
-    world.service.call(&world.ada, merge(proposal, summary, risks)).await.unwrap();
+    proposal
 }
 
 /// Accepts D-1 with a raised and an added risk, and amends it twice.

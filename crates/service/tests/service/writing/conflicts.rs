@@ -152,7 +152,8 @@ async fn an_unchanged_text_needs_a_new_revision_and_new_approvals_after_a_confli
     assert_eq!(approve(&world, proposal).await, 2);
     resolve(&world, &world.ada, proposal, Resolution::Mine).await.unwrap();
     assert_eq!(world.unmet_requirements(proposal).await, [ConflictsResolved, Approved]);
-    let wording_only = SendForReview { proposal, reviewers: vec![], due: None, editorial: true, note: String::new(), sections: vec![] };
+    let wording_only =
+        SendForReview { proposal, reviewers: vec![], due: None, editorial: true, note: String::new(), sections: vec![], answers: None };
     assert_eq!(world.service.call(&world.ada, wording_only).await, Ok(3));
     assert_eq!(world.service.call(&world.bo, GetReviewBoard { proposal }).await.unwrap().carriable, None);
     for cover in [ApprovalScope::BySection, ApprovalScope::Whole] {

@@ -45,23 +45,7 @@ async fn attempt_every_change(world: &World, populated: &PopulatedProposal) -> V
     let &PopulatedProposal { proposal, resolved, comment, review, .. } = populated;
     let new = NewThread { proposal, place: ThreadTarget::Whole, quote: String::new(), kind: Kind::Nit, body: "Hm.".into(), draft: false };
     vec![
-        (
-            "send for review",
-            service
-                .call(
-                    ada,
-                    SendForReview {
-                        proposal,
-                        reviewers: vec![bo.account.into()],
-                        due: None,
-                        editorial: false,
-                        note: String::new(),
-                        sections: vec![],
-                    },
-                )
-                .await
-                .err(),
-        ),
+        ("send for review", service.call(ada, SendForReview::new(proposal, vec![bo.account.into()])).await.err()),
         ("hold", service.call(ada, HoldProposal { proposal, held: true }).await.err()),
         ("release", service.call(ada, HoldProposal { proposal, held: false }).await.err()),
         ("put back", service.call(ada, RestoreRevision { proposal, revision: 1 }).await.err()),

@@ -4,7 +4,7 @@ use api::threads::{DiscardDraft, PublishDraft};
 use leptos::prelude::*;
 use model::ids::ThreadId;
 use model::sentence::truncate_quote;
-use model::thread::{Outcome, Thread};
+use model::thread::{Comment, Outcome, Thread};
 
 use crate::components::threads::margin::MarginState;
 use crate::components::ui::focus::{focus_first, focus_id};
@@ -45,8 +45,14 @@ pub(super) fn DraftActions(
         .filter(|reply| !reply.is_empty() && thread.with_untracked(|thread| thread.drafted_outcome().is_none()))
         .map_or_else(|| "this".to_owned(), |excerpt| format!("“{}”", truncate_quote(&excerpt, QUOTE_CHARS)));
     let visibility_note = move || {
+        let is_shared = |answer: &Comment| {
+            answer.id.0 == draft.0 && (answer.is_shared || (answer.is_provisional && is_answer && !margin.user.is_reviewer.get()))
+        };
+        if thread.with(|thread| thread.drafted_answer().is_some_and(is_shared)) {
+            return "The other authors see your answer and can send it.".into();
+        }
         let suffix = match (is_answer, margin.user.is_reviewer.get()) {
-            (true, _) if margin.round.get().sent.is_some() => " It is sent with the next revision.",
+            (true, _) if margin.round.get().sent.is_some() => " It goes out when you send.",
             (false, true) => " It is sent with your review.",
             _ => "",
         };

@@ -54,14 +54,14 @@ pub(super) fn risk_list(risks: Risks) -> AnyView {
 }
 
 fn item(risks: Risks, risk: Risk, unfolded: RwSignal<bool>) -> AnyView {
-    let (words, is_retired, at) = (spell_out(&risk.words), risk.retired.is_some(), risk.at);
+    let (words, is_retired) = (spell_out(&risk.words), risk.retired.is_some());
     let label = format!("Retire “{words}”");
     let words = match risks.link(&risk) {
         Some(link) => view! { <a href=link>{words}</a> }.into_any(),
         None => view! { <span>{words}</span> }.into_any(),
     };
-    let by = risk.by.clone();
-    let raised = (!by.is_empty()).then(|| view! { <p class="muted">{format!("{by} · ")} <Timestamp at/></p> });
+    let credit = risk.credit();
+    let raised = (!credit.is_empty()).then(|| view! { <p class="muted">{credit}</p> });
     let retired = risk.retired.clone().map(|Retirement { by, reason, at }| {
         let reason = (!reason.is_empty()).then(|| view! { <p class="retired-reason">{spell_out(&reason)}</p> });
         view! { <p class="muted">{format!("Retired by {} · ", by.name)} <Timestamp at/></p> {reason} }

@@ -66,14 +66,28 @@ pub fn ActionItems() -> impl IntoView {
             <button type="button" on:click=move |_| dialogs.renaming.set(true)><Icon name="pencil"/>"Rename"</button>
         </Show>
         <button type="button" class="to-guide"><Icon name="list-checks"/>"Show the guide"</button>
+        <button type="button" on:click=move |_| drop(window().print())><Icon name="file-text"/>"Print or save as PDF"</button>
         <a href=export(false) rel="external" download=""><Icon name="download"/>"Export as Markdown"</a>
         {ctx.page.with_untracked(|page| page.imported).then(|| view! {
             <a href=export(true) rel="external" download=""><Icon name="download"/>"Export as imported"</a>
         })}
-        <Show when=may_change>
+        <EndingItems/>
+    }
+    .into_any()
+}
+
+#[component]
+fn EndingItems() -> impl IntoView {
+    let (ctx, dialogs) = (expect_context::<ProposalPageContext>(), expect_context::<Dialogs>());
+    let is_open = move || ctx.page.with(|page| page.state.is_open());
+    view! {
+        <Show when=move || is_open() && ctx.margin.user.is_editor.get()>
             <button type="button" class="danger" on:click=move |_| dialogs.closing.set(true)>
                 <Icon name="x"/>{move || if ctx.is_design.get() { "Reject…" } else { "Close…" }}
             </button>
+        </Show>
+        <Show when=move || is_open() && ctx.is_design.get() && ctx.margin.user.is_admin.get()>
+            <button type="button" class="danger" on:click=move |_| dialogs.deleting.set(true)><Icon name="circle-x"/>"Delete draft…"</button>
         </Show>
     }
     .into_any()

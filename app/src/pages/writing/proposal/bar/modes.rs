@@ -2,11 +2,15 @@
 
 use leptos::prelude::*;
 use model::proposal::ProposalState;
-use model::proposal::mode::{EditorMode, would_lose_approval};
+use model::proposal::mode::{EditorMode, would_become_author};
 use model::proposal::view::{PageView, Reading};
 use model::revision::ComparisonSide;
+use model::role::Role;
 
+use crate::components::Toasts;
 use crate::pages::writing::proposal::context::ProposalPageContext;
+
+const ONLY_EDITORS: &str = "As a commenter you can suggest changes. An admin can make you an editor.";
 
 /// A mode that the user may choose.
 #[derive(Clone, PartialEq)]
@@ -43,7 +47,7 @@ pub(super) fn use_modes() -> Memo<Vec<ModeLink>> {
         ctx.page.with(|page| {
             let edits = page.can_write() && (page.state == ProposalState::Draft || ctx.is_author());
             if page.can_write() {
-                let path = if would_lose_approval(page) { "write?typing=writing" } else { "write" };
+                let path = if would_become_author(page, ctx.account()) { "write?typing=writing" } else { "write" };
                 modes.push(link("Edit", "pencil", path, view == PageView::Edit && !is_suggesting, edits));
             }
             if page.can_suggest() {
@@ -69,9 +73,14 @@ pub(super) fn ModeSegments() -> impl IntoView {
             </Show>
         }
     };
+    let (page, toasts) = (expect_context::<ProposalPageContext>().page, expect_context::<Toasts>());
+    let barred = move || {
+        let is_barred = page.with(|page| page.can_suggest() && page.role == Role::Commenter);
+        is_barred.then(|| view! { <button type="button" aria-disabled="true" title=ONLY_EDITORS on:click=move |_| toasts.show(ONLY_EDITORS)>"Edit"</button> })
+    };
     view! {
         <Show when=move || modes.with(|modes| modes.len() > 1 || !modes[0].is_current)>
-            <nav class="segments" aria-label="Mode">{["Read", "Edit", "Suggest"].map(segment).collect_view()}</nav>
+            <nav class="segments" aria-label="Mode">{segment("Read")} {segment("Edit")} {barred} {segment("Suggest")}</nav>
         </Show>
     }
     .into_any()

@@ -2,52 +2,54 @@
 
 use api::proposals::AddReviewers;
 use leptos::prelude::*;
-use model::ids::ProposalId;
-use model::request::Candidate;
+use model::picker::Choice;
 
-use crate::components::{Call, CallError, Icon, focus_first};
+use crate::backend;
+use crate::components::{CallError, ChosenRows, PickerField};
+use crate::pages::writing::proposal::board::use_board;
+use crate::pages::writing::proposal::context::ProposalPageContext;
 use crate::pages::writing::proposal::dialogs::Dialogs;
-use crate::pages::writing::proposal::reviewer_picker::{ReviewerPicker, SEARCH_FIELD};
+use crate::pages::writing::proposal::reviewers::{InvitedRows, reviewer_picker};
 
-/// A collapsed form.
+/// Everybody sees the invited reviewers, and editors get the field.
 #[component]
-pub(super) fn AddReviewersForm(
-    proposal: ProposalId,
-    /// Called on success.
-    changed: Callback<()>,
-) -> impl IntoView {
-    let (ask, chosen, open) = (Call::<AddReviewers>::new(), RwSignal::new(Vec::<Candidate>::new()), RwSignal::new(false));
-    let fold = NodeRef::<leptos::html::Details>::new();
-    Effect::new(move |_| {
+pub(super) fn AddReviewersForm() -> impl IntoView {
+    let (ctx, board) = (expect_context::<ProposalPageContext>(), use_board());
+    let (picker, proposal, number) =
+        (reviewer_picker(&ctx, "more-reviewers"), ctx.margin.proposal, ctx.page.with_untracked(|page| page.number));
+    let ask = Action::new(move |(): &()| {
+        let reviewers: Vec<_> = picker.chosen.read_untracked().iter().filter_map(Choice::party).collect();
+        async move {
+            picker.ask_outsiders(Some(number)).await?;
+            if reviewers.is_empty() { Ok(()) } else { backend::call(AddReviewers { proposal, reviewers }).await }
+        }
+    });
+    Effect::new(move || {
         if matches!(ask.value().get(), Some(Ok(()))) {
-            chosen.set(Vec::new());
-            if let Some(fold) = fold.get_untracked() {
-                fold.set_open(false);
-            }
-            changed.run(());
+            picker.chosen.set(Vec::new());
+            picker.focus();
+            ctx.refresh();
         }
     });
     let is_wanted = expect_context::<Dialogs>().adding_reviewer;
-    Effect::new(move |_| {
-        if let Some(fold) = fold.get().filter(|_| is_wanted.get()) {
+    Effect::new(move || {
+        if is_wanted.get() {
             is_wanted.set(false);
-            fold.set_open(true);
-            open.set(true);
-            focus_first(SEARCH_FIELD);
+            picker.focus();
         }
     });
-    let send = move |_| ask.send(&AddReviewers { proposal, reviewers: chosen.get_untracked().iter().map(|one| one.who).collect() });
     view! {
-        <details class="corner-fold" node_ref=fold on:toggle=move |_| open.set(fold.get_untracked().is_some_and(|fold| fold.open()))>
-            <summary><Icon name="plus"/>"Add a reviewer"</summary>
-            <Show when=move || open.get()>
-                <ReviewerPicker chosen open/>
-                <CallError of=ask.value()/>
-                <button type="button" class="button" disabled=move || ask.pending().get() || chosen.with(Vec::is_empty) on:click=send>
+        <div class="picker">
+            <ul class="plain"><InvitedRows picker board/></ul>
+            <Show when=move || ctx.margin.user.is_editor.get()><PickerField picker label="More reviewers"/></Show>
+            <ChosenRows picker/>
+            <CallError of=ask.value()/>
+            <Show when=move || !picker.chosen.read().is_empty()>
+                <button type="button" class="button primary" disabled=move || ask.pending().get() || picker.has_words() on:click=move |_| _ = ask.dispatch(())>
                     "Ask to review"
                 </button>
             </Show>
-        </details>
+        </div>
     }
     .into_any()
 }

@@ -2,14 +2,15 @@
 
 use api::reviews::SubmitReview;
 use leptos::prelude::*;
-use model::ids::{ProposalId, ThreadId};
+use model::ids::ThreadId;
 use model::review::Verdict;
 use model::thread::{Kind, Thread};
 
 use crate::components::{
-    Call, CallError, CallForm, FailedActsWarning, FieldDraft, KindTag, MarginState, Notice, SubmitButton, Toasts, Tone, first_words,
-    plain_words, submit_on_enter,
+    Call, CallError, CallForm, FailedActsWarning, KindTag, MarginState, Notice, SubmitButton, Toasts, Tone, first_words, plain_words,
+    submit_on_enter,
 };
+use crate::pages::writing::proposal::context::ProposalPageContext;
 
 /// The summary is stored as a draft until it is sent.
 #[component]
@@ -21,14 +22,18 @@ pub(super) fn ReviewForm(
     is_shown: Memo<bool>,
     /// Called after the review was submitted.
     changed: Callback<()>,
+    /// The verdict to start with. Only a list that was checked to its end has one, so that an approval is always deliberate.
+    #[prop(optional, into)]
+    likely: Signal<Option<Verdict>>,
     /// Shown above the button.
-    children: Children,
+    #[prop(optional)]
+    children: Option<Children>,
 ) -> impl IntoView {
     let (submit, toasts) = (Call::<SubmitReview>::new(), expect_context::<Toasts>());
     let MarginState { proposal, threads, .. } = expect_context();
-    let summary = FieldDraft::new(summary_field(proposal), String::new());
-    // Nothing is preselected, so that an approval is always deliberate.
+    let summary = expect_context::<ProposalPageContext>().own_summary;
     let (verdict, resolves) = (RwSignal::new(None::<Verdict>), RwSignal::new(true));
+    Effect::new(move || verdict.set(likely.get()));
     Effect::new(move |_| {
         if matches!(submit.value().get(), Some(Ok(_))) {
             toasts.show(format!("You {} revision {revision}.", verdict.get_untracked().unwrap_or(Verdict::Comment).past_tense()));
@@ -47,6 +52,7 @@ pub(super) fn ReviewForm(
             <input type="hidden" name="proposal" value=proposal.to_string()/>
             <input type="hidden" name="revision" value=revision.to_string()/>
             {sent.map(|sent| view! { <input type="hidden" name="sent" value=sent.to_string()/> })}
+            <input type="hidden" name="as_point" value="true"/>
             <fieldset class="verdict-choices">
                 <legend class="aside">"Outcome"</legend>
                 {Verdict::ALL.map(|each| verdict_option(each, verdict)).collect_view()}
@@ -63,7 +69,7 @@ pub(super) fn ReviewForm(
                 on:keydown=submit_on_enter
             ></textarea>
             <DraftList/>
-            {children()}
+            {children.map(|children| children())}
             <Show when=move || verdict.get() == Some(Verdict::Approve)><OwnPoints own resolves/></Show>
             <FailedActsWarning/>
             <CallError of=submit.value()/>
@@ -73,11 +79,6 @@ pub(super) fn ReviewForm(
         </CallForm>
     }
     .into_any()
-}
-
-/// Returns the key of the summary's stored draft.
-pub(super) fn summary_field(proposal: ProposalId) -> String {
-    format!("review {proposal}")
 }
 
 fn submit_label(verdict: Option<Verdict>, resolved: usize) -> String {

@@ -8,7 +8,7 @@ use crate::components::{Icon, MarginState};
 #[component]
 pub(super) fn UnseenChanges() -> impl IntoView {
     let margin = expect_context::<MarginState>();
-    let sentence = Memo::new(move |_| describe_unseen(&margin.unseen_changes(), margin.reads_only_others()));
+    let sentence = Memo::new(move |_| describe_unseen(&margin.unseen_changes()));
     view! {
         <Show when=move || sentence.with(Option::is_some)>
             <p class="unviewed">
@@ -19,7 +19,7 @@ pub(super) fn UnseenChanges() -> impl IntoView {
                     class="button quiet compact"
                     popovertarget="judgement"
                     popovertargetaction="hide"
-                    on:click=move |_| _ = margin.show_unseen_change()
+                    on:click=move |_| margin.show_unseen_change()
                 >
                     "Show"
                 </button>

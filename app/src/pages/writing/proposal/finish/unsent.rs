@@ -7,8 +7,7 @@ use model::error::Result;
 use model::ids::ThreadId;
 use model::thread::{Outcome, Thread};
 
-use super::form::summary_field;
-use crate::components::{CallError, FieldDraft, Notice, Toasts, Tone};
+use crate::components::{CallError, Notice, Toasts, Tone};
 use crate::pages::writing::proposal::context::ProposalPageContext;
 use crate::{backend, unconfirmed};
 
@@ -23,7 +22,7 @@ pub fn UnsentReview() -> impl IntoView {
 #[component]
 fn UnsentOffer(version: i32) -> impl IntoView {
     let (ctx, toasts) = (expect_context::<ProposalPageContext>(), expect_context::<Toasts>());
-    let summary = FieldDraft::new(summary_field(ctx.margin.proposal), String::new());
+    let summary = ctx.own_summary;
     let is_comment = |thread: &&Thread| !matches!(thread.drafted_outcome(), Some(Outcome::Done | Outcome::WontDo));
     let drafts = Memo::new(move |_| {
         ctx.margin.threads.with(|all| all.iter().filter(is_comment).flat_map(Thread::drafts).map(|(id, _)| id).collect::<Vec<_>>())

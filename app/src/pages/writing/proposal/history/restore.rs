@@ -3,7 +3,6 @@
 use api::timelines::RestoreText;
 use leptos::prelude::*;
 use model::proposal::ProposalPage;
-use model::proposal::mode::would_lose_approval;
 use model::revision::ComparisonSide;
 
 use crate::components::{Call, CallError, CallForm, SubmitButton};
@@ -20,18 +19,20 @@ pub(super) fn RestoreButton(side: ComparisonSide) -> impl IntoView {
         }
     });
     let writable = Memo::new(move |_| ctx.page.with(ProposalPage::can_write));
-    // Evaluated once, so that the label does not change when restoring makes the user an author.
-    let warned = untrack(|| ctx.page.with(would_lose_approval) && !ctx.accepted_authorship.get());
-    let text = if warned { "Restore anyway" } else { "Restore this text" };
+    let user = ctx.margin.user;
     view! {
         <Show when=move || writable.get()>
-            {warned.then(|| view! {
-                <p class="small">"You were asked to review this text. Restoring makes you an author; your approval will not count."</p>
-            })}
             <CallForm to=restore>
                 <input type="hidden" name="proposal" value=ctx.margin.proposal.to_string()/>
                 <input type="hidden" name="text" value=side.to_string()/>
-                <SubmitButton pending=restore.pending()>{text}</SubmitButton>
+                <button
+                    type=move || if user.must_choose.get() { "button" } else { "submit" }
+                    class="button primary"
+                    disabled=move || restore.pending().get()
+                    on:click=move |event| _ = user.agrees_to_write(&event)
+                >
+                    "Restore this text"
+                </button>
             </CallForm>
         </Show>
         <RestoreStatus restore/>

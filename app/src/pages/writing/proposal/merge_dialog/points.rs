@@ -1,7 +1,8 @@
 //! The points of a merge, each to be settled or made a risk or a follow-up, and the risks that are added to them.
 
 use leptos::prelude::*;
-use model::decision::{Fate, MAX_ADDED_RISKS, MAX_WORDS, OpenPoint};
+use model::decision::{Fate, MAX_ADDED_RISKS, MAX_WORDS, OpenPoint, Risk};
+use model::invisible::spell_out;
 use model::sentence::say_stored_date;
 
 use super::point_row::{HAS_WORDS, point_row};
@@ -35,6 +36,12 @@ pub(super) fn MergePoints(sorting: Sorting) -> impl IntoView {
     view! {
         <section class="merge-points" aria-label="Points and risks">
             <For each=groups key=Clone::clone children=move |meeting| group(meeting, sorting)/>
+            <Show when=move || !sorting.risks().is_empty()>
+                <h3>"Risks"</h3>
+                <ul class="plain" aria-label="Earlier risks">
+                    <For each=move || sorting.risks() key=|risk| risk.id.to_string() children=move |risk| risk_row(&risk, sorting)/>
+                </ul>
+            </Show>
             <ul class="plain merge-added" aria-label="Added risks" hidden=move || added.with(Vec::is_empty)>
                 <For each=move || added.get() key=|key| *key children=move |key| added_row(key, sorting)/>
             </ul>
@@ -93,6 +100,28 @@ fn added_row(key: usize, sorting: Sorting) -> AnyView {
                 on:input=write
             />
             <button type="button" class="button quiet square" aria-label="Remove this risk" on:click=remove><Icon name="x"/></button>
+        </li>
+    }
+    .into_any()
+}
+
+fn risk_row(risk: &Risk, sorting: Sorting) -> AnyView {
+    let (id, words, credit) = (risk.id, spell_out(&risk.words), risk.credit());
+    let segment = move |label: &'static str, retires: bool| {
+        let choose = move |_| {
+            sorting.retired.update(|all| {
+                all.retain(|other| *other != id);
+                all.extend(retires.then_some(id));
+            });
+        };
+        view! { <button type="button" aria-pressed=move || (sorting.retired.read().contains(&id) == retires).to_string() on:click=choose>{label}</button> }
+    };
+    let group = format!("What becomes of “{words}”");
+    view! {
+        <li>
+            <span class="decision-mark risk"><Icon name="triangle-alert"/></span>
+            <div><p>{words}</p> <p class="muted">{credit}</p></div>
+            <div class="segments small" role="group" aria-label=group>{segment("Still holds", false)} {segment("Retire", true)}</div>
         </li>
     }
     .into_any()

@@ -1,7 +1,14 @@
-//! What the person who merges has chosen and typed. It outlasts the rows, which change when somebody comments meanwhile.
+//! What the person who merges has chosen and typed. It outlasts a reload, and the rows, which change when somebody comments meanwhile.
 
 use leptos::prelude::*;
-use model::decision::{Fate, MergeChoices, OpenPoint, ThreadOutcome};
+use model::decision::{Fate, MergeChoices, OpenPoint, Risk, ThreadOutcome};
+use model::ids::{ProposalId, RiskId};
+
+use crate::components::on_stored_draft;
+use crate::editor;
+
+/// The changed outcomes, the added risks and the retired ones.
+type Stored = (Vec<ThreadOutcome>, Vec<String>, Vec<RiskId>);
 
 /// A risk without a point.
 pub(super) struct AddedRisk {
@@ -18,22 +25,70 @@ pub(super) struct Sorting {
     /// The outcomes that the person has chosen or changed.
     changed: RwSignal<Vec<ThreadOutcome>>,
     pub added: RwSignal<Vec<AddedRisk>>,
+    /// The earlier risks that this merge ends.
+    pub retired: RwSignal<Vec<RiskId>>,
+    proposal: ProposalId,
     last_key: StoredValue<usize>,
     /// Whether the person has tried to merge while a point lacked a choice.
     pub was_refused: RwSignal<bool>,
 }
 
 impl Sorting {
-    pub(super) fn new(offered: Memo<Option<MergeChoices>>) -> Self {
+    pub(super) fn new(proposal: ProposalId, offered: Memo<Option<MergeChoices>>) -> Self {
         let (changed, added) = (RwSignal::new(Vec::new()), RwSignal::new(Vec::new()));
-        let sorting = Self { offered, changed, added, last_key: StoredValue::new(0), was_refused: RwSignal::new(false) };
+        let sorting = Self {
+            offered,
+            changed,
+            added,
+            retired: RwSignal::default(),
+            proposal,
+            last_key: StoredValue::new(0),
+            was_refused: RwSignal::new(false),
+        };
         Effect::new(move |_| sorting.rescue_words());
+        on_stored_draft(sorting.field(), Box::new(move |stored| sorting.restore(&stored)));
+        let stored = Memo::new(move |_| sorting.to_stored());
+        Effect::watch(move || stored.get(), move |stored, _, _| editor::keep_field(&sorting.field(), stored), false);
         sorting
+    }
+
+    fn field(self) -> String {
+        format!("merge choices {}", self.proposal)
+    }
+
+    /// Empty while nothing is chosen.
+    fn to_stored(self) -> String {
+        let choices: Stored = (self.changed.get(), self.added_risks(), self.retired.get());
+        if choices == Stored::default() { String::new() } else { serde_json::to_string(&choices).unwrap_or_default() }
+    }
+
+    /// What was chosen in the meantime wins.
+    fn restore(self, stored: &str) {
+        if let Ok((changed, added, retired)) = serde_json::from_str::<Stored>(stored)
+            && !self.changed.is_disposed()
+            && untrack(|| self.to_stored()).is_empty()
+        {
+            self.changed.set(changed);
+            self.retired.set(retired);
+            for words in added {
+                self.add_risk(words, false);
+            }
+            untrack(|| self.rescue_words());
+        }
+    }
+
+    pub(super) fn discard(self) {
+        editor::keep_field(&self.field(), "");
+    }
+
+    /// Returns the risks of earlier merges that still stand.
+    pub(super) fn risks(self) -> Vec<Risk> {
+        self.offered.with(|offered| offered.as_ref().map(|offered| offered.risks.clone()).unwrap_or_default())
     }
 
     /// Keeps what was typed for a point that somebody has resolved meanwhile, because a decision cannot be completed later.
     fn rescue_words(self) {
-        let points = self.points();
+        let Some(MergeChoices { points, .. }) = self.offered.get() else { return };
         let is_lost = |one: &ThreadOutcome| {
             one.fate != Fate::Dropped && !one.words.trim().is_empty() && points.iter().all(|point| point.outcome.thread != one.thread)
         };

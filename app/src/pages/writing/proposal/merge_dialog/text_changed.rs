@@ -32,7 +32,11 @@ pub(super) fn TextChangedOptions(
     };
     // Going back to the revision would undo a version that was accepted since.
     let can_go_back = move || !ctx.page.with(ProposalPage::is_outdated);
-    let restore = move |_| revert.send(&RestoreRevision { proposal: ctx.margin.proposal, revision: newest() });
+    let restore = move |event| {
+        if ctx.margin.user.agrees_to_write(&event) {
+            revert.send(&RestoreRevision { proposal: ctx.margin.proposal, revision: newest() });
+        }
+    };
     view! {
         <section class="moved-on" aria-label="The text has changed">
             <p>

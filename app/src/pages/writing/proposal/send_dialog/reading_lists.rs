@@ -4,13 +4,13 @@ use leptos::prelude::*;
 use model::account::Person;
 use model::outline::sections::{Path, choices, describe};
 use model::outline::{OutlineEntry, find_section};
-use model::request::{Candidate, Party, ReadingList};
+use model::request::{Party, ReadingList, SendAdvice};
 use model::review::{ReviewBoard, Reviewer};
 
-use crate::components::{Avatar, Icon, Refetchable};
+use super::advice::OtherReviewers;
+use crate::components::{Avatar, Picker, PickerField, Refetchable, chosen_row, remove_button};
 use crate::pages::writing::proposal::context::ProposalPageContext;
-use crate::pages::writing::proposal::dialogs::Dialogs;
-use crate::pages::writing::proposal::reviewer_picker::{ReviewerPicker, remove_chosen};
+use crate::pages::writing::proposal::reviewers::InvitedRows;
 
 /// Somebody who is asked already or was just chosen.
 #[derive(Clone, PartialEq, Eq, Hash)]
@@ -28,15 +28,16 @@ struct Row {
 /// One row for each reviewer, and the search for more.
 #[component]
 pub(super) fn ReadingLists(
-    chosen: RwSignal<Vec<Candidate>>,
+    picker: Picker,
     lists: RwSignal<Vec<ReadingList>>,
     board: Refetchable<Option<ReviewBoard>>,
+    advice: Memo<SendAdvice>,
     outline: Refetchable<Vec<OutlineEntry>>,
 ) -> impl IntoView {
-    let (ctx, open) = (expect_context::<ProposalPageContext>(), expect_context::<Dialogs>().sending);
+    let ctx = expect_context::<ProposalPageContext>();
     let was_sent = Memo::new(move |_| ctx.newest_revision() > 0);
     let rows = Memo::new(move |_| {
-        let asked = board.get().map(|board| board.reviewers).unwrap_or_default().into_iter().filter(|reviewer| reviewer.asked);
+        let asked = asked_again(board, advice).into_iter();
         let standing = |Reviewer { person, sections, verdict, .. }| {
             Some(Row {
                 who: Party::Person(person.id?),
@@ -47,7 +48,7 @@ pub(super) fn ReadingLists(
             })
         };
         let mut all: Vec<Row> = asked.filter_map(standing).collect();
-        for Candidate { who, name, .. } in chosen.get() {
+        for (who, name) in picker.chosen.get().into_iter().filter_map(|choice| Some((choice.party()?, choice.name))) {
             if all.iter().all(|row| row.who != who) {
                 all.push(Row { who, name, before: Vec::new(), is_new: true, reads_changes: !was_sent.get() });
             }
@@ -57,28 +58,27 @@ pub(super) fn ReadingLists(
     let listed = Signal::derive(move || rows.with(|rows| rows.iter().map(|row| row.who).collect::<Vec<_>>()));
     // A reviewer who is removed again takes their sections along.
     Effect::new(move || listed.with(|all| lists.update(|lists| lists.retain(|list| all.contains(&list.who)))));
-    let picker = move || {
-        view! { <ReviewerPicker chosen open listed/> <p class="small muted">"Owners of changed sections are asked automatically."</p> }
-            .into_any()
-    };
+    let outsiders = move || picker.chosen.get().into_iter().filter(|choice| choice.party().is_none());
     view! {
+        <PickerField picker label="Reviewers"/>
         <ul class="plain reading-lists" aria-label="Chosen reviewers">
-            <For each=move || rows.get() key=Row::clone let(row)><ReadingListRow row chosen lists outline/></For>
+            <For each=move || rows.get() key=Row::clone let(row)><ReadingListRow row picker lists outline/></For>
+            <InvitedRows picker board/>
+            <For each=outsiders key=|choice| choice.address.clone() children=move |choice| chosen_row(picker, choice)/>
         </ul>
-        <Show when=move || was_sent.get() fallback=picker>
-            <details class="corner-fold"><summary><Icon name="plus"/>"Add a reviewer"</summary>{picker()}</details>
-        </Show>
+        <OtherReviewers picker advice listed/>
     }
     .into_any()
 }
 
+/// Returns the earlier reviewers whom the next revision asks, and whose approval can still count.
+pub(super) fn asked_again(board: Refetchable<Option<ReviewBoard>>, advice: Memo<SendAdvice>) -> Vec<Reviewer> {
+    let all = board.get().map(|board| board.reviewers).unwrap_or_default();
+    all.into_iter().filter(|one| one.asked && !advice.read().authors.contains(&one.person)).collect()
+}
+
 #[component]
-fn ReadingListRow(
-    row: Row,
-    chosen: RwSignal<Vec<Candidate>>,
-    lists: RwSignal<Vec<ReadingList>>,
-    outline: Refetchable<Vec<OutlineEntry>>,
-) -> impl IntoView {
+fn ReadingListRow(row: Row, picker: Picker, lists: RwSignal<Vec<ReadingList>>, outline: Refetchable<Vec<OutlineEntry>>) -> impl IntoView {
     let Row { who, name, before, is_new, reads_changes } = row;
     let sections = Memo::new(move |_| {
         let changed = lists.with(|lists| lists.iter().find(|list| list.who == who).map(|list| list.sections.clone()));
@@ -109,8 +109,11 @@ fn ReadingListRow(
     };
     let (label, person) = (format!("Sections for {name}"), Person { id: who.person(), name: name.clone(), via: None });
     let remove = is_new.then(|| {
-        let on_click = move |_| remove_chosen(chosen, who);
-        view! { <button type="button" class="button quiet square compact" aria-label=format!("Remove {name}") on:click=on_click><Icon name="x"/></button> }
+        let remove = move |()| {
+            picker.chosen.update(|all| all.retain(|one| one.party() != Some(who)));
+            picker.focus();
+        };
+        remove_button(&name, Callback::new(remove))
     });
     let share = move || outline.with(|outline| describe(outline, &sections.get(), reads_changes));
     view! {

@@ -1,12 +1,14 @@
 //! What goes with the revision, and what is still missing. Nothing here stops the sending.
 
+use api::proposals::RemoveLeftovers;
 use leptos::prelude::*;
 use model::diff::SectionChange;
 use model::outline::OutlineEntry;
+use model::request::SendAdvice;
 use model::sentence::join_with_others;
-use model::thread::{Outcome, PointState, Thread};
+use model::thread::{PointState, Thread};
 
-use crate::components::{Icon, Refetchable};
+use crate::components::{Call, CallError, Icon, Refetchable, focus_id};
 use crate::pages::writing::proposal::context::ProposalPageContext;
 use crate::pages::writing::proposal::dialogs::Dialogs;
 
@@ -14,15 +16,17 @@ use crate::pages::writing::proposal::dialogs::Dialogs;
 const MAX_NAMED: usize = 3;
 
 #[component]
-pub(super) fn SendWarnings(outline: Refetchable<Vec<OutlineEntry>>, leftovers: Refetchable<Vec<String>>) -> impl IntoView {
+pub(super) fn SendWarnings(
+    outline: Refetchable<Vec<OutlineEntry>>,
+    leftovers: Refetchable<Vec<String>>,
+    advice: Memo<SendAdvice>,
+    remove: Call<RemoveLeftovers>,
+) -> impl IntoView {
     let ctx = expect_context::<ProposalPageContext>();
     let (margin, open) = (ctx.margin, expect_context::<Dialogs>().sending);
     let changed = move || {
         let (names, _) = outline.with(|outline| name_sections(outline, |entry| entry.change.is_some()))?;
         Some(view! { <li><Icon name="pencil"/><span>"Changed: " {names}</span></li> })
-    };
-    let answers = move || {
-        margin.threads.with(|all| describe_answers(all)).map(|text| view! { <li><Icon name="circle-check"/><span>{text}</span></li> })
     };
     let unanswered = move || {
         let is_unanswered = |thread: &&Thread| thread.point_state(margin.round.get()) == PointState::ToAnswer && !thread.is_agreed();
@@ -37,11 +41,14 @@ pub(super) fn SendWarnings(outline: Refetchable<Vec<OutlineEntry>>, leftovers: R
             view! { <li class="warning"><Icon name="triangle-alert"/><span>{text}</span> <a href=link on:click=move |_| open.set(false)>{action}</a></li> },
         )
     };
+    // Removing them is an edit, which only an author is offered.
+    let unused = move || if margin.user.may_write.get() && !margin.user.must_choose.get() { advice.get().unused } else { Vec::new() };
     let unfinished = move |matches: &dyn Fn(&OutlineEntry) -> bool, one: &'static str, many: &'static str| {
         // What was unfinished in the last revision or the accepted text is not this change's business.
         let is_first = ctx.page.with(|page| page.base == 0 && page.newest_revision().is_none());
         let is_touched = |entry: &OutlineEntry| is_first || matches!(entry.change, Some(SectionChange::New | SectionChange::Changed));
-        let (names, count) = outline.with(|outline| name_sections(outline, |entry| matches(entry) && is_touched(entry)))?;
+        let (names, count) = outline
+            .with(|outline| name_sections(outline, |entry| matches(entry) && is_touched(entry) && !unused().contains(&entry.heading)))?;
         Some(view! { <li class="warning"><Icon name="triangle-alert"/><span>{names} {if count == 1 { one } else { many }}</span></li> })
     };
     let empty = move || unfinished(&|entry| entry.is_empty, " is empty", " are empty");
@@ -50,7 +57,7 @@ pub(super) fn SendWarnings(outline: Refetchable<Vec<OutlineEntry>>, leftovers: R
         let is_left = |entry: &OutlineEntry| !entry.is_empty && entry.anchor.as_ref().is_some_and(|anchor| anchors.contains(anchor));
         unfinished(&is_left, " still has text from the template", " still have text from the template")
     };
-    view! { <ul class="plain send-warnings">{changed} {answers} {unanswered} {empty} {left}</ul> }.into_any()
+    view! { <ul class="plain send-warnings">{changed} {unanswered} {move || offer_removal(unused(), remove)} {empty} {left}</ul> <CallError of=remove.value()/> }.into_any()
 }
 
 /// Names the sections that match, and counts them.
@@ -60,15 +67,22 @@ fn name_sections(outline: &[OutlineEntry], matches: impl Fn(&OutlineEntry) -> bo
     (count > 0).then(|| (join_with_others(names.into_iter().take(MAX_NAMED).collect(), count.saturating_sub(MAX_NAMED)), count))
 }
 
-/// Returns "8 answers go with it: 7 done, 1 won't do".
-fn describe_answers(threads: &[Thread]) -> Option<String> {
-    let count = |outcome| threads.iter().filter(|thread| thread.drafted_outcome() == Some(outcome)).count();
-    let (done, declined) = (count(Outcome::Done), count(Outcome::WontDo));
-    let parts = [(done, "done"), (declined, "won’t do")].into_iter().filter(|(count, _)| *count > 0);
-    let parts = parts.map(|(count, word)| format!("{count} {word}")).collect::<Vec<_>>().join(", ");
-    match done + declined {
-        0 => None,
-        1 => Some(format!("1 answer goes with it: {parts}")),
-        all => Some(format!("{all} answers go with it: {parts}")),
-    }
+fn offer_removal(headings: Vec<String>, remove: Call<RemoveLeftovers>) -> Option<AnyView> {
+    let (count, proposal) = (headings.len(), expect_context::<ProposalPageContext>().margin.proposal);
+    let press = move |_| {
+        remove.send(&RemoveLeftovers { proposal });
+        focus_id("send-reviewers".into());
+    };
+    (count > 0).then(|| {
+        view! {
+            <li class="warning">
+                <Icon name="triangle-alert"/>
+                <span>"Empty, or still the template’s example: " {join_with_others(headings, 0)}</span>
+                <button type="button" class="button compact" disabled=move || remove.pending().get() on:click=press>
+                    {if count == 1 { "Remove it" } else { "Remove them" }}
+                </button>
+            </li>
+        }
+        .into_any()
+    })
 }

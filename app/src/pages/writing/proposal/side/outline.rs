@@ -101,6 +101,9 @@ pub(super) fn SideOutline(outline: Refetchable<Vec<OutlineEntry>>, close: Callba
     let folds = OutlineState::default();
     let folded_at_first = Memo::new(move |_| outline.with(|outline| folded_at_first(outline, &asked.get())));
     let label = move || {
+        if ctx.is_later_round() {
+            return String::new();
+        }
         let has_ticks = ticks_sections(&ctx);
         let asked = if has_ticks { asked.get() } else { Vec::new() };
         outline.with(|outline| Share::of(outline, &asked).describe(has_ticks))
@@ -112,9 +115,9 @@ pub(super) fn SideOutline(outline: Refetchable<Vec<OutlineEntry>>, close: Callba
     .into_any()
 }
 
-/// Returns whether the user ticks sections as viewed, which reviewers do while they read.
+/// Returns whether the user ticks sections as viewed, which reviewers do while they read a first revision.
 pub(super) fn ticks_sections(ctx: &ProposalPageContext) -> bool {
-    ctx.margin.user.is_reviewer.get() && ctx.margin.user.may_discuss.get() && ctx.view.get().reading().is_some()
+    ctx.margin.user.is_reviewer.get() && ctx.margin.user.may_discuss.get() && ctx.view.get().reading().is_some() && !ctx.is_later_round()
 }
 
 /// The bar has the title. A row for the text under the title is called "Top", and a title that is the only heading gets none.

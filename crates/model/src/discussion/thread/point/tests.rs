@@ -23,6 +23,7 @@ fn round(sent_after: i64) -> Round {
 fn comment(mine: bool) -> Comment {
     let (id, html, body) = (CommentId(Uuid::nil()), String::new(), String::new());
     Comment {
+        is_shared: false,
         id,
         draft: false,
         by: person(mine),
@@ -40,6 +41,7 @@ fn comment(mine: bool) -> Comment {
 /// An open thread, which the caller started or has to answer.
 fn open(mine: bool) -> Thread {
     Thread {
+        in_review: None,
         id: ThreadId(Uuid::nil()),
         draft: false,
         kind: Kind::Question,

@@ -20,7 +20,7 @@ pub(crate) fn by_thread(
         let html = render::comment_with_links(&row.body, targets);
         let reactions = reactions_by_comment.remove(&row.id).unwrap_or_default();
         let db::comments::CommentRow { id, thread, draft, by, body, outcome, at, edited } = row;
-        let comment = Comment { id, draft, by, html, body, at, edited, mine, outcome, reactions, is_provisional: false };
+        let comment = Comment { id, draft, is_shared: false, by, html, body, at, edited, mine, outcome, reactions, is_provisional: false };
         threads.entry(thread).or_default().push(comment);
     }
     threads

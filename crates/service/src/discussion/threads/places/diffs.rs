@@ -1,21 +1,20 @@
-//! A point's own small diff: what became of its passage since it was made.
+//! A point's own small diff: what became of its passage and its section since its reviewer last looked.
 
-use std::collections::HashSet;
+use std::collections::{BTreeMap, HashSet};
+use std::sync::Arc;
 
 use api::threads::DiffPoints;
 use async_trait::async_trait;
-use db::threads::ThreadRow;
 use model::account::Caller;
 use model::anchor::{IndexedText, utf16_len};
-use model::ids::ThreadId;
+use model::ids::{ProposalId, ThreadId};
 use model::revision::ComparisonSide;
 use model::role::Permission;
-use model::thread::PointDiff;
-use render::{Excerpt, Targets};
+use model::thread::{OtherChanges, PointDiff};
+use render::{Excerpt, RangePair, Targets};
 
 use super::Ranges;
-use super::carry::{Group, add_to_group};
-use super::texts::ThreadTexts;
+use super::texts::{AnchoredText, MAX_TEXTS, ThreadTexts};
 use crate::blocking::run_cpu;
 use crate::people::account_limits::Cost;
 use crate::{Error, Handle, Result, Service};
@@ -36,42 +35,101 @@ impl Handle<DiffPoints> for Service {
         }
         self.charge(caller, Cost::Placement)?;
         let (wanted, (mut rows, _)) = (threads.into_iter().collect::<HashSet<ThreadId>>(), self.visible_threads(caller, proposal).await?);
-        rows.retain(|row| wanted.contains(&row.id));
+        rows.retain(|row| wanted.contains(&row.id) || row.kind.is_point());
         let Some(mut texts) = ThreadTexts::new(self, proposal, rows).await? else { return Ok(Vec::new()) };
-        let shown = texts.load(to).await?;
-        let (places, mut groups) = (texts.place(&shown).await?, Vec::new());
-        for (index, _) in places.iter().enumerate().filter(|(_, place)| place.is_some()) {
-            let origin = texts.find_origin(index).await?.filter(|(origin, _)| matches!(origin.side, ComparisonSide::Revision(_)));
-            if let Some((origin, range)) = origin {
-                add_to_group(&mut groups, origin, (index, range));
+        let (shown, rechecked) = (texts.load(to).await?, db::reviews::list_rechecked(&self.db, proposal).await?);
+        let (rows, places) = (texts.rows.clone(), texts.place(&shown).await?);
+        let mut groups: BTreeMap<i32, Vec<(usize, bool)>> = BTreeMap::new();
+        for (index, row) in rows.iter().enumerate() {
+            if !wanted.contains(&row.id) || places[index].is_none() {
+                continue;
+            }
+            let origin = match texts.find_origin(index).await?.map(|(origin, _)| origin.side) {
+                Some(ComparisonSide::Revision(number)) => Some(number),
+                _ => None,
+            };
+            let again = rechecked.get(&row.id).copied();
+            if let Some(revision) = again.or(origin).or_else(|| texts.revision_of(row)) {
+                groups.entry(revision).or_default().push((index, again.is_some()));
             }
         }
-        let rows = texts.rows.clone();
-        let (texts, quotes) = (groups.iter().map(|group| group.origin.text.markdown.len()), rows.iter().map(|row| row.passage.quote.len()));
-        let length = shown.text.markdown.len() + texts.chain(quotes).sum::<usize>();
-        run_cpu(length, move || diff_all(&rows, &shown.text.markdown, &places, groups)).await
+        let mut diffs: Vec<Option<PointDiff>> = vec![None; rows.len()];
+        for (revision, group) in groups.into_iter().rev().take(MAX_TEXTS) {
+            let mut elsewhere = None;
+            for (index, mut diff) in diff_with_revision(&mut texts, revision, (&shown, &places), group).await? {
+                if !diff.changed && diff.others == OtherChanges::Unsaid {
+                    if elsewhere.is_none() {
+                        elsewhere = Some(self.changes_elsewhere(proposal, revision, to).await?);
+                    }
+                    diff.others = elsewhere.clone().unwrap_or_default();
+                }
+                diffs[index] = Some(diff);
+            }
+        }
+        let length = shown.text.markdown.len() + rows.iter().map(|row| row.passage.quote.len()).sum::<usize>();
+        run_cpu(length, move || {
+            let text = IndexedText::new(&shown.text.markdown);
+            let all = rows.iter().zip(places).zip(diffs).filter(|((row, _), _)| wanted.contains(&row.id));
+            let or_by_quote = all.map(|((row, place), diff)| {
+                diff.unwrap_or_else(|| {
+                    let Excerpt { html, changed, .. } =
+                        diff_with_quote(&row.passage.quote, &shown.text.markdown, place.map(|place| bytes_of(&text, place)));
+                    PointDiff { thread: row.id, html, changed, others: OtherChanges::Unsaid, shown: None }
+                })
+            });
+            or_by_quote.collect()
+        })
+        .await
     }
 }
 
-/// Compares each thread's revision with the shown text, or its stored quote if no revision has the passage as its starter saw it.
-fn diff_all(rows: &[ThreadRow], shown: &str, places: &Ranges, groups: Vec<Group>) -> Vec<PointDiff> {
-    let mut excerpts: Vec<Option<Excerpt>> = vec![None; rows.len()];
-    for Group { origin, mut threads } in groups {
-        let old = IndexedText::new(&origin.text.markdown);
-        threads.retain(|&(index, range)| old.has_in_context(range, &rows[index].passage));
-        let ranges: Vec<_> = threads.iter().map(|&(index, range)| (range, places[index].unwrap_or_default())).collect();
-        let rendered = render::excerpts(&origin.text.markdown, shown, &ranges, &Targets::default());
-        for ((index, _), excerpt) in threads.into_iter().zip(rendered) {
-            excerpts[index] = Some(excerpt);
+impl Service {
+    async fn changes_elsewhere(&self, proposal: ProposalId, revision: i32, to: ComparisonSide) -> Result<OtherChanges> {
+        let (old, new) =
+            (self.load_shown_side(proposal, ComparisonSide::Revision(revision)).await?, self.load_shown_side(proposal, to).await?);
+        if old.markdown == new.markdown && old.pictures == new.pictures {
+            return Ok(OtherChanges::Nothing);
         }
+        let targets = Targets { pictures: new.pictures, old_pictures: old.pictures, ..Targets::default() };
+        let outline = self.texts.outline(Some(old.markdown), new.markdown, targets).await?;
+        let changed = outline.into_iter().filter(|entry| entry.change.is_some()).take(OtherChanges::MAX_SECTIONS + 1);
+        Ok(OtherChanges::Elsewhere(changed.map(|entry| (entry.heading, entry.from)).collect()))
     }
-    let text = IndexedText::new(shown);
-    let diffs = rows.iter().zip(places).zip(excerpts).map(|((row, place), excerpt)| {
-        let bytes = place.map(|(from, to)| (text.byte_offset(from), text.byte_offset(to)));
-        let Excerpt { html, changed } = excerpt.unwrap_or_else(|| diff_with_quote(&row.passage.quote, shown, bytes));
-        PointDiff { thread: row.id, html, changed }
-    });
-    diffs.collect()
+}
+
+/// Compares a revision with the shown text for some threads, each with whether its starter said "Not yet" to that revision. Any other
+/// passage that the revision does not have as its starter saw it is compared with its stored quote.
+async fn diff_with_revision(
+    texts: &mut ThreadTexts<'_>,
+    revision: i32,
+    (shown, places): (&Arc<AnchoredText>, &Ranges),
+    group: Vec<(usize, bool)>,
+) -> Result<Vec<(usize, PointDiff)>> {
+    let (old, shown, rows) = (texts.load(ComparisonSide::Revision(revision)).await?, shown.clone(), texts.rows.clone());
+    let before = texts.place(&old).await?;
+    let pair = |index: usize| (before[index].unwrap_or_default(), places[index].unwrap_or_default());
+    let points: Vec<RangePair> = (0..rows.len()).filter(|index| !texts.was_settled(&rows[*index], revision)).map(pair).collect();
+    let ranges: Vec<RangePair> = group.iter().map(|(index, _)| pair(*index)).collect();
+    run_cpu(old.text.markdown.len() + shown.text.markdown.len(), move || {
+        let (was, is) = (IndexedText::new(&old.text.markdown), IndexedText::new(&shown.text.markdown));
+        let excerpts = render::excerpts_among(&old.text.markdown, &shown.text.markdown, &ranges, &points, &Targets::default());
+        let diffs = group.into_iter().zip(ranges).zip(excerpts).map(|(((index, is_rechecked), (from, to)), excerpt)| {
+            let (row, Excerpt { mut html, mut changed, section, nearby, shown: own, shown_nearby: mut blocks }) = (&rows[index], excerpt);
+            if is_rechecked || (old.placements[index].unchanged().is_some() && was.has_in_context(from, &row.passage)) {
+                blocks.add(&own);
+            } else {
+                Excerpt { html, changed, .. } = diff_with_quote(&row.passage.quote, &shown.text.markdown, Some(bytes_of(&is, to)));
+            }
+            let others = if nearby.is_empty() { OtherChanges::Unsaid } else { OtherChanges::Nearby(section, nearby) };
+            (index, PointDiff { thread: row.id, html, changed, others, shown: Some((revision, blocks)) })
+        });
+        diffs.collect()
+    })
+    .await
+}
+
+fn bytes_of(text: &IndexedText<'_>, (from, to): (u32, u32)) -> (usize, usize) {
+    (text.byte_offset(from), text.byte_offset(to))
 }
 
 /// `bytes` is the passage in the shown text; a detached thread's quote appears as deleted.

@@ -17,7 +17,7 @@ use crate::writing::texts::HashedText;
 use crate::{Error, Result, Service};
 
 /// Each costs a comparison with the shown text. Open and new threads come first, and the rest are placed without an earlier text.
-const MAX_TEXTS: usize = 10;
+pub(super) const MAX_TEXTS: usize = 10;
 
 /// A text, and what each thread's anchors and quote find in it.
 pub(super) struct AnchoredText {
@@ -75,6 +75,17 @@ impl<'a> ThreadTexts<'a> {
         .await?;
         self.loaded.push(anchored.clone());
         Ok(anchored)
+    }
+
+    /// Returns the revision that a thread was started on, or else the newest at that time.
+    pub fn revision_of(&self, row: &ThreadRow) -> Option<i32> {
+        let own = self.sent.iter().find(|(number, _)| row.revision == Some(*number));
+        own.or_else(|| self.sent.iter().rfind(|(_, at)| *at <= row.created)).map(|(number, _)| *number)
+    }
+
+    /// Returns whether a thread was resolved before a revision was sent, so that no later change can answer it.
+    pub fn was_settled(&self, row: &ThreadRow, revision: i32) -> bool {
+        row.resolved.as_ref().is_some_and(|(_, resolved)| self.sent.iter().any(|(number, at)| *number == revision && resolved < at))
     }
 
     /// Returns the text that a thread was most likely started on, with its quote's range there.

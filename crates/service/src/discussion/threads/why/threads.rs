@@ -30,6 +30,7 @@ fn events_of(
     let first = late.iter().find(|comment| is_asked || (debate.is_settled && comment.question.is_some()));
     let event = |kind, by: &Person, at, opening: &str, since| {
         let (quote, is_resolved) = (row.passage.quote.clone(), row.resolved.is_some());
+        let settled = row.resolved.as_ref().map(|(_, at)| *at).filter(|_| kind == EntryKind::Settled);
         let entry = HistoryEntry {
             kind,
             by: by.clone(),
@@ -40,7 +41,7 @@ fn events_of(
             reason: String::new(),
             change: Vec::new(),
             is_outdated: is_outdated && (is_asked || since == debate.merged),
-            thread: Some(EntryThread { id: row.id, quote, is_resolved, change: None, comments: Vec::new() }),
+            thread: Some(EntryThread { id: row.id, quote, is_resolved, change: None, comments: Vec::new(), settled }),
         };
         Event { entry, opening: opening.to_owned(), asked: first.map(|first| first.at), place, since }
     };

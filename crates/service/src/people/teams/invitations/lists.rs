@@ -1,6 +1,6 @@
 //! Invites a list of addresses, and sends invitations again, from a page or a command.
 
-use api::invitations::{InvitePeople, ResendInvitation};
+use api::invitations::{ChangeInvitedRole, InvitePeople, ResendInvitation};
 use async_trait::async_trait;
 use db::invitations::{AddressStanding, RenewedInvitation};
 use db::locks::TeamLock;
@@ -29,7 +29,7 @@ impl Handle<InvitePeople> for Service {
         }
         let unsent = insert(&mut change, &slug, None, role).await?;
         change.commit().await?;
-        Ok(vec![Invited { email: None, link: Some(self.send_invitation(unsent).await), skipped: None }])
+        Ok(vec![Invited { invitation: Some(unsent.id), email: None, link: Some(self.send_invitation(unsent).await), skipped: None }])
     }
 }
 
@@ -41,6 +41,17 @@ impl Handle<ResendInvitation> for Service {
         let unsent = renew(&mut change, &slug, invitation).await?;
         change.commit().await?;
         Ok(self.send_invitation(unsent).await)
+    }
+}
+
+#[async_trait]
+impl Handle<ChangeInvitedRole> for Service {
+    async fn handle(&self, caller: &Caller, ChangeInvitedRole { team: slug, invitation, role }: ChangeInvitedRole) -> Result<()> {
+        let grant = self.authorize_admin(caller, &slug).await?;
+        let mut change = self.change_team(grant, TeamLock::Shared).await?;
+        let changed = db::invitations::update_role(&mut change.tx, grant.team, invitation, role, change.at).await?.ok_or_else(has_ended)?;
+        log_sent(&mut change, Action::InvitationChanged, &describe(&slug, &changed.role, changed.email.as_deref()));
+        change.commit().await
     }
 }
 
@@ -98,7 +109,12 @@ impl Service {
         let mut invited = Vec::new();
         for outcome in outcomes {
             invited.push(match outcome {
-                Ok(unsent) => Invited { email: unsent.email.clone(), link: Some(self.send_invitation(unsent).await), skipped: None },
+                Ok(unsent) => Invited {
+                    invitation: Some(unsent.id),
+                    email: unsent.email.clone(),
+                    link: Some(self.send_invitation(unsent).await),
+                    skipped: None,
+                },
                 Err(skipped) => skipped,
             });
         }
@@ -110,8 +126,7 @@ impl Service {
 async fn renew(change: &mut Change, slug: &str, id: InvitationId) -> Result<Unsent> {
     let (secret, by, times) = (secrets::link(), change.by, [change.at, change.at + LIFETIME]);
     let renewed = db::invitations::renew(&mut change.tx, (by.team, id), (by.account, &secrets::hash(&secret)), times).await?;
-    let RenewedInvitation { role, email } =
-        renewed.ok_or_else(|| Error::missing("This invitation has been used, has expired or was revoked."))?;
+    let RenewedInvitation { role, email } = renewed.ok_or_else(has_ended)?;
     require_not_suspended(change, email.as_deref()).await?;
     log_sent(change, Action::InvitationResent, &describe(slug, &role, email.as_deref()));
     Ok(Unsent { id, email, secret })
@@ -126,5 +141,9 @@ fn is_member(email: String) -> Invited {
 }
 
 fn skip(email: String, reason: &str) -> Invited {
-    Invited { skipped: Some(format!("{email} {reason}.")), email: Some(email), link: None }
+    Invited { skipped: Some(format!("{email} {reason}.")), email: Some(email), link: None, invitation: None }
+}
+
+fn has_ended() -> Error {
+    Error::missing("This invitation has been used, has expired or was revoked.")
 }

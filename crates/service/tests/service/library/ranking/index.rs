@@ -69,7 +69,17 @@ async fn a_row_never_gives_an_amended_decision_as_current(db: PgPool) {
     accept(&world, proposal, "It grew too large.").await;
     pause(&world).await;
     assert!(first(&world, "table").await.detail_html.ends_with("One <mark>table</mark> holds the shards."));
-    assert_eq!(first(&world, "simplicity").await.detail_html, "Amended since: One table, for <mark>simplicity</mark>.");
+    let by_old_words = first(&world, "simplicity").await.detail_html;
+    assert!(by_old_words.starts_with("Amended on ") && by_old_words.ends_with(": It grew too large."), "{by_old_words}");
+    let update = api::standing::UpdateSummary { team: SLUG.into(), number: 1, version: 2, words: "One table, partitioned.".into() };
+    world.service.call(&world.ada, update).await.unwrap();
+    pause(&world).await;
+    for (query, shown) in
+        [("table simplicity", "One <mark>table</mark>, partitioned."), ("partitioned", "One table, <mark>partitioned</mark>.")]
+    {
+        let row = first(&world, query).await;
+        assert_eq!((row.detail_html.as_str(), row.link.as_str()), (shown, "/teams/payments/designs/1"));
+    }
 }
 
 #[testkit::test]
@@ -80,7 +90,8 @@ async fn a_published_comment_or_summary_is_a_row_of_its_own(db: PgPool) {
     let comment = world.service.call(&world.cy, Reply { id: None, thread, body: "It needs *sharding*, @Bo.".into() }).await.unwrap();
     world.service.call(&world.bo, DraftReply { id: None, thread, body: "Or partitions.".into() }).await.unwrap();
     let summary = "The rollback worries me.".into();
-    let review = SubmitReview { proposal, revision: 1, verdict: Verdict::Comment, summary, sent: None, resolve_own: false };
+    let review =
+        SubmitReview { proposal, revision: 1, verdict: Verdict::Comment, summary, sent: None, resolve_own: false, as_point: false };
     let review = world.service.call(&world.cy, review).await.unwrap();
 
     let row = first(&world, "shard the table").await;

@@ -38,7 +38,7 @@ async fn list(world: &World, who: &Caller, list: InboxList) -> Vec<String> {
 async fn check_waiting(world: &World) {
     let proposal = world.draft_proposal().await;
     let send = async |reviewers| {
-        let request = SendForReview { proposal, reviewers, due: None, editorial: false, note: String::new(), sections: vec![] };
+        let request = SendForReview::new(proposal, reviewers);
         world.service.call(&world.ada, request).await.unwrap();
     };
     assert_eq!(list(world, &world.ada, Waiting).await, NOTHING, "nobody reviews a draft");

@@ -13,29 +13,11 @@ async fn a_reviewer_who_became_a_viewer_is_not_requested_again(db: PgPool) {
     let world = World::new(db).await;
     let proposal = world.draft_proposal().await;
     let sam = create_member(&world.db, world.team, "Sam", "commenter").await;
-    world
-        .service
-        .call(
-            &world.ada,
-            SendForReview {
-                proposal,
-                reviewers: vec![sam.account.into()],
-                due: None,
-                editorial: false,
-                note: String::new(),
-                sections: vec![],
-            },
-        )
-        .await
-        .unwrap();
+    world.service.call(&world.ada, SendForReview::new(proposal, vec![sam.account.into()])).await.unwrap();
     sqlx::query("update members set role = 'viewer' where account = $1").bind(sam.account.0).execute(&world.db).await.unwrap();
     sqlx::query("update inbox set done_at = now()").execute(&world.db).await.unwrap();
     world.write(&world.ada, proposal, "# Ledger\n\nNew.\n").await;
-    world
-        .service
-        .call(&world.ada, SendForReview { proposal, reviewers: vec![], due: None, editorial: false, note: String::new(), sections: vec![] })
-        .await
-        .unwrap();
+    world.service.call(&world.ada, SendForReview::new(proposal, vec![])).await.unwrap();
     assert_eq!(world.your_turn(&sam).await, [] as [String; 0]);
     assert!(
         world.service.call(&world.ada, GetReviewBoard { proposal }).await.unwrap().reviewers.iter().any(|who| who.person.name == "Sam")
@@ -59,21 +41,7 @@ async fn a_reviewer_who_declines_is_not_pending_until_requested_by_name_again(db
     assert_eq!(world.reviewers(proposal).await, ["Bo: Asked by Ada; declined: On leave."]);
 
     world.write(&world.ada, proposal, "# Ledger\n\nNew.\n").await;
-    world
-        .service
-        .call(
-            &world.ada,
-            SendForReview {
-                proposal,
-                reviewers: vec![world.cy.account.into()],
-                due: None,
-                editorial: false,
-                note: String::new(),
-                sections: vec![],
-            },
-        )
-        .await
-        .unwrap();
+    world.service.call(&world.ada, SendForReview::new(proposal, vec![world.cy.account.into()])).await.unwrap();
     assert_eq!((world.your_turn(&world.ada).await, world.your_turn(&world.bo).await), (vec![], vec![]));
     assert_eq!(world.your_turn(&world.cy).await, ["Ada asked you to review revision 2"]);
     world.send(proposal).await.unwrap();

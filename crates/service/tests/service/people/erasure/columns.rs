@@ -40,6 +40,7 @@ const ERASED: &str = "
     sessions: address user_agent
     shares: email name
     sources: origin
+    summaries: via
     threads: follow_up via
     tokens: name
 ";
@@ -73,6 +74,7 @@ const LISTED: &str = "
     search_sections: body heading
     shares: answer
     sources: path
+    summaries: words
     suggested_edits: replacement
     teams: checklists name own_checklists
     templates: name text

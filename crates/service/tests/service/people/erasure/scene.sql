@@ -53,6 +53,7 @@ begin
     insert into answers (proposal, question, choice, reason, evidence, at) values (first_proposal, 'Q101', 'met', 'Yes.', '', now());
     insert into declined (proposal, account, reason, at) values (first_proposal, ada, 'On leave.', now());
     insert into retired_risks (design, version, risk, reason, at) select design, version, other, 'Fixed.', now() from decisions limit 1;
+    insert into summaries (design, version, words, account, via, at) select design, version, 'Twice.', quax, 'Quax’s agent', now() from decisions limit 1;
     insert into overrides (proposal, revision, requirement, reason, at) values (first_proposal, 1, 'approved', 'Urgent.', now());
     insert into templates (team, id, name, text) values (payments, other, 'Form', '');
     insert into kept_files (team, path, text, pictures, fingerprint) values (payments, 'notes.md', '', '{}', '');

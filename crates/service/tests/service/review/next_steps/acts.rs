@@ -21,12 +21,13 @@ impl Scene {
     /// Returns what was tried. Many acts make no sense in a given state, and are refused.
     pub async fn act_at_random(&self, random: &mut StdRng) -> String {
         let (world, proposal) = (&self.world, self.proposal);
-        let (reviewer, filler) = (*[&world.bo, &world.cy, &world.di].choose(random).unwrap(), format!("w{}", random.random::<u16>()));
+        let (reviewer, filler) = (*[&world.bo, &world.cy, &world.di].choose(random).unwrap(), format!("w{}w", random.random::<u32>()));
         let threads = self.threads(&world.ada).await;
-        let (act, thread) = (random.random_range(0..26), threads.choose(random).map(|thread| thread.id));
+        let (act, thread) = (random.random_range(0..36), threads.choose(random).map(|thread| thread.id));
         let (who, ada, service) = (if random.random() { &world.ada } else { reviewer }, &world.ada, &world.service);
+        let author = if self.page(&world.di).await.wrote && random.random() { &world.di } else { ada };
         let (name, result): (&str, Result<()>) = match (act, thread) {
-            (0..=2, _) => ("send", self.send(ada, Vec::from_iter(random.random_bool(0.7).then_some(reviewer))).await),
+            (0..=2, _) => ("send", self.send(author, Vec::from_iter(random.random_bool(0.7).then_some(reviewer))).await),
             (3..=4, _) => ("request changes", self.review(reviewer, Verdict::RequestChanges).await),
             (5..=7, _) => ("approve", self.review(reviewer, Verdict::Approve).await),
             (8, _) => ("review", self.review(reviewer, Verdict::Comment).await),
@@ -38,12 +39,21 @@ impl Scene {
             (14, _) => ("decline", service.call(reviewer, DeclineReview { proposal, reason: "Away.".into(), instead: None }).await),
             (15, _) => ("withdraw", self.withdraw(reviewer).await),
             (16..=17, Some(thread)) => ("reply", service.call(who, Reply { id: None, thread, body: filler }).await.map(drop)),
-            (18..=19, Some(thread)) => {
-                ("done", service.call(ada, AnswerPoint { id: None, thread, outcome: Outcome::Done, body: filler }).await.map(drop))
-            }
+            (23, _) => ("join in", self.edit(&world.di, &filler).map(Ok).await),
+            (24..=25, _) => ("invite or join", self.invite_or_join().await),
+            (18..=19 | 26..=30, Some(thread)) => (
+                "done",
+                service
+                    .call(author, AnswerPoint { id: None, thread, outcome: Outcome::Done, body: filler, shared: act != 18 })
+                    .await
+                    .map(drop),
+            ),
             (20, Some(thread)) => (
                 "not yet",
-                service.call(reviewer, AnswerPoint { id: None, thread, outcome: Outcome::NotYet, body: filler }).await.map(drop),
+                service
+                    .call(reviewer, AnswerPoint { id: None, thread, outcome: Outcome::NotYet, body: filler, shared: false })
+                    .await
+                    .map(drop),
             ),
             (21, Some(thread)) => ("resolve", service.call(who, ResolveThread { thread, resolved: true }).await),
             (22, Some(thread)) => ("assign", service.call(ada, AssignThread { thread, to: Some(reviewer.account) }).await),
@@ -61,6 +71,9 @@ impl Scene {
     /// Takes a step as a willing person would. None of this may be refused.
     pub async fn take(&self, who: &Caller, step: Step) {
         let (world, proposal) = (&self.world, self.proposal);
+        if who.account == world.eve.account && self.is_eve_invited() {
+            return self.invite_or_join().await.unwrap();
+        }
         let open: Vec<Thread> = self.threads(who).await.into_iter().filter(|thread| thread.resolved.is_none() && !thread.draft).collect();
         match step {
             Step::ResolveConflicts => self.keep_mine(who).await,
@@ -70,7 +83,7 @@ impl Scene {
                 for thread in open.iter().filter(|thread| thread.yours && !thread.is_started_by_caller()) {
                     world.service.call(who, Reply { id: None, thread: thread.id, body: "Because.".into() }).await.unwrap();
                 }
-                if who.account == world.ada.account {
+                if self.page(who).await.is_author(who.account) {
                     self.send(who, vec![]).await.unwrap();
                 }
             }
@@ -107,8 +120,13 @@ impl Scene {
 
     async fn send(&self, who: &Caller, to: Vec<&Caller>) -> Result<()> {
         let (proposal, reviewers) = (self.proposal, to.iter().map(|reviewer| reviewer.account.into()).collect());
-        let request = SendForReview { proposal, reviewers, due: None, editorial: false, note: String::new(), sections: vec![] };
-        self.world.service.call(who, request).await.map(drop)
+        let listed = self.threads(who).await.into_iter().flat_map(|thread| thread.comments).filter(|one| one.is_shared).map(|one| one.id);
+        let mut private = self.drafts().await;
+        private.retain(|(_, writer, is_shared, _)| !is_shared && *writer != who.account.0);
+        self.world.service.call(who, SendForReview { answers: Some(listed.collect()), ..SendForReview::new(proposal, reviewers) }).await?;
+        let left = self.drafts().await;
+        assert!(left.iter().all(|(_, _, is_shared, _)| !is_shared) && private.iter().all(|draft| left.contains(draft)), "{left:?}");
+        Ok(())
     }
 
     async fn ask_everybody(&self, who: &Caller) {
@@ -133,7 +151,7 @@ impl Scene {
         }
     }
 
-    async fn edit(&self, who: &Caller, filler: &str) {
+    pub async fn edit(&self, who: &Caller, filler: &str) {
         self.world.write(who, self.proposal, &reword(&self.world.text(self.proposal).await, "Every payment", filler)).await;
     }
 

@@ -17,7 +17,7 @@ impl Scene {
     pub async fn assert_agreement(&self) -> (Vec<(&Caller, Step)>, usize) {
         let world = &self.world;
         let (mut steps, mut waits, mut emails) = (Vec::new(), Vec::new(), 0);
-        for who in [&world.ada, &world.bo, &world.cy, &world.di, &world.vi] {
+        for who in self.members().await {
             let page = self.page(who).await;
             let next = page.next.clone().expect("an open proposal has a next step");
             let board = world.service.call(who, GetReviewBoard { proposal: self.proposal }).await.unwrap();
@@ -26,14 +26,17 @@ impl Scene {
             emails += usize::from(self.assert_home_and_email(who, &page, &board).await);
             if next.is_yours { steps.push((who, next.step)) } else { waits.push(next) }
         }
+        steps.extend(self.is_eve_invited().then_some((&world.eve, Step::Review)));
         assert!(!steps.is_empty(), "nobody has a step: {waits:?}");
         for NextStep { step, sentence, .. } in &waits {
-            let named = sentence.split(" to ").next().unwrap();
-            let named: Vec<_> = [&world.ada, &world.bo, &world.cy, &world.di].into_iter().filter(|who| named.contains(&who.name)).collect();
+            let named = sentence.split(" to ").next().unwrap().replace("an invited person", "Eve");
+            let named: Vec<_> =
+                [&world.ada, &world.bo, &world.cy, &world.di, &world.eve].into_iter().filter(|who| named.contains(&who.name)).collect();
             assert!(!named.is_empty() && *step == waits[0].step, "{waits:?}");
             for who in named {
                 // Unsent drafts, of which the others know nothing, can put a step before it.
-                let has_drafts = self.threads(who).await.iter().any(Thread::has_drafts);
+                let has_drafts = who.account != world.eve.account
+                    && self.threads(who).await.iter().flat_map(|thread| &thread.comments).any(|one| one.draft);
                 assert!(steps.iter().any(|(one, own)| one.account == who.account && (own == step || has_drafts)), "{sentence}");
             }
         }

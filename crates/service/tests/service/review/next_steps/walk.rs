@@ -2,7 +2,7 @@
 
 use std::collections::HashSet;
 
-use api::teams::SetPolicy;
+use api::teams::{RemoveMember, SetPolicy};
 use model::next_step::Step;
 use model::policy::{ApprovalScope, Policy};
 use model::proposal::ProposalState;
@@ -16,7 +16,7 @@ use testkit::world::{SLUG, World, service};
 
 use super::Scene;
 
-const RANDOM_ACTS: usize = 16;
+const RANDOM_ACTS: usize = 20;
 
 /// Far more than four willing people need.
 const MAX_STEPS: usize = 40;
@@ -24,7 +24,7 @@ const MAX_STEPS: usize = 40;
 #[testkit::test]
 async fn somebody_always_has_a_next_step_and_every_surface_names_it(db: PgPool) {
     let (world, (count, first)) = (World::new(db).await, cases("QUORUM_REVIEWS", 5));
-    let (mut met, mut emails) = (HashSet::new(), 0);
+    let (mut met, mut emails, mut shared, mut joined) = (HashSet::new(), 0, 0, 0);
     for seed in first..first + count {
         let mut random = StdRng::seed_from_u64(seed);
         // A new service, because accounts have a limit of comments in each.
@@ -34,6 +34,9 @@ async fn somebody_always_has_a_next_step_and_every_surface_names_it(db: PgPool) 
         world.service.call(&world.di, SetPolicy { team: SLUG.into(), policy }).await.unwrap();
         println!("seed {seed}: {policy:?}");
         let scene = Scene::new(world).await;
+        if seed % 2 == 1 {
+            scene.edit(&scene.world.di, "shared").await;
+        }
         for turn in 0.. {
             if scene.page(&scene.world.vi).await.state == ProposalState::Merged {
                 break;
@@ -42,6 +45,8 @@ async fn somebody_always_has_a_next_step_and_every_surface_names_it(db: PgPool) 
             let (steps, compared) = scene.assert_agreement().await;
             met.extend(steps.iter().map(|(_, step)| *step));
             emails += compared;
+            shared += scene.assert_drafts_are_private().await;
+            scene.assert_every_awaited_approval_would_count().await;
             let &(who, step) = steps.choose(&mut random).unwrap();
             if turn == 0 || turn >= RANDOM_ACTS || (step != Step::Merge && random.random_bool(0.15)) {
                 println!("  {}: {step:?}", who.name);
@@ -50,6 +55,12 @@ async fn somebody_always_has_a_next_step_and_every_surface_names_it(db: PgPool) 
                 println!("  {}", scene.act_at_random(&mut random).await);
             }
         }
+        if scene.is_eve_invited() {
+            scene.invite_or_join().await.unwrap();
+        }
+        let World { service, di, eve, .. } = &scene.world;
+        joined += usize::from(service.call(di, RemoveMember { team: SLUG.into(), account: eve.account }).await.is_ok());
     }
+    assert!(count < 5 || (shared > 0 && joined > 0), "too little was tried: {shared} shared answers and {joined} newcomers");
     assert!(count < 5 || (met.len() >= 7 && emails > 0), "too little was tried: {met:?} and {emails} e-mails");
 }

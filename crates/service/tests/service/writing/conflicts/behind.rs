@@ -23,7 +23,8 @@ async fn an_unchanged_text_is_sent_again_and_reviewed_from_the_new_version(db: P
     assert_eq!(world.unmet_requirements(proposal).await, [Approved, BaseCurrent]);
     assert_eq!(conflict_code(world.service.call(&world.di, MergeProposal::new(proposal, 1)).await), "gate-not-met");
 
-    let wording_only = SendForReview { proposal, reviewers: vec![], due: None, editorial: true, note: String::new(), sections: vec![] };
+    let wording_only =
+        SendForReview { proposal, reviewers: vec![], due: None, editorial: true, note: String::new(), sections: vec![], answers: None };
     assert_eq!(world.service.call(&world.ada, wording_only).await, Ok(2));
     assert_eq!(world.service.call(&world.bo, GetReviewBoard { proposal }).await.unwrap().carriable, None);
     let page = world.service.call(&world.bo, GetProposal { team: SLUG.into(), design: 1, number: 2 }).await.unwrap();

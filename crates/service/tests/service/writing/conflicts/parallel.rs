@@ -147,7 +147,8 @@ impl<'a> Play<'a> {
         if self.rng.random_bool(0.8) {
             self.resolve(proposal).await;
         }
-        let sending = SendForReview { proposal, reviewers: vec![], due: None, editorial, note: String::new(), sections: vec![] };
+        let sending =
+            SendForReview { proposal, reviewers: vec![], due: None, editorial, note: String::new(), sections: vec![], answers: None };
         let revision = service.call(ada, sending).await.unwrap();
         if editorial {
             self.approve(proposal, revision, service.call(bo, CarryApproval { proposal, revision }).await).await;
