@@ -1,6 +1,7 @@
 // Every page and dialog passes axe, does not overflow horizontally on a desktop or phone, and works by keyboard.
 import type { Page } from '@playwright/test'
 import { openDialog } from '../fixtures/dialogs.ts'
+import { copyInvitation, pick } from '../fixtures/picker.ts'
 import { audit, EVERY_VARIANT, expect, PASSWORD, collectErrors } from '../fixtures/quorum.ts'
 import { button, cards, compose } from '../fixtures/points.ts'
 import { act, bar, chooseText, editor, hydrated, openChecks, openDetails, openVerdict } from '../fixtures/proposal.ts'
@@ -77,10 +78,9 @@ const TEAM: PageCase[] = [
     await page.locator('input[type=file]').setInputFiles({ name: 'a-file.md', mimeType: 'text/markdown', buffer: Buffer.from('# A file\n') })
     await expect(page.getByText('a-file.md')).toBeVisible()
   }],
-  ['/teams/sample/people', async (page) => { await page.getByText('What each role can do').click() }, opens('Invite someone', 'Invite someone'), async (page) => {
-  await openDialog(page, 'Invite someone')
-    await page.getByRole('button', { name: 'Create invitation link' }).click()
-    await expect(page.getByLabel('Invitation link')).toBeVisible()
+  ['/teams/sample/people', async (page) => { await page.getByText('What each role can do').click() }, async (page) => { await pick(page, 'nia@example.org') }, async (page) => {
+    await page.getByRole('button', { name: 'Create a link for anyone' }).click()
+    await expect(page.getByRole('button', { name: 'Copy link' })).toBeVisible()
   }, chooses('More about Fay First', 'Leave the team')],
   ['/teams/sample/people/groups', opens('Add a group', 'Add a group')],
   ['/teams/sample/people/rules'],
@@ -256,9 +256,8 @@ test('the first run, an invitation and an empty Home are accessible', { tag: '@p
   await auditPages(page, [['/set-up']])
   await page.goto('/teams/platform/people')
   await hydrated(page)
-  await openDialog(page, 'Invite someone')
-  await page.getByRole('button', { name: 'Create invitation link' }).click()
-  const link = new URL(await page.getByLabel('Invitation link').inputValue()).pathname
+  await page.getByRole('button', { name: 'Create a link for anyone' }).click()
+  const link = new URL(await copyInvitation(page.getByRole('region', { name: 'Open invitations' }))).pathname
   await auditPages(page, [['/'], [link]])
   await context.clearCookies()
   await auditPages(page, [[link]])
@@ -287,10 +286,9 @@ test('sending for review and reviewing work by keyboard', async ({ sample: { pag
   await page.keyboard.press('Enter')
   const dialog = page.getByRole('dialog', { name: 'Send for review' })
   await expect(dialog).toBeVisible()
-  await tabTo(page, 'searchbox', 'Reviewers')
+  await tabTo(page, 'combobox', 'Reviewers')
   await page.keyboard.type('Jonas')
-  await expect(dialog.getByRole('list', { name: 'People who can review' }).getByRole('listitem')).toHaveCount(1)
-  await tabTo(page, 'button', /Jonas Weber/)
+  await expect(dialog.getByRole('option', { selected: true })).toContainText('Jonas Weber')
   await page.keyboard.press('Enter')
   await expect(dialog.getByRole('button', { name: 'Remove Jonas Weber' })).toBeVisible()
   await tabTo(page, 'button', 'Send for review')

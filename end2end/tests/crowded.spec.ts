@@ -1,5 +1,6 @@
 // The review page stays short and readable with a long design, many reviewers and a small window.
 import type { Locator, Page } from '@playwright/test'
+import { peopleField, pick } from '../fixtures/picker.ts'
 import { button, card, comment, openCard } from '../fixtures/points.ts'
 import { openChecks, openSendDialog, replaceWords, saved } from '../fixtures/proposal.ts'
 import { expect, test } from '../fixtures/quorum.ts'
@@ -41,11 +42,11 @@ test('Send names each reviewer once, keeps its button in view, and remembers the
   await open(page, team, 'write')
   const dialog = await openSendDialog(page)
   await expect(dialog).toContainText('Rollout is empty')
-  for (const name of names) await dialog.locator('.candidates').getByRole('button', { name }).click()
+  for (const name of names) await pick(dialog, name)
   await button(dialog, 'Remove Jo Reviewer').click()
   await dialog.getByText('No due date').click()
   await dialog.getByLabel(/^Due date/).fill('2099-01-31')
-  for (const name of names) await expect(dialog.getByText(name)).toHaveCount(1)
+  for (const name of names.slice(0, -1)) await expect(dialog.getByText(name)).toHaveCount(1)
   await expect(button(dialog, 'Send for review')).toBeInViewport({ ratio: 1 })
   await button(dialog, 'Send for review').click()
   await expect(dialog).toBeHidden()
@@ -56,8 +57,8 @@ test('Send names each reviewer once, keeps its button in view, and remembers the
   await expect(dialog).toContainText('Changed: Ledger')
   await expect(dialog.getByText('Due 31 January 2099')).toBeVisible()
   await expect(dialog.locator('.warning')).toHaveCount(0)
-  await dialog.getByText('Add a reviewer').click()
-  await expect(dialog.locator('.candidates li')).toContainText(['Jo Reviewer'])
+  await pick(dialog, 'Jo Reviewer')
+  await expect(peopleField(dialog)).toBeEmpty()
   for (const name of names) await expect(dialog.getByText(name)).toHaveCount(1)
 })
 
@@ -69,7 +70,7 @@ test('a long outline shows two levels and the reader’s share, and a thread unf
   const { proposal } = await api.createDesign('Payments', DEEP)
   await open(ann.page, team, 'write')
   const dialog = await openSendDialog(ann.page)
-  await dialog.locator('.candidates').getByRole('button', { name: 'Rita' }).click()
+  await pick(dialog, 'Rita')
   await dialog.locator('summary', { hasText: 'Rita' }).click()
   for (const name of ['Topic 2', 'Topic 5']) await dialog.getByRole('checkbox', { name, exact: true }).check()
   await button(dialog, 'Send for review').click()
@@ -89,7 +90,7 @@ test('a long outline shows two levels and the reader’s share, and a thread unf
   await api.send(proposal)
 
   await open(page, team, 'review?from=1&to=2')
-  await expect(label).toHaveText('0 of 1 for you viewed · 1 min')
+  await expect(page.getByRole('checkbox', { name: /^Viewed/ })).toHaveCount(0)
   await expect(page.getByRole('region', { name: 'Request' })).toContainText('Topic 5 · 1 min')
   await expect(rows.filter({ hasText: 'Detail' })).toContainText(['Detail 2a', 'Detail 2b'])
   const [folds, details] = [page.locator('.same > summary').filter({ visible: true }), page.locator('.diff h4').filter({ visible: true })]
@@ -122,7 +123,7 @@ test('a phone shows the whole status, and a due date on one line', { tag: '@prov
   const { proposal } = await api.createDesign('Ledger', '# Ledger\n\nEvery payment is written twice.\n')
   await open(ann.page, team, 'write')
   const dialog = await openSendDialog(ann.page)
-  await dialog.locator('.candidates').getByRole('button', { name: 'Rita' }).click()
+  await pick(dialog, 'Rita')
   await dialog.getByText('No due date').click()
   await dialog.locator('.days button').nth(2).click()
   await button(dialog, 'Send for review').click()

@@ -1,6 +1,6 @@
 // Decisions add up: the merge, amendments, a retired risk and a newcomer who finds them. And saying no.
 import type { Locator, Page } from '@playwright/test'
-import { mergeDialog, openRecord, SUMMARY } from '../fixtures/merge.ts'
+import { mergeDialog, SUMMARY } from '../fixtures/merge.ts'
 import { button } from '../fixtures/points.ts'
 import type { Proposal, RestClient } from '../fixtures/program.ts'
 import { act, hydrated, openDetails } from '../fixtures/proposal.ts'
@@ -39,7 +39,7 @@ test('a design is decided with risks and amended twice, and a newcomer learns wh
     await act(page, 'Merge')
     await sortPoints(page)
     await mergeAmidChanges(page, start, asFay)
-    await expect(decision(page).getByRole('listitem')).toContainText([`${SIZE}Fay`, `${DISK}Ann`, 'Fay · by 12 June 2099'])
+    await expect(decision(page).getByRole('listitem')).toContainText([`${SIZE}Raised by Fay, accepted by Ann`, DISK, 'Fay · by 12 June 2099'])
   })
 
   await test.step('the follow-up reaches its person’s home and is ticked off on the design', async () => {
@@ -53,21 +53,14 @@ test('a design is decided with risks and amended twice, and a newcomer learns wh
     await expect(fay.page.getByRole('button', { name: /^Retire/ })).toHaveCount(0)
   })
 
-  await test.step('two amendments leave the first decision on top', async () => {
-    for (const [title, old, words, why, more] of [
-      ['Keep keys for seven days', 'three days', 'seven days', WEEKEND, ''],
-      ['Limit entries to 64 KB', 'holds the entries', 'holds entries of up to 64 KB', 'One entry had 40 MB.', ' It stopped the replica.'],
-    ] as const) {
-      await open(page, team, 'read?text=1', (await propose(api, reviewer, [title, why], [old, words])).number)
-      await act(page, 'Merge')
-      await expect(button(mergeDialog(page), 'Merge')).toBeEnabled()
-      await expect(mergeDialog(page).getByLabel('What changed, and why?')).toBeFocused()
-      await expect(mergeDialog(page).getByLabel('What changed, and why?')).toHaveValue(why)
-      await page.keyboard.type(more)
-      await page.keyboard.press('Control+Enter')
-      await expect(decision(page).getByRole('list', { name: 'Amendments' }).getByRole('listitem').first()).toContainText(why + more)
-    }
-    await expect(decision(page)).toContainText(SUMMARY)
+  await test.step('after amendments by REST the newest leads, until an editor confirms the summary', async () => {
+    await api.merge(await propose(api, reviewer, ['Keep keys for seven days', WEEKEND], ['three days', 'seven days']), 1)
+    await api.merge(await propose(api, reviewer, ['Limit entries to 64 KB', 'One entry had 40 MB.'], ['the entries', 'entries of 64 KB']), 1)
+    await expect(decision(page)).toContainText(new RegExp(`One entry had 40 MB.*${SUMMARY}`))
+    await button(decision(page), 'Update summary…').click()
+    await button(page.getByRole('dialog'), 'Still holds').click()
+    await page.getByRole('dialog').locator('[type=submit]').click()
+    await expect(decision(page)).toContainText(new RegExp(`Decision as of.*${SUMMARY}.*One entry had 40 MB`))
   })
 
   await test.step('an editor retires a risk, which adds to the record', async () => {
@@ -78,7 +71,7 @@ test('a design is decided with risks and amended twice, and a newcomer learns wh
     await audit(page)
     await page.keyboard.press('Control+Enter')
     await expect(button(decision(page), '1 retired')).toBeFocused()
-    await openRecord(page)
+    await decision(page).getByRole('link', { name: 'First decision' }).click()
     await expect(page.getByRole('region', { name: 'Risks' }).getByRole('listitem')).toHaveText([
       /Should entries have a size limit\?\s*Retired later by Ann.*They have one now\./,
       /twice as fast, see \S+\s*Added at the merge by Ann/,

@@ -49,16 +49,14 @@ class Visitor {
 
   async checkPoints(): Promise<void> {
     for (let checked = 0; checked < 3; checked++) {
-      await this.expectStep(`${checked} of 3`)
+      await expect(this.page.locator('.thread[data-resolved=true]')).toHaveCount(checked)
       await this.click(this.page.locator('.thread[data-active=true]').getByRole('button', { name: 'Satisfied' }), true)
     }
   }
 
   async approveAndMerge(): Promise<void> {
-    const review = this.page.getByRole('region', { name: 'Your review' })
-    await this.expectStep('Choose Finish review')
-    await this.click(button(bar(this.page), 'Finish review'))
-    await this.click(review.getByRole('radio', { name: /^Approve/ }))
+    const review = this.page.getByRole('region', { name: 'Your verdict' })
+    await this.expectStep('Approve')
     await this.click(button(review, 'Approve'))
     await this.expectStep('Choose Merge')
     await this.click(button(bar(this.page), 'Merge'))
@@ -83,7 +81,7 @@ async function countFirstHints(): Promise<number> {
 test('the guide leads from the printed link to a merged review and a "Why?"', { tag: '@main' }, async ({ servers }) => {
   const visitor = await Visitor.arrive(servers, { width: 1440, height: 900 })
   const { page, guide } = visitor
-  await visitor.expectStep('Mira has answered them')
+  await expect(guide).toContainText('In this sample you reviewed Mira’s design, and she has answered.')
   await expect(guide.locator(':focus')).toHaveCount(0)
   expect(await page.evaluate(() => scrollY), 'the first passage was in sight').toBe(0)
   const served = await (await page.request.get(page.url())).text()
@@ -122,11 +120,14 @@ test('the guide leads from the printed link to a merged review and a "Why?"', { 
     await page.getByRole('button', { name: /Create/ }).click()
     expect(await hintsAtFirst).toBeGreaterThan(0)
     await saved(page)
+    await expect(button(bar(page), 'Invite a colleague')).toBeVisible()
     const dialog = await openSendDialog(page)
-    await expect(dialog).toContainText('Nobody else in this team can review yet. Invite a colleague')
-    await button(dialog, 'Send for review').click()
+    await button(dialog, 'Remove them').click()
+    await expect(page.locator('.cm-hint')).toHaveCount(0)
+    await expect(dialog).toContainText('Type a colleague’s address to invite them.')
+    await button(dialog, 'Send without reviewers').click()
     await button(bar(page), 'Ask a reviewer').click()
-    await expect(page.getByRole('searchbox', { name: 'Reviewers' })).toBeFocused()
+    await expect(page.getByRole('combobox', { name: 'More reviewers' })).toBeFocused()
   })
 
   await test.step('a new token is not for the sample', async () => {
@@ -144,7 +145,7 @@ test('on a phone the guide covers nothing, and finds the way back after a detour
   await expect(guide.getByRole('listitem')).toHaveCount(1)
   await page.goto('/teams/sample')
   await visitor.click(guide.getByRole('link', { name: 'Back to your first review' }), true)
-  await visitor.expectStep('Mira has answered them')
+  await expect(guide).toContainText('In this sample you reviewed Mira’s design, and she has answered.')
   await continueAs(page, 'Jonas')
   await visitor.expectStep('Choose Nora at the top')
   await continueAs(page, 'Nora')

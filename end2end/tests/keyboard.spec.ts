@@ -122,9 +122,10 @@ async function send ({ page, keyboard }: Typist, reviewer?: string): Promise<voi
   const dialog = page.getByRole('dialog', { name: SEND })
   await expect(dialog).toBeVisible()
   if (reviewer !== undefined) {
-    await keyboard.tabTo(dialog.getByRole('searchbox', { name: 'Reviewers' }))
+    await keyboard.tabTo(dialog.getByRole('combobox', { name: 'Reviewers' }))
     await keyboard.type(reviewer)
-    await keyboard.press(dialog.getByRole('list', { name: 'People who can review' }).getByRole('button', { name: new RegExp(reviewer) }))
+    await expect(dialog.getByRole('option', { selected: true })).toContainText(reviewer)
+    await page.keyboard.press('Enter')
     await expect(dialog.getByRole('button', { name: `Remove ${reviewer}` })).toBeVisible()
   }
   await keyboard.expectFocusKept()

@@ -1,6 +1,7 @@
 // What pages say of e-mails that the mail server refuses, or that a restored copy holds back.
 import { test } from '../fixtures/company.ts'
 import { openDialog } from '../fixtures/dialogs.ts'
+import { pick } from '../fixtures/picker.ts'
 import { hydrated } from '../fixtures/proposal.ts'
 import { expect, PASSWORD } from '../fixtures/quorum.ts'
 
@@ -10,9 +11,8 @@ test('a refusal appears beside the invitation and in the settings, without a rel
   mail.unknown.add(typo)
   await page.goto(`/teams/${team.slug}/people`)
   await hydrated(page)
-  await openDialog(page, 'Invite someone')
-  await page.getByLabel('E-mail').fill(typo)
-  await page.getByRole('button', { name: 'Create invitation link' }).click()
+  await pick(page, typo)
+  await page.getByRole('button', { name: 'Invite', exact: true }).click()
   await expect(page.getByRole('region', { name: 'Open invitations' })).toContainText('The mail server refused the e-mail.')
 
   await page.goto('/settings')

@@ -81,18 +81,18 @@ test('`e` goes on from the last point into the other changes, and Finish names t
   await expect(card(rita, 'Still?')).toHaveAttribute('data-active', 'true')
   await expect(rita.getByRole('switch', { name: 'Changes since your review' })).toBeChecked()
   const form = await openVerdict(rita)
-  await expect(form).toContainText('You have not seen 3 changes outside your points, in “Storage”, “Retries” and “Rollout”')
+  await expect(form).toContainText('You have not seen 3 changes, in “Storage”, “Retries” and “Rollout”')
   await rita.keyboard.press('Escape')
   await expect(form).toBeHidden()
   for (const [change, left] of [
-    [2, '2 not seen yet'],
-    [3, '1 not seen yet'],
+    [2, '2 to check'],
+    [3, '1 to check'],
   ] as const) {
     await rita.keyboard.press('e')
     await expect(rita.locator(`#change-${change}`)).toBeInViewport()
-    await expect(rita.locator('.rail-foot')).toContainText(left)
+    await expect(rita.locator('.rail-filter')).toContainText(left)
   }
-  await expect(await openVerdict(rita)).toContainText('You have not seen 1 change outside your points, in “Rollout”')
+  await expect(await openVerdict(rita)).toContainText('You have not seen 1 change, in “Rollout”')
   await button(form, 'Show').click()
   await expect(rita.locator('#change-4')).toBeInViewport()
   await expect(await openVerdict(rita)).not.toContainText('You have not seen')

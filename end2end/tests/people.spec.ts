@@ -1,8 +1,8 @@
 // Team members and their roles.
 import type { Locator, Page } from '@playwright/test'
-import { openDialog } from '../fixtures/dialogs.ts'
 import { takeAccess } from '../fixtures/disruptions.ts'
-import { delayRequests, expect, test } from '../fixtures/quorum.ts'
+import { copyInvitation, pick } from '../fixtures/picker.ts'
+import { expect, test } from '../fixtures/quorum.ts'
 import { hydrated } from '../fixtures/proposal.ts'
 
 /** Rejected requests show up as console errors. */
@@ -10,33 +10,22 @@ const REJECTED = /status of (403|404|409)/
 
 test('an invitation is created, copied, listed without its link and revoked', async ({ team }) => {
   team.allowErrors(REJECTED)
-  const { page, context } = await team.signInAs('Ada Admin', 'admin')
-  await context.grantPermissions(['clipboard-read', 'clipboard-write'])
+  const { page } = await team.signInAs('Ada Admin', 'admin')
   await openPeople(page, team.slug)
-  await openDialog(page, 'Invite someone')
-  await page.getByLabel('E-mail (optional)').fill('nia@example.org')
-  await page.getByLabel('Role', { exact: true }).selectOption('Viewer')
-  // A dialog that is closed during its request opens again with the link.
-  const answer = await delayRequests(page, '**/rpc/**')
-  await page.getByRole('button', { name: 'Create invitation link' }).click()
-  await page.getByRole('button', { name: 'Cancel' }).click()
-  await expect(page.getByRole('dialog')).toHaveCount(0)
-  answer()
-  await expect(page.getByLabel('Invitation link')).toBeVisible()
-  const link = await page.getByLabel('Invitation link').inputValue()
-  await page.getByRole('button', { name: 'Copy' }).click()
-  await expect(page.getByText('Copied.')).toBeVisible()
-  expect(await page.evaluate(async () => await navigator.clipboard.readText())).toBe(link)
-
-  const open = page.getByRole('region', { name: 'Open invitations' })
-  await expect(open).toContainText('nia@example.org')
-  await expect(open).toContainText('Viewer, invited by Ada Admin')
-  await expect(page.getByLabel('Invitation link')).toHaveValue(link)
-  // The link is shown only once.
+  await pick(page, 'nia@example.org')
+  const [open, role] = [page.getByRole('region', { name: 'Open invitations' }), page.getByLabel('Role of nia@example.org')]
+  await expect(role).toHaveValue('editor')
+  await role.selectOption('Viewer')
+  await page.getByRole('button', { name: 'Invite', exact: true }).click()
+  const first = await copyInvitation(open)
+  await expect(open).toContainText(/nia@example.org.*Invited by Ada Admin/)
+  // Only the page that made a link has it.
   await page.reload()
   await hydrated(page)
-  await expect(open.getByRole('listitem')).toHaveCount(1)
-  await expect(page.getByLabel('Invitation link')).toHaveCount(0)
+  await expect(role).toHaveValue('viewer')
+  await open.getByRole('button', { name: 'New link' }).click()
+  const link = await copyInvitation(open)
+  expect(link).not.toBe(first)
   await open.getByRole('button', { name: 'Revoke' }).click()
   await expect(open).toHaveCount(0)
   const { page: late } = await team.visit()
@@ -49,10 +38,10 @@ test('an invitation is created, copied, listed without its link and revoked', as
   await page.getByLabel('Role of Di').selectOption('Admin')
   await expect(row(page, 'Di').getByRole('status')).toHaveText('Saved')
   await openPeople(other, team.slug)
-  await (await openDialog(other, 'Invite someone')).getByRole('button', { name: 'Create invitation link' }).click()
-  await expect(other.getByLabel('Invitation link')).toBeVisible()
+  await other.getByRole('button', { name: 'Create a link for anyone' }).click()
+  await expect(other.getByRole('button', { name: 'Copy link' })).toBeVisible()
   await openPeople(page, team.slug)
-  await expect(open).toContainText('invited by Di')
+  await expect(open).toContainText('Invited by Di')
   await page.getByLabel('Role of Di').focus()
   await page.getByLabel('Role of Di').selectOption('Editor')
   await expect(open).toHaveCount(0)
@@ -114,7 +103,7 @@ test('a viewer is offered no change, except to leave the team', async ({ team })
   await openPeople(page, team.slug)
   await expect(row(page, 'Ed')).toContainText('Editor')
   await expect(main.getByRole('combobox')).toHaveCount(0)
-  await expect(main.getByText('Invite…')).toHaveCount(0)
+  await expect(main.getByText('Invite people')).toHaveCount(0)
   await expect(main.getByText('Open invitations')).toHaveCount(0)
   await expect(main.getByRole('button')).toHaveText(['']) // only her own menu, for leaving the team
   await page.getByRole('button', { name: 'More about Vera' }).click()

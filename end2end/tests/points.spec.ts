@@ -1,6 +1,7 @@
 // A review as a list of points: the request, the authors' answers, and the reviewer's check of each.
 import type { Route } from '@playwright/test'
 import { cutRequests } from '../fixtures/disruptions.ts'
+import { pick } from '../fixtures/picker.ts'
 import { button, card, cards, comment, compose, confirmed, openCard, UNCONFIRMED } from '../fixtures/points.ts'
 import { boxOf, openChecks, openSendDialog, openVerdict, saved, selectPassage, selectWords, submitReview } from '../fixtures/proposal.ts'
 import { audit, delayRequests, expect, test } from '../fixtures/quorum.ts'
@@ -195,9 +196,7 @@ test('after deletions a thread keeps its spot, adding a reviewer sends nothing, 
   await saved(ann)
 
   const checks = await openChecks(ann)
-  await checks.getByText('Add a reviewer').click()
-  await checks.getByRole('searchbox', { name: 'Reviewers' }).fill('Sam')
-  await checks.getByRole('list', { name: 'People who can review' }).getByRole('button', { name: /Sam/ }).click()
+  await pick(checks, 'Sam')
   await button(ann, 'Ask to review').click()
   await expect(checks.getByRole('region', { name: 'Reviewers', exact: true })).toContainText('Sam')
 

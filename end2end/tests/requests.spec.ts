@@ -1,4 +1,5 @@
 // Requesting a review with a due date, and declining it.
+import { pick } from '../fixtures/picker.ts'
 import { expect, test } from '../fixtures/quorum.ts'
 import { hydrated, openChecks, openVerdict } from '../fixtures/proposal.ts'
 
@@ -10,8 +11,7 @@ test('a review request with a due date is declined with a reason, and the author
   await hydrated(ed.page)
   await ed.page.getByRole('button', { name: 'Send for review' }).click()
   const dialog = ed.page.getByRole('dialog', { name: 'Send for review' })
-  await dialog.getByRole('searchbox', { name: 'Reviewers' }).fill('Rita')
-  await dialog.getByRole('list', { name: 'People who can review' }).getByRole('button', { name: /Rita/ }).click()
+  await pick(dialog, 'Rita')
   await dialog.getByText('No due date').click()
   await dialog.getByLabel(/^Due date/).fill('2099-01-31')
   await dialog.getByRole('button', { name: 'Send for review' }).click()

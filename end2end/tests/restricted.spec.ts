@@ -4,7 +4,7 @@ import type { Page } from '@playwright/test'
 import { takeAccess } from '../fixtures/disruptions.ts'
 import { storedCopies, writeUrl } from '../fixtures/device.ts'
 import { Hands } from '../fixtures/hands.ts'
-import { editor, hydrated, saved, status, typeAtEnd } from '../fixtures/proposal.ts'
+import { editor, hydrated, saved, status, typeAtEnd, writable } from '../fixtures/proposal.ts'
 import { audit, expect, test, type TestTeam } from '../fixtures/quorum.ts'
 import { participant, restrictToListed, share } from '../fixtures/share.ts'
 import { callAs } from '../fixtures/rpc.ts'
@@ -37,7 +37,7 @@ test('Share restricts a design under an open editor, lets its writer back in by 
   await api.createDesign('Ledger', '# Ledger\n')
   const design = await api.createDesign('Zanzibar merger', TEXT + '\nMore.\n'.repeat(100))
   await bo.page.goto(writeUrl(team, design))
-  await expect(editor(bo.page)).toHaveAttribute('contenteditable', 'true')
+  await writable(bo.page)
   const giveBack = await takeAccess(bo.context, () => restrict(ann.page, team))
   await expect(status(bo.page)).toContainText('You no longer have access')
   await expect(editor(bo.page)).toHaveAttribute('contenteditable', 'false')
@@ -51,10 +51,13 @@ test('Share restricts a design under an open editor, lets its writer back in by 
   await expect(share(ann.page).getByRole('option')).toHaveText([/Bo .*Would get access/, /Bob Other/])
   await audit(ann.page)
   for (const key of ['ArrowDown', 'ArrowUp', 'Enter']) await hands.press(key)
+  const ask = share(ann.page).getByRole('button', { name: 'Ask', exact: true })
+  await hands.click(ask)
   await expect(participant(ann.page, 'Bo')).toContainText('Asked to take a look')
   await enterBeforeNames(ann.page, 'ali')
   await expect(share(ann.page).getByRole('option')).toHaveText([/Rosalie .*Would get access/])
   await enterBeforeNames(ann.page, 'bob other')
+  await hands.click(ask)
   await expect(participant(ann.page, 'Bob Other')).toContainText('Asked to take a look')
   await expect(participant(ann.page, 'Rosalie')).toBeHidden()
   await hands.click(share(ann.page).getByRole('button', { name: 'Remove Bob Other' }))
@@ -137,12 +140,12 @@ async function everythingStored (page: Page): Promise<string> {
   })
 }
 
-/** Fills Share's field and submits it in one task, so that no answer can arrive in between. */
+/** Fills Share's field and presses Enter in one task, so that no answer can arrive in between. */
 async function enterBeforeNames (page: Page, words: string): Promise<void> {
   await share(page).getByRole('combobox').evaluate((field: HTMLInputElement, value) => {
     field.value = value
     field.dispatchEvent(new InputEvent('input', { bubbles: true }))
-    field.form?.requestSubmit()
+    field.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }))
   }, words)
 }
 

@@ -1,90 +1,277 @@
-// The main workflow: two people write a proposal, two others review it, it is merged, the pipeline gate passes, and everything survives a restart.
-import { confirmMerge, mergeDialog, openRecord } from '../fixtures/merge.ts'
-import { expect, test } from '../fixtures/quorum.ts'
+// The main workflow, with a real mouse and keys: a new team writes a design, reviews it in three rounds, amends it and finds what holds today.
+import type { Locator, Page } from '@playwright/test'
 import { addGroup } from '../fixtures/groups.ts'
-import { button, card, comment } from '../fixtures/points.ts'
-import { bar, chooseMode, createDesign, editor, hydrated, openChecks, submitReview, replaceWords, saved, sendForReview, typeAtEnd } from '../fixtures/proposal.ts'
+import { Hands } from '../fixtures/hands.ts'
+import { mergeDialog, openRecord } from '../fixtures/merge.ts'
+import { copyInvitation, peopleField } from '../fixtures/picker.ts'
+import { button, card, confirmed } from '../fixtures/points.ts'
+import { bar, editor, hydrated, SEND, saved } from '../fixtures/proposal.ts'
+import { expect, PASSWORD, type TestTeam, test } from '../fixtures/quorum.ts'
+import { participant, share } from '../fixtures/share.ts'
 
-test('two people write a proposal, two others review it, it is merged and survives a restart', { tag: '@main' }, async ({ team, quorum, servers }) => {
-  const [author, second, reviewer] = [await team.signInAs('Ann Author'), await team.signInAs('Sam Second'), await team.signInAs('Rita Reviewer', 'commenter')]
-  const guard = await team.signInAs('Gus Guard', 'commenter')
+const TEXT = `# Trials
+
+## Length
+
+A trial lasts thirty days.
+
+Support can extend it.
+
+## Reminders
+
+We send one reminder.
+
+## Rollout
+
+We start in spring.
+`
+const [LENGTH, REMINDER, OBJECTION] = ['Thirty is too long.', 'Who can ask for more?', 'Nothing says when we start.']
+
+/** Somebody at their own browser. */
+class Member extends Hands {
+  readonly dialog = this.page.locator('dialog[open]')
+
+  async open(path: string): Promise<void> {
+    await this.page.goto(path)
+    await hydrated(this.page)
+  }
+
+  /** Wheels to a control, and clicks it. */
+  async use(control: Locator): Promise<void> {
+    await control.waitFor()
+    await this.wheelToElement(control)
+    await this.click(control, { moves: true })
+  }
+
+  async fill(field: Locator, words: string): Promise<void> {
+    await this.use(field)
+    await this.press('ControlOrMeta+a')
+    await this.type(words)
+  }
+
+  async takeStep(name: string | RegExp): Promise<void> {
+    await this.click(bar(this.page).locator('.acts .primary', { hasText: name }), { moves: true })
+  }
+
+  async replace(old: string, words: string): Promise<void> {
+    await expect(editor(this.page)).toHaveAttribute('contenteditable', 'true')
+    await this.select(old)
+    await this.type(words)
+    await saved(this.page)
+  }
+
+  async comment(passage: string, words: string): Promise<void> {
+    await this.select(passage)
+    await this.click(button(this.page.getByRole('toolbar', { name: 'Selection', exact: true }), 'Comment'))
+    await this.type(words)
+    await this.click(button(this.page.locator('#new-thread'), 'Blocking'))
+    await this.click(button(this.page.locator('#new-thread'), 'Add to my review'))
+    await confirmed(this.page)
+  }
+
+  async answer(point: string, answer: string): Promise<void> {
+    await this.wheelToElement(card(this.page, point))
+    await this.click(card(this.page, point), { at: { x: 60, y: 4 }, moves: true })
+    await this.use(button(card(this.page, point), answer))
+    await confirmed(this.page)
+  }
+
+  async finish(verdict: string, summary = ''): Promise<void> {
+    await this.takeStep('Finish review')
+    const form = this.page.getByRole('region', { name: 'Your review', exact: true })
+    await this.click(form.getByRole('radio', { name: verdict }))
+    if (summary) await this.fill(form.getByLabel('Summary'), summary)
+    await this.use(button(form, verdict))
+    await expect(form).toBeHidden()
+  }
+
+  /** Gives the verdict that the end of the list has chosen. */
+  async finishList(verdict: string): Promise<void> {
+    const form = this.page.getByRole('region', { name: 'Your verdict' })
+    await this.use(button(form, verdict))
+    await expect(form).toBeHidden()
+  }
+
+  async send(): Promise<void> {
+    await this.use(this.dialog.getByRole('button', { name: SEND }))
+    await expect(this.page.getByRole('dialog', { name: SEND })).toBeHidden()
+  }
+
+  async merge(name = 'Merge'): Promise<void> {
+    await this.use(button(mergeDialog(this.page), name))
+    await expect(decision(this.page)).toBeVisible()
+  }
+}
+
+const decision = (page: Page): Locator => page.getByRole('region', { name: 'Decision', exact: true })
+
+async function join(team: TestTeam, link: string, name: string): Promise<Member> {
+  const member = new Member((await team.visit()).page)
+  await member.open(link)
+  await member.page.getByLabel('Your name').pressSequentially(name)
+  await member.page.getByLabel('Password', { exact: true }).pressSequentially(`${PASSWORD}\n`)
+  await member.page.waitForURL(/\/designs\/1/)
+  await hydrated(member.page)
+  return member
+}
+
+test('a new team decides in three rounds, amends twice, and finds what holds today', { tag: '@main' }, async ({ team, quorum, servers }) => {
+  test.slow()
+  const [admin, guard] = [await team.signInAs('Ada Admin', 'admin'), await team.signInAs('Gus Guard', 'commenter')]
+  const [ada, gus, design] = [new Member(admin.page), new Member(guard.page), `/teams/${team.slug}/designs/1`]
   await addGroup(team, '@security', guard.email)
+  await team.restClient(admin.email).createDesign('Trials', TEXT)
 
-  // 1. The author creates a design from a template.
-  await createDesign(author.page, team.slug, 'Ledger of payments')
-  const link = author.page.url()
-  await typeAtEnd(author.page, 'Every payment is written twice.\n')
-  await saved(author.page)
+  const sam = await test.step('Ada invites Sam, who is asked before his first key', async () => {
+    await ada.open(design)
+    await ada.click(button(bar(ada.page), 'Share'))
+    await ada.fill(peopleField(share(ada.page)), `sam@${team.slug}.example.org`)
+    await ada.press('Enter')
+    await ada.click(button(share(ada.page), 'Invite and ask'))
+    const sam = await join(team, await copyInvitation(participant(ada.page, 'sam@')), 'Sam Second')
+    await ada.press('Escape')
+    await sam.click(bar(sam.page).getByRole('link', { name: 'Edit', exact: true }), { moves: true })
+    await expect(editor(sam.page)).toContainText('We send one reminder.')
+    await sam.clickAfter('one reminder')
+    await sam.page.keyboard.type('zz')
+    await sam.click(button(sam.page, 'Become an author'))
+    await sam.replace('one reminder', 'two reminders')
+    await expect(editor(ada.page)).toContainText('We send two reminders')
+    await expect(ada.page.getByRole('list', { name: /here/i }).getByRole('button', { name: /Sam/ })).toBeVisible()
+    return sam
+  })
 
-  // 2. A second author joins; each sees what the other writes.
-  await second.page.goto(link)
-  await expect(editor(second.page)).toContainText('Every payment is written twice.')
-  await typeAtEnd(second.page, '\nThe ledger has one replica.\n')
-  await expect(editor(author.page)).toContainText('The ledger has one replica.')
-  await saved(second.page)
-  await expect(author.page.getByRole('list', { name: /here/i }).getByRole('button', { name: /Sam/ })).toBeVisible()
+  const rita = await test.step('she asks a group, and Rita, who has no account', async () => {
+    await ada.takeStep('Send for review')
+    await ada.fill(peopleField(ada.dialog), 'Sam')
+    await expect(ada.dialog.getByRole('option', { name: 'Sam' })).toBeDisabled()
+    await ada.fill(peopleField(ada.dialog), 'Gsu')
+    await ada.press('Enter')
+    await expect(peopleField(ada.dialog)).toHaveAccessibleDescription(/Gsu/)
+    await expect(ada.dialog.getByRole('button', { name: SEND })).toBeDisabled()
+    await ada.press('ControlOrMeta+a')
+    await ada.page.keyboard.type(`@security, rita@${team.slug}.example.org\n`)
+    await expect(ada.dialog.getByRole('list', { name: 'Chosen reviewers' }).locator('> li')).toContainText(['@security', 'rita@'])
+    await ada.send()
+    const link = await copyInvitation(ada.dialog)
+    await ada.use(button(ada.dialog, 'Done'))
+    return await join(team, link, 'Rita Reviewer')
+  })
 
-  // 4. Send for review: one person by name, and a group.
-  await sendForReview(author.page, 'Rita', '@security')
-  await expect(author.page.locator('.bar-status')).toHaveText('In review')
-  await guard.page.goto('/')
-  await expect(guard.page.getByRole('link', { name: /asked you to review revision 1/ })).toBeVisible()
+  await test.step('both reviewers request changes', async () => {
+    await rita.comment('thirty days', LENGTH)
+    await rita.finish('Request changes')
+    await gus.open('/')
+    await expect(gus.page).toHaveTitle(/\(1\)/)
+    await gus.page.getByRole('link', { name: /asked you to review revision 1/ }).click()
+    await gus.comment('Support can extend it', REMINDER)
+    await gus.finish('Request changes', OBJECTION)
+  })
 
-  // 5. The reviewer finds it on Home, starts a blocking thread, makes a suggestion and requests changes.
-  await reviewer.page.goto('/')
-  await hydrated(reviewer.page)
-  await expect(reviewer.page).toHaveTitle(/\(1\)/)
-  await reviewer.page.getByRole('link', { name: /asked you to review revision 1/ }).click()
-  await reviewer.page.waitForURL(/\/designs\/\d+\/read\?text=1$/)
-  await expect(reviewer.page.locator('.prose')).toContainText('The ledger has one replica.')
-  await comment(reviewer.page, 'one replica', 'What happens when it is lost?', { blocking: true })
-  await chooseMode(reviewer.page, 'Suggest')
-  await replaceWords(reviewer.page, 'twice', 'three times')
-  await saved(reviewer.page)
-  await submitReview(reviewer.page, 'Request changes', 'One replica is not enough.')
-  await expect(await openChecks(reviewer.page)).toContainText('One replica is not enough.')
+  await test.step('the authors share their answers, and Ada sends them all', async () => {
+    await expect(card(sam.page, OBJECTION)).toBeVisible()
+    await sam.replace('thirty', 'twenty')
+    await expect(card(sam.page, LENGTH).locator('ins')).toHaveText('twenty')
+    await sam.answer(LENGTH, 'Done')
+    await expect(card(ada.page, LENGTH)).toContainText('Sam')
+    await expect(card(rita.page, LENGTH)).not.toContainText('Sam')
+    await ada.replace('spring', 'April')
+    await ada.clickAfter('Support can extend it.')
+    await ada.press('Enter', { moves: true })
+    await ada.type('Only owners may ask.')
+    await saved(ada.page)
+    for (const point of [OBJECTION, REMINDER]) await ada.answer(point, 'Done')
+    await ada.takeStep('Send revision 2')
+    await expect(ada.dialog.getByRole('list', { name: 'Answers' }).getByRole('listitem')).toHaveCount(3)
+    await ada.send()
+  })
 
-  // 6. The author sees all of it live beside the text, accepts, replies and sends revision 2.
-  await expect(author.page.getByRole('region', { name: 'Comments' })).toContainText('One replica is not enough.')
-  await author.page.getByRole('article', { name: 'Suggestion by Rita' }).getByRole('button', { name: 'Accept' }).click()
-  await expect(editor(author.page)).toContainText('Every payment is written three times.')
-  const asked = card(author.page, 'What happens when it is lost?')
-  await expect(asked).toBeVisible()
-  await asked.getByLabel('Your answer').fill('It has three now.')
-  await asked.getByRole('button', { name: 'Discuss' }).click()
-  await expect(asked).toContainText('It has three now.')
-  await typeAtEnd(author.page, '\nIt is written to three replicas.\n')
-  await saved(author.page)
-  await sendForReview(author.page)
+  await test.step('Gus sees the fix beside his passage, and Rita is not yet satisfied', async () => {
+    await gus.open(design)
+    await expect(card(gus.page, REMINDER)).toContainText('Only owners may ask.')
+    for (const point of [OBJECTION, REMINDER]) await gus.answer(point, 'Satisfied')
+    await gus.finishList('Approve')
+    await rita.open(design)
+    await expect(card(rita.page, LENGTH)).toContainText(/Sam.*Done|Done.*Sam/s)
+    await rita.answer(LENGTH, 'Not yet')
+    await rita.type('Two weeks are enough.')
+    await rita.press('Control+Enter', { moves: true })
+    await rita.finishList('Request changes')
+  })
 
-  // The reviewer sees only the changes since that review, resolves the thread and approves.
-  await reviewer.page.goto(link.replace(/\/write$/, ''))
-  await hydrated(reviewer.page)
-  await expect(reviewer.page.locator('.diff ins')).toHaveText([/three times/, /three replicas/])
-  const thread = card(reviewer.page, 'What happens when it is lost?')
-  await button(thread, 'Satisfied').click()
-  await expect(thread).toHaveAttribute('data-resolved', 'true')
-  await submitReview(reviewer.page, 'Approve', 'Three replicas will do.')
-  await expect(await openChecks(reviewer.page)).toContainText('Nothing left to do')
+  await test.step('the third round compares with the second', async () => {
+    await expect(card(ada.page, LENGTH)).toContainText('Two weeks are enough.')
+    await ada.replace('twenty', 'fourteen')
+    await expect(card(ada.page, LENGTH).locator('ins')).toHaveText('fourteen')
+    await ada.answer(LENGTH, 'Done')
+    await sam.takeStep('Send revision 3')
+    await expect(sam.dialog.getByRole('list', { name: 'Answers' })).toContainText('Ada Admin')
+    await sam.send()
+    await rita.open(design)
+    await expect(card(rita.page, LENGTH).locator('.point-diff :is(del, ins)')).toHaveText(['twenty', 'fourteen'])
+    await rita.answer(LENGTH, 'Satisfied')
+    await rita.finishList('Approve')
+    await gus.open(design)
+    await gus.finishList('Approve')
+  })
 
-  await guard.page.goto(link.replace(/\/write$/, ''))
-  await hydrated(guard.page)
-  await submitReview(guard.page, 'Approve', 'Nothing secret in it.')
+  await test.step('Ada merges while Sam writes, and his page follows his words', async () => {
+    await ada.takeStep('Merge')
+    await ada.fill(ada.dialog.getByLabel('What was decided, and why?'), 'A trial lasts fourteen days.')
+    await sam.replace('April', 'May')
+    await expect(ada.dialog).toContainText('without')
+    await ada.merge('Merge revision 3 without it')
+    await sam.page.waitForURL(/\/proposals\/2\/write/)
+    await expect(editor(sam.page)).toContainText('We start in May.')
+    expect(quorum.command('gate', `${team.slug}/D-1`)).toContain('Go on')
+  })
 
-  // 7. The author merges, and the decision survives a restart.
-  await button(bar(author.page), 'Merge').click()
-  await expect(mergeDialog(author.page)).toContainText('Approved by')
-  await confirmMerge(author.page)
-  await openRecord(author.page)
-  await expect(author.page.getByRole('main')).toContainText('It is written to three replicas.')
-  await expect(author.page.getByRole('main')).toContainText('Three replicas will do.')
-  await expect(author.page.getByRole('main')).toContainText('Nothing secret in it.')
-  expect(quorum.command('gate', `${team.slug}/D-1`)).toContain('Go on')
+  await test.step('Sam amends the number, asks who had fought for it, and rewrites the summary', async () => {
+    await sam.replace('fourteen', 'ten')
+    await sam.takeStep('Send for review')
+    await sam.use(button(sam.dialog, 'Ask Rita Reviewer'))
+    await sam.send()
+    await rita.open(`${design}/proposals/2`)
+    await rita.finish('Approve')
+    await sam.takeStep('Merge')
+    await sam.fill(sam.dialog.getByLabel('What changed, and why?'), 'Nobody used the last days.')
+    await sam.use(button(sam.dialog, 'Rewrite'))
+    await expect(sam.dialog.getByLabel('What holds today')).toHaveValue('A trial lasts fourteen days.')
+    await sam.fill(sam.dialog.getByLabel('What holds today'), 'A trial lasts ten days.')
+    await sam.page.reload()
+    await hydrated(sam.page)
+    await sam.takeStep('Merge')
+    await expect(sam.dialog.getByLabel('What holds today')).toHaveValue('A trial lasts ten days.')
+    await sam.merge()
+  })
 
-  await servers.interrupt(quorum, 'SIGKILL')
-  await quorum.start()
-  await author.page.reload()
-  await expect(author.page.getByRole('main')).toContainText('It is written to three replicas.')
-  await second.page.goto(link.replace(/\/proposals\/.*/, ''))
-  await expect(second.page.getByRole('main')).toContainText('The ledger has one replica.')
+  await test.step('after Ada’s amendment the summary still holds', async () => {
+    const api = team.restClient(admin.email)
+    const proposal = await api.propose(1, 'Remind three times', 'People miss two.')
+    await api.edit(proposal, 'two reminders', 'three reminders')
+    await team.restClient(guard.email).review(proposal, await api.send(proposal), 'approve', 'Nothing secret in it.')
+    await ada.open(`${design}/proposals/3`)
+    await ada.takeStep('Merge')
+    await expect(ada.dialog.getByLabel('What changed, and why?')).toBeFocused()
+    await expect(ada.dialog.getByLabel('What changed, and why?')).toHaveValue('People miss two.')
+    await ada.use(button(ada.dialog, 'Merge'))
+    await expect(ada.dialog).toContainText('Choose Still holds or Rewrite.')
+    await ada.use(button(ada.dialog, 'Still holds'))
+    await ada.merge()
+    await expect(decision(ada.page)).toContainText(/Sam Second.*A trial lasts ten days\..*People miss two\./s)
+    await openRecord(ada.page)
+  })
+
+  await test.step('after a crash, the record is there and a newcomer reads today’s number first', async () => {
+    await servers.interrupt(quorum, 'SIGKILL')
+    await quorum.start()
+    await ada.page.reload()
+    for (const words of ['Nothing secret in it.', 'three reminders']) await expect(ada.page.getByRole('main')).toContainText(words)
+    const vera = new Member((await team.signInAs('Vera', 'viewer')).page)
+    await vera.open(`/teams/${team.slug}`)
+    await expect(vera.page.getByRole('main')).toContainText('A trial lasts ten days.')
+    await vera.page.keyboard.press('Control+k')
+    await vera.page.keyboard.type('how many days does a trial last')
+    await expect(vera.page.getByRole('option', { selected: true })).toHaveText(/^Trials(?!.*fourteen).*ten days/)
+  })
 })
