@@ -125,8 +125,7 @@ const DESIGNS: PageCase[] = [
 const PHONE: PageCase[] = [
   ['/', async (page) => { await page.getByRole('button', { name: 'Menu' }).click() }],
   [`${D}/9/proposals/1`, shows('Outline and status', '#outline'), async (page) => {
-    await shows('Outline and status', '#outline')(page)
-    await page.getByRole('button', { name: /things? left/ }).click()
+    await page.locator('.bar-status').click()
     await expect(page.getByRole('region', { name: 'Things left' })).toBeVisible()
   }],
   [`${D}/9/proposals/1/read`, shows(/^Comments/, '#threads')],
@@ -287,10 +286,10 @@ test('sending for review and reviewing work by keyboard', async ({ sample: { pag
   const dialog = page.getByRole('dialog', { name: 'Send for review' })
   await expect(dialog).toBeVisible()
   await tabTo(page, 'combobox', 'Reviewers')
-  await page.keyboard.type('Jonas')
-  await expect(dialog.getByRole('option', { selected: true })).toContainText('Jonas Weber')
+  await page.keyboard.type('Mira')
+  await expect(dialog.getByRole('option', { selected: true })).toContainText('Mira Lindqvist')
   await page.keyboard.press('Enter')
-  await expect(dialog.getByRole('button', { name: 'Remove Jonas Weber' })).toBeVisible()
+  await expect(dialog.getByRole('button', { name: 'Remove Mira Lindqvist' })).toBeVisible()
   await tabTo(page, 'button', 'Send for review')
   await page.keyboard.press('Enter')
   await expect(dialog).toBeHidden()

@@ -44,7 +44,7 @@ test('a row saves itself, a dialog starts in its first field, and old addresses 
     ['/settings#events', '/settings/security#events', '#events'],
     ['/settings#tokens', '/settings/tokens#tokens', '#tokens'],
     [`${people}#groups`, `${people}/groups#groups`, '#groups'],
-    [`${people}#invite`, `${people}?dialog=invite`, 'dialog:modal #emails'],
+    [`${people}#invite`, `${people}?dialog=invite`, '#invite-people:focus'],
   ] as const) {
     await page.goto('about:blank')
     await page.goto(old)

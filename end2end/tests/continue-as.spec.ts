@@ -62,6 +62,8 @@ test('a visitor reviews their own design as Jonas, merges it and removes the sam
 
   await continueAs(page, 'Nora')
   await expect(editor(page)).toContainText('It resumes after a crash.')
+  // The review's summary is the first point.
+  await button(page.locator('.thread[data-active=true]'), 'Done').click()
   await card(page, 'dies halfway').getByLabel('Your answer').fill('It resumes.')
   expect(await page.evaluate(() => scrollY), 'the passage was in sight').toBe(0)
   await button(card(page, 'dies halfway'), 'Done').click()
@@ -69,6 +71,7 @@ test('a visitor reviews their own design as Jonas, merges it and removes the sam
 
   // Had Nora's words gone to Jonas, he would be an author and could not approve.
   await continueAs(page, 'Jonas')
+  await button(page.locator('.thread[data-active=true]'), 'Satisfied').click()
   await button(card(page, 'dies halfway'), 'Satisfied').click()
   await submitReview(page, 'Approve', 'That will do.')
   await continueAs(page, 'Nora')

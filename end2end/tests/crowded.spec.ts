@@ -14,7 +14,7 @@ const DEEP = Array.from({ length: 30 }, (_, at) => {
   return `${at % 3 === 0 ? `## Part ${at / 3 + 1}\n\n` : ''}### Topic ${at + 1}\n\n${details.join('')}`
 }).join('')
 
-test('the checks take two lines a thing, count as their button does, and fit the window', async ({ team }) => {
+test('the checks take two lines a thing, and fit the window', async ({ team }) => {
   const { page } = await team.signInAs('Ada', 'admin')
   const [api, reviewers] = [team.restClient(team.addMember('Ed')), ['Bo', 'Cy', 'Di', 'Fay', 'Gus'].map((name) => team.addMember(name))]
   const { proposal } = await api.createDesign('Ledger', '# Ledger\n\n```architecture\ndatabase ledger backup none\n```\n')
@@ -22,7 +22,6 @@ test('the checks take two lines a thing, count as their button does, and fit the
   for (const email of reviewers.slice(0, 3)) await team.restClient(email).review(proposal, 1, 'request_changes', FILLER)
   await page.setViewportSize({ width: 1440, height: 900 })
   await open(page, team, 'review')
-  await button(page, '4 things left').click()
   const checks = await openChecks(page)
   await expect(checks.getByRole('heading', { name: '4 things left before the merge' })).toBeVisible()
   const rows = checks.locator('.needs > li')
@@ -41,7 +40,7 @@ test('Send names each reviewer once, keeps its button in view, and remembers the
   await page.setViewportSize({ width: 1280, height: 560 })
   await open(page, team, 'write')
   const dialog = await openSendDialog(page)
-  await expect(dialog).toContainText('Rollout is empty')
+  await expect(dialog).toContainText('example: Rollout')
   for (const name of names) await pick(dialog, name)
   await button(dialog, 'Remove Jo Reviewer').click()
   await dialog.getByText('No due date').click()
@@ -56,7 +55,7 @@ test('Send names each reviewer once, keeps its button in view, and remembers the
   await openSendDialog(page)
   await expect(dialog).toContainText('Changed: Ledger')
   await expect(dialog.getByText('Due 31 January 2099')).toBeVisible()
-  await expect(dialog.locator('.warning')).toHaveCount(0)
+  await expect(dialog.locator('.warning')).toHaveText([/Rollout\s*Remove it/])
   await pick(dialog, 'Jo Reviewer')
   await expect(peopleField(dialog)).toBeEmpty()
   for (const name of names) await expect(dialog.getByText(name)).toHaveCount(1)

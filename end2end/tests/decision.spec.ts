@@ -56,6 +56,8 @@ test('a design is decided with risks and amended twice, and a newcomer learns wh
   await test.step('after amendments by REST the newest leads, until an editor confirms the summary', async () => {
     await api.merge(await propose(api, reviewer, ['Keep keys for seven days', WEEKEND], ['three days', 'seven days']), 1)
     await api.merge(await propose(api, reviewer, ['Limit entries to 64 KB', 'One entry had 40 MB.'], ['the entries', 'entries of 64 KB']), 1)
+    await page.reload()
+    await hydrated(page)
     await expect(decision(page)).toContainText(new RegExp(`One entry had 40 MB.*${SUMMARY}`))
     await button(decision(page), 'Update summary…').click()
     await button(page.getByRole('dialog'), 'Still holds').click()

@@ -138,7 +138,7 @@ test('a design is renamed in place, archived, restored, and deleted unless it ha
   await page.goto(`/teams/${team.slug}/designs/2`)
   await hydrated(page)
   await page.getByRole('button', { name: 'More about this design' }).click()
-  await expect(page.getByRole('group', { name: 'More about this design' }).getByRole('button')).toHaveText(['Rename', 'Change state…', 'Set re-check date…', 'Archive', 'Move to another team…'])
+  await expect(page.getByRole('group', { name: 'More about this design' }).getByRole('button')).toHaveText(['Print or save as PDF', 'Rename', 'Change state…', 'Set re-check date…', 'Archive', 'Move to another team…'])
   await page.getByRole('button', { name: 'Rename' }).click()
   await page.getByRole('textbox', { name: 'Title' }).fill('Settled')
   await page.keyboard.press('Tab')

@@ -1,7 +1,7 @@
 // Presence: avatars, jumping to someone's caret and following them.
 import type { Locator, Page } from '@playwright/test'
 import { audit, expect, test, type Person, type TestTeam } from '../fixtures/quorum.ts'
-import { bar, editor, saved } from '../fixtures/proposal.ts'
+import { bar, editor, saved, writable } from '../fixtures/proposal.ts'
 
 const TEXT = `# Beginning\n\n${'Words about money.\n\n'.repeat(150)}# Middle\n\n${'Words about time.\n\n'.repeat(150)}# End\n`
 
@@ -117,7 +117,7 @@ async function openLongText (team: TestTeam): Promise<{ ann: Person, ben: Person
   await team.restClient(ann.email).createDesign('Together', TEXT)
   for (const { page } of [ann, ben]) {
     await page.goto(`/teams/${team.slug}/designs/1/proposals/1/write`)
-    await page.locator('.cm-content[contenteditable="true"]').waitFor()
+    await writable(page)
   }
   await expect(avatar(ann.page, 'Ben')).toBeVisible()
   return { ann, ben }

@@ -9,7 +9,7 @@ test('a design is written from the team’s template with a mouse, and sending n
   await writeFromTemplate(team, new MouseUser(page), 'pointer')
   await expect(editor(page)).not.toContainText(/[|[\]#]|<!--/)
   const warnings = (await openSendDialog(page)).locator('.warning')
-  await expect(warnings).toHaveText(['Rollout is empty', 'Owner still has text from the template'])
+  await expect(warnings).toHaveText([/^Empty.*Rollout\s*Remove it$/, 'Owner still has text from the template'])
 })
 
 test('a design is written from the team’s template by keyboard alone', { tag: '@prove' }, async ({ team }) => {

@@ -37,7 +37,7 @@ test('an admin overrides an unmet requirement, and the decision records it', asy
   await open(page, review)
   const gate = (await openChecks(page)).getByRole('region', { name: 'Things left' })
   // Rita's approval would meet two requirements, and is one thing.
-  await expect(page.locator('.things-left > button')).toHaveText('1 thing left')
+  await expect(page.locator('.things-left'), 'a reviewer finds them only under the status').toHaveCount(0)
   await expect(gate).toContainText('1 thing left before the merge')
   await expect(gate.getByText('Not met:')).toHaveCount(1)
   const demand = gate.getByRole('listitem').filter({ hasText: 'Rita Reviewer requested changes on revision 1.' })

@@ -184,8 +184,9 @@ async function submitReview ({ page, keyboard }: Typist, verdict: 'Approve' | 'R
 }
 
 async function replyToThread ({ page, keyboard }: Typist): Promise<void> {
-  await expect(page.getByRole('status').filter({ hasText: 'New comment by Rita: What happens when it is lost?' })).toBeAttached()
-  await keyboard.keys(']')
+  await expect(page.getByRole('status').filter({ hasText: /New comment by Rita|2 new comments/ })).toBeAttached()
+  // The review's summary is the first point.
+  await keyboard.keys(']', ']')
   const card = page.getByRole('article', { name: 'Blocking by Rita' })
   await expect(card).toBeFocused()
   await keyboard.press(card.getByRole('button', { name: 'React' }))
@@ -208,9 +209,8 @@ async function resolve ({ page, keyboard }: Typist): Promise<void> {
   await openFromHome({ page, keyboard }, /asked you to review revision 2/)
   const text = page.getByRole('article', { name: 'Text', exact: true })
   await expect(text.locator('.diff')).toContainText('three replicas')
-  await expect(page.getByRole('group', { name: 'Changes' })).toBeVisible()
   await keyboard.keys('n')
-  await expect(page.getByRole('group', { name: 'Changes' }).getByRole('status')).toHaveText(/^1 of /)
+  await expect(text.locator('#change-1')).toHaveClass(/current/)
   await keyboard.tabTo(bar(page).getByRole('switch', { name: 'Changes since your review' }), 'Shift+Tab')
   await keyboard.keys('Space')
   await expect(text.locator('.diff')).toHaveCount(0)
@@ -218,6 +218,7 @@ async function resolve ({ page, keyboard }: Typist): Promise<void> {
   await keyboard.expectFocusKept()
   const card = page.getByRole('article', { name: 'Blocking by Rita' })
   await expect(card).toContainText('It has three now.')
+  await keyboard.keys('e')
   await expect(card).toHaveAttribute('data-active', 'true')
   await audit(page)
   await keyboard.press(card.getByRole('button', { name: 'Satisfied' }))

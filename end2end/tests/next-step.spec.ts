@@ -64,7 +64,7 @@ test('an editor who opens a ready design can merge or review it at once', async 
 test('`e` goes on from the last point into the other changes, and Finish names those that are left', { tag: '@main' }, async ({ team }) => {
   const filler = 'It is booked once and checked twice. '.repeat(70)
   const parts = ['Keys', 'Storage', 'Retries', 'Rollout'].map(
-    (name) => `## ${name}\n\nThe ${name.toLowerCase()} plan is old. ${filler}\n\n${filler}\n`,
+    (name) => `## ${name}\n\nThe ${name.toLowerCase()} plan is old. ${name === 'Rollout' ? filler : ''}\n\n${filler}\n`,
   )
   const [ann, { page: rita, email }] = [team.restClient(team.addMember('Ann')), await team.signInAs('Rita', 'commenter')]
   const ritas = team.restClient(email)
@@ -95,7 +95,11 @@ test('`e` goes on from the last point into the other changes, and Finish names t
   await expect(await openVerdict(rita)).toContainText('You have not seen 1 change, in “Rollout”')
   await button(form, 'Show').click()
   await expect(rita.locator('#change-4')).toBeInViewport()
+  await expect(rita.locator('.rail-filter'), 'this change is taller than the window').toContainText('1 to check')
+  for (const key of 'eeee') await rita.keyboard.press(key)
+  await expect(rita.getByRole('region', { name: 'Your verdict' }).getByRole('radio', { name: /^Approve/ })).toBeChecked()
   await expect(await openVerdict(rita)).not.toContainText('You have not seen')
+  await expect(filled(rita), 'the key submits nothing').toHaveText('Finish review')
 })
 
 test('a review that a merge overtakes can be asked about the accepted text', async ({ team }) => {

@@ -3,7 +3,7 @@ import type { Locator, Page } from '@playwright/test'
 import { confirmed } from '../fixtures/points.ts'
 import { audit, expect, test, type TestTeam } from '../fixtures/quorum.ts'
 import { insertFiles, delayUploads, dropFile, naturalWidth } from '../fixtures/picture.ts'
-import { chooseMode, editor, exportedText, hydrated, saved, typeAtEnd, typeForMenu } from '../fixtures/proposal.ts'
+import { chooseMode, editor, exportedText, hydrated, saved, typeAtEnd, typeForMenu, writable } from '../fixtures/proposal.ts'
 import { open } from '../fixtures/review.ts'
 
 const ADDRESS = /\/pictures\/[0-9a-f]{64}-900x400\.png/
@@ -18,7 +18,7 @@ test('a pasted picture uploads while people keep typing, then appears for everyo
   await insertFiles(page, [{ name: 'a plan.png', width: 900, height: 400 }])
   await expect(editor(page).getByRole('progressbar', { name: 'Uploading a plan.png' })).toBeVisible()
   await audit(page)
-  await ben.page.locator('.cm-content[contenteditable="true"]').click()
+  await (await writable(ben.page)).click()
   await ben.page.keyboard.press('Control+Home')
   await ben.page.keyboard.type('From Ben. ')
   await expect.poll(() => savedText(page)).toBe('From Ben. See this:\n\n')

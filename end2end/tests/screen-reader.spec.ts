@@ -76,7 +76,7 @@ test('comments, changes and "Saved" are announced, and each is reached from its 
   })
 
   await test.step('the editor marks a comment, leads to it, and says "Saved"', async () => {
-    await page.goto('/teams/sample/designs/9/write')
+    await page.goto('/teams/sample/designs/9/write?typing=suggesting')
     await saved(page)
     await reader.reads(/^mark: .*\(Has a comment/)
     await page.locator('.cm-thread').first().click()

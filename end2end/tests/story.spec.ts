@@ -193,6 +193,7 @@ test('a new team decides in three rounds, amends twice, and finds what holds tod
     await gus.finishList('Approve')
     await rita.open(design)
     await expect(card(rita.page, LENGTH)).toContainText(/Sam.*Done|Done.*Sam/s)
+    await expect(card(rita.page, LENGTH).locator('.nearby-changes')).toContainText('Only owners may ask.')
     await rita.answer(LENGTH, 'Not yet')
     await rita.type('Two weeks are enough.')
     await rita.press('Control+Enter', { moves: true })

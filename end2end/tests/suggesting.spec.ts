@@ -161,17 +161,21 @@ test('a reloaded page stays in suggesting mode', async ({ team }) => {
   expect(await exportedText(page)).toBe(TEXT)
 })
 
-test('a reviewer starts in suggesting mode and is warned before becoming an author', async ({ team }) => {
+test('a reviewer chooses to suggest, which the browser remembers, and is asked again before becoming an author', async ({ team }) => {
   const [ann, cy] = [team.restClient(team.addMember('Ann')), await team.signInAs('Cy')]
   await ann.send((await ann.createDesign('Ledger', TEXT)).proposal, cy.email)
+  await open(cy.page, team, 'write')
+  const question = cy.page.getByRole('region', { name: 'Suggest, or become an author?' })
+  await question.getByRole('link', { name: 'Suggest' }).click()
+  await saved(cy.page)
   await open(cy.page, team, 'write')
   await expect(bar(cy.page).getByRole('link', { name: 'Suggest' })).toHaveAttribute('aria-current', 'true')
   await replaceWords(cy.page, 'twice', 'once')
   await saved(cy.page)
   await chooseMode(cy.page, 'Edit')
-  await expect(cy.page.getByText('Writing makes you an author')).toBeVisible()
+  await expect(question).toBeVisible()
   await audit(cy.page)
-  await cy.page.getByRole('button', { name: 'Write anyway' }).click()
+  await cy.page.getByRole('button', { name: 'Become an author' }).click()
   // Their own suggestion now appears as it does for everyone, and typing edits the text.
   await expect(editor(cy.page).locator('ins')).toHaveText('once')
   await cy.page.locator('.cm-content[contenteditable="true"]').click()

@@ -57,6 +57,8 @@ test('deletions and ticks that cross a colleague’s edits are put right, or sho
   }
 
   await cross('not ', async () => {
+    // A line shows its box while the caret is elsewhere.
+    await selectWords(bo.page, 'Queue')
     for (const { page } of [ann, bo]) await page.getByRole('checkbox', { name: 'Ship' }).click()
     await selectWords(bo.page, 'Cache')
     await bo.page.keyboard.press('Alt+ArrowDown')

@@ -17,8 +17,8 @@ fn every_editor_event_deserialises() {
         r#"{"paused":{}}"#.to_owned(),
         r#"{"edited":{}}"#.to_owned(),
         r#"{"scrolled":{"offset":12}}"#.to_owned(),
-        r#"{"changes":{"uncovered":[2,5]}}"#.to_owned(),
-        r#"{"unseen":{"changes":[[2,"Goals"]]}}"#.to_owned(),
+        r#"{"changes":{"changes":[{"number":2,"heading":"Goals","key":"a1","blocks":{"old":[],"new":[[2,5]]}}]}}"#.to_owned(),
+        r#"{"seen":{"keys":["a1"]}}"#.to_owned(),
         r#"{"heading":{"anchor":"goals"}}"#.to_owned(),
     ] {
         assert!(serde_json::from_str::<TextEvent>(&json).is_ok(), "{json}");

@@ -17,8 +17,6 @@ let path = "";
 let known: { visitor: Visitor; review: Review } | null = null;
 /** The steps as they were last shown. */
 let shown: Step[] = [];
-/** The folds that were opened once, and that the visitor may close again. */
-const unfolded = new WeakSet<Element>();
 let hints: Closable | null = null;
 let [isLoading, isStale, isVisitorKnown] = [false, false, false];
 
@@ -98,17 +96,6 @@ function render(): void {
   announceTicks(steps);
   shown = steps;
   card.show(steps, !isOnDesign(visit));
-  if (isOnDesign(visit) && steps[0]?.state === "current") unfoldSummary();
-}
-
-/** A visitor has not really read the first revision, so the comparison must say what the design is about. */
-function unfoldSummary(): void {
-  const headings = [...document.querySelectorAll(".diff details.same > h2")];
-  const fold = headings.find(({ textContent }) => textContent?.startsWith("Summary"))?.closest("details");
-  if (!fold || unfolded.has(fold)) return;
-  unfolded.add(fold);
-  // The title's fold would otherwise still name the Summary as hidden.
-  for (let one: Element | null = fold; one instanceof HTMLDetailsElement; one = one.previousElementSibling) one.open = true;
 }
 
 function noteWhy(): void {

@@ -28,9 +28,13 @@ pub fn DiffBody(
     view: DiffMode,
     /// The element that contains the diff.
     body: NodeRef<Div>,
+    /// Whether the unchanged sections before the first change start unfolded.
+    #[prop(optional)]
+    shows_start: bool,
 ) -> impl IntoView {
     let Comparison { html, places, titles, sections, .. } = comparison;
     let same = if sections.is_empty() { "The texts are the same." } else { "The texts look the same. Only their source differs." };
+    let html = if shows_start { unfold_start(&html.inner()).into() } else { html.inner() };
     let class = match view {
         DiffMode::Source => "diff diff-source",
         DiffMode::Rendered if places > LONG_DIFF_CHANGES => "diff prose long translate",
@@ -39,9 +43,15 @@ pub fn DiffBody(
     view! {
         {titles.map(|(from, to)| view! { <p class="diff-title">"Title: " <del>{spell_out(&from)}</del> " " <ins>{spell_out(&to)}</ins></p> })}
         {(places == 0).then(|| view! { <p class="diff-same muted">{same}</p> })}
-        <div class=class tabindex="0" role="group" aria-label="What changed" node_ref=body inner_html=html.inner()></div>
+        <div class=class tabindex="0" role="group" aria-label="What changed" node_ref=body inner_html=html></div>
     }
     .into_any()
+}
+
+fn unfold_start(html: &str) -> String {
+    const FOLD: &str = "<details class=\"same\">";
+    let leading = html.split_inclusive("</details>\n").take_while(|part| part.starts_with(FOLD)).count();
+    html.replacen(FOLD, "<details class=\"same\" open>", leading)
 }
 
 /// "3 of 12", with buttons and the keys n and p.

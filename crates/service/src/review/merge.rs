@@ -93,7 +93,7 @@ impl Service {
         let mut risks = self.list_risks(self.proposal_context(proposal).await?.design, None).await?;
         risks.retain(|risk| ids.contains(&risk.id));
         if ids.iter().any(|id| risks.iter().all(|risk| risk.id != *id)) {
-            return Err(Error::invalid("retire", "One of these is no risk of this design."));
+            return Err(Error::not_found("risk"));
         }
         Ok(risks)
     }

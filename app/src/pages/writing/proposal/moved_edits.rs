@@ -1,5 +1,7 @@
 //! A merge can leave later edits out. Their writer's page follows them to the new proposal, and says why.
 
+use std::time::Duration;
+
 use leptos::prelude::*;
 use leptos_router::NavigateOptions;
 use leptos_router::hooks::use_navigate;
@@ -24,7 +26,9 @@ pub(super) fn MovedEdits() -> impl IntoView {
         let is_saved = ctx.save_state.read_untracked().as_ref().is_none_or(|saving| saving.pending == 0);
         if let Some(link) = link.as_ref().filter(|_| is_saved && !merging.get_untracked() && ctx.view.get_untracked() == PageView::Edit) {
             toasts.show("The revision was merged. Your later edits are here, in a new proposal.");
-            navigate(link, NavigateOptions::default());
+            // The merge has woken other effects, which must run before their page is disposed.
+            let (navigate, link) = (navigate.clone(), link.clone());
+            set_timeout(move || navigate(&link, NavigateOptions::default()), Duration::ZERO);
         }
     };
     Effect::watch(move || link.get(), follow, false);

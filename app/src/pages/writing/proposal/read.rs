@@ -96,7 +96,8 @@ fn PlainText(text: RenderedText, to: ComparisonSide) -> impl IntoView {
 /// New text can be commented on if it is the live text or a revision, and deleted text if the old side has a number.
 #[component]
 fn ComparedText(comparison: Comparison, reading: Reading) -> impl IntoView {
-    let margin = expect_context::<ProposalPageContext>().margin;
+    let ctx = expect_context::<ProposalPageContext>();
+    let margin = ctx.margin;
     let Reading { from, to, view } = reading;
     let (mount_point, body) = (MountPoint::beside(&margin, ThreadedText { from, to }), NodeRef::<Div>::new());
     let within = ShownTexts { seq: comparison.seq, old: comparison.old };
@@ -112,5 +113,7 @@ fn ComparedText(comparison: Comparison, reading: Reading) -> impl IntoView {
             mount_point.showing(within).mount(|on_event| editor::mount_reader(&body, r#"{"compared":true}"#, on_event), handle_event);
         });
     });
-    view! { <DiffBody comparison view body/> }.into_any()
+    // The sample's visitor has not really read revision 1, and needs the design's summary.
+    let is_sample = ctx.me.with_value(|me| me.sample.as_ref().is_some_and(|sample| sample.team == ctx.team.get_value()));
+    view! { <DiffBody comparison view body shows_start=is_sample && ctx.is_design.get_untracked()/> }.into_any()
 }

@@ -110,7 +110,17 @@ impl StepFacts {
     fn reviewers(&self) -> Vec<Person> {
         let is_final = !self.is_edited && !self.is_outdated && self.conflicts == 0;
         let answered = self.objections().filter(|given| is_final && given.can_review && self.is_met(given));
-        self.awaited.iter().chain(answered.map(|given| &given.submitted.by)).cloned().chain(self.invited_reviewers()).collect()
+        // Nobody waits for an author's approval, but only that author can lift their own request for changes.
+        let of_authors = self.current().filter(|given| {
+            let is_earlier = given.submitted.verdict == Verdict::RequestChanges && given.submitted.revision < self.revision;
+            is_earlier && given.can_review && self.obstacle == Some(Obstacle::Objection) && self.authors.contains(&given.submitted.by)
+        });
+        self.awaited
+            .iter()
+            .chain(answered.chain(of_authors).map(|given| &given.submitted.by))
+            .cloned()
+            .chain(self.invited_reviewers())
+            .collect()
     }
 
     fn is_blocked_by_a_turn(&self) -> bool {

@@ -86,6 +86,8 @@ async fn a_row_says_what_was_decided_or_is_awaited_and_each_status_has_one_filte
     one_of_each(&world).await;
     let by_number = ListQuery { sort: Some(Sort::Number), ..ListQuery::default() };
     let listing = browse(&world, &world.vi, by_number.clone()).await;
+    let decided = "select to_char(at at time zone 'UTC', 'FMDD FMMonth YYYY') from decisions where version = 2";
+    let amended_on: String = sqlx::query_scalar(decided).fetch_one(&world.db).await.unwrap();
     assert_eq!(
         listing.page.items.iter().rev().map(second_line).collect::<Vec<_>>(),
         [
@@ -98,7 +100,7 @@ async fn a_row_says_what_was_decided_or_is_awaited_and_each_status_has_one_filte
             "Superseded by D-8, Ledger",
             "Two tables.",
             "Three tables. | 1 proposal in review",
-            "Four tables. | Amended once.",
+            &format!("Amended on {amended_on}: Less."),
         ]
     );
     let expected: [&[i32]; 6] = [&[1], &[9, 3, 2], &[4], &[10, 9, 8], &[6, 5], &[7]];

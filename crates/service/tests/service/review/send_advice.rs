@@ -1,8 +1,10 @@
 //! What Send knows before a revision is made.
 
-use api::designs::CreateProposal;
+use api::designs::{AddOwner, CreateProposal};
 use api::proposals::{GetSendAdvice, MergeProposal, RemoveLeftovers};
+use api::teams::SetPolicy;
 use api::threads::ResolveThread;
+use model::policy::Policy;
 use model::thread::Kind;
 use sqlx::PgPool;
 use testkit::world::{SLUG, TEXT, World};
@@ -39,4 +41,20 @@ async fn an_amendment_is_offered_whoever_blocked_on_the_words_that_it_changes(db
     world.write(&world.ada, proposal, &TEXT.replace("twice", "once")).await;
     let advice = world.service.call(&world.ada, GetSendAdvice { proposal }).await.unwrap();
     assert_eq!(advice.objectors.iter().map(|(person, _)| person.name.as_str()).collect::<Vec<_>>(), ["Bo"]);
+}
+
+#[testkit::test]
+async fn the_owners_are_named_without_being_asked_yet(db: PgPool) {
+    let world = World::new(db).await;
+    let proposal = world.draft_proposal().await;
+    world.service.call(&world.di, SetPolicy { team: SLUG.into(), policy: Policy { owners: true, ..Policy::default() } }).await.unwrap();
+    world
+        .service
+        .call(&world.di, AddOwner { team: SLUG.into(), number: 1, heading: "Storage".into(), who: world.cy.email.clone() })
+        .await
+        .unwrap();
+    let advice = world.service.call(&world.ada, GetSendAdvice { proposal }).await.unwrap();
+    assert_eq!(advice.owners.iter().map(|person| person.name.as_str()).collect::<Vec<_>>(), ["Cy"]);
+    let stored = "select (select count(*) from revisions) + (select count(*) from asked)";
+    assert_eq!(sqlx::query_scalar::<_, i64>(stored).fetch_one(&world.db).await.unwrap(), 0);
 }

@@ -143,7 +143,12 @@ async fn a_moved_design_takes_along_what_holds(db: PgPool) {
     world.service.call(&world.di, MoveDesign { team: SLUG.into(), number: 1, to: "elsewhere".into() }).await.unwrap();
     let moved = world.service.call(&world.di, GetStanding { team: "elsewhere".into(), number: 1 }).await.unwrap();
     let summary = moved.first.unwrap().summary;
-    assert!(summary.starts_with("We write twice.\nAmended on ") && summary.contains("A batch came late."), "{summary}");
+    assert!(
+        summary.starts_with("Amended on ")
+            && summary.ends_with("\nEarlier summary: We write twice.")
+            && summary.contains("A batch came late."),
+        "{summary}"
+    );
     assert_eq!(moved.risks.iter().map(|risk| risk.words.as_str()).collect::<Vec<_>>(), ["Nobody knows Rust", "Reads get slower"]);
     assert!(world.service.audit_verify(None, None).await.unwrap().iter().all(|report| report.error.is_none()));
 }
@@ -159,7 +164,7 @@ async fn a_move_keeps_the_newest_amendments_when_not_all_fit(db: PgPool) {
     world.service.call(&world.di, MoveDesign { team: SLUG.into(), number: 1, to: "elsewhere".into() }).await.unwrap();
     let moved = world.service.call(&world.di, GetStanding { team: "elsewhere".into(), number: 1 }).await.unwrap();
     let summary = moved.first.unwrap().summary;
-    assert!(summary.starts_with("Wait 200 ms.") && summary.ends_with("Wait 500 ms.") && !summary.contains("300 ms"), "{summary}");
+    assert!(summary.contains("Wait 500 ms.\nEarlier summary: Wait 200 ms.") && !summary.contains("300 ms"), "{summary}");
     assert!(summary.chars().count() <= MAX_SUMMARY);
 }
 
