@@ -76,6 +76,9 @@ extern "C" {
     #[wasm_bindgen(method)]
     pub fn text(this: &Mounted) -> String;
 
+    #[wasm_bindgen(method, js_name = lastKeys)]
+    pub fn last_keys(this: &Mounted) -> Option<String>;
+
     #[wasm_bindgen(method, js_name = changes)]
     fn begin_changes(this: &Mounted) -> Promise;
 

@@ -3,7 +3,7 @@ import { readdirSync, statSync } from 'node:fs'
 import type { Page } from '@playwright/test'
 import { mergeDialog } from '../fixtures/merge.ts'
 import { button } from '../fixtures/points.ts'
-import { act, bar, editor, hydrated, saved } from '../fixtures/proposal.ts'
+import { act, bar, editor, hydrated, saved, writable } from '../fixtures/proposal.ts'
 import { expect } from '../fixtures/quorum.ts'
 import { test } from '../fixtures/sample.ts'
 import { openShare } from '../fixtures/share.ts'
@@ -29,17 +29,15 @@ test('the second round, still and moving', async ({ sample: { page } }) => {
   await expect(page.locator('.point-diff')).toHaveCount(3)
   await takeStill(page, 'second-round')
 
-  const [film, review] = [new Film(page, 'review'), page.getByRole('region', { name: 'Your review' })]
+  const [film, review] = [new Film(page, 'review'), page.getByRole('region', { name: 'Your verdict' })]
   await film.hold(2500)
   for (let checked = 1; checked <= 3; checked++) {
     await film.click(satisfied)
-    await expect(page.locator('.point-line')).toHaveCount(checked)
-    await film.hold(checked < 3 ? 1800 : 600)
+    await expect(page.locator('.thread .point-line')).toHaveCount(checked)
+    await film.hold(1800)
   }
-  for (const target of [button(bar(page), 'Finish review'), review.getByRole('radio', { name: /^Approve/ }), button(review, 'Approve')]) {
-    await film.click(target)
-    await film.hold(600)
-  }
+  await film.click(button(review, 'Approve'))
+  await film.hold(600)
   await film.click(button(bar(page), 'Merge'))
   await expect(mergeDialog(page).getByLabel('What was decided, and why?')).not.toHaveValue('')
   await film.hold(1800)
@@ -55,6 +53,7 @@ test('the second round, still and moving', async ({ sample: { page } }) => {
 
 test('a draft with a table, and Share', async ({ sample: { page } }) => {
   await open(page, `${DESIGNS}/3/write`, 700)
+  await writable(page)
   await saved(page)
   await expect(button(page, 'Decided before')).toBeVisible()
   await editor(page)

@@ -384,7 +384,7 @@ async function showChecks (page: Page): Promise<void> {
 }
 
 /** Presses Tab until the element has the focus. */
-async function tabTo (page: Page, role: 'button' | 'radio' | 'searchbox' | 'textbox', name: string | RegExp): Promise<void> {
+async function tabTo (page: Page, role: 'button' | 'radio' | 'combobox' | 'textbox', name: string | RegExp): Promise<void> {
   const wanted = page.getByRole(role, { name, exact: typeof name === 'string' })
   for (let presses = 0; presses < 250; presses++) {
     const there = await wanted.evaluateAll((elements) => elements.some((element) => element === document.activeElement))

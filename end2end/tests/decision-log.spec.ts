@@ -46,13 +46,13 @@ test('a new team is in its creator’s time zone, which an admin can change', as
   const { page } = operator
   await moveToTokyo(operator)
   await startSession(operator.context, team.url, 'operator@example.org')
-  await page.goto('/operator/teams')
+  await page.goto('/')
   await hydrated(page)
-  await page.getByRole('button', { name: 'New team' }).click()
+  await page.getByRole('link', { name: 'New team', exact: true }).click()
   await page.getByLabel('Team name').fill('Far east')
   await page.getByLabel('Name in URLs').fill(`${team.slug}-east`)
   await page.getByRole('button', { name: 'Create team' }).click()
-  await expect(page.getByText('Team created.')).toBeVisible()
+  await page.waitForURL(`/teams/${team.slug}-east`)
 
   await page.goto(`/teams/${team.slug}-east/settings/time-zone`)
   await hydrated(page)

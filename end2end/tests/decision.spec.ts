@@ -39,7 +39,11 @@ test('a design is decided with risks and amended twice, and a newcomer learns wh
     await act(page, 'Merge')
     await sortPoints(page)
     await mergeAmidChanges(page, start, asFay)
-    await expect(decision(page).getByRole('listitem')).toContainText([`${SIZE}Raised by Fay, accepted by Ann`, DISK, 'Fay · by 12 June 2099'])
+    await expect(decision(page).getByRole('listitem')).toContainText([
+      `${SIZE}Raised by Fay, accepted by Ann`,
+      DISK,
+      'Fay · by 12 June 2099',
+    ])
   })
 
   await test.step('the follow-up reaches its person’s home and is ticked off on the design', async () => {
@@ -55,7 +59,10 @@ test('a design is decided with risks and amended twice, and a newcomer learns wh
 
   await test.step('after amendments by REST the newest leads, until an editor confirms the summary', async () => {
     await api.merge(await propose(api, reviewer, ['Keep keys for seven days', WEEKEND], ['three days', 'seven days']), 1)
-    await api.merge(await propose(api, reviewer, ['Limit entries to 64 KB', 'One entry had 40 MB.'], ['the entries', 'entries of 64 KB']), 1)
+    await api.merge(
+      await propose(api, reviewer, ['Limit entries to 64 KB', 'One entry had 40 MB.'], ['the entries', 'entries of 64 KB']),
+      1,
+    )
     await page.reload()
     await hydrated(page)
     await expect(decision(page)).toContainText(new RegExp(`One entry had 40 MB.*${SUMMARY}`))

@@ -133,7 +133,9 @@ test('a new team decides in three rounds, amends twice, and finds what holds tod
     await sam.click(bar(sam.page).getByRole('link', { name: 'Edit', exact: true }), { moves: true })
     await expect(editor(sam.page)).toContainText('We send one reminder.')
     await sam.clickAfter('one reminder')
-    await sam.page.keyboard.type('zz')
+    await sam.page.keyboard.type('c zz')
+    await expect(sam.page.locator('.author-notice')).toHaveAttribute('data-urgent')
+    await expect(sam.page.locator('#new-thread')).toHaveCount(0)
     await sam.click(button(sam.page, 'Become an author'))
     await sam.replace('one reminder', 'two reminders')
     await expect(editor(ada.page)).toContainText('We send two reminders')
@@ -212,22 +214,27 @@ test('a new team decides in three rounds, amends twice, and finds what holds tod
     await expect(card(rita.page, LENGTH).locator('.point-diff :is(del, ins)')).toHaveText(['twenty', 'fourteen'])
     await rita.answer(LENGTH, 'Satisfied')
     await rita.finishList('Approve')
+    await ada.takeStep('Merge')
+    await expect(ada.dialog).toContainText('Approved by Rita Reviewer. Gus Guard approved an earlier revision.')
     await gus.open(design)
     await gus.finishList('Approve')
   })
 
   await test.step('Ada merges while Sam writes, and his page follows his words', async () => {
-    await ada.takeStep('Merge')
     await ada.fill(ada.dialog.getByLabel('What was decided, and why?'), 'A trial lasts fourteen days.')
     await sam.replace('April', 'May')
     await expect(ada.dialog).toContainText('without')
-    await ada.merge('Merge revision 3 without it')
-    await sam.page.waitForURL(/\/proposals\/2\/write/)
-    await expect(editor(sam.page)).toContainText('We start in May.')
+    const typeUntilMoved = async (): Promise<void> => {
+      await sam.page.keyboard.type(' or so', { delay: 60 })
+      expect(sam.page.url()).toContain('/proposals/2/write')
+    }
+    await Promise.all([ada.merge('Merge revision 3 without it'), expect(typeUntilMoved).toPass({ intervals: [0], timeout: 60_000 })])
+    await expect(editor(sam.page)).toContainText('We start in May')
     expect(quorum.command('gate', `${team.slug}/D-1`)).toContain('Go on')
   })
 
   await test.step('Sam amends the number, asks who had fought for it, and rewrites the summary', async () => {
+    await sam.wheelToWords('fourteen')
     await sam.replace('fourteen', 'ten')
     await sam.takeStep('Send for review')
     await sam.use(button(sam.dialog, 'Ask Rita Reviewer'))

@@ -169,6 +169,10 @@ class Editor implements EditorHandle {
     return this.#shared.changes();
   }
 
+  lastKeys(): string | undefined {
+    return this.#shared.lastKeys();
+  }
+
   discard(): Promise<void> {
     return this.#shared.discard();
   }

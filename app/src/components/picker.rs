@@ -98,7 +98,10 @@ impl Picker {
             } else if let Some(error) = skipped {
                 return Err(error);
             }
-            self.remove(&choice);
+            // Reviewers stay listed until the whole request has gone out.
+            if self.review.is_none() {
+                self.remove(&choice);
+            }
         }
         Ok(())
     }

@@ -110,7 +110,7 @@ fn first_decision(FirstDecision { summary, approvers, imported, at }: &FirstDeci
 }
 
 fn summarised(label: &str, Summary { words, version, by, at }: &Summary, detail: Detail) -> String {
-    detail.said(&format!("{label}, as of version {version} on {}. {by} wrote it, and no approval covers it", day(at)), words)
+    detail.said(&format!("{label}, as of version {version} on {}, written by {by}. No approval covers it", day(at)), words)
 }
 
 fn refused(Refusal { closed_as, reason, by, imported, at, .. }: &Refusal, detail: Detail) -> String {

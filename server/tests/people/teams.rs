@@ -87,7 +87,7 @@ async fn an_operator_creates_teams_and_suspends_accounts(db: PgPool) {
     let server = Server::start(db).await;
     let (operator, bob) = (server.create_account("operator").await, server.create_account("bob").await);
     server.make_operator(&operator).await;
-    operator.rpc("teams/create", &[("slug", "platform"), ("name", "Platform")]).await.assert_ok();
+    operator.rpc("teams/create", &[("slug", ""), ("name", "Platform")]).await.assert_ok();
     let team: Team = operator.rpc("teams/get", &[("team", "platform")]).await.json();
     assert_eq!((team.name.as_str(), team.role), ("Platform", Role::Admin));
     assert_eq!(operator.rpc("teams/create", &[("slug", "platform"), ("name", "Again")]).await.status, 422);

@@ -86,7 +86,7 @@ async fn an_amended_design_is_read_with_all_that_holds_and_why(db: PgPool) {
     world.ada.post(&format!("/proposals/{id}/merge"), json!({ "revision": 1, "current_summary": "Keys last ten days." })).await.assert_ok();
     assert!(world.design("1/standing").await["current_summary"].to_string().contains("Keys last ten days."));
     let read = mcp::call(&world.server, &world.reader.token, "read", json!({ "name": "D-1" })).await.unwrap();
-    assert_in_order(&read, &["Current summary, as of version 3", "ada wrote it, and no approval covers it", "> Keys last ten days."]);
+    assert_in_order(&read, &["Current summary, as of version 3", "written by ada", "No approval covers it", "> Keys last ten days."]);
     assert!(read.contains(founding) && read.starts_with(&laptop.run_apart(&["show", "D-1"]).await.1), "{read}");
 }
 

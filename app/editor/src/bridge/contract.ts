@@ -202,6 +202,8 @@ export interface EditorHandle extends ReaderHandle {
   text(): string;
   /** Returns what the server lacks as one Yjs update in base64: this device's changes from all of the account's browser tabs, and refused suggestions. */
   changes(): Promise<string>;
+  /** Returns only the unacknowledged edits, without anybody else's deletions. Undefined unless all were typed in this page while online. */
+  lastKeys(): string | undefined;
   /** Discards those changes, here and in the offline copy. Call only after the user confirms, and remount afterwards. */
   discard(): Promise<void>;
 }

@@ -86,6 +86,7 @@ export function deferredEditor(load: LoadHandle<EditorHandle>, host: Host): Edit
     goTo: (offset) => deferred.call((handle) => handle.goTo(offset)),
     text: () => deferred.handle?.text() ?? "",
     changes: () => new Promise((resolve, reject) => deferred.call((handle) => void handle.changes().then(resolve, reject))),
+    lastKeys: () => deferred.handle?.lastKeys(),
     discard: () => new Promise((resolve, reject) => deferred.call((handle) => void handle.discard().then(resolve, reject))),
   };
 }

@@ -8,6 +8,8 @@ interface Entry {
   frame: number | null;
   /** When it was made, in ms. */
   at: number;
+  /** The Yjs update, if it was typed in this page while online. */
+  update: Uint8Array | undefined;
 }
 
 export class AckLedger {
@@ -15,8 +17,8 @@ export class AckLedger {
   #frames = 0;
 
   /** Adds a change that was just made or loaded from the offline copy. */
-  add(id: string, at: number): void {
-    this.#entries.set(id, { frame: null, at });
+  add(id: string, at: number, update?: Uint8Array): void {
+    this.#entries.set(id, { frame: null, at, update });
   }
 
   /** Records an outgoing frame with these changes and returns its number. */
@@ -53,6 +55,11 @@ export class AckLedger {
   /** Every unacknowledged change, oldest first. */
   get ids(): string[] {
     return [...this.#entries.keys()];
+  }
+
+  /** The updates that were added with their changes. */
+  get updates(): Uint8Array[] {
+    return [...this.#entries.values()].flatMap(({ update }) => (update ? [update] : []));
   }
 
   has(id: string): boolean {

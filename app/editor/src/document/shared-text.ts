@@ -158,6 +158,11 @@ export class SharedText {
     return toBase64(Y.mergeUpdates([missing, suggested]));
   }
 
+  lastKeys(): string | undefined {
+    const { updates } = this.#ledger;
+    return updates.length > 0 && updates.length === this.#pending ? toBase64(Y.mergeUpdates(updates)) : undefined;
+  }
+
   /** The local text with stuck suggestions applied. */
   get fullText(): string {
     return this.#withSuggestions().getText("content").toString();
@@ -255,7 +260,7 @@ export class SharedText {
   readonly #onDocUpdate = (update: Uint8Array, origin: unknown): void => {
     if (origin === this.#connection || origin === this.#copy) return;
     const id = this.#copy.nextId();
-    this.#ledger.add(id, Date.now());
+    this.#ledger.add(id, Date.now(), this.#connection?.link === "open" && this.#connection.synced ? update : undefined);
     this.#unflushed.push({ id, update });
     this.#flushTimer ??= setTimeout(this.#flush, FLUSH_DELAY_MS);
     clearTimeout(this.#typingTimer);

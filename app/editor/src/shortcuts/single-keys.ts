@@ -3,7 +3,7 @@
 /** Where keys are text input. A just-closed dialog's field keeps focus until the next frame. */
 const TEXT_INPUT = ":is(input, textarea, select, [contenteditable=true]):not(dialog:not([open]) *)";
 /** What has the keys for as long as it is open, even while the focus is on the button that opened it. */
-const LAYER = "dialog[open], :is(.menu, .popover):popover-open";
+const LAYER = "dialog[open], .author-notice, :is(.menu, .popover):popover-open";
 /** Letters that follow each other within this time are one run of typing. */
 const TYPING_MS = 1_000;
 
@@ -27,7 +27,7 @@ function awaitsCaret(): boolean {
   return isPromised && document.querySelector(".editor-place:not(:has(.cm-content[aria-busy=false]))") !== null;
 }
 
-/** Keeps the rest of a sentence from acting as shortcuts when somebody else's act removes the field that the user is typing in. */
+/** Keeps the rest of a sentence from acting as shortcuts when somebody else's act removes or locks the field that the user is typing in. */
 export function watchTyping(): void {
   let field: Element | null = null;
   const stop = (): void => {
@@ -36,14 +36,23 @@ export function watchTyping(): void {
   const onKey = (event: KeyboardEvent): void => {
     if (/^(Enter|Escape|Tab)$/.test(event.key)) return stop();
     if (!isCharacter(event)) return;
+    pointToAuthorNotice(event);
     if (isField(event.target)) field = event.target as Element;
-    else if (field?.checkVisibility() !== false || event.timeStamp - typedAt > TYPING_MS) return stop();
+    else if (!field || (field.checkVisibility() && isField(field)) || event.timeStamp - typedAt > TYPING_MS) return stop();
     // A space would scroll the page, or press the button that has got the focus.
     else event.preventDefault();
     typedAt = event.timeStamp;
   };
   addEventListener("keydown", onKey, { capture: true });
   addEventListener("pointerdown", stop, { capture: true });
+}
+
+/** The text takes no keys until its question is answered, and a typist may not have seen the question. */
+function pointToAuthorNotice(event: KeyboardEvent): void {
+  if (!(event.target instanceof Element) || !event.target.matches(".cm-content[contenteditable=false]")) return;
+  const notice = document.querySelector(".author-notice");
+  if (notice) event.preventDefault();
+  notice?.toggleAttribute("data-urgent", true);
 }
 
 function isCharacter(event: KeyboardEvent): boolean {

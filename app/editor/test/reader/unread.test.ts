@@ -7,7 +7,9 @@ import { shownPart, stillUnread } from "../../src/reader/unread.ts";
 /** A block of 2,000 px, in a window of 800 px that was at these offsets at each look. */
 function isSeen(offsets: number[]): boolean {
   const parts = offsets.map((at) => shownPart({ top: -at, bottom: 2000 - at }, { top: 0, bottom: 800 }));
-  return parts.slice(1).reduce((unread, now, before) => stillUnread(unread, parts[before] ?? now, now), [{ top: 0, bottom: 1 }]).length === 0;
+  return (
+    parts.slice(1).reduce((unread, now, before) => stillUnread(unread, parts[before] ?? now, now), [{ top: 0, bottom: 1 }]).length === 0
+  );
 }
 
 test("a tall block is seen once all of it has stayed on the screen, in any order", () => {

@@ -36,7 +36,7 @@ pub(super) fn PeopleList(panel: Panel, picker: Picker) -> impl IntoView {
         person_row(person, label, (role, remove).into_any())
     };
     let invitation_row = move |Invitee { invitation, email, role }| {
-        let name = email.unwrap_or_else(|| "Somebody new".into());
+        let name = email.unwrap_or_else(|| "An invited person".into());
         let send = move |()| {
             uninvite.send(&RemoveInvitee { team: team.get_value(), number, invitation });
             focus_first(LIST);

@@ -14,7 +14,7 @@ use crate::rest::{Answer, ToSchema};
 pub mod answers;
 
 operations! {
-    /// Creates a team with the caller as its admin, and returns its slug. Operator only.
+    /// Creates a team with the caller as its admin, and returns its slug. An empty slug is made from the name. Operator only.
     CreateTeam { slug: String, name: String, #[serde(default)] time_zone: String } -> String, rpc: "/rpc/teams/create";
 
     /// Returns a team's settings and the caller's role in it.

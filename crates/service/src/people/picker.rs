@@ -3,7 +3,7 @@
 use api::sharing::FindPeople;
 use async_trait::async_trait;
 use model::account::Caller;
-use model::picker::{Choice, FoundPeople};
+use model::picker::{Addressee, Choice, FoundPeople};
 use model::role::Permission;
 use render::search::fold::fold;
 
@@ -48,8 +48,12 @@ impl Handle<FindPeople> for Service {
         let keys: Vec<String> = entries.iter().flat_map(|entry| names_in(entry)).map(|name| fold(&name)).collect();
         let named = db::directory::search(&self.db, scope, &keys, None, MAX_MEMBERS).await?;
         let (mut found, mut left) = (FoundPeople::default(), Vec::new());
-        let identify =
-            |entry: &str| names_in(entry).iter().map(|name| directory.identify(&named, name)).collect::<Result<Vec<Choice>, String>>();
+        let identify = |entry: &str| {
+            names_in(entry)
+                .iter()
+                .map(|name| directory.identify(&named, name).and_then(require_whole_domain))
+                .collect::<Result<Vec<Choice>, String>>()
+        };
         for entry in entries {
             match (is_finished || entry.ends_with(is_separator)).then(|| identify(&entry)) {
                 Some(Ok(choices)) => found.taken.extend(choices),
@@ -63,7 +67,10 @@ impl Handle<FindPeople> for Service {
         let last = left.pop().unwrap_or_default();
         left.concat().trim_start().clone_into(&mut found.before_last);
         // A row must not stand for an entry of several addresses, because choosing it would drop the others.
-        if let [name] = names_in(&last).as_slice() {
+        // A list would hide what is wrong with the earlier entries.
+        if let [name] = names_in(&last).as_slice()
+            && (left.is_empty() || !is_finished)
+        {
             let members = db::directory::search(&self.db, scope, &[fold(name)], Some(&fold(name)), MAX_MEMBERS).await?;
             found.options = directory.offer(&members, name).into_iter().take(MAX_OPTIONS).collect();
             // Half an address is no mistake yet.
@@ -100,4 +107,14 @@ fn words_of(entry: &str) -> &str {
 fn names_in(entry: &str) -> Vec<String> {
     let name = || vec![words_of(entry).split_whitespace().collect::<Vec<_>>().join(" ")];
     addresses::parse(entry).ok().filter(|emails| !emails.is_empty()).unwrap_or_else(name)
+}
+
+/// A comma for a dot cuts an address in two. An address such as `root@localhost` can still be chosen from the list.
+fn require_whole_domain(choice: Choice) -> Result<Choice, String> {
+    let has_dot = choice.address.rsplit('@').next().is_some_and(|domain| domain.contains('.'));
+    if has_dot || choice.who != Addressee::New {
+        Ok(choice)
+    } else {
+        Err(format!("“{}” lacks an ending such as .com.", choice.address))
+    }
 }

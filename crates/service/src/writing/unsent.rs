@@ -3,11 +3,12 @@
 //! They arrive as the Yjs update that the live text lacks. Only the resulting text is used, because the operations of one document must
 //! never enter another.
 
-use api::unsent::{CompareUnsent, ProposeUnsent, SuggestUnsent};
+use api::unsent::{CompareUnsent, MoveLastKeys, ProposeUnsent, SuggestUnsent};
 use async_trait::async_trait;
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use model::account::Caller;
+use model::anchor::utf16_len;
 use model::diff::{Comparison, DiffMode};
 use model::ids::{ProposalId, ThreadId};
 use model::picture::PictureMap;
@@ -59,6 +60,30 @@ impl Handle<ProposeUnsent> for Service {
         let draft = ProposalDraft { title: &from.title, why: &why(&from), changes: initial, pictures: PictureMap::new() };
         let OpenedProposal { number, conflicts, .. } = self.fork_proposal(grant, from.design, draft).await?;
         Ok(RecoveredProposal { number, clashes: conflicts })
+    }
+}
+
+#[async_trait]
+impl Handle<MoveLastKeys> for Service {
+    async fn handle(&self, caller: &Caller, MoveLastKeys { proposal, changes }: MoveLastKeys) -> Result<(i32, u32)> {
+        let grant = self.authorize_proposal(caller, proposal, Permission::Write).await?;
+        self.charge(caller, Cost::Analysis)?;
+        let nothing = || Error::conflict("nothing-moved", "No open proposal has the edits that these keys belong to.");
+        let (rest, number) = db::proposals::find_rest(&self.db, proposal, caller.account).await?.ok_or_else(nothing)?;
+        // The keys were typed into the text that the merge replaced with its last edit.
+        let seq = self.rooms.read(proposal).await?.seq - 1;
+        let was_replaced = db::checkpoints::is_replaced(&self.db, proposal, seq).await?;
+        let before = rooms::log::document_at(&mut *self.db.acquire().await?, proposal, seq).await?;
+        let (mut before, limits) = (before.filter(|_| was_replaced).ok_or_else(nothing)?, self.rooms.limits().clone());
+        let made = run_cpu(before.state_bound() + changes.len(), move || {
+            let update = BASE64_STANDARD.decode(changes).map_err(|_| PreviewError::Damaged)?;
+            let base = CommittedText { text: before.text()?, seq, state: before.encoded()?.into() };
+            unsent::preview(&base, &update, &limits).map(|edited| (base.text, edited.text))
+        });
+        let (base, edited) = made.await?.map_err(preview_error)?;
+        let end = end_of_change(&base, &edited);
+        self.require_editable(rest).await?;
+        self.merge_text(grant, rest, base, edited).await.map(|()| (number, end))
     }
 }
 
@@ -121,4 +146,12 @@ fn why(from: &ProposalPage) -> String {
         ProposalState::Closed => AFTER_CLOSING.into(),
         ProposalState::Draft | ProposalState::InReview => UNSAVED.into(),
     }
+}
+
+/// Returns the UTF-16 offset in `edited` at which its last difference from `text` ends.
+pub(super) fn end_of_change(text: &str, edited: &str) -> u32 {
+    let same = |(old, new): (char, char)| (old == new).then_some(old.len_utf8());
+    let start: usize = text.chars().zip(edited.chars()).map_while(same).sum();
+    let end: usize = text[start..].chars().rev().zip(edited[start..].chars().rev()).map_while(same).sum();
+    utf16_len(&edited[..edited.len() - end])
 }

@@ -310,6 +310,7 @@ pub static OPERATIONS: &[Entry] = &[
     Entry::of::<api::tokens::ListTokens>(),
     Entry::of::<api::tokens::RevokeToken>(),
     Entry::of::<api::unsent::CompareUnsent>(),
+    Entry::of::<api::unsent::MoveLastKeys>(),
     Entry::of::<api::unsent::ProposeUnsent>(),
     Entry::of::<api::unsent::SuggestUnsent>(),
     Entry::of::<api::why::ExplainPassages>(),

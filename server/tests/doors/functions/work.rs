@@ -293,6 +293,7 @@ fn unsent() -> Vec<Row> {
     vec![
         function("unsent/compare", Read, "shows places", changes),
         function("unsent/propose", Write, "conflict nothing-new", changes),
+        function("unsent/move", Write, "conflict nothing-moved", changes),
         function("unsent/suggest", Discuss, "conflict nothing-new", changes),
         function("fields/list", Read, "done", |ids| Body::Json(json!({ "team": ids.slug }))),
         function("fields/keep", Read, "done", |ids| Body::Json(json!({ "team": ids.slug, "field": "why", "text": "" })))

@@ -3,15 +3,18 @@
 use api::operator::{AddTeamAdmin, ListAllTeams};
 use api::teams::CreateTeam;
 use leptos::prelude::*;
+use leptos_router::hooks::use_location;
 use model::instance::TeamSummary;
+use model::page::DIALOG_PARAMETER;
 use model::sentence::format_bytes;
 
 use super::count;
 use crate::backend;
 use crate::components::{
-    Badge, CallForm, Field, FormDialog, FormError, Prompt, Refetchable, SettingGroup, SettingItem, Tone, field_errors, item_list,
+    Badge, Call, CallForm, Field, FormDialog, FormError, Prompt, Refetchable, SettingGroup, SettingItem, Tone, field_errors, item_list,
     section_view,
 };
+use crate::pages::signing_in::auth::hard_navigate;
 
 pub fn section() -> AnyView {
     section_view(|| backend::call(ListAllTeams {}), render)
@@ -52,14 +55,21 @@ fn row(team: TeamSummary, quota: u64, prompt: Prompt) -> AnyView {
 }
 
 fn team_form(prompt: Prompt) -> AnyView {
-    let call = prompt.call::<CreateTeam>("Team created.");
+    // Whoever came by the sidebar or the palette wants to work in the team.
+    let enters = use_location().query.with_untracked(|query| query.get_str(DIALOG_PARAMETER).is_some());
+    let call = if enters { Call::<CreateTeam>::new() } else { prompt.call("Team created.") };
+    Effect::new(move || {
+        if let Some(Ok(slug)) = call.value().get().filter(|_| enters) {
+            hard_navigate(&format!("/teams/{slug}"));
+        }
+    });
     let problem = field_errors(move || call.value().get(), &["name", "slug"]);
     view! {
         <CallForm to=call class="stack">
             <p>"You become its first admin."</p>
             <FormError problem=problem("")/>
             <Field name="name" label="Team name" problem=problem("name")/>
-            <Field name="slug" label="Name in URLs" hint="Lower-case letters, digits and hyphens." maxlength=39 problem=problem("slug")/>
+            <Field name="slug" label="Name in URLs" optional=true hint="Lower-case letters, digits and hyphens." maxlength=39 problem=problem("slug")/>
             <input type="hidden" name="time_zone" data-browser-zone=""/>
             {prompt.buttons("Create team", false, call.pending())}
         </CallForm>

@@ -127,7 +127,7 @@ pub(crate) fn MergeDialog() -> impl IntoView {
     view! {
         <Dialog open wide=true title=Signal::derive(move || format!("Merge revision {}", ctx.newest_revision()))>
             <form class="stack merge-form" on:submit=submit on:keydown=on_key>
-                <p class="muted small">{move || board.value().get().and_then(Result::ok).map(|board| who_answered(&board))}</p>
+                <p class="muted small">{move || board.value().get().and_then(Result::ok).map(|board| who_answered(&board, ctx.newest_revision()))}</p>
                 {move || gate.get().filter(needs_attention).map(|gate| view! { <GatePanel gate/> })}
                 <SummaryField summary=form.summary is_first/>
                 <Show when=move || choices.value().with(Option::is_none)><Skeleton/></Show>
@@ -180,12 +180,19 @@ fn on_key(event: KeyboardEvent) {
 }
 
 /// Returns "Approved by Jonas and Fay. Tomas was asked and has not answered."
-fn who_answered(board: &ReviewBoard) -> String {
+fn who_answered(board: &ReviewBoard, revision: i32) -> String {
     let approvals = board.reviews.iter().rev().filter(|review| review.verdict == Verdict::Approve && !review.author);
-    let approvers = list_names(approvals.filter(|review| review.standing == ReviewStatus::Stands).map(|review| &review.by));
+    let standing = approvals.filter(|review| review.standing == ReviewStatus::Stands);
+    let [approvers, earlier] = [true, false]
+        .map(|is_newest| list_names(standing.clone().filter(|review| (review.revision == revision) == is_newest).map(|review| &review.by)));
     let silent: Vec<&Person> =
         board.reviewers.iter().filter(|reviewer| reviewer.awaited && reviewer.verdict.is_none()).map(|reviewer| &reviewer.person).collect();
-    let approved = if approvers.is_empty() { "Nobody has approved.".to_owned() } else { format!("Approved by {approvers}.") };
+    let approved = match (approvers.is_empty(), earlier.is_empty()) {
+        (true, true) => "Nobody has approved.".to_owned(),
+        (true, false) => format!("{earlier} approved an earlier revision."),
+        (false, true) => format!("Approved by {approvers}."),
+        (false, false) => format!("Approved by {approvers}. {earlier} approved an earlier revision."),
+    };
     match silent.len() {
         0 => approved,
         1 => format!("{approved} {} was asked and has not answered.", list_names(silent)),

@@ -13,25 +13,37 @@ use super::dialogs::Dialogs;
 use crate::components::{Notice, Toasts};
 use crate::pages::links;
 
+/// Takes the new proposal's number, and the caret's offset there.
+fn link_to(ctx: &ProposalPageContext, (number, at): (i32, u32)) -> String {
+    links::proposal(&ctx.team.get_value(), ctx.page.with_untracked(|page| page.design_number), number, &format!("write#at={at}"))
+}
+
+/// Returns the function that takes the writer to the new proposal.
+pub(super) fn use_follow() -> impl Fn((i32, u32)) + Clone {
+    let (ctx, toasts, navigate) = (expect_context::<ProposalPageContext>(), expect_context::<Toasts>(), use_navigate());
+    move |moved| {
+        if ctx.team.is_disposed() {
+            return;
+        }
+        toasts.show("The revision was merged. Your later edits are here, in a new proposal.");
+        // The merge has woken other effects, which must run before their page is disposed.
+        let (navigate, link) = (navigate.clone(), link_to(&ctx, moved));
+        set_timeout(move || navigate(&link, NavigateOptions::default()), Duration::ZERO);
+    }
+}
+
 #[component]
 pub(super) fn MovedEdits() -> impl IntoView {
-    let (ctx, merging, navigate) = (expect_context::<ProposalPageContext>(), expect_context::<Dialogs>().merging, use_navigate());
-    let (design, toasts) = (ctx.page.with_untracked(|page| page.design_number), expect_context::<Toasts>());
-    let link = Memo::new(move |_| {
-        let (number, at) = ctx.page.with(|page| page.moved_edits)?;
-        Some(links::proposal(&ctx.team.get_value(), design, number, &format!("write#at={at}")))
-    });
-    let follow = move |link: &Option<String>, _: Option<&Option<String>>, _: Option<()>| {
-        // Keys that the server refused are only on this page, which offers to recover them.
+    let (ctx, merging, follow) = (expect_context::<ProposalPageContext>(), expect_context::<Dialogs>().merging, use_follow());
+    let (design, moved) = (ctx.page.with_untracked(|page| page.design_number), Memo::new(move |_| ctx.page.with(|page| page.moved_edits)));
+    let on_move = move |moved: Option<(i32, u32)>| {
+        // The recovery panel first takes along any keys that the server refused.
         let is_saved = ctx.save_state.read_untracked().as_ref().is_none_or(|saving| saving.pending == 0);
-        if let Some(link) = link.as_ref().filter(|_| is_saved && !merging.get_untracked() && ctx.view.get_untracked() == PageView::Edit) {
-            toasts.show("The revision was merged. Your later edits are here, in a new proposal.");
-            // The merge has woken other effects, which must run before their page is disposed.
-            let (navigate, link) = (navigate.clone(), link.clone());
-            set_timeout(move || navigate(&link, NavigateOptions::default()), Duration::ZERO);
+        if let Some(moved) = moved.filter(|_| is_saved && !merging.get_untracked() && ctx.view.get_untracked() == PageView::Edit) {
+            follow(moved);
         }
     };
-    Effect::watch(move || link.get(), follow, false);
+    Effect::watch(move || moved.get(), move |moved, _, _| on_move(*moved), false);
     let arrived = move |LeftOut { by, revision, version }| {
         let (words, record) = (
             format!("{} merged revision {revision}. Your later edits are here, in a new proposal. ", by.name),
@@ -40,7 +52,7 @@ pub(super) fn MovedEdits() -> impl IntoView {
         view! { <Notice>{words} <a href=record>"See the decision"</a></Notice> }
     };
     view! {
-        {move || link.get().map(|link| view! { <Notice>"Your later edits were not merged. " <a href=link>"Continue them in the new proposal"</a></Notice> })}
+        {move || moved.get().map(|moved| view! { <Notice>"Your later edits were not merged. " <a href=link_to(&ctx, moved)>"Continue them in the new proposal"</a></Notice> })}
         {move || ctx.page.with(|page| page.left_out.clone()).map(arrived)}
     }
     .into_any()

@@ -1,6 +1,6 @@
 //! Recovery of changes that the server rejected. They stay on this device until the user chooses what to do with them.
 
-use api::unsent::{CompareUnsent, ProposeUnsent, SuggestUnsent};
+use api::unsent::{CompareUnsent, MoveLastKeys, ProposeUnsent, SuggestUnsent};
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use model::diff::DiffMode;
@@ -9,11 +9,12 @@ use model::save_state::{RejectionReason, SaveState, SaveStatus};
 use model::unsent::RecoveredProposal;
 
 use super::context::ProposalPageContext;
+use super::moved_edits::use_follow;
 use crate::components::{Call, CallError, Dialog, DiffView, ErrorView, MountPoint, Skeleton, Toasts};
-use crate::editor;
 use crate::editor::Mounted;
 use crate::pages::links;
 use crate::pages::signing_in::auth::hard_navigate;
+use crate::{backend, editor};
 
 /// The editor that holds rejected changes, and why they were rejected.
 #[derive(Clone, Copy)]
@@ -75,6 +76,7 @@ impl RejectedChanges {
 pub(crate) fn RecoveryPanel() -> impl IntoView {
     let (ctx, rejected) = (expect_context::<ProposalPageContext>(), expect_context::<RejectedChanges>());
     let why = move || ctx.page.with(|page| rejected.explanation(page));
+    move_last_keys(&ctx, rejected);
     let recoverable = rejected.is_recoverable();
     let carries_on = Memo::new(move |_| recoverable && ctx.page.with(ProposalPage::can_move_to_new_proposal));
     let takes_suggestions = Memo::new(move |_| recoverable && ctx.page.with(ProposalPage::can_convert_to_suggestions));
@@ -90,6 +92,23 @@ pub(crate) fn RecoveryPanel() -> impl IntoView {
         </div>
     }
     .into_any()
+}
+
+/// Adds the keys that were on their way during a merge to the writer's other edits. If that fails, the panel's choices remain.
+fn move_last_keys(ctx: &ProposalPageContext, rejected: RejectedChanges) {
+    let (page, proposal, saving, follow) = (ctx.page, ctx.margin.proposal, ctx.save_state, use_follow());
+    let has_moved = Memo::new(move |_| page.with(|page| page.moved_edits.is_some()));
+    Effect::new(move || {
+        let Some(changes) = has_moved.get().then(|| rejected.editor()?.last_keys()).flatten() else { return };
+        let follow = follow.clone();
+        spawn_local(async move {
+            if let Ok(moved) = backend::call(MoveLastKeys { proposal, changes }).await
+                && has_moved.try_get_untracked().is_some()
+            {
+                rejected.discard(saving, move || follow(moved));
+            }
+        });
+    });
 }
 
 /// The diff between the server's text and the rejected changes.

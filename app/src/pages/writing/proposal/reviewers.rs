@@ -16,9 +16,12 @@ pub(super) fn reviewer_picker(ctx: &ProposalPageContext, id: &'static str) -> Pi
 #[component]
 pub(super) fn InvitedRows(picker: Picker, board: Board) -> impl IntoView {
     let is_admin = expect_context::<ProposalPageContext>().margin.user.is_admin;
-    let invited = move || board.with(|board| board.as_ref().map(|board| board.invited.clone()).unwrap_or_default());
+    let is_chosen = move |one: &Invitee| picker.chosen.read().iter().any(|choice| Some(&choice.address) == one.email.as_ref());
+    let invited = move || {
+        board.with(|board| board.iter().flat_map(|board| &board.invited).filter(|one| !is_chosen(one)).cloned().collect::<Vec<_>>())
+    };
     let row = move |Invitee { invitation, email, .. }| {
-        let name = email.unwrap_or_else(|| "Somebody new".into());
+        let name = email.unwrap_or_else(|| "An invited person".into());
         let link = is_admin.get_untracked().then(|| view! { <InvitationControls picker invitation name=name.clone() role=None/> });
         person_row(Person { id: None, name, via: None }, "Invited. Will be asked on joining.".into(), link.into_any())
     };

@@ -37,6 +37,7 @@ const SUSPENDED: &str = "belongs to a suspended account. Ask the operator to rea
 impl Handle<CreateTeam> for Service {
     async fn handle(&self, caller: &Caller, CreateTeam { slug, name, time_zone }: CreateTeam) -> Result<String> {
         require_operator(caller)?;
+        let slug = if slug.is_empty() { identifiers::slugify(&name) } else { slug };
         self.create_team_with_admin(&slug, &name, &time_zone, caller.account, caller.into()).await?;
         Ok(slug)
     }

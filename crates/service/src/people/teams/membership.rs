@@ -116,6 +116,10 @@ pub(crate) async fn add_member<By>(change: &mut Change<By>, member: MemberEvent,
         end_invitations_to(change, Some(member.team), member.account).await?;
         audit::log_member(change, member, "joined", json!({ "role": role }));
         log(change, Action::Joined, member, role).await?;
+        // The first member's open pages still say that nobody else is in the team.
+        if db::access::list_active_accounts(&mut *change.tx, member.team).await?.len() == 2 {
+            change.team_access_changed(member.team).await?;
+        }
     }
     Ok(added)
 }

@@ -8,7 +8,6 @@ use async_trait::async_trait;
 use db::context::ProposalContext;
 use db::revisions::RevisionRow;
 use model::account::Caller;
-use model::anchor::utf16_len;
 use model::approval::{current_verdict_of, current_verdicts};
 use model::ids::ProposalId;
 use model::next_step::StepFacts;
@@ -19,6 +18,7 @@ use model::role::{Permission, Role};
 use crate::library::designs::MAX_PULL_REQUESTS;
 use crate::review::gate_input::gate_input_as_revised;
 use crate::review::revisions::has_pictures;
+use crate::writing::unsent::end_of_change;
 use crate::{Error, Handle, Result, Service};
 
 /// Revisions offered in menus. No one compares with an older one, and links to it still work.
@@ -91,10 +91,7 @@ impl Service {
     async fn find_moved_edits(&self, caller: &Caller, merged: ProposalId, text: &str) -> Result<Option<(i32, u32)>> {
         let Some((rest, number)) = db::proposals::find_rest(&self.db, merged, caller.account).await? else { return Ok(None) };
         let edited = db::checkpoints::find_text(&self.db, rest, 1).await?.unwrap_or_default();
-        let same = |(old, new): (char, char)| (old == new).then_some(old.len_utf8());
-        let start: usize = text.chars().zip(edited.chars()).map_while(same).sum();
-        let end: usize = text[start..].chars().rev().zip(edited[start..].chars().rev()).map_while(same).sum();
-        Ok(Some((number, utf16_len(&edited[..edited.len() - end]))))
+        Ok(Some((number, end_of_change(text, &edited))))
     }
 
     /// Returns whether the title or the live text differs from a revision. It asks the room only if the log has grown since.

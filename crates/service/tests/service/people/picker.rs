@@ -38,6 +38,7 @@ async fn only_exact_addresses_and_unique_full_names_become_rows(db: PgPool) {
         (&world.ada, "Bo Müller, Cy <cy@example.org>", "Bo Müller, Cy", "", ""),
         (&world.ada, "Jnoas, Cy, Bo", "Cy", "Jnoas, Bo", "is called “Jnoas”"),
         (&world.ada, "Vi", "", "Vi", "is a viewer"),
+        (&world.di, "hal@example,com", "", "hal@example,com", "lacks an ending"),
         (&world.di, "Ada", "", "Ada", "will not count"),
         (&world.ada, "new@example.com", "", "new@example.com", "Ask Di to invite"),
         (&world.di, "a@example.com b@example.com, c@", "a@example.com, b@example.com", "c@", "not an e-mail address"),

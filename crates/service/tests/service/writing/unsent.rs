@@ -2,10 +2,10 @@
 
 use api::conflicts::ListConflicts;
 use api::designs::CreateProposal;
-use api::proposals::{CloseProposal, GetProposal, MergeProposal};
+use api::proposals::{CloseProposal, GetProposal, MergeProposal, MergeRevisionOnly};
 use api::suggestions::AcceptAllSuggestions;
 use api::threads::ListThreads;
-use api::unsent::{CompareUnsent, ProposeUnsent, SuggestUnsent};
+use api::unsent::{CompareUnsent, MoveLastKeys, ProposeUnsent, SuggestUnsent};
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use model::account::Caller;
@@ -239,4 +239,21 @@ async fn invalid_changes_are_refused(db: PgPool) {
         );
     }
     assert_eq!(world.text(proposal).await, TEXT);
+}
+
+#[testkit::test]
+async fn the_keys_that_a_merge_refused_join_their_sentence_once(db: PgPool) {
+    let world = World::new(db).await;
+    let proposal = world.approved_proposal().await;
+    world.write(&world.di, proposal, &format!("{TEXT}\nWe read it ox")).await;
+    let (device, whole) = (Device::open(&world, proposal).await, format!("{TEXT}\nWe read it once"));
+    device.replace("ox", "once");
+    world.service.call(&world.ada, MergeRevisionOnly::new(proposal, 1)).await.unwrap();
+    let keys = MoveLastKeys { proposal, changes: device.changes() };
+    assert_eq!(conflict_code(world.service.call(&world.ada, keys.clone()).await), "nothing-moved");
+    let rest = world.service.call(&world.di, GetProposal { team: SLUG.into(), design: 1, number: 2 }).await.unwrap().id;
+    for _ in 0..2 {
+        assert_eq!(world.service.call(&world.di, keys.clone()).await.unwrap(), (2, u32::try_from(whole.len()).unwrap()));
+        assert_eq!([world.text(proposal).await, world.text(rest).await], [TEXT, &whole]);
+    }
 }

@@ -37,7 +37,7 @@ pub(super) fn OtherReviewers(picker: Picker, advice: Memo<SendAdvice>, listed: S
     let alone = ctx.membership().is_some_and(|team| team.is_alone).then(|| {
         let sample = ctx.me.with_value(|me| me.sample.as_ref().filter(|sample| sample.is_private).map(|sample| links::new_design(&sample.team)));
         let trial = sample.map(|new| view! { " To try a whole review alone, " <a href=new>"write a design in the sample"</a> "." });
-        view! { <p class="small muted" hidden=move || !picker.chosen.read().is_empty()>"Type a colleague’s address to invite them." {trial}</p> }
+        view! { <p class="small muted" hidden=move || !picker.chosen.read().is_empty() || !listed.read().is_empty()>"Type a colleague’s address to invite them." {trial}</p> }
     });
     view! { {alone} {owners} {move || advice.get().objectors.into_iter().filter_map(objector).collect_view()} }.into_any()
 }

@@ -77,7 +77,7 @@ fn offer_removal(headings: Vec<String>, remove: Call<RemoveLeftovers>) -> Option
         view! {
             <li class="warning">
                 <Icon name="triangle-alert"/>
-                <span>"Empty, or still the template’s example: " {join_with_others(headings, 0)}</span>
+                <span>"Empty, or still the template’s example: " {headings.join(" · ")}</span>
                 <button type="button" class="button compact" disabled=move || remove.pending().get() on:click=press>
                     {if count == 1 { "Remove it" } else { "Remove them" }}
                 </button>
