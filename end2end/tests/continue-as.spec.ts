@@ -63,9 +63,11 @@ test('a visitor reviews their own design as Jonas, merges it and removes the sam
   await continueAs(page, 'Nora')
   await expect(editor(page)).toContainText('It resumes after a crash.')
   // The review's summary is the first point.
-  await button(page.locator('.thread[data-active=true]'), 'Done').click()
-  await card(page, 'dies halfway').getByLabel('Your answer').fill('It resumes.')
+  const done = button(page.locator('.thread[data-active=true]'), 'Done')
+  await expect(done).toBeInViewport()
   expect(await page.evaluate(() => scrollY), 'the passage was in sight').toBe(0)
+  await done.click()
+  await card(page, 'dies halfway').getByLabel('Your answer').fill('It resumes.')
   await button(card(page, 'dies halfway'), 'Done').click()
   await sendForReview(page)
 

@@ -7,8 +7,9 @@ mod readers;
 use std::time::Duration;
 
 use api::designs::{ArchiveDesign, DeleteDesign};
-use api::proposals::{CloseProposal, HoldProposal, MergeProposal, ReopenProposal, SendForReview};
+use api::proposals::{CloseProposal, HoldProposal, MergeProposal, MergeRevisionOnly, ReopenProposal, SendForReview};
 use api::reviews::SubmitReview;
+use api::texts::MergeText;
 use api::tokens::{ListTokens, RevokeToken};
 use futures::StreamExt;
 use model::ids::{ProposalId, TeamId};
@@ -262,6 +263,29 @@ async fn a_token_opens_what_its_scope_and_team_allow_until_it_is_revoked(db: PgP
     assert_eq!((promptly(reader.until_closed()).await, promptly(writer.until_closed()).await), (4401, 4401));
     assert_eq!(open_with_token(&fixture.server, &write, fixture.proposal).await.until_closed().await, 4401);
     assert_eq!(fixture.text().await, format!("yes {TEXT}"));
+}
+
+#[testkit::test]
+async fn an_editor_is_locked_before_a_merge_takes_its_later_edits_away(db: PgPool) {
+    let fixture = Fixture::new(db).await;
+    let (service, ada, proposal) = (&fixture.server.service, fixture.ada.caller(), fixture.proposal);
+    service.call(&ada, SendForReview::new(proposal, Vec::new())).await.unwrap();
+    let approval = SubmitReview {
+        proposal,
+        revision: 1,
+        verdict: Verdict::Approve,
+        summary: String::new(),
+        sent: None,
+        resolve_own: false,
+        as_point: false,
+    };
+    service.call(&fixture.admin.caller(), approval).await.unwrap();
+    service.call(&ada, MergeText { proposal, base: TEXT.into(), text: format!("{TEXT}\nLater.\n") }).await.unwrap();
+    let mut editor = fixture.open_editor().await;
+    editor.until(|editor| editor.text().contains("Later.")).await;
+    service.call(&ada, MergeRevisionOnly::new(proposal, 1)).await.unwrap();
+    editor.until(|editor| editor.text() == TEXT).await;
+    assert_eq!(editor.refused.first().map(String::as_str), Some("held"));
 }
 
 #[testkit::test]

@@ -93,11 +93,22 @@ impl Room {
             let _ = reply.send(Err(refusal));
             return Ok(());
         }
+        if self.state == DocumentState::Held && edit.account.is_none() && matches!(edit.change, TextChange::Restore(..)) {
+            self.lock_editors();
+        }
         match self.apply_server_edit(edit).await? {
             Ok(row) => self.push(QueueEntry { row, replies: vec![reply], ..QueueEntry::default() }),
             Err(error) => drop(reply.send(Err(error))),
         }
         Ok(())
+    }
+
+    /// A merge is about to take later edits out of the text. A key pressed after that would change other words than its writer meant.
+    fn lock_editors(&mut self) {
+        let writers = self.peers.iter().filter(|(_, connection)| connection.acks && connection.can_write());
+        for peer in writers.map(|(peer, _)| *peer).collect::<Vec<_>>() {
+            self.refuse(peer, "held");
+        }
     }
 
     /// Applies a server edit and returns its row, or `None` if it changes nothing and has no cause.

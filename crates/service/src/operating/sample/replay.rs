@@ -136,7 +136,9 @@ impl DesignReplay<'_> {
             Act::PrepareMerge(summary) => self.prepare_merge(past, summary).await?,
             Act::Merge(summary, kept) => {
                 let outcomes = kept.iter().map(|kept| self.outcome(past, *kept)).collect::<Result<_>>()?;
-                past.handle(by, MergeProposal { summary: summary.into(), outcomes, ..MergeProposal::new(proposal, revision) }).await?;
+                let still_holds = past.proposal_context(proposal).await?.version > 0;
+                past.handle(by, MergeProposal { summary: summary.into(), outcomes, still_holds, ..MergeProposal::new(proposal, revision) })
+                    .await?;
             }
             Act::Reject(reason) => {
                 past.handle(by, CloseProposal { closed_as: Some(ClosedAs::Rejected), ..CloseProposal::new(proposal, reason) }).await?;

@@ -86,7 +86,7 @@ async fn a_row_says_what_was_decided_or_is_awaited_and_each_status_has_one_filte
     one_of_each(&world).await;
     let by_number = ListQuery { sort: Some(Sort::Number), ..ListQuery::default() };
     let listing = browse(&world, &world.vi, by_number.clone()).await;
-    let decided = "select to_char(at at time zone 'UTC', 'FMDD FMMonth YYYY') from decisions where version = 2";
+    let decided = "select to_char(at at time zone 'UTC', 'FMDD FMMonth YYYY') from written_decisions where version = 2";
     let amended_on: String = sqlx::query_scalar(decided).fetch_one(&world.db).await.unwrap();
     assert_eq!(
         listing.page.items.iter().rev().map(second_line).collect::<Vec<_>>(),
