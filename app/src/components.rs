@@ -24,6 +24,7 @@ pub use document::title::BarTitle;
 pub use forms::call::{Call, CallForm, submit_on_change};
 pub use forms::call_error::CallError;
 pub use forms::checklist_select::ChecklistSelect;
+pub use forms::comment_field::{CommentField, comment_words, field_text, lacks_picture};
 pub use forms::field::{DateInput, Field, FormError, PasswordField};
 pub use forms::field_draft::{FieldDraft, RoutedPath, on_stored_draft};
 pub use forms::form_dialog::FormDialog;

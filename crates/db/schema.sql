@@ -1,4 +1,4 @@
--- The schema after migrations/0083_authors.sql. `make queries` writes this file; only a new migration changes the schema.
+-- The schema after migrations/0084_unsent_pictures.sql. `make queries` writes this file; only a new migration changes the schema.
 -- In the spelling of PostgreSQL 15.
 
 CREATE FUNCTION accepted_pictures(of_design uuid, up_to integer) RETURNS jsonb
@@ -420,9 +420,21 @@ CREATE FUNCTION hold_pictures(holder uuid, writer uuid, words text) RETURNS void
         where designs.id = holder and pictures.hash in (select pictures_in(words))
     ),
     uploaded as (
-        delete from picture_uploads using named
-        where picture_uploads.team = named.team and picture_uploads.hash = named.hash and picture_uploads.account = writer
-        returning picture_uploads.hash
+        select team, hash from picture_uploads join named using (team, hash) where account = writer
+    ),
+    used as (
+        delete from picture_uploads
+        where account = writer and (team, hash) in (select team, hash from uploaded)
+            -- The writer's draft on another design still needs the upload.
+            and not exists (
+                select from drafts
+                join proposals on proposals.id = drafts.proposal and proposals.design <> holder
+                where drafts.account = writer and strpos(drafts.body, encode(picture_uploads.hash, 'hex')) > 0
+            )
+    ),
+    sent as (
+        -- The first uploader's comment may still be unsent, so the writer's name replaces that name.
+        update pictures set is_unsent = false, brought_by = writer where is_unsent and (team, hash) in (select team, hash from uploaded)
     )
     insert into picture_holders (team, hash, design)
     select team, hash, holder
@@ -621,13 +633,15 @@ $$;
 CREATE FUNCTION is_restricted_picture(team uuid, hash bytea) RETURNS boolean
     LANGUAGE sql STABLE
     AS $$
-    select coalesce(bool_and(designs.restricted is not false), false) and not exists (
+    select exists (
         select from pictures
-        where pictures.team = is_restricted_picture.team and pictures.hash = is_restricted_picture.hash and pictures.in_template
+        where pictures.team = is_restricted_picture.team and pictures.hash = is_restricted_picture.hash and not pictures.in_template and (
+            select coalesce(bool_and(designs.restricted is not false), pictures.is_unsent)
+            from picture_holders
+            left join designs on designs.id = picture_holders.design
+            where picture_holders.team = pictures.team and picture_holders.hash = pictures.hash
+        )
     )
-    from picture_holders
-    left join designs on designs.id = picture_holders.design
-    where picture_holders.team = is_restricted_picture.team and picture_holders.hash = is_restricted_picture.hash
 $$;
 
 CREATE FUNCTION is_same_mailbox(one text, other text) RETURNS boolean
@@ -1160,6 +1174,19 @@ CREATE FUNCTION sees_picture(team uuid, hash bytea, account uuid) RETURNS boolea
             select from picture_uploads as uploads
             where uploads.team = sees_picture.team and uploads.hash = sees_picture.hash and uploads.account = sees_picture.account
         )
+$$;
+
+CREATE FUNCTION sees_picture_in_answer(team uuid, hash bytea, viewer uuid) RETURNS boolean
+    LANGUAGE sql STABLE
+    AS $$
+    select exists (
+        select from picture_uploads as uploads
+        join shared_answers on shared_answers.account = uploads.account and strpos(shared_answers.body, encode(uploads.hash, 'hex')) > 0
+        join proposals on proposals.id = shared_answers.proposal
+        join designs on designs.id = proposals.design and designs.team = uploads.team and readable(designs, viewer)
+        where uploads.team = sees_picture_in_answer.team and uploads.hash = sees_picture_in_answer.hash
+            and sees_answer(shared_answers, viewer)
+    )
 $$;
 
 CREATE FUNCTION state_event() RETURNS trigger
@@ -2104,6 +2131,7 @@ CREATE TABLE pictures (
     removed boolean DEFAULT false NOT NULL,
     lost_at timestamp with time zone,
     in_template boolean DEFAULT false NOT NULL,
+    is_unsent boolean DEFAULT false NOT NULL,
     CONSTRAINT pictures_hash_check CHECK ((length(hash) = 32)),
     CONSTRAINT pictures_height_check CHECK (((height >= 1) AND (height <= 65535))),
     CONSTRAINT pictures_media_type_check CHECK ((media_type = ANY (ARRAY['image/png'::text, 'image/jpeg'::text, 'image/gif'::text, 'image/svg+xml'::text]))),

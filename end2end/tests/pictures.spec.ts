@@ -1,10 +1,10 @@
 // Pictures: pasting, dropping and choosing them during remote edits, showing them, and rejected uploads.
 import type { Locator, Page } from '@playwright/test'
-import { confirmed } from '../fixtures/points.ts'
+import { button, card, compose, confirmed, openCard } from '../fixtures/points.ts'
 import { audit, expect, test, type TestTeam } from '../fixtures/quorum.ts'
-import { insertFiles, delayUploads, dropFile, naturalWidth } from '../fixtures/picture.ts'
+import { insertFiles, delayUploads, dropFile, giveFiles, naturalWidth } from '../fixtures/picture.ts'
 import { chooseMode, editor, exportedText, hydrated, saved, typeAtEnd, typeForMenu, writable } from '../fixtures/proposal.ts'
-import { open } from '../fixtures/review.ts'
+import { open, openReview } from '../fixtures/review.ts'
 
 const ADDRESS = /\/pictures\/[0-9a-f]{64}-900x400\.png/
 
@@ -192,6 +192,67 @@ test('a picture added while suggesting is only a suggestion', async ({ team }) =
   await dropFile(editor(page).locator('img.cm-picture'), 'b.svg', '<svg xmlns="http://www.w3.org/2000/svg" width="30" height="20"/>')
   await expect(page.getByRole('region', { name: 'Comments' })).toContainText('-30x20.svg')
   expect(await exportedText(page)).toBe('# Ledger\n')
+})
+
+test('a comment, a summary and an answer take pictures', async ({ team }) => {
+  const { ann, rita } = await openReview(team)
+  const thumbnails = (page: Page): Locator => card(page, 'Too slow').locator('.prose.comment img')
+  const form = await compose(rita, 'written twice')
+  const field = form.getByLabel('Your comment')
+
+  await test.step('a failure says why and keeps the words, and a chosen picture can be removed', async () => {
+    await field.fill('Too slow')
+    await giveFiles(field, [{ name: 'large.png', bytes: 5 * 1024 * 1024 + 1 }])
+    await expect(form).toContainText('large.png was not added. This picture is larger than 5 MB.')
+    const asked = rita.waitForEvent('filechooser')
+    await button(form, 'Add a picture').click()
+    const buffer = Buffer.from('<svg xmlns="http://www.w3.org/2000/svg" width="30" height="20"/>')
+    await (await asked).setFiles({ name: 'b.svg', mimeType: 'image/svg+xml', buffer })
+    await expect.poll(() => naturalWidth(form.getByAltText('Picture'))).toBe(30)
+    await audit(rita)
+    await button(form, 'Remove picture').click()
+    await expect(form.getByAltText('Picture')).toHaveCount(0)
+    await expect(field).toHaveValue('Too slow')
+  })
+
+  await test.step('posting waits for the upload, and only the writer gets the picture of a draft', async () => {
+    const release = await delayUploads(rita)
+    await giveFiles(field, [{ name: 'a.png', width: 900, height: 400 }])
+    await button(form, 'Add to my review').click()
+    await expect(form.getByText('Your comment follows.')).toBeVisible()
+    release()
+    await expect.poll(() => naturalWidth(thumbnails(rita))).toBe(900)
+    await confirmed(rita)
+    const address = new URL((await thumbnails(rita).getAttribute('src'))!, rita.url()).href
+    expect((await ann.request.get(address)).status()).toBe(404)
+  })
+
+  await test.step('an edit keeps the picture and takes a dropped one', async () => {
+    await card(rita, 'Too slow').hover()
+    await button(card(rita, 'Too slow'), 'Edit').click()
+    await expect(rita.getByLabel('Your comment')).toHaveValue('Too slow')
+    await giveFiles(rita.getByLabel('Your comment'), [{ name: 'b.png', width: 90, height: 40 }], { x: 0, y: 0 })
+    await button(rita, 'Save').click()
+    await expect(thumbnails(rita)).toHaveCount(2)
+  })
+
+  await test.step('a picture alone is a summary or an answer, and a thumbnail opens the viewer', async () => {
+    await rita.getByRole('button', { name: 'Finish review' }).click()
+    await rita.getByRole('radio', { name: 'Request changes' }).check()
+    await giveFiles(rita.getByRole('textbox', { name: 'Summary' }), [{ name: 'c.png', width: 70, height: 40 }])
+    await button(rita, 'Request changes').click()
+    await expect(rita.getByText('You requested changes')).not.toHaveCount(0)
+    await open(ann, team, 'write')
+    await expect(ann.locator('.thread img[src$="-70x40.png"]')).toBeVisible()
+    const point = await openCard(ann, 'Too slow')
+    await thumbnails(ann).first().click()
+    await expect.poll(() => naturalWidth(ann.getByRole('dialog', { name: 'Picture' }).locator('img'))).toBe(900)
+    await button(ann.getByRole('dialog'), 'Close').click()
+    await giveFiles(point.getByLabel('Your answer'), [{ name: 'd.png', width: 60, height: 40 }])
+    await button(point, 'Discuss').click()
+    await expect(rita.locator('.thread img[src$="-60x40.png"]')).toBeAttached()
+    await expect(ann.locator('#threads')).not.toContainText('/pictures/')
+  })
 })
 
 /** Creates a design and waits until its editor has loaded its plugins. */

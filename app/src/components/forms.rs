@@ -3,6 +3,7 @@
 pub mod call;
 pub mod call_error;
 pub mod checklist_select;
+pub mod comment_field;
 pub mod field;
 pub mod field_draft;
 pub mod form_dialog;

@@ -1,6 +1,7 @@
 //! Threads, suggestions and mentions.
 
 pub mod anchor;
+pub mod comment_pictures;
 pub mod debate;
 pub mod outgoing;
 pub mod rail;

@@ -1,13 +1,19 @@
 //! A comment without its markup, for places that show only text.
 
+use model::comment_pictures::{DESCRIPTION, without_cut_picture};
 use pulldown_cmark::{Event, TagEnd};
 
 use super::markdown::{Events, plain_text};
 
-/// Returns the words of a comment as plain text, or its source if it has none. A mention becomes the name, and each block a line.
+/// Returns the words of a comment as plain text, or its source if it has neither words nor a picture.
+///
+/// A mention becomes the name, and each block a line.
 pub fn strip_markup(markdown: &str) -> String {
-    let mut words = String::new();
-    for (event, _) in Events::new(markdown) {
+    let (mut words, mut fallback) = (String::new(), markdown);
+    for (event, _) in Events::new(without_cut_picture(markdown)) {
+        if matches!(event, Event::End(TagEnd::Image)) {
+            fallback = DESCRIPTION;
+        }
         let line_break = if words.ends_with('\n') { "" } else { "\n" };
         words.push_str(match &event {
             // In a comment, `Vec<u8>` is likelier than a tag.
@@ -19,7 +25,7 @@ pub fn strip_markup(markdown: &str) -> String {
             event => plain_text(event).unwrap_or_default(),
         });
     }
-    if words.trim().is_empty() { markdown.to_owned() } else { words.trim().to_owned() }
+    if words.trim().is_empty() { fallback.to_owned() } else { words.trim().to_owned() }
 }
 
 #[cfg(test)]
@@ -38,6 +44,17 @@ mod tests {
             assert_eq!(truncate_quote(&strip_markup(markdown), 100), words);
             assert_eq!(truncate_quote(&strip_tags(&crate::comment(markdown)), 100), words);
         }
+    }
+
+    #[test]
+    fn a_picture_is_named_and_its_address_never_shows() {
+        let address = format!("/pictures/{}-80x80.png", "a".repeat(64));
+        for (start, words) in [("See:\n\n![Picture]", "See: Picture"), ("![]", "Picture"), ("![Flow]", "Flow")] {
+            let markdown = format!("{start}({address})");
+            assert_eq!(truncate_quote(&strip_markup(&markdown), 100), words);
+            assert_eq!(truncate_quote(&strip_tags(&crate::comment(&markdown)), 100), words);
+        }
+        assert_eq!(strip_markup("See:\n\n![Picture](/pictures/aaa"), "See:");
     }
 
     #[test]

@@ -57,15 +57,28 @@ impl UploadQuery {
     }
 }
 
+/// What a page uploads a picture for.
+#[derive(Deserialize)]
+struct PurposeQuery {
+    #[serde(default)]
+    comment: bool,
+}
+
 async fn add(
     State(service): State<Service>,
     Extension(context): Extension<Arc<BrowserRequest>>,
     Path(team): Path<String>,
     Query(query): Query<UploadQuery>,
+    Query(purpose): Query<PurposeQuery>,
     body: Result<Bytes, BytesRejection>,
 ) -> Result<(StatusCode, Json<PictureAdded>), Problem> {
     let caller = context.caller_for(Some(Topic::Team(team.clone()))).await?;
-    let name = service.add_picture(&caller, &team, read_body(body)?, query.fidelity()).await?;
+    let bytes = read_body(body)?;
+    let name = if purpose.comment {
+        service.add_comment_picture(&caller, &team, bytes).await?
+    } else {
+        service.add_picture(&caller, &team, bytes, query.fidelity()).await?
+    };
     Ok((StatusCode::CREATED, Json(PictureAdded::from(&name))))
 }
 

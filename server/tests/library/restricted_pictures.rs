@@ -2,7 +2,7 @@
 
 use api::designs::DeleteDesign;
 use api::readers::{AddReader, SetRestricted};
-use api::threads::StartThread;
+use api::threads::{ListThreads, Reply, StartThread};
 use model::ids::ProposalId;
 use model::role::Role;
 use model::thread::{Kind, NewThread, ThreadTarget};
@@ -126,6 +126,20 @@ async fn whoever_has_the_file_can_use_it_in_another_design(db: PgPool) {
     upload(&review, di, 1).await;
     paste(&review, di, review.proposal, &address).await;
     assert!(sees(&review, &vi, &address).await);
+}
+
+#[testkit::test]
+async fn a_guest_sees_the_picture_of_a_reply_but_none_that_only_they_name(db: PgPool) {
+    let review = Review::start(db).await;
+    let (ada, service) = (review.ada.caller(), &review.server.service);
+    let (guest, address) = (review.admit("comment", RITA).await, upload(&review, &review.ada, 1).await);
+    let (body, path) = (format!("![Picture]({address})"), format!("{}{address}", guest.path));
+    assert_eq!(guest.ask(&body).await, 303);
+    assert_eq!(guest.browser.get(&path).await.status, 404);
+    let thread = service.call(&ada, ListThreads { proposal: review.proposal }).await.unwrap()[0].id;
+    service.call(&ada, Reply { id: None, thread, body }).await.unwrap();
+    assert_eq!(guest.browser.get(&path).await.status, 200);
+    assert!(guest.page().await.text.contains(&path));
 }
 
 /// Returns the largest picture in the list of a team's admin.

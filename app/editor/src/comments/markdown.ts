@@ -32,6 +32,13 @@ export function commentAsTyped(stored: string): string | null {
   return commentAsMarkdown(typed) === stored.trim() ? typed : null;
 }
 
+/** Ends a block of code that was left open, because the block would take in the pictures after it. */
+export function closeFence(written: string): string {
+  const block = markdown.parse(written).topNode.lastChild;
+  const [open, close] = block?.name === "FencedCode" ? block.getChildren("CodeMark") : [];
+  return open && !close ? `${written}\n${written.slice(open.from, open.to)}` : written;
+}
+
 function write(typed: string): string {
   const { text, tree, signs } = typedBlocks(typed);
   // The margins are found in this copy, in which a `>` that is a sign is none.

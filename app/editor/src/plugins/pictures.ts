@@ -2,6 +2,7 @@
 import type { Extension } from "@codemirror/state";
 import { EditorView } from "@codemirror/view";
 
+import { pastedPictures, picturesIn } from "../ui/transferred-pictures.ts";
 import { chooseFiles } from "./picture-files.ts";
 import { uploader } from "./uploader.ts";
 import { uploadPlaceholders } from "./upload-placeholders.ts";
@@ -10,10 +11,8 @@ import { isVerbatim } from "./verbatim.ts";
 
 const handlers = EditorView.domEventHandlers({
   paste(event, view) {
-    const files = picturesIn(event.clipboardData);
-    const text = event.clipboardData?.getData("text/plain").trim() ?? "";
-    // Spreadsheets and word processors also copy a picture of their text. Prefer the text, unless it is only the file's name.
-    if (files.length === 0 || (text !== "" && !files.some(({ name }) => text.includes(name)))) return false;
+    const files = pastedPictures(event.clipboardData);
+    if (files.length === 0) return false;
     // The selection is not replaced, because the upload may fail.
     return startUpload(view, files, view.state.selection.main.to, event);
   },
@@ -23,10 +22,6 @@ const handlers = EditorView.domEventHandlers({
     return startUpload(view, files, view.posAtCoords({ x: event.clientX, y: event.clientY }) ?? view.state.selection.main.to, event);
   },
 });
-
-function picturesIn(data: DataTransfer | null): File[] {
-  return [...(data?.files ?? [])].filter(({ type }) => type.startsWith("image/"));
-}
 
 function startUpload(view: EditorView, files: readonly File[], at: number, event: Event): boolean {
   if (view.state.readOnly || isVerbatim(view.state, at)) return false;

@@ -27,16 +27,18 @@ export interface UploadOptions {
   signal?: AbortSignal;
   /** Keeps a JPEG's pixels exactly. */
   exact?: boolean;
+  /** Keeps the picture private until a comment with it is sent. */
+  isForComment?: boolean;
 }
 
 /** Uploads a file for the current team and returns its URL. */
-export function uploadPicture(file: Blob, { onProgress, signal, exact }: UploadOptions): Promise<string> {
+export function uploadPicture(file: Blob, { onProgress, signal, exact, isForComment }: UploadOptions): Promise<string> {
   if (file.size > MAX_BYTES) return Promise.reject(new UploadError(TOO_LARGE, false));
   return new Promise((resolve, reject) => {
     // Unlike `fetch`, XHR reports upload progress.
     const request = new XMLHttpRequest();
     const team = /^\/teams\/[^/]+/.exec(location.pathname)?.[0] ?? "";
-    request.open("POST", withActor(`${team}/pictures${exact ? "?exact=true" : ""}`));
+    request.open("POST", withActor(`${team}/pictures${exact ? "?exact=true" : isForComment ? "?comment=true" : ""}`));
     request.upload.onprogress = ({ loaded, total }) => onProgress?.(total > 0 ? loaded / total : 0);
     request.onload = () => {
       const url = request.status === 201 ? parseUrl(request.responseText) : null;

@@ -4,6 +4,7 @@ use leptos::ev::Event;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 
+use super::comment_field::field_text;
 use crate::editor;
 
 /// The path of the page being shown, which names the team. The browser's address follows only once the page has loaded.
@@ -32,7 +33,7 @@ impl FieldDraft {
 
     /// Handles the field's `input` event.
     pub fn on_input(self, event: Event) {
-        self.set(event_target_value(&event));
+        self.set(field_text(&event));
     }
 
     /// Clears the field and deletes its draft.

@@ -22,6 +22,8 @@ pub struct NewPicture<'a> {
     pub bytes: Option<&'a [u8]>,
     pub by: Option<AccountId>,
     pub at: OffsetDateTime,
+    /// Whether the picture is for a comment that has not been sent. A picture that the team has already stays as it is.
+    pub is_unsent: bool,
 }
 
 /// The location of a stored picture.
@@ -49,8 +51,8 @@ pub struct PictureViewer {
 pub async fn save(db: &mut Writer, new: NewPicture<'_>, undoes_removal: bool) -> sqlx::Result<bool> {
     let saved = sqlx::query!(
         "
-        insert into pictures (team, hash, media_type, width, height, size, bytes, brought_by, brought_at)
-        values ($1, $2, $3, $4, $5, $6, $7, $8, $9)
+        insert into pictures (team, hash, media_type, width, height, size, bytes, brought_by, brought_at, is_unsent)
+        values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $11)
         on conflict (team, hash) do update set size = excluded.size, bytes = excluded.bytes, removed = false, lost_at = null
         where $10 or not pictures.removed
         ",
@@ -64,6 +66,7 @@ pub async fn save(db: &mut Writer, new: NewPicture<'_>, undoes_removal: bool) ->
         new.by.map(|by| by.0),
         new.at,
         undoes_removal,
+        new.is_unsent,
     );
     Ok(saved.execute(&mut **db).await?.rows_affected() > 0)
 }
@@ -108,6 +111,20 @@ pub async fn insert_upload(db: &mut Writer, team: TeamId, name: &PictureName, ac
     Ok(())
 }
 
+/// Makes a picture that only unsent comments have had look as if this account had been the first to upload it.
+pub async fn take_over_unsent(db: &mut Writer, team: TeamId, name: &PictureName, by: AccountId, at: OffsetDateTime) -> sqlx::Result<()> {
+    sqlx::query!(
+        "update pictures set is_unsent = false, brought_by = $3, brought_at = $4 where team = $1 and hash = $2 and is_unsent",
+        team.0,
+        &name.hash[..],
+        by.0,
+        at,
+    )
+    .execute(&mut **db)
+    .await?;
+    Ok(())
+}
+
 /// Returns the total size of a team's pictures in bytes.
 pub async fn total_bytes(db: impl PgExecutor<'_>, team: TeamId) -> sqlx::Result<i64> {
     sqlx::query_scalar!(
@@ -130,7 +147,11 @@ pub async fn find(db: impl PgExecutor<'_>, name: &PictureName, viewer: PictureVi
         join roles on roles.team = pictures.team
         where pictures.hash = $1 and pictures.media_type = $2 and pictures.width = $3 and pictures.height = $4
             and roles.account = $5 and ($6::uuid is null or pictures.team = $6)
-            and case when $7::uuid is null then sees_picture(pictures.team, pictures.hash, $5) else
+            and case when $7::uuid is null then
+                sees_picture(pictures.team, pictures.hash, $5)
+                -- a token sees nobody else's drafts
+                or $6 is null and sees_picture_in_answer(pictures.team, pictures.hash, $5)
+            else
                 not is_restricted_picture(pictures.team, pictures.hash)
                 or exists (
                     select from picture_holders

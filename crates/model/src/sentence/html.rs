@@ -13,6 +13,10 @@ pub fn strip_tags(html: &str) -> String {
         let (tag, after) = tag.split_once('>').unwrap_or_default();
         let name = tag.trim_start_matches('/').split(' ').next().unwrap_or_default();
         text.push_str(before);
+        if name == "img" {
+            let alt = tag.split_once(" alt=\"").and_then(|(_, value)| value.split('"').next());
+            text.push_str(alt.filter(|alt| !alt.is_empty()).unwrap_or(crate::comment_pictures::DESCRIPTION));
+        }
         if !INLINE_TAGS.contains(&name) {
             text.push(' ');
         }

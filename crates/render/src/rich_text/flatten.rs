@@ -122,7 +122,8 @@ impl Writer<'_> {
 }
 
 fn words(run: &Run<'_>) -> String {
-    let picture = |alt: &str| if alt.is_empty() { "[Picture]".into() } else { format!("[Picture: {alt}]") };
+    let picture =
+        |alt: &str| if matches!(alt, "" | model::comment_pictures::DESCRIPTION) { "[Picture]".into() } else { format!("[Picture: {alt}]") };
     match &run.content {
         Inline::Text(text) => match run.marks.last() {
             Some(InlineMark::Image(_) | InlineMark::Link { image: true, .. }) => picture(&text.displayed),

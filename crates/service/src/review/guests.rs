@@ -73,15 +73,24 @@ impl Service {
         Ok(None)
     }
 
-    /// Returns a picture that the shared text shows.
+    /// Returns a picture that the shared text shows, or a reply to the guest.
     pub async fn get_shared_picture(&self, link: &str, cookie: &str, name: &str) -> Result<(PictureName, Option<Vec<u8>>)> {
         let share = self.find_share(link).await?;
         let (revision, _) = db::versions::find_revision(&self.db, share.proposal, share.revision).await?.ok_or_else(ended)?;
         let is_shown = revision.text.contains(name) || revision.pictures.values().any(|picture| picture.url.ends_with(name));
-        if !self.has_pass(&share, cookie).await? || !is_shown {
+        if !self.has_pass(&share, cookie).await? || !(is_shown || self.is_in_reply_to_guest(&share, name).await?) {
             return Err(Error::not_found("picture"));
         }
         self.load_picture(name, PictureViewer { account: share.by, team: Some(share.team), shared: Some(share.proposal) }).await
+    }
+
+    /// The guest's own comments do not count, because an address alone must show nothing.
+    async fn is_in_reply_to_guest(&self, share: &ShareRow, picture: &str) -> Result<bool> {
+        let Some(guest) = &share.guest else { return Ok(false) };
+        let threads = db::shares::list_threads(&self.db, share.proposal, guest.account).await?;
+        let threads: Vec<ThreadId> = threads.into_iter().map(|(id, _)| id).collect();
+        let comments = db::comments::list_by_threads(&self.db, &threads).await?;
+        Ok(comments.iter().any(|comment| comment.by.id != Some(guest.account) && comment.body.contains(picture)))
     }
 
     async fn find_share(&self, link: &str) -> Result<ShareRow> {

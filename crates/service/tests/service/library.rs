@@ -3,6 +3,7 @@
 mod access_requests;
 pub mod architecture_clicks;
 mod architectures;
+mod comment_pictures;
 pub mod corrections;
 mod designs;
 mod history_events;

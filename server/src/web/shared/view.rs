@@ -19,7 +19,7 @@ const ENTER_CODE: &str = r#"<form method="post" class="stack"><p role="status">W
 
 const ANSWER_FORM: &str = r#"<form method="post" class="stack"><input type="hidden" name="action" value="answer"/>
 <label class="field"><span class="label">Your reasons</span><textarea class="input" name="body" rows="3"></textarea></label>
-<p class="small muted">You can answer once, and only for this revision.</p>
+<p class="small muted">You can answer once, and only for this revision. Guests cannot add pictures.</p>
 <div class="line"><button class="button primary" name="verdict" value="approve">Approve</button>
 <button class="button" name="verdict" value="request_changes">Request changes</button></div></form>"#;
 
@@ -40,8 +40,6 @@ pub fn open(text: &GuestText, link: &str, notice: &str) -> String {
     let GuestText { revision, kind, is_current, .. } = text;
     let spelled = spell_out(&text.title);
     let (title, by, until) = (Text(&spelled), Text(&text.by), say_date(text.expires.date()));
-    // A `<` in the text itself is escaped, so this matches only our own elements.
-    let html = text.html.replace(r#"<img src="/pictures/"#, &format!(r#"<img src="/shared/{}/pictures/"#, Text(link)));
     let outdated =
         if *is_current { "" } else { r#"<div class="notice warning"><div>This revision is no longer the current one.</div></div>"# };
     let (jump, yours) = match kind {
@@ -49,6 +47,9 @@ pub fn open(text: &GuestText, link: &str, notice: &str) -> String {
         ShareKind::Comment => (r##" <a href="#yours">Comment</a>"##, questions(text)),
         ShareKind::SignOff => (r##" <a href="#yours">Comment or answer</a>"##, questions(text) + &answer(text)),
     };
+    // A `<` in a text or a comment is escaped, so this matches only our own elements.
+    let [html, yours] =
+        [&text.html, &yours].map(|part| part.replace(r#"<img src="/pictures/"#, &format!(r#"<img src="/shared/{}/pictures/"#, Text(link))));
     format!(
         r#"<main class="page narrow stack loose shared"><header class="stack tight">{BRAND}<h1>{title}</h1>
 <p class="muted">Revision {revision}, shared by {by} until {until}.{jump}</p>{outdated}{notice}</header>
@@ -64,7 +65,7 @@ fn questions(text: &GuestText) -> String {
         r#"<form method="post" class="stack"><label class="field"><span class="label">About</span>
 <select class="input" name="section"><option value="">The whole text</option>{}</select></label>
 <label class="field"><span class="label">Your comment</span><textarea class="input" name="body" rows="3" required></textarea></label>
-<div class="line"><button class="button" name="action" value="ask">Comment</button><span class="small muted">Answers come by e-mail.</span></div></form>"#,
+<div class="line"><button class="button" name="action" value="ask">Comment</button><span class="small muted">Answers come by e-mail. Guests cannot add pictures.</span></div></form>"#,
         options.concat()
     );
     let form = if text.is_current { &form } else { r#"<p class="muted">This revision takes no more comments.</p>"# };
@@ -80,7 +81,7 @@ fn thread(GuestThread { id, section, comments }: &GuestThread, may_reply: bool) 
     let reply = format!(
         r#"<details class="fold"><summary>Reply</summary><form method="post" class="stack tight"><input type="hidden" name="thread" value="{id}"/>
 <textarea class="input" name="body" rows="2" aria-label="Your reply" required></textarea>
-<div class="line"><button class="button" name="action" value="reply">Send</button></div></form></details>"#
+<div class="line"><button class="button" name="action" value="reply">Send</button><span class="small muted">Guests cannot add pictures.</span></div></form></details>"#
     );
     format!(
         r#"<div class="card padded stack tight"><p class="small muted">{about}</p>{}{}</div>"#,

@@ -16,7 +16,9 @@ use crate::components::forms::field_draft::on_stored_draft;
 use crate::components::threads::margin::MarginState;
 use crate::components::ui::focus::{focus_after_render, focus_field};
 use crate::components::ui::keys::submit_on_enter;
-use crate::components::{Avatar, Call, CallError, CallForm, FieldDraft, Icon, Timestamp, via_token};
+use crate::components::{
+    Avatar, Call, CallError, CallForm, CommentField, FieldDraft, Icon, Timestamp, comment_words, lacks_picture, via_token,
+};
 use crate::{backend, editor};
 
 #[component]
@@ -171,17 +173,19 @@ fn EditForm(id: CommentId, body: String, as_typed: Option<String>, editing: RwSi
     view! {
         <CallForm to=edit class="thread-form">
             <input type="hidden" name="comment" value=id.to_string()/>
-            <textarea
-                class="input"
-                name="body"
-                aria-label="Your comment"
-                data-comment=needs_writing
-                required
-                node_ref=text_input
-                prop:value=typed.text
-                on:input=move |event| typed.on_input(event)
-                on:keydown=submit_on_enter
-            ></textarea>
+            <CommentField text=typed.text>
+                <textarea
+                    class="input"
+                    name="body"
+                    aria-label="Your comment"
+                    data-comment=needs_writing
+                    required=move || lacks_picture(typed.text)
+                    node_ref=text_input
+                    prop:value=move || comment_words(typed.text)
+                    on:input=move |event| typed.on_input(event)
+                    on:keydown=submit_on_enter
+                ></textarea>
+            </CommentField>
             <CallError of=edit.value()/>
             {(!draft).then(|| view! { <p class="muted small">"Earlier wordings stay visible under “edited”."</p> })}
             <div class="line">

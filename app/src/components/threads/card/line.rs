@@ -24,7 +24,7 @@ pub fn first_words(thread: &Thread) -> String {
     truncate_quote(&text, LINE_CHARS)
 }
 
-/// Falls back to the source if the comment has no words, such as a picture.
+/// Falls back to the source if the comment has no words, such as a rule.
 pub fn plain_words(comment: &Comment) -> String {
     Some(strip_tags(&comment.html)).filter(|words| !words.trim().is_empty()).unwrap_or_else(|| comment.body.clone())
 }

@@ -11,7 +11,7 @@ use super::actions::key_if_active;
 use crate::components::forms::field::has_words;
 use crate::components::threads::margin::MarginState;
 use crate::components::ui::keys::submit_on_enter;
-use crate::components::{FieldDraft, Toasts};
+use crate::components::{CommentField, FieldDraft, Toasts, comment_words, lacks_picture};
 use crate::editor::focus_element;
 
 /// The state of a reply box.
@@ -93,18 +93,20 @@ fn ReplyForm(thread: Memo<Thread>, fold: ReplyBoxState) -> impl IntoView {
     });
     view! {
         <form class="thread-form" on:submit=submit>
-            <textarea
-                class="input"
-                aria-label="Your reply"
-                data-comment=""
-                placeholder="Reply in Markdown"
-                required
-                node_ref=text_input
-                prop:value=draft.text
-                on:input=move |event| draft.on_input(event)
-                on:keydown=submit_on_enter
-            ></textarea>
-            <div class="line">
+            <CommentField text=draft.text>
+                <textarea
+                    class="input"
+                    aria-label="Your reply"
+                    data-comment=""
+                    placeholder="Reply in Markdown"
+                    required=move || lacks_picture(draft.text)
+                    node_ref=text_input
+                    prop:value=move || comment_words(draft.text)
+                    on:input=move |event| draft.on_input(event)
+                    on:keydown=submit_on_enter
+                ></textarea>
+            </CommentField>
+            <div class="line" data-posts="">
                 <Show when=move || margin.user.is_reviewer.get()>
                     <button type="button" class="button soft compact" data-usual="" on:click=move |_| post(true)>"Add to my review"</button>
                 </Show>

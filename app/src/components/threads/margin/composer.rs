@@ -16,7 +16,7 @@ use crate::components::forms::field::has_words;
 use crate::components::forms::field_draft::on_stored_draft;
 use crate::components::ui::focus::{focus_field, focus_first};
 use crate::components::ui::keys::submit_on_enter;
-use crate::components::{Call, CallError, Toasts, kind_choice};
+use crate::components::{Call, CallError, CommentField, Toasts, comment_words, field_text, kind_choice, lacks_picture};
 use crate::editor;
 
 /// Shown while there is a draft. A suggestion stays until the server has worked out its edits.
@@ -98,21 +98,32 @@ fn ComposerForm(suggest: Call<SuggestReplacement>) -> impl IntoView {
         >
             {move || quote().map(|quote| view! { <blockquote class="quote">{quote}</blockquote> })}
             {move || replaced.get().map(|on| view! { <ReplacementField on replacement/> })}
-            <textarea
-                class="input"
-                aria-label="Your comment"
-                data-comment=""
-                placeholder=move || if suggests() { "Why? (optional)" } else { "Write a comment" }
-                required=move || !suggests()
-                node_ref=text_input
-                prop:value=margin.composer.body
-                on:input=move |event| margin.composer.body.set(event_target_value(&event))
-                on:keydown=submit_on_enter
-            ></textarea>
+            <BodyField text=margin.composer.body text_input is_reason=Signal::derive(suggests)/>
             <Show when=move || !suggests()><KindToggles/></Show>
             <CallError of=suggest.value()/>
             <ComposerButtons verb=Signal::derive(move || if suggests() { "Suggest" } else { "Comment" }) busy=Signal::derive(busy)/>
         </form>
+    }
+    .into_any()
+}
+
+/// The comment, or else the reason for a suggestion.
+#[component]
+fn BodyField(text: RwSignal<String>, text_input: NodeRef<Textarea>, is_reason: Signal<bool>) -> impl IntoView {
+    view! {
+        <CommentField text>
+            <textarea
+                class="input"
+                aria-label="Your comment"
+                data-comment=""
+                placeholder=move || if is_reason.get() { "Why? (optional)" } else { "Write a comment" }
+                required=move || !is_reason.get() && lacks_picture(text)
+                node_ref=text_input
+                prop:value=move || comment_words(text)
+                on:input=move |event| text.set(field_text(&event))
+                on:keydown=submit_on_enter
+            ></textarea>
+        </CommentField>
     }
     .into_any()
 }

@@ -1,13 +1,15 @@
 //! The acts that failed. Each stays in its thread's card, with its words, until the user sends it again or discards it.
 
-use leptos::ev::SubmitEvent;
+use leptos::ev::{Event, SubmitEvent};
 use leptos::prelude::*;
 use model::ids::ThreadId;
 use model::outgoing::{Act, Outgoing};
 use uuid::Uuid;
 
 use super::stored;
-use crate::components::{CallError, MarginState, Toasts, first_words, submit_on_enter};
+use crate::components::{
+    CallError, CommentField, MarginState, Toasts, comment_words, field_text, first_words, lacks_picture, submit_on_enter,
+};
 use crate::editor;
 
 /// The cards for failed acts whose thread has no card.
@@ -86,9 +88,11 @@ fn FailedAct(outgoing: Outgoing) -> impl IntoView {
 #[component]
 fn FailedWords(id: Uuid, body: String) -> impl IntoView {
     let margin = expect_context::<MarginState>();
-    let on_input = move |event| {
+    let text = RwSignal::new(body);
+    let on_input = move |event: Event| {
+        text.set(field_text(&event));
         margin.change_outgoing(id, |outgoing| {
-            (outgoing.body, outgoing.is_reworded) = (event_target_value(&event), true);
+            (outgoing.body, outgoing.is_reworded) = (text.get_untracked(), true);
             stored::keep(margin.proposal, outgoing);
         });
     };
@@ -101,17 +105,19 @@ fn FailedWords(id: Uuid, body: String) -> impl IntoView {
     };
     on_cleanup(move || hold(false));
     view! {
-        <textarea
-            class="input"
-            aria-label="What you wrote"
-            data-comment=""
-            required
-            prop:value=body
-            on:input=on_input
-            on:keydown=submit_on_enter
-            on:focus=move |_| hold(true)
-            on:blur=move |_| hold(false)
-        ></textarea>
+        <CommentField text>
+            <textarea
+                class="input"
+                aria-label="What you wrote"
+                data-comment=""
+                required=move || lacks_picture(text)
+                prop:value=move || comment_words(text)
+                on:input=on_input
+                on:keydown=submit_on_enter
+                on:focus=move |_| hold(true)
+                on:blur=move |_| hold(false)
+            ></textarea>
+        </CommentField>
     }
     .into_any()
 }

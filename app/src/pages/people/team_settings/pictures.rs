@@ -60,7 +60,9 @@ fn row(team: String, StoredPicture { key, size, designs, details }: StoredPictur
     };
     let (preview, about) = match details {
         Some(details) => describe(details),
-        None if designs.is_empty() => (icon("lock"), muted("No design holds it, and it may have been meant for a restricted one.")),
+        None if designs.is_empty() => {
+            (icon("lock"), muted("No design holds it. It may be in an unsent comment, or meant for a restricted design."))
+        }
         None => (icon("lock"), muted("Only for the design’s readers. You can add yourself under Access.")),
     };
     let remove = key.map(|key| {

@@ -42,7 +42,7 @@ pub async fn list(db: impl PgExecutor<'_>, team: TeamId, filter: InventoryFilter
     let rows = sqlx::query!(
         r#"
         with keyed as (
-            select hash, media_type, width, height, size, brought_by, brought_at, lost_at, bytes is null as is_in_store,
+            select hash, media_type, width, height, size, brought_by, brought_at, lost_at, is_unsent, bytes is null as is_in_store,
                 encode(sha256(hash || timestamptz_send(brought_at)), 'hex') as key
             from pictures
             where team = $1 and not removed
@@ -65,7 +65,7 @@ pub async fn list(db: impl PgExecutor<'_>, team: TeamId, filter: InventoryFilter
             hash in (select pictures_in(pictures::text || kept_files.text) from kept_files where team = $1 and design is null)
                 or hash in (select pictures_in(templates.text) from templates where team = $1) as "is_in_file!"
         from page, lateral (
-            select $2::uuid is null or sees_picture($1, hash, $2) and (
+            select $2::uuid is null or not is_unsent and sees_picture($1, hash, $2) and (
                 -- one that no design holds yet may be in a draft on a design that they cannot read
                 not exists (select from designs where team = $1 and restricted and not readable(designs, $2))
                 or exists (select from picture_holders as holders where holders.team = $1 and holders.hash = page.hash)

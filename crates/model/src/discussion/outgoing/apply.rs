@@ -4,6 +4,7 @@ use time::{Duration, OffsetDateTime};
 
 use super::{Act, Outgoing};
 use crate::account::Person;
+use crate::comment_pictures;
 use crate::ids::CommentId;
 use crate::selection::Selection;
 use crate::thread::{Anchor, Comment, Kind, Outcome, Resolution, Round, Thread, ThreadTarget};
@@ -81,6 +82,9 @@ fn anchor(on: &Selection) -> Anchor {
 
 /// Only the server renders Markdown.
 fn plain_html(body: &str) -> String {
-    let escaped = body.replace('&', "&amp;").replace('<', "&lt;");
-    escaped.split("\n\n").filter(|paragraph| !paragraph.is_empty()).flat_map(|paragraph| ["<p>", paragraph, "</p>"]).collect()
+    let (words, addresses) = comment_pictures::split(body);
+    let pictures: String = addresses.into_iter().flat_map(|address| ["<p><img alt=\"Picture\" src=\"", address, "\"></p>"]).collect();
+    let escaped = words.replace('&', "&amp;").replace('<', "&lt;");
+    escaped.split("\n\n").filter(|paragraph| !paragraph.is_empty()).flat_map(|paragraph| ["<p>", paragraph, "</p>"]).collect::<String>()
+        + pictures.as_str()
 }

@@ -74,7 +74,7 @@ impl Service {
         let in_row = self.pictures.put(team, name, bytes).await?;
         let mut change = self.change_without_role().await?;
         db::locks::team(&mut *change.tx, team, TeamLock::Shared).await?;
-        let new = NewPicture { team, name, size, bytes: in_row.as_deref(), by, at: change.at };
+        let new = NewPicture { team, name, size, bytes: in_row.as_deref(), by, at: change.at, is_unsent: false };
         if !db::pictures::save(&mut change.tx, new, false).await? {
             // It was removed in the meantime.
             return self.pictures.delete(team, name).await;

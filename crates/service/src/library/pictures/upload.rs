@@ -13,8 +13,31 @@ use crate::access::Grant;
 use crate::blocking::run_cpu;
 use crate::{Error, Result, Service};
 
+/// What a picture is uploaded for.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Purpose {
+    Text,
+    Comment,
+}
+
 impl Service {
     pub async fn add_picture(&self, caller: &Caller, team: &str, bytes: Vec<u8>, fidelity: Fidelity) -> Result<PictureName> {
+        self.upload_picture(caller, team, bytes, fidelity, Purpose::Text).await
+    }
+
+    /// Adds a picture that stays private until the caller sends a comment with it.
+    pub async fn add_comment_picture(&self, caller: &Caller, team: &str, bytes: Vec<u8>) -> Result<PictureName> {
+        self.upload_picture(caller, team, bytes, Fidelity::Visual, Purpose::Comment).await
+    }
+
+    async fn upload_picture(
+        &self,
+        caller: &Caller,
+        team: &str,
+        bytes: Vec<u8>,
+        fidelity: Fidelity,
+        purpose: Purpose,
+    ) -> Result<PictureName> {
         let grant = self.authorize_team(caller, team, Permission::Discuss).await?;
         let is_admin = grant.role.may(Permission::Administer);
         let lost = db::pictures::lost::list_hashes(&self.db, grant.team).await?;
@@ -38,12 +61,12 @@ impl Service {
         if let Some(row) = found.filter(|_| !is_removed) {
             // Any failure counts as lost, because S3 may answer 403 for a missing object (GetObject in its API reference).
             if self.read_picture(row, &name).await.is_ok() {
-                return self.record_upload(grant, &name).await.map(|()| name);
+                return self.record_upload(grant, &name, purpose).await.map(|()| name);
             }
         } else {
             self.require_room(grant.team, bytes.len() as u64).await?;
         }
-        self.store_picture(grant, &name, bytes, is_removed).await?;
+        self.store_picture(grant, &name, bytes, purpose, is_removed).await?;
         Ok(name)
     }
 
@@ -53,17 +76,20 @@ impl Service {
     }
 
     /// Whoever uploads a restricted picture again has the file, so they may see it and use it.
-    async fn record_upload(&self, grant: Grant, name: &PictureName) -> Result<()> {
+    async fn record_upload(&self, grant: Grant, name: &PictureName, purpose: Purpose) -> Result<()> {
         let mut change = self.change_team(grant, TeamLock::Shared).await?;
+        if purpose == Purpose::Text {
+            db::pictures::take_over_unsent(&mut change.tx, grant.team, name, grant.account, change.at).await?;
+        }
         db::pictures::insert_upload(&mut change.tx, grant.team, name, grant.account).await?;
         change.commit().await
     }
 
-    async fn store_picture(&self, grant: Grant, name: &PictureName, bytes: Vec<u8>, undoes_removal: bool) -> Result<()> {
-        let (team, size) = (grant.team, bytes.len());
+    async fn store_picture(&self, grant: Grant, name: &PictureName, bytes: Vec<u8>, purpose: Purpose, undoes_removal: bool) -> Result<()> {
+        let (team, size, is_unsent) = (grant.team, bytes.len(), purpose == Purpose::Comment);
         let in_row = self.pictures.put(team, name, bytes).await?;
         let mut change = self.change_team(grant, TeamLock::Shared).await?;
-        let new = NewPicture { team, name, size, bytes: in_row.as_deref(), by: Some(grant.account), at: change.at };
+        let new = NewPicture { team, name, size, bytes: in_row.as_deref(), by: Some(grant.account), at: change.at, is_unsent };
         if !db::pictures::save(&mut change.tx, new, undoes_removal).await? {
             // It was removed during this upload.
             self.pictures.delete(team, name).await?;

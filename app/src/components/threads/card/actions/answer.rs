@@ -7,7 +7,7 @@ use model::thread::{Outcome, Thread};
 
 use super::{advance, key_if_active};
 use crate::components::threads::margin::MarginState;
-use crate::components::{FieldDraft, Icon, Toasts, focus_id};
+use crate::components::{CommentField, FieldDraft, Icon, Toasts, comment_words, focus_id};
 
 #[component]
 pub(super) fn AnswerForm(thread: Memo<Thread>) -> impl IntoView {
@@ -32,20 +32,22 @@ pub(super) fn AnswerForm(thread: Memo<Thread>) -> impl IntoView {
     };
     view! {
         <div class="thread-form point-answer">
-            <textarea
-                class="input"
-                id=format!("answer-{id}")
-                rows="1"
-                aria-label="Your answer"
-                data-comment=""
-                placeholder="Answer"
-                data-key=key_if_active("r")
-                prop:value=note.text
-                on:click=move |_| focus_id(format!("answer-{id}"))
-                on:input=move |event| note.on_input(event)
-            ></textarea>
+            <CommentField text=note.text>
+                <textarea
+                    class="input"
+                    id=format!("answer-{id}")
+                    rows="1"
+                    aria-label="Your answer"
+                    data-comment=""
+                    placeholder="Answer"
+                    data-key=key_if_active("r")
+                    prop:value=move || comment_words(note.text)
+                    on:click=move |_| focus_id(format!("answer-{id}"))
+                    on:input=move |event| note.on_input(event)
+                ></textarea>
+            </CommentField>
             <Show when=move || lacks_words.get()><p class="thread-note" role="alert">"Write your reason first."</p></Show>
-            <div class="line">
+            <div class="line" data-posts="">
                 <button
                     type="button"
                     class="button soft compact"

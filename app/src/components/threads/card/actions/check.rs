@@ -8,7 +8,7 @@ use model::thread::{Outcome, Thread};
 
 use super::{advance, key_if_active};
 use crate::components::threads::margin::MarginState;
-use crate::components::{FieldDraft, Icon, Toasts, focus_id, submit_on_enter};
+use crate::components::{CommentField, FieldDraft, Icon, Toasts, comment_words, focus_id, submit_on_enter};
 
 #[component]
 pub(super) fn CheckButtons(thread: Memo<Thread>, is_active: Memo<bool>) -> impl IntoView {
@@ -60,17 +60,19 @@ fn NotYetForm(id: ThreadId, reason: FieldDraft, asked: RwSignal<bool>) -> impl I
     };
     view! {
         <form class="thread-form" on:submit=submit>
-            <textarea
-                class="input"
-                id=format!("reason-{id}")
-                aria-label="What is missing?"
-                data-comment=""
-                placeholder="What is missing?"
-                prop:value=reason.text
-                on:focus=move |_| asked.set(true)
-                on:input=move |event| reason.on_input(event)
-                on:keydown=submit_on_enter
-            ></textarea>
+            <CommentField text=reason.text>
+                <textarea
+                    class="input"
+                    id=format!("reason-{id}")
+                    aria-label="What is missing?"
+                    data-comment=""
+                    placeholder="What is missing?"
+                    prop:value=move || comment_words(reason.text)
+                    on:focus=move |_| asked.set(true)
+                    on:input=move |event| reason.on_input(event)
+                    on:keydown=submit_on_enter
+                ></textarea>
+            </CommentField>
             <div class="line">
                 <button class="button soft compact">"Add to my review"</button>
                 <button type="button" class="button quiet compact" on:click=cancel>"Cancel"</button>

@@ -2,6 +2,7 @@
 
 use api::threads::{DiscardDraft, PublishDraft};
 use leptos::prelude::*;
+use model::comment_pictures;
 use model::ids::ThreadId;
 use model::sentence::truncate_quote;
 use model::thread::{Comment, Outcome, Thread};
@@ -42,6 +43,7 @@ pub(super) fn DraftActions(
     });
     let is_answer = thread.with_untracked(|thread| thread.drafted_outcome().is_some_and(|outcome| outcome != Outcome::NotYet));
     let what = reply
+        .map(|reply| comment_pictures::split(&reply).0.to_owned())
         .filter(|reply| !reply.is_empty() && thread.with_untracked(|thread| thread.drafted_outcome().is_none()))
         .map_or_else(|| "this".to_owned(), |excerpt| format!("“{}”", truncate_quote(&excerpt, QUOTE_CHARS)));
     let visibility_note = move || {

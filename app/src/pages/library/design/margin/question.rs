@@ -7,7 +7,7 @@ use model::ids::ThreadId;
 use model::selection::RawSelection;
 
 use super::Margin;
-use crate::components::{Call, CallError, CallForm, FieldDraft, SubmitButton, submit_on_enter};
+use crate::components::{Call, CallError, CallForm, CommentField, FieldDraft, SubmitButton, comment_words, lacks_picture, submit_on_enter};
 use crate::editor;
 use crate::pages::signing_in::auth::on_success;
 
@@ -74,17 +74,19 @@ pub(super) fn AskForm(margin: Margin, range: (u32, u32), done: Callback<Option<T
 pub(super) fn QuestionField(typed: FieldDraft, label: &'static str, hint: &'static str) -> impl IntoView {
     Effect::new(|| editor::focus_in_place(FIELD_ID));
     view! {
-        <textarea
-            class="input"
-            id=FIELD_ID
-            name="body"
-            aria-label=label
-            data-comment=""
-            required
-            prop:value=typed.text
-            on:input=move |event| typed.on_input(event)
-            on:keydown=submit_on_enter
-        ></textarea>
+        <CommentField text=typed.text>
+            <textarea
+                class="input"
+                id=FIELD_ID
+                name="body"
+                aria-label=label
+                data-comment=""
+                required=move || lacks_picture(typed.text)
+                prop:value=move || comment_words(typed.text)
+                on:input=move |event| typed.on_input(event)
+                on:keydown=submit_on_enter
+            ></textarea>
+        </CommentField>
         <p class="muted small">{hint}</p>
     }
     .into_any()

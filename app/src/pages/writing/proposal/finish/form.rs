@@ -7,8 +7,8 @@ use model::review::Verdict;
 use model::thread::{Kind, Thread};
 
 use crate::components::{
-    Call, CallError, CallForm, FailedActsWarning, KindTag, MarginState, Notice, SubmitButton, Toasts, Tone, first_words, plain_words,
-    submit_on_enter,
+    Call, CallError, CallForm, CommentField, FailedActsWarning, KindTag, MarginState, Notice, SubmitButton, Toasts, Tone, comment_words,
+    first_words, lacks_picture, plain_words, submit_on_enter,
 };
 use crate::pages::writing::proposal::context::ProposalPageContext;
 
@@ -57,17 +57,19 @@ pub(super) fn ReviewForm(
                 <legend class="aside">"Outcome"</legend>
                 {Verdict::ALL.map(|each| verdict_option(each, verdict)).collect_view()}
             </fieldset>
-            <textarea
-                class="input"
-                name="summary"
-                aria-label="Summary"
-                data-comment=""
-                placeholder=move || if needs_summary() { "Summary" } else { "Summary (optional)" }
-                required=needs_summary
-                prop:value=summary.text
-                on:input=move |event| summary.on_input(event)
-                on:keydown=submit_on_enter
-            ></textarea>
+            <CommentField text=summary.text>
+                <textarea
+                    class="input"
+                    name="summary"
+                    aria-label="Summary"
+                    data-comment=""
+                    placeholder=move || if needs_summary() { "Summary" } else { "Summary (optional)" }
+                    required=move || needs_summary() && lacks_picture(summary.text)
+                    prop:value=move || comment_words(summary.text)
+                    on:input=move |event| summary.on_input(event)
+                    on:keydown=submit_on_enter
+                ></textarea>
+            </CommentField>
             <DraftList/>
             {children.map(|children| children())}
             <Show when=move || verdict.get() == Some(Verdict::Approve)><OwnPoints own resolves/></Show>
