@@ -1,35 +1,44 @@
-// From a sequence diagram to sentences about failure, and the clicks that answer questions and accept findings.
+// From a sequence diagram to a model, and the clicks that answer questions and accept findings.
 import { cards } from '../fixtures/points.ts'
 import { editor, exportedText, saved } from '../fixtures/proposal.ts'
 import { audit, expect, test } from '../fixtures/quorum.ts'
 
-const SHOP = `# Buy
+const SHOP = `# Shop
 
 \`\`\`mermaid
 sequenceDiagram
     actor app
     app->>shop: buy
-    shop->>orders: store
-    orders-->>shop: stored
+    shop->>basket: save
+    basket->>orders: store
+    orders-->>basket: stored
 \`\`\`
 `
-const STOCK = '```architecture\ndatabase stock backup none\nflow "Count" clerk -> stock\n```\n'
+const STOCK = '```architecture\ndatabase stock backup none\nqueue jobs\nflow "Count" clerk -> stock, clerk ~> jobs ~> packer\n```\n'
 
-test('a sequence diagram is analysed, an author answers and accepts, and a reviewer suggests', async ({ team }) => {
+test('a sequence diagram starts a model, an author answers and accepts, and a reviewer suggests', async ({ team }) => {
   const { page, email } = await team.signInAs('Ann')
   const { proposal } = await team.restClient(email).createDesign('Buy', `${SHOP}\n## Stock\n\n${STOCK}`)
   const address = `/teams/${team.slug}/designs/1/proposals/1`
   const liveText = async (): Promise<string> => await (await page.request.get(`${address}/export`)).text()
-  const analyse = page.getByRole('button', { name: 'Analyse this' })
+  const start = page.getByRole('button', { name: 'Start a model from this' })
+  const form = page.getByRole('form', { name: 'Start the model' })
 
-  await test.step('the editor writes the flow as one undo step', async () => {
+  await test.step('the author names the flow and ticks what can fail, which is one undo step', async () => {
     await page.goto(`${address}/write`)
-    await analyse.click()
-    await expect(page.getByText('Left out: 1 reply')).toBeVisible()
+    await start.click()
+    await expect(form.getByLabel('Name of the flow')).toBeFocused()
+    await expect(form.getByLabel('Name of the flow')).toHaveValue('')
+    await page.keyboard.type('Buy\n')
+    await expect(form.getByRole('alert')).toHaveText('Tick at least one participant.')
+    for (const name of ['shop', 'orders']) await form.getByRole('checkbox', { name }).check()
+    await audit(page)
+    await form.getByRole('button', { name: 'Start the model' }).click()
+    await expect(page.getByText(/Left out: .*“basket”.*1 reply/)).toBeVisible()
     await expect(editor(page)).toContainText('flow "Buy" app -> shop -> orders')
-    await expect(analyse).toHaveCount(0)
+    await expect(start).toHaveCount(0)
     await page.keyboard.press('Control+z')
-    await expect(analyse).toBeVisible()
+    await expect(start).toBeVisible()
     await saved(page)
   })
 
@@ -49,18 +58,8 @@ test('a sequence diagram is analysed, an author answers and accepts, and a revie
     await expect.poll(() => exportedText(page)).not.toContain('# accept')
   })
 
-  await test.step('a reader gets a sentence with one click, and the block with the second', async () => {
-    await page.goto(`${address}/read?text=live`)
-    await analyse.click()
-    const analysis = page.getByRole('region', { name: 'Analysis of the diagram' })
-    await expect(analysis).toContainText(/“Buy”.*“orders”|“orders”.*“Buy”/)
-    await audit(page)
-    await analysis.getByRole('button', { name: 'Add to the text' }).click()
-    await expect(page.locator('details.drawn-from')).toHaveCount(2)
-    await expect(analyse).toHaveCount(0)
-  })
-
   await test.step('an author answers and accepts', async () => {
+    await page.goto(`${address}/read?text=live`)
     await page.getByRole('link', { name: 'Rehearse a failure' }).click()
     await page.waitForURL(/architecture$/)
     const before = await liveText()

@@ -27,14 +27,29 @@ test('an architecture block has a live diagram, completion, findings and renamin
   }).toPass()
   await audit(page)
 
+  const drawing = await picture.boundingBox()
   await page.keyboard.press('F2')
   const form = page.getByRole('form', { name: 'Rename a component' })
+  await expect(form).toBeInViewport({ ratio: 1 })
+  expect(await picture.boundingBox(), 'the form moves nothing').toEqual(drawing)
   await form.getByLabel('Component').selectOption('ledger')
   await form.getByLabel('New name').fill('books')
   await page.keyboard.press('Enter')
   await expect(picture.locator('a[href="#books"]')).toBeVisible()
   await saved(page)
   expect(await exportedText(page)).toBe('```architecture\nsystem Shop\nservice web "Web shop"\ndatabase books postgres\nweb -> books\n```')
+
+  const books = picture.locator('a[href="#books"]')
+  await books.click()
+  await expect(books).toHaveAttribute('aria-current')
+  await editor(page).getByRole('button', { name: 'Connect two' }).click()
+  const connect = page.getByRole('form', { name: 'Connect two components' })
+  await expect(connect.getByLabel('From')).toHaveValue('books')
+  const [box, opened] = [(await books.boundingBox())!, (await connect.boundingBox())!]
+  expect(Math.max(opened.y - box.y - box.height, box.y - opened.y - opened.height, Math.abs(opened.x - box.x)), 'the form is at its box').toBeLessThan(12)
+  await page.keyboard.press('Escape')
+  await expect(connect).toHaveCount(0)
+  await expect(editor(page)).toBeFocused()
 })
 
 test('a name completes however quickly its first letter follows the space', async ({ team }) => {

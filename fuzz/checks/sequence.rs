@@ -1,7 +1,7 @@
 //! Fuzz check that a sequence diagram gives a block that parses, adds one flow and changes no component of its text.
 
 use architecture::parse::parse_model;
-use architecture::sequence::{Conversion, Refusal, convert, find_diagram, lead};
+use architecture::sequence::{Choice, Conversion, Refusal, convert, find_diagram};
 
 const START: &str = "```architecture\ndatabase orders\nservice web \"Web shop\"\nweb -> orders, stock\nweb ~> mailer\n```\n";
 
@@ -17,7 +17,13 @@ pub fn check(bytes: &[u8]) {
         let fenced = format!("```mermaid\n{diagram}\n```");
         let end = find_diagram(&fenced, diagram).map(|place| place.end);
         assert!(end == Some(fenced.len()) || diagram.contains("```"), "{diagram}");
-        match convert(diagram, "Buy", &text) {
+        let as_drawn = Choice { flow: "Buy", separate: None };
+        let chosen = convert(diagram, as_drawn, &text).and_then(|Conversion { candidates, .. }| {
+            // The length decides the ticks, so that the fuzzer varies them too.
+            let ticked: Vec<String> = candidates.into_iter().rev().step_by(1 + diagram.len() % 3).map(|one| one.id).collect();
+            convert(diagram, Choice { separate: Some(ticked.as_slice()), ..as_drawn }, &text)
+        });
+        match chosen {
             Ok(conversion) => add(&mut text, &conversion),
             Err(refusal) => assert_ne!(refusal, Refusal::DoesNotFit, "{text}{diagram}"),
         }
@@ -34,5 +40,5 @@ fn add(text: &mut String, Conversion { block, flow, .. }: &Conversion) {
         assert!(after.model.components.iter().any(|new| (&new.name, new.kind, &new.label) == (&old.name, old.kind, &old.label)), "{text}");
     }
     assert!(after.model.elements().all(|one| after.model.notes(one).values.is_empty()), "a name became a property: {text}");
-    assert!(lead(&after.model, flow).first().is_some_and(|first| first.contains(flow.as_str())), "{text}");
+    assert!(after.model.flows.iter().any(|one| one.name == *flow), "{text}");
 }

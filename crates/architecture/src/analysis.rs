@@ -12,6 +12,9 @@ use super::span::Span;
 use super::watchers::{self, Watcher};
 use super::{Model, question, rules};
 
+/// The rules that need `used-for` or `rolled-out`. An author can know and accept such a risk without declaring either.
+const ACCEPTABLE_WITHOUT_FINDING: [&str; 2] = ["F115", "F119"];
+
 /// The data that is computed once and shared by all rules.
 pub struct RuleInput<'a> {
     pub model: &'a Model,
@@ -105,7 +108,8 @@ impl Analysis {
         let mut used: Vec<Span> = findings.iter().filter_map(|finding| Some(finding.accepted.as_ref()?.span)).collect();
         used.sort_unstable();
         let mut unused_acceptances: Vec<Acceptance> = Vec::new();
-        for acceptance in model.elements().flat_map(|element| &model.notes(element).accepted) {
+        let acceptances = model.elements().flat_map(|element| &model.notes(element).accepted);
+        for acceptance in acceptances.filter(|one| !ACCEPTABLE_WITHOUT_FINDING.contains(&one.rule.as_str())) {
             // A line that declares several elements gives its acceptances to each of them.
             if let Err(place) = used.binary_search(&acceptance.span) {
                 used.insert(place, acceptance.span);

@@ -6,6 +6,7 @@ use serde::Serialize;
 
 use super::analysis::Analysis;
 use super::finding::{Basis, Finding};
+use super::question::Topic;
 use super::{Element, Flow, Model};
 
 mod cause;
@@ -58,6 +59,9 @@ pub struct FindingSummary {
     pub says: String,
     /// What it asks, if it is a question.
     pub question: Option<String>,
+    /// What the question is about.
+    #[serde(skip)]
+    pub topic: Option<Topic>,
     /// What is missing, if it only reports an unfilled property.
     #[serde(skip)]
     pub unfilled: Option<&'static str>,
@@ -215,6 +219,7 @@ impl<'a> IndexedModel<'a> {
                 element: self.model.name(finding.element),
                 says: message(finding)?.to_owned(),
                 question: finding.question().map(|question| question.asks.clone()),
+                topic: finding.question().map(|question| question.topic),
                 unfilled: if let Basis::Unfilled(what) = finding.basis { Some(what) } else { None },
             })
         })

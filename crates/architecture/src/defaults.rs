@@ -34,9 +34,13 @@ impl Model {
 
     /// Returns whether a provider keeps a component's replicas, and the text says nothing else.
     pub fn is_hosted(&self, component: usize) -> bool {
-        let Component { technology, notes, .. } = &self.components[component];
-        let is_known = technology.as_ref().is_some_and(|word| HOSTED.iter().any(|hosted| hosted.eq_ignore_ascii_case(word)));
-        is_known && !notes.is_set(Property::Replicas) && !notes.is_set(Property::In)
+        let notes = &self.components[component].notes;
+        self.has_technology(component, &HOSTED) && !notes.is_set(Property::Replicas) && !notes.is_set(Property::In)
+    }
+
+    /// Returns whether a component declares one of these technologies.
+    pub(crate) fn has_technology(&self, component: usize, known: &[&str]) -> bool {
+        self.components[component].technology.as_ref().is_some_and(|word| known.iter().any(|one| one.eq_ignore_ascii_case(word)))
     }
 
     /// Returns whether a component can fail as a whole. Clients, and thousands of outside parties, fail one by one.

@@ -10,6 +10,7 @@ pub mod block;
 pub mod compare;
 pub mod completion;
 pub mod compose;
+pub mod delivery;
 pub mod diagram;
 pub mod edit;
 pub mod finding;
@@ -45,7 +46,6 @@ mod suggest;
 mod token;
 mod walk;
 mod watchers;
-mod words;
 
 #[cfg(test)]
 mod arbitrary;

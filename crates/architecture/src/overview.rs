@@ -1,6 +1,7 @@
 //! What a report leads with: what flows share, and whose failure hurts most. And what it folds away.
 
 use super::analysis::Analysis;
+use super::delivery::may_lose;
 use super::finding::{Basis, Finding, OUT_OF_SCOPE, UNFILLED};
 use super::graph::largest_first;
 use super::loss::{FlowHealth, Impact};
@@ -54,13 +55,16 @@ pub fn lead(model: &Model, analysis: &Analysis) -> Vec<String> {
         said = described.map_or(&[], |failure| &impact(analysis, *failure).stops);
         sentences.push(finding.message.clone());
     }
-    let again = take_alike(analysis, &mut failures, said, &[]);
+    let has_effect =
+        |failure, stops: &[usize], delays: &[usize]| impact(analysis, failure).stops == stops && impact(analysis, failure).delays == delays;
+    let again = take_alike(&mut failures, &|failure| has_effect(failure, said, &[]));
     if !again.is_empty() {
         sentences.push(format!("The same {} if {} fails.", agree(said.len(), "flow stops", "flows stop"), list_failures(model, &again)));
     }
     while let Some(&first) = failures.first().filter(|_| sentences.len() < MAX_LEAD_SENTENCES) {
         let Impact { stops, delays, .. } = impact(analysis, first);
-        let alike = take_alike(analysis, &mut failures, stops, delays);
+        let losses = |failure| delays.iter().map(move |flow| may_lose(model, *flow, failure));
+        let alike = take_alike(&mut failures, &|failure| has_effect(failure, stops, delays) && losses(failure).eq(losses(first)));
         sentences.push(format!("If {} fails, {}.", list_failures(model, &alike), describe_loss(model, analysis, alike[0])));
     }
     // Otherwise the parts that are left out would look harmless.
@@ -70,23 +74,21 @@ pub fn lead(model: &Model, analysis: &Analysis) -> Vec<String> {
     sentences
 }
 
-/// Removes the failures with exactly this effect and returns them. Zones come last, so that “zone” is not read as applying to all.
-fn take_alike(analysis: &Analysis, failures: &mut Vec<Element>, stops: &[usize], delays: &[usize]) -> Vec<Element> {
-    let is_alike = |failure: &mut Element| impact(analysis, *failure).stops == stops && impact(analysis, *failure).delays == delays;
-    let (mut components, zones): (Vec<_>, Vec<_>) = failures.extract_if(.., is_alike).partition(|one| matches!(one, Element::Component(_)));
+/// Removes the failures with the same effect and returns them. Zones come last, so that “zone” is not read as applying to all.
+fn take_alike(failures: &mut Vec<Element>, is_alike: &dyn Fn(Element) -> bool) -> Vec<Element> {
+    let (mut components, zones): (Vec<_>, Vec<_>) =
+        failures.extract_if(.., |one| is_alike(*one)).partition(|one| matches!(one, Element::Component(_)));
     components.extend(zones);
     components
 }
 
 /// Says which components a flow cannot do without, given the impact of losing each.
 pub fn describe_needs(model: &Model, impacts: &[Impact], flow: usize) -> Option<String> {
-    let causes = |(health, verb): (FlowHealth, &str)| {
-        let causes: Vec<usize> =
-            (0..impacts.len()).filter(|one| model.can_fail_at_once(*one) && impacts[*one].on_flow(flow) == health).collect();
-        (!causes.is_empty()).then(|| format!("It {verb} if {} fails.", list_any_of(model, &causes)))
-    };
-    let sentences: Vec<String> =
-        [(FlowHealth::Stopped, "stops"), (FlowHealth::Delayed, "is delayed")].into_iter().filter_map(causes).collect();
+    let causes = |health| (0..impacts.len()).filter(move |one| model.can_fail_at_once(*one) && impacts[*one].on_flow(flow) == health);
+    let (losses, delays): (Vec<usize>, _) = causes(FlowHealth::Delayed).partition(|one| may_lose(model, flow, Element::Component(*one)));
+    let effects = [(causes(FlowHealth::Stopped).collect(), "stops"), (delays, "is delayed"), (losses, "is delayed or lost")];
+    let effects = effects.iter().filter(|(causes, _)| !causes.is_empty());
+    let sentences: Vec<String> = effects.map(|(causes, verb)| format!("It {verb} if {} fails.", list_any_of(model, causes))).collect();
     (!sentences.is_empty()).then(|| sentences.join(" "))
 }
 

@@ -6,8 +6,8 @@ use super::finding::{Finding, Severity};
 use super::graph::largest_first;
 use super::{Element, Model};
 
-/// How many questions are shown at first.
-pub const MAX_QUESTIONS: usize = 3;
+/// The most questions that are shown at first.
+const MAX_QUESTIONS: usize = 3;
 
 /// The answers that bring about what is at stake.
 const WORST: [&str; 6] = ["replicas 1", "backup none", "idempotent none", "needs 2", "consistency strong", "delivery at-least-once"];
@@ -20,8 +20,6 @@ pub(crate) type Choices = &'static [(&'static str, &'static str)];
 pub enum Topic {
     SharedProcess,
     Crowd,
-    Rollout,
-    OperatorsTool,
     PromotedCopy,
     RepeatedEffect,
     FailingMessage,
@@ -29,6 +27,7 @@ pub enum Topic {
     EmptyCache,
     Takeover,
     RepeatedMessage,
+    SharedStore,
     SharedLoad,
     StaleRead,
     DualWrite,
@@ -36,7 +35,6 @@ pub enum Topic {
     Fallback,
     Spares,
     Authentication,
-    SuggestiveName,
 }
 
 /// A question whose answers are words of the language.
@@ -59,6 +57,12 @@ pub struct Answer {
 }
 
 impl Topic {
+    /// Returns whether the topic needs a declared queue, cache, outside call or shared store. Other questions are mostly noise.
+    fn is_asked_unprompted(self) -> bool {
+        let is_about_queue = matches!(self, Self::RepeatedEffect | Self::RepeatedMessage | Self::FailingMessage | Self::DualWrite);
+        is_about_queue || matches!(self, Self::EmptyCache | Self::OutsideCall | Self::Fallback | Self::SharedStore)
+    }
+
     /// Returns the topic that stands for all that a reader would take for the same question.
     fn family(self) -> Self {
         match self {
@@ -66,7 +70,6 @@ impl Topic {
             Self::RepeatedEffect => Self::RepeatedMessage,
             Self::HangingCall => Self::OutsideCall,
             Self::SharedLoad => Self::Crowd,
-            Self::SuggestiveName => Self::OperatorsTool,
             other => other,
         }
     }
@@ -93,17 +96,15 @@ impl Question {
     }
 }
 
-/// Chooses the questions that are shown at first: a few, and no two alike.
+/// Chooses the questions that are shown at first: a few or none, and no two alike.
 #[derive(Default)]
 pub struct FirstQuestions(Vec<Topic>);
 
 impl FirstQuestions {
     /// Returns whether the next question, in the order of the analysis, is one of them.
-    pub fn admit(&mut self, question: &Question) -> bool {
-        let family = question.topic.family();
-        // Few designs change how callers sign in, so that waits until nothing else is open.
-        let room = if family == Topic::Authentication { 1 } else { MAX_QUESTIONS };
-        let is_admitted = self.0.len() < room && !self.0.contains(&family);
+    pub fn admit(&mut self, topic: Topic) -> bool {
+        let family = topic.family();
+        let is_admitted = topic.is_asked_unprompted() && self.0.len() < MAX_QUESTIONS && !self.0.contains(&family);
         self.0.extend(is_admitted.then_some(family));
         is_admitted
     }
@@ -112,7 +113,7 @@ impl FirstQuestions {
 /// Reorders the questions among sorted findings, so that every topic has its turn before one has a second.
 pub(crate) fn take_turns(findings: &mut Vec<Finding>) {
     let Some(start) = findings.iter().position(|finding| finding.question().is_some()) else { return };
-    let mut turns = [usize::MAX; Topic::SuggestiveName as usize + 1];
+    let mut turns = [usize::MAX; Topic::Authentication as usize + 1];
     let order = largest_first(findings[start..].iter().map_while(|finding| {
         let turn = &mut turns[finding.question()?.topic.family() as usize];
         *turn -= usize::from(finding.accepted.is_none());

@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
+use super::delivery::{has_unkept_message, may_lose};
 use super::loss::Impact;
-use super::property::Property;
-use super::{ComponentKind, Element, Flow, Hop, Model, decimal};
+use super::{Element, Model, decimal};
 
 /// The number of names in a list, after which the rest are counted.
 const MAX_NAMES: usize = 6;
@@ -71,12 +71,13 @@ pub fn agree<'a>(count: usize, one: &'a str, several: &'a str) -> &'a str {
 
 /// Says what happens to flows: “Pay” stops, and “Confirm” is delayed.
 pub fn describe_effect(model: &Model, stops: &[usize], delays: &[usize]) -> String {
-    describe_outcomes(model, [stops, delays, &[]])
+    let (losses, delays): (Vec<usize>, Vec<usize>) = delays.iter().partition(|flow| has_unkept_message(model, &model.flows[**flow]));
+    describe_outcomes(model, [stops, &delays, &losses])
 }
 
 /// Says what the failure of a component does to flows, and which delayed ones may lose their work.
 pub fn describe_impact(model: &Model, component: usize, Impact { stops, delays, .. }: &Impact) -> String {
-    let (losses, delays): (Vec<usize>, Vec<usize>) = delays.iter().partition(|flow| may_lose(model, &model.flows[**flow], component));
+    let (losses, delays): (Vec<usize>, Vec<usize>) = delays.iter().partition(|flow| may_lose(model, **flow, Element::Component(component)));
     describe_outcomes(model, [stops, &delays, &losses])
 }
 
@@ -85,18 +86,6 @@ fn describe_outcomes(model: &Model, flows: [&[usize]; 3]) -> String {
     let parts = flows.into_iter().zip(verbs).filter(|(flows, _)| !flows.is_empty());
     let parts = parts.map(|(flows, [one, several])| format!("{} {}", list_flows(model, flows), agree(flows.len(), one, several)));
     parts.collect::<Vec<_>>().join(", and ")
-}
-
-/// Returns whether a flow's work waits for one of its steps, or for that step's host, in a queue that may drop it.
-fn may_lose(model: &Model, flow: &Flow, component: usize) -> bool {
-    let name = model.components[component].name.as_str();
-    let reaches_it = |hop: &&Hop| hop.to == component || model.components[hop.to].notes.word(Property::On) == Some(name);
-    flow.hops.iter().find(reaches_it).is_some_and(|hop| {
-        let way_back = std::iter::successors(Some(hop), |hop| Some(&flow.hops[hop.previous?]));
-        let mut starts = way_back.map(|hop| &model.components[model.dependencies[hop.dependency].from]);
-        let queue = starts.find(|start| start.kind == ComponentKind::Queue);
-        queue.is_some_and(|queue| queue.notes.word(Property::Delivery) == Some("at-most-once"))
-    })
 }
 
 /// Names a component or zone that fails: “ledger”, zone “b”.

@@ -9,15 +9,13 @@ use arrows::Arrow;
 use names::Part;
 
 mod arrows;
+mod choice;
 mod fold;
-mod lead;
 mod names;
-mod roles;
 mod stories;
 mod syntax;
-mod wording;
 
-pub use lead::lead;
+pub use choice::{Candidate, Choice};
 
 /// Mermaid's own default limit (`maxTextSize`), in characters.
 const MAX_DIAGRAM: usize = 50_000;
@@ -31,6 +29,9 @@ pub struct Conversion {
     pub flow: String,
     /// What the block does not say, one phrase each.
     pub left_out: Vec<String>,
+    /// The diagram's own title, which may be empty.
+    pub title: String,
+    pub candidates: Vec<Candidate>,
 }
 
 /// Why a diagram gives no block.
@@ -39,7 +40,7 @@ pub enum Refusal {
     NotASequence,
     TooLong,
     NoMessages,
-    OnlyCode,
+    NothingSeparate,
     DoesNotFit,
 }
 
@@ -68,8 +69,8 @@ impl DiagramPlace<'_> {
     }
 }
 
-/// Converts a diagram for the text `markdown`. Its flow is named after its title, or else after `heading`.
-pub fn convert(diagram: &str, heading: &str, markdown: &str) -> Result<Conversion, Refusal> {
+/// Converts a diagram for the text `markdown`. No name and no word on an arrow decides what a participant is.
+pub fn convert(diagram: &str, choice: Choice, markdown: &str) -> Result<Conversion, Refusal> {
     if diagram.chars().count() > MAX_DIAGRAM {
         return Err(Refusal::TooLong);
     }
@@ -78,28 +79,30 @@ pub fn convert(diagram: &str, heading: &str, markdown: &str) -> Result<Conversio
         return Err(Refusal::NoMessages);
     }
     let before = parse_model(markdown);
-    fold::assign_roles(&mut diagram, &before.model);
-    fold::fold(&mut diagram);
-    let (mut arrows, left_out) = arrows::select(&diagram);
+    let known = choice::known_kinds(&diagram, &before.model);
+    let (title, candidates) = (names::label(&diagram.title), choice::candidates(&diagram, &known));
+    let mut kinds = choice.kinds(&diagram, &known);
+    fold::fold(&mut diagram.messages, &mut kinds);
+    let (mut arrows, left_out) = arrows::select(&diagram, &kinds);
     if arrows.is_empty() {
-        return Err(Refusal::OnlyCode);
+        return Err(Refusal::NothingSeparate);
     }
-    let parts = names::name_parts(&diagram.participants, &arrows, &before.model);
+    let parts = names::name_parts(&diagram.participants, &kinds, &arrows, &before.model);
     for arrow in &mut arrows {
         keep_declared_mode(arrow, &parts, &before.model);
     }
     if let Some(flow) = find_flow(&before.model, &arrows, &parts) {
-        return Ok(Conversion { block: None, flow: flow.name.clone(), left_out });
+        return Ok(Conversion { block: None, flow: flow.name.clone(), left_out, title, candidates });
     }
-    let title = [diagram.title.as_str(), heading].map(names::label).into_iter().find(|title| !title.is_empty());
-    let flow = names::unused(title.as_deref().unwrap_or("Flow"), " ", &|name| before.model.flows.iter().any(|other| other.name == name));
+    let wanted = [choice.flow, &title].map(names::label).into_iter().find(|name| !name.is_empty());
+    let flow = names::unused(wanted.as_deref().unwrap_or("Flow"), " ", &|name| before.model.flows.iter().any(|other| other.name == name));
     let block = format!("```architecture\n{}flow \"{flow}\" {}\n```", names::declarations(&parts, &before.model), steps(&arrows, &parts));
     // Only a model's limits can still be in the way. The block comes first, because the text may end inside a fence.
     let problems = parse_model(&format!("{block}\n{markdown}")).problems;
     if problems.len() > before.problems.len() || problems.first().is_some_and(|problem| problem.place.from < block.len()) {
         return Err(Refusal::DoesNotFit);
     }
-    Ok(Conversion { block: Some(block), flow, left_out })
+    Ok(Conversion { block: Some(block), flow, left_out, title, candidates })
 }
 
 /// What the text declares about an arrow counts more than the shape of its head in a diagram.
@@ -139,12 +142,10 @@ fn steps(flow: &[Arrow], parts: &[Part]) -> String {
 impl fmt::Display for Refusal {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         out.write_str(match self {
-            Self::NotASequence => "Only a Mermaid sequence diagram can be analysed.",
-            Self::TooLong => "This diagram is too long to analyse: the limit is 50,000 characters.",
-            Self::NoMessages => "This diagram has no message from one participant to another, so there is nothing to analyse.",
-            Self::OnlyCode => {
-                "This diagram shows only calls to code and files, which do not fail on their own. Add the services or stores that they use."
-            }
+            Self::NotASequence => "Only a Mermaid sequence diagram can start a model.",
+            Self::TooLong => "This diagram is too long for a model: the limit is 50,000 characters.",
+            Self::NoMessages => "This diagram has no message from one participant to another, so it shows no flow.",
+            Self::NothingSeparate => "A flow needs a message between two separate participants. Tick one that another calls.",
             Self::DoesNotFit => "This flow does not fit into the text's architecture. Fix its errors or split it, then try again.",
         })
     }

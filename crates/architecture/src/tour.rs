@@ -1,6 +1,7 @@
 //! A flow, explained step by step: what happens at each arrow, what else it needs, and which arrows do not count for it.
 
 use super::analysis::Analysis;
+use super::delivery::describe_delay;
 use super::diagram::FlowHighlight;
 use super::faults::{Link, Role};
 use super::graph::distinct;
@@ -46,7 +47,7 @@ impl Tour {
             let fallback = dependency.notes.word(Property::Fallback).filter(|_| dependency.notes.is_set(Property::Fallback));
             let effect = match (analysis.components[hop.to].on_flow(flow), fallback) {
                 (FlowHealth::Stopped, _) => "stops".into(),
-                (FlowHealth::Delayed, _) => "is delayed".into(),
+                (FlowHealth::Delayed, _) => describe_delay(model, flow, &[Element::Component(hop.to)]).into(),
                 (_, Some(fallback)) => format!("goes on: {fallback}"),
                 _ => "goes on".into(),
             };

@@ -8,6 +8,7 @@ use architecture::loss::FlowHealth;
 use architecture::overview::{lead, unfilled};
 use architecture::parse::parse_model;
 use architecture::simulation::Simulation;
+use architecture::tour::Tour;
 use architecture::{Model, diagram};
 
 fn model(lines: &[&str]) -> Model {
@@ -61,7 +62,7 @@ fn replicas_do_not_excuse_what_even_paging_needs() {
         "store -> consul",
         "alerting -> consul",
         "flow \"Order\" store -> consul",
-        "flow \"Page on-call\" alerting -> consul",
+        "flow \"Page on-call\" alerting -> consul used-for operations",
     ];
     assert_eq!(findings(&lines), ["warning F115 consul", "question F117 consul"]);
     let model = model(&lines);
@@ -111,6 +112,22 @@ fn work_that_nobody_waits_for_gets_only_warnings() {
         "flow \"Sweep\" timer ~> tasks ~> sweeper",
     ];
     assert_eq!(findings(&lines), ["warning F101 timer", "warning F101 tasks", "question F118 tasks", "question F203 tasks ~> sweeper"]);
+}
+
+#[test]
+fn a_message_that_nothing_keeps_is_delayed_or_lost() {
+    let direct = model(&["client timer", "etl -> db", "flow \"Load\" timer ~> etl"]);
+    let analysis = Analysis::new(&direct);
+    assert_eq!(lead(&direct, &analysis), ["If “db” or “etl” fails, “Load” is delayed or lost."]);
+    assert!(Tour::new(&direct, &analysis, 0, None).steps[0].ends_with("the flow is delayed or lost."));
+    let changes = describe_failure_changes(&ModelComparison::new(&model(&["etl -> db"]), &direct).failures);
+    assert!(changes[0].1.contains("“Load” is delayed or lost"), "{changes:?}");
+    for keeper in ["queue jobs", "database jobs"] {
+        let mixed = model(&["client timer", keeper, "flow \"Load\" timer -> jobs ~> etl ~> mail"]);
+        let analysis = Analysis::new(&mixed);
+        assert_eq!(lead(&mixed, &analysis)[1..], ["If “etl” fails, “Load” is delayed.", "If “mail” fails, “Load” is delayed or lost."]);
+        assert!(describe_flow(&mixed, &analysis, 0)[0].ends_with("It is delayed if “etl” fails. It is delayed or lost if “mail” fails."));
+    }
 }
 
 #[test]

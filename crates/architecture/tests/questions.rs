@@ -32,7 +32,11 @@ fn findings(lines: &str) -> Vec<Finding> {
 
 fn asked(lines: &str) -> Vec<String> {
     let mut first = FirstQuestions::default();
-    findings(lines).iter().filter_map(Finding::question).filter(|one| first.admit(one)).map(|one| one.asks.clone()).collect()
+    findings(lines).iter().filter_map(Finding::question).filter(|one| first.admit(one.topic)).map(|one| one.asks.clone()).collect()
+}
+
+fn all_questions(lines: &str) -> Vec<String> {
+    findings(lines).iter().filter_map(Finding::question).map(|one| one.asks.clone()).collect()
 }
 
 fn warnings(lines: &str) -> Vec<&'static str> {
@@ -61,25 +65,46 @@ fn a_queue_and_an_outside_call_come_before_replicas() {
 }
 
 #[test]
-fn only_one_question_is_about_replicas_or_backups() {
-    assert_eq!(asked(r#"database db; flow "Buy" web -> shop -> db"#), ["How many replicas does “db” have?"]);
+fn only_a_declared_queue_cache_outside_call_or_shared_store_is_asked_about_unprompted() {
+    let plain = r#"database db; flow "Buy" web -> shop -> db"#;
+    assert_eq!(all_questions(plain)[0], "How many replicas does “db” have?");
+    for (more, expected) in [
+        ("shop -> cache, queue, stripe", &[][..]),
+        (r#"shop -> stock fallback "go on""#, &[]),
+        ("service agent replicas 1000; agent -> shop", &[]),
+        ("cache hot; shop -> hot", &["Can “db” carry the whole load while “hot” is down or empty?"]),
+        ("external psp; shop -> psp", &["How long does “shop” wait for “psp”?"]),
+        ("report -> db", &["What keeps “report” from overloading “db”?"]),
+    ] {
+        assert_eq!(asked(&format!("{plain}; {more}")), expected, "{more}");
+    }
 }
 
 #[test]
-fn a_message_that_crashes_a_worker_stops_the_flows_of_its_host() {
+fn a_worker_stops_the_flows_of_its_host_only_if_the_text_says_so() {
     let without_worker = |lines: &str| Simulation::run(&model(lines), &["worker"]);
-    assert_eq!(asked(WORKER)[0], "Does a crash of “worker” take “app” down?");
-    assert_eq!(without_worker(WORKER).outcome.flows, [Stopped, Delayed]);
-    assert_eq!(without_worker(WORKER).explanations[0], ["“app” crashes with what runs inside it."]);
+    let shared = answered(WORKER, "F116", "on-crash with-host");
+    assert_eq!(all_questions(WORKER)[0], "Does a crash of “worker” take “app” down?");
+    assert_eq!(without_worker(&shared).outcome.flows, [Stopped, Delayed]);
+    assert_eq!(without_worker(&shared).explanations[0], ["“app” crashes with what runs inside it."]);
     assert_eq!(without_worker(&answered(WORKER, "F116", "on-crash alone")).outcome.flows, [Works, Delayed]);
-    assert_eq!(without_worker(&WORKER.replace("app", "kubernetes")).outcome.flows, [Works, Delayed]);
-    assert_eq!(warnings(&answered(WORKER, "F116", "on-crash with-host")), ["F116"]);
+    assert_eq!(without_worker(WORKER).outcome.flows, [Works, Delayed]);
+    assert!(findings(&format!("service app kubernetes; {WORKER}")).iter().all(|one| one.rule.id != "F116"));
+    assert_eq!(warnings(&shared), ["F116"]);
 }
 
 #[test]
 fn a_crowd_that_no_flow_needs_is_asked_about() {
-    assert_eq!(asked(AGENTS)[0], "What keeps the 1000 instances of “agent” from overloading “control”?");
-    assert_eq!(asked(&AGENTS.replace("1000", "3")).len(), 1);
+    assert_eq!(all_questions(AGENTS)[0], "What keeps the 1000 instances of “agent” from overloading “control”?");
+    assert!(!all_questions(&AGENTS.replace("1000", "3")).concat().contains("overloading"));
+}
+
+#[test]
+fn a_sidecar_gets_only_the_load_of_its_own_host() {
+    let lines = r#"service app replicas 100; service proxy on app; flow "Buy" app -> proxy"#;
+    assert!(!all_questions(lines).concat().contains("overloading"));
+    assert!(all_questions(&lines.replace("on app", "on app replicas 2")).concat().contains("overloading “proxy”"));
+    assert_eq!(asked(&format!("database db; {lines} -> db")), ["What keeps the 100 instances of “app” from overloading “db”?"]);
 }
 
 #[test]
@@ -105,7 +130,7 @@ fn every_answer_ends_its_question_and_says_whether_it_blocks() {
 #[test]
 fn what_is_not_part_of_the_change_stays_unknown() {
     let lines = answered(r#"database db; flow "Buy" db"#, "F101", "out-of-scope");
-    assert_eq!(asked(&lines), [""; 0]);
+    assert_eq!(all_questions(&lines), [""; 0]);
     assert!(unfilled(&Analysis::new(&model(&lines))).unwrap().ends_with("and the lines marked out-of-scope."));
 }
 
@@ -136,11 +161,11 @@ fn what_surprises_nobody_is_no_warning() {
 }
 
 #[test]
-fn a_word_that_only_suggests_monitoring_gives_a_question() {
-    assert_eq!(asked(ALERT)[1], "Do you need “Set a price alert” to notice or repair a failure of “db”?");
+fn monitoring_and_rollouts_are_known_only_by_their_properties() {
+    let named = r#"telemetry -> dns; flow "Buy" web -> dns; flow "Page on-call" prometheus -> dns; flow "Deploy" ci -> web"#;
+    assert!([ALERT, named].into_iter().flat_map(findings).all(|one| !["F115", "F119"].contains(&one.rule.id)));
     assert!(!lead(&model(ALERT), &Analysis::new(&model(ALERT))).concat().contains("with it"));
-    assert_eq!(warnings(&answered(ALERT, "F115", "used-for operations")), ["F115"]);
-    assert!(asked(r#"telemetry -> dns; flow "Buy" web -> dns; flow "Look" admin -> telemetry"#)[0].starts_with("Do you need “Look”"));
+    assert_eq!(warnings(&format!("{ALERT} used-for operations")), ["F115"]);
 }
 
 #[test]
@@ -159,7 +184,7 @@ fn a_queue_that_only_feeds_another_leaves_the_question_to_it() {
 #[test]
 fn a_worker_with_its_own_replicas_is_only_asked_about() {
     let lines = WORKER.replace("on app", "on app replicas 2");
-    assert_eq!(asked(&lines)[0], asked(WORKER)[0]);
+    assert_eq!(all_questions(&lines)[0], all_questions(WORKER)[0]);
     assert_eq!(Simulation::run(&model(&lines), &["worker"]).outcome.flows, [Works, Delayed]);
 }
 

@@ -49,6 +49,12 @@ pub fn is_route(operation: &str) -> bool {
     operation.split_once(" /").is_some_and(|(method, _)| is_vague(method))
 }
 
+/// Returns the host and port of an absolute URL.
+pub fn address_in(url: &str) -> Option<&str> {
+    let (_, rest) = url.split_once("://").filter(|(scheme, _)| !scheme.contains(['/', '?', '#']))?;
+    rest.split(['/', '?', '#']).next()?.rsplit('@').next()
+}
+
 /// Returns the part of an address that could be a component's name, which is empty for an IP address.
 pub fn host(address: &str) -> &str {
     let host = address.split(':').next().unwrap_or_default();

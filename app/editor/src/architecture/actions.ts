@@ -2,28 +2,42 @@
 import { EditorView, type Command } from "@codemirror/view";
 
 import { callWorkerOnCurrentText } from "./worker-client.ts";
-import { showForm } from "./form.ts";
+import { selectField, textField } from "../plugins/form/fields.ts";
+import { showForm } from "../plugins/form/form.ts";
+import { formBox } from "./form-box.ts";
 import { blockAt, analysisField } from "./state.ts";
 import { KINDS } from "./language.ts";
 import { componentLine, appendToBlock, renameEdits, formatEdits, toIdentifier } from "./edits.ts";
 
-export async function addComponent(view: EditorView): Promise<void> {
-  const answer = await showForm(view, "Add a component", [
-    { name: "kind", label: "Type", options: KINDS.map((kind) => [kind, kind]), value: "service" },
-    { name: "name", label: "Name" },
-  ]);
-  if (answer && toIdentifier(answer["name"]!) !== "") appendLine(view, componentLine(answer["kind"]!, answer["name"]!));
+export async function addComponent(view: EditorView, button: HTMLElement): Promise<void> {
+  const fields = [selectField("kind", "Type", KINDS.map((kind) => [kind, kind]), "service"), textField("name", "Name")];
+  const answer = await showForm(view, { title: "Add a component", fields, at: formBox(view, button) });
+  const name = String(answer?.get("name") ?? "");
+  if (answer && toIdentifier(name) !== "") appendLine(view, componentLine(String(answer.get("kind")), name));
 }
 
-/** Adds a dependency between two components. */
-export async function connectComponents(view: EditorView): Promise<void> {
-  const components = view.state.field(analysisField).components.map((name) => [name, name] as const);
-  const answer = await showForm(view, "Connect two components", [
-    { name: "from", label: "From", options: components },
-    { name: "way", label: "Connection", options: [["->", "calls, and waits for"], ["~>", "sends to"]] },
-    { name: "to", label: "To", options: components, value: components[1]?.[0] },
-  ]);
-  if (answer) appendLine(view, `${answer["from"]} ${answer["way"]} ${answer["to"]}`);
+/** Adds a dependency between two components, by default from the component at the caret. */
+export async function connectComponents(view: EditorView, button: HTMLElement): Promise<void> {
+  const here = await componentAtCaret(view);
+  const { components } = view.state.field(analysisField);
+  const from = here ?? components[0];
+  const fields = [
+    componentField(view, "from", "From", from),
+    selectField("way", "Connection", [["->", "calls, and waits for"], ["~>", "sends to"]]),
+    componentField(view, "to", "To", components.find((name) => name !== from)),
+  ];
+  const answer = await showForm(view, { title: "Connect two components", fields, at: formBox(view, button, here) });
+  if (answer) appendLine(view, `${answer.get("from")} ${answer.get("way")} ${answer.get("to")}`);
+}
+
+function componentField(view: EditorView, name: string, label: string, chosen: string | undefined): HTMLElement {
+  return selectField(name, label, view.state.field(analysisField).components.map((one) => [one, one]), chosen);
+}
+
+async function componentAtCaret(view: EditorView): Promise<string | undefined> {
+  const names = await callWorkerOnCurrentText(view, "names");
+  const { head } = view.state.selection.main;
+  return names.find(({ from, name }) => from <= head && head <= from + name.length)?.name;
 }
 
 function appendLine(view: EditorView, line: string): void {
@@ -33,18 +47,13 @@ function appendLine(view: EditorView, line: string): void {
 }
 
 /** Renames a component everywhere, defaulting to the component at the caret. */
-export async function renameComponent(view: EditorView): Promise<void> {
-  const names = await callWorkerOnCurrentText(view, "names");
-  const { head } = view.state.selection.main;
-  const here = names.find(({ from, name }) => from <= head && head <= from + name.length)?.name;
-  const components = view.state.field(analysisField).components.map((name) => [name, name] as const);
-  const answer = await showForm(view, "Rename a component", [
-    { name: "old", label: "Component", options: components, value: here },
-    { name: "name", label: "New name", value: here },
-  ]);
-  const word = toIdentifier(answer?.["name"] ?? "");
+export async function renameComponent(view: EditorView, button?: HTMLElement): Promise<void> {
+  const here = await componentAtCaret(view);
+  const fields = [componentField(view, "old", "Component", here), textField("name", "New name", here)];
+  const answer = await showForm(view, { title: "Rename a component", fields, at: formBox(view, button, here) });
+  const word = toIdentifier(String(answer?.get("name") ?? ""));
   if (word === "") return;
-  const changes = renameEdits(await callWorkerOnCurrentText(view, "names"), answer!["old"]!, word);
+  const changes = renameEdits(await callWorkerOnCurrentText(view, "names"), String(answer!.get("old")), word);
   if (!view.state.readOnly) view.dispatch({ changes, effects: EditorView.announce.of(`Renamed in ${changes.length} places`) });
 }
 

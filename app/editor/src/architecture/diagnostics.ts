@@ -4,7 +4,8 @@ import { EditorView } from "@codemirror/view";
 
 import { createEl } from "../ui/dom.ts";
 import { announce } from "../ui/toast.ts";
-import { showForm } from "./form.ts";
+import { textField } from "../plugins/form/fields.ts";
+import { showForm } from "../plugins/form/form.ts";
 import { callWorkerOnCurrentText, type Finding } from "./worker-client.ts";
 
 const SEVERITIES = { error: "error", warning: "warning", note: "hint" } as const;
@@ -35,14 +36,15 @@ function quickFixes({ instead, acceptable, answers, key }: Finding): Action[] {
     name: `Change to “${instead}”`,
     apply: (view: EditorView, from: number, to: number) => view.dispatch({ changes: { from, to, insert: instead! } }),
   };
-  const accept = { name: "Accept", apply: (view: EditorView) => void acceptFinding(view, key) };
+  const accept = { name: "Accept", apply: (view: EditorView, from: number) => void acceptFinding(view, key, from) };
   const answering = answers.map(([name, words]) => ({ name, apply: (view: EditorView) => void write(view, key, words, false) }));
   return [...(instead === null ? [] : [fix]), ...answering, ...(acceptable ? [accept] : [])];
 }
 
-async function acceptFinding(view: EditorView, key: string): Promise<void> {
-  const answer = await showForm(view, "Accept the risk", [{ name: "reason", label: "Why is this risk acceptable?", required: true }]);
-  const reason = answer?.["reason"]?.trim();
+async function acceptFinding(view: EditorView, key: string, from: number): Promise<void> {
+  const fields = [textField("reason", "Why is this risk acceptable?")];
+  const answer = await showForm(view, { title: "Accept the risk", fields, at: () => view.coordsAtPos(Math.min(from, view.state.doc.length)) });
+  const reason = String(answer?.get("reason") ?? "").trim();
   if (reason) await write(view, key, reason, true);
 }
 

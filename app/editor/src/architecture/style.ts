@@ -30,12 +30,6 @@ const picture = EditorView.theme({
   ".cm-architecture-bar": { display: "flex", flexWrap: "wrap", gap: "6px", paddingBlockStart: "6px" },
   ".cm-architecture [hidden]": { display: "none" },
   ".cm-architecture-caption": { paddingBlockEnd: "0.5em", color: MUTED, fontSize: "0.8125rem" },
-  ".cm-dialog.cm-architecture-form": { padding: "10px 40px 10px 12px", fontFamily: UI, fontSize: "0.875rem" },
-  ".cm-architecture-form form": { display: "flex", flexWrap: "wrap", gap: "8px", alignItems: "center" },
-  ".cm-architecture-form label": { display: "inline-flex", gap: "6px", alignItems: "center", fontSize: "inherit" },
-  ".cm-architecture-form label:has([name=reason])": { flex: "1 1 20rem", flexWrap: "wrap" },
-  ".cm-architecture-form [name=reason]": { flex: "1 1 12rem" },
-  ".cm-architecture-form .cm-dialog-close": { insetBlockStart: "8px", insetInlineEnd: "10px", color: MUTED, fontSize: "1.25rem", cursor: "pointer" },
 });
 
 const marks = EditorView.theme({

@@ -18,7 +18,7 @@ const MIN_SCALE = 0.7;
 const TOOLBAR_HEIGHT = 48;
 
 /** Toolbar actions and the number of components each needs. */
-const ACTIONS: readonly (readonly [name: string, action: (view: EditorView) => Promise<void>, minComponents: number])[] = [
+const ACTIONS: readonly (readonly [name: string, action: (view: EditorView, button: HTMLElement) => Promise<void>, minComponents: number])[] = [
   ["Add a component", addComponent, 0],
   ["Connect two", connectComponents, 2],
   ["Rename", renameComponent, 1],
@@ -108,7 +108,7 @@ function toolbar(view: EditorView): HTMLElement {
   };
   bar.append(button("", () => openLintPanel(view)));
   for (const [name, action] of ACTIONS) {
-    const element = button(name, () => void action(view).catch(() => undefined));
+    const element: HTMLElement = button(name, () => void action(view, element).catch(() => undefined));
     // The command palette lists it under this name.
     element.dataset["command"] = `Architecture: ${name.toLowerCase()}`;
     bar.append(element);

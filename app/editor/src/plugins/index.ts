@@ -17,7 +17,7 @@ import { formattedSuggestions } from "../suggestions/formatted.ts";
 import { tableEditing } from "../table/editing.ts";
 import { reconcileTables } from "../table/together/reconcile.ts";
 import { moveLineKeys } from "../threads/move-line.ts";
-import { analyseButtons } from "./analyse-sequence.ts";
+import { startModelButtons } from "./start-model/button.ts";
 import { brokenLinks } from "./broken-links.ts";
 import { drawnMarks } from "./drawn-marks.ts";
 import { printWhole } from "./print.ts";
@@ -31,7 +31,7 @@ import { pictureReplacing } from "./replace-picture.ts";
 import { selectionBar } from "./selection-bar.ts";
 import { whoWroteButton, type AuthorshipSource } from "./who-wrote.ts";
 
-/** Returns the `/`, `@` and `D-` menus, smart paste, uploading and replacing pictures, lookups, paragraph, table and list editing, toolbars, authorship, design links, "Analyse this", marks in drawn blocks and printing. A template has no `source`. */
+/** Returns the `/`, `@` and `D-` menus, smart paste, uploading and replacing pictures, lookups, paragraph, table and list editing, toolbars, authorship, design links, "Start a model from this", marks in drawn blocks and printing. A template has no `source`. */
 export function plugins(source: (AuthorshipSource & { shared: SharedText }) | null): Extension {
   const whoWrote = source ? [whoWroteButton(source)] : [];
   return [
@@ -46,7 +46,7 @@ export function plugins(source: (AuthorshipSource & { shared: SharedText }) | nu
     menuStyle,
     // Must run before the paste is handled as text.
     pictureUploads,
-    source ? [pictureReplacing(source.proposal), loadLookups(source.proposal), analyseButtons(source.proposal)] : [],
+    source ? [pictureReplacing(source.proposal), loadLookups(source.proposal), startModelButtons(source.proposal)] : [],
     smartPaste,
     selectionBar(whoWrote),
     visibleSearch,

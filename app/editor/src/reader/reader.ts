@@ -23,7 +23,6 @@ import { offerReplacing } from "./replace-pictures.ts";
 import { revealSearchHits } from "./search-hits.ts";
 import { selectedRange, SelectionTracker } from "./selection.ts";
 import { linkArchitecture } from "./architecture-link.ts";
-import { offerSequenceAnalysis } from "./sequence-analysis.ts";
 import { RenderedText } from "./shown-text.ts";
 import { TextSource } from "./text-source.ts";
 import { watchTranslation } from "./translation.ts";
@@ -74,7 +73,6 @@ class Reader implements ReaderHandle {
       enlargePictures(root),
       markBrokenLinks(root),
       offerReplacing(root),
-      offerSequenceAnalysis(root, emit),
       linkArchitecture(root),
       copyLists(root),
       showFootnoteCards(root),

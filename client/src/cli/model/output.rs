@@ -26,12 +26,13 @@ pub fn format_check(file: &str, ParsedModel { model, problems }: &ParsedModel, a
         lines.push(format!("  Assumptions: {ASSUMPTIONS}"));
     }
     lines.extend(problems.iter().map(|problem| format!("{file}:{}:{}: {problem}", problem.place.line, problem.place.column)));
-    let (mut questions, mut further) = (FirstQuestions::default(), 0);
+    let (mut questions, mut further, mut has_asked) = (FirstQuestions::default(), 0, false);
     let is_shown = |finding: &&Finding| match &finding.basis {
         _ if all || finding.accepted.is_some() => true,
         Basis::Stated => true,
         Basis::Question(question) => {
-            let is_first = questions.admit(question);
+            let is_first = questions.admit(question.topic);
+            has_asked |= is_first;
             further += usize::from(!is_first);
             is_first
         }
@@ -39,7 +40,8 @@ pub fn format_check(file: &str, ParsedModel { model, problems }: &ParsedModel, a
     };
     let shown = analysis.findings.iter().filter(is_shown).enumerate();
     lines.extend(shown.map(|(nth, finding)| finding_lines(file, model, finding, nth < MAX_EXPLAINED)));
-    let further = (further > 0).then(|| format!("{further} more {}.", agree(further, "question", "questions")));
+    let which = if has_asked { "more" } else { "open" };
+    let further = (further > 0).then(|| format!("{further} {which} {}.", agree(further, "question", "questions")));
     let folded: Vec<String> = further.into_iter().chain(unfilled(analysis).filter(|_| !all)).collect();
     lines.extend((!folded.is_empty()).then(|| format!("{file}: {} Use --all to list them.", folded.join(" "))));
     lines.extend(
@@ -105,8 +107,8 @@ mod tests {
     fn silence_is_folded_unless_all_is_asked_for() {
         let parsed = parse_model("```architecture\nflow \"Buy\" app -> shop -> stock -> orders");
         let [short, long] = [false, true].map(|all| format_check("a.md", &parsed, &Analysis::new(&parsed.model), all));
-        assert_eq!([short.matches(" note F").count(), long.matches(" note F101").count()], [1, 4], "{short}{long}");
-        assert!(short.contains("a.md: 3 more questions. Not filled in: timeouts, ") && !short.contains('%'), "{short}");
+        assert_eq!([short.matches(" note F").count(), long.matches(" note F101").count()], [0, 4], "{short}{long}");
+        assert!(short.contains("a.md: 4 open questions. Not filled in: timeouts, ") && !short.contains('%'), "{short}");
         assert!(long.contains("F105") && !long.contains("--all"), "{long}");
     }
 

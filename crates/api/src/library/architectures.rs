@@ -3,7 +3,7 @@
 //! Such a click is an edit of the live text if the caller is an author who may edit it now, and otherwise a suggestion.
 
 use model::architecture::{ArchitecturePage, ArchitectureQuery};
-use model::architecture_edit::{ArchitectureEdit, FindingName, SequenceAnalysis};
+use model::architecture_edit::{ArchitectureEdit, FindingName, SequenceAnalysis, SequenceChoice};
 use model::ids::ProposalId;
 use model::revision::ComparisonSide;
 
@@ -31,10 +31,16 @@ operations! {
         rpc: "/rpc/architectures/accept", continue_as: true;
 
     /// Analyses one of a proposal's texts with the flow of a Mermaid sequence diagram, given as its source. Changes nothing.
-    AnalyseSequence { proposal: ProposalId, text: ComparisonSide, diagram: String } -> SequenceAnalysis,
-        rpc: "/rpc/architectures/analyse_sequence", continue_as: true;
+    AnalyseSequence {
+        proposal: ProposalId,
+        text: ComparisonSide,
+        diagram: String,
+        /// Without a choice, the diagram's title names the flow, and every participant but an actor can fail.
+        #[serde(default)]
+        choice: Option<SequenceChoice>,
+    } -> SequenceAnalysis, rpc: "/rpc/architectures/analyse_sequence", continue_as: true;
 
-    /// Adds a block with a sequence diagram's flow after that diagram. Role: commenter.
+    /// Adds a block with a sequence diagram's flow after that diagram, as `AnalyseSequence` gives it without a choice. Role: commenter.
     /// Conflicts: `diagram-gone`, `flow-exists`, `not-open`, `too-many-threads`.
     AddSequenceFlow { proposal: ProposalId, diagram: String } -> ArchitectureEdit,
         rpc: "/rpc/architectures/add_sequence", continue_as: true;

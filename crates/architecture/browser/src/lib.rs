@@ -93,7 +93,7 @@ mod tests {
 
     #[test]
     fn an_answer_is_written_and_its_question_is_gone() {
-        let text = "🦀\n```architecture\nflow \"Buy\" app -> shop -> orders\n```\n";
+        let text = "🦀\n```architecture\nexternal orders\nflow \"Buy\" app -> shop -> orders\n```\n";
         let shown = read(&show(text, 0));
         let question = shown["marks"].as_array().unwrap().iter().find(|mark| mark["answers"] != json!([])).unwrap();
         let (key, words) = (question["key"].as_str().unwrap(), question["answers"][0][1].as_str().unwrap());

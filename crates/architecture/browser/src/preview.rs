@@ -112,7 +112,7 @@ impl Diagnostic {
             let mark = || Self::finding(finding, model, names, units);
             match &finding.basis {
                 Basis::Stated => marks.push(mark()),
-                Basis::Question(question) => marks.extend(questions.admit(question).then(mark)),
+                Basis::Question(question) => marks.extend(questions.admit(question.topic).then(mark)),
                 Basis::Unfilled(_) => marks.extend(unfilled.take().map(|says| Self { severity: "note", says, rule: None, ..mark() })),
             }
         }
@@ -160,12 +160,12 @@ mod tests {
     }
 
     #[test]
-    fn silence_gives_three_questions_and_one_note() {
+    fn a_queue_gives_two_questions_and_one_note() {
         let shown = Preview::new("```architecture\nqueue jobs\nflow \"Buy\" app -> shop ~> jobs ~> packer\n```", 0);
         let kinds: Vec<_> = shown.marks.iter().map(|mark| (mark.severity, mark.answers.is_empty(), mark.acceptable)).collect();
-        assert_eq!(kinds.iter().filter(|kind| **kind == ("note", false, false)).count(), 3, "{kinds:?}");
+        assert_eq!(kinds.iter().filter(|kind| **kind == ("note", false, false)).count(), 2, "{kinds:?}");
         assert_eq!(shown.marks.iter().filter(|mark| mark.says.starts_with("Not filled in")).count(), 1);
-        assert!(kinds.len() == 4 && shown.lead[0].contains("“Buy” stops"), "{kinds:?} {:?}", shown.lead);
+        assert!(kinds.len() == 3 && shown.lead[0].contains("“Buy” stops"), "{kinds:?} {:?}", shown.lead);
     }
 
     #[test]

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 
 use serde::Serialize;
 
+use crate::delivery::may_lose;
 use crate::joined::{Design, JoinedModel};
 use crate::loss::{DependencyGraph, FlowHealth, Impact};
 use crate::sentence::{agree, list_quoted};
@@ -26,6 +27,9 @@ pub struct FailureChange {
     /// `Works` also stands for a flow that is only degraded.
     pub before: FlowHealth,
     pub after: FlowHealth,
+    /// Whether one of the delayed flows may lose its work.
+    #[serde(skip)]
+    pub may_be_lost: bool,
     /// Whether the change adds these flows. `before` is then `Works`.
     pub is_new: bool,
     /// For new flows, the earlier ones that fare as they do.
@@ -50,16 +54,18 @@ pub(super) fn failure_changes(before: Rehearsed, after: Rehearsed) -> Vec<Failur
             if was == is {
                 continue;
             }
+            let may_be_lost = is == FlowHealth::Delayed && may_lose(after.0, flow, failure);
             if let Some(change) =
                 changes[first..].iter_mut().find(|change| (change.before, change.after, change.is_new) == (was, is, is_new))
             {
+                change.may_be_lost |= may_be_lost;
                 change.flows.push(flow_name(flow));
                 continue;
             }
             let fares_alike = |other: &usize| is_new && old_places[*other].is_some() && impact.on_flow(*other) == is;
             let like = (0..old_places.len()).filter(fares_alike).map(flow_name).collect();
             let (element, title, flows) = (name.clone(), after.0.title(failure), vec![flow_name(flow)]);
-            changes.push(FailureChange { noun, element, title, flows, before: was, after: is, is_new, like });
+            changes.push(FailureChange { noun, element, title, flows, before: was, after: is, may_be_lost, is_new, like });
         }
     }
     changes.sort_by_key(|change| {
@@ -118,6 +124,7 @@ fn describe(same: &[&FailureChange]) -> String {
     let verb = |one, several| agree(flows.len(), one, several);
     let now = match after {
         FlowHealth::Stopped => verb("stops", "stop"),
+        FlowHealth::Delayed if same.iter().any(|change| change.may_be_lost) => verb("is delayed or lost", "are delayed or lost"),
         FlowHealth::Delayed => verb("is delayed", "are delayed"),
         FlowHealth::Works | FlowHealth::Degraded => verb("goes on", "go on"),
     };

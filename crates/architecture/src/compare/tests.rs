@@ -97,7 +97,8 @@ fn silence_is_not_counted_among_new_findings_until_it_is_answered() {
     let text = "```architecture\nflow \"Buy\" app -> shop -> stock -> orders\n";
     let first = compare("", text);
     assert_eq!(first.summary(), "8 changes");
-    assert_eq!(first.lines().iter().filter(|line| line.starts_with("new question: ")).count(), 3);
+    let questions = |text: &str| compare("", text).lines().iter().filter(|line| line.starts_with("new question: ")).count();
+    assert_eq!([questions(text), questions(&format!("{text}external orders"))], [0, 2]);
     assert_eq!(compare(text, &format!("{text}service shop replicas 1")).summary(), "1 change, 1 new finding");
 }
 

@@ -4,7 +4,7 @@ use std::fmt;
 
 use super::{Difference, FindingSummary, ModelChange, ModelComparison};
 use crate::overview::list_unfilled;
-use crate::question::MAX_QUESTIONS;
+use crate::question::FirstQuestions;
 use crate::sentence::{NEARLY_ALWAYS, format_percent, format_range};
 
 impl ModelComparison {
@@ -21,8 +21,10 @@ impl ModelComparison {
         };
         let mut lines: Vec<String> = changes.iter().map(ToString::to_string).collect();
         lines.extend(stated(appeared).map(|summary| finding("new finding", summary)));
-        let questions = appeared.iter().filter_map(|summary| summary.question.as_ref());
-        lines.extend(questions.take(MAX_QUESTIONS).map(|question| format!("new question: {question}")));
+        let mut first = FirstQuestions::default();
+        let asked = appeared.iter().filter(|summary| summary.topic.is_some_and(|topic| first.admit(topic)));
+        let questions = asked.filter_map(|summary| summary.question.as_ref());
+        lines.extend(questions.map(|question| format!("new question: {question}")));
         let unfilled = list_unfilled(&|what| appeared.iter().any(|summary| summary.unfilled == Some(what)));
         lines.extend(unfilled.map(|list| format!("not filled in: {list}")));
         lines.extend(stated(vanished).map(|summary| finding("no longer", summary)));

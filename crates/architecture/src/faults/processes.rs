@@ -1,19 +1,20 @@
 //! Services that run inside another service, and so can crash it.
 
 use super::super::property::Property;
-use super::super::words::is_named;
 use super::super::{ComponentKind, DependencyMode, Model};
 use super::Replicas;
 
-/// The beginnings of words for hosts that keep their guests apart.
-const PLATFORMS: &str = "kube,k8s,nomad,cluster,platform,docker,hypervisor,machine";
+/// The technologies of hosts that keep their guests apart.
+const PLATFORMS: [&str; 4] = ["kubernetes", "k8s", "nomad", "docker"];
 
 /// The place of a service in another.
 #[derive(Clone, Copy)]
 pub struct Guest {
     pub host: usize,
-    /// Whether its failure counts as the host's too.
+    /// Whether the text says that the guest's failure is the host's too.
     pub crashes_host: bool,
+    /// Whether the host's replicas take the guest's messages, so that a message which crashes one replica is delivered to the next.
+    pub takes_messages: bool,
 }
 
 /// Returns for each component the service that it is part of. A host that does no work of its own is a platform.
@@ -32,10 +33,9 @@ pub fn guests(model: &Model, hosts: &[Option<usize>], replicas: &[Replicas]) -> 
         let (host, stated) = (hosts[one]?, model.components[one].notes.word(Property::OnCrash));
         let is_inside =
             (replicas[one].is_role || takes_messages[one]) && is_program[host] && [one, host].map(kind) == [ComponentKind::Service; 2];
-        let is_inside = is_inside && !is_named(&model.components[host], PLATFORMS);
-        // A message that crashes one replica is delivered to the next, so replicas do not contain it.
-        (is_inside || stated == Some("with-host"))
-            .then(|| Guest { host, crashes_host: stated.map_or(replicas[one].is_role && takes_messages[one], |word| word == "with-host") })
+        let is_inside = is_inside && !model.has_technology(host, &PLATFORMS);
+        let crashes_host = stated == Some("with-host");
+        (is_inside || crashes_host).then(|| Guest { host, crashes_host, takes_messages: replicas[one].is_role && takes_messages[one] })
     };
     (0..hosts.len()).map(guest).collect()
 }

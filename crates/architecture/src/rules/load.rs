@@ -112,6 +112,12 @@ fn storms(input: &RuleInput, findings: &mut Findings) {
     group_on_system(input, findings, "deliver everything that piled up at once after an outage");
 }
 
+/// Returns whether each instance of a caller has its own instance of a component.
+fn is_sidecar(input: &RuleInput, component: usize, caller: usize) -> bool {
+    let notes = &input.model.components[component].notes;
+    input.faults().hosts[component] == Some(caller) && !notes.is_set(Property::Replicas) && !notes.is_set(Property::Singleton)
+}
+
 /// Reports each component once, with its most dangerous caller: the largest crowd, or else the one that the fewest flows wait for.
 fn overloads(input: &RuleInput, findings: &mut Findings) {
     let model = input.model;
@@ -132,8 +138,9 @@ fn overloads(input: &RuleInput, findings: &mut Findings) {
         let has_bystanders = |target: &usize| !bystanders(input, *target, caller).is_empty();
         for (call, first) in callees(caller).take(MAX_FOLLOWED) {
             let behind = callees(first).map(|(_, to)| to).take(if is_crowd(caller) { MAX_FOLLOWED } else { 0 });
-            let shared = [first].into_iter().chain(behind).find(has_bystanders);
-            let target = shared.unwrap_or(first);
+            let mut targets = [first].into_iter().chain(behind).filter(|target| !is_sidecar(input, *target, caller));
+            let shared = targets.clone().find(has_bystanders);
+            let Some(target) = shared.or_else(|| targets.next()) else { continue };
             let kinds = [caller, target].map(|one| model.components[one].kind);
             let is_exposed = if is_crowd(caller) {
                 kinds[1].is_operated_by_us() && (is_many(caller) || size(target) < size(caller) / 4)
@@ -153,7 +160,11 @@ fn overloads(input: &RuleInput, findings: &mut Findings) {
             };
             // Every public entrance has many callers.
             let is_peculiar = size(caller) >= CROWD || is_many(caller) && shared.is_some();
-            let topic = if is_peculiar { Topic::Crowd } else { Topic::SharedLoad };
+            let topic = match kinds[1] {
+                ComponentKind::Service if is_peculiar => Topic::Crowd,
+                ComponentKind::Service => Topic::SharedLoad,
+                _ => Topic::SharedStore,
+            };
             let message = format!("If {who} {how} can overload “{victim}”. Then {}.", describe_effect(model, &flows, &[]));
             let question = (topic, Element::Component(target), format!("What keeps {who} from overloading “{victim}”?"));
             let element = if model.is_ours(target) { question.1 } else { Element::Dependency(call) };

@@ -5,9 +5,7 @@ use super::super::analysis::RuleInput;
 use super::super::faults::Role;
 use super::super::finding::{Findings, Rule, Severity};
 use super::super::graph::largest_first;
-use super::super::question::{Choices, Topic};
 use super::super::sentence::{agree, describe_effect, describe_failure, list_components, list_elements};
-use super::super::watchers::Watcher;
 use super::failure::is_stated_single;
 
 pub const RULES: &[Rule] = &[
@@ -31,12 +29,9 @@ pub const RULES: &[Rule] = &[
     },
 ];
 
-const USES: Choices = &[("Yes", "used-for operations"), ("No, it is an ordinary feature", "used-for product")];
-
 /// Returns the watchers that a failure takes down, and the other flows that it stops. Returns `None` unless there are both.
 fn blinded_by(input: &RuleInput, failure: usize) -> Option<(Vec<Element>, Vec<usize>)> {
-    let blinded: Vec<Element> =
-        input.watchers.iter().filter(|watcher| watcher.is_certain && watcher.is_fatal[failure]).map(|watcher| watcher.element).collect();
+    let blinded: Vec<Element> = input.watchers.iter().filter(|watcher| watcher.is_fatal[failure]).map(|watcher| watcher.element).collect();
     let impact = input.components.iter().chain(&input.zones).nth(failure).filter(|_| !blinded.is_empty())?;
     let is_watched = |flow: &usize| input.watchers.iter().all(|watcher| watcher.element != Element::Flow(*flow));
     let watched: Vec<usize> = impact.stops.iter().copied().filter(is_watched).collect();
@@ -74,32 +69,6 @@ fn blind_watchers(input: &RuleInput, findings: &mut Findings) {
         let (first, _) = first.and_then(|failure| describe_blindness(input, failure)).unwrap_or_default();
         format!("{first} They also share {}.", list_elements(model, &causes[1..]))
     });
-    input.watchers.iter().filter(|watcher| !watcher.is_certain).for_each(|watcher| ask_about_use(input, watcher, findings));
-}
-
-/// Asks only if the answer matters, because it fails together with another flow.
-fn ask_about_use(input: &RuleInput, Watcher { element, is_fatal, .. }: &Watcher, findings: &mut Findings) {
-    let model = input.model;
-    let can_fail = |failure: usize| failure >= model.components.len() || model.can_fail_at_once(failure);
-    let fatal = input.components.iter().chain(&input.zones).enumerate().filter(|(failure, _)| is_fatal[*failure] && can_fail(*failure));
-    let Some((failure, impact)) = fatal.max_by_key(|(_, impact)| impact.weight(model)) else { return };
-    let flows: Vec<usize> = impact.stops.iter().copied().filter(|flow| Element::Flow(*flow) != *element).collect();
-    if flows.is_empty() {
-        return;
-    }
-    // What the same people start as most other flows is probably one more feature.
-    let start = |flow: &usize| model.flows[*flow].steps[0];
-    let is_feature =
-        matches!(element, Element::Flow(own) if flows.iter().filter(|flow| start(flow) == start(own)).count() * 2 > flows.len());
-    let (name, what) = (model.title(*element), describe_failure(model, input.faults().element(failure)));
-    let message = format!("If {what} fails, {}, and “{name}” fails with it.", describe_effect(model, &flows, &[]));
-    let asks = format!("Do you need “{name}” to notice or repair a failure of {what}?");
-    findings.add(*element, message).concerns(&flows).ask(
-        if is_feature { Topic::SuggestiveName } else { Topic::OperatorsTool },
-        *element,
-        asks,
-        USES,
-    );
 }
 
 /// Leaves out what has a finding that says more, and the way that all flows take, which surprises nobody.

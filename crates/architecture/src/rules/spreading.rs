@@ -5,7 +5,6 @@ use super::super::finding::{Findings, Rule, Severity};
 use super::super::property::Property;
 use super::super::question::{Choices, Topic};
 use super::super::sentence::describe_effect;
-use super::super::words::mentions;
 use super::super::{ComponentKind, Element};
 use super::bystanders;
 
@@ -31,19 +30,13 @@ pub const RULES: &[Rule] = &[
 ];
 
 const CRASHES: Choices = &[("No, it is isolated", "on-crash alone"), ("Yes, they share a process", "on-crash with-host")];
-const ROLLOUTS: Choices = &[("No, a few get it first", "rolled-out gradually"), ("Yes", "rolled-out at-once")];
-
-/// A flow ships a change if its name has a word of this list, or one of each of the next two.
-const SHIPPING: &str = "deploy,roll out,rollout,reconfigure,configure";
-const CHANGING: &str = "push,publish,update,change,distribute,propagate,apply,ship,refresh,sync,release,edit";
-const SETTINGS: &str = "config,rule,polic,flag,feature,route,routing,certificate,firmware,version,schema,dns";
 
 fn shared_processes(input: &RuleInput, findings: &mut Findings) {
     let model = input.model;
     for (one, guest) in input.faults().guests.iter().enumerate() {
         let Some(guest) = guest else { continue };
         let mut flows = bystanders(input, guest.host, one);
-        if flows.is_empty() && guest.crashes_host {
+        if flows.is_empty() && (guest.crashes_host || guest.takes_messages) {
             flows.clone_from(&input.components[guest.host].stops);
         }
         if flows.is_empty() {
@@ -64,7 +57,7 @@ fn sudden_changes(input: &RuleInput, findings: &mut Findings) {
     let model = input.model;
     for (number, flow) in model.flows.iter().enumerate() {
         let name = &flow.name;
-        if !(flow.notes.is_set(Property::RolledOut) || mentions(name, SHIPPING) || mentions(name, CHANGING) && mentions(name, SETTINGS)) {
+        if flow.notes.word(Property::RolledOut) != Some("at-once") {
             continue;
         }
         let others =
@@ -79,7 +72,6 @@ fn sudden_changes(input: &RuleInput, findings: &mut Findings) {
         let all = if matches!(target.kind, ComponentKind::Service | ComponentKind::Client) { "instance" } else { "reader" };
         let all = format!("every {all} of “{}” at once", target.title());
         let message = format!("If “{name}” brings a bad change to {all}, {}.", describe_effect(model, &flows, &[]));
-        let asks = format!("Does a bad change by “{name}” reach {all}?");
-        findings.probe(element, message, &flows, (Topic::Rollout, element, asks), (Property::RolledOut, ROLLOUTS));
+        findings.add(element, message).concerns(&flows);
     }
 }

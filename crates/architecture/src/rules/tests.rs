@@ -51,7 +51,7 @@ const CASES: &[(&str, &str, &str, &str)] = &[
         "F115",
         "flow \"Buy\" shop -> dns\nflow \"Read\" blog\nflow \"Roll back\" tools -> dns used-for operations",
         "dns: If “dns” fails, “Buy” stops, and “Roll back” fails with it.",
-        "prometheus -> shop, db\nflow \"Buy\" shop -> db\nflow \"Read a page\" shop",
+        "service probe prometheus\nprobe -> shop, db\nflow \"Buy\" shop -> db\nflow \"Read a page\" shop",
     ),
     (
         "F116",

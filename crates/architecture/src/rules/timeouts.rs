@@ -86,7 +86,7 @@ fn ask_for_timeout(input: &RuleInput, number: usize, finding: &mut Finding, aske
     finding.message = format!(
         "If a call to {target} hangs with no timeout,{fallback} waiting calls use up the threads or connections of “{caller}”.{effect}"
     );
-    let topic = if (is_outside || has_fallback) && !flows.is_empty() { Topic::OutsideCall } else { Topic::HangingCall };
+    let topic = if is_outside { Topic::OutsideCall } else { Topic::HangingCall };
     finding.concerns(&flows).ask(topic, Element::Dependency(number), format!("How long does “{caller}” wait for {target}?"), TIMEOUTS);
 }
 

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use super::super::{ComponentKind, DependencyMode};
+use super::choice::joined;
 use super::names::label;
-use super::roles::Role;
 use super::stories::Stories;
 use super::syntax::Diagram;
 
@@ -23,31 +23,28 @@ pub struct Arrow {
 }
 
 /// Returns the arrows of the diagram's main story, and phrases for what is left out.
-pub fn select(diagram: &Diagram) -> (Vec<Arrow>, Vec<String>) {
-    let stories = Stories::new(diagram);
+pub fn select(diagram: &Diagram, kinds: &[Option<ComponentKind>]) -> (Vec<Arrow>, Vec<String>) {
+    let stories = Stories::new(diagram, kinds);
     let (replies, mut others) = (stories.replies, stories.into_arrows());
     // The longest, then one that a client starts, then the first.
-    let is_client = |index: usize| diagram.participants[index].kind() == Some(ComponentKind::Client);
+    let is_client = |index: usize| kinds[index] == Some(ComponentKind::Client);
     let main = (0..others.len()).rev().max_by_key(|story| (others[*story].len(), is_client(others[*story][0].from)));
     let mut arrows = main.map(|main| others.remove(main)).unwrap_or_default();
     let to_itself = diagram.messages.iter().filter(|message| message.from == message.to).count();
-    let joined: BTreeSet<usize> = diagram.messages.iter().filter(|one| one.from != one.to).flat_map(|one| [one.from, one.to]).collect();
+    let joined = joined(diagram);
     let starters: BTreeSet<usize> = others.iter().map(|story| story[0].from).collect();
     let beyond = arrows.len().saturating_sub(MAX_ARROWS);
     arrows.truncate(MAX_ARROWS);
     let count = |count: usize, one: &str, several: &str| (count > 0).then(|| format!("{count} {}", if count == 1 { one } else { several }));
     let left_out = [
         name_some(diagram, "what others start on their own, which needs its own diagram", &|index| starters.contains(&index)),
-        name_some(diagram, "code, whose calls count for what runs it", &|index| diagram.participants[index].role == Role::Code),
-        name_some(diagram, "files", &|index| diagram.participants[index].role == Role::File),
+        name_some(diagram, "what does not fail separately, whose calls count for its caller", &|index| kinds[index].is_none()),
         (!diagram.fragments.is_empty())
             .then(|| format!("conditions and repetition ({}), so every call counts as needed", diagram.fragments.join(", "))),
         count(replies, "reply", "replies"),
         count(to_itself, "message of a participant to itself", "messages of participants to themselves"),
         count(diagram.notes, "note", "notes"),
-        name_some(diagram, "participants without an arrow", &|index| {
-            diagram.participants[index].kind().is_some() && !joined.contains(&index)
-        }),
+        name_some(diagram, "participants without an arrow", &|index| kinds[index].is_some() && !joined.contains(&index)),
         count(beyond, "arrow beyond the limit of a flow", "arrows beyond the limit of a flow"),
         count(diagram.unread, "statement that was not understood", "statements that were not understood"),
         Some("the words on the arrows".into()),

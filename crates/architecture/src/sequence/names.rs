@@ -23,16 +23,15 @@ pub struct Part {
 }
 
 impl Part {
-    /// Returns its line, unless the flow says all there is to say.
+    /// Returns a new part's line. Without a line, the parser would take the part's kind from its name.
     fn declaration(&self) -> Option<String> {
         let label = self.label.as_ref().map(|label| format!(" \"{label}\""));
-        let kind = self.kind.or(label.as_ref().map(|_| ComponentKind::Service))?;
-        Some(format!("{} {}{}\n", kind.as_str(), self.name, label.unwrap_or_default()))
+        Some(format!("{} {}{}\n", self.kind?.as_str(), self.name, label.unwrap_or_default()))
     }
 }
 
 /// Returns a part for each participant. What a diagram shows identifies it, because ids such as `D` differ from diagram to diagram.
-pub fn name_parts(participants: &[Participant], arrows: &[Arrow], model: &Model) -> Vec<Part> {
+pub fn name_parts(participants: &[Participant], kinds: &[Option<ComponentKind>], arrows: &[Arrow], model: &Model) -> Vec<Part> {
     let mut parts: Vec<Part> = Vec::new();
     for (index, participant) in participants.iter().enumerate() {
         if arrows.iter().all(|arrow| arrow.from != index && arrow.to != index) {
@@ -53,28 +52,23 @@ pub fn name_parts(participants: &[Participant], arrows: &[Arrow], model: &Model)
         let wanted = [&title, &participant.id].into_iter().find(|name| is_name(name) && !is_taken(name));
         let name = wanted.cloned().unwrap_or_else(|| unused(&slug(&title), "-", &is_taken));
         let label = (name != title && !title.is_empty()).then_some(title);
-        parts.push(Part { name, existing: None, label, kind: participant.kind().filter(|kind| *kind != ComponentKind::Service) });
+        parts.push(Part { name, existing: None, label, kind: kinds[index] });
     }
     parts
 }
 
-/// Returns the lines that declare parts, and every name that would then be taken for a slip, also in the text's other blocks.
+/// Returns the lines that declare parts, and every name in the text's other blocks that would then be taken for a slip.
 pub fn declarations(parts: &[Part], model: &Model) -> String {
     let mut lines: String = parts.iter().filter_map(Part::declaration).collect();
-    let new = || parts.iter().filter(|part| part.existing.is_none() && !part.name.is_empty());
-    let existing = |is_implied| model.components.iter().filter(move |one| one.notes.is_implied == is_implied).map(|one| one.name.as_str());
-    let mut declared: Vec<&str> = new().filter(|part| part.declaration().is_some()).map(|part| part.name.as_str()).collect();
-    let plain = new().filter(|part| part.declaration().is_none()).map(|part| part.name.as_str());
-    let (slips, mut implied): (Vec<&str>, Vec<&str>) = plain.partition(|name| is_slip(name, existing(false)));
-    implied.extend(existing(true));
-    let (labelled, mut next) = (declared.len(), 0);
-    declared.extend(slips);
+    let mut declared: Vec<&str> = parts.iter().filter(|part| part.kind.is_some()).map(|part| part.name.as_str()).collect();
+    let mut implied: Vec<&Component> = model.components.iter().filter(|one| one.notes.is_implied).collect();
+    let mut next = 0;
     while let Some(&name) = declared.get(next).filter(|_| next < MAX_COMPARED) {
-        declared.extend(implied.extract_if(.., |other| is_slip(other, [name])));
+        for slip in implied.extract_if(.., |other| is_slip(&other.name, [name])) {
+            lines.extend([slip.kind.as_str(), " ", &slip.name, "\n"]);
+            declared.push(&slip.name);
+        }
         next += 1;
-    }
-    for name in &declared[labelled..] {
-        lines.extend(["service ", name, "\n"]);
     }
     lines
 }

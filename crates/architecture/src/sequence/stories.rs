@@ -13,7 +13,7 @@ struct Drawn<'a> {
 
 /// A story is all that follows from a participant that acts without being called, and has that participant's index.
 pub struct Stories<'a> {
-    diagram: &'a Diagram,
+    kinds: &'a [Option<ComponentKind>],
     drawn: Vec<Drawn<'a>>,
     /// For each participant, the indexes of the arrows that start at it.
     outgoing: Vec<Vec<usize>>,
@@ -23,9 +23,9 @@ pub struct Stories<'a> {
 }
 
 impl<'a> Stories<'a> {
-    pub fn new(diagram: &'a Diagram) -> Self {
+    pub fn new(diagram: &'a Diagram, kinds: &'a [Option<ComponentKind>]) -> Self {
         let count = diagram.participants.len();
-        let mut stories = Self { diagram, drawn: Vec::new(), outgoing: vec![Vec::new(); count], current: vec![None; count], replies: 0 };
+        let mut stories = Self { kinds, drawn: Vec::new(), outgoing: vec![Vec::new(); count], current: vec![None; count], replies: 0 };
         diagram.messages.iter().filter(|message| message.from != message.to).for_each(|message| stories.add(message));
         stories
     }
@@ -47,21 +47,13 @@ impl<'a> Stories<'a> {
         // A dotted line is an event until it is answered.
         let mode = if is_async || is_dotted { DependencyMode::Send } else { DependencyMode::Call };
         let mut story = self.current[from].unwrap_or(from);
-        if let Some(source) = self.current[to].filter(|source| story == from && *source != story && self.takes_work(message)) {
-            story = source;
-            if self.find(story, to, from).is_none() {
-                self.draw(Drawn { arrow: Arrow { from: to, to: from, mode: DependencyMode::Send }, message, story });
-            }
-        } else if let Some(same) = self.find(story, from, to) {
-            // The solid answer to a poll does not make the store wait.
-            if same.message.from == from {
-                same.arrow.mode = same.arrow.mode.min(mode);
-            }
+        if let Some(same) = self.find(story, from, to) {
+            same.arrow.mode = same.arrow.mode.min(mode);
         } else if let Some(answered) = self.answered_by(message, story) {
             self.replies += 1;
             let is_queue = self.is(to, ComponentKind::Queue) || self.is(from, ComponentKind::Queue);
             let Drawn { arrow, message: first, story: its_story } = &mut self.drawn[answered];
-            if (first.from, first.to) == (to, from) && !first.is_async && !first.wording.is_event && !is_queue {
+            if (first.from, first.to) == (to, from) && !first.is_async && !is_queue {
                 arrow.mode = DependencyMode::Call;
             }
             story = *its_story;
@@ -82,12 +74,7 @@ impl<'a> Stories<'a> {
     }
 
     fn is(&self, participant: usize, kind: ComponentKind) -> bool {
-        self.diagram.participants[participant].kind() == Some(kind)
-    }
-
-    /// A worker that polls carries on the story that left the work there.
-    fn takes_work(&self, message: &Message) -> bool {
-        message.wording.is_poll && !self.is(message.from, ComponentKind::Client)
+        self.kinds[participant] == Some(kind)
     }
 
     /// Returns the arrow that a message answers. Many authors draw replies with solid lines, so the direction counts more than the line.
@@ -96,10 +83,10 @@ impl<'a> Stories<'a> {
         let is_client = self.is(to, ComponentKind::Client);
         let is_direct = |one: &Drawn| one.arrow.to == from && (is_client || is_dotted || !is_async);
         let is_relayed = |one: &Drawn| is_client || is_dotted && !is_async && one.arrow.mode == DependencyMode::Call;
-        // In another story, a participant that only registered or subscribed is now given work.
-        let is_late = |one: &Drawn| is_client || is_dotted && !self.takes_work(one.message);
+        // In another story, a queue does not answer its subscriber but gives it work.
+        let is_late = is_client || is_dotted && !self.is(from, ComponentKind::Queue);
         find(&|one| one.story == story && is_direct(one))
             .or_else(|| find(&|one| one.story == story && is_relayed(one)))
-            .or_else(|| find(&|one| is_direct(one) && is_late(one)))
+            .or_else(|| find(&|one| is_direct(one) && is_late))
     }
 }

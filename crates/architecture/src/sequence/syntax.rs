@@ -3,8 +3,6 @@
 use std::collections::BTreeMap;
 
 use super::super::ComponentKind;
-use super::roles::Role;
-use super::wording::Wording;
 
 /// Every arrow, with the longer before those that they start with. Crosses come last, because `-x` can be part of a name.
 const ARROWS: [&str; 28] = [
@@ -33,7 +31,6 @@ pub struct Participant {
     pub title: String,
     /// The kind that its symbol shows.
     pub symbol: Option<ComponentKind>,
-    pub role: Role,
 }
 
 /// A message between two participants, by their indexes.
@@ -44,7 +41,6 @@ pub struct Message {
     pub is_dotted: bool,
     /// Whether it has the open head of `-)`.
     pub is_async: bool,
-    pub wording: Wording,
 }
 
 /// Returns `None` if the source is not a sequence diagram.
@@ -117,17 +113,6 @@ fn unquoted(text: &str) -> &str {
     text.trim().trim_matches(['"', '\''])
 }
 
-impl Participant {
-    pub fn new(id: &str) -> Self {
-        Self { id: id.into(), title: id.into(), symbol: None, role: Role::Component(ComponentKind::Service) }
-    }
-
-    /// Returns `None` for files and code.
-    pub fn kind(&self) -> Option<ComponentKind> {
-        if let Role::Component(kind) = self.role { Some(kind) } else { None }
-    }
-}
-
 impl Diagram {
     fn add(&mut self, statement: &str) {
         let (keyword, rest) = statement.split_once(|letter: char| letter.is_whitespace() || letter == ':').unwrap_or((statement, ""));
@@ -188,7 +173,7 @@ impl Diagram {
 
     /// `ID [ () ] arrow [ + | - | () ] ID : text`
     fn message(&mut self, statement: &str) -> Option<Message> {
-        let (head, text) = statement.split_once(':').unwrap_or((statement, ""));
+        let (head, _) = statement.split_once(':').unwrap_or((statement, ""));
         let (arrow, (left, right)) = ARROWS.into_iter().find_map(|arrow| Some((arrow, head.split_once(arrow)?)))?;
         let (left, right) = (left.trim().trim_end_matches("()").trim(), right.trim().trim_start_matches(['+', '-', '(', ')']).trim());
         if left.is_empty() || right.is_empty() {
@@ -197,13 +182,13 @@ impl Diagram {
         let (left, right) = (self.participant(left), self.participant(right));
         // A half arrow can point to the left.
         let (from, to) = if arrow.ends_with('-') { (right, left) } else { (left, right) };
-        Some(Message { from, to, is_dotted: arrow.contains("--"), is_async: arrow.ends_with(')'), wording: Wording::new(text) })
+        Some(Message { from, to, is_dotted: arrow.contains("--"), is_async: arrow.ends_with(')') })
     }
 
     /// Returns a participant's index. Its first mention adds it.
     fn participant(&mut self, id: &str) -> usize {
         *self.indexes.entry(id.to_owned()).or_insert_with(|| {
-            self.participants.push(Participant::new(id));
+            self.participants.push(Participant { id: id.into(), title: id.into(), symbol: None });
             self.participants.len() - 1
         })
     }

@@ -33,4 +33,27 @@ pub struct SequenceAnalysis {
     pub left_out: String,
     /// The block to add, with its fences; `None` if the text has that flow already.
     pub block: Option<String>,
+    /// The diagram's own title, which may be empty.
+    pub title: String,
+    pub participants: Vec<SequenceParticipant>,
+}
+
+/// A participant of a sequence diagram, which the author can tick.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SequenceParticipant {
+    pub id: String,
+    pub title: String,
+    /// Whether the text's model or the participant's symbol says that the participant can fail.
+    pub can_fail: bool,
+    /// Whether the text's model has the participant already, so that a tick changes nothing.
+    pub is_in_model: bool,
+}
+
+/// What the author says about a sequence diagram.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SequenceChoice {
+    /// The flow's name.
+    pub flow: String,
+    /// The ids of the participants that can fail separately.
+    pub separate: Vec<String>,
 }

@@ -124,7 +124,8 @@ impl Span {
             }
             (Kind::Client | Kind::Producer, ..) if let Some(name) = named => part(name, ComponentKind::Service, None),
             (Kind::Client, ..) => {
-                let host = names::host(self.attributes.first(&["server.address", "net.peer.name"]).unwrap_or_default());
+                let in_url = || self.attributes.first(&["url.full", "http.url"]).and_then(names::address_in);
+                let host = names::host(self.attributes.first(&["server.address", "net.peer.name"]).or_else(in_url).unwrap_or_default());
                 Some(Part { name: host.into(), kind: ComponentKind::Service, is_address: true, product: None })
             }
             _ => None,

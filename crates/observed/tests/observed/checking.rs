@@ -70,6 +70,20 @@ fn a_host_counts_if_the_design_has_its_name() {
 }
 
 #[test]
+fn a_url_names_the_host_unless_an_address_does() {
+    let said = |attributes: &[(&str, &str)]| says(PARTS, &span([1, 1, 0], "web", CLIENT, "GET", attributes), &[]);
+    for key in ["url.full", "http.url"] {
+        for url in ["http://cart", "https://ann:secret@cart:8443/a@b", "http://cart.shop.svc?to=x@mailer"] {
+            assert_eq!(said(&[(key, url)]), ["“web” also calls “cart”, in 1 of 1 trace."], "{url}");
+        }
+        for url in ["/cart", "/go?to=http://cart", "http://cart@10.0.0.1/", "http://[::1]/cart"] {
+            assert_eq!(said(&[(key, url)]), [""; 0], "{url}");
+        }
+        assert!(said(&[(key, "http://cart"), ("server.address", "mailer")])[0].contains("“mailer”"));
+    }
+}
+
+#[test]
 fn calls_within_other_systems_are_not_compared() {
     assert!(check("service cart see Carts; web -> cart", LIST, &[]).passes());
     let unrelated = check("a -> b", LIST, &[]);

@@ -53,10 +53,11 @@ fn questions(state: PageState, findings: &[&Finding]) -> Option<ArchitectureList
     let (mut chosen, mut first, mut rest) = (FirstQuestions::default(), Vec::new(), Vec::new());
     for found in findings.iter().filter(|found| found.accepted.is_none()) {
         let Some(question) = found.question() else { continue };
-        let entries = if chosen.admit(question) { &mut first } else { &mut rest };
+        let entries = if chosen.admit(question.topic) { &mut first } else { &mut rest };
         entries.push(finding(state, found));
     }
-    showing(first.len(), "Questions", "What the text leaves open, most important first. Questions block nothing.", [first, rest].concat())
+    let name = if first.is_empty() { "All questions" } else { "Questions" };
+    showing(first.len(), name, "What the text leaves open, most important first. Questions block nothing.", [first, rest].concat())
 }
 
 /// Lists the components and zones whose failure hurts most.

@@ -85,14 +85,14 @@ mod tests {
     }
 
     #[test]
-    fn one_line_gives_the_worst_failures_one_question_and_no_availability() {
+    fn one_line_gives_the_worst_failures_folded_questions_and_no_availability() {
         let page = build("```architecture\nflow \"Buy\" app -> shop -> stock -> orders", ComparisonSide::Live, "", "");
         let worst = &page.worst.unwrap().entries[0];
         assert_eq!((worst.title.as_str(), worst.lines[0].as_str()), ("orders", "Without it, “Buy” stops."));
         assert_eq!(worst.link.as_ref().unwrap().href, "?without=orders");
         let lists: Vec<_> = page.lists.iter().map(|list| (list.name.as_str(), list.entries.len(), list.rest.len())).collect();
-        assert_eq!(lists, [("Questions", 1, 3), ("Not filled in: timeouts, owners, metrics, alerts, objectives and platforms.", 0, 6)]);
-        assert_eq!(page.lists[0].entries[0].title, "How many replicas does “orders” have?");
+        assert_eq!(lists, [("All questions", 0, 4), ("Not filled in: timeouts, owners, metrics, alerts, objectives and platforms.", 0, 6)]);
+        assert_eq!(page.lists[0].rest[0].title, "How many replicas does “orders” have?");
     }
 
     #[test]

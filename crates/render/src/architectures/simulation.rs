@@ -1,5 +1,6 @@
 //! Describes a simulated failure: what is switched off, what fails with it, and the effect on each flow.
 
+use architecture::delivery::describe_delay;
 use architecture::loss::{ComponentHealth, FlowHealth};
 use architecture::sentence::list_components;
 use architecture::simulation::Simulation;
@@ -12,11 +13,11 @@ pub const TOO_LARGE: &str = "The model is too large to compute every effect.";
 
 pub fn describe(page: PageState, simulation: &Simulation) -> FailureSimulation {
     let summary = summarise(page.model, simulation);
-    let entry = |(flow, health): (usize, &FlowHealth)| {
-        let ((sign, word), title) = (describe_health(*health), page.model.flows[flow].name.clone());
+    let entry = |flow: usize| {
+        let ((sign, word), title) = (describe_health(page.model, simulation, flow), page.model.flows[flow].name.clone());
         ArchitectureEntry { sign, word: word.into(), title, lines: simulation.explanations[flow].clone(), ..ArchitectureEntry::default() }
     };
-    let flows: Vec<ArchitectureEntry> = simulation.outcome.flows.iter().enumerate().map(entry).collect();
+    let flows: Vec<ArchitectureEntry> = (0..simulation.outcome.flows.len()).map(entry).collect();
     let lines = flows.iter().map(|flow| format!("\n- “{}” {}. {}", flow.title, flow.word, flow.lines.join(" ")).trim_end().to_owned());
     FailureSimulation {
         exhibit: as_markdown(format!("{summary}\n{}", lines.collect::<String>()).trim_end()),
@@ -54,11 +55,11 @@ fn others(model: &Model, simulation: &Simulation, state: ComponentHealth) -> Opt
 }
 
 /// Returns the status and the verb for what happens to a flow.
-pub fn describe_health(health: FlowHealth) -> (EntryStatus, &'static str) {
-    match health {
+pub fn describe_health(model: &Model, simulation: &Simulation, flow: usize) -> (EntryStatus, &'static str) {
+    match simulation.outcome.flows[flow] {
         FlowHealth::Works => (EntryStatus::Good, "continues"),
         FlowHealth::Degraded => (EntryStatus::Doubtful, "degrades"),
-        FlowHealth::Delayed => (EntryStatus::Doubtful, "is delayed"),
+        FlowHealth::Delayed => (EntryStatus::Doubtful, describe_delay(model, flow, &simulation.off)),
         FlowHealth::Stopped => (EntryStatus::Bad, "stops"),
     }
 }

@@ -138,7 +138,7 @@ fn NoArchitecture() -> impl IntoView {
         <EmptyState
             icon="layers"
             title="No architecture yet"
-            text="One line like this draws the system and says what stops when a part fails. A Mermaid sequence diagram works too: choose “Analyse this” under it."
+            text="One line like this draws the system and says what stops when a part fails. In Edit, you can also choose “Start a model from this” under a Mermaid sequence diagram."
         >
             <pre tabindex="0"><code>{EXAMPLE}</code></pre>
             {write}

@@ -115,12 +115,12 @@ const FURTHER_CASES: &[(&str, &str, &[&str])] = &[
     ("F114", "database db see Books\nflow \"Buy\" a -> db\nflow \"Read\" b -> db", &["db: Every flow needs “db”."]),
     (
         "F115",
-        "service telemetry on consul\nflow \"Play\" game -> consul",
+        "service telemetry on consul used-for operations\nflow \"Play\" game -> consul",
         &["consul: If “consul” fails, “Play” stops, and “telemetry” fails with it."],
     ),
     (
         "F115",
-        "flow \"Buy\" shop -> a -> b -> c\nflow \"Page on-call\" alerts -> a -> b -> c",
+        "flow \"Buy\" shop -> a -> b -> c\nflow \"Page on-call\" alerts -> a -> b -> c used-for operations",
         &[": Every flow needs “c”, even “Page on-call”, which should work when the others do not. They also share “b” and “a”."],
     ),
     (

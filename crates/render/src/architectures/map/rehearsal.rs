@@ -30,7 +30,9 @@ impl Map<'_> {
             flows.retain(|flow| health[*flow] != FlowHealth::Works);
             flows.sort_by_key(|flow| Reverse(health[*flow]));
             view.says.extend(flows.is_empty().then(|| "No flow is affected.".into()));
-            let effect = |flow: usize| format!("It {}. {}", describe_health(health[flow]).1, self.simulation.explanations[flow].join(" "));
+            let effect = |flow: usize| {
+                format!("It {}. {}", describe_health(model, &self.simulation, flow).1, self.simulation.explanations[flow].join(" "))
+            };
             list_of("Affected flows", &flows, |flow| self.flow_row(*flow, effect(*flow)))
         } else if self.query.component.trim().is_empty() {
             self.list_flows(&flows)

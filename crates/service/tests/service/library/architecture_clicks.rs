@@ -6,7 +6,7 @@ use api::suggestions::AcceptSuggestion;
 use api::threads::ListThreads;
 use architecture::parse::parse_model;
 use model::architecture::{ArchitectureQuery, FindingActions};
-use model::architecture_edit::FindingName;
+use model::architecture_edit::{FindingName, SequenceChoice};
 use model::error::AppError;
 use model::ids::ProposalId;
 use model::review::Verdict;
@@ -31,7 +31,7 @@ async fn proposal_with(world: &World, text: &str) -> ProposalId {
 async fn offered(world: &World, proposal: ProposalId) -> Vec<FindingActions> {
     let request = GetArchitecture { proposal, text: ComparisonSide::Live, query: ArchitectureQuery::default() };
     let lists = world.service.call(&world.vi, request).await.unwrap().lists;
-    lists.into_iter().flat_map(|list| list.entries).filter_map(|entry| entry.actions).collect()
+    lists.into_iter().flat_map(|list| list.entries.into_iter().chain(list.rest)).filter_map(|entry| entry.actions).collect()
 }
 
 fn name(FindingActions { rule, noun, element, .. }: FindingActions) -> FindingName {
@@ -88,7 +88,7 @@ async fn a_reviewers_clicks_are_suggestions_and_their_approval_still_counts(db: 
         world.service.call(&world.ada, AcceptSuggestion { thread, edition: 1 }).await.unwrap();
     }
     let text = world.text(proposal).await;
-    assert!([&click.words, "Rebuilt nightly.", "flow \"Reserve\""].iter().all(|words| text.contains(words)), "{text}");
+    assert!([&click.words, "Rebuilt nightly.", "flow \"Flow\""].iter().all(|words| text.contains(words)), "{text}");
     assert_eq!(parse_model(&text).problems, []);
     let revision = world.send(proposal).await.unwrap();
     world.review(&world.cy, proposal, revision, Verdict::Approve).await.unwrap();
@@ -134,18 +134,22 @@ async fn any_reader_analyses_a_sequence_diagram_and_an_author_adds_its_flow(db: 
     let world = World::new(db).await;
     let text = format!("# Reserve\n\n```mermaid\n{DIAGRAM}```");
     let proposal = proposal_with(&world, &text).await;
-    let analyse = || world.service.call(&world.vi, AnalyseSequence { proposal, text: ComparisonSide::Live, diagram: DIAGRAM.into() });
-    let block = "```architecture\nflow \"Reserve\" app -> shop -> stock\n```";
-    let shown = analyse().await.unwrap();
+    let analyse =
+        |choice| world.service.call(&world.vi, AnalyseSequence { proposal, text: ComparisonSide::Live, diagram: DIAGRAM.into(), choice });
+    let block = "```architecture\nservice app\nservice shop\nservice stock\nflow \"Flow\" app -> shop -> stock\n```";
+    let shown = analyse(None).await.unwrap();
     assert_eq!((shown.block.as_deref(), shown.left_out.as_str()), (Some(block), "Left out: 1 reply; the words on the arrows."));
-    assert_eq!(shown.lead, ["Which of “shop” and “stock” can “Reserve” do without? As drawn, it needs each of them."]);
+    assert_eq!(shown.lead, ["If “stock”, “shop” or “app” fails, “Flow” stops."]);
     assert!(shown.picture.contains("<svg"), "{shown:?}");
+    assert_eq!(shown.participants.iter().map(|one| one.id.as_str()).collect::<Vec<_>>(), ["app", "shop", "stock"]);
+    let chosen = analyse(Some(SequenceChoice { flow: "Take".into(), separate: vec!["stock".into()] })).await.unwrap();
+    assert_eq!(chosen.block.unwrap(), "```architecture\nclient app\nservice stock\nflow \"Take\" app -> stock\n```");
 
     let add = |diagram: &str| world.service.call(&world.ada, AddSequenceFlow { proposal, diagram: diagram.into() });
     let (one, other) = tokio::join!(add(DIAGRAM), add(DIAGRAM));
     one.or(other).unwrap();
     assert_eq!(world.text(proposal).await, format!("{text}\n\n{block}"));
-    assert_eq!(analyse().await.unwrap().block, None);
+    assert_eq!(analyse(None).await.unwrap().block, None);
     assert_eq!(conflict_code(add(DIAGRAM).await), "flow-exists");
     assert_eq!(conflict_code(add("sequenceDiagram\na->>b: c").await), "diagram-gone");
 }
