@@ -255,6 +255,82 @@ test('a comment, a summary and an answer take pictures', async ({ team }) => {
   })
 })
 
+test('a picture in Edit and Suggest is an object with a bar', async ({ team }) => {
+  const page = await openNewDesign(team)
+  await page.keyboard.type('Above.\n')
+  await insertFiles(page, [{ name: 'a.png', width: 900, height: 400 }])
+  const picture = editor(page).locator('img.cm-picture:not(del *)')
+  const bar = page.getByRole('toolbar', { name: 'Picture' })
+  await expect(picture).toBeVisible()
+  await page.keyboard.type('Below.')
+
+  await test.step('a click selects it, moves nothing, and the bar leaves it free', async () => {
+    const boxes = async (): Promise<unknown> => [await picture.boundingBox(), await editor(page).getByText('Below.').boundingBox()]
+    const before = await boxes()
+    await picture.click()
+    await expect(picture).toHaveAttribute('data-selected')
+    await expect(bar).toBeInViewport()
+    expect(await boxes()).toEqual(before)
+    const { y, height } = (await bar.boundingBox())!
+    expect(y + height).toBeLessThanOrEqual((await picture.boundingBox())!.y)
+    await audit(page)
+  })
+
+  await test.step('arrow keys select it and leave it', async () => {
+    for (const [away, back] of [['ArrowUp', 'ArrowDown'], ['ArrowDown', 'ArrowUp'], ['ArrowLeft', 'ArrowRight'], ['ArrowRight', 'ArrowLeft']] as const) {
+      await page.keyboard.press(away)
+      await expect(bar).toHaveCount(0)
+      await expect(editor(page)).not.toContainText('/pictures/')
+      await page.keyboard.press(back)
+      await expect(picture).toHaveAttribute('data-selected')
+    }
+  })
+
+  await test.step('the keyboard reaches the description and Comment', async () => {
+    await page.keyboard.press('Tab')
+    await page.keyboard.type(' plan [1]')
+    await expect(bar.getByLabel('Description')).toHaveValue('a plan [1]')
+    expect(await savedText(page)).toContain('![a plan \\[1\\]](/pictures/')
+    await page.keyboard.press('Tab')
+    await page.keyboard.press('Enter')
+    const form = page.getByRole('form', { name: 'New comment' })
+    await form.getByLabel('Your comment').fill('Current?')
+    await button(form, 'Comment').click()
+    await confirmed(page)
+  })
+
+  await test.step('Replace keeps the description, and the second Backspace deletes the picture whole', async () => {
+    await picture.click()
+    const asked = page.waitForEvent('filechooser')
+    await button(bar, 'Replace').click()
+    const buffer = Buffer.from('<svg xmlns="http://www.w3.org/2000/svg" width="300" height="200"/>')
+    await (await asked).setFiles({ name: 'b.svg', mimeType: 'image/svg+xml', buffer })
+    await expect.poll(() => savedText(page)).toMatch(/a plan.*-300x200\.svg/)
+    for (const key of ['ArrowRight', 'Backspace']) await page.keyboard.press(key)
+    await expect(picture).toHaveAttribute('data-selected')
+    await page.keyboard.press('Backspace')
+    expect(await savedText(page)).toMatch(/^Above\.\n+Below\.$/)
+    await page.keyboard.press('Control+z')
+    await expect(picture).toBeVisible()
+  })
+
+  await test.step('in Suggest the bar suggests, and no Markdown shows', async () => {
+    const text = await savedText(page)
+    await chooseMode(page, 'Suggest')
+    await expect(page.getByRole('textbox', { name: /Your edits become suggestions/ })).toBeEditable()
+    await picture.click()
+    await bar.getByLabel('Description').click()
+    await page.keyboard.type(' anew')
+    await expect(picture).toHaveAttribute('data-suggested', 'added')
+    await expect(card(page, 'anew').first()).toBeVisible()
+    await button(bar, 'Delete').click()
+    await expect(picture).toHaveCount(0)
+    await expect(editor(page).locator('del img')).toBeVisible()
+    await expect(editor(page)).not.toContainText('/pictures/')
+    expect(await exportedText(page)).toBe(text)
+  })
+})
+
 /** Creates a design and waits until its editor has loaded its plugins. */
 async function openNewDesign (team: TestTeam): Promise<Page> {
   const { page, email } = await team.signInAs('Ann')

@@ -26,8 +26,10 @@ import { loadLookups } from "./load-lookups.ts";
 import { menuStyle } from "./menu-style.ts";
 import { menus } from "./menus.ts";
 import { smartPaste } from "./paste.ts";
+import { pictureBar } from "./picture-bar.ts";
 import { pictureUploads } from "./pictures.ts";
 import { pictureReplacing } from "./replace-picture.ts";
+import { pictureSelecting } from "./select-picture.ts";
 import { selectionBar } from "./selection-bar.ts";
 import { whoWroteButton, type AuthorshipSource } from "./who-wrote.ts";
 
@@ -46,7 +48,10 @@ export function plugins(source: (AuthorshipSource & { shared: SharedText }) | nu
     menuStyle,
     // Must run before the paste is handled as text.
     pictureUploads,
-    source ? [pictureReplacing(source.proposal), loadLookups(source.proposal), startModelButtons(source.proposal)] : [],
+    pictureSelecting,
+    pictureReplacing(source?.proposal ?? null),
+    pictureBar,
+    source ? [loadLookups(source.proposal), startModelButtons(source.proposal)] : [],
     smartPaste,
     selectionBar(whoWrote),
     visibleSearch,

@@ -1,4 +1,4 @@
-/** Replaces a picture in the editor, by a dropped file or from the toolbar that shows while the caret is in its source. */
+/** Replaces a picture in the editor, by a dropped file or from its toolbar. */
 import { syntaxTree } from "@codemirror/language";
 import type { EditorState, Extension } from "@codemirror/state";
 import { type EditorView, ViewPlugin, type ViewUpdate } from "@codemirror/view";
@@ -7,15 +7,14 @@ import type { SyntaxNode } from "@lezer/common";
 import { viewOverlay } from "../document/base-text.ts";
 import { tagsIn } from "../markdown/html-tags.ts";
 import { parsePicture, pictureOfTag, type Picture } from "../markdown/picture.ts";
+import { pictureNodeAt, selectedPicture } from "../markers/pictures.ts";
 import { lookupsOf } from "../preview/lookups.ts";
 import { BLOCK_CLASS } from "../preview/mouse-selection.ts";
-import { createEl } from "../ui/dom.ts";
 import { announce } from "../ui/toast.ts";
 import { lookupLoader } from "./load-lookups.ts";
-import { acceptDrops, chooseFiles, downloadPicture } from "./picture-files.ts";
+import { acceptDrops, chooseFiles } from "./picture-files.ts";
 import { UploadError } from "./send-picture.ts";
 import { replaceOnServer, uploadReplacement } from "./send-replacement.ts";
-import { floatingToolbar } from "./toolbar.ts";
 
 const NOT_SUGGESTIBLE =
   "This picture is a file beside the text, and a suggestion can only change the text. Replace it in Edit, or ask an author.";
@@ -29,15 +28,16 @@ interface Target extends Pick<Picture, "url" | "key"> {
 
 class Replacer {
   readonly #view: EditorView;
-  readonly #proposal: string;
+  readonly #proposal: string | null;
   /** The targets of the running uploads, which follow the text. */
   readonly #waiting = new Set<Target>();
   readonly #stopDrops: () => void;
 
-  constructor(view: EditorView, proposal: string) {
+  constructor(view: EditorView, proposal: string | null) {
     this.#view = view;
     this.#proposal = proposal;
-    const pictureAt = (target: Element): HTMLElement | null => (view.state.readOnly ? null : target.closest(".cm-picture"));
+    const pictureAt = (target: Element): HTMLElement | null =>
+      view.state.readOnly ? null : target.closest(".cm-picture:not(ins *, del *)");
     this.#stopDrops = acceptDrops(view.dom, pictureAt, (shown, file) => void this.replace(targetOf(view, shown), file, shown));
   }
 
@@ -73,7 +73,7 @@ class Replacer {
   }
 }
 
-const replacer = ViewPlugin.define((view, proposal: string) => new Replacer(view, proposal));
+const replacer = ViewPlugin.define((view, proposal: string | null) => new Replacer(view, proposal));
 
 /** Says why if it cannot. */
 function canReplace(state: EditorState, { key }: Target): boolean {
@@ -90,12 +90,12 @@ function targetOf(view: EditorView, shown: HTMLElement): Target {
   return { url: shown.getAttribute("src"), key: shown.dataset["picture"] ?? null, at: start + Number(shown.dataset["at"] ?? 0) };
 }
 
-/** Returns the picture whose source the caret is inside. */
-function targetAtCaret(state: EditorState): Target | null {
+/** Returns the picture that is selected, or whose shown source has the caret. */
+export function currentTarget(state: EditorState): Target | null {
   const { empty, head } = state.selection.main;
-  let node: SyntaxNode | null = syntaxTree(state).resolveInner(head, -1);
+  let node: SyntaxNode | null = selectedPicture(state) ?? syntaxTree(state).resolveInner(head, -1);
   while (node && !/^(Image|HTMLTag|HTMLBlock)$/.test(node.name)) node = node.parent;
-  if (!node || !empty) return null;
+  if (!node || (empty ? pictureNodeAt(state, head, -1) : !selectedPicture(state))) return null;
   const tags = node.name === "Image" ? [] : tagsIn(state.sliceDoc(node.from, node.to), node.from);
   const tag = tags.find(({ name, from, to }) => name === "img" && from <= head && head <= to);
   const slice = (from: number, to: number): string => state.sliceDoc(from, to);
@@ -103,36 +103,13 @@ function targetAtCaret(state: EditorState): Target | null {
   return picture ? { url: picture.url, key: picture.key, at: (tag ?? node).from } : null;
 }
 
-function barButton(view: EditorView, name: string, run: (target: Target) => void): HTMLElement {
-  const button = Object.assign(createEl("button", "cm-bar-button", name), { type: "button", tabIndex: -1 });
-  button.addEventListener("click", () => {
-    const target = targetAtCaret(view.state);
-    view.focus();
-    if (target) run(target);
-  });
-  return button;
+/** Asks for the file that replaces the current picture. */
+export function chooseReplacement(view: EditorView): void {
+  const target = currentTarget(view.state);
+  if (target && canReplace(view.state, target)) chooseFiles(false, ([file]) => void view.plugin(replacer)?.replace(target, file!, null));
 }
 
-const pictureBar = floatingToolbar({
-  name: "Picture",
-  gap: 2,
-  place(state) {
-    const target = state.readOnly ? null : targetAtCaret(state);
-    if (!target) return null;
-    // Above a whole block of HTML, so that it covers none of it.
-    const block = syntaxTree(state).topNode.childAfter(target.at);
-    return { pos: block?.name === "HTMLBlock" ? block.from : target.at, above: true, variant: String(target.url === null) };
-  },
-  groups(view) {
-    const choose = (target: Target): void => {
-      if (canReplace(view.state, target)) chooseFiles(false, ([file]) => void view.plugin(replacer)?.replace(target, file!, null));
-    };
-    if (targetAtCaret(view.state)?.url === null) return [[barButton(view, "Add picture…", choose)]];
-    return [[barButton(view, "Replace…", choose), barButton(view, "Download", ({ url, key }) => downloadPicture(url!, key))]];
-  },
-});
-
-/** Replacing the pictures of a proposal. */
-export function pictureReplacing(proposal: string): Extension {
-  return [replacer.of(proposal), pictureBar];
+/** Replacing pictures. A template has no proposal, and so no pictures by path. */
+export function pictureReplacing(proposal: string | null): Extension {
+  return replacer.of(proposal);
 }

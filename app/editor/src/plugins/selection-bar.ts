@@ -7,6 +7,7 @@ import { blockKind, setBlockKind } from "../markdown/block-kinds.ts";
 import { formatKeys, hasMark, toggleMark } from "../markdown/formatting.ts";
 import { textRangesIn } from "../markdown/text-ranges.ts";
 import { linkAround } from "../markers/links.ts";
+import { selectedPicture } from "../markers/pictures.ts";
 import { mayCompose, passageButtons, TOOLBAR_NAME } from "../passage/actions.ts";
 import { copyLink } from "../passage/copy.ts";
 import { stripLinkUrls, CONTEXT_LENGTH, createPassage } from "../passage/link.ts";
@@ -65,7 +66,7 @@ const isCellStep = StateField.define<boolean>({
 
 function place(state: EditorState): ToolbarPlace | null {
   const { empty, from, to } = state.selection.main;
-  if (empty || state.field(isCellStep) || isLinkFieldOpen(state)) return null;
+  if (empty || state.field(isCellStep) || isLinkFieldOpen(state) || (!state.readOnly && selectedPicture(state))) return null;
   // On a touch screen the system's own menu is above the selection.
   const above = !matchMedia("(pointer: coarse)").matches;
   const variant = [state.readOnly, canFormat(state), canCompose(state, false), canCompose(state, true), blockKind(state) !== null].join();

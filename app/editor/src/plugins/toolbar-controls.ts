@@ -21,8 +21,13 @@ export interface ToolbarAction {
 /** How each control follows the editor's state. */
 const followers = new WeakMap<Element, (state: EditorState) => void>();
 
+/** Calls `show` when a control's toolbar appears, and whenever the text or the selection changes. */
+export function follow(control: Element, show: (state: EditorState) => void): void {
+  followers.set(control, show);
+}
+
 export function showStates(toolbar: HTMLElement, state: EditorState): void {
-  for (const button of toolbar.querySelectorAll("button")) followers.get(button)?.(state);
+  for (const control of toolbar.querySelectorAll("button, input")) followers.get(control)?.(state);
 }
 
 /** The icon of an action or of an entry in the block menu. A subheading has the heading's, smaller. */

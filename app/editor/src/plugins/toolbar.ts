@@ -78,7 +78,7 @@ function renderToolbar(view: EditorView, name: string, groups: readonly HTMLElem
 
 /** Focuses the toolbar, if it is shown. */
 export const focusToolbar: Command = (view) => {
-  const first = view.dom.querySelector<HTMLElement>(".cm-bar button");
+  const first = view.dom.querySelector<HTMLElement>(".cm-bar :is(input, button)");
   focusInPlace(first);
   return first !== null;
 };

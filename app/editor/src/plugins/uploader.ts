@@ -63,7 +63,7 @@ class Uploader {
     this.#files.delete(id);
     const insert = padPicture(state, upload.at, `![${altTextOf(name)}](${url})`);
     const { main } = state.selection;
-    // On the picture's own line, the caret would show its source.
+    // On the picture's own line, the next words would join its paragraph.
     const isAlone = state.doc.lineAt(upload.at).length === 0 && !insert.endsWith("\n");
     const caretUnmoved = main.empty && main.head === upload.at;
     this.#view.dispatch({

@@ -97,7 +97,7 @@ function decorate(piece: Piece, view: EditorView): Range<Decoration> | null {
     case "maths":
       return Decoration.replace({ widget: new MathsWidget(piece.source, piece.display) }).range(piece.from, piece.to);
     case "picture":
-      return Decoration.replace({ widget: new PictureWidget(piece.picture) }).range(piece.from, piece.to);
+      return Decoration.replace({ widget: new PictureWidget(piece.picture, piece.marks) }).range(piece.from, piece.to);
     case "task": {
       const text = view.state.sliceDoc(piece.to, view.state.doc.lineAt(piece.to).to);
       return Decoration.replace({ widget: new CheckboxWidget(piece.checked, text, view.state.readOnly) }).range(piece.from, piece.to);

@@ -1,10 +1,11 @@
-/** Picture widgets, shown while the caret is elsewhere. */
+/** Picture widgets. */
 import { WidgetType, type EditorView } from "@codemirror/view";
 
 import type { Picture } from "../markdown/picture.ts";
 import { RenderedBlock } from "./mouse-selection.ts";
 import { HeightCache } from "./heights.ts";
 import { pictureElement } from "./picture-element.ts";
+import type { PictureMarks } from "./piece.ts";
 
 const heights = new HeightCache();
 /** The assumed text width before the first render, in px. */
@@ -12,18 +13,34 @@ const DEFAULT_WIDTH = 720;
 /** The height of the box that stands for a missing picture, in px. */
 const MISSING_HEIGHT = 56;
 
-/** An inline picture. Clicks go to the editor, which places the caret and so reveals the source. */
+/** An inline picture. Clicks go to the editor, which selects the picture. */
 export class PictureWidget extends WidgetType {
-  constructor(readonly picture: Picture) {
+  constructor(
+    readonly picture: Picture,
+    readonly marks: PictureMarks = {},
+  ) {
     super();
   }
 
   override eq(other: PictureWidget): boolean {
-    return isSame(this.picture, other.picture);
+    return isSame(this.picture, other.picture) && JSON.stringify(this.marks) === JSON.stringify(other.marks);
   }
 
   override toDOM(): HTMLElement {
-    return pictureElement(this.picture);
+    const element = pictureElement(this.picture);
+    this.#mark(element);
+    return element;
+  }
+
+  override updateDOM(element: HTMLElement, _view: EditorView, before: PictureWidget): boolean {
+    if (!updateImage(element, before.picture, this.picture)) return false;
+    for (const name of Object.keys(before.marks)) delete element.dataset[name];
+    this.#mark(element);
+    return true;
+  }
+
+  #mark(element: HTMLElement): void {
+    for (const [name, value] of Object.entries(this.marks)) if (value !== undefined) element.dataset[name] = value;
   }
 
   override ignoreEvent(): boolean {
@@ -31,8 +48,10 @@ export class PictureWidget extends WidgetType {
   }
 }
 
-/** A paragraph that contains only a picture. */
+/** A paragraph that contains only a picture. At the caret its line draws the picture, so that the caret has a place on each side. */
 export class PictureBlock extends RenderedBlock {
+  override readonly staysBelowSource = false;
+
   constructor(readonly picture: Picture) {
     super();
   }
@@ -54,12 +73,16 @@ export class PictureBlock extends RenderedBlock {
     return box;
   }
 
-  /** Changing the alt text does not reload the picture. */
   override updateDOM(box: HTMLElement, _view: EditorView, { picture }: PictureBlock): boolean {
-    const isSamePicture = picture.url !== null && isSame({ ...picture, alt: this.picture.alt }, this.picture);
-    if (isSamePicture) (box.firstChild as HTMLImageElement).alt = this.picture.alt;
-    return isSamePicture;
+    return updateImage(box.firstChild as HTMLElement, picture, this.picture);
   }
+}
+
+/** Changing the alt text does not reload the picture. Returns false if more has changed. */
+function updateImage(image: HTMLElement, before: Picture, now: Picture): boolean {
+  const isSamePicture = before.url !== null && isSame({ ...before, alt: now.alt }, now);
+  if (isSamePicture) image.setAttribute("alt", now.alt);
+  return isSamePicture;
 }
 
 function isSame(one: Picture, other: Picture): boolean {

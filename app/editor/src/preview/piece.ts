@@ -4,6 +4,9 @@ import type { SyntaxNode } from "@lezer/common";
 
 import type { Picture } from "../markdown/picture.ts";
 
+/** The `data-` attributes by which a picture shows that it is selected, commented on or suggested. */
+export type PictureMarks = Partial<Record<"selected" | "marked" | "suggested" | "thread", string | undefined>>;
+
 /** One thing to display differently from its source. */
 export type Piece =
   /** A class on the line that starts at `from`. */
@@ -18,7 +21,7 @@ export type Piece =
   | { kind: "label"; from: number; to: number; text: string; class: string }
   /** A `<br>` in the middle of a line. */
   | { kind: "break"; from: number; to: number }
-  | { kind: "picture"; from: number; to: number; picture: Picture }
+  | { kind: "picture"; from: number; to: number; picture: Picture; marks?: PictureMarks }
   | { kind: "maths"; from: number; to: number; source: string; display: boolean };
 
 export interface ScanContext {
@@ -33,7 +36,7 @@ export interface ScanContext {
   pieces: Piece[];
 }
 
-/** Whether a span's markers, or a heading's or quotation's mark, stay hidden at the caret. `markers/` provides it, with the editing that makes it safe. */
+/** Whether a span's markers, a picture's source, or a heading's or quotation's mark, stay hidden at the caret. `markers/` provides it, with the editing that makes it safe. */
 export const staysHidden = Facet.define<(state: EditorState, node: SyntaxNode) => boolean>();
 
 /** Whether a node's marks are hidden. `range` is where the selection would show them. */

@@ -12,6 +12,7 @@ import { continuesVerbatim } from "../plugins/verbatim.ts";
 import { isLive } from "../preview/preview.ts";
 import { firstTableIn } from "../table/suggested/whole-table.ts";
 import { createEl } from "../ui/dom.ts";
+import { drawPicture, picturesInText } from "./pictures.ts";
 import { clipToLine, type SuggestionFormat, suggestionFormat } from "./widget.ts";
 
 const CLASSES: Readonly<Record<Kind, string>> = {
@@ -51,8 +52,12 @@ function spansOf(text: string): Span[] {
   return spans.map(({ kind, from, start, end, to }) => ({ kind, from: from - 2, start: start - 2, end: end - 2, to: to - 2 }));
 }
 
-function cutSpans(doc: Text, range: TextRange): Span[] {
-  return spansAround(doc, range).filter((span) => markersOf(span).some(({ from, to }) => from < range.to && to > range.from));
+/** Returns the spans whose markers a range cuts, and the pictures that it cuts anywhere. */
+function cutSpans(doc: Text, range: TextRange): TextRange[] {
+  const isCut = ({ from, to }: TextRange): boolean => from < range.to && to > range.from;
+  const lines = [doc.lineAt(range.from), doc.lineAt(range.to)].filter(({ from }) => isStyled(doc, from));
+  const pictures = lines.flatMap(({ text, from }) => picturesInText(text, from));
+  return [...spansAround(doc, range).filter((span) => markersOf(span).some(isCut)), ...pictures.filter(isCut)];
 }
 
 /** Widens the differences that touch a marker to its whole span, and merges those that then meet. */
@@ -110,13 +115,19 @@ export function runsOf(source: string, tag: "ins" | "del"): Run[] {
 
 function draw(source: string, tag: "ins" | "del"): HTMLElement[] {
   const found = firstTableIn(source);
-  if (!found) return drawRuns(runsOf(source, tag));
+  if (!found) return drawWords(source, tag);
   const table = createEl("span", "cm-ghost-table");
   for (const cells of found.rows.length > MAX_ROWS ? [...found.rows.slice(0, MAX_ROWS), ["…"]] : found.rows) {
     const row = table.appendChild(createEl("span"));
     for (const cell of cells) row.appendChild(createEl("span")).append(...drawCell(cell));
   }
-  return [...drawRuns(runsOf(found.before, tag)), table, ...drawRuns(runsOf(found.after, tag))];
+  return [...drawWords(found.before, tag), table, ...drawWords(found.after, tag)];
+}
+
+function drawWords(source: string, tag: "ins" | "del"): HTMLElement[] {
+  const pictures = picturesInText(source.slice(0, MAX_PARSED));
+  const before = (index: number): HTMLElement[] => drawRuns(runsOf(source.slice(pictures[index - 1]?.to ?? 0, pictures[index]?.from), tag));
+  return [...pictures.flatMap((picture, index) => [...before(index), drawPicture(picture)]), ...before(pictures.length)];
 }
 
 export function drawCell(cell: string): HTMLElement[] {

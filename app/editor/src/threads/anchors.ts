@@ -47,7 +47,8 @@ export function threadEvents(root: HTMLElement, emit: Emit): Extension {
     EditorView.domEventHandlers({
       click: (event, view) => {
         const thread = threadAt(event);
-        if (thread && view.state.selection.main.empty) emit({ type: "thread", thread });
+        // A click on a picture has selected that picture.
+        if (thread && (view.state.selection.main.empty || event.target instanceof HTMLImageElement)) emit({ type: "thread", thread });
       },
       ...hoverHandlers(emit),
     }),

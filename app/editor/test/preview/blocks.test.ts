@@ -37,11 +37,11 @@ function drawn(state: EditorState): string[] {
 const PICTURE = `![a](/pictures/${"3f".repeat(32)}-12x8.png)`;
 const TEXT = `x\n\n\`\`\`mermaid\nflowchart LR\n\`\`\`\n\n$$y$$\n\n${PICTURE}\n\n| a |\n|---|\n`;
 
-test("a block being edited shows its preview below the source, and a table is no such block", () => {
+test("a block being edited shows its preview below the source, and a picture or a table is no such block", () => {
   assert.deepEqual(drawn(writing(`^${TEXT}`)), ["3 to 5", "7 to 7", "9 to 9"]);
   assert.deepEqual(drawn(writing(TEXT.replace("LR", "L^R"))), ["7 to 7", "9 to 9", "below 5"]);
   assert.deepEqual(drawn(writing(TEXT.replace("y$", "^y$"))), ["3 to 5", "9 to 9", "below 7"]);
-  assert.deepEqual(drawn(writing(TEXT.replace("![a", "![^a"))), ["3 to 5", "7 to 7", "below 9"]);
+  assert.deepEqual(drawn(writing(TEXT.replace("![a", "![^a"))), ["3 to 5", "7 to 7"]);
   assert.deepEqual(drawn(writing(TEXT.replace("| a", "| ^a"))), ["3 to 5", "7 to 7", "9 to 9"]);
 });
 
