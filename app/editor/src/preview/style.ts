@@ -43,9 +43,9 @@ const text = EditorView.theme({
   ".cm-picture-missing::before": { content: '"Missing picture: " attr(data-picture)', display: "block", fontFamily: MONO, fontSize: "0.9em" },
   // A picture covers the background of a mark around it.
   ".cm-picture[data-suggested=changed]": { outline: "3px dotted var(--border-strong)" },
-  ".cm-suggest-del .cm-picture, .cm-picture[data-suggested=removed]": { outline: "3px solid var(--danger)" },
+  ".cm-suggest-del .cm-picture, .cm-picture[data-suggested=removed]": { outline: "3px dashed var(--danger)", opacity: "0.6" },
   ".cm-suggest-added .cm-picture, .cm-suggest-ins .cm-picture, .cm-picture[data-suggested=added]": { outline: "3px solid var(--success)" },
-  ".cm-suggested-picture .cm-picture": { inlineSize: "auto", maxBlockSize: "5rem", marginInline: "6px", objectFit: "contain" },
+  ".cm-suggested-picture .cm-picture": { inlineSize: "auto", maxBlockSize: "5rem", margin: "0 6px 10px", objectFit: "contain" },
   ".cm-picture[data-selected]": { boxShadow: "0 0 0 3px var(--surface), 0 0 0 5px var(--focus)" },
   ".cm-picture[data-selected]::selection": { backgroundColor: "transparent" },
   ".cm-picture-block, .cm-line.cm-picture-block": { paddingBlock: "0.5em", cursor: "text" },
